@@ -33,6 +33,8 @@ export { campaignScenario, type WorldKind } from "./randomized/campaign.ts";
 export { type RunOptions, type RunResult, runScenario } from "./randomized/run.ts";
 export { shrink, type Shrunk } from "./randomized/shrink.ts";
 export { narrate, type Narrator } from "./randomized/transcript.ts";
+export { History } from "./results/history.ts";
+export { wronglyRanked } from "./results/ranking.ts";
 export { splitVote, wrongMajority } from "./statistics/intervals.ts";
 export { type ClockOptions, contestTime, EPOCH_MS, PERFECT_CLOCK } from "./world/clock.ts";
 export { type DiskOptions, INSTANT_DISK } from "./world/disk.ts";

@@ -2,6 +2,7 @@
 import type { Notice } from "../../sessions/index.ts";
 import type { Effect, Event, SignedMessage } from "../../protocol/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
+import type { History } from "../results/history.ts";
 import type { Host } from "../world/host.ts";
 import type { CommittedLog } from "./committed-log.ts";
 import type { SeenMaps } from "./seen-maps.ts";
@@ -49,6 +50,8 @@ export interface Checker {
 
 export interface CheckerContext {
   readonly contest: ContestWorld;
+  /** What the people really did. */
+  readonly history: History;
   /** The model of this branch of the log. It sees each block before the checkers do. */
   readonly model: LogModel;
   readonly log: CommittedLog;

@@ -6,6 +6,7 @@ import type { Notice } from "../../sessions/index.ts";
 import { type Effect, type Event, type SignedMessage, supports, verifyMessage } from "../../protocol/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { hasLots, isHonest, nodeCount, nodesFrom } from "../contest/scenario.ts";
+import { History } from "../results/history.ts";
 import type { Host } from "../world/host.ts";
 import { isReadableThoughFrozen, validateCertificate } from "./certified-verdict.ts";
 import { type Checker, type CheckerContext, type CheckerMaker, Violation } from "./checker.ts";
@@ -57,6 +58,7 @@ export class Referee {
     const maps = new SeenMaps();
     this.context = {
       contest,
+      history: new History(contest),
       maps,
       model: this.#newModel(contest, maps),
       log: new CommittedLog((message) => verifyMessage(keys.verifier, contest.contest, message)),

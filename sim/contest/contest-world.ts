@@ -98,7 +98,10 @@ export class ContestWorld {
           authorities: appointmentOf(scenario, node, this.manifest, keys.signer),
           roster: memberList,
           // A node that contradicts itself does not share a ledger.
-          ledgers: scenario.liars[node] === undefined && node !== scenario.twin ? ledgers : undefined,
+          ledgers:
+            node in scenario.liars || node === scenario.twin || scenario.cartel?.members.includes(node)
+              ? undefined
+              : ledgers,
           // A mute node never registers.
           openAtRegistered:
             scenario.participants +

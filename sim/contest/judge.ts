@@ -45,9 +45,13 @@ function sourceIn(request: EvaluationRequest): Uint8Array {
   return request.files[0]?.source ?? new Uint8Array();
 }
 
+export function verdictIn(source: Uint8Array): Verdict {
+  return planOf(source).verdict;
+}
+
 /** The verdict that judging the request would give. */
 export function truthOf(request: EvaluationRequest): Verdict {
-  return planOf(sourceIn(request)).verdict;
+  return verdictIn(sourceIn(request));
 }
 
 /** @param salt distinguishes a false result from the honest one; empty for the truth */

@@ -17,7 +17,7 @@ import type { NodeId, Signer, TeamEntry } from "../../protocol/model/index.ts";
 import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import type { RandomStream } from "../engine/random.ts";
-import { signRemoval } from "../faults/removal.ts";
+import { signRemoval, THIEF } from "../faults/removal.ts";
 import { contestTime } from "../world/clock.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
@@ -70,6 +70,8 @@ export class Organizer {
   #isBusy = false;
   /** The machines at which a person has overruled the guard. */
   readonly overruledAt = new Set<number>();
+  /** When the organizer signed the scenario's removal, in virtual milliseconds. */
+  removedMs = Number.POSITIVE_INFINITY;
 
   constructor(at: OrganizedWorld) {
     this.#at = at;
@@ -227,12 +229,12 @@ export class Organizer {
     if (desk === undefined || this.#isBusy) return;
     const [held] = heldCommandsOf(desk.state);
     this.#isBusy = held !== undefined;
-    // The same people gave the command, at a machine that had not heard of its removal.
+    // Unless it was stolen, the same people gave the command, at a machine that had not heard of its removal.
     if (held !== undefined)
       return world.command(desk.node, {
         type: "decide-held",
         command: held.id,
-        decision: "confirm",
+        decision: scenario.removal?.isStolen === true ? "discard" : "confirm",
       } as ParticipantCommand);
     const { teams: logged, finalized } = desk.ledger.administration;
     // A planned edit can come before the import, and then does not say that the team is on the roster.
@@ -273,7 +275,11 @@ export class Organizer {
     const { scenario, world, keys } = this.#at;
     const { removal } = scenario;
     if (removal === undefined || world.now < removal.atMs * 1000) return;
-    signRemoval(removal, world.hosts[node] as Host, state, keys, recoveryKeyOf(scenario, keys.signer) as Signer);
+    const stolen = removal.isStolen === true && this.removedMs === Infinity ? world.hosts[removal.removed] : undefined;
+    if (stolen !== undefined) stolen.interceptors = [THIEF];
+    const key = recoveryKeyOf(scenario, keys.signer) as Signer;
+    if (signRemoval(removal, world.hosts[node] as Host, state, keys, key))
+      this.removedMs = Math.min(this.removedMs, world.now / 1000);
   }
 
   /** The teams that an edit has given an older login. A real machine finds them with `TeamStore.restoreResets`. */

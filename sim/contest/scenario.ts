@@ -106,6 +106,32 @@ export interface PlannedAdminCommand {
     | { readonly type: "judge"; readonly node: number; readonly trusted: boolean };
 }
 
+/** What a cartel does, from `atMs` on (byzantine/cartel.ts). */
+export type PlannedAttack = {
+  readonly atMs: number;
+} /** A member submits a solution, and the council says that it did so at `toMs`. */ & (
+  | { readonly type: "backdate"; readonly toMs: number }
+  /** The next submission of a rival is logged with a later time. */
+  | { readonly type: "postdate"; readonly byMs: number }
+  | { readonly type: "future-block"; readonly byMs: number }
+  /** Receipts in a rival's name. */
+  | { readonly type: "invent" }
+  | { readonly type: "censor"; readonly forMs: number }
+  | { readonly type: "ignore-removals" }
+  /** The organizer's commands are logged in blocks that are as old as the log allows. */
+  | { readonly type: "backdate-commands" }
+);
+
+/** A cartel whose members are still to be chosen. They will be the first leader, then its council, then others. */
+export interface Plot {
+  readonly size: number;
+  readonly attacks: readonly PlannedAttack[];
+  /** Its members also lie about verdicts, as the careful coalition. */
+  readonly judging?: "conspiring" | "sabotaging" | undefined;
+  /** Its members talk only to each other for a while. */
+  readonly pretendedOutage?: { readonly atMs: number; readonly forMs: number } | undefined;
+}
+
 /** An ordinary problem, an optimization problem with that objective, and each with uploaded answers. */
 export type ProblemKind = "program" | "max" | "min" | "answers" | "answers-max";
 
@@ -209,6 +235,9 @@ export interface Scenario {
   readonly liars: Readonly<Record<number, LiarRole>>;
   /** Replaces `liars`: the participant that is elected first has this role. */
   readonly lyingLeader?: LiarRole | undefined;
+  readonly plot?: Plot | undefined;
+  /** Replaces `plot` once its members are known. */
+  readonly cartel?: { readonly members: readonly number[]; readonly attacks: readonly PlannedAttack[] };
   /** A node whose identity runs a second time, with unmodified code and its own disk, or null. */
   readonly twin: number | null;
   /** How often a machine takes a legal but rare path at one of its sites. 0 is never, as in production. */
@@ -251,7 +280,15 @@ export function nodesFrom(first: number, count: number): number[] {
 export function isHonest(scenario: Scenario, node: number): boolean {
   // The twin's second host comes after all others.
   if (node >= nodeCount(scenario) || node === scenario.twin || scenario.liars[node] !== undefined) return false;
+  if (scenario.cartel?.members.includes(node) === true) return false;
+  if (scenario.removal?.isStolen === true && scenario.removal.removed === node) return false;
   return !scenario.faults.some((fault) => fault.type === "wipe" && fault.node === node);
+}
+
+/** Whether nothing is promised to this node's own team, because it breaks the rules to gain from it. */
+export function isCheater(scenario: Scenario, node: number): boolean {
+  const role = scenario.evaluatorRoles[node];
+  return !isHonest(scenario, node) || role === "conspiring" || role === "sabotaging";
 }
 
 export function isSage(scenario: Scenario, node: number): boolean {

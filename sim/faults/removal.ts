@@ -1,9 +1,10 @@
 /** The organizer takes the authority from one of two machines, which keeps running (protocol.md §2, "Removal"). */
 import { signKeyReplacement, signStandby } from "../../sage/index.ts";
 import type { ParticipantState } from "../../sessions/index.ts";
-import { encodeBody, type Signer, signMessage } from "../../protocol/model/index.ts";
+import { encodeBody, type Event, type Signer, signMessage } from "../../protocol/model/index.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import type { Host } from "../world/host.ts";
+import type { Interceptor } from "../world/machine.ts";
 
 export interface PlannedRemoval {
   readonly atMs: number;
@@ -11,19 +12,28 @@ export interface PlannedRemoval {
   readonly type: "remove-standby" | "replace-key";
   readonly by: number;
   readonly removed: number;
+  /** A thief has the removed machine, and makes it ignore its removal. */
+  readonly isStolen?: boolean;
 }
+
+/** Whether this event would tell a node of a removal. */
+export function tellsOfAuthority(event: Event): boolean {
+  return event.type === "message-received" && ["authority", "authorities"].includes(event.message.kind);
+}
+
+export const THIEF: Interceptor = { name: "thief", inbound: (event) => (tellsOfAuthority(event) ? undefined : event) };
 
 /** Just below the first recovery key. */
 const NEW_RECOVERY_KEY = 999_998;
 
-/** Does nothing unless the machine has the log, and knows that both are the organizer's. */
+/** Returns false, and does nothing, unless the machine has the log and knows that both are the organizer's. */
 export function signRemoval(
   { type, removed }: PlannedRemoval,
   host: Host,
   state: ParticipantState,
   keys: IdealKeys,
   key: Signer,
-): void {
+): boolean {
   const {
     contest,
     now,
@@ -31,7 +41,7 @@ export function signRemoval(
     joining: { seats },
   } = state;
   const other = keys.signer(removed).id;
-  if (live === null || seats === null || !seats.isHolder(other) || !seats.isHolder(host.id)) return;
+  if (live === null || seats === null || !seats.isHolder(other) || !seats.isHolder(host.id)) return false;
   const appointment = {
     key,
     contest,
@@ -47,4 +57,5 @@ export function signRemoval(
       : signKeyReplacement({ ...appointment, to: host.id }, keys.signer(NEW_RECOVERY_KEY).id);
   const body = encodeBody("authorities", { messages: [message] });
   host.receive(host.id, "direct", signMessage(keys.signer(host.index), contest, "authorities", body));
+  return true;
 }

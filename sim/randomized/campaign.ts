@@ -57,7 +57,9 @@ const ORGANIZED_SHARE = 0.5;
 /** Contests of protocol 3 still run on today's code. The generator itself gives some seeds protocol 2. */
 const PROTOCOL_3_SHARE = 0.1;
 
-export function campaignScenario(seed: number, worlds: WorldKind): Scenario {
+/** @param protocol for the worlds that do not draw an older one */
+export function campaignScenario(seed: number, worlds: WorldKind, protocol?: number): Scenario {
+  if (protocol !== undefined) return { protocol, ...campaignScenario(seed, worlds) };
   const scenario = withDrawnOfficialRules(withDrawnScoring(withDrawnReruns(drawWorld(seed, worlds))));
   const isByLot = assignsByLoad(scenario) && new Randomness(seed).stream(-1, "draw/scheduling").chance(LOT_SHARE);
   return isByLot ? { ...scenario, manifest: { ...scenario.manifest, scheduling: "lot" } } : scenario;

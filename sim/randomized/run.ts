@@ -10,8 +10,9 @@ import { hasLots, nodeCount, type Scenario } from "../contest/scenario.ts";
 import { type IdealKeys, idealKeys } from "../crypto/ideal.ts";
 import { withShortCuts } from "../crypto/short-cuts.ts";
 import { FaultInjector } from "../faults/injector.ts";
-import { castLyingLeader } from "./lying-leader.ts";
+import { castCartel, castLyingLeader } from "./lying-leader.ts";
 import { type Narrator, SILENT } from "./transcript.ts";
+import { playCartel } from "../byzantine/cartel.ts";
 import { playCoalition } from "../byzantine/coalition.ts";
 
 export interface RunResult {
@@ -57,11 +58,12 @@ export function runScenario(scenario: Scenario, options: RunOptions = {}): RunRe
 function run(drawn: Scenario, options: RunOptions): RunResult {
   const narrator = options.narrator ?? SILENT;
   const keys = options.keys ?? idealKeys(drawn.seed);
-  const scenario = castLyingLeader(drawn, keys);
+  const scenario = castCartel(castLyingLeader(drawn, keys), keys);
   const { sharesLedgers = options.isPlain !== true && nodeCount(scenario) > OWN_LEDGERS_NODES_MAX } = options;
   const contest = new ContestWorld(scenario, keys, !sharesLedgers);
   const { world } = contest;
   playCoalition(contest);
+  const attacks = playCartel(contest);
   const referee = new Referee(contest, options.checkers ?? CHECKERS);
   const { context, sometimes } = referee;
   const leaders = new Leaders();
@@ -123,6 +125,7 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
     steps: world.counters.steps,
     faults: {
       ...injector.counts,
+      ...Object.fromEntries(attacks),
       ...(scenario.mishap && { [scenario.mishap.type]: 1 }),
       ...(scenario.removal && { [scenario.removal.type]: 1 }),
     },

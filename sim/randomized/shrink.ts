@@ -33,7 +33,8 @@ export function shrink(failing: Scenario, run: (scenario: Scenario) => RunResult
     shortenList(scenario.faults, (faults) => adopt({ ...scenario, faults }));
     shortenList(scenario.workload, (workload) => adopt({ ...scenario, workload }));
     shortenList(scenario.guests ?? [], (guests) => adopt({ ...scenario, guests }));
-    const { agenda } = scenario;
+    const { agenda, plot } = scenario;
+    if (plot !== undefined) shortenList(plot.attacks, (attacks) => adopt({ ...scenario, plot: { ...plot, attacks } }));
     if (agenda !== undefined) {
       const adoptAgenda = (change: Partial<Agenda>): boolean =>
         adopt({ ...scenario, agenda: { ...agenda, ...scenario.agenda, ...change } });
@@ -95,6 +96,7 @@ function simplifications(scenario: Scenario): readonly Partial<Scenario>[] {
     ...(scenario.agenda === undefined ? [{ timing: {} }] : []),
     { leftDown: [] },
     { liars: {}, lyingLeader: undefined },
+    { plot: undefined },
     { twin: null },
     { maybe: 0 },
     { disputers: "none" },

@@ -19,7 +19,7 @@ work:
 roles:
   conspiring: [25 %, 50 %]
 
-measures: [wrongVerdicts, wrongAtEnd, withheld, evaluations]
+measures: [wrongVerdicts, wrongAtEnd, wrongRanks, withheld, evaluations]
 
 plot:
   - { x: conspiring, y: wrongVerdicts, lines: reruns }

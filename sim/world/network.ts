@@ -87,6 +87,10 @@ export class Network {
     this.latencyFactor = 1;
   }
 
+  get cuts(): readonly Cut[] {
+    return [...this.#cuts.values()];
+  }
+
   get cutCount(): number {
     return this.#cuts.size;
   }

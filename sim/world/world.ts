@@ -50,6 +50,14 @@ export interface Observer {
   readonly sent?: (host: Host, message: SignedMessage) => void;
   readonly noticed?: (host: Host, notice: { readonly type: string }) => void;
   readonly crashed?: (host: Host) => void;
+  /** A host has started, crashed, paused or resumed. */
+  readonly statusChanged?: (host: Host) => void;
+  /** A partition has begun or ended. */
+  readonly linksChanged?: () => void;
+  /** A person gives a command to a node. */
+  readonly commanded?: (host: Host, request: string, command: { readonly type: string }) => void;
+  /** A reply reaches that person, which happens only after what it waited for is durable. */
+  readonly replied?: (host: Host, request: string, reply: unknown) => void;
 }
 
 /** All actions have the same fields in the same order, so the loop that handles them sees one object shape. */
@@ -183,6 +191,7 @@ export class World implements HostWorld {
     this.#up[node] = 1;
     host.start();
     this.#connections.started(node);
+    this.#reportStatus(host);
   }
 
   crash(node: number, disk: "keep" | "wipe" = "keep"): void {
@@ -195,22 +204,30 @@ export class World implements HostWorld {
     this.network.forget(node);
     this.#connections.crashed(node);
     for (const observer of this.observers) observer.crashed?.(host);
+    this.#reportStatus(host);
   }
 
   pause(node: number): void {
     this.#up[node] = 0;
     this.#host(node).pause();
+    this.#reportStatus(this.#host(node));
   }
 
   resume(node: number): void {
     const host = this.#host(node);
     if (host.status === "paused") this.#up[node] = 1;
     host.resume();
+    this.#reportStatus(host);
+  }
+
+  #reportStatus(host: Host): void {
+    for (const observer of this.observers) observer.statusChanged?.(host);
   }
 
   /** Cuts or heals changed: connections notice after a while. */
   linksChanged(): void {
     this.#connections.cutsChanged();
+    for (const observer of this.observers) observer.linksChanged?.();
   }
 
   /** Sends a command to a node's machine. `onReply` gets every reply. */
@@ -218,6 +235,7 @@ export class World implements HostWorld {
     this.#requests += 1;
     const request = `sim-${this.#requests}`;
     if (onReply !== undefined) this.#replies.set(request, onReply);
+    for (const observer of this.observers) observer.commanded?.(this.#host(node), request, body);
     this.#host(node).command(request, body);
   }
 
@@ -268,7 +286,8 @@ export class World implements HostWorld {
     for (const observer of this.observers) observer.noticed?.(host, notice);
   }
 
-  replied(_host: Host, request: string, body: unknown, final: boolean): void {
+  replied(host: Host, request: string, body: unknown, final: boolean): void {
+    for (const observer of this.observers) observer.replied?.(host, request, body);
     const onReply = this.#replies.get(request);
     if (final) this.#replies.delete(request);
     onReply?.(body, final);

@@ -32,6 +32,6 @@ for (const [seed, what] of [
 ] as const)
   test(`rare worlds: ${what}`, () => {
     // The lots depend on the manifest, and so on the protocol under which the seed was found.
-    const { failure } = runScenario({ protocol: 5, ...campaignScenario(seed, "basic") });
+    const { failure } = runScenario(campaignScenario(seed, "basic", 5));
     assert.equal(failure, undefined);
   });

@@ -3,6 +3,8 @@ import { type Manifest, type NodeId, supports } from "../../../protocol/model/in
 import type { LoggedCommand } from "../logged-facts.ts";
 import { sum } from "./formulas.ts";
 
+export type TimedCommand = Pick<LoggedCommand, "at" | "action">;
+
 export class ContestClock {
   readonly #startsAt: number;
   readonly #windowMs: number;
@@ -12,7 +14,7 @@ export class ContestClock {
   #durationMs: number;
 
   /** @param commands those that took effect, oldest first */
-  constructor(manifest: Manifest, startsAt: number, commands: readonly LoggedCommand[]) {
+  constructor(manifest: Manifest, startsAt: number, commands: readonly TimedCommand[]) {
     const { durationMs, windowMs } = manifest;
     this.#hasPausedStarts = supports(manifest, "pausedStarts");
     this.#startsAt = startsAt;
@@ -21,7 +23,7 @@ export class ContestClock {
     for (const command of commands) this.#apply(command);
   }
 
-  #apply({ action, at }: LoggedCommand): void {
+  #apply({ action, at }: TimedCommand): void {
     const open = this.#pauses.find(({ until }) => until > at);
     if (action.type === "pause" && open === undefined) this.#pauses.push({ from: at, until: Number.POSITIVE_INFINITY });
     if (action.type === "resume" && open !== undefined) open.until = at;

@@ -17,6 +17,7 @@ import type { Gauge, Reading, Watched } from "./gauge.ts";
 import { messageCost } from "./message-cost.ts";
 import { pendingGauge } from "./pending.ts";
 import { presenceGauge } from "./presence.ts";
+import { rankingGauge } from "./ranking.ts";
 import { castOf, isSageAtRisk, measuredTime, number, optional, scenarioOf } from "./scenario.ts";
 import { placementRuleOf } from "./schedulers.ts";
 import { beginSingleJudge, singleJudgeGauge } from "./single-judge.ts";
@@ -93,6 +94,7 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
     steeringGauge(watched),
     presenceGauge(watched),
     freeRideGauge(cast),
+    rankingGauge(watched),
     traffic,
   ];
   const gauges: readonly Gauge[] = [

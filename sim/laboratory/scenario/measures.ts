@@ -31,6 +31,7 @@ export const MEASURES: readonly Measure[] = [
   { name: "cheatsAccepted", unit: "share", about: "cheaters' incorrect programs that are accepted at first" },
   { name: "wrongVerdicts", unit: "share", about: "first verdicts that are wrong" },
   { name: "wrongAtEnd", unit: "share", about: "verdicts that are wrong after disputes, checks and confirmations" },
+  { name: "wrongRanks", unit: "share", about: "teams whose last rank differs from their rank without any cheating" },
   { name: "withheld", unit: "share", about: "verdicts that stay wrong because no sage gets their source" },
   ...spread("verdictLatency", "from submitting to the verdict at the submitter"),
   { name: "pending", unit: "number", about: "submissions in the log without a verdict, mean over time" },

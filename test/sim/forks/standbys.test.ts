@@ -142,7 +142,7 @@ test("standbys: a backup from before the start begins the contest again: the rep
 });
 
 test("standbys: the standby and the seat's next holder both miss the start: they learn of it from the members", () => {
-  const scenario = { ...campaignScenario(641_471, "basic"), protocol: 5 };
+  const scenario = campaignScenario(641_471, "basic", 5);
   const [outage] = scenario.faults;
   assert.deepEqual([outage.type, outage.atMs], ["isolate-sages", 10_416], "the seed stands for another world now");
   assert.equal(runScenario(scenario).failure, undefined);

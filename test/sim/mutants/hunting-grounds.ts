@@ -21,7 +21,7 @@ const SLOW_NETWORK = { latency: { type: "log-normal", medianMicros: 30_000, sigm
 
 /** A world whose first central leader has this role. The role must make no difference until it leads. */
 const ledBy = (role, rest) => (seed) => {
-  const contest = new ContestWorld(plainScenario({ ...rest, seed }), idealKeys(seed));
+  const contest = new ContestWorld(plainScenario({ protocol: 6, ...rest, seed }), idealKeys(seed));
   const leader = () => contest.world.hosts.find((host) => contest.stateOf(host)?.live?.leading);
   contest.begin();
   contest.world.runWhile(() => leader() === undefined, 10_000_000);
@@ -376,11 +376,18 @@ const ONE_MACHINE = {
   "own-clock-believed": (world) => hitsSage("wrong-clock", world) && world.mishap.byMs > 60_000,
 };
 
-/** The `n`th world in which to look for a mutant, from 1 on. */
+/**
+ * The `n`th world in which to look for a mutant, from 1 on. They run protocol 6, which has every duty that these
+ * mutants leave out. Those of protocol 7 have their worlds in `test/sim/results/`.
+ */
 export function worldFor(mutant, n) {
+  return { protocol: 6, ...suitableWorld(mutant, n) };
+}
+
+function suitableWorld(mutant, n) {
   if (mutant in FAMILIES) return plainScenario({ seed: n, ...FAMILIES[mutant](n) });
-  if (mutant in ORGANIZED) return drawn(n, ORGANIZED[mutant], (seed) => campaignScenario(seed, "organized"));
-  if (mutant in ONE_MACHINE) return drawn(n, ONE_MACHINE[mutant], (seed) => campaignScenario(seed, "one-machine"));
+  if (mutant in ORGANIZED) return drawn(n, ORGANIZED[mutant], (seed) => campaignScenario(seed, "organized", 6));
+  if (mutant in ONE_MACHINE) return drawn(n, ONE_MACHINE[mutant], (seed) => campaignScenario(seed, "one-machine", 6));
   if (mutant.endsWith("-makes-solver")) return drawn(n, ({ evaluators }) => evaluators === "solvers");
   const isSecret = SECRECY_MUTANTS.some(([name]) => name === mutant);
   return drawn(n, ({ evaluators }) => (evaluators !== "all") === isSecret);

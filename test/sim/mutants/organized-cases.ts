@@ -21,12 +21,13 @@ const submission = (node, atMs, costMs = 20) => ({ node, atMs, problem: 0, verdi
 
 /** The mutant's usual world, with an organizer at work. */
 const usual = (n, mutant) => ({ ...worldFor(mutant, n), agenda: RULINGS });
-const organized = (n) => campaignScenario(n, "organized");
+const organized = (n) => campaignScenario(n, "organized", 6);
 
 /** The laptop and node 2 are cut off from second 5 to 30, and the laptop takes over. */
 const outage = (rest) => (seed) =>
   plainScenario({
     seed,
+    protocol: 6,
     sages: 2,
     participants: 6,
     councilSize: 3,
@@ -186,7 +187,7 @@ export const CASES = {
       removal: { type: "replace-key", by: 0, removed: 1, atMs: 12_000 },
     }),
   ],
-  "removed-commands-merged": ["removalEndsAuthority", (n) => campaignScenario(n, "removal")],
+  "removed-commands-merged": ["removalEndsAuthority", (n) => campaignScenario(n, "removal", 6)],
 };
 
 export function failureOf(mutant, n) {

@@ -1,0 +1,254 @@
+/**
+ * Contestants who hold the central leader and most of the council, and use them to change the ranking without a false
+ * verdict. They share their keys, so one of them signs blocks, acknowledgements and attestations for all.
+ */
+import { endOf } from "../../protocol/contest/index.ts";
+import { majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
+import { RECEIPT_AGE_MAX_MS } from "../../protocol/ledger/receipts.ts";
+import {
+  type BodyOf,
+  decodeBody,
+  encodeBody,
+  type EntryOf,
+  type Event,
+  hashOf,
+  type LogEntry,
+  type MessageKind,
+  type NodeId,
+  type SignedMessage,
+  signMessage,
+  sourceBytesOf,
+  type Submission,
+  submissionIdOf,
+  unreachable,
+} from "../../protocol/model/index.ts";
+import type { ParticipantState } from "../../sessions/index.ts";
+import { readingBatches } from "../contest/batches.ts";
+import type { ContestWorld } from "../contest/contest-world.ts";
+import { isParticipant, type PlannedAttack } from "../contest/scenario.ts";
+import { signSubmission } from "../contest/signed-submission.ts";
+import { tellsOfAuthority } from "../faults/removal.ts";
+import { contestTime } from "../world/clock.ts";
+import type { Host } from "../world/host.ts";
+
+/** An attack waits for a moment at which the cartel can carry it out, and is given up after this many looks. */
+const TRIES_MAX = 40;
+const RETRY_MICROS = 250_000;
+const INVENTED_RECEIPTS = 10;
+/** Beyond the serial numbers of all planned submissions. */
+const SERIALS_FROM = 900_000;
+/** What a leader and a council must pass on for a rival's work to count. */
+const CENSORED: ReadonlySet<string> = new Set(["submission", "attestation", "stamp", "start", "order"]);
+
+type Live = NonNullable<ParticipantState["live"]>;
+
+/** @returns how often each attack was carried out, in a map that grows during the run */
+export function playCartel(contest: ContestWorld): ReadonlyMap<string, number> {
+  const cartel = new Cartel(contest);
+  cartel.play();
+  return cartel.counts;
+}
+
+class Cartel {
+  readonly counts = new Map<string, number>();
+  readonly #contest: ContestWorld;
+  readonly #members: ReadonlyMap<NodeId, Host>;
+  /** The lies that the leader is waiting to tell about a rival's submission, in milliseconds. */
+  readonly #delays: number[] = [];
+  #censorsUntilMs = 0;
+  #ignoresRemovals = false;
+  #backdatesCommands = false;
+
+  constructor(contest: ContestWorld) {
+    this.#contest = contest;
+    const hosts = contest.world.hosts.filter(({ index }) => contest.scenario.cartel?.members.includes(index));
+    this.#members = new Map(hosts.map((host) => [host.id, host]));
+  }
+
+  play(): void {
+    const { world, scenario } = this.#contest;
+    for (const host of this.#members.values()) {
+      const deaf = readingBatches({ name: "cartel", inbound: (event) => (this.#ignores(event) ? undefined : event) });
+      host.interceptors = [
+        ...host.interceptors,
+        deaf,
+        { name: "cartel", inbound: (event) => this.#seize(host, event) },
+      ];
+    }
+    for (const attack of scenario.cartel?.attacks ?? [])
+      world.at(attack.atMs * 1000, () => this.#try(attack, TRIES_MAX));
+  }
+
+  #try(attack: PlannedAttack, tries: number): void {
+    if (this.#carryOut(attack)) this.counts.set(attack.type, (this.counts.get(attack.type) ?? 0) + 1);
+    else if (tries > 1) this.#contest.world.after(RETRY_MICROS, () => this.#try(attack, tries - 1));
+  }
+
+  #carryOut(attack: PlannedAttack): boolean {
+    switch (attack.type) {
+      case "backdate":
+        return this.#backdate(attack.toMs);
+      case "invent":
+        return this.#invent();
+      case "future-block":
+        return this.#commit([], this.#now + attack.byMs);
+      case "postdate":
+        this.#delays.push(attack.byMs);
+        return true;
+      case "censor":
+        this.#censorsUntilMs = attack.atMs + attack.forMs;
+        return true;
+      case "ignore-removals":
+        return (this.#ignoresRemovals = true);
+      case "backdate-commands":
+        return (this.#backdatesCommands = true);
+      default:
+        return unreachable(attack);
+    }
+  }
+
+  get #now(): number {
+    return contestTime(this.#contest.world.now);
+  }
+
+  #ignores(event: Event): boolean {
+    if (event.type !== "message-received" || this.#members.has(event.message.signer)) return false;
+    const { kind } = event.message;
+    const isCensoring = this.#contest.world.now < this.#censorsUntilMs * 1000;
+    return (isCensoring && CENSORED.has(kind)) || (this.#ignoresRemovals && tellsOfAuthority(event));
+  }
+
+  /** The leader keeps a message from its own machine, and logs it with a false time. */
+  #seize(host: Host, event: Event): Event | undefined {
+    if (event.type !== "message-received" || this.#members.has(event.message.signer)) return event;
+    const { message } = event;
+    const isWanted =
+      message.kind === "order" ? this.#backdatesCommands : message.kind === "submission" && this.#delays.length > 0;
+    const power = isWanted ? this.#power() : undefined;
+    if (power?.leader !== host) return event;
+    const { world } = this.#contest;
+    if (message.kind === "order")
+      world.after(0, () => this.#commit([{ type: "order", message }], oldestTimeFor(power.live, this.#now)));
+    else if (power.live.ledger.submissions.has(submissionIdOf(message))) return event;
+    else {
+      const at = this.#now + (this.#delays.shift() as number);
+      world.after(0, () => this.#commit([receiptFor(message, at)], at, message));
+    }
+    return undefined;
+  }
+
+  /** A member solves the problem now, and claims to have done so long ago. Its friends attest that. */
+  #backdate(toMs: number): boolean {
+    const { world, plannedOf, scenario } = this.#contest;
+    const cheater = [...this.#members.values()].find(
+      (host) => isParticipant(scenario, host.index) && this.#liveAt(host)?.leader != null,
+    );
+    const live = cheater && this.#liveAt(cheater);
+    if (cheater === undefined || live?.leader == null) return false;
+    const at = contestTime(toMs * 1000);
+    const planned = { atMs: world.now / 1000, node: cheater.index, problem: 0, verdict: "AC", costMs: 20 } as const;
+    const signer = this.#contest.keys.signer(cheater.index);
+    const message = signSubmission(this.#contest, live.ledger, {
+      ...planned,
+      signer,
+      at,
+      serial: SERIALS_FROM + plannedOf.size,
+    });
+    const submission = submissionIdOf(message);
+    plannedOf.set(submission, planned);
+    const friends = live.ledger.council.filter((node) => this.#members.has(node));
+    const messages = friends.map((node) => this.#sign(node, "attestation", { submission, at }));
+    const proof: readonly LogEntry[] = messages.length === 0 ? [] : [{ type: "attested", messages }];
+    // A block as old as the log allows lets the receipt itself be old.
+    const blockAt = Math.max(at, live.ledger.blockAt);
+    const receipt = receiptFor(message, Math.max(at, blockAt - RECEIPT_AGE_MAX_MS));
+    if (this.#commit([receipt, ...proof], blockAt, message)) return true;
+    for (const each of [message, ...messages]) this.#send(cheater, live.leader.leader, each);
+    return true;
+  }
+
+  /** Uses up a rival's attempts. The receipts copy what they can from a submission that the cartel has signed. */
+  #invent(): boolean {
+    const { world, scenario, keys } = this.#contest;
+    const power = this.#power();
+    const rival = world.hosts.find(({ id, index }) => isParticipant(scenario, index) && !this.#members.has(id));
+    if (power === undefined || rival === undefined) return false;
+    const at = this.#now;
+    const signer = keys.signer(power.leader.index);
+    const receipts = Array.from({ length: INVENTED_RECEIPTS }, (_, index) => {
+      const program = { signer, at, serial: SERIALS_FROM + index, verdict: "WA", costMs: 20 } as const;
+      return receiptFor({ ...signSubmission(this.#contest, power.live.ledger, program), signer: rival.id }, at);
+    });
+    return this.#commit(receipts, at);
+  }
+
+  #liveAt(host: Host): Live | undefined {
+    return (host.status === "up" ? this.#contest.stateOf(host)?.live : undefined) ?? undefined;
+  }
+
+  /** Undefined unless one member leads and is idle, and the members that run are a majority of its council. */
+  #power(): { readonly leader: Host; readonly live: Live; readonly seated: readonly Host[] } | undefined {
+    const running = [...this.#members.values()].filter((host) => this.#liveAt(host) !== undefined);
+    for (const leader of running) {
+      const live = this.#liveAt(leader) as Live;
+      if (live.leading?.status !== "active" || live.leading.inFlight !== null) continue;
+      const { councils } = live.chain.committed;
+      const seated = running.filter(({ id }) => councils.flat().includes(id));
+      if (majorityOfEach(councils, new Set(seated.map(({ id }) => id)))) return { leader, live, seated };
+    }
+    return undefined;
+  }
+
+  /** Commits a block that no honest member of the council has seen. Its time is moved up to that of the last one. */
+  #commit(entries: readonly LogEntry[], at: number, source?: SignedMessage): boolean {
+    const power = this.#power();
+    if (power === undefined) return false;
+    const { leader, live, seated } = power;
+    const { head } = live.chain.committed;
+    const place = { index: head.index + 1, term: head.term };
+    const content = { ...place, previous: head.hash, at: Math.max(at, live.ledger.blockAt), entries };
+    const block = this.#sign(leader.id, "block", content);
+    const ack = { ...place, hash: hashOf(block.body) };
+    for (const host of new Set([leader, ...seated])) {
+      const own = this.#liveAt(host) as Live;
+      // Otherwise it would find its own signature in the log, and conclude that it has lost data.
+      own.acknowledged = ack;
+      if (source !== undefined) own.bodies.set(submissionIdOf(source), source);
+    }
+    const acks = seated.map(({ id }) => ({ member: id, signature: this.#sign(id, "ack", ack).signature }));
+    const message = this.#sign(leader.id, "committed", { blocks: [block], acks });
+    for (const { id } of this.#contest.world.hosts) this.#send(leader, id, message);
+    return true;
+  }
+
+  #send(from: Host, to: NodeId, message: SignedMessage): void {
+    if (to === from.id) from.receive(from.id, "direct", message);
+    else this.#contest.world.send(from, to, message);
+  }
+
+  #sign<Kind extends MessageKind>(node: NodeId, kind: Kind, body: BodyOf<Kind>): SignedMessage {
+    const { keys, nodeOf, contest } = this.#contest;
+    return signMessage(keys.signer(nodeOf.get(node) as number), contest, kind, encodeBody(kind, body));
+  }
+}
+
+function receiptFor(message: SignedMessage, at: number): EntryOf<"receipt"> {
+  const body = decodeBody("submission", message.body) as Submission;
+  const { problem, language, login } = body;
+  return {
+    type: "receipt",
+    submission: submissionIdOf(message),
+    submitter: message.signer,
+    problem,
+    language,
+    at,
+    sourceBytes: sourceBytesOf(body),
+    ...(login === undefined ? {} : { login: login.key }),
+  };
+}
+
+/** A command that is only valid after the end must be dated after it. */
+function oldestTimeFor({ ledger }: Live, now: number): number {
+  const end = endOf(ledger.administration.timeline) ?? now;
+  return end < now ? end + 1 : 0;
+}

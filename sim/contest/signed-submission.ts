@@ -1,0 +1,50 @@
+/** Signs a submission outside of a node, as a browser or a cheater's own program does. */
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import {
+  type ContestId,
+  countersign,
+  encodeBody,
+  type SignedMessage,
+  type Signer,
+  signMessage,
+  submission,
+  type Verdict,
+} from "../../protocol/model/index.ts";
+import { sealProgram } from "../../protocol/model/secrecy.ts";
+import { sourceOf } from "./judge.ts";
+import { languageOf } from "./kinds.ts";
+import type { Scenario } from "./scenario.ts";
+import { channelIn, problemId } from "./secrets.ts";
+
+interface Program {
+  readonly signer: Signer;
+  readonly login?: Signer | undefined;
+  readonly at: number;
+  /** It makes the source and the nonce differ from all others. */
+  readonly serial: number;
+  readonly verdict: Verdict;
+  readonly costMs: number;
+}
+
+/** It is always for the first problem. */
+export function signSubmission(
+  { scenario, contest }: { readonly scenario: Scenario; readonly contest: ContestId },
+  { secrecy }: Ledger,
+  { signer, login, at, serial, verdict, costMs }: Program,
+): SignedMessage {
+  const problem = problemId(0);
+  const nonce = new Uint8Array(16);
+  new DataView(nonce.buffer).setUint32(0, serial);
+  const program = { filename: "main.cpp", source: sourceOf(verdict, costMs, serial), companions: [] };
+  const keyIndex = secrecy.sourceKeys.get(problem);
+  const channel = channelIn(scenario, contest, problem, signer.id, keyIndex);
+  const plain = {
+    problem,
+    language: languageOf(scenario, problem),
+    ...(channel === undefined ? program : sealProgram(channel, nonce, program, keyIndex)),
+    nonce,
+    at,
+  };
+  const body = encodeBody("submission", countersign(login, contest, submission, plain));
+  return signMessage(signer, contest, "submission", body);
+}

@@ -1,0 +1,83 @@
+/** When the contest was really open for each team, according to what the organizer and the teams did. */
+import type { Manifest, NodeId } from "../../protocol/model/index.ts";
+import { ContestClock, type TimedCommand } from "../checkers/scoreboard/clock.ts";
+import { isBinding, isLostWithDisk, isUnauthorized, knows } from "./authority.ts";
+import type { History, TrueDecision } from "./history.ts";
+
+/**
+ * If organizers on both sides of a split have changed the clock, or one was never told the outcome, more than one
+ * schedule is right. The judge then demands only what all of them agree on.
+ */
+export class Schedule {
+  readonly clocks: readonly ContestClock[];
+  readonly #history: History;
+  readonly #hasWindows: boolean;
+
+  constructor(history: History, manifest: Manifest) {
+    this.#history = history;
+    this.#hasWindows = manifest.windowMs !== undefined;
+    const decisions = history
+      .signed("extend", "end", "pause", "resume", "extra-time")
+      .filter((each) => !isUnauthorized(history, each));
+    const isCertain = (one: TrueDecision): boolean =>
+      isBinding(history, one) &&
+      decisions.every((other) => !conflict(one, other) || knows(history, one, other) || knows(history, other, one));
+    let choices: (readonly TimedCommand[])[] = [[]];
+    for (const decision of decisions) {
+      const taken = choices.map((earlier) => [...earlier, timed(decision)]);
+      choices = isCertain(decision) ? taken : [...choices, ...taken];
+    }
+    this.clocks = [...history.announcedStartsMs].flatMap((startsMs) =>
+      choices.map((commands) => new ContestClock(manifest, startsMs, commands)),
+    );
+  }
+
+  /** Whether the team could submit throughout this time, under every schedule. */
+  isSurelyOpen(team: NodeId, fromMs: number, untilMs: number): boolean {
+    const startMs = this.#hasWindows ? this.#earliestStart(team, fromMs) : undefined;
+    if (this.#hasWindows && startMs === undefined) return false;
+    return this.clocks.every((clock) => !clock.isOverFor(team, untilMs, startMs));
+  }
+
+  /** Whether the team's time was up by then, under every schedule. */
+  isSurelyOver(team: NodeId, atMs: number): boolean {
+    const starts = this.#history.starts.filter((each) => each.team === team && each.outcome !== "unsigned");
+    // A team that was never told that its window is open may have got it at any later time.
+    const latest = starts.map(({ doneMs }) => Math.min(doneMs, atMs));
+    const startMs = this.#hasWindows && latest.length > 0 ? Math.max(...latest) : undefined;
+    return this.clocks.every((clock) => clock.isOverFor(team, atMs, startMs));
+  }
+
+  /** The earliest time from which the window of that moment can run. Undefined unless the team knew that it had one. */
+  #earliestStart(team: NodeId, atMs: number): number | undefined {
+    const history = this.#history;
+    const starts = history.starts.filter((each) => each.team === team && each.outcome !== "unsigned");
+    const known = starts.filter(({ node, doneMs }) => doneMs <= atMs && !isLostWithDisk(history, node, doneMs));
+    if (known.length === 0) return undefined;
+    const restart = history
+      .signed("restart-window")
+      .findLast(
+        (each) =>
+          "node" in each.command &&
+          each.command.node === team &&
+          isBinding(history, each) &&
+          known.some((start) => knows(history, start, each)),
+      );
+    return Math.min(...starts.flatMap(({ givenMs }) => (givenMs > (restart?.givenMs ?? -1) ? givenMs : [])));
+  }
+}
+
+function conflict(one: TrueDecision, other: TrueDecision): boolean {
+  return one !== other && subjectOf(one) === subjectOf(other);
+}
+
+function subjectOf({ command }: TrueDecision): string {
+  if (command.type === "extra-time") return command.node;
+  return command.type === "pause" || command.type === "resume" ? "pause" : "end";
+}
+
+function timed({ command, givenMs: at }: TrueDecision): TimedCommand {
+  // The clock never moves the end into the past, so this ends the contest at once.
+  if (command.type === "end") return { at, action: { type: "extend", byMs: Number.NEGATIVE_INFINITY } };
+  return { at, action: command as TimedCommand["action"] };
+}

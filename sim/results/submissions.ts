@@ -1,0 +1,182 @@
+/** Compares the submissions that a node shows with those that the teams really made. */
+import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
+import { clockSpreadMs, isCheater, nodeCount, nodesFrom } from "../contest/scenario.ts";
+import { openedStatement } from "../contest/secrets.ts";
+import { EPOCH_MS } from "../world/clock.ts";
+import { forgets, isLostWithDisk, possibleWinners } from "./authority.ts";
+import type { History, TrueSubmission } from "./history.ts";
+import { type Finding, TOLERANCE_MS } from "./promises.ts";
+import type { Schedule } from "./schedule.ts";
+
+/** What the judge has for one verdict on a node's results. */
+export interface Evidence {
+  readonly history: History;
+  readonly schedule: Schedule;
+  /** What the node shows. */
+  readonly shown: Ledger;
+}
+
+export function* wrongSubmissions(evidence: Evidence): Generator<Finding> {
+  const { history, shown } = evidence;
+  for (const each of shown.submissions.values()) {
+    const truth = history.submission(each.id, each.submitter);
+    const node = history.contest.nodeOf.get(each.submitter);
+    if (truth === undefined && node !== undefined && isCheater(history.contest.scenario, node)) continue;
+    if (truth?.team !== each.submitter || truth.problem !== each.problem)
+      yield { promise: "own-work", what: `${each.id.slice(0, 6)} is listed for a team that never sent it` };
+    else yield* undeserved(evidence, truth, each);
+  }
+  const byTeam = Map.groupBy(history.submissions.values(), ({ team }) => team);
+  for (const all of byTeam.values()) {
+    yield* beyondLimits(evidence, all);
+    if (all[0]?.isHonest !== true) continue;
+    for (const truth of all) yield* denied(evidence, truth, all);
+    yield* outOfOrder(evidence, all);
+  }
+}
+
+export function nameOf({ id, node, madeMs }: TrueSubmission): string {
+  return `${id.slice(0, 6)}, which ${node === undefined ? "a guest" : `node ${node}`} sent at ${Math.round(madeMs)} ms,`;
+}
+
+/** The times that the organizer has granted to this submission by hand. */
+function grantedMs(history: History, { id }: TrueSubmission): readonly number[] {
+  return history.decisions.flatMap(({ command, outcome }) =>
+    outcome !== "unsigned" && command.type === "accept-time" && command.submission === id ? command.at - EPOCH_MS : [],
+  );
+}
+
+/** Whether a machine of the organizer's could see all that the contestants' machines did around this time. */
+export function wasWatched({ contact, contest: { scenario } }: History, atMs: number): boolean {
+  const members = nodesFrom(scenario.sages, nodeCount(scenario) - scenario.sages);
+  const marginMs = TOLERANCE_MS + (scenario.timing.deadMs ?? 0);
+  const [fromMs, untilMs] = [Math.max(STARTED_BY_MS, atMs - marginMs), atMs + marginMs];
+  return nodesFrom(0, scenario.sages).every((sage) =>
+    members.every((node) => contact.held(sage, node, fromMs, untilMs)),
+  );
+}
+
+/** Every machine that does not join late is switched on by then. */
+const STARTED_BY_MS = 300;
+
+/** No one, honest or not, may get more than the truth gives. */
+function* undeserved(
+  { history, schedule }: Evidence,
+  truth: TrueSubmission,
+  each: LedgerSubmission,
+): Generator<Finding> {
+  const atMs = each.at - EPOCH_MS;
+  const earliestMs = Math.min(truth.madeMs, ...grantedMs(history, truth)) - TOLERANCE_MS;
+  // No one can tell a council that backdates during an outage from one that was really cut off.
+  const isInOutage = !truth.isHonest && atMs < earliestMs && !wasWatched(history, atMs);
+  if (atMs < earliestMs && !isInOutage)
+    yield { promise: "true-times", what: `${nameOf(truth)} counts from ${atMs} ms` };
+  if (!each.practice && schedule.isSurelyOver(truth.team, Math.min(earliestMs, atMs)))
+    yield { promise: "limits", what: `${nameOf(truth)} counts although the team's time was up` };
+}
+
+/** Checks what an honest team was promised for one of its submissions. */
+function* denied(evidence: Evidence, truth: TrueSubmission, ofTeam: readonly TrueSubmission[]): Generator<Finding> {
+  const { history, schedule, shown } = evidence;
+  const found = shown.submissions.get(truth.id);
+  const { rules, problems } = shown.basis.manifest;
+  const rivals = ofTeam.filter((other) => other !== truth);
+  const allowed = problems.find(({ id }) => id === truth.problem)?.submissionsMax ?? Infinity;
+  const mayExceedLimit = rivals.filter(({ problem }) => problem === truth.problem).length >= allowed;
+  if (found === undefined) {
+    if (isKept(history, truth) && !mayBeRefused(evidence, truth) && !mayExceedLimit)
+      yield { promise: "receipts", what: `${nameOf(truth)} is lost` };
+    return;
+  }
+  const due = dueTime(history, truth);
+  if (due === undefined) return;
+  const startsMs = Math.max(...history.announcedStartsMs);
+  const latestMs = Math.max(due.ms, startsMs) + TOLERANCE_MS + rivals.length * rules.submissionIntervalMs;
+  const atMs = found.at - EPOCH_MS;
+  if (atMs > latestMs) yield { promise: due.promise, what: `${nameOf(truth)} counts only from ${atMs} ms` };
+  if (!found.practice || mayExceedLimit || mayBeRefused(evidence, truth)) return;
+  if (schedule.isSurelyOpen(truth.team, truth.madeMs, latestMs))
+    yield { promise: due.promise, what: `${nameOf(truth)} was in time, and does not count` };
+}
+
+/** Whether a machine that has it is still there. */
+function isKept(history: History, { handovers, receipts }: TrueSubmission): boolean {
+  const { hosts } = history.contest.world;
+  return (
+    handovers.some(({ node, atMs }) => hosts[node]?.status === "up" && !forgets(history, node, atMs)) ||
+    receipts.some(({ node, atMs }) => !isLostWithDisk(history, node, atMs))
+  );
+}
+
+/** The rules refuse a disqualified team, a login that was reset, and a team that has not opened its window. */
+function mayBeRefused({ history, schedule, shown }: Evidence, { team, madeMs }: TrueSubmission): boolean {
+  const bans = history.signed("disqualify").filter(({ command }) => "node" in command && command.node === team);
+  const isBanned = possibleWinners(history, bans).some((ban) => ban?.command.type === "disqualify" && ban.command.out);
+  const isReset = history.decisions.some(
+    ({ command }) => command.type === "teams" && command.teams.some(({ id, login }) => id === team && login),
+  );
+  const hasNoWindow = shown.basis.manifest.windowMs !== undefined && !schedule.isSurelyOpen(team, madeMs, -Infinity);
+  return isBanned || isReset || hasNoWindow;
+}
+
+/**
+ * The time that the team can rely on: when it sent the submission while it could reach the organizer, or else the time
+ * of its receipt. A submission that reached no one has only the time that it claims.
+ */
+function dueTime(history: History, truth: TrueSubmission): { ms: number; promise: Finding["promise"] } | undefined {
+  const seen = truth.handovers.find(({ node, atMs, organizers }) =>
+    organizers.some((each) => history.contact.held(node, each, atMs - TOLERANCE_MS, atMs + TOLERANCE_MS)),
+  );
+  if (seen !== undefined) return { ms: seen.atMs, promise: "true-times" };
+  const receipts = truth.receipts.filter(({ node, atMs }) => !isLostWithDisk(history, node, atMs));
+  if (receipts.length === 0) return undefined;
+  return { ms: Math.max(truth.madeMs, Math.min(...receipts.map(({ atMs }) => atMs))), promise: "outages" };
+}
+
+function* beyondLimits({ history, shown }: Evidence, ofTeam: readonly TrueSubmission[]): Generator<Finding> {
+  const { problems, rules } = shown.basis.manifest;
+  const counted = ofTeam
+    .flatMap(({ id }) => shown.submissions.get(id) ?? [])
+    .filter(({ practice, dismissed }) => !practice && !dismissed)
+    .sort((a, b) => a.at - b.at);
+  const team = `node ${ofTeam[0]?.node ?? "of a guest"}`;
+  for (const { id, submissionsMax } of problems) {
+    const used = counted.filter(({ problem }) => problem === id).length;
+    if (used > (submissionsMax ?? used)) yield { promise: "limits", what: `${team} has ${used} submissions for ${id}` };
+  }
+  if (ofTeam.some((each) => grantedMs(history, each).length > 0)) return;
+  for (const [index, { at }] of counted.entries()) {
+    const gapMs = at - (counted[index - 1]?.at ?? 0);
+    if (gapMs < rules.submissionIntervalMs) yield { promise: "limits", what: `${team} submitted twice in ${gapMs} ms` };
+  }
+}
+
+/** The order decides the penalty, and which submission is the last. */
+function* outOfOrder({ history, shown }: Evidence, ofTeam: readonly TrueSubmission[]): Generator<Finding> {
+  const latest = new Map<string, LedgerSubmission>();
+  for (const truth of ofTeam) {
+    const found = shown.submissions.get(truth.id);
+    if (found === undefined || truth.node === undefined || grantedMs(history, truth).length > 0) continue;
+    const gainMs = (latest.get(truth.problem)?.at ?? 0) - found.at;
+    if (gainMs > clockSpreadMs(history.contest.scenario))
+      yield { promise: "own-work", what: `${nameOf(truth)} counts ${gainMs} ms before the team's previous one` };
+    latest.set(truth.problem, found);
+  }
+}
+
+/** The promise has one condition: a machine of the organizer's runs the programs again. */
+export function* falseVerdicts({ history, shown }: Evidence): Generator<Finding> {
+  const { contest } = history;
+  if (contest.scenario.reruns !== undefined) return;
+  const ruledOn = new Set(
+    history.decisions.flatMap(({ command }) => (command.type === "override" ? command.submission : [])),
+  );
+  for (const each of shown.submissions.values()) {
+    const truth = history.submission(each.id, each.submitter);
+    if (truth === undefined || each.verdict === null || ruledOn.has(each.id)) continue;
+    const verdict = each.override?.verdict ?? openedStatement(contest, each, each.verdict.statement).verdict;
+    // A cheater that hides its source from the organizer has no right to any verdict but a rejection.
+    if (verdict !== truth.verdict && (truth.isHonest || verdict === "AC"))
+      yield { promise: "verdicts", what: `${nameOf(truth)} has ${verdict} instead of ${truth.verdict}` };
+  }
+}
