@@ -29,7 +29,9 @@ export function capabilitiesOf({ machines, judgeProfile }: Scenario, node: numbe
     judgeProfile === undefined
       ? CAPABILITIES
       : { ...CAPABILITIES, judgeProfile: judgeProfile as Capabilities["judgeProfile"] };
-  return slots === undefined ? usual : { ...usual, slots };
+  if (slots === undefined) return usual;
+  // A real node without slots registers no languages either.
+  return { ...usual, slots, languages: slots === 0 ? [] : usual.languages };
 }
 
 /** Sessions that a sage's hash chain serves. */

@@ -44,18 +44,21 @@ export function plotData(inputs: Inputs, plot: Plot, { findings }: Summary): Plo
         return isShown ? pointAt(point, (along && places[study.axes.indexOf(along)]) ?? 0, measure) : [];
       });
       const color = lines === undefined ? index : line;
-      return { name: seriesName(inputs, plot, lines, value, measure), points, isDashed: index > 0, color };
+      const style = { isDashed: isFormula(measure), isDotted: lines !== undefined && index > 0, color };
+      return { name: seriesName(inputs, plot, lines, value, measure), points, ...style };
     }),
   );
   const held = study.axes.filter((axis) => axis !== along && axis !== lines);
   const [first = ""] = plot.y;
+  const measured = measuredIn(plot);
   const axisLabel = [along?.name, KEY_OF.get(plot.x)?.about].filter((part) => part !== undefined).join(": ");
   return {
-    title: titleOf(inputs, first),
+    title: measured.length > 1 ? measured.join(" and ") : titleOf(inputs, measured[0] ?? first),
     xLabel: isScatter ? titleOf(inputs, plot.x) : axisLabel,
     ...(isNumeric ? {} : { categories: (along?.values ?? [""]).map((value) => axisText(inputs, plot.x, value)) }),
     series: series.filter((each) => each.points.length > 0),
     notes: [
+      ...(measured.length > 1 ? measured.map((measure) => `${measure}: ${titleOf(inputs, measure)}.`) : []),
       ...held.map(({ name, values: [value = ""] }) => `Only ${name} ${axisText(inputs, name, value)} is shown.`),
       ...fixedNotes(inputs),
       ...notesOf(shown),
@@ -85,11 +88,15 @@ function titleOf({ extension }: Inputs, measure: string): string {
   return about.charAt(0).toUpperCase() + about.slice(1);
 }
 
-/** The title already names the first measure. */
+function measuredIn(plot: Plot): readonly string[] {
+  return plot.y.filter((measure) => !isFormula(measure));
+}
+
+/** If only one measure is simulated, the title already names it. */
 function seriesName(inputs: Inputs, plot: Plot, lines: Axis | undefined, value: Value | null, measure: string): string {
   const setting = lines === undefined || value === null ? "" : axisText(inputs, lines.name, value);
   const line = lines === undefined || lines.name === "arm" ? setting : `${lines.name} ${setting}`;
-  if (measure === plot.y[0]) return line === "" && plot.y.length > 1 ? measure : line;
+  if (measure === plot.y[0] && measuredIn(plot).length <= 1) return line === "" && plot.y.length > 1 ? measure : line;
   const other = measure.endsWith(".formula") ? "formula" : measure;
   return line === "" ? other : `${line}: ${other}`;
 }

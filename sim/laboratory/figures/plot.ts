@@ -22,6 +22,8 @@ export interface Series {
   readonly points: readonly PlotPoint[];
   /** For a formula or another reference line. */
   readonly isDashed?: boolean;
+  /** For a second measure in the colour of the first. Unlike a reference line, it has its intervals. */
+  readonly isDotted?: boolean;
   /** The index of its colour and marker, which related series share. The default is the series' own index. */
   readonly color?: number;
 }
@@ -136,7 +138,7 @@ function most(values: readonly number[]): number {
 }
 
 function seriesSvg(
-  { name, points, isDashed, color: own }: Series,
+  { name, points, isDashed, isDotted, color: own }: Series,
   index: number,
   data: PlotData,
   x: Scale,
@@ -152,7 +154,7 @@ function seriesSvg(
     Number.isFinite(value) ? Math.min(bottom, Math.max(top, y.place(value))) : value > 0 ? top : bottom;
   const places = points.map((point) => ({ point, left: x.place(point.x) + shift, top: clipped(point.y) }));
   const line = places.map((place, at_) => `${at_ === 0 ? "M" : "L"}${at(place.left)} ${at(place.top)}`).join("");
-  const dash = isDashed === true ? ' stroke-dasharray="6 4"' : "";
+  const dash = dashOf(isDashed, isDotted);
   const markers = places.map(({ point, left, top: center }) => {
     const { y: mean, low, high } = point;
     const label = `${name === "" ? "" : `${name}: `}${point.isLowerBound === true ? "≥ " : ""}${data.writeY(mean)} [${bound(data, low)}, ${bound(data, high)}]`;
@@ -166,6 +168,11 @@ function seriesSvg(
     return `<g>${bar}${barAcross(point, center, x)}${marker(shape, left, center, isDashed === true)}${beside}<title>${escaped(label)}</title></g>`;
   });
   return `<g stroke="${color}" fill="${color}" stroke-width="1.8"><path d="${line}" fill="none"${dash}/>${markers.join("")}</g>`;
+}
+
+function dashOf(isDashed = false, isDotted = false): string {
+  if (isDashed) return ' stroke-dasharray="6 4"';
+  return isDotted ? ' stroke-dasharray="2 2"' : "";
 }
 
 function barAcross({ across }: PlotPoint, top: number, x: Scale): string {
@@ -193,12 +200,12 @@ function columnsOf(series: readonly Series[]): number {
   return series.some((each) => each.name.length > NAME_CHARACTERS_MAX) ? 1 : 2;
 }
 
-function legendSvg({ name, isDashed, color: own }: Series, index: number, columns: number): string {
+function legendSvg({ name, isDashed, isDotted, color: own }: Series, index: number, columns: number): string {
   const left = LEFT + (index % columns) * ((WIDTH - LEFT - RIGHT) / 2);
   const top = HEIGHT + 12 + Math.floor(index / columns) * LEGEND_LINE;
   const shape = own ?? index;
   const color = COLORS[shape % COLORS.length] ?? "";
-  const dash = isDashed === true ? ' stroke-dasharray="6 4"' : "";
+  const dash = dashOf(isDashed, isDotted);
   return `<g stroke="${color}" fill="${color}" stroke-width="1.8"><path d="M${at(left)} ${top}h24"${dash}/>${marker(shape, left + 12, top, isDashed === true)}</g>${text(left + 32, top + 4, name)}`;
 }
 

@@ -1,12 +1,12 @@
 /** Theoretical values for a point, to compare with its runs. They are NaN where there is no formula. */
 import { splitVote, wrongMajority } from "../../index.ts";
-import { clusterSizesOf, designOf, type Point } from "../scenario/index.ts";
+import { clusterSizesOf, designOf, judgesOf, type Point } from "../scenario/index.ts";
 import { meanOf } from "./gauge.ts";
 import { number } from "./scenario.ts";
 
 /** @param dishonest how many evaluators judge otherwise than honest ones */
 export function formulas(point: Point, dishonest: number): Readonly<Record<string, number>> {
-  const members = number(point, "nodes") + number(point, "jurors");
+  const members = judgesOf(point);
   const sizes = clusterSizesOf(point);
   const overClusters = (ofSize: (size: number) => number): number => meanOf(sizes.map(ofSize));
   const badClusters = { "badClusters.formula": overClusters((size) => wrongMajority(members, dishonest, size)) };
@@ -22,7 +22,7 @@ export function formulas(point: Point, dishonest: number): Readonly<Record<strin
     ...badClusters,
     "lostRounds.formula": fitsRaftModel(point) ? overClusters(splitVotes) : Number.NaN,
     "electionTime.formula": fitsRaftModel(point) ? overClusters(medianMs) : Number.NaN,
-    "verdictLatency.formula": timeInQueueingSystem(point, sizes.length),
+    "verdictLatency.formula": timeInQueueingSystem(point, sizes),
     "freeRides.formula":
       number(point, "guessing") > 0 && point["problems"] === "one" ? number(point, "accepted") : Number.NaN,
   };
@@ -38,8 +38,14 @@ function fitsRaftModel(point: Point): boolean {
 /**
  * Treats each cluster as one server. Random assignment makes it an M/M/1 queue. With two choices among very many
  * servers, the share of queues with at least i tasks is load^(2^i − 1), which is the supermarket model.
+ *
+ * That holds only if every member runs every task. By default the smallest majority does, and its members differ from
+ * task to task. A verdict then waits for the slowest of several different queues, for which there is no formula.
  */
-function timeInQueueingSystem(point: Point, servers: number): number {
+function timeInQueueingSystem(point: Point, sizes: readonly number[]): number {
+  const servers = sizes.length;
+  if (sizes.some((size) => number(point, "redundancy") < size)) return Number.NaN;
+  if (number(point, "strongMachines") > 0 && point["strongSlots"] !== 1) return Number.NaN;
   const serviceMs = number(point, "evaluation");
   const load = (number(point, "submissions") * serviceMs) / 1000 / servers;
   const isMarkov = point["arrivals"] === "random" && point["evaluationTimes"] === "exponential";

@@ -12,7 +12,7 @@ import {
   Randomness,
   type Scenario,
 } from "../../index.ts";
-import { type Point, roleCountsOf } from "../scenario/index.ts";
+import { designOf, nodesWith, type Point, roleCountsOf } from "../scenario/index.ts";
 import type { LatencyMatrix } from "../worlds/index.ts";
 import type { Watched } from "./gauge.ts";
 import { problemSetWorkload, SOLVED_SHARES } from "./problem-set.ts";
@@ -44,13 +44,25 @@ export function isSageAtRisk(point: Point): boolean {
   return keys.some((key) => number(point, key) > 0) || point["wrongSageClock"] === true;
 }
 
-/** Each role's nodes. All shares come from one ordering, so a larger share only adds nodes. */
-export function castOf(point: Point, seed: number, roles: readonly string[]): ReadonlyMap<string, readonly number[]> {
+/** All shares come from one ordering of the contestants' nodes, so a larger share only adds nodes. */
+function orderOf(point: Point, seed: number): readonly number[] {
   const [sages, nodes] = [organizerMachines(point), number(point, "nodes")];
-  const order = new Randomness(seed)
+  return new Randomness(seed)
     .stream(-1, "laboratory/cast")
     .shuffle(Array.from({ length: nodes }, (_, index) => sages + index));
-  const unassigned = [...order];
+}
+
+/** The nodes whose slots differ from `slots`. They come from the end of the ordering, where roles arrive last. */
+function ownSlotsOf(point: Point, seed: number): ReadonlyMap<number, number> {
+  if (designOf(point) !== "dikast") return new Map();
+  const [riders, strong] = [nodesWith(point, "freeRiders"), nodesWith(point, "strongMachines")];
+  const nodes = orderOf(point, seed).toReversed().slice(0, riders + strong);
+  return new Map(nodes.map((node, place) => [node, place < riders ? 0 : number(point, "strongSlots")]));
+}
+
+/** Each role's nodes. */
+export function castOf(point: Point, seed: number, roles: readonly string[]): ReadonlyMap<string, readonly number[]> {
+  const unassigned = [...orderOf(point, seed)];
   const counts = [...roleCountsOf(point, roles)].filter(([, count]) => count > 0);
   return new Map(counts.map(([role, count]) => [role, unassigned.splice(0, count)]));
 }
@@ -120,8 +132,9 @@ function clockLeadMs(point: Point, endMs: number): number {
 function machinesOf(point: Point, seed: number): NonNullable<Scenario["machines"]> {
   const traits = new Randomness(seed);
   const length = organizerMachines(point) + number(point, "nodes") + number(point, "jurors");
+  const ownSlots = ownSlotsOf(point, seed);
   return Array.from({ length }, (_, node) => ({
-    slots: number(point, "slots"),
+    slots: ownSlots.get(node) ?? number(point, "slots"),
     speed: 1 + 2 * number(point, "speedSpread") * (traits.stream(node, "speed").fraction() - 0.5),
   }));
 }

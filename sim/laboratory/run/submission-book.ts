@@ -65,7 +65,8 @@ export class SubmissionBook {
     const { contest, fromMs, toMs } = this.#watched;
     const unsent = shareOf(records, (record) => this.#postponed.has(record));
     for (const record of records.splice(0)) if (!this.#postponed.has(record)) records.push(record);
-    const waits = records.map(({ madeMs, verdictMs }) => ({
+    const waits = records.map(({ madeMs, verdictMs, submitter }) => ({
+      isRider: contest.scenario.machines?.[submitter]?.slots === 0,
       ms: (verdictMs ?? contest.world.now / 1000) - madeMs,
       isCutOff: verdictMs === undefined,
     }));
@@ -86,6 +87,8 @@ export class SubmissionBook {
       withheld: shareOfJudged(records, (record) => withheld.includes(record)),
       cheatsAccepted: shareOfJudged(cheats, ({ verdict }) => verdict === "AC"),
       ...spreadOf("verdictLatency", waits),
+      ...spreadOf("riderLatency", waits.filter(({ isRider }) => isRider)),
+      ...spreadOf("giverLatency", waits.filter(({ isRider }) => !isRider)),
     };
   }
 }

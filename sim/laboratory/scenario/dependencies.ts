@@ -34,6 +34,7 @@ const DEPENDENCIES: readonly Dependency[] = [
     ignoredWith(["downShape"], "downTimes", distribution),
   ]),
   { keys: ["latency", "regionLatency"], when: "with a matrix", isIgnored: (point) => point["matrix"] !== "none" },
+  needs(["strongSlots"], "strongMachines"),
   needs(["unit"], "matrix"),
   needs(["slowdown"], "messageCost"),
   needs(["cheatersWait"], "cheating", "conspiring"),
@@ -50,6 +51,9 @@ const DEPENDENCIES: readonly Dependency[] = [
 
 /** The baselines run none of dikast's code, so they have no clocks, disks, clusters or messages with a size. */
 const ONLY_IN_DIKAST: ReadonlySet<string> = new Set([
+  "freeRiders",
+  "strongMachines",
+  "strongSlots",
   "uplink",
   "messageCost",
   "slowdown",

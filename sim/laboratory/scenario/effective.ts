@@ -10,9 +10,22 @@ export function designOf(point: Point): Design {
   return point["clusterSize"] === 1 ? "single" : "dikast";
 }
 
+/** The nodes that can be drawn into a cluster. Free riders have no slots, and are in none. */
+export function judgesOf(point: Point): number {
+  const riders = designOf(point) === "dikast" ? nodesWith(point, "freeRiders") : 0;
+  return Number(point["nodes"]) + Number(point["jurors"]) - riders;
+}
+
+/** The number of contestants' nodes that a share stands for. */
+export function nodesWith(point: Point, key: "freeRiders" | "strongMachines"): number {
+  const riders = Math.round(Number(point["freeRiders"] ?? 0) * Number(point["nodes"]));
+  if (key === "freeRiders") return riders;
+  return Math.min(Number(point["nodes"]) - riders, Math.round(Number(point[key] ?? 0) * Number(point["nodes"])));
+}
+
 /** The size of each cluster while every node is present. */
 export function clusterSizesOf(point: Point): readonly number[] {
-  const members = Number(point["nodes"]) + Number(point["jurors"]);
+  const members = judgesOf(point);
   if (designOf(point) === "single") return Array.from({ length: members }, () => 1);
   return clusterSizes(members, Number(point["clusterSize"]));
 }
@@ -77,6 +90,10 @@ export function effectiveOf(point: Point, key: string, roles: readonly string[])
     case "partitionShare":
     case "wrongClocks":
       return { values: [Math.round(requested * nodes) / nodes], reason: WHOLE_NODES };
+    case "freeRiders":
+      return { values: [nodesWith(point, key) / nodes], reason: WHOLE_NODES };
+    case "strongMachines":
+      return { values: [nodesWith(point, key) / nodes], reason: `${WHOLE_NODES}, and free riders are not strong` };
     case "mapLead":
       return {
         values: [Math.min(requested, Number(point["sessionLength"]) / 4)],

@@ -1,6 +1,6 @@
 /** Scenario files: their keys, their meaning, and their validation. */
 export { Deviations } from "./deviations.ts";
-export { clusterSizesOf, designOf, roleCountsOf, rolesWith } from "./effective.ts";
+export { clusterSizesOf, designOf, judgesOf, nodesWith, roleCountsOf, rolesWith } from "./effective.ts";
 export { type Measure, MEASURE_OF, MEASURES } from "./measures.ts";
 export { type OwnNames, type Reading, readStudy, SEEDS_MAX } from "./reader.ts";
 export {

@@ -34,6 +34,8 @@ export const MEASURES: readonly Measure[] = [
   { name: "wrongRanks", unit: "share", about: "teams whose last rank differs from their rank without any cheating" },
   { name: "withheld", unit: "share", about: "verdicts that stay wrong because no sage gets their source" },
   ...spread("verdictLatency", "from submitting to the verdict at the submitter"),
+  ...spread("riderLatency", "verdictLatency of free riders"),
+  ...spread("giverLatency", "verdictLatency of the nodes that judge"),
   { name: "pending", unit: "number", about: "submissions in the log without a verdict, mean over time" },
   { name: "evaluations", unit: "number", about: "runs for each submission, including queued ones and reruns" },
   { name: "trustedShare", unit: "share", about: "submissions that a sage ran, including those that it ran again" },
@@ -68,7 +70,7 @@ export const MEASURES: readonly Measure[] = [
   {
     name: "verdictLatency.formula",
     unit: "duration",
-    about: "verdictLatency.mean by queueing theory (scheduling random or two-choices, exponential evaluationTimes)",
+    about: "verdictLatency.mean of M/M/1 queues (full redundancy, random or two-choices, exponential evaluationTimes)",
   },
   { name: "messages", unit: "rate", about: "messages that a node sends, mean of all" },
   { name: "traffic", unit: "bandwidth", about: "what a node sends, mean of all" },

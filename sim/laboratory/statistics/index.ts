@@ -39,7 +39,7 @@ export function studentT(freedom: number): number {
 }
 
 /**
- * The mean with Student's interval, whose side towards a long tail is extended by Hall's transformation. Returns
+ * The mean with Student's interval, whose side towards a long tail is extended if there are enough seeds. Returns
  * undefined for no seeds, and an interval without bounds for one.
  * @param range `true` stands for a share. A bound that some value exceeds, as a processor's load can, is ignored.
  */
@@ -55,21 +55,26 @@ export function estimate(values: readonly number[], range: Range | boolean = ANY
   const mean = values.reduce((sum, value) => sum + value, 0) / seeds;
   const sumOfPowers = (power: number): number => values.reduce((sum, value) => sum + (value - mean) ** power, 0);
   const deviation = Math.sqrt(sumOfPowers(2) / (seeds - 1));
-  const skew = seeds === 2 ? 0 : (seeds * sumOfPowers(3)) / ((seeds - 1) * (seeds - 2) * deviation ** 3);
+  const skew = seeds < SEEDS_MIN ? 0 : (seeds * sumOfPowers(3)) / ((seeds - 1) * (seeds - 2) * deviation ** 3);
   const [t, error] = [studentT(seeds - 1), deviation / Math.sqrt(seeds)];
+  const towardsTail = Math.max(t, skewedQuantile(t, -Math.abs(skew), seeds));
   return {
     mean,
-    low: Math.max(min, mean - error * Math.max(t, skewedQuantile(t, skew, seeds))),
-    high: Math.min(max, mean + error * Math.max(t, -skewedQuantile(-t, skew, seeds))),
+    low: Math.max(min, mean - error * (skew < 0 ? towardsTail : t)),
+    high: Math.min(max, mean + error * (skew > 0 ? towardsTail : t)),
     seeds,
     ...(seeds < Math.max(SEEDS_MIN, SEEDS_PER_SKEW * skew ** 2) && { hasFewSeeds: true }),
   };
 }
 
-/** Inverts Hall's cubic t + at² + a²t³/3 + a/2, which removes the skew from the t statistic. */
+/**
+ * The Cornish-Fisher expansion of the t statistic's quantile, to the second order in the skew. It is a polynomial, so
+ * a small change in one seed's value moves the interval only a little. Inverting Hall's cubic would not ensure that.
+ */
 function skewedQuantile(quantile: number, skew: number, seeds: number): number {
   const a = skew / (3 * Math.sqrt(seeds));
-  return Math.abs(a) < 1e-9 ? quantile : (Math.cbrt(1 + 3 * a * (quantile - a / 2)) - 1) / a;
+  const shifted = quantile - a / 2;
+  return shifted - a * shifted ** 2 + (5 / 3) * a ** 2 * shifted ** 3;
 }
 
 function ofEqualValues(mean: number, seeds: number, [min, max]: Range): Estimate {

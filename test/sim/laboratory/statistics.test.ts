@@ -30,6 +30,16 @@ describe("laboratory: statistics", () => {
     assert.ok(bySubmission / STUDIES < 0.5, `${bySubmission / STUDIES}`);
   });
 
+  it("five seeds that all show a gain: the interval is Student's, and excludes zero", () => {
+    const { mean, low, high } = estimate([2.2, 13, 18.4, 19.9, 21.5]);
+    assert.ok(low > 5 && Math.abs(mean - low - (high - mean)) < 1e-9, `${low} ${high}`);
+  });
+
+  it("one value moves a little: the interval moves a little, whatever the skew", () => {
+    const lowWith = (value) => estimate([value, 11, 12, 13, 14, 15, 16, 17, 18, 19]).low;
+    for (let value = -20; value < 10; value += 0.05) assert.ok(Math.abs(lowWith(value) - lowWith(value + 0.05)) < 0.06);
+  });
+
   it("never seen: zero, and how much may have been missed", () => {
     const { mean = 1, high = 0 } = estimate([0, 0, 0, 0, 0, 0, 0, 0, 0, 0], true) ?? {};
     assert.equal(mean, 0);

@@ -73,6 +73,29 @@ protocol: { heartbeat: 75 ms, suspect: 150 ms, electionSpreadMin: 5 ms, election
 });
 
 describe("laboratory: queueing theory", () => {
+  it("only a majority of each cluster runs a submission: there is no formula", () => {
+    const study = (redundancy) => `
+contest: { nodes: 6, scheduling: random, redundancy: ${redundancy} }
+time: { warmUp: 3 s, duration: 1 s }
+work: { submissions: 1.4/s, evaluation: 1 s, evaluationTimes: exponential }`;
+    const found = ["none", 2, 3].map((each) => Math.round(runs(study(each), 1)[0]["verdictLatency.formula"]));
+    assert.deepEqual(found, [Number.NaN, Number.NaN, 3333]);
+  });
+
+  it("free riders under load: they are in no cluster, and wait longer than those who judge", () => {
+    const found = runs(
+      `
+contest: { nodes: 10, clusterSize: 3, reruns: none }
+time: { warmUp: 15 s, duration: 30 s, patience: 2 min }
+work: { submissions: 2/s, evaluation: 2 s }
+machines: { freeRiders: 40 % }`,
+      2,
+    );
+    assert.equal(meanOf(found, "clusterMembers"), 3);
+    assert.equal(meanOf(found, "unjudged"), 0);
+    assert.ok(meanOf(found, "riderLatency.mean") > meanOf(found, "giverLatency.mean"));
+  });
+
   for (const [scheduling, theoryMs] of [
     ["random", 2000],
     ["two-choices", 1266],
