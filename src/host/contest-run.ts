@@ -16,6 +16,7 @@ import {
 } from "../node/config/index.ts";
 import { fastSigner, keepSpareKey } from "../node/identity/index.ts";
 import type { MdnsResponder } from "../node/nearby/index.ts";
+import type { SharedPorts } from "../node/network/index.ts";
 import type { OrganizedContest } from "../node/organizer/index.ts";
 import { isolationCheck } from "../node/readiness/index.ts";
 import { type Log, openLog, openSandbox, type RunningNode, startNode } from "../node/runtime/index.ts";
@@ -96,6 +97,7 @@ export interface Shared {
   /** The data directory, which holds the key. */
   readonly root: string;
   readonly sandboxes: SharedSandboxes;
+  readonly ports?: SharedPorts;
   readonly meter?: ResourceMeter;
   readonly guestServers: () => Promise<GuestServers>;
   /** Returns the address of the contest's page with the browser's token, or null if no page is served. */
@@ -260,7 +262,17 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   if (run.isEnding) return;
   if (!parts.isKept) await guardIfDeleted(root, prepared.contest, store);
   const onFatal = (error: unknown): void => end(error instanceof Error ? error : new Error(String(error)));
-  const node = await startNode({ ...prepared, settings, secretKey, store, logger, sandbox, isReadOnly, onFatal });
+  const node = await startNode({
+    ...prepared,
+    settings,
+    secretKey,
+    store,
+    logger,
+    sandbox,
+    isReadOnly,
+    onFatal,
+    ports: shared.ports,
+  });
   parts.node = node;
   const { follow, forget } = keepNotices(node);
   let page: string | null = null;

@@ -1,10 +1,11 @@
-/** The one process of a data directory. It runs any number of contests, behind one page and one address for guests. */
+/** The one process of a data directory. It runs any number of contests, which share its page and its ports. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { mkdir, rm, rmdir } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
 import { InvariantError } from "../../protocol/model/index.ts";
 import { hasLeft, isFinished, type Settings } from "../node/config/index.ts";
+import { SharedPorts } from "../node/network/index.ts";
 import { type Lock, LockError, lockDirectory } from "../node/store/index.ts";
 import type { GuestServers } from "../servers/guests/index.ts";
 import { type ContestPlan, ContestRun, type Shared } from "./contest-run.ts";
@@ -71,6 +72,7 @@ export class Host {
       hurried: options.hurried,
       meter: new ResourceMeter(options.root),
       sandboxes: new SharedSandboxes(),
+      ports: new SharedPorts((name) => this.opener.onUnknownConnection(name)),
       guestServers: async () => await (this.#guestServers ??= this.#openGuestServers()),
       showPage: async (run) => {
         if (run.plan.settings.web !== "off") return await (await this.pages()).show(run);

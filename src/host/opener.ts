@@ -10,6 +10,7 @@ import {
   type Settings,
   stageOf,
 } from "../node/config/index.ts";
+import { connectionNameOf } from "../node/network/index.ts";
 import type { StoredContests } from "../servers/guests/index.ts";
 import type { ContestPlan, ContestRun } from "./contest-run.ts";
 import { onFreePorts, storedPlan, whileReading } from "./reading.ts";
@@ -39,6 +40,8 @@ const NO_ACCESS = { guests: "off", guestsUrl: "", internet: "off", juryPort: 0, 
 export class Opener {
   /** The folders of the contests that no one has stopped on purpose, so that any request opens them again. */
   readonly closedAsUnused = new Set<string>();
+  /** The same folders, by the name of their contests' connections. */
+  readonly #closedByName = new Map<string, string>();
   readonly #host: OpeningHost;
   readonly #opening = new Map<string, Promise<ContestRun>>();
   readonly #summarizing = new Map<string, Promise<void>>();
@@ -96,7 +99,18 @@ export class Opener {
 
   closeUnused(run: ContestRun): void {
     this.closedAsUnused.add(run.directory);
+    if (run.node?.organized !== undefined) this.#closedByName.set(connectionNameOf(run.node.contest), run.directory);
     run.end("no one has used it for a while");
+  }
+
+  /** A contestant has come back to practise, and dialled the port that the contest shared. */
+  onUnknownConnection(name: string): void {
+    const directory = this.#closedByName.get(name);
+    if (directory === undefined) return;
+    this.#closedByName.delete(name);
+    const known = this.contests().find((each) => each.directory === directory);
+    if (known !== undefined && this.closedAsUnused.has(directory) && !hasLeft(directory))
+      this.open(known, true).catch(this.#host.options.onFailure);
   }
 
   /** Takes a contest offline, even while it starts. */
@@ -204,7 +218,7 @@ export class Opener {
     }
     try {
       const plan = await storedPlan(known, { ...settings, api: isKept ? given.api : "off" }, false);
-      // Its port may belong to a later contest by now. Guests can do without it, but not with a read-only contest.
+      // Its port may belong to another program by now. Guests can do without it, but not with a read-only contest.
       return await this.start({ ...plan, isForGuests }).catch(
         async () => await this.start({ ...onFreePorts(plan), isForGuests }),
       );

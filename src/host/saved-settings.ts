@@ -116,7 +116,7 @@ export function withFreePorts(addresses: readonly string[]): readonly string[] {
   return addresses.map((address) => address.replace(/\/tcp\/\d+/, "/tcp/0"));
 }
 
-/** The settings for one more contest in a process: without the ports that only one contest can have. */
+/** The settings for one more contest in a process: without the ports that would move it from its own. */
 export function besideOthers(settings: Settings): Settings {
   const anyPort = withFreePorts(settings.listen);
   const listen = isDeepStrictEqual(anyPort, SETTINGS.listen.fallback) ? SETTINGS.listen.fallback : anyPort;

@@ -22,6 +22,8 @@ import type { RunningNode } from "../../../src/node/runtime/index.ts";
 import { formatWarning, readContest, type Warning } from "../../../problems/packages/index.ts";
 import { commandLine } from "../../../system/platform/index.ts";
 import type { ContestPlan, DaemonContext, Prepared, Served } from "../../../src/host/contest-run.ts";
+import { commonPort } from "../../../src/host/common-port.ts";
+import { optionsFor } from "../../../src/host/saved-settings.ts";
 import type { Follow } from "../../../src/host/follow.ts";
 import { noticeLine } from "../../support/notices.ts";
 import { NodeNames } from "../../support/console/names.ts";
@@ -62,11 +64,17 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
   const joined = options.join === undefined ? undefined : openInvite(options.join);
   const choice = { contest: options.contest, joined, isNew: options.new === true };
   const { directory, source } = await sageFolder(rootOf(given.dataDirectory), choice);
+  const isNew = joined === undefined && membershipIn(directory) === undefined;
+  const common = isNew ? await commonPort({ ...given, dataDirectory: directory }) : undefined;
   let served: OrganizedContest | undefined;
   return {
-    settings: { ...given, dataDirectory: directory },
+    settings: { ...given, ...common?.settings, dataDirectory: directory },
     prepare: async (context) => {
       served = await loadOrganized(directory);
+      if (common !== undefined && !json) {
+        const words = commandLine(optionsFor(common.settings));
+        printNote(`sharing the port of ${printable(common.name)}: ${words} (--port gives a contest its own)\n`);
+      }
       return {
         ...(await prepare(context, options, joined, served)),
         source: source ?? membershipIn(directory)?.source ?? null,

@@ -1,19 +1,18 @@
 /** Lets a contest that was restored from a backup continue on this machine. */
 import { rm } from "node:fs/promises";
-import { createServer } from "node:net";
 import path from "node:path";
 import { forgottenRecord } from "../../../protocol/model/forgotten.ts";
-import { decodeBody, hashOf, type SignedMessage, STORED } from "../../../protocol/model/index.ts";
+import { type ContestId, decodeBody, hashOf, type SignedMessage, STORED } from "../../../protocol/model/index.ts";
 import { publicIdOf } from "../../../protocol/model/secrecy.ts";
 import { isFinished, type KnownContest, rootOf, SETTINGS } from "../../node/config/index.ts";
 import { fetchEscrow } from "../../node/escrow/index.ts";
-import { endpointOf } from "../../node/network/index.ts";
 import { loadOrganized, type OrganizedContest } from "../../node/organizer/index.ts";
 import { rememberedPeers } from "../../node/runtime/index.ts";
 import { askAround } from "../../node/sages/index.ts";
 import { section, type Store } from "../../node/store/index.ts";
 import { keyOf } from "../key.ts";
 import { isRestored, READ_ONLY_FILE } from "../restored.ts";
+import { canListen } from "../common-port.ts";
 import { forgetListen, savedSettings, withFreePorts } from "../saved-settings.ts";
 import { appoint, type NewMachine, newMachine, seatsIn, withStore } from "./appoint.ts";
 
@@ -60,7 +59,7 @@ async function succeed(directory: string, organized: OrganizedContest, store: St
   const read = async (key: string): Promise<Uint8Array> =>
     (await section(store, "machine/").read({ from: key, to: `${key}\0` }))[0]?.value ?? new Uint8Array();
   const stored = decodeBody("authorities", await read(STORED.seats))?.messages ?? [];
-  const newer = isFinished(directory) ? [] : await chainAtPeers(machine, store);
+  const newer = isFinished(directory) ? [] : await chainAtPeers(organized.contest, machine, store);
   const seats = seatsIn(organized.manifest, [...stored, ...(organized.authorities ?? []), ...newer]);
   const certificate = decodeBody("roster", await read(STORED.roster));
   const seatKey = await keyOf(rootOf(directory));
@@ -71,10 +70,16 @@ async function succeed(directory: string, organized: OrganizedContest, store: St
 }
 
 /** The seat may have changed hands since the backup, and the new claim has to outrank that. */
-async function chainAtPeers({ secretKey }: NewMachine, store: Store): Promise<readonly SignedMessage[]> {
+async function chainAtPeers(
+  contest: ContestId,
+  { secretKey }: NewMachine,
+  store: Store,
+): Promise<readonly SignedMessage[]> {
   const peers = (await rememberedPeers(store)).slice(0, ASKED_PEERS_MAX);
   if (peers.length === 0) return [];
-  return (await askAround({ secretKey, peers, signal: AbortSignal.timeout(ASKING_MS) }, fetchEscrow))?.chain ?? [];
+  return (
+    (await askAround({ contest, secretKey, peers, signal: AbortSignal.timeout(ASKING_MS) }, fetchEscrow))?.chain ?? []
+  );
 }
 
 /** The old port is kept if possible, because routers and firewalls know it, and the nodes keep trying it. */
@@ -82,13 +87,4 @@ async function usableHere(listen: readonly string[]): Promise<readonly string[]>
   for (const candidate of [listen, withFreePorts(listen)])
     if ((await Promise.all(candidate.map(canListen))).every(Boolean)) return candidate;
   return SETTINGS.listen.fallback;
-}
-
-async function canListen(address: string): Promise<boolean> {
-  const { host, port = 0 } = endpointOf(address) ?? {};
-  const server = createServer();
-  return await new Promise((resolve) => {
-    server.once("error", () => resolve(false));
-    server.listen(port, host, () => server.close(() => resolve(true)));
-  });
 }

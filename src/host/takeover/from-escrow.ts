@@ -77,7 +77,7 @@ export async function becomeStandby(invite: Invite, proof: string, settings: Set
   const machine = await newMachine(settings);
   const signal = AbortSignal.timeout(canResume ? RESTART_WAIT_MS : INVITE_WAIT_MS);
   const found = await askAround(
-    { secretKey: machine.secretKey, peers: invite.sages, signal },
+    { contest: invite.contest, secretKey: machine.secretKey, peers: invite.sages, signal },
     async (connection, peer) => {
       const secret = await requestRecoverySecret(connection, proof);
       return secret === null ? "refused" : secret && (await escrowAt(connection, peer, secret));

@@ -38,9 +38,11 @@ function decrypt(pieces: Pieces, nonce: Uint8Array, associated: Uint8Array, key:
   return new Uint8Array(plain.buffer, plain.byteOffset, plain.length);
 }
 
-export function fastNoise(): ReturnType<typeof noise> {
+/** A `name` replaces `/noise` in the negotiation. It is also the prologue, so both ends must mean the same one. */
+export function fastNoise(name?: string): ReturnType<typeof noise> {
   return (components) => {
-    const encrypter = noise()(components);
+    const encrypter = noise(name === undefined ? {} : { prologueBytes: Buffer.from(name) })(components);
+    if (name !== undefined) Object.assign(encrypter, { protocol: name });
     // The option `crypto` would replace the native key exchange too, which the package does not export.
     Object.assign((encrypter as unknown as { readonly crypto: object }).crypto, { encrypt, decrypt });
     return encrypter;

@@ -20,9 +20,12 @@ import {
   INBOUND_CONNECTIONS_PER_SECOND_MAX,
   STREAM_WRITE_BUFFER_BYTES_MAX,
 } from "./limits.ts";
+import type { ContestId } from "../../../protocol/model/index.ts";
+import { connectionNameOf } from "./connection-name.ts";
 import { fastNoise } from "./encryption.ts";
 import { thriftyYamux } from "./muxer.ts";
 import { NetworkError } from "./network.ts";
+import { type PortSharing, type PortUser, SharedPorts } from "./shared-ports.ts";
 import { racingTcp } from "./tcp-transport.ts";
 import { deniedPortAdvice } from "../../../system/platform/index.ts";
 
@@ -48,6 +51,8 @@ export interface HostOptions {
   readonly announced?: () => readonly string[];
   /** The one gossip topic of the contest. */
   readonly topic: string;
+  /** The default is a host with ports of its own, whose connections name no contest. */
+  readonly sharing?: PortSharing;
   readonly connectionsMax?: number;
   /** Whether to refuse all connections with a peer. */
   readonly isBlocked?: (peer: PeerId) => boolean;
@@ -57,14 +62,25 @@ export function messageIdOf(data: Uint8Array): Uint8Array {
   return new Uint8Array(hash("sha256", data, "buffer"));
 }
 
+/** For a host whose connections belong to the contest. */
+export function sharingOf(
+  contest: ContestId,
+  ports = new SharedPorts(),
+  user: Omit<PortUser, "name"> = {},
+): PortSharing {
+  return { ports, user: { ...user, name: connectionNameOf(contest) } };
+}
+
 export async function createHost(options: HostOptions): Promise<Host> {
   const { announced = () => [], isBlocked = () => false } = options;
+  const { sharing = { ports: new SharedPorts(), user: { name: undefined } } } = options;
+  const { name } = sharing.user;
   return await createLibp2p<HostServices>({
     start: false,
     privateKey: options.privateKey,
     addresses: { listen: [...options.listen], announceFilter: () => announced().map((each) => multiaddr(each)) },
-    transports: [racingTcp()],
-    connectionEncrypters: [fastNoise()],
+    transports: [racingTcp(sharing)],
+    connectionEncrypters: name === undefined ? [fastNoise()] : [fastNoise(name), fastNoise()],
     streamMuxers: [thriftyYamux()],
     connectionGater: { denyInboundEncryptedConnection: isBlocked, denyOutboundEncryptedConnection: isBlocked },
     connectionManager: {

@@ -9,6 +9,9 @@
  * ```
  */
 export { endpointOf, entryPoints, hostAddress, isPublic, isPublicUrl, scopeOf, withoutPeer } from "./addresses.ts";
+export { connectionNameOf } from "./connection-name.ts";
+export { sharingOf } from "./host.ts";
+export { SharedPorts } from "./shared-ports.ts";
 export type { Connectivity } from "./connectivity.ts";
 export { createLibp2pNetwork, Libp2pNetwork, type Libp2pNetworkOptions } from "./libp2p-network.ts";
 export {

@@ -5,10 +5,11 @@ import type { ContestId, Hash, NodeId, SignedMessage } from "../../../protocol/m
 import { invariant, parseNodeId } from "../../../protocol/model/index.ts";
 import { AddressBook } from "./address-book.ts";
 import type { Connectivity } from "./connectivity.ts";
+import { connectionNameOf } from "./connection-name.ts";
 import { DirectMessages } from "./direct-messages.ts";
 import { Dht } from "./dht.ts";
 import { Gossip } from "./gossip.ts";
-import { createHost, type Host, startHost } from "./host.ts";
+import { createHost, type Host, sharingOf, startHost } from "./host.ts";
 import {
   ADDRESSES_PER_PEER_MAX,
   ASK_AGAIN_MS,
@@ -24,6 +25,8 @@ import { nodeIdOf } from "./peer-ids.ts";
 import { PeerManager } from "./peer-manager.ts";
 import { libp2pPrivateKey } from "./private-key.ts";
 import type { ReachStatus } from "./reach.ts";
+import type { PortSharing } from "./shared-ports.ts";
+import { closeStrangers } from "./strangers.ts";
 import { type ClockReading, readClockOf, serveTime } from "./time-exchange.ts";
 import { Traversal, type TraversalOptions } from "./traversal.ts";
 
@@ -31,6 +34,8 @@ export interface Libp2pNetworkOptions extends TraversalOptions {
   /** 32 bytes. */
   readonly secretKey: Uint8Array;
   readonly contest: ContestId;
+  /** The default is ports that serve only this contest. */
+  readonly sharing?: PortSharing;
   /** Peers remembered from earlier (`onPeerLearned`), to be dialled at once. */
   readonly remembered?: readonly { readonly id: NodeId; readonly addresses: readonly string[] }[];
   /** Called when a peer's addresses are new or changed, for the store. */
@@ -69,7 +74,12 @@ export class Libp2pNetwork implements Network {
   readonly #finding = new Set<Hash>();
 
   /** Use `createLibp2pNetwork`. */
-  constructor(host: Host, id: NodeId, topic: string, options: Libp2pNetworkOptions) {
+  constructor(
+    host: Host,
+    id: NodeId,
+    topic: string,
+    options: Libp2pNetworkOptions & { readonly sharing: PortSharing },
+  ) {
     this.host = host;
     this.id = id;
     this.#options = options;
@@ -339,6 +349,7 @@ export async function createLibp2pNetwork(options: Libp2pNetworkOptions): Promis
   const id = parseNodeId(peerIdFromPrivateKey(privateKey).toString());
   invariant(id !== undefined, "a secp256k1 key makes a node id");
   const topic = `/dikast/1/${options.contest}`;
+  const { sharing = sharingOf(options.contest) } = options;
   let network: Libp2pNetwork | undefined;
   const host = await createHost({
     privateKey,
@@ -346,8 +357,10 @@ export async function createLibp2pNetwork(options: Libp2pNetworkOptions): Promis
     announced: () => network?.addresses() ?? [],
     isBlocked: (peer) => network?.isBlocked(peer) === true,
     topic,
+    sharing,
     ...(options.connectionsMax === undefined ? {} : { connectionsMax: options.connectionsMax }),
   });
-  network = new Libp2pNetwork(host, id, topic, options);
+  closeStrangers(host, topic, connectionNameOf(options.contest));
+  network = new Libp2pNetwork(host, id, topic, { ...options, sharing });
   return network;
 }

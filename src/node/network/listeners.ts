@@ -10,6 +10,7 @@ import {
 } from "./addresses.ts";
 import { type Host, listenError } from "./host.ts";
 import type { PortMapper, PortMapping } from "./port-mapping/index.ts";
+import type { PortSharing } from "./shared-ports.ts";
 import { serveStun, type StunListener } from "./stun.ts";
 import type { WebSocketListener } from "./websocket.ts";
 
@@ -29,13 +30,15 @@ const ANY_IPV4 = "0.0.0.0";
 export class Listeners {
   readonly #host: Host;
   readonly #options: ListenerOptions;
+  readonly #sharing: PortSharing;
   #tcp: readonly string[] = [];
   readonly #websockets: WebSocketListener[] = [];
   #stun: Promise<StunListener | undefined> | undefined;
-  #mapper: PortMapper | undefined;
+  #mapper: { readonly resource: PortMapper; release(): boolean } | undefined;
   #hasTriedIpv6 = false;
 
-  constructor(host: Host, options: ListenerOptions) {
+  constructor(host: Host, options: ListenerOptions, sharing: PortSharing) {
+    this.#sharing = sharing;
     this.#host = host;
     this.#options = options;
   }
@@ -51,8 +54,10 @@ export class Listeners {
     const isOpen = websocket !== undefined && scopeOf(websocket.host) !== "local";
     const isForwarded = isOpen && this.#options.websocketAddress === undefined;
     const { PortMapper } = await import("./port-mapping/index.ts");
-    this.#mapper = new PortMapper(port, isForwarded ? websocket.port : undefined);
-    await this.#mapper.start();
+    const ports = [port, isForwarded ? websocket.port : undefined] as const;
+    // A contest that stops must not close the router's port for the others.
+    this.#mapper = this.#sharing.ports.hold(`mapping ${ports.join()}`, () => new PortMapper(...ports));
+    await this.#mapper.resource.start();
   }
 
   async onInterfacesChanged(): Promise<void> {
@@ -87,7 +92,7 @@ export class Listeners {
 
   /** Null unless the router was asked. */
   get portMapping(): PortMapping | null {
-    return this.#mapper?.mapping ?? null;
+    return this.#mapper?.resource.mapping ?? null;
   }
 
   /** The TCP addresses of the current interfaces. */
@@ -100,24 +105,26 @@ export class Listeners {
   }
 
   async stop(): Promise<void> {
-    for (const listener of this.#websockets.splice(0)) listener.close();
+    for (const listener of this.#websockets.splice(0)) await listener.close();
     const stun = this.#stun;
     this.#stun = Promise.resolve(undefined);
     (await stun)?.close();
-    await this.#mapper?.stop();
+    const mapper = this.#mapper;
+    this.#mapper = undefined;
+    if (mapper?.release() === true) await mapper.resource.stop();
   }
 
   async #listenOnWebSocket(): Promise<void> {
     const at = this.#options.websocket;
     if (at === undefined) return;
     const { listenWebSocket } = await import("./websocket.ts");
-    const listener = await listenWebSocket(this.#host, at).catch((error: unknown) => {
+    const listener = await listenWebSocket(this.#host, at, this.#sharing).catch((error: unknown) => {
       throw listenError(`${at.host}:${at.port} (WebSocket)`, error);
     });
     this.#websockets.push(listener);
     if (at.host !== ANY_IPV4 || !hasIpv6()) return;
     const port = endpointOf(listener.address)?.port ?? at.port;
-    await listenWebSocket(this.#host, { host: "::", port }).then(
+    await listenWebSocket(this.#host, { host: "::", port }, this.#sharing).then(
       (second) => this.#websockets.push(second),
       () => undefined,
     );

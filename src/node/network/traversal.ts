@@ -17,6 +17,7 @@ import { Reach, type ReachStatus, type RelayUse } from "./reach.ts";
 import { answerReachability } from "./reachability.ts";
 import { RELAY_PROTOCOL, Relays } from "./relays.ts";
 import { connectTo } from "./routing.ts";
+import type { PortSharing } from "./shared-ports.ts";
 import type { StunServer } from "./stun.ts";
 
 export interface TraversalOptions extends ListenerOptions {
@@ -52,13 +53,19 @@ export class Traversal {
   #role: "sage" | "other" = "other";
   #changedRelayLimit: number | undefined;
 
-  constructor(host: Host, self: NodeId, book: AddressBook, options: TraversalOptions, view: TraversalView) {
+  constructor(
+    host: Host,
+    self: NodeId,
+    book: AddressBook,
+    options: TraversalOptions & { readonly sharing: PortSharing },
+    view: TraversalView,
+  ) {
     this.#host = host;
     this.#self = self;
     this.#book = book;
     this.#options = options;
     this.#view = view;
-    this.#listeners = new Listeners(host, options);
+    this.#listeners = new Listeners(host, options, options.sharing);
     this.#relays = new Relays(host);
     this.#reach = new Reach({
       host,

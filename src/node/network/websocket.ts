@@ -11,6 +11,7 @@ import { type Endpoint, hostAddress, websocketUrl } from "./addresses.ts";
 import type { Host } from "./host.ts";
 import { connectTo } from "./http-proxy.ts";
 import { DIAL_TIMEOUT_MS } from "./limits.ts";
+import { type Arrival, type OpenServer, type PortSharing, SharedPorts } from "./shared-ports.ts";
 import { WIRE_MESSAGE_BYTES_MAX, WireConnection, type WireOptions } from "./wire-connection.ts";
 
 const BUFFERED_BYTES_MAX = 256 * 1024;
@@ -41,37 +42,67 @@ export async function dialWebSocket(
 export interface WebSocketListener {
   /** The listening address, with the port that was chosen for port 0. */
   readonly address: string;
-  close(): void;
+  close(): Promise<void>;
 }
 
-/** Accepts connections under every path, so that a reverse proxy need not rewrite it. */
-export async function listenWebSocket(host: Host, at: Pick<Endpoint, "host" | "port">): Promise<WebSocketListener> {
+interface Accepted {
+  readonly socket: WebSocket;
+  readonly remoteAddress: string;
+}
+
+export async function listenWebSocket(
+  host: Host,
+  at: Pick<Endpoint, "host" | "port">,
+  { ports, user }: PortSharing = { ports: new SharedPorts(), user: { name: undefined } },
+): Promise<WebSocketListener> {
   const { upgrader } = host.services.components();
   const log = host.logger.forComponent("dikast:websocket");
   const stopped = new AbortController();
-  const sockets = new WebSocketServer({ ...SOCKET_OPTIONS, noServer: true, clientTracking: false });
-  const server: Server = createServer({ headersTimeout: DIAL_TIMEOUT_MS }, (_request, response) => {
-    response.writeHead(426, { "content-type": "text/plain", upgrade: "websocket", connection: "close" });
-    response.end("This address is for dikast nodes. Join with the contest's invite: dikast join INVITE\n");
-  });
-  server.on("upgrade", (request, raw, head) =>
-    sockets.handleUpgrade(request, raw, head, (socket) => {
-      const from = (request.socket.remoteAddress ?? "0.0.0.0").replace(/^::ffff:|%.*$/g, "");
-      const remoteAddress = `${hostAddress(from)}/tcp/${request.socket.remotePort ?? 0}/ws`;
-      const connection = wrap(socket, { remoteAddress, direction: "inbound", log });
-      upgrader.upgradeInbound(connection, { signal: stopped.signal }).catch(() => socket.terminate());
-    }),
-  );
-  await once(server.listen({ ...at, ipv6Only: at.host.includes(":") }), "listening");
-  // A failed accept, for example without free file descriptors, must not end the node.
-  server.on("error", () => undefined);
+  const accept = ({ socket, remoteAddress }: Accepted, first: Buffer): void => {
+    const connection = wrap(socket, { remoteAddress, direction: "inbound", log });
+    connection.onData(first);
+    upgrader.upgradeInbound(connection, { signal: stopped.signal }).catch(() => socket.terminate());
+  };
+  const open = await ports.listen({ ...at, transport: "websocket" }, { ...user, accept }, serverAt(at));
   return {
-    address: `${hostAddress(at.host)}/tcp/${(server.address() as AddressInfo).port}/ws`,
-    close: () => {
+    address: `${hostAddress(at.host)}/tcp/${open.port}/ws`,
+    close: async () => {
       stopped.abort();
-      server.close();
-      server.closeAllConnections();
+      await open.close();
     },
+  };
+}
+
+/** Accepts connections under every path, so that a reverse proxy need not rewrite it. */
+function serverAt(at: Pick<Endpoint, "host" | "port">): OpenServer<Accepted> {
+  return async (onArrival) => {
+    const sockets = new WebSocketServer({ ...SOCKET_OPTIONS, noServer: true, clientTracking: false });
+    const server: Server = createServer({ headersTimeout: DIAL_TIMEOUT_MS }, (_request, response) => {
+      response.writeHead(426, { "content-type": "text/plain", upgrade: "websocket", connection: "close" });
+      response.end("This address is for dikast nodes. Join with the contest's invite: dikast join INVITE\n");
+    });
+    server.on("upgrade", (request, raw, head) =>
+      sockets.handleUpgrade(request, raw, head, (socket) => {
+        const from = (request.socket.remoteAddress ?? "0.0.0.0").replace(/^::ffff:|%.*$/g, "");
+        const remoteAddress = `${hostAddress(from)}/tcp/${request.socket.remotePort ?? 0}/ws`;
+        onArrival({ socket, remoteAddress }, arrivalOf(socket));
+      }),
+    );
+    await once(server.listen({ ...at, ipv6Only: at.host.includes(":") }), "listening");
+    // A failed accept, for example without free file descriptors, must not end the node.
+    server.on("error", () => undefined);
+    return { port: (server.address() as AddressInfo).port, close: () => server.close().closeAllConnections() };
+  };
+}
+
+function arrivalOf(socket: WebSocket): Arrival {
+  socket.on("error", () => undefined);
+  return {
+    read(onBytes, onClosed) {
+      socket.on("message", onBytes).on("close", onClosed);
+      return () => void socket.off("message", onBytes).off("close", onClosed);
+    },
+    destroy: () => socket.terminate(),
   };
 }
 

@@ -4,7 +4,7 @@ import { counted, type NodeId } from "../../../protocol/model/index.ts";
 import type { Invite } from "../config/index.ts";
 import { whySageIsUnreachable } from "../network/connectivity.ts";
 import { type DialFailure, directSteps, race } from "../network/dialer.ts";
-import { createHost, type Host, startHost } from "../network/host.ts";
+import { createHost, type Host, sharingOf, startHost } from "../network/host.ts";
 import { directConnection, routeOf } from "../network/paths.ts";
 import { libp2pPrivateKey } from "../network/private-key.ts";
 import { askReachability, portsOf } from "../network/reachability.ts";
@@ -17,7 +17,12 @@ const DIAL_TIMEOUT_MS = 5_000;
 /** Uses a throwaway key, so the sages do not learn who asked. */
 export async function probe(invite: Invite, listen: readonly string[]): Promise<readonly Check[]> {
   const privateKey = libp2pPrivateKey(new Uint8Array(randomBytes(32)));
-  const host = await createHost({ privateKey, listen, topic: `/dikast/1/${invite.contest}` });
+  const host = await createHost({
+    privateKey,
+    listen,
+    topic: `/dikast/1/${invite.contest}`,
+    sharing: sharingOf(invite.contest),
+  });
   try {
     await startHost(host, listen);
     return await probeFrom(host, invite);

@@ -14,7 +14,7 @@ import {
 } from "../../../protocol/model/index.ts";
 import { BundleFiles, serveBundles } from "../bundles/index.ts";
 import { fastSharedPoint, fastSigner, fastVerifier, sealedBox } from "../identity/index.ts";
-import { createLibp2pNetwork } from "../network/index.ts";
+import { createLibp2pNetwork, sharingOf } from "../network/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import { serveSages } from "../sages/index.ts";
 import { KEY_END, section, type Store } from "../store/index.ts";
@@ -25,9 +25,13 @@ import { type NodeOptions, RunningNode } from "./node.ts";
 import { slotsFor } from "./slots.ts";
 import { restored } from "./restoring.ts";
 import { ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
+import { versionOf } from "../../../protocol/model/protocol-versions.ts";
 import { recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
 import { isJudgeToken, keyAgreement } from "../../../protocol/model/secrecy.ts";
 import { languageProfilesOf } from "../../../protocol/model/judge-profile.ts";
+
+/** The last protocol of the releases whose connections do not name their contest. */
+const UNNAMED_PROTOCOL_MAX = 6;
 
 /** Opens everything and starts it. @throws NetworkError, StoreError, SandboxError and others with a `DIKAST_*` code. */
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
@@ -39,6 +43,10 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const network = await createLibp2pNetwork({
     secretKey,
     contest: options.contest,
+    sharing: sharingOf(options.contest, options.ports, {
+      hasOlderNodes: (): boolean => versionOf(machine.manifest() ?? {}) <= UNNAMED_PROTOCOL_MAX,
+      enrolls: () => Boolean(settings.judgeSecretFile || settings.standbySecretFile),
+    }),
     // A sage has to listen where the manifest and the invites say.
     listen: organized !== undefined && organized.listen.length > 0 ? organized.listen : settings.listen,
     announce: settings.announce,

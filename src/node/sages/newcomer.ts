@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Connection } from "@libp2p/interface";
 import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
 import { directSteps, race } from "../network/dialer.ts";
-import { createHost, type Host } from "../network/host.ts";
+import { createHost, type Host, sharingOf } from "../network/host.ts";
 import { libp2pPrivateKey } from "../network/private-key.ts";
 import { askForCredentials, type Credentials } from "./exchange.ts";
 import { nodeIdOf } from "../network/peer-ids.ts";
@@ -19,6 +19,8 @@ export interface NewcomerOptions {
 export type NewcomerError = "unreachable" | "unknown";
 
 export interface Search {
+  /** Without it, a port that serves several contests may answer for any of them. */
+  readonly contest?: ContestId;
   readonly secretKey: Uint8Array;
   readonly peers: readonly { readonly id?: NodeId | undefined; readonly addresses: readonly string[] }[];
   /** Nodes that cannot be dialled can connect here. */
@@ -40,10 +42,15 @@ export async function askAsNewcomer(options: NewcomerOptions): Promise<Credentia
 
 /** Calls `ask` once for each connection, until it returns something. Undefined if the signal fires first. */
 export async function askAround<T>(
-  { secretKey, peers, listen = [], signal }: Search,
+  { contest, secretKey, peers, listen = [], signal }: Search,
   ask: (connection: Connection, peer: NodeId, host: Host) => Promise<T | undefined>,
 ): Promise<T | undefined> {
-  const host = await createHost({ privateKey: libp2pPrivateKey(secretKey), listen, topic: "/dikast/1/newcomer" });
+  const host = await createHost({
+    privateKey: libp2pPrivateKey(secretKey),
+    listen,
+    topic: "/dikast/1/newcomer",
+    ...(contest && { sharing: sharingOf(contest) }),
+  });
   await host.start();
   let isOver = false;
   for (const { id, addresses } of peers) {

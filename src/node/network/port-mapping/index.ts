@@ -55,7 +55,7 @@ export class PortMapper {
 
   /** Resolves after the first attempt, whether it worked or not. */
   async start(): Promise<void> {
-    this.#timer = setInterval(() => void this.renew(), RENEW_MS).unref();
+    this.#timer ??= setInterval(() => void this.renew(), RENEW_MS).unref();
     await this.renew();
   }
 

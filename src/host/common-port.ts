@@ -1,0 +1,44 @@
+/** A new contest listens where the data directory's other contests do, because that port is known to be open. */
+import { createServer } from "node:net";
+import { isDeepStrictEqual } from "node:util";
+import { contestsIn, rootOf, type Settings } from "../node/config/index.ts";
+import { endpointOf } from "../node/network/index.ts";
+import { loadOrganized } from "../node/organizer/index.ts";
+import { chosenSettings, savedSettings, withFreePorts } from "./saved-settings.ts";
+
+/** These say how a port is reached from outside. */
+const OF_PORT = ["announce", "internet", "websocket", "websocketUrl"] as const;
+
+export interface CommonPort {
+  /** The name of a contest that has the port. */
+  readonly name: string;
+  readonly settings: Partial<Settings>;
+}
+
+/** Undefined if the settings ask for another port or address, or if there is no earlier contest. */
+export async function commonPort(given: Settings): Promise<CommonPort | undefined> {
+  for (const { role, name, directory, isRunning } of contestsIn(rootOf(given.dataDirectory))) {
+    const { listen = [] } = (role === "sage" ? await loadOrganized(directory).catch(() => undefined) : null) ?? {};
+    const fits = [listen, withFreePorts(listen)].some((each) => isDeepStrictEqual(each, given.listen));
+    if (listen.length === 0 || !fits) continue;
+    if (!isRunning && !(await Promise.all(listen.map(canListen))).every(Boolean)) continue;
+    // What a stopped contest was once started with may be long out of date.
+    const saved = isRunning ? await savedSettings(directory) : {};
+    const own = new Set([...(given.explicit ?? []), ...Object.keys(chosenSettings(given))]);
+    const taken = OF_PORT.filter((key) => saved[key] !== undefined && !own.has(key)).map((key) => [key, saved[key]]);
+    return {
+      name: name ?? "another contest",
+      settings: { ...(Object.fromEntries(taken) as Partial<Settings>), listen },
+    };
+  }
+  return undefined;
+}
+
+export async function canListen(address: string): Promise<boolean> {
+  const { host, port = 0 } = endpointOf(address) ?? {};
+  const server = createServer();
+  return await new Promise((resolve) => {
+    server.once("error", () => resolve(false));
+    server.listen(port, host, () => server.close(() => resolve(true)));
+  });
+}

@@ -1,0 +1,106 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { connect } from "node:net";
+import { test } from "node:test";
+import { multiaddr } from "@multiformats/multiaddr";
+import { hashOf } from "../../../../protocol/model/index.ts";
+import { connectionNameOf, readOpening } from "../../../../src/node/network/connection-name.ts";
+import { createHost } from "../../../../src/node/network/host.ts";
+import { createLibp2pNetwork, endpointOf, SharedPorts, sharingOf } from "../../../../src/node/network/index.ts";
+import { libp2pPrivateKey } from "../../../../src/node/network/private-key.ts";
+import { eventually } from "../../../support/eventually.ts";
+import { secretKeyFor } from "../../../support/keys.ts";
+
+const [FIRST, SECOND] = ["first", "second"].map((name) => hashOf(Buffer.from(name)));
+const LOOPBACK = "/ip4/127.0.0.1/tcp/0";
+
+async function node(t, name, contest, options = {}) {
+  const network = await createLibp2pNetwork({ secretKey: secretKeyFor(name), contest, listen: [], ...options });
+  const connected = new Set();
+  await network.start({
+    onMessage() {},
+    onGossip: () => "ignore",
+    onPeerConnected: (peer) => connected.add(peer),
+    onPeerDisconnected: (peer) => connected.delete(peer),
+  });
+  t.after(() => network.stop());
+  return { network, connected, id: network.id };
+}
+
+/** Two contests of one key on one port. */
+async function organizer(t, { onUnknown, user } = {}) {
+  const ports = new SharedPorts(onUnknown);
+  const websocket = { host: "127.0.0.1", port: 0 };
+  const first = await node(t, "sage", FIRST, { listen: [LOOPBACK], websocket, sharing: sharingOf(FIRST, ports, user) });
+  const [tcp, ws] = first.network.addresses().map((each) => each.replace(/\/p2p\/.*/, ""));
+  const same = { listen: [tcp], websocket: { ...websocket, port: endpointOf(ws).port } };
+  const second = await node(t, "sage", SECOND, { ...same, sharing: sharingOf(SECOND, ports, user) });
+  return { first, second, tcp, ws };
+}
+
+/** A node of an earlier release, whose connections have no name. */
+async function olderNode(t, contest, listen = []) {
+  const topic = `/dikast/1/${contest}`;
+  const host = await createHost({ privateKey: libp2pPrivateKey(secretKeyFor("older")), listen, topic });
+  await host.start();
+  host.services.gossip.subscribe(topic);
+  t.after(() => host.stop());
+  return host;
+}
+
+for (const transport of ["tcp", "ws"])
+  test(`shared ports: two contests on one ${transport} port: each gets only its own nodes`, async (t) => {
+    const { first, second, ...addresses } = await organizer(t);
+    const [ada, bob] = [await node(t, "ada", FIRST), await node(t, "bob", SECOND)];
+    for (const each of [ada, bob]) each.network.remember(first.id, [addresses[transport]], true);
+    await eventually("both contests have a node", () => first.connected.size > 0 && second.connected.size > 0);
+    assert.deepEqual([[...first.connected], [...second.connected]], [[ada.id], [bob.id]]);
+  });
+
+test("shared ports: a contest stops: its nodes are refused, and the port closes with the last one", async (t) => {
+  const unknown = [];
+  const { first, second, tcp } = await organizer(t, { onUnknown: (name) => unknown.push(name) });
+  await first.network.stop();
+  const [ada, bob] = [await node(t, "ada", FIRST), await node(t, "bob", SECOND)];
+  for (const each of [ada, bob]) each.network.remember(first.id, [tcp], true);
+  await eventually(
+    "the port has refused one node and taken the other",
+    () => unknown.length > 0 && second.connected.size > 0,
+  );
+  assert.equal(unknown[0], connectionNameOf(FIRST));
+  assert.deepEqual([...second.connected], [bob.id]);
+  await second.network.stop();
+  await assert.rejects(once(connect(endpointOf(tcp).port, "127.0.0.1"), "connect"), { code: "ECONNREFUSED" });
+});
+
+test("shared ports: a node of an earlier release: the wrong contest hangs up, and the right one keeps it", async (t) => {
+  const { first, second, tcp } = await organizer(t, { user: { hasOlderNodes: () => true } });
+  const older = await olderNode(t, FIRST);
+  // The port offers the second contest first.
+  const wrong = await older.dial(multiaddr(tcp));
+  await eventually("the wrong contest has hung up", () => wrong.status !== "open" && second.connected.size === 0);
+  await older.dial(multiaddr(tcp));
+  await eventually(
+    "the right contest has subscribed",
+    () => older.services.gossip.getSubscribers(`/dikast/1/${FIRST}`).length === 1,
+  );
+  assert.equal(first.connected.size, 1);
+});
+
+test("shared ports: the sage is of an earlier release: a node still connects to it", async (t) => {
+  const older = await olderNode(t, FIRST, [LOOPBACK]);
+  const ada = await node(t, "ada", FIRST);
+  const addresses = older.services.components().transportManager.getAddrs().map(String);
+  ada.network.remember(older.peerId.toString(), addresses, true);
+  await eventually("the node is connected", () => ada.connected.size === 1);
+});
+
+test("shared ports: the first bytes arrive one at a time, or are not libp2p's: the answer waits, or is at once", () => {
+  const name = connectionNameOf(FIRST);
+  const bytes = Buffer.from(`\x13/multistream/1.0.0\n${String.fromCharCode(name.length + 1)}${name}\n`);
+  for (let length = 0; length < bytes.length; length += 1)
+    assert.equal(readOpening(bytes.subarray(0, length)).type, "incomplete");
+  assert.deepEqual(readOpening(bytes), { type: "named", name });
+  assert.equal(readOpening(Buffer.from("G")).type, "invalid");
+  assert.equal(readOpening(Buffer.from("\x13/multistream/1.0.0\n\x07/noise\n")).type, "unnamed");
+});
