@@ -56,7 +56,9 @@ function orderOf(point: Point, seed: number): readonly number[] {
 function ownSlotsOf(point: Point, seed: number): ReadonlyMap<number, number> {
   if (designOf(point) !== "dikast") return new Map();
   const [riders, strong] = [nodesWith(point, "freeRiders"), nodesWith(point, "strongMachines")];
-  const nodes = orderOf(point, seed).toReversed().slice(0, riders + strong);
+  const nodes = orderOf(point, seed)
+    .toReversed()
+    .slice(0, riders + strong);
   return new Map(nodes.map((node, place) => [node, place < riders ? 0 : number(point, "strongSlots")]));
 }
 

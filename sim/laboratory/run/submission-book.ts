@@ -87,8 +87,14 @@ export class SubmissionBook {
       withheld: shareOfJudged(records, (record) => withheld.includes(record)),
       cheatsAccepted: shareOfJudged(cheats, ({ verdict }) => verdict === "AC"),
       ...spreadOf("verdictLatency", waits),
-      ...spreadOf("riderLatency", waits.filter(({ isRider }) => isRider)),
-      ...spreadOf("giverLatency", waits.filter(({ isRider }) => !isRider)),
+      ...spreadOf(
+        "riderLatency",
+        waits.filter(({ isRider }) => isRider),
+      ),
+      ...spreadOf(
+        "giverLatency",
+        waits.filter(({ isRider }) => !isRider),
+      ),
     };
   }
 }
