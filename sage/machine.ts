@@ -87,11 +87,13 @@ export interface SageView {
   /** Whether this node currently holds a seat. */
   readonly holdsSeat: boolean;
   readonly registered: number;
+  /** The same count with guests and the teams of a roster. */
+  readonly everybody: number;
   readonly closed: boolean;
 }
 
 export function viewOfSage(s: SageState): SageView {
-  return { holdsSeat: isSage(s), registered: presentOf(s), closed: s.closed };
+  return { holdsSeat: isSage(s), registered: presentOf(s), everybody: everybodyOf(s), closed: s.closed };
 }
 
 export function createSage(config: SageConfig): SageState {
@@ -354,6 +356,7 @@ function registrationsOf(s: Sage): Extract<SageReply, { readonly type: "registra
     node: admission.node,
     displayName: admission.displayName,
     role: admission.role,
+    ...(admission.role === "guest" || admission.region === "" ? {} : { region: admission.region }),
     ...(admission.team === undefined ? {} : { team: admission.team }),
     at: admission.at as Instant,
     admittedBy: message.signer,

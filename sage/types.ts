@@ -98,6 +98,7 @@ export interface RegistrationView {
   readonly role: "participant" | "juror" | "guest";
   /** The team of the roster that has signed in on this node. The node does not compete itself. */
   readonly team?: NodeId;
+  readonly region?: string;
   readonly at: Instant;
   readonly admittedBy: NodeId;
   readonly removed: boolean;

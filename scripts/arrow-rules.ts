@@ -257,7 +257,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "sessions",
       "sandbox/browser",
     ],
-    packages: ["node:*", "esbuild", "prom-client", "valibot"],
+    packages: ["node:*", "esbuild", "p-mutex", "prom-client", "valibot"],
     pure: false,
   },
   "src/licenses": { folders: ["sandbox"], packages: ["node:*"], pure: false },

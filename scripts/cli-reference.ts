@@ -39,6 +39,7 @@ const GUIDES: Readonly<Record<string, string>> = {
   "dikast dispute": "../guides/participants.md#disputing-a-verdict",
   "dikast hook install": "../guides/participants.md#submit-by-committing",
   "dikast directory add": "../guides/organizers.md#publish-in-a-directory",
+  "dikast forum serve": "../guides/rounds.md#run-a-forum",
   "dikast standby invite": "../guides/failures.md#standbys",
   "dikast recover": "../guides/failures.md#the-recovery-key",
   "dikast helpers add": "../guides/jury.md#links-for-jury-members-and-assistants",

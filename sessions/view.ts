@@ -153,13 +153,17 @@ function peerView(m: Machine, live: Live | null, peer: NodeId, sages: readonly N
   const view = live?.sessions[0];
   const cluster = view?.drawn.map.clusterOf.get(peer) ?? null;
   const isSage = sages.includes(peer);
-  const title = isSage && m.joining.seats?.standbys().includes(peer) === true ? "standby" : "sage";
+  const standbys = m.joining.seats?.standbys() ?? [];
+  const isStandby = standbys.includes(peer);
+  const alike = sages.filter((sage) => standbys.includes(sage) === isStandby);
+  const title = `${isStandby ? "standby" : "sage"}${alike.length > 1 ? ` ${peer.slice(-6)}` : ""}`;
   const work = live?.ledger.work.get(peer);
   return {
     peer,
     displayName: (member && live && displayNameOf(live.ledger.maps, peer)) ?? (isSage ? title : ""),
     role: member?.role ?? (isSage ? "sage" : "unknown"),
     ...(member?.team === undefined ? {} : { team: member.team }),
+    ...(member?.region ? { region: member.region } : {}),
     connected: m.peers.get(peer)?.connected ?? false,
     lastHeardAt: lastHeardAt(m, peer),
     cluster,

@@ -168,6 +168,8 @@ export interface PeerView {
   readonly role: "participant" | "juror" | "sage" | "unknown";
   /** The team that has signed in on this node. The node does not compete itself. */
   readonly team?: NodeId;
+  /** As its owner has declared it. */
+  readonly region?: string;
   readonly connected: boolean;
   readonly lastHeardAt: Instant | null;
   readonly cluster: number | null;

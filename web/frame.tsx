@@ -244,7 +244,7 @@ function QuitButton({ hasLabel }: { readonly hasLabel: boolean }) {
           {hasLabel && quit}
         </button>
       )}
-      {isOpen && <Quit onClose={() => setOpen(false)} />}
+      {isOpen && <Quit isOrganizer={hello.value?.organizes === true} onClose={() => setOpen(false)} />}
     </>
   );
 }

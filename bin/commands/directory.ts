@@ -2,11 +2,9 @@
 import process from "node:process";
 import type { Command } from "commander";
 import { writeAtomic } from "../../system/files/index.ts";
-import { formatDuration } from "../../protocol/model/format.ts";
 import {
   DirectoryError,
   downloadDirectory,
-  type ListedContest,
   listContests,
   readDirectoryFile,
   signEntry,
@@ -15,13 +13,14 @@ import {
 } from "../../src/node/directory/index.ts";
 import { fastSigner, fastVerifier, loadKey } from "../../src/node/identity/index.ts";
 import { withApi } from "../support/api.ts";
+import { listedText } from "../support/listed-contest.ts";
 import { dataDirectory, rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, EXIT_FAILURE, print, printable, printJson, styled } from "../support/output.ts";
 
 const ADD_HELP = `
 The contest must be running on this machine (\`dikast sage\`). The entry contains the invite, so anyone who can read the
 file can register, unless the contest has an allow list. It also reveals the problems' names. Run the command again if
-the invite or the start time changes.
+the invite or the start time changes, or let a forum do that for you (\`dikast forum\`).
 
 Upload the file to any web server. Readers verify each entry against its contest id, so the server cannot alter one.
 
@@ -41,7 +40,7 @@ export function registerDirectory(program: Command): void {
   directory
     .command("list")
     .description("list and verify a directory's contests; exits with 1 if an entry is invalid")
-    .argument("<url>", "the directory's URL, or a file")
+    .argument("<url>", "the address of a forum or a directory, or a file")
     .option("--json", "print JSON Lines")
     .addHelpText("after", "\nExample:\n  dikast directory list https://example.org/contests.json\n")
     .action(list);
@@ -59,7 +58,8 @@ export function registerDirectory(program: Command): void {
 }
 
 async function add(file: string, options: SharedOptions): Promise<void> {
-  const { invite, startsAt } = await withApi(options, async (api) => ({
+  const { invite, startsAt, current } = await withApi(options, async (api) => ({
+    current: await api.call("directory-entry", {}).catch(() => undefined),
     invite: (await api.call("node", {})).invite,
     startsAt: (await api.call("status", {})).status.startsAt,
   }));
@@ -67,7 +67,11 @@ async function add(file: string, options: SharedOptions): Promise<void> {
   const [organized, key] = await Promise.all([loadOrganized(dataDirectory(options)), loadKey(rootDirectory(options))]);
   if (invite === null || organized === undefined || key === undefined)
     throw new CommandError("DIKAST_NO_SAGE", "only an organizer's machine can add a contest to a directory");
-  const entry = signEntry(fastSigner(key), fastVerifier, { manifest: organized.manifest, invite, startsAt });
+  // A sage that has handed over can still publish its successor's invite, as the manifest's own signer.
+  const entry =
+    typeof current?.entry === "object"
+      ? current.entry
+      : signEntry(fastSigner(key), fastVerifier, { manifest: organized.manifest, invite, startsAt });
   if (typeof entry === "string") throw new DirectoryError(`this machine cannot publish the contest: ${entry}`);
   await writeAtomic(file, withEntry((await readDirectoryFile(file)) ?? new Uint8Array(), file, entry));
   if (options.json === true) printJson({ type: "directory-added", file, contest: entry.contest, name: entry.name });
@@ -80,14 +84,8 @@ async function list(source: string, options: SharedOptions): Promise<void> {
   if (invalid.length > 0) process.exitCode = EXIT_FAILURE;
   if (options.json === true) return printJson({ type: "directory", contests, invalid });
   if (contests.length === 0) print("this directory lists no valid contests");
-  for (const contest of contests) print(`${describe(contest)}\n`);
+  for (const contest of contests) print(`${listedText(contest)}\n  dikast join ${contest.invite}\n`);
   for (const { entry, reason } of invalid) print(styled("yellow", `entry ${entry} is invalid: ${printable(reason)}`));
-}
-
-function describe({ name, start, durationMs, rules, invite }: ListedContest): string {
-  const when = start === null ? "start time not set" : new Date(start).toLocaleString();
-  const title = styled("bold", printable(name).replaceAll("\n", " "));
-  return `${title}\n  ${when}, ${formatDuration(durationMs)}, ${rules.toUpperCase()} rules\n  dikast join ${invite}`;
 }
 
 async function existingFile(file: string): Promise<Uint8Array> {

@@ -42,6 +42,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     verify: ["judge the jury solutions of problem packages", async () => (await import("./verify.ts")).registerVerify],
     invite: ["print an invite", async () => (await import("./invite.ts")).registerInvite],
     directory: ["publish contests in a directory, or list one", async () => (await import("./directory.ts")).registerDirectory],
+    forum: ["serve a page of contests, or post yours to one", async () => (await import("./forum.ts")).registerForum],
     registration: ["list, ban or withdraw registrations", async () => (await import("./registration.ts")).registerRegistration],
     standby: ["add a machine that takes over if yours fails", async () => (await import("./standby.ts")).registerStandby],
     "recovery-key": ["print the key that recovers a contest", async () => (await import("./recover.ts")).registerRecoveryKey],

@@ -14,10 +14,13 @@ export function registerJoin(program: Command): void {
     .description("join a contest with an invite, and run until stopped")
     .argument(
       "[invite]",
-      "the invite (dikast://…), a file that contains it, or - for standard input (default: resume your contests)",
+      "the invite (dikast://…), a file that contains it, a forum's address, or - for standard input (default: resume your contests)",
     )
     .option("--role <role>", "participant, juror (only judges) or observer (only watches)", "participant")
-    .option("--contest <name>", "without an invite: the contest to resume, by name or id")
+    .option(
+      "--contest <name>",
+      "without an invite: the contest to resume, or the forum's contest to join, by name or id",
+    )
     .addOption(
       new Option(
         "--from <addresses>",
@@ -40,6 +43,7 @@ node is stopped or loses its connection, it resumes where it left off and delive
 
 Examples:
   dikast join dikast://join/5f0c…/check/a81f03 --name "Team Kattis"
+  dikast join https://forum.example.org --name Ada
   dikast join --data-dir ~/contest
   dikast join "$INVITE" --role juror --slots 4
   dikast join "$INVITE" --role observer --guests    # host contestants who only have a browser
@@ -55,6 +59,8 @@ Examples:
         return await hostContest(await enroll(options, settings));
       }
       const role = roleOf(options.role);
+      if (text !== undefined && /^https?:\/\//i.test(text) && !/dikast:\/\//i.test(text))
+        text = await (await import("./join/forum.ts")).inviteFromForum(text, options);
       const line = text === "-" ? firstLine() : undefined;
       line?.catch(() => undefined);
       await hostContest({

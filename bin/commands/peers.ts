@@ -3,6 +3,8 @@ import type { Command } from "commander";
 import type { PeerView } from "../../sessions/index.ts";
 import type { NodeId } from "../../protocol/model/index.ts";
 import type { PeerStatus } from "../../src/node/network/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
+import { formatMs } from "../../protocol/model/format.ts";
 import { withApi } from "../support/api.ts";
 import { dependentsWarning, pathText } from "../support/network.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
@@ -19,15 +21,32 @@ export function registerPeers(program: Command): void {
     .action(async (options: SharedOptions & { readonly connect?: string }) => {
       const { connect: address } = options;
       if (address !== undefined) await withApi(options, async (api) => await api.call("connect", { address }));
-      const [{ peers }, { peers: connections, network }] = await withApi(
+      const [peers, { peers: connections, network }] = await withApi(
         options,
-        async (api) => await Promise.all([api.request({ type: "peers" }), api.call("connections", {})]),
+        async (api) => await Promise.all([peersAt(api), api.call("connections", {})]),
       );
       if (options.json === true) return printJson({ type: "peers", peers, connections, network });
       print(peersText(peers, connections));
       for (const note of network == null ? [] : [network.trouble, dependentsWarning(network)])
         if (note !== null) print(styled("yellow", printable(note)));
     });
+}
+
+/** A sage also knows the other organizers' names, and those who have registered before there is a member list. */
+async function peersAt(api: ApiClient): Promise<readonly PeerView[]> {
+  const { peers } = await api.call("peers", {});
+  const { machines = [] } = (await api.call("in-charge", {}).catch(() => undefined)) ?? {};
+  const { registrations = [] } = (await api.call("registrations", {}).catch(() => undefined)) ?? {};
+  const registered = new Map(registrations.map((each) => [each.node, each]));
+  return peers.map((peer) => {
+    const name = machines.find(({ node }) => node === peer.peer)?.name;
+    // Two machines may have the same host name, and one without a name is only called "node" there.
+    const isTelling = name?.startsWith("node ") === false && machines.filter((each) => each.name === name).length === 1;
+    if (peer.role === "sage" && isTelling && machines.length > 1) return { ...peer, displayName: name };
+    const known = registered.get(peer.peer);
+    if (peer.role !== "unknown" || known === undefined || known.role === "guest") return peer;
+    return { ...peer, displayName: known.displayName, role: known.role, ...(known.region && { region: known.region }) };
+  });
 }
 
 function peersText(peers: readonly PeerView[], connections: readonly PeerStatus[]): string {
@@ -46,14 +65,29 @@ function peersText(peers: readonly PeerView[], connections: readonly PeerStatus[
   const rows = peers.map((peer) => {
     const leads = [peer.isCentralLeader && "contest", peer.isClusterLeader && "cluster"].filter(Boolean).join(", ");
     const standing = peer.standing === "good" ? leads || "-" : styled("red", peer.standing);
-    return [nameOf(peer.peer), peer.role, `${peer.cluster ?? "-"}`, standing, ...connectionCells(peer.peer)];
+    const { region = "-", work } = peer;
+    const share = work === undefined ? ["-", "-"] : [formatMs(work.givenMs), formatMs(work.usedMs)];
+    const place = [nameOf(peer.peer), peer.role, `${peer.cluster ?? "-"}`, standing];
+    return [...place, ...connectionCells(peer.peer), printable(region), ...share];
   });
   // Sages and observers are not on the roster, and before the start there is no roster.
   const others = connections.filter(({ id, connected }) => connected && !names.has(id));
-  const header = ["name", "role", "cluster", "leads", "connected", "path", "round trip", "address"];
+  const header = [
+    "name",
+    "role",
+    "cluster",
+    "leads",
+    "connected",
+    "path",
+    "round trip",
+    "address",
+    "region",
+    "given",
+    "used",
+  ];
   return table([
     header.map((text) => styled("bold", text)),
     ...rows,
-    ...others.map(({ id }) => [shortId(id), "-", "-", "-", ...connectionCells(id)]),
+    ...others.map(({ id }) => [shortId(id), "-", "-", "-", ...connectionCells(id), "-", "-", "-"]),
   ]);
 }

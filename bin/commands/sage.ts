@@ -30,6 +30,7 @@ export function registerSage(program: Command): void {
     )
     .option("--session-length <seconds>", "override the contest's session length", secondsOrDuration)
     .option("--cluster-size <n>", "override the contest's cluster size", wholeNumber)
+    .option("--forum <url>", "post the contest to this forum, and keep its entry current", forumAddress)
     .option("--new", "create a new contest, even if this data directory already has one from the same folder")
     .option(...RESET_OPTIONS)
     .option("--verbose", "also print elections and verdicts")
@@ -68,6 +69,11 @@ Examples:
     });
   registerCard(sage);
   registerTransfer(sage);
+}
+
+function forumAddress(text: string): string {
+  if (/^https?:$/.test(URL.parse(text)?.protocol ?? "")) return text;
+  throw new InvalidArgumentError("Expected an address such as https://forum.example.org.");
 }
 
 export function wholeNumber(text: string): number {

@@ -1,6 +1,6 @@
 /** `dikast status`: the state of the contest and of this node. */
 import type { Command } from "commander";
-import { formatDuration } from "../../protocol/model/format.ts";
+import { formatDuration, formatMs } from "../../protocol/model/format.ts";
 import type { Status } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { InChargeReply, NodeInfo } from "../../src/api/operations/index.ts";
@@ -16,6 +16,8 @@ import { shortAddress } from "../../protocol/model/short-address.ts";
 import { inChargeText, survivalText } from "../support/survival.ts";
 import { MANDATE_TEXTS } from "../support/mandate.ts";
 import { keptBackupIn, keptBackupText, rootOf } from "../../src/node/config/index.ts";
+import { forumText } from "../support/forum-text.ts";
+import { lastSageWarning } from "../support/last-sage.ts";
 import { doubtLines, NO_DOUBTS } from "../support/doubts.ts";
 import { resourceRows } from "../support/resources.ts";
 import { queuedCommandLines } from "../support/queued-commands.ts";
@@ -34,6 +36,8 @@ export function registerStatus(program: Command): void {
         const guard = await api.call("doubts", {}).catch(() => NO_DOUBTS);
         const inCharge = await api.call("in-charge", {}).catch(() => undefined);
         const resources = await api.call("resources", {}).catch(() => undefined);
+        const successors = await api.call("successors", {}).catch(() => undefined);
+        const forum = await api.call("forum", {}).catch(() => undefined);
         if (options.json === true)
           return printJson({
             type: "status",
@@ -43,6 +47,8 @@ export function registerStatus(program: Command): void {
             risk: standbys?.risk,
             precautions: standbys?.precautions,
             inCharge: inCharge?.machines,
+            successors: successors?.isLastSage === true ? successors.nodes : undefined,
+            forum: forum?.url ? forum : undefined,
             doubts: guard.doubts,
             resources: resources && { use: resources.use, limits: resources.limits },
           });
@@ -53,6 +59,9 @@ export function registerStatus(program: Command): void {
         print(statusText(info, status, await peopleOf(api, status, pausedFor), network, concealment, inCharge));
         if (resources !== undefined) print(`\n${table(resourceRows(resources.use, resources.limits))}`);
         if (reply !== undefined) for (const line of queuedCommandLines(reply.life)) print(line);
+        if (forum?.url) print(`\n${forumText(forum)}`);
+        const lastSage = lastSageWarning(successors);
+        if (lastSage !== null) print(`\n${lastSage}`);
         if (standbys !== undefined) print(`\n${survivalText(standbys)}`);
         for (const line of doubtLines({ ...guard, doubts: guard.doubts.filter(({ type }) => type !== "members") }))
           print(line);
@@ -165,6 +174,9 @@ function statusText(
       `${counted(status.evaluating, "evaluation")} running, ${status.queued} waiting; ${counted(info.problemsOpen, "problem")} open`,
     ],
   ];
+  rows.push(["region", info.region === undefined ? "not set (--region)" : printable(info.region)]);
+  const { givenMs = 0, usedMs = 0 } = info.work ?? {};
+  rows.push(["judging", `${formatMs(givenMs)} given to others, ${formatMs(usedMs)} used for your submissions`]);
   if (inCharge !== undefined) rows.push(["in charge", inChargeText(inCharge)]);
   rows.push(["judge profile", profileText(info, status)], ["clock", clockText(status)]);
   if (info.teamSeat !== undefined) rows.push(["team", MANDATE_TEXTS[info.teamSeat]]);

@@ -4,6 +4,7 @@ import type { Command } from "commander";
 import { askProcess } from "../../src/host/control-client.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
 import { ask, withApi } from "../support/api.ts";
+import { lastSageWarning } from "../support/last-sage.ts";
 import { dependentsWarning } from "../support/network.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { print, printable, printJson, printNote } from "../support/output.ts";
@@ -56,6 +57,7 @@ export async function warningsAbout(options: SharedOptions): Promise<readonly st
   await withApi(options, async (api) => {
     const { network } = await api.call("connections", {});
     warnings.push(network && dependentsWarning(network));
+    warnings.push(lastSageWarning(await api.call("successors", {}).catch(() => undefined)));
     if (!(await api.call("is-last-judge", {})).isLast) return;
     const name = printable((await api.call("status", {})).status.name ?? "this contest");
     warnings.push(`this is the last trusted judge of ${name}; its submissions will wait until one is online again`);

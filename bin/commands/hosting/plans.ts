@@ -7,6 +7,7 @@ import { sendWaitingCommits } from "../../hook/sender.ts";
 import { printNote } from "../../support/output.ts";
 import type { JoinOptions } from "../join/plan.ts";
 import type { SageOptions } from "../sage/plan.ts";
+import { followAuthority } from "./authority.ts";
 import { joinAsStandby } from "./standby.ts";
 
 export type ContestCommand = { readonly settings: Settings } & (
@@ -37,6 +38,7 @@ export async function planOf(command: ContestCommand, onReady?: ContestPlan["onR
     },
     onReady: (node, end, served, follow) => {
       (onReady ?? plan.onReady)?.(node, end, served, follow);
+      if (command.options.json !== true && onReady === undefined) followAuthority(node, served, follow);
       if (command.name === "join")
         void sendWaitingCommits(settings.dataDirectory, served.stopped, command.options.json === true);
     },

@@ -32,6 +32,7 @@ import type { DaemonOptions } from "../../support/options.ts";
 import { CommandError, print, printable, printJson, printNoticeJson, printNote, styled } from "../../support/output.ts";
 import { askAsNewcomer } from "../../../src/node/sages/index.ts";
 import { printGuests } from "../../support/guests-address.ts";
+import { forumText } from "../../support/forum-text.ts";
 import { openInvite } from "../../support/invites.ts";
 import { settleContest } from "../judging/verification.ts";
 import { sageFolder } from "./place.ts";
@@ -55,6 +56,7 @@ export interface SageOptions extends DaemonOptions {
   readonly clusterSize?: number;
   readonly rehearsal?: true;
   readonly new?: true;
+  readonly forum?: string;
   readonly verbose?: true;
   readonly stopWithInput?: true;
 }
@@ -82,11 +84,22 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
     },
     onReady: (node, _end, places, follow) => {
       onReady(node, json, options.verbose === true, places, follow);
+      if (options.forum !== undefined) void postToForum(places, options.forum, json);
       if (served === undefined || source === null) return;
       const compared = { source, keys: options.keys, organized: served, overrides: overridesOf(options) };
       void reportChanges(node, compared, json);
     },
   };
+}
+
+async function postToForum({ service }: Served, url: string, json: boolean): Promise<void> {
+  try {
+    const reply = await service.ask("post-to-forum", { url });
+    if (json) printJson(reply);
+    else print(forumText(reply));
+  } catch (error) {
+    printNote(`the contest is not posted to ${url}: ${(error as Error).message}\n`);
+  }
 }
 
 async function prepare(

@@ -1,5 +1,6 @@
 /** `dikast sage transfer`: transfers a sage's authority to a registered node, or takes it back. */
 import type { Command } from "commander";
+import { commandLine } from "../../../system/platform/index.ts";
 import { ask } from "../../support/api.ts";
 import { nodeOrSageNamed } from "../../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
@@ -22,7 +23,7 @@ export function registerTransfer(sage: Command): void {
       "after",
       `
 The other node receives the contest's keys and handles registrations from then on, so you can stop this sage.
-Participants learn of the change automatically, and \`dikast invite\` on the other node prints invites with its address.
+Participants learn of the change automatically. Newcomers need the new invite, which is printed and posted to the contest's forum.
 Choose someone you trust: anyone with the keys can read the problems before the start.
 
 --reclaim asks the other node first, and takes the authority back if there is no answer within five seconds. After that,
@@ -50,5 +51,8 @@ Examples:
       else if (to === null)
         print(`this node is a sage again${reply.type === "taken-back" && reply.forced ? FORCED : ""}`);
       else print(`${printable(to.displayName)} (${to.node}) is now the sage; you can stop this one`);
+      if (options.json === true || reply.invite == null) return;
+      print("\nThose who have registered need do nothing. Newcomers join with the new invite:\n");
+      print(`  ${commandLine(["dikast", "join", reply.invite])}`);
     });
 }

@@ -2,7 +2,8 @@
 import { stripVTControlCharacters } from "node:util";
 import Mutex from "p-mutex";
 import { formatDuration } from "../../../protocol/model/format.ts";
-import type { NetworkChanged, NodeNotice } from "../../../src/node/runtime/index.ts";
+import type { ForumChanged, NetworkChanged, NodeNotice } from "../../../src/node/runtime/index.ts";
+import { forumText } from "../forum-text.ts";
 import { concealmentOf } from "../hidden-board.ts";
 import { dependentsWarning } from "../network.ts";
 import { noticeLine } from "../notices.ts";
@@ -82,6 +83,7 @@ export class NodeConsole {
     this.#names.onNotice(notice);
     if (isSilent?.(notice) === true) return;
     if (notice.type === "network-changed") return this.#onNetworkChanged(notice as NetworkChanged);
+    if (notice.type === "forum-changed") return this.say(forumText(notice as ForumChanged));
     if (this.#isFalseAlarm(notice) || this.#isRepeatedWelcome(notice)) return;
     if (this.#team?.isSignedIn === true && notice.type.startsWith("question-")) return;
     const own = line?.(notice);

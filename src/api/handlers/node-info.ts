@@ -45,6 +45,7 @@ export type ServiceNode = Pick<
   readonly isWarmingUp?: boolean;
   readonly testRun?: RunningNode["testRun"];
   readonly escrow?: RunningNode["escrow"];
+  readonly forum?: RunningNode["forum"];
   readonly sageSource?: RunningNode["sageSource"];
   readonly successors?: RunningNode["successors"];
   readonly stateNow?: RunningNode["stateNow"];
@@ -96,12 +97,16 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
   const isFallback =
     node.organized !== undefined && manifest !== null && hasFallback(manifest) && node.settings?.slots !== 0;
   const damage = node.damage?.view();
+  const { region } = node.state.config;
+  const work = node.state.live?.ledger.work.get(node.id);
   return {
     ...(teamSeat === null ? {} : { teamSeat }),
     type: "node",
     node: node.id,
     role: node.status().role,
     displayName: node.state.config.displayName,
+    ...(region === "" ? {} : { region }),
+    ...(work && { work: { givenMs: work.givenMs, usedMs: work.usedMs } }),
     contest: node.contest,
     pid: process.pid,
     version,

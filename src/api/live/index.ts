@@ -8,6 +8,7 @@ import { JURY_HANDLERS } from "./jury.ts";
 import { NODE_HANDLERS } from "./node.ts";
 import { ORGANIZER_HANDLERS } from "./organizer.ts";
 import { ROSTER_HANDLERS } from "./roster.ts";
+import { ROUND_HANDLERS } from "./rounds.ts";
 import { STANDBY_HANDLERS } from "./standbys.ts";
 import { SUBMISSION_HANDLERS } from "./submissions.ts";
 import { VENUE_HANDLERS } from "./venue.ts";
@@ -21,6 +22,7 @@ export const LIVE_ROUTES: Routes<Context> = implement(OPERATIONS, {
   ...NODE_HANDLERS,
   ...ORGANIZER_HANDLERS,
   ...ROSTER_HANDLERS,
+  ...ROUND_HANDLERS,
   ...STANDBY_HANDLERS,
   ...SUBMISSION_HANDLERS,
   ...VENUE_HANDLERS,

@@ -40,7 +40,7 @@ function withProblemIds(node: ServiceNode, command: AdminCommand): AdminCommand 
 async function transferAuthority(node: ServiceNode, to: NodeId | null, force: boolean) {
   const reply = await node.transferAuthority(to, force);
   if (reply.type === "failed") throw refused(reply);
-  return reply;
+  return { ...reply, invite: inviteOf(node) };
 }
 
 export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> = {

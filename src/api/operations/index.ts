@@ -6,3 +6,4 @@ export type { ContestLosses, EarlierContest } from "./home.ts";
 export type * from "./types.ts";
 export type * from "../../../compat/api-operations.ts";
 export type { InChargeReply, StandbysReply } from "./standbys.ts";
+export type { ForumReply, SuccessorsReply } from "./rounds.ts";

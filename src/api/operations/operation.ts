@@ -30,6 +30,7 @@ export type Trigger =
   | "disk-changed"
   | "network-changed"
   | "desk-changed"
+  | "forum-changed"
   | "freeze-changed"
   | "phase-changed"
   /** The statements and the scoreboard have opened to the viewer. */

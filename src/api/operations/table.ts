@@ -6,6 +6,7 @@ import { NODE_OPERATIONS } from "./node.ts";
 import type { Contract, Role, Trigger } from "./operation.ts";
 import { ORGANIZER_OPERATIONS } from "./organizer.ts";
 import { ROSTER_OPERATIONS } from "./roster.ts";
+import { ROUND_OPERATIONS } from "./rounds.ts";
 import { STANDBY_OPERATIONS } from "./standbys.ts";
 import { SUBMISSION_OPERATIONS } from "./submissions.ts";
 import { VENUE_OPERATIONS } from "./venue.ts";
@@ -20,6 +21,7 @@ export const OPERATIONS = {
   ...VENUE_OPERATIONS,
   ...STANDBY_OPERATIONS,
   ...ROSTER_OPERATIONS,
+  ...ROUND_OPERATIONS,
   ...CLASSROOM_OPERATIONS,
   ...MARK_OPERATIONS,
 };

@@ -8,6 +8,10 @@ export interface NodeInfo {
   readonly role: string;
   /** The name that this node registers with. */
   readonly displayName?: string;
+  /** Absent unless its owner has named one. */
+  readonly region?: string;
+  /** Expected judging time that it has given to others, and that its submissions have used. Absent if none. */
+  readonly work?: { readonly givenMs: number; readonly usedMs: number };
   /** Whether this node judges and votes for the team that has signed in on it. Absent if none has. */
   readonly teamSeat?: MandateStatus;
   readonly contest: string;

@@ -63,6 +63,20 @@ export function withoutEntry(bytes: Uint8Array, source: string, wanted: string):
   return textOf({ ...content, contests });
 }
 
+/** A file with as many of the entries as every release can read, the first ones first. */
+export function directoryText(entries: readonly DirectoryEntry[]): string {
+  const lines: string[] = [];
+  // The margin is for the text around the entries.
+  let room = DIRECTORY_BYTES_MAX - 1024;
+  for (const entry of entries.slice(0, DIRECTORY_ENTRIES_MAX)) {
+    const line = JSON.stringify(entry);
+    room -= Buffer.byteLength(line) + 2;
+    if (room < 0) break;
+    lines.push(line);
+  }
+  return `{"dikastDirectory":${FORMAT},"contests":[\n${lines.join(",\n")}\n]}\n`;
+}
+
 function parse(bytes: Uint8Array, source: string): Content {
   const decoded = decodeText(bytes);
   if (decoded.type === "refused") throw new DirectoryError(`${source} ${decoded.reason}`);

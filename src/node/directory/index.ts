@@ -1,12 +1,30 @@
-/** Contest directories: static JSON files that list contests. The web server that hosts one need not be trusted. */
-export { type DirectoryEntry, type ListedContest, signEntry, verifyEntry } from "./entry.ts";
+/** Contest directories: JSON files that list contests. The web server or forum that hosts one need not be trusted. */
+export { DESCRIPTION_CHARACTERS_MAX, type Details, ORGANIZER_CHARACTERS_MAX } from "./details.ts";
+export {
+  type DirectoryEntry,
+  type ListedContest,
+  openEntry,
+  type OpenedEntry,
+  signEntry,
+  type Stage,
+  stageOfListed,
+  verifyEntry,
+} from "./entry.ts";
 export {
   DIRECTORY_BYTES_MAX,
   DIRECTORY_ENTRIES_MAX,
   DirectoryError,
+  directoryText,
   type Listing,
   listContests,
   withEntry,
   withoutEntry,
 } from "./file.ts";
-export { downloadDirectory, readDirectoryFile } from "./source.ts";
+export {
+  downloadDirectory,
+  FORUM_FILE,
+  FORUM_PAGE_START,
+  FORUM_POSTS,
+  postEntry,
+  readDirectoryFile,
+} from "./source.ts";

@@ -1,6 +1,7 @@
-/** Reads a directory from a disk or a web server, within limits of size and time. */
+/** Reads a directory from a disk or a web server, and posts to a forum, within limits of size and time. */
 import { createReadStream } from "node:fs";
 import { reasonOf, request } from "../../../system/http-client/index.ts";
+import type { DirectoryEntry } from "./entry.ts";
 import { DIRECTORY_BYTES_MAX, DirectoryError } from "./file.ts";
 
 const DOWNLOAD_TIMEOUT_MS = 20_000;
@@ -15,8 +16,55 @@ export async function readDirectoryFile(file: string): Promise<Uint8Array | unde
   }
 }
 
-/** @throws DirectoryError */
+/** A forum's directory file, beside its page. */
+export const FORUM_FILE = "contests.json";
+/** Where a forum takes entries. */
+export const FORUM_POSTS = "posts";
+/** Each page of a forum begins like this. */
+export const FORUM_PAGE_START = '<!doctype html>\n<html lang="en" data-dikast-forum>';
+
+/** People leave out the last slash of a forum's address, or copy that of one of its pages. */
+export function atForum(address: string, name: string): string {
+  const url = new URL(address);
+  if (!/\/$|\.(?:html|json)$/.test(url.pathname)) url.pathname += "/";
+  return new URL(name, url).href;
+}
+
+/** `address` is that of the file, or of a forum. @throws DirectoryError */
 export async function downloadDirectory(address: string, timeoutMs = DOWNLOAD_TIMEOUT_MS): Promise<Uint8Array> {
+  const bytes = await download(address, timeoutMs);
+  const isForum = Buffer.from(bytes.subarray(0, 1024)).includes("data-dikast-forum");
+  return isForum && bytes[0] !== OPENING_BRACE ? await download(atForum(address, FORUM_FILE), timeoutMs) : bytes;
+}
+
+const OPENING_BRACE = 0x7b;
+
+/** @throws DirectoryError with the forum's reason */
+export async function postEntry(forum: string, entry: DirectoryEntry, signal: AbortSignal): Promise<void> {
+  try {
+    const options = { signal, body: JSON.stringify(entry), headers: { "content-type": "application/json" } };
+    const response = await request(atForum(forum, FORUM_POSTS), options);
+    const reply = replyIn(await readBounded(response, forum));
+    if (response.statusCode === 200 && reply?.type === "posted") return;
+    const message = reply?.error?.message;
+    if (typeof message === "string") throw new DirectoryError(`the forum refused the entry: ${message.slice(0, 500)}`);
+    throw new Error(`it answered with status ${response.statusCode}, and not as a forum does`);
+  } catch (error) {
+    throw explained(signal.aborted ? signal.reason : error, `cannot post to ${forum}`);
+  }
+}
+
+function replyIn(
+  bytes: Uint8Array,
+): { readonly type?: unknown; readonly error?: { readonly message?: unknown } } | null {
+  try {
+    return JSON.parse(Buffer.from(bytes).toString()) as object | null;
+  } catch {
+    return null;
+  }
+}
+
+async function download(address: string, timeoutMs: number): Promise<Uint8Array> {
   const signal = AbortSignal.timeout(timeoutMs);
   try {
     const response = await request(address, { signal });

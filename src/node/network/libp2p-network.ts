@@ -5,6 +5,7 @@ import type { ContestId, Hash, NodeId, SignedMessage } from "../../../protocol/m
 import { invariant, parseNodeId } from "../../../protocol/model/index.ts";
 import { AddressBook } from "./address-book.ts";
 import type { Connectivity } from "./connectivity.ts";
+import { endpointOf } from "./addresses.ts";
 import { connectionNameOf } from "./connection-name.ts";
 import { DirectMessages } from "./direct-messages.ts";
 import { Dht } from "./dht.ts";
@@ -117,6 +118,15 @@ export class Libp2pNetwork implements Network {
 
   addresses(): readonly string[] {
     return this.#traversal.addresses();
+  }
+
+  /** The addresses that it was asked to listen on, with port 0 replaced by the port that it has got. */
+  listening(): readonly string[] {
+    const listeners = this.host.services.components().transportManager.getListeners();
+    return this.#options.listen.map((address, at) => {
+      const port = endpointOf(listeners[at]?.getAddrs()[0]?.toString() ?? "")?.port ?? 0;
+      return address.replace(/\/tcp\/0$/, `/tcp/${port}`);
+    });
   }
 
   async start(handlers: NetworkHandlers): Promise<void> {

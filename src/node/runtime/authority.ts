@@ -27,6 +27,7 @@ import {
   askToGiveBack,
   type Credentials,
   type MachineCondition,
+  requestSharedNotes,
   type SageSource,
   type SageStatus,
 } from "../sages/index.ts";
@@ -46,6 +47,8 @@ export interface AuthorityOptions {
   readonly logger: Logger;
   readonly addressesOf: (node: NodeId) => readonly string[];
   readonly ownAddresses: () => readonly string[];
+  /** The addresses that this node listens on, with the ports that it has got. */
+  readonly listening: () => readonly string[];
   readonly command: (body: { readonly type: string }) => Promise<unknown>;
   readonly deliver: (message: ReturnType<typeof signMessage>) => void;
   readonly sageConfig: (organized: OrganizedContest) => SageConfig;
@@ -236,7 +239,7 @@ export class Authority implements SageSource {
 
   /** Takes over any seats that were transferred to this node. Called at start-up and after each transfer. */
   async takeOver(): Promise<void> {
-    const { machine, signer, host, contest, logger } = this.#options;
+    const { machine, signer, host, contest, logger, desk } = this.#options;
     const mine = (): boolean => (machine.seats()?.heldBy(signer.id).length ?? 0) > 0;
     if (this.#takingOver || machine.sage() !== null || !mine()) return;
     this.#takingOver = true;
@@ -244,7 +247,11 @@ export class Authority implements SageSource {
       while (!this.#stopped && mine()) {
         for (const peer of this.#whoMayHaveIt()) {
           const found = await askForCredentials(host, contest, peer);
-          if (found !== undefined) return await this.#attach(found);
+          if (found === undefined) continue;
+          // The former holder stops soon, and its desk has the logins and the forum's address.
+          const notes = machine.seats()?.wasRemoved(peer) === true ? [] : await requestSharedNotes(host, contest, peer);
+          await desk.merge(notes ?? []);
+          return await this.#attach(found);
         }
         await delay(PAUSE_MS);
       }
@@ -272,7 +279,8 @@ export class Authority implements SageSource {
       // Without a chain of its own this node reveals nothing; 32 zero bytes commit to nothing in the manifest.
       secret: secret?.bytes ?? new Uint8Array(32),
       seat: secret?.seat ?? signer.id,
-      listen: [],
+      // The new invite names this port, so it must survive a restart.
+      listen: this.#options.listening(),
       token,
     });
     machine.attachSage(this.#options.sageConfig(this.#organized), []);

@@ -7,6 +7,7 @@
  * await node.stop();
  * ```
  */
+export type { ForumChanged, ForumStatus } from "./forum-poster.ts";
 export { LOG_FILE, type Log, type Logger, openLog } from "./logging.ts";
 export { type NodeMachine, nodeMachine } from "../../../sessions/core/index.ts";
 export {

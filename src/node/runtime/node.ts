@@ -47,6 +47,7 @@ import { DamageReport } from "./damage.ts";
 import { storedProfile } from "./judge-record.ts";
 import { type Hardware, readHardware, slotsInMemory } from "./slots.ts";
 import { warmUp } from "./warm-up.ts";
+import { ForumPoster } from "./forum-poster.ts";
 import { CopyWatch } from "./copy-watch.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
@@ -68,6 +69,7 @@ export class RunningNode {
   readonly tracing: Tracing;
   readonly escrow: Escrow;
   readonly successors: SuccessorSearch;
+  readonly forum: ForumPoster;
   readonly #copies: CopyWatch;
   readonly practice: Practice;
   readonly damage: DamageReport;
@@ -186,6 +188,15 @@ export class RunningNode {
     this.#copies = new CopyWatch(network.host);
     this.successors = new SuccessorSearch(machine, network);
     this.#authority = services.authority;
+    this.forum = new ForumPoster({
+      machine,
+      signer,
+      emit,
+      desk: this.organizing.desk,
+      organized: () => (this.organizing.isOrganizer ? this.organized : undefined),
+      sages: () => this.sages(),
+      registered: () => machine.sage()?.everybody ?? 0,
+    });
     this.subscribe((notice) => this.organizing.onNotice(notice));
   }
 
@@ -230,9 +241,10 @@ export class RunningNode {
     // Fetches everything, in case another sage fails.
     if (this.organized !== undefined) this.#problems.keepOpenBundles(0);
     void this.#authority.takeOver();
-    if (this.organized?.authorities !== undefined) await this.organizing.introduce();
+    if (this.organized?.authorities !== undefined || this.sages().length > 1) await this.organizing.introduce();
     await this.practice.submissions.load();
     await this.organizing.resume();
+    this.forum.start();
   }
 
   get isWarmingUp(): boolean {
@@ -510,6 +522,7 @@ export class RunningNode {
 
   async stop(): Promise<void> {
     this.#warmUp?.abort();
+    await this.forum.stop();
     await this.practice.submissions.stop();
     await this.#problems.stop();
     this.#authority.stop();

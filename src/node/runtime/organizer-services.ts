@@ -66,6 +66,7 @@ export function organizerServices(
       logger,
       addressesOf: (node) => network.peers().find(({ id }) => id === node)?.addresses ?? [],
       ownAddresses: () => network.addresses(),
+      listening: () => network.listening(),
       deliver: (message) => driver.onMessage(network.id, message),
       sageConfig,
       hasBundles: async () => await problems.hasBundles(),
@@ -79,6 +80,7 @@ export function organizerServices(
         void network.serveOthers().catch(() => undefined);
         problems.keepOpenBundles(0);
         problems.unlock();
+        emit({ type: "sage-attached" });
       },
     },
     organized,

@@ -47,8 +47,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
       hasOlderNodes: (): boolean => versionOf(machine.manifest() ?? {}) <= UNNAMED_PROTOCOL_MAX,
       enrolls: () => Boolean(settings.judgeSecretFile || settings.standbySecretFile),
     }),
-    // A sage has to listen where the manifest and the invites say.
-    listen: organized !== undefined && organized.listen.length > 0 ? organized.listen : settings.listen,
+    listen: listenOf(options),
     announce: settings.announce,
     remembered,
     serves: organized !== undefined,
@@ -153,6 +152,14 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     throw error;
   }
   return node;
+}
+
+/** A sage has to listen where the manifest and the invites say. */
+function listenOf({ organized, role, settings }: NodeOptions): readonly string[] {
+  if (organized === undefined || organized.listen.length === 0) return settings.listen;
+  // `dikast sage` stores a new port before it starts. A node that became a sage by a transfer runs `dikast join`.
+  const isMoved = role !== "sage" && settings.listen.some((address) => !address.endsWith("/tcp/0"));
+  return isMoved ? settings.listen : organized.listen;
 }
 
 /** A standby or a successor also reads what was encrypted for the machines before it. */

@@ -36,7 +36,8 @@ describe("laboratory: statistics", () => {
   });
 
   it("one value moves a little: the interval moves a little, whatever the skew", () => {
-    const lowWith = (value) => estimate([value, 11, 12, 13, 14, 15, 16, 17, 18, 19]).low;
+    const others = [11, 12, 13, 14, 15, 16, 17, 18, 19];
+    const lowWith = (value) => estimate([value, ...others]).low;
     for (let value = -20; value < 10; value += 0.05) assert.ok(Math.abs(lowWith(value) - lowWith(value + 0.05)) < 0.06);
   });
 

@@ -74,11 +74,13 @@ protocol: { heartbeat: 75 ms, suspect: 150 ms, electionSpreadMin: 5 ms, election
 
 describe("laboratory: queueing theory", () => {
   it("only a majority of each cluster runs a submission: there is no formula", () => {
-    const study = (redundancy) => `
-contest: { nodes: 6, scheduling: random, redundancy: ${redundancy} }
+    const study = `
+contest: { nodes: 6, scheduling: random, redundancy: NUMBER }
 time: { warmUp: 3 s, duration: 1 s }
 work: { submissions: 1.4/s, evaluation: 1 s, evaluationTimes: exponential }`;
-    const found = ["none", 2, 3].map((each) => Math.round(runs(study(each), 1)[0]["verdictLatency.formula"]));
+    const found = ["none", 2, 3].map((each) =>
+      Math.round(runs(study.replace("NUMBER", `${each}`), 1)[0]["verdictLatency.formula"]),
+    );
     assert.deepEqual(found, [Number.NaN, Number.NaN, 3333]);
   });
 

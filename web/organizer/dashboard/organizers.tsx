@@ -50,10 +50,10 @@ export function Organizers() {
 }
 
 /** `web/organizer/handed-over.tsx` takes control back. */
-function HandOver() {
+export function HandOver({ candidates }: { readonly candidates?: readonly { node: string; name: string }[] }) {
   const words = dashboardTexts().organizers;
   const [to, setTo] = useState("");
-  const others = [
+  const others = candidates ?? [
     ...(machinesReply.value?.organizers ?? [])
       .filter(({ isSelf, connected }) => !isSelf && connected)
       .map(({ node }) => ({ node, name: organizerName(node) })),

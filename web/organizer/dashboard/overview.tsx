@@ -24,6 +24,7 @@ import {
   waitingBalloons,
   waitingPrints,
 } from "./state.ts";
+import { LastSage } from "./last-sage.tsx";
 import { Standbys } from "./standbys.tsx";
 import { attendance } from "./start.tsx";
 import { TeamTimes } from "./team-times.tsx";
@@ -50,6 +51,7 @@ export function OverviewTab() {
     <div class="dashboard-columns">
       <section>
         {isBefore ? <Registered /> : <Waiting />}
+        {isBefore && !isClass.value && <LastSage />}
         {openQuestions.value.length > 0 && (
           <>
             <h2>{dashboardTexts().questions.waiting}</h2>

@@ -11,6 +11,7 @@ import { stored } from "../../state/settings.ts";
 import { locale } from "../../texts/index.ts";
 import { withoutCommands } from "../../without-commands.ts";
 import { ClockControls } from "../dashboard/clock-controls.tsx";
+import { ForumPosting } from "../dashboard/forum.tsx";
 import { TrustedJudges } from "../dashboard/judges.tsx";
 import { attendance } from "../dashboard/start.tsx";
 import { useMachines } from "../dashboard/state.ts";
@@ -156,6 +157,7 @@ function FullInvitation() {
         </section>
       )}
       {!hasGuestAccess() && <GuestsInvitation onPrint={printPoster} />}
+      {!isClass.value && <ForumPosting />}
       <TrustedJudges />
       {guestsPoster.value !== null ? (
         <section class="poster" aria-hidden="true">

@@ -1,0 +1,27 @@
+/** Tells a node's terminal when it has become the sage, and what it means that the last sage has stopped. */
+import { inviteOf } from "../../../src/api/service/index.ts";
+import type { Served } from "../../../src/host/contest-run.ts";
+import type { Follow } from "../../../src/host/follow.ts";
+import type { RunningNode } from "../../../src/node/runtime/index.ts";
+import { commandLine } from "../../../system/platform/index.ts";
+import { lastSageWarning } from "../../support/last-sage.ts";
+import { otherTerminal, print, printNote } from "../../support/output.ts";
+
+export function followAuthority(node: RunningNode, { service, stopped }: Served, follow: Follow): void {
+  follow(({ type }) => {
+    const invite = type === "sage-attached" ? inviteOf(node) : null;
+    if (invite !== null)
+      print(`this node is in charge now; newcomers join with: ${commandLine(["dikast", "join", invite])}`);
+  });
+  const terminal = otherTerminal.getStore();
+  const explain = async (): Promise<void> => {
+    // It is too late for a transfer.
+    const warning = lastSageWarning({ ...(await service.ask("successors", {})), nodes: [] });
+    if (warning === null) return;
+    const say = (): void => printNote(`${warning}. The registrations are kept until you start it again.\n`);
+    if (terminal === undefined) say();
+    else otherTerminal.run(terminal, say);
+  };
+  // Only an organizer's machine answers.
+  stopped.addEventListener("abort", () => void explain().catch(() => undefined));
+}

@@ -1,0 +1,34 @@
+/** A contest of a directory or a forum, for the terminal. */
+import { findNamed, type Named } from "../../protocol/model/find-named.ts";
+import { formatDuration } from "../../protocol/model/format.ts";
+import { type ListedContest, stageOfListed } from "../../src/node/directory/index.ts";
+import { CommandError, EXIT_USAGE, printable, styled } from "./output.ts";
+
+/** A shorter text, such as the year in a name, would often begin an id by chance. */
+const ID_DIGITS_MIN = 6;
+
+export function listedText(contest: ListedContest): string {
+  const { name, start, durationMs, rules, details } = contest;
+  const when = start === null ? "start time not set" : new Date(start).toLocaleString();
+  const facts = [when, formatDuration(durationMs), `${rules.toUpperCase()} rules`];
+  facts.push(details?.results == null ? stageOfListed(contest, Date.now()) : "results final");
+  if (details !== undefined) facts.push(`${details.registered} registered`);
+  if (details?.organizer) facts.push(`by ${oneLine(details.organizer)}`);
+  return `${styled("bold", oneLine(name))}\n  ${facts.join(", ")}`;
+}
+
+/** A line break would let a stranger's text pass for another contest's line. */
+function oneLine(text: string): string {
+  return printable(text).replaceAll("\n", " ");
+}
+
+/** Finds a contest by its name or the start of its id. @throws CommandError unless exactly one matches */
+export function contestAmong<T extends Named>(all: readonly T[], wanted: string, noun = "contest"): T {
+  const [only, other] =
+    wanted.length < ID_DIGITS_MIN ? [] : all.filter(({ id }) => id.startsWith(wanted.toLowerCase()));
+  return only !== undefined && other === undefined ? only : findNamed(all, wanted, { noun, refuse });
+}
+
+function refuse(code: `DIKAST_${string}`, text: string): Error {
+  return new CommandError(code, printable(text), EXIT_USAGE);
+}

@@ -1,0 +1,55 @@
+/** Handlers for a public round. */
+import { isSecretLevel } from "../../../protocol/model/secrecy.ts";
+import { malformed } from "../client/errors.ts";
+import { askMachine } from "../handlers/machine.ts";
+import { nameOf, organizersOf } from "../handlers/machines.ts";
+import type { ServiceNode } from "../handlers/node-info.ts";
+import type { ROUND_OPERATIONS } from "../operations/rounds.ts";
+import type { Handlers } from "../operations/router.ts";
+import type { Context } from "./context.ts";
+
+export const ROUND_HANDLERS: Handlers<typeof ROUND_OPERATIONS, Context> = {
+  forum: ({ node }) => ({ type: "forum", ...posterOf(node).status() }),
+  "post-to-forum": async ({ node }, request) => {
+    const before = posterOf(node).status();
+    const url = (request.url ?? before.url).trim();
+    if (url !== "" && !/^https?:$/.test(URL.parse(url)?.protocol ?? ""))
+      throw malformed(`"${url}" is not a forum's address, such as https://forum.example.org`);
+    if (request.url === undefined && url === "") throw malformed("this contest has no forum yet; give its address");
+    await node.organizing.introduce();
+    const { DESCRIPTION_CHARACTERS_MAX, ORGANIZER_CHARACTERS_MAX } = await import("../../node/directory/index.ts");
+    const description = bounded("description", request.description ?? before.description, DESCRIPTION_CHARACTERS_MAX);
+    const name = request.organizer ?? (before.organizer || nameOf(node, node.id));
+    const organizer = bounded("organizer's name", name, ORGANIZER_CHARACTERS_MAX);
+    return { type: "forum", ...(await posterOf(node).change({ url, description, organizer })) };
+  },
+  "directory-entry": ({ node }) => ({ type: "directory-entry", entry: posterOf(node).entry() }),
+  successors: async (context) => {
+    const { node, state } = context;
+    const manifest = node.manifest();
+    const isAlone = !organizersOf(node).some(({ isSelf, connected }) => connected && !isSelf);
+    if (manifest === null || state.live !== null || !isAlone)
+      return { type: "successors", isLastSage: false, registered: 0, nodes: [] };
+    const { registrations } = await askMachine<"registrations">(context, { type: "registrations" });
+    const present = registrations.filter(({ removed, team }) => !removed && team === undefined);
+    const connected = new Set(node.peers().flatMap((peer) => (peer.connected ? [peer.id] : [])));
+    // A sage sees the hidden tests.
+    const hasSecrets = isSecretLevel(manifest) || manifest.problems.some(({ finalTests }) => finalTests);
+    const nodes = present
+      .filter((each) => connected.has(each.node) && (each.role === "juror" || !hasSecrets))
+      .toSorted((a, b) => Number(b.role === "juror") - Number(a.role === "juror") || a.at - b.at)
+      .map(({ node: id, displayName }) => ({ node: id, displayName }));
+    return { type: "successors", isLastSage: true, registered: present.length, nodes };
+  },
+};
+
+function posterOf({ forum }: ServiceNode): NonNullable<ServiceNode["forum"]> {
+  if (forum === undefined) throw malformed("this node cannot post to a forum");
+  return forum;
+}
+
+function bounded(name: string, given: string, charactersMax: number): string {
+  const text = given.replaceAll(/\r\n?/g, "\n").trim().toWellFormed();
+  if (text.length <= charactersMax) return text;
+  throw malformed(`the ${name} has ${text.length} characters, and a forum takes at most ${charactersMax}`);
+}

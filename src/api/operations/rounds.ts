@@ -1,0 +1,41 @@
+/** Operations for a public round: its entry in a forum, and who can take it over during registration. */
+import * as v from "valibot";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import type { DirectoryEntry } from "../../node/directory/index.ts";
+import type { ForumStatus } from "../../node/runtime/index.ts";
+import { type Contracts, typed } from "./operation.ts";
+import { text } from "./schemas.ts";
+
+export type ForumReply = { readonly type: "forum" } & ForumStatus;
+
+export interface SuccessorsReply {
+  readonly type: "successors";
+  /** True if the contest has not started, and no other sage is connected. */
+  readonly isLastSage: boolean;
+  readonly registered: number;
+  /** The connected nodes to which the authority can be transferred. */
+  readonly nodes: readonly { readonly node: NodeId; readonly displayName: string }[];
+}
+
+export const ROUND_OPERATIONS = {
+  forum: { reply: typed<ForumReply>(), allow: ["organizer"], invalidatedBy: ["desk-changed", "forum-changed"] },
+  /** A field that is left out keeps its value. An empty `url` ends the posting. */
+  "post-to-forum": {
+    request: v.object({
+      url: v.optional(text(400)),
+      description: v.optional(v.string()),
+      organizer: v.optional(v.string()),
+    }),
+    reply: typed<ForumReply>(),
+    allow: ["organizer"],
+    when: "online",
+  },
+  /** The signed entry for a directory file, or the reason why this machine cannot sign it. */
+  "directory-entry": { reply: typed<{ type: "directory-entry"; entry: DirectoryEntry | string }>(), allow: ["socket"] },
+  successors: {
+    reply: typed<SuccessorsReply>(),
+    allow: ["organizer"],
+    when: "online",
+    invalidatedBy: ["admitted", "removed", "roster", "authority-passed", "network-changed"],
+  },
+} satisfies Contracts;

@@ -1,0 +1,193 @@
+/**
+ * Keeps the contest's entry in a forum current. The forum's address is in the desk, so whichever machine is in charge
+ * keeps posting after a transfer or a recovery.
+ */
+import Mutex from "p-mutex";
+import type { Board } from "../../../protocol/contest/index.ts";
+import { formatPoints } from "../../../protocol/model/format.ts";
+import { protocolOf, type Signer } from "../../../protocol/model/index.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
+import { boardOf } from "../../../sessions/index.ts";
+import { formatInvite, type Invite } from "../config/index.ts";
+import type { LwwMap } from "../desk/index.ts";
+import { type Details, RESULT_ROWS_MAX, WEB_ADDRESS } from "../directory/details.ts";
+import { type DirectoryEntry, type EntrySource, signEntry } from "../directory/entry.ts";
+import { fastVerifier } from "../identity/index.ts";
+import type { OrganizedContest } from "../organizer/index.ts";
+
+const KEYS = { url: "forum/url", description: "forum/description", organizer: "forum/organizer" } as const;
+const CHECK_MS = 1_000;
+/** A rush of registrations is posted in steps, well within a forum's rate limit. */
+const COUNT_EVERY_MS = 10_000;
+const RETRY_MS_MAX = 60_000;
+/** Brings the entry back to a forum that has lost it. */
+const REFRESH_MS = 3_600_000;
+const POST_TIMEOUT_MS = 15_000;
+const LAST_POST_TIMEOUT_MS = 2_000;
+/** A forum that restarts is no reason for a warning. */
+const FAILURES_UNREPORTED = 3;
+
+/** An empty `url` means that the contest is posted nowhere. */
+export type Posting = Readonly<Record<keyof typeof KEYS, string>>;
+
+export interface ForumStatus extends Posting {
+  /** When this machine's latest post was accepted. */
+  readonly postedAt: number | null;
+  /** Why the forum's entry is out of date. */
+  readonly fault: string | null;
+}
+
+export interface ForumChanged {
+  readonly type: "forum-changed";
+  readonly url: string;
+  readonly fault: string | null;
+}
+
+export interface ForumPosterOptions {
+  readonly machine: NodeMachine;
+  readonly signer: Signer;
+  readonly desk: LwwMap;
+  /** Undefined unless this machine is in charge. */
+  readonly organized: () => OrganizedContest | undefined;
+  readonly sages: () => Invite["sages"];
+  readonly registered: () => number;
+  readonly emit: (notice: ForumChanged) => void;
+}
+
+export class ForumPoster {
+  readonly #options: ForumPosterOptions;
+  readonly #lock = new Mutex();
+  #stopping = new AbortController();
+  #timer: NodeJS.Timeout | undefined;
+  #posted: { readonly content: string; readonly registered: number; readonly atMs: number } | undefined;
+  #failed: { readonly reason: string; readonly count: number; readonly retryAtMs: number } | undefined;
+  #signedAt = 0;
+
+  constructor(options: ForumPosterOptions) {
+    this.#options = options;
+  }
+
+  start(): void {
+    const check = async (): Promise<void> => {
+      if (!this.#lock.isLocked && this.#isDue()) await this.#post(POST_TIMEOUT_MS);
+    };
+    this.#timer = setInterval(() => void check(), CHECK_MS).unref();
+  }
+
+  /** An organizer often stops the sage right after finalizing, so the last change is posted first. */
+  async stop(): Promise<void> {
+    if (this.#timer === undefined) return;
+    clearInterval(this.#timer);
+    this.#timer = undefined;
+    this.#stopping.abort();
+    await this.#lock.withLock(() => (this.#stopping = new AbortController()));
+    if (this.#isDue(true)) await this.#post(LAST_POST_TIMEOUT_MS);
+  }
+
+  status(): ForumStatus {
+    const valueOf = (key: string): string => this.#options.desk.get(key)?.value ?? "";
+    return {
+      url: valueOf(KEYS.url),
+      description: valueOf(KEYS.description),
+      organizer: valueOf(KEYS.organizer),
+      postedAt: this.#posted?.atMs ?? null,
+      fault: this.#failed?.reason ?? null,
+    };
+  }
+
+  /** Stores what is given, and posts at once. A post that fails is repeated, and the status says why it failed. */
+  async change(posting: Posting): Promise<ForumStatus> {
+    const names = Object.keys(KEYS) as (keyof Posting)[];
+    await this.#options.desk.writeAll(new Map(names.map((name) => [KEYS[name], posting[name]])), "");
+    await this.#lock.withLock(() => ([this.#posted, this.#failed] = [undefined, undefined]));
+    await this.#post(POST_TIMEOUT_MS);
+    return this.status();
+  }
+
+  /** The contest's entry as of now, or the reason why this machine cannot sign one. */
+  entry(): DirectoryEntry | string {
+    const source = this.#source();
+    if (source === undefined) return "it is not in charge of the contest";
+    this.#signedAt = Math.max(this.#signedAt + 1, Date.now());
+    const details = { ...source.details, at: this.#signedAt };
+    return signEntry(this.#options.signer, fastVerifier, { ...source, details });
+  }
+
+  #isDue(isLast = false): boolean {
+    if (this.status().url === "") return false;
+    const source = this.#source();
+    const nowMs = Date.now();
+    if (source === undefined || (!isLast && nowMs < (this.#failed?.retryAtMs ?? 0))) return false;
+    if (this.#posted?.content !== this.#contentOf(source)) return true;
+    if (this.#posted.registered === source.details.registered) return nowMs - this.#posted.atMs >= REFRESH_MS;
+    return isLast || nowMs - this.#posted.atMs >= COUNT_EVERY_MS;
+  }
+
+  #contentOf({ invite, startsAt, details, authorities = [] }: Source): string {
+    return JSON.stringify([this.status().url, invite, startsAt, { ...details, registered: 0 }, authorities.length]);
+  }
+
+  async #post(timeoutMs: number): Promise<void> {
+    await this.#lock.withLock(async () => {
+      const [{ url }, source] = [this.status(), this.#source()];
+      if (url === "" || source === undefined) return;
+      const content = this.#contentOf(source);
+      const failures = this.#failed?.count ?? 0;
+      const { signal: stopping } = this.#stopping;
+      try {
+        const entry = this.entry();
+        if (typeof entry === "string") throw new Error(`this machine cannot sign the entry: ${entry}`);
+        const { postEntry } = await import("../directory/source.ts");
+        await postEntry(url, entry, AbortSignal.any([stopping, AbortSignal.timeout(timeoutMs)]));
+        this.#posted = { content, registered: source.details.registered, atMs: Date.now() };
+        this.#failed = undefined;
+        if (failures > FAILURES_UNREPORTED) this.#options.emit({ type: "forum-changed", url, fault: null });
+      } catch (error) {
+        if (stopping.aborted) return;
+        const reason = (error as Error).message;
+        const retryAtMs = Date.now() + Math.min(RETRY_MS_MAX, CHECK_MS * 2 ** failures);
+        this.#failed = { reason, count: failures + 1, retryAtMs };
+        if (failures === FAILURES_UNREPORTED) this.#options.emit({ type: "forum-changed", url, fault: reason });
+      }
+    });
+  }
+
+  #source(): Source | undefined {
+    const { machine, sages, registered } = this.#options;
+    const organized = this.#options.organized();
+    if (organized === undefined) return undefined;
+    const { contest, manifest, token } = organized;
+    const { startsAt, endsAt, durationMs, final, frozen } = machine.status();
+    const { description, organizer } = this.status();
+    const [page] = machine.participant.guests.pages;
+    const guestsUrl = page === undefined || token === null ? page : `${page}/#token=${encodeURIComponent(token)}`;
+    const board = final && !frozen ? boardOf(machine.participant) : null;
+    return {
+      manifest,
+      invite: formatInvite({ contest, sages: sages(), token, protocol: protocolOf(manifest) }),
+      startsAt,
+      authorities: machine.seats()?.chain ?? [],
+      details: {
+        description,
+        organizer,
+        durationMs: startsAt === null || endsAt === null ? (durationMs ?? 0) : Math.max(0, endsAt - startsAt),
+        registered: board?.rows.length ?? registered(),
+        guestsUrl: guestsUrl !== undefined && WEB_ADDRESS.test(guestsUrl) ? guestsUrl : null,
+        results: board && resultsOf(board),
+      },
+    };
+  }
+}
+
+type Source = Omit<EntrySource, "details"> & { readonly details: Omit<Details, "at"> };
+
+function resultsOf({ rules, rows }: Board): Details["results"] {
+  return {
+    teams: rows.length,
+    rows: rows.slice(0, RESULT_ROWS_MAX).map(({ rank, displayName, solved, penaltyMinutes, pointsMicros }) => ({
+      rank,
+      name: displayName,
+      score: rules === "icpc" ? `${solved} solved, penalty ${penaltyMinutes}` : formatPoints(pointsMicros, "en"),
+    })),
+  };
+}

@@ -1,0 +1,105 @@
+/** The forum's page. It is complete without its script, which only adds the reader's time zone and a button. */
+import { formatDuration } from "../../../protocol/model/format.ts";
+import {
+  type Details,
+  FORUM_FILE,
+  FORUM_PAGE_START,
+  type OpenedEntry,
+  type Stage,
+} from "../../node/directory/index.ts";
+
+export const CALENDAR_FILE = "contests.ics";
+/** It is in the page too, because a static host sends no such header. */
+export const POLICY =
+  "default-src 'none'; script-src 'self'; style-src 'self'; img-src data:; base-uri 'none'; form-action 'none'";
+
+const HEADINGS: Readonly<Record<Stage, string>> = { running: "Running", upcoming: "Upcoming", past: "Past" };
+
+export interface Page {
+  readonly title: string;
+  readonly contests: readonly (OpenedEntry & { readonly stage: Stage })[];
+  /** Counts from 1. */
+  readonly page: number;
+  readonly pages: number;
+}
+
+export function pageName(page: number): string {
+  return page === 1 ? "index.html" : `page-${page}.html`;
+}
+
+export function pageHtml({ title, contests, page, pages }: Page): string {
+  const sections = Object.entries(HEADINGS).map(([name, heading]) => {
+    const cards = contests.filter(({ stage }) => stage === name).map(cardHtml);
+    return `<section id="${name}"${cards.length === 0 ? " hidden" : ""}>\n<h2>${heading}</h2>\n${cards.join("")}</section>\n`;
+  });
+  const links = [
+    page > 1 ? `<a href="${pageName(page - 1)}" rel="prev">Previous</a>` : "",
+    pages > 1 ? `<span>Page ${page} of ${pages}</span>` : "",
+    page < pages ? `<a href="${pageName(page + 1)}" rel="next">Next</a>` : "",
+  ];
+  return `${FORUM_PAGE_START}
+<head>
+<meta charset="utf-8">
+<meta http-equiv="content-security-policy" content="${POLICY}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>${escaped(title)}</title>
+<link rel="icon" href="data:,">
+<link rel="stylesheet" href="forum.css">
+<script src="forum.js" defer></script>
+</head>
+<body>
+<header>
+<h1>${escaped(title)}</h1>
+<nav aria-label="Feeds"><a href="${CALENDAR_FILE}">Calendar</a> <a href="${FORUM_FILE}">Signed list</a></nav>
+</header>
+<main>
+${contests.length === 0 ? "<p>No contest has been posted yet.</p>\n" : ""}${sections.join("")}</main>
+${pages > 1 ? `<nav class="pages" aria-label="Pages">${links.join("")}</nav>\n` : ""}</body>
+</html>
+`;
+}
+
+function cardHtml({ listed, creator }: OpenedEntry): string {
+  const { contest, name, start, durationMs, rules, invite, details } = listed;
+  const when =
+    start === null ? "To be announced" : `<time datetime="${start}">${start.slice(0, 16).replace("T", " ")} UTC</time>`;
+  // Anyone can choose a name, so the end of the organizer's key stands beside it.
+  const organizer = `<bdi>${escaped(details?.organizer ?? "")}</bdi> <code title="${creator}">${creator.slice(-6)}</code>`;
+  const facts = [
+    ["Start", when],
+    ["Length", formatDuration(durationMs)],
+    ["Rules", rules.toUpperCase()],
+    ["Registered", `${details?.registered ?? "unknown"}`],
+    ["Organizer", organizer],
+  ];
+  const guests = details?.guestsUrl
+    ? `<a class="button" rel="nofollow noreferrer ugc" href="${escaped(details.guestsUrl)}">Join in the browser</a>\n`
+    : "";
+  return `<article id="${contest.slice(0, 12)}" data-duration="${durationMs}"${details?.results ? " data-final" : ""}>
+<h3 dir="auto">${escaped(name)}</h3>
+${details?.description ? `<p class="description" dir="auto">${escaped(details.description)}</p>\n` : ""}<dl>${facts.map(([term, value]) => `<div><dt>${term}</dt><dd>${value}</dd></div>`).join("")}</dl>
+${guests}<details class="join"><summary>Join with dikast</summary>
+<p><a href="${escaped(invite)}">Open the invite in dikast</a>, or run this command:</p>
+<pre>dikast join ${escaped(invite)}</pre>
+</details>
+${resultsHtml(details?.results ?? null)}</article>
+`;
+}
+
+function resultsHtml(results: Details["results"]): string {
+  if (results === null) return "";
+  const { rows, teams } = results;
+  const lines = rows.map(
+    ({ rank, name, score }) =>
+      `<tr><td>${rank || "–"}</td><td><bdi>${escaped(name)}</bdi></td><td>${escaped(score)}</td></tr>`,
+  );
+  return `<details class="results"><summary>Final results</summary>
+<table><thead><tr><th>Rank</th><th>Name</th><th>Score</th></tr></thead><tbody>${lines.join("")}</tbody></table>
+${teams > rows.length ? `<p>These are the first ${rows.length} of ${teams}.</p>\n` : ""}</details>
+`;
+}
+
+function escaped(text: string): string {
+  return text.replaceAll(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
+}

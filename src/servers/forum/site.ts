@@ -1,0 +1,64 @@
+/** A forum's files at one moment. The server sends them, and `dikast forum export` writes them to a folder. */
+import { directoryText, FORUM_FILE, type OpenedEntry, type Stage, stageOfListed } from "../../node/directory/index.ts";
+import { SCRIPT, STYLE } from "./assets.ts";
+import { calendarText } from "./calendar.ts";
+import { CALENDAR_FILE, pageHtml, pageName } from "./page.ts";
+
+/** A page costs the same however many contests there are. */
+const CONTESTS_OF_PAGE = 20;
+const STAGES: readonly Stage[] = ["running", "upcoming", "past"];
+
+export interface ForumFile {
+  readonly type: string;
+  readonly body: Buffer;
+}
+
+export class ForumSite {
+  /** The next start or end, which moves a contest to another section. */
+  readonly validUntilMs: number;
+  readonly #writers = new Map<string, () => ForumFile>();
+  readonly #written = new Map<string, ForumFile>();
+
+  constructor(title: string, entries: readonly OpenedEntry[], nowMs: number) {
+    const dated = entries.map((each) => {
+      const startsAt = each.listed.start === null ? Number.MAX_SAFE_INTEGER : Date.parse(each.listed.start);
+      return { ...each, startsAt, stage: stageOfListed(each.listed, nowMs) };
+    });
+    const sorted = dated.sort(
+      (a, b) =>
+        STAGES.indexOf(a.stage) - STAGES.indexOf(b.stage) ||
+        (a.stage === "past" ? b.startsAt - a.startsAt : a.startsAt - b.startsAt) ||
+        a.listed.contest.localeCompare(b.listed.contest),
+    );
+    const changes = sorted.flatMap(({ startsAt, listed }) => [startsAt, startsAt + listed.durationMs]);
+    this.validUntilMs = Math.min(...changes.filter((at) => at > nowMs));
+    const pages = Math.max(1, Math.ceil(sorted.length / CONTESTS_OF_PAGE));
+    for (let page = 1; page <= pages; page += 1) {
+      const contests = sorted.slice((page - 1) * CONTESTS_OF_PAGE, page * CONTESTS_OF_PAGE);
+      this.#add(pageName(page), "text/html", () => pageHtml({ title, contests, page, pages }));
+    }
+    this.#add(FORUM_FILE, "application/json", () => directoryText(sorted.map(({ entry }) => entry)));
+    this.#add(CALENDAR_FILE, "text/calendar", () =>
+      calendarText(
+        title,
+        sorted.map(({ listed }) => listed),
+      ),
+    );
+    this.#add("forum.css", "text/css", () => STYLE);
+    this.#add("forum.js", "text/javascript", () => SCRIPT);
+  }
+
+  names(): readonly string[] {
+    return [...this.#writers.keys()];
+  }
+
+  file(name: string): ForumFile | undefined {
+    const file = this.#written.get(name) ?? this.#writers.get(name)?.();
+    if (file !== undefined) this.#written.set(name, file);
+    return file;
+  }
+
+  #add(name: string, type: string, text: () => string): void {
+    this.#writers.set(name, () => ({ type: `${type}; charset=utf-8`, body: Buffer.from(text()) }));
+  }
+}
