@@ -51,7 +51,11 @@ async function post(given: string | undefined, options: PostOptions): Promise<vo
     throw new CommandError("DIKAST_USAGE", "--stop takes no address", EXIT_USAGE);
   const description = descriptionFile === undefined ? options.description : await textIn(descriptionFile);
   const url = stop === true ? "" : given;
-  const request = { ...(url !== undefined && { url }), ...(description !== undefined && { description }), ...(organizer !== undefined && { organizer }) };
+  const request = {
+    ...(url !== undefined && { url }),
+    ...(description !== undefined && { description }),
+    ...(organizer !== undefined && { organizer }),
+  };
   const reply = await withApi(options, async (api) => await api.call("post-to-forum", request));
   if (reply.fault !== null) process.exitCode = EXIT_FAILURE;
   if (options.json === true) printJson(reply);

@@ -36,7 +36,8 @@ export function registerPeers(program: Command): void {
 async function peersAt(api: ApiClient): Promise<readonly PeerView[]> {
   const { peers } = await api.call("peers", {});
   const { machines = [] } = (await api.call("in-charge", {}).catch(() => undefined)) ?? {};
-  const { registrations = [] } = (await api.call("registrations", {}).catch(() => undefined)) ?? {};
+  const reply = await api.request({ type: "registrations" }).catch(() => undefined);
+  const registrations = reply?.type === "registrations" ? reply.registrations : [];
   const registered = new Map(registrations.map((each) => [each.node, each]));
   return peers.map((peer) => {
     const name = machines.find(({ node }) => node === peer.peer)?.name;

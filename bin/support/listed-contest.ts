@@ -10,11 +10,11 @@ const ID_DIGITS_MIN = 6;
 export function listedText(contest: ListedContest): string {
   const { name, start, durationMs, rules, details } = contest;
   const when = start === null ? "start time not set" : new Date(start).toLocaleString();
-  const facts = [when, formatDuration(durationMs), `${rules.toUpperCase()} rules`];
-  facts.push(details?.results == null ? stageOfListed(contest, Date.now()) : "results final");
-  if (details !== undefined) facts.push(`${details.registered} registered`);
-  if (details?.organizer) facts.push(`by ${oneLine(details.organizer)}`);
-  return `${styled("bold", oneLine(name))}\n  ${facts.join(", ")}`;
+  const notes = [details?.results == null ? stageOfListed(contest, Date.now()) : "results final"];
+  if (details !== undefined) notes.push(`${details.registered} registered`);
+  if (details?.organizer) notes.push(`by ${oneLine(details.organizer)}`);
+  const title = `${styled("bold", oneLine(name))} (${notes.join(", ")})`;
+  return `${title}\n  ${when}, ${formatDuration(durationMs)}, ${rules.toUpperCase()} rules`;
 }
 
 /** A line break would let a stranger's text pass for another contest's line. */

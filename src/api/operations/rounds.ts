@@ -31,7 +31,7 @@ export const ROUND_OPERATIONS = {
     when: "online",
   },
   /** The signed entry for a directory file, or the reason why this machine cannot sign it. */
-  "directory-entry": { reply: typed<{ type: "directory-entry"; entry: DirectoryEntry | string }>(), allow: ["socket"] },
+  "directory-entry": { reply: typed<{ type: "directory-entry"; entry: DirectoryEntry | string }>(), allow: ["owner"] },
   successors: {
     reply: typed<SuccessorsReply>(),
     allow: ["organizer"],
