@@ -131,7 +131,7 @@ test("rounds: two on one port, with a forum, a postponement and a transfer", { s
   for (const summary of await phone.locator("summary").all()) await summary.click();
   await phone.locator("#past").getByRole("cell", { name: "Ada" }).waitFor();
   assert.ok(await phone.evaluate("document.documentElement.scrollWidth <= 360"));
-  await ok("forum", "export", at("forum"), at("public"));
+  await ok("forum", "site", at("forum"), at("public"));
   assert.equal(await readFile(at("public/index.html"), "utf8"), await (await fetch(url)).text());
 
   assert.match(await on("Ada", 1, "status"), /results final[^]*network +1 direct/);

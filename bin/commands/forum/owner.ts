@@ -43,7 +43,7 @@ export function registerOwnerCommands(forum: Command): void {
     .argument("<contest>", "the contest's name, or the start of its id")
     .option("--undo", "list it again; give the start of its id")
     .action(remove);
-  command("export", "write the forum's page, calendar and directory as static files")
+  command("site", "write the forum's page, calendar and directory as static files")
     .argument("<out>", "the folder to write to")
     .action(writeSite);
 }
@@ -142,13 +142,13 @@ async function writeSite(folder: string, out: string, { json }: Output): Promise
   if (foreign !== undefined)
     throw new CommandError(
       "DIKAST_FILE_EXISTS",
-      `${path.join(out, foreign)} is not from an earlier export; choose another folder`,
+      `${path.join(out, foreign)} is not from an earlier run of this command; choose another folder`,
     );
   for (const name of site.names().toReversed()) await writeAtomic(path.join(out, name), site.file(name)?.body ?? "");
   // A page that is left over would still show a contest that was removed.
   const stale = before.filter((name) => /^page-\d+\.html$/.test(name) && !site.names().includes(name));
   if (before.includes("forum.js")) for (const name of stale) await rm(path.join(out, name));
   const { length } = store.listed();
-  if (json) printJson({ type: "forum-exported", folder: out, contests: length });
+  if (json) printJson({ type: "forum-site", folder: out, contests: length });
   else print(`wrote ${counted(length, "contest")} to ${out}; upload that folder to any web server`);
 }

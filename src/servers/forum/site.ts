@@ -1,4 +1,4 @@
-/** A forum's files at one moment. The server sends them, and `dikast forum export` writes them to a folder. */
+/** A forum's files at one moment. The server sends them, and `dikast forum site` writes them to a folder. */
 import { directoryText, FORUM_FILE, type OpenedEntry, type Stage, stageOfListed } from "../../node/directory/index.ts";
 import { SCRIPT, STYLE } from "./assets.ts";
 import { calendarText } from "./calendar.ts";
