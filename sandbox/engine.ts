@@ -63,6 +63,7 @@ export interface RunLimits {
   readonly stderrBytesMax: number;
   /** See `JudgeTask`. */
   readonly plainPython?: boolean;
+  readonly plainJavaScript?: boolean;
 }
 
 /** The first limit that was hit decides the status. */

@@ -42,6 +42,8 @@ export interface JudgeTask {
    * is AC when the program ended well.
    */
   readonly ownInput?: Uint8Array;
+  /** With `ownInput`: the output is judged against this answer after all. */
+  readonly ownAnswer?: Uint8Array;
   /** With `ownInput`: the submission is the model solution, and the report has the test's answer. */
   readonly makesAnswer?: true;
   /** A package is verified, not a contestant judged: every test runs, and reports of all of them tell what the validator told judges. */
@@ -52,6 +54,8 @@ export interface JudgeTask {
   readonly earlyStop?: EarlyStop | undefined;
   /** The contest is older than the compiler for Python, so a submission in Python is charged as it was then. */
   readonly plainPython?: boolean;
+  /** The contest is older than protocol 7, so JavaScript and TypeScript are charged like a native QuickJS. */
+  readonly plainJavaScript?: boolean;
   /** Lets the embedded sandbox pause a submission. The others ignore it. */
   readonly turn?: JudgingTurn | undefined;
 }
@@ -150,6 +154,7 @@ export interface RunTask {
   readonly build?: Build;
   /** As in `JudgeTask`. */
   readonly plainPython?: boolean;
+  readonly plainJavaScript?: boolean;
   /** Instead of one run on `stdin`, a batch of a stress test. Only the embedded sandbox does them. */
   readonly stress?: StressTask;
 }
@@ -237,6 +242,8 @@ export interface Sandbox {
   warm(languages: readonly Language[], options?: JudgeOptions): Promise<void>;
   /** Changes how many programs run at a time, if this sandbox can. Further processes start when they are needed. */
   resize?(workers: number): void;
+  /** Says whether work is expected. Idle compilers stay loaded while it is, and are otherwise unloaded within minutes. */
+  expectWork?(isExpected: boolean): void;
   /** Ends every process and file of the sandbox; idempotent. */
   close(): Promise<void>;
 }

@@ -36,6 +36,7 @@ parentPort?.on(
           memoryBytesMax,
           costMax: (limitMs ?? 600_000) * COST_PER_VIRTUAL_MS,
           plainPython: variant === "released",
+          plainJavaScript: variant === "released",
         },
       );
       const wallMs = performance.now() - start;

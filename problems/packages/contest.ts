@@ -28,14 +28,23 @@ const ignore = (): void => {};
 
 const NO_SETTINGS: ContestYaml = readContestYaml("{}", "contest.yaml", badValue, ignore);
 
+interface FactorOptions {
+  /** False for Docker, which runs Node itself, and for a contest that started without default factors. */
+  readonly defaultFactors?: boolean;
+  /** For a contest that started with another default than today's. */
+  readonly javascriptFactor?: number;
+}
+
 /**
  * Reads a folder that holds `contest.yaml` beside problem packages (or below `problems/`), or only packages: then
  * labels are A, B, … by name and everything else has its default. A folder that is itself a package is a contest of
  * that one problem.
- * `defaultFactors` is false for Docker, which runs Node itself, and for a contest that started without them.
  * @throws ContestError or PackageError with a stable code; the message begins with file and line.
  */
-export async function readContest(directory: string, { defaultFactors = true } = {}): Promise<Contest> {
+export async function readContest(
+  directory: string,
+  { defaultFactors = true, javascriptFactor }: FactorOptions = {},
+): Promise<Contest> {
   const root = await realpath(directory).catch((error: unknown) => {
     throw new ContestError("DIKAST_CONTEST_MISSING", "there is no such folder", { file: directory }, { cause: error });
   });
@@ -56,7 +65,7 @@ export async function readContest(directory: string, { defaultFactors = true } =
     throw new ContestError("DIKAST_CONTEST_NO_PROBLEMS", reason, { file: join(directory, unconverted?.file ?? "") });
   }
   const libraries = yaml.libraries === undefined ? {} : { libraries: await readLibraries(root, yaml.libraries) };
-  const defaults = defaultFactors ? defaultTimeFactors(yaml.timeFactors, yaml.languages) : {};
+  const defaults = defaultFactors ? defaultTimeFactors(yaml.timeFactors, yaml.languages, javascriptFactor) : {};
   const scoring = problems.some((problem) => problem.package.problem.type === "scoring");
   const id =
     yaml.id ??

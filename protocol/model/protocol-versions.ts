@@ -143,6 +143,8 @@ export const CAPABILITIES = {
   printRequests: 7,
   /** An excluded node's result never counts for a later task, even if its cluster has no majority without it. */
   strictExclusions: 7,
+  /** JavaScript's time is priced against Node instead of a native QuickJS. */
+  nodePrices: 7,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

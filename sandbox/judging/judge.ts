@@ -1,4 +1,5 @@
 /** Judges one submission: compile, run the tests that the rules need, grade, digest. */
+import { earlierPricesIn } from "../../protocol/model/earlier-prices.ts";
 import type { Explanation } from "../../protocol/model/explanation.ts";
 import {
   type Problem,
@@ -116,6 +117,7 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Sched
         endsWithInput: problem.endsWithInput,
         recorder,
         ownInput: task.ownInput,
+        ownAnswer: task.ownAnswer,
         makesAnswer: task.makesAnswer === true,
       },
       validator,
@@ -209,14 +211,15 @@ async function judgeAnswers(task: JudgeTask, engine: JudgeEngine, options: Judge
   return finished(engine, { ...graded, ...(testValues && { testValues }) }, results, answers.log);
 }
 
-export function runLimits({ problem, language, plainPython }: JudgeTask, engine: JudgeEngine): RunLimits {
+export function runLimits(task: JudgeTask, engine: JudgeEngine): RunLimits {
+  const { problem, language } = task;
   const outputBytesMax = problem.limits.outputMiB * 1024 * 1024;
   return {
     costMax: engine.costMaxFor(language, timeLimitMsFor(problem, language)),
     memoryBytesMax: problem.limits.memoryMiB * 1024 * 1024,
     stdoutBytesMax: outputBytesMax,
     stderrBytesMax: outputBytesMax,
-    ...(plainPython && { plainPython }),
+    ...earlierPricesIn(task),
   };
 }
 

@@ -1,4 +1,5 @@
 /** The limits of a program that runs without a problem. */
+import { earlierPricesIn } from "../../protocol/model/earlier-prices.ts";
 import type { CompileLimits, RunLimits } from "../engine.ts";
 import type { RunTask } from "../sandbox.ts";
 import type { JudgeEngine } from "./engine.ts";
@@ -14,6 +15,6 @@ export function freeLimits(task: RunTask, engine: Pick<JudgeEngine, "costMaxFor"
     memoryBytesMax: task.memoryLimitMiB * MIB,
     stdoutBytesMax: outputBytesMax,
     stderrBytesMax: outputBytesMax,
-    ...(task.plainPython && { plainPython: true }),
+    ...earlierPricesIn(task),
   };
 }

@@ -2,6 +2,7 @@
  * Stress testing: a generator makes an input for each seed, a brute force gives its answer, and the solution is judged
  * on it. One call does a batch of seeds, so that a long search never keeps the evaluator from other work.
  */
+import { earlierPricesIn } from "../../protocol/model/earlier-prices.ts";
 import { equalBytes } from "../../protocol/model/bytes.ts";
 import type { StressFault } from "../../protocol/model/explanation.ts";
 import { type TestCase, testsOf } from "../../protocol/model/problem.ts";
@@ -86,7 +87,7 @@ async function prepareCases(task: RunTask, stress: StressTask, engine: JudgeEngi
   const { judged } = stress;
   const { problem, packageDirectory = "" } = judged ?? {};
   const judgeTaskOf = ({ language, sources }: StressProgram) =>
-    judged && ({ ...judged, language, sources, tests: "samples", plainPython: task.plainPython === true } as const);
+    judged && ({ ...judged, language, sources, tests: "samples", ...earlierPricesIn(task) } as const);
   const compile = async (role: Role, { language, sources }: StressProgram): Promise<Compiled> => {
     // The brute force gets the problem's grader files too.
     const submitted = role === "generator" ? undefined : judgeTaskOf({ language, sources });

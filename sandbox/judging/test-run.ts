@@ -28,7 +28,7 @@ export interface TestRun {
   readonly recorder?: TestRecorder | undefined;
   /** A custom input that replaces the test's files. Without `ownAnswer`, any output is accepted. */
   readonly ownInput?: Uint8Array | undefined;
-  readonly ownAnswer?: Uint8Array;
+  readonly ownAnswer?: Uint8Array | undefined;
   /** With `ownInput`: the outcome has the answer that this submission gives. */
   readonly makesAnswer?: boolean;
 }

@@ -50,6 +50,7 @@ export interface StoredSubmission {
   readonly addsSubtasks?: boolean;
   /** See `JudgeTask`. */
   readonly plainPython?: boolean;
+  readonly plainJavaScript?: boolean;
 }
 
 export type AuditResult =

@@ -6,6 +6,7 @@ import { randomInt } from "node:crypto";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { earlierPricesOf } from "../../protocol/model/earlier-prices.ts";
 import {
   auditCommitted,
   type AuditedContest,
@@ -62,7 +63,6 @@ import { ContestSecrets } from "./secrets.ts";
 import type { AuditedArchive, AuditOptions, AuditResult, StoredSubmission } from "./audit-types.ts";
 import { isFull } from "../../protocol/contest/index.ts";
 import { hasTestValues, measureOf } from "../../protocol/model/messages/manifest.ts";
-import { supports } from "../../protocol/model/protocol-versions.ts";
 
 export type { AuditedArchive, AuditOptions, AuditResult, StoredSubmission };
 
@@ -373,7 +373,7 @@ class ArchiveAudit {
       directory: problemDirectory(this.#options.directory, submission.problem, submission.revision),
       sourceKey: this.#secrets?.sourceKey(submission.problem, submission.keyIndex),
       ...(this.#manifest && rankedFigures(this.#manifest, submission)),
-      ...(this.#manifest && !supports(this.#manifest, "compiledPython") && { plainPython: true }),
+      ...(this.#manifest && earlierPricesOf(this.#manifest)),
     });
   }
 

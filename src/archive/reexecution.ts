@@ -1,6 +1,7 @@
 /** Runs an archive's submissions again. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { earlierPricesIn } from "../../protocol/model/earlier-prices.ts";
 import type { JudgeTask, Sandbox } from "../../sandbox/index.ts";
 import type { Language, Problem } from "../../protocol/model/index.ts";
 import { PROBLEM_FILE } from "../node/packing/index.ts";
@@ -30,11 +31,19 @@ export async function* reexecute(
   }
 }
 
-async function taskOf({ submission, files, directory, plainPython = false }: StoredSubmission): Promise<JudgeTask> {
+async function taskOf(stored: StoredSubmission): Promise<JudgeTask> {
+  const { submission, files, directory } = stored;
   const text = await readFile(path.join(directory, ...PROBLEM_FILE.split("/")), "utf8");
   const sources = await Promise.all(
     files.map(async ({ name, file }) => ({ name, bytes: new Uint8Array(await readFile(file)) })),
   );
   const problem = JSON.parse(text) as Problem;
-  return { language: submission.language, sources, problem, packageDirectory: directory, tests: "all", plainPython };
+  return {
+    language: submission.language,
+    sources,
+    problem,
+    packageDirectory: directory,
+    tests: "all",
+    ...earlierPricesIn(stored),
+  };
 }

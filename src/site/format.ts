@@ -86,7 +86,7 @@ export interface SiteSource {
 }
 
 export interface SiteSubmission
-  extends Pick<StoredSubmission, "measure" | "hasTestValues" | "addsSubtasks" | "plainPython"> {
+  extends Pick<StoredSubmission, "measure" | "hasTestValues" | "addsSubtasks" | "plainPython" | "plainJavaScript"> {
   readonly submitter: NodeId;
   readonly problem: string;
   readonly language: Language;

@@ -3,6 +3,7 @@
  * private questions and the jury's reasons, and an organizer's copy has the results that a freeze hides.
  */
 import { createReadStream, existsSync } from "node:fs";
+import { earlierPricesIn } from "../../protocol/model/earlier-prices.ts";
 import {
   type ArchivedContest,
   type ContestRecord,
@@ -221,7 +222,7 @@ async function withSignatures(
       measure: stored.measure,
       hasTestValues: stored.hasTestValues === true,
       ...(stored.addsSubtasks && { addsSubtasks: true }),
-      ...(stored.plainPython && { plainPython: true }),
+      ...earlierPricesIn(stored),
       ...(override && { override: override.verdict }),
     };
   });

@@ -1,10 +1,10 @@
 /** Writes a planned site into a folder, and replaces an earlier site there. */
 import { copyFile, lstat, mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { earlierPricesOf } from "../../protocol/model/earlier-prices.ts";
 import { decodeState, ifMissing, move, statOf } from "../../system/files/index.ts";
 import { type JudgeProfile, toolchainFiles } from "../../sandbox/index.ts";
 import { writeLicenses } from "../licenses/index.ts";
-import { supports } from "../../protocol/model/protocol-versions.ts";
 import type { Language } from "../../protocol/model/index.ts";
 import type { ClientFiles } from "../servers/page/index.ts";
 import { writeContest } from "./contest-files.ts";
@@ -123,10 +123,12 @@ async function writeToolchains(
   await mkdir(directory, { recursive: true });
   const profiles: JudgeProfile[] = [];
   // Visitors can judge the submissions of an older contest again.
-  const plainPython = plan.contests.some(({ publication }) => !supports(publication.record.manifest, "compiledPython"));
+  const prices = plan.contests.map(({ publication }) => earlierPricesOf(publication.record.manifest));
+  const plainPython = prices.some((each) => each.plainPython);
+  const plainJavaScript = prices.some((each) => each.plainJavaScript);
   for (const { language, pack } of plan.toolchains) {
     onToolchain?.(language);
-    const { manifest, paths } = await toolchainFiles(language, { pack, plainPython });
+    const { manifest, paths } = await toolchainFiles(language, { pack, plainPython, plainJavaScript });
     for (const [name, file] of paths) await writeFile(path.join(directory, name), await readFile(file));
     await writeFile(path.join(directory, `${language}.json`), JSON.stringify(manifest));
     profiles.push(manifest.profile);

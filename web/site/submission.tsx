@@ -102,6 +102,7 @@ async function runAgain(
     packageDirectory: submission.tests,
     tests: "all",
     plainPython: submission.plainPython === true,
+    plainJavaScript: submission.plainJavaScript === true,
   } as const;
   const contest = { manifest: site.record.manifest, judge: site.judge };
   const { sandbox } = await siteContest();

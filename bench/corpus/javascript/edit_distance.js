@@ -1,8 +1,8 @@
 // Dynamic programming over two strings.
 let seed = 77;
 const text = (n) => Array.from({ length: n }, () => "abcd"[((seed = (Math.imul(seed, 1103515245) + 12345) & 0x7fffffff) >> 5) % 4]).join("");
-const a = text(1000);
-const b = text(1100);
+const a = text(3000);
+const b = text(3300);
 let previous = Array.from({ length: b.length + 1 }, (_, j) => j);
 for (let i = 1; i <= a.length; i++) {
   const current = [i];

@@ -1,5 +1,5 @@
 // Nested arrays of floats: a product of matrices.
-const n = 160;
+const n = 330;
 const a = Array.from({ length: n }, (_, i) => Array.from({ length: n }, (_, j) => ((i * j) % 17) / 3));
 const b = Array.from({ length: n }, (_, i) => Array.from({ length: n }, (_, j) => ((i + j) % 13) / 7));
 const c = Array.from({ length: n }, () => new Array(n).fill(0));

@@ -8,4 +8,4 @@ function solve(columns, left, right, full) {
   }
   return count;
 }
-console.log(solve(0, 0, 0, (1 << 10) - 1));
+console.log(solve(0, 0, 0, (1 << 14) - 1));

@@ -1,5 +1,5 @@
-// Typed arrays: all primes below 2,000,000.
-const n = 2_000_000;
+// Typed arrays: all primes below 15,000,000.
+const n = 15_000_000;
 const composite = new Uint8Array(n + 1);
 let total = 0;
 let count = 0;

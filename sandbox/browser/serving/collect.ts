@@ -1,4 +1,5 @@
 /** Finds what a language needs by starting its engine and its compiler, and recording what they read. */
+import type { EarlierPrices } from "../../../protocol/model/earlier-prices.ts";
 import type { Language } from "../../../protocol/model/language.ts";
 import { FREE_RUN_COMPILE_LIMITS } from "../../judging/index.ts";
 import type { Pack } from "../../packs/format.ts";
@@ -22,7 +23,7 @@ export async function collect(
   language: Language,
   pack: Pack | undefined,
   cacheDirectory: string,
-  plainPython = false,
+  { plainPython, plainJavaScript }: EarlierPrices = {},
 ): Promise<Collected> {
   if (pack !== undefined) return collectPack(pack, cacheDirectory);
   const run = startRecording();
@@ -38,6 +39,7 @@ export async function collect(
   if (toolchain === undefined) throw new SandboxError("DIKAST_SANDBOX_PACK", `there is no pack for ${language}`);
   await toolchain.warm();
   if (plainPython) engines.python().loadPlain();
+  if (plainJavaScript) engines.javascript().loadPlain();
   return { run, compile: new Map() };
 }
 

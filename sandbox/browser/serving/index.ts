@@ -3,6 +3,7 @@ import { execFile } from "node:child_process";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import type { EarlierPrices } from "../../../protocol/model/earlier-prices.ts";
 import type { Language } from "../../../protocol/model/language.ts";
 import { type PackReference, SandboxError } from "../../sandbox.ts";
 import { defaultCacheDirectory } from "../../wasm/evaluator/options.ts";
@@ -17,6 +18,8 @@ export interface ToolchainOptions {
   readonly cacheDirectory?: string | undefined;
   /** The browser will judge tasks with `plainPython`, which needs a second interpreter. */
   readonly plainPython?: boolean | undefined;
+  /** The same for `plainJavaScript`. */
+  readonly plainJavaScript?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -32,7 +35,7 @@ export interface PrepareRequest {
   readonly pack: PackReference | undefined;
   readonly cacheDirectory: string;
   readonly directory: string;
-  readonly plainPython: boolean;
+  readonly prices: EarlierPrices;
 }
 
 /** The first call for a language takes up to half a minute. @throws SandboxError */
@@ -40,8 +43,11 @@ export async function toolchainFiles(language: Language, options: ToolchainOptio
   const cacheDirectory = path.resolve(options.cacheDirectory ?? defaultCacheDirectory());
   const directory = `${cacheDirectory}-browser`;
   const pack = options.pack && { language, hash: options.pack.hash, path: options.pack.path };
-  const plainPython = language === "python3" && options.plainPython === true;
-  const request: PrepareRequest = { language, pack, cacheDirectory, directory, plainPython };
+  const prices = {
+    plainPython: language === "python3" && options.plainPython === true,
+    plainJavaScript: (language === "javascript" || language === "typescript") && options.plainJavaScript === true,
+  };
+  const request: PrepareRequest = { language, pack, cacheDirectory, directory, prices };
   const entry = new URL(`./prepare-process${import.meta.url.endsWith(".ts") ? ".ts" : ".js"}`, import.meta.url);
   const args = [fileURLToPath(entry), JSON.stringify(request)];
   try {

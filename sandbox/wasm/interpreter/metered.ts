@@ -20,11 +20,21 @@ const LAYOUT_VERSION = 2;
 /** `python/patches.ts` marks branches and loads in the interpreter's loop, which is this function. */
 export const PYTHON_HINTS = { unlikelyBranchCost: 0, markedFunction: 3792 } as const;
 
+/**
+ * QuickJS's dispatch loop is its only function of this size. Node compiles that work away, whereas parsing, sorting and
+ * allocating take about as long in both. The divisor is fitted with `bench/javascript-price.ts`.
+ *
+ * A contest's protocol version selects between this price and the plain one, so the judge profile does not cover it.
+ * Another price needs another protocol version.
+ */
+const JAVASCRIPT_DISCOUNT = { bodyBytesMin: 30_000, divisor: 12 } as const;
+
 /** The cache model starts empty with each instance, and QuickJS's instances are reused. */
 const METERING = {
   python: { caches: true, copies: false, costs: PYTHON_COST_TABLE, hints: PYTHON_HINTS },
   plainPython: { caches: true, copies: false, costs: PYTHON_COST_TABLE },
-  javascript: { caches: false, copies: false, costs: INTERPRETER_COST_TABLE },
+  javascript: { caches: false, copies: false, costs: INTERPRETER_COST_TABLE, discount: JAVASCRIPT_DISCOUNT },
+  plainJavaScript: { caches: false, copies: false, costs: INTERPRETER_COST_TABLE },
 } as const;
 
 /**

@@ -21,6 +21,8 @@ export interface JavaScriptEngine {
   run(program: JavaScriptProgram, input: RunInput, limits: RunLimits, io?: ProgramIo): ValidatorOutcome;
   /** Runs a varied sample, so that the interpreter is compiled to machine code before the first program. */
   warm(): void;
+  /** Prepares the interpreter for `plainJavaScript` now, instead of at its first run. */
+  loadPlain(): void;
   /** Compiles every source without running it. */
   checkSyntax(
     program: JavaScriptProgram,
@@ -54,30 +56,42 @@ for (let i = 0; i < 20; i++) console.log(work(500), text.length);
 
 /** Loads or makes the prepared runtime; takes tens of milliseconds. */
 export function createJavaScriptEngine(options: InterpreterOptions): JavaScriptEngine {
-  const settings = settingsOf(options, "javascript");
-  const cache = new DiskCache(settings.cacheDirectory);
-  const prepared = withQuickCodeOnly(() => prepareJavaScript(cache, settings.meter));
-  const learning = { cache, kind: "javascript-code", wireHash: prepared.key, ...CODE_KEPT };
-  const code = new LearningModule(prepared.module, learning);
+  const current = loadInterpreter(settingsOf(options, "javascript"), "javascript-code");
+  let plain: Interpreter | undefined;
+  const loadPlain = (): Interpreter =>
+    (plain ??= loadInterpreter(settingsOf(options, "javascript", "plainJavaScript"), "plain-javascript-code"));
   return {
-    run: (program, input, limits, io) => execute({ prepared, code, settings, program, input, limits, io }, runMain),
+    run: (program, input, limits, io) =>
+      execute({ ...(limits.plainJavaScript ? loadPlain() : current), program, input, limits, io }, runMain),
+    loadPlain,
     warm: () => {
       const sources = [{ name: "main.js", bytes: new TextEncoder().encode(WARM_SOURCE) }];
       const program: JavaScriptProgram = { type: "javascript", sources };
-      const job: Job = { prepared, code, settings, program, input: NO_INPUT, limits: WARM_LIMITS, io: undefined };
-      code.warm(WARMING_RUNS, () => void execute(job, runMain));
+      const job: Job = { ...current, program, input: NO_INPUT, limits: WARM_LIMITS, io: undefined };
+      current.code.warm(WARMING_RUNS, () => void execute(job, runMain));
     },
     checkSyntax: (program, limits) => {
-      const outcome = execute({ prepared, code, settings, program, input: NO_INPUT, limits, io: undefined }, checkAll);
+      const outcome = execute({ ...current, program, input: NO_INPUT, limits, io: undefined }, checkAll);
       return { outcome, valid: outcome.status.type === "exited" && outcome.status.code === 0 };
     },
   };
 }
 
-interface Job {
+/** QuickJS with one set of prices. */
+interface Interpreter {
   readonly prepared: PreparedJavaScript;
   readonly code: LearningModule;
   readonly settings: InterpreterSettings;
+}
+
+function loadInterpreter(settings: InterpreterSettings, kind: string): Interpreter {
+  const cache = new DiskCache(settings.cacheDirectory);
+  const prepared = withQuickCodeOnly(() => prepareJavaScript(cache, settings.meter));
+  const code = new LearningModule(prepared.module, { cache, kind, wireHash: prepared.key, ...CODE_KEPT });
+  return { prepared, code, settings };
+}
+
+interface Job extends Interpreter {
   readonly program: JavaScriptProgram;
   readonly input: RunInput;
   readonly limits: RunLimits;

@@ -27,7 +27,10 @@ export function createJavaScriptToolchains(
 ): JavaScriptToolchains {
   let stripper: TypeStripper | undefined;
   const stripperReady = (): TypeStripper =>
-    (stripper ??= createTypeStripper(new DiskCache(options.cacheDirectory), settingsOf(options, "javascript").meter));
+    (stripper ??= createTypeStripper(
+      new DiskCache(options.cacheDirectory),
+      settingsOf(options, "javascript", "plainJavaScript").meter,
+    ));
 
   const check: Toolchain["compile"] = async (sources, limits, signal) => {
     signal?.throwIfAborted();

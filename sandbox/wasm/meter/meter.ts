@@ -77,8 +77,15 @@ export interface FixedPrice {
   readonly cost: number;
 }
 
+/** Makes a trusted module's largest functions cheaper. Their callees and divisions keep their price. */
+export interface Discount {
+  readonly bodyBytesMin: number;
+  readonly divisor: number;
+}
+
 export interface MeterOptions {
   readonly fixedPrices?: readonly FixedPrice[];
+  readonly discount?: Discount;
   readonly costs?: CostTable;
   /**
    * Charges for cache misses with a cache model (default). The model starts empty with each instance, so turn it off if
@@ -125,7 +132,7 @@ export interface MeteredModule {
  *   several memories, garbage-collected types, names that start with `dikast.`).
  */
 export function meterModule(original: Uint8Array, options: MeterOptions = {}): MeteredModule {
-  const { costs = COST_TABLE, managed, profile, testsNull = false, traces = false } = options;
+  const { costs = COST_TABLE, discount, managed, profile, testsNull = false, traces = false } = options;
   if (original.length > MODULE_BYTES_MAX) beyondBound("module size");
   const valid = WebAssembly.validate(original as Uint8Array<ArrayBuffer>);
   const inlined = new Origins();
@@ -151,7 +158,7 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
     accounts,
     prepays: options.prepays ?? profile === undefined,
   };
-  const analyzer = new FunctionAnalyzer({
+  const analysis = {
     ...common,
     costs,
     addressTaken: exported ?? addressTaken,
@@ -159,10 +166,17 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
     managed,
     hints: options.hints,
     idleLoops: profile === undefined ? options.idleLoops : undefined,
-  });
+  };
+  const analyzer = new FunctionAnalyzer(analysis);
   let free: FunctionAnalyzer | undefined;
   const functions = analyzeFunctions(shape, (index, start, end) => {
     const price = priceOf(shape.bytes, start, end, options.fixedPrices ?? []);
+    if (discount !== undefined && end - start >= discount.bodyBytesMin) {
+      const discounting = new FunctionAnalyzer({ ...analysis, costs: withDivisionsTimes(costs, discount.divisor) });
+      const plan = discounting.analyze(index, start, end);
+      plans.divideCosts(plan.entryRegion, discount.divisor);
+      return plan;
+    }
     if (price === undefined) return analyzer.analyze(index, start, end);
     free ??= new FunctionAnalyzer({ ...common, costs: FREE_COST_TABLE, addressTaken, caches: false });
     const plan = free.analyze(index, start, end);
@@ -252,6 +266,15 @@ function priceOf(module: Uint8Array, start: number, end: number, prices: readonl
   if (!prices.some(({ bytes }) => bytes === end - start)) return undefined;
   const found = createSha256().update(module.subarray(start, end)).digest("hex");
   return prices.find(({ hash }) => hash === found)?.cost;
+}
+
+/** A compiler removes the work around a division, but the processor still has to divide. */
+function withDivisionsTimes(costs: CostTable, factor: number): CostTable {
+  const { divide32, divide64 } = costs.instructions;
+  return {
+    ...costs,
+    instructions: { ...costs.instructions, divide32: divide32 * factor, divide64: divide64 * factor },
+  };
 }
 
 function analyzeFunctions(

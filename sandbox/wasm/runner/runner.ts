@@ -21,6 +21,14 @@ export interface RunnerOptions extends EngineOptions {
   readonly onRun?: (costMax: number) => void;
 }
 
+/** JavaScript is charged like Node but interpreted, so a tight loop takes this many times its virtual time. */
+const JAVASCRIPT_SLOWDOWN = 6;
+
+/** What the guard of the wall clock must allow for. */
+function workOf({ type }: Program, { costMax, plainJavaScript }: RunLimits): number {
+  return type === "javascript" && plainJavaScript !== true ? JAVASCRIPT_SLOWDOWN * costMax : costMax;
+}
+
 const NO_INPUT: RunInput = { args: [], stdin: new Uint8Array(0) };
 const SILENCE: ProgramIo = { read: () => NO_INPUT.stdin, write: () => undefined };
 const MIB = 1024 * 1024;
@@ -47,7 +55,7 @@ export class WasmRunner implements Runner {
   }
 
   async run(program: Program, input: RunInput, limits: RunLimits): Promise<ValidatorOutcome> {
-    this.#options.onRun?.(limits.costMax);
+    this.#options.onRun?.(workOf(program, limits));
     // Lets the thread handle its messages between runs.
     await Promise.resolve();
     return runWithFileIo(program, input, limits, (given, within) => runWith(this.engines, program, given, within));
@@ -71,7 +79,7 @@ export class WasmRunner implements Runner {
     onSaid?: (from: "judge" | "submission", bytes: Uint8Array) => void,
     submissionInput: RunInput = NO_INPUT,
   ): Promise<InteractionOutcome> {
-    this.#options.onRun?.(submissionLimits.costMax + interactorLimits.costMax);
+    this.#options.onRun?.(workOf(submission, submissionLimits) + workOf(interactor, interactorLimits));
     this.#peer ??= new Peer({ cacheDirectory: this.#options.cacheDirectory });
     const job = {
       program: interactor,
@@ -92,7 +100,9 @@ export class WasmRunner implements Runner {
 
   async communicate(run: CommunicationRun): Promise<CommunicationOutcome> {
     // Instances that are still running may each use the whole limit.
-    this.#options.onRun?.(run.manager.limits.costMax + run.rules.instances * run.submission.limits.costMax);
+    const { manager, submission, rules } = run;
+    const instances = rules.instances * workOf(submission.program, submission.limits);
+    this.#options.onRun?.(workOf(manager.program, manager.limits) + instances);
     this.#pool ??= new PeerPool({ cacheDirectory: this.#options.cacheDirectory });
     return await this.#pool.communicate(run, this.engines.packsInUse());
   }

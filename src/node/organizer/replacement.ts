@@ -11,10 +11,10 @@ import { OrganizerError } from "./errors.ts";
 import type { LockedBundle } from "../../../protocol/model/messages/manifest.ts";
 import { withKeptGraders } from "./kept-graders.ts";
 import { readSealedProblem } from "./sealed-problem.ts";
-import type { Problem } from "../../../protocol/model/problem.ts";
 import { loadOrganized, type OrganizedContest } from "./organizer.ts";
 import { revisedKeyOf, statementKeyOf } from "../../../protocol/model/secrecy.ts";
-import type { ProblemEntry } from "../../../protocol/model/messages/manifest.ts";
+import type { Manifest, ProblemEntry } from "../../../protocol/model/messages/manifest.ts";
+import { PLAIN_JAVASCRIPT_TIME_FACTOR, type Problem } from "../../../protocol/model/problem.ts";
 import { supports } from "../../../protocol/model/protocol-versions.ts";
 
 export interface Replacement {
@@ -44,8 +44,7 @@ export async function replacementOf(
   const key = toHex(new Uint8Array(randomBytes(32)));
   const organized = dataDirectory === undefined ? undefined : await loadOrganized(dataDirectory);
   const running = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
-  const defaultFactors = running === undefined || (supports(running, "defaultFactors") && running.deterministic);
-  const found = await problemIn(directory, named, defaultFactors);
+  const found = await problemIn(directory, named, running);
   if (running?.deterministic === false) requireDockerProblem(found.package.problem);
   const problem = withTimeLimit(
     withFeedback(found, running?.rules.feedback),
@@ -108,10 +107,17 @@ function kindOf({ outputOnly, optimization }: ProblemEntry): string {
   return JSON.stringify([outputOnly?.groups, optimization]);
 }
 
-async function problemIn(directory: string, named: string, defaultFactors: boolean): Promise<ContestProblem> {
+/** A running contest keeps the default time factors that it started with. */
+function factorsOf(running: Manifest | undefined): Parameters<typeof readContest>[1] {
+  if (running === undefined) return {};
+  if (!supports(running, "defaultFactors") || !running.deterministic) return { defaultFactors: false };
+  return supports(running, "nodePrices") ? {} : { javascriptFactor: PLAIN_JAVASCRIPT_TIME_FACTOR };
+}
+
+async function problemIn(directory: string, named: string, running: Manifest | undefined): Promise<ContestProblem> {
   if (!(await isFolder(directory)))
     throw new OrganizerError("DIKAST_NO_CONTEST", `the folder ${directory} does not exist`);
-  const { problems } = await readContest(path.resolve(directory), { defaultFactors });
+  const { problems } = await readContest(path.resolve(directory), factorsOf(running));
   const found = problems.find(({ id, label }) => id === named || label.toLowerCase() === named.toLowerCase());
   if (found === undefined) throw new OrganizerError("DIKAST_NOT_FOUND", `there is no problem ${named} in ${directory}`);
   return found;

@@ -1,5 +1,6 @@
 /** The contest's language packs at one node. They arrive from peers as bundles, and the sandbox reads them in place. */
 import { createReadStream } from "node:fs";
+import { earlierPricesOf } from "../../../protocol/model/earlier-prices.ts";
 import type { JudgeOptions, JudgeProfile, PackReference, Sandbox } from "../../../sandbox/index.ts";
 import {
   openPack,
@@ -10,7 +11,6 @@ import {
 } from "../../../sandbox/packs/using/index.ts";
 import { LANGUAGE_NAMES, type Language, LANGUAGES } from "../../../protocol/model/language-table.ts";
 import type { Manifest, PackEntry } from "../../../protocol/model/messages/manifest.ts";
-import { supports } from "../../../protocol/model/protocol-versions.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { PackProgress } from "../readiness/index.ts";
 import type { Logger } from "./logging.ts";
@@ -84,7 +84,7 @@ export class ContestPacks {
   }
 
   /**
-   * The node's sandbox with the contest's packs instead of the installed ones, and with the Python of its protocol
+   * The node's sandbox with the contest's packs instead of the installed ones, and with the prices of its protocol
    * version. A job waits for its packs.
    */
   readonly sandbox = async (): Promise<Sandbox> => {
@@ -98,19 +98,20 @@ export class ContestPacks {
       ...options,
       packs: await this.#use(languages, options.signal),
     });
-    const python = supports(manifest, "compiledPython") ? {} : { plainPython: true };
+    const prices = earlierPricesOf(manifest);
     return {
       profile: { ...own.profile, languages: LANGUAGES.filter(has) },
       judge: async (task, options) =>
         await own.judge(
-          { ...task, ...python },
+          { ...task, ...prices },
           await needing([task.language, ...programLanguagesOf(task.problem)], options),
         ),
-      run: async (task, options) => await own.run({ ...task, ...python }, await needing(runLanguagesOf(task), options)),
+      run: async (task, options) => await own.run({ ...task, ...prices }, await needing(runLanguagesOf(task), options)),
       prepare: async (problem, directory, options) =>
         await own.prepare(problem, directory, await needing(programLanguagesOf(problem), options)),
       warm: async (languages, options) => await own.warm(languages, await needing(languages, options)),
       resize: (workers) => own.resize?.(workers),
+      expectWork: (isExpected) => own.expectWork?.(isExpected),
       close: () => own.close(),
     };
   };

@@ -37,7 +37,7 @@ async function nodeWith(t, { entry: change = {}, profile = PROFILE, protocol = 3
     files,
     sandbox: async () => ({
       profile,
-      run: async (task, options) => (task.language === "python3" ? task : options.packs),
+      run: async (task, options) => (["python3", "javascript"].includes(task.language) ? task : options.packs),
       judge: async (task) => task,
     }),
     profile,
@@ -93,6 +93,18 @@ test("contest packs: only a contest before protocol 4 judges and runs with the p
       [(await sandbox.judge(task)).plainPython, (await sandbox.run(task)).plainPython],
       [isPlain, isPlain],
     );
+  }
+});
+
+test("contest packs: only a contest before protocol 7 charges JavaScript like QuickJS", async (t) => {
+  const task = { language: "javascript", problem: { validator: { type: "default" } } };
+  for (const [protocol, isPlain] of [
+    [6, true],
+    [7, undefined],
+  ]) {
+    const sandbox = await (await nodeWith(t, { protocol })).packs.sandbox();
+    assert.equal((await sandbox.judge(task)).plainJavaScript, isPlain);
+    assert.equal((await sandbox.run(task)).plainJavaScript, isPlain);
   }
 });
 

@@ -47,7 +47,7 @@ const CASES = {
   "an endless loop": [
     "TLE",
     "javascript",
-    "const n = +require('fs').readFileSync(0, 'utf8'); while (n > 2); console.log(n)",
+    "const n = +require('fs').readFileSync(0, 'utf8'); while (n > 2) String(n); console.log(n)",
   ],
   "a crash inside a loop that is charged in advance": [
     "RE",

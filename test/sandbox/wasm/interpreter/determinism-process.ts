@@ -31,10 +31,10 @@ const JOBS: readonly Job[] = [
   python(
     "import time, random, os\nprint(time.time(), random.random(), os.urandom(9), id([]), hash('a'), float('nan'), {'a', 'b', 'c'})",
   ),
-  corpus("javascript/queens.js"),
+  corpus("javascript/words.js"),
   corpus("javascript/big_numbers.js"),
   corpus("javascript/closures.js"),
-  javascript("for (;;);"),
+  javascript("for (let i = 0; ; i++) String(i);"),
   javascript("const x = []; for (;;) x.push(new Uint8Array(1e6).fill(x.length))"),
   javascript("for (;;) console.log('x'.repeat(1000))"),
   javascript("const f = () => f() + 1; f()"),

@@ -236,6 +236,13 @@ test("javascript: two runs of one program: the same cost, memory and output, wha
   assert.deepEqual(await run(source), first);
 });
 
+// The judge profile does not cover these prices, so changing either one needs a new protocol version.
+test("javascript: a loop costs what it did in 0.6.0 in older contests, and a quarter of that in newer ones", async () => {
+  const source = "let s = 0; for (let i = 1; i < 1e5; i++) s = (s + i * 7) % 1009; console.log(s)";
+  assert.equal((await run(source, { stdin: "", limits: { plainJavaScript: true } })).cost, 464_872_167);
+  assert.equal((await run(source, { stdin: "" })).cost, 106_268_226);
+});
+
 test("javascript: an interactive program: gets what is written to it line by line", async () => {
   const source =
     "const rl = require('readline').createInterface({ input: process.stdin }); console.log('? 1'); const got = []; rl.on('line', (l) => { got.push(l); if (got.length === 2) { console.log('!', ...got); rl.close(); } else console.log('? 2'); })";

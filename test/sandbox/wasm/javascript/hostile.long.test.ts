@@ -14,22 +14,31 @@ async function isUnharmed(): Promise<void> {
   assert.deepEqual([ran.status, ran.stdout], [{ type: "exited", code: 0 }, "[ 2, 4 ]\n"]);
 }
 
-const hostile = (name: string, source: string, check: (ran: Ran) => void): void => {
+const hostile = (name: string, source: string, check: (ran: Ran) => void, costMax = SECOND): void => {
   test(`javascript: hostile: ${name}`, async () => {
-    check(await worker.run({ name: "main.js", source, limits: LIMITS }));
+    check(await worker.run({ name: "main.js", source, limits: { ...LIMITS, costMax } }));
     await isUnharmed();
   });
 };
 const ends = (type: Ran["status"]["type"]) => (ran: Ran) => assert.equal(ran.status.type, type, ran.stderr);
 const prints = (expected: string) => (ran: Ran) => assert.deepEqual([ran.stdout, ran.stderr], [expected, ""]);
 
-hostile("endless loop: cost-exceeded, the whole budget charged", "for (;;);", (ran) => {
-  assert.deepEqual([ran.status.type, ran.cost], ["cost-exceeded", SECOND]);
-});
+/** An empty loop takes twelve times its virtual time. */
+const FOR_EMPTY_LOOPS = SECOND / 10;
+
+hostile(
+  "endless loop: cost-exceeded, the whole budget charged",
+  "for (;;);",
+  (ran) => {
+    assert.deepEqual([ran.status.type, ran.cost], ["cost-exceeded", FOR_EMPTY_LOOPS]);
+  },
+  FOR_EMPTY_LOOPS,
+);
 hostile(
   "endless loop that catches everything: cost-exceeded",
   "for (;;) { try { for (;;); } catch {} finally { continue; } }",
   ends("cost-exceeded"),
+  FOR_EMPTY_LOOPS,
 );
 hostile(
   "endless promises: cost-exceeded",
@@ -49,6 +58,7 @@ hostile(
   "an exit listener that never ends: cost-exceeded",
   "process.on('exit', () => { for (;;); })",
   ends("cost-exceeded"),
+  FOR_EMPTY_LOOPS,
 );
 hostile(
   "memory by strings: memory-exceeded",

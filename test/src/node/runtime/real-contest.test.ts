@@ -15,7 +15,7 @@ const SLOW = "for (;;);";
 
 async function contestIn(directory: string): Promise<string> {
   const files: Readonly<Record<string, string>> = {
-    "problem.yaml": "name: Sum\nlimits:\n  time_limit: 1\n",
+    "problem.yaml": "name: Sum\nlimits:\n  time_limit: 0.02\n",
     "problem_statement/problem.en.tex": "\\problemname{Sum}\nAdd.\n",
     "data/secret/1.in": "1 2\n",
     "data/secret/1.ans": "3\n",
