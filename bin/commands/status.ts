@@ -194,6 +194,7 @@ function statusText(
   if (kept !== null)
     rows.push(["backup", styled(kept.fault === null ? "green" : "yellow", printable(keptBackupText(kept)))]);
   if (info.diskWarning !== null) rows.push(["disk", styled("yellow", printable(info.diskWarning))]);
+  if (info.batteryWarning !== undefined) rows.push(["battery", styled("yellow", info.batteryWarning)]);
   if (info.invite !== null) rows.push(["invite", info.invite]);
   return table(rows);
 }

@@ -25,8 +25,17 @@ interface DiskNotice {
   readonly text: string;
 }
 
+interface BatteryNotice {
+  readonly type: "battery-changed";
+  readonly isLow: boolean;
+  readonly text: string;
+}
+
 /** The line for a notice, or undefined if it is of no interest to people. */
-export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: NoticeNames): string | undefined {
+export function noticeLine(
+  notice: Notice | SageNotice | DiskNotice | BatteryNotice,
+  names: NoticeNames,
+): string | undefined {
   const name = (id: NodeId): string => printable(names.node(id));
   const list = (ids: readonly NodeId[]): string => ids.map(name).join(", ");
   // This node's own name is "you", which takes another form of the verb.
@@ -191,6 +200,8 @@ export function noticeLine(notice: Notice | SageNotice | DiskNotice, names: Noti
         : styled("yellow", clockWarningText(notice.warning));
     case "disk-changed":
       return styled(notice.level === "roomy" ? "cyan" : "red", printable(notice.text));
+    case "battery-changed":
+      return styled(notice.isLow ? "yellow" : "cyan", notice.text);
     case "notice-posted":
       return styled("bold", `announcement: ${printable(notice.text)}`);
     case "problem-replaced":

@@ -111,7 +111,7 @@ export function withDaemonOptions(command: Command): Command {
     .option("--tls-key <file>", "the certificate's private key, if it is in a separate file")
     .option("--judge-secret-file <file>", "let machines that have this secret join as trusted judges (organizers)")
     .option("--standby-secret-file <file>", "let machines that have this secret join as standbys (organizers)")
-    .option("--keep-awake <on|off>", "prevent this machine from sleeping until the contest is over (default: on)")
+    .option("--keep-awake <on|off>", "prevent this machine from sleeping during the contest (default: on)")
     .option("--no-open", "do not open the page in the browser")
     .option("--sandbox <kind>", "wasm (default), docker for more languages, or fake for network tests")
     .option("--log-level <level>", "trace, debug, info, warn, error or silent (default: info)");

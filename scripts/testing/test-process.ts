@@ -18,6 +18,9 @@ export const TEST_ENVIRONMENT = {
   DIKAST_KEEP_WARM: "off",
   DIKAST_GUESTS_RUN: "host",
   DIKAST_KEEP_AWAKE: "off",
+  DIKAST_LOW_BATTERY: "0",
+  // Most tests use one language or none.
+  DIKAST_WARM_UP: "off",
   DIKAST_PRIORITY: "normal",
   // Packs that the developer has installed would add languages to the tests' contests.
   DIKAST_PACKS_DIRECTORY: path.join(tmpdir(), `dikast-no-packs-${process.pid}`),

@@ -350,7 +350,7 @@ async function startIntegrations(parts: Parts, options: Omit<ToolsOptions, "at">
     parts.stopTraces = startTraces(node, service, logger);
   }
   parts.responder = await startMdnsResponder(node, settings, logger);
-  if (settings.keepAwake === "on") parts.allowSleep = keepAwake(node, logger);
+  if (settings.keepAwake === "on") parts.allowSleep = keepAwake(node, logger, () => parts.guests?.port !== undefined);
 }
 
 /** The HTTP API is loaded only if it is enabled. */

@@ -1,26 +1,56 @@
-/** Keeps the machine awake during a contest. Otherwise, idle judging machines all suspend at the same time. */
+/** Keeps the machine awake while work is expected. Otherwise, idle judging machines all suspend at the same time. */
 import process from "node:process";
 import type { Status } from "../../sessions/index.ts";
-import type { Log, RunningNode } from "../node/runtime/index.ts";
+import {
+  type ForecastStatus,
+  isWorkExpected,
+  type Log,
+  type RunningNode,
+  servesOthers,
+  WorkForecast,
+} from "../node/runtime/index.ts";
 import { preventSleep } from "../../system/platform/index.ts";
 
-const POLL_INTERVAL_MS = 30_000;
+const POLL_INTERVAL_MS = 10_000;
 
-/** The wait before the start counts too, because a suspended machine does not wake up for the start. */
-export function mustStayAwake({ phase, pending, final }: Pick<Status, "phase" | "pending" | "final">): boolean {
-  return phase !== "ended" || (pending > 0 && !final);
+export interface Duties {
+  readonly isWorkExpected: boolean;
+  /** It is an organizer's machine, a judge, or a host of guests. */
+  readonly servesOthers: boolean;
+  readonly isBatteryLow: boolean;
+}
+
+export function mustStayAwake(
+  status: ForecastStatus,
+  duties: Duties = { isWorkExpected: isWorkExpected(status, Date.now(), 0), servesOthers: false, isBatteryLow: false },
+): boolean {
+  if (!duties.servesOthers) return duties.isWorkExpected && !duties.isBatteryLow;
+  // However quiet the contest is, a submission or the start could not wake this machine up.
+  const mayStartNow = status.phase === "waiting" && status.startsAt === null;
+  return duties.isWorkExpected || status.phase === "running" || mayStartNow;
 }
 
 /** Returns a function that stops it. The contest can be extended after its end, so the lock can be taken again. */
-export function keepAwake(node: Pick<RunningNode, "status">, logger: Log["logger"]): () => void {
+export function keepAwake(
+  node: Pick<RunningNode, "status"> & Partial<Pick<RunningNode, "battery">>,
+  logger: Log["logger"],
+  hasGuests: () => boolean = () => false,
+): () => void {
+  const forecast = new WorkForecast();
   let release: (() => void) | undefined;
   const onError = (reason: string): void => {
     const message = `cannot keep this machine awake (${reason}); turn off automatic sleep in its power settings`;
     logger.warn(message);
     if (process.stderr.isTTY) process.stderr.write(`warning: ${message}\n`);
   };
+  const dutiesAt = (status: Status): Duties => ({
+    isWorkExpected: forecast.isWorkExpected(status),
+    servesOthers: servesOthers(status) || hasGuests(),
+    isBatteryLow: node.battery?.isLow === true,
+  });
   const update = (): void => {
-    if (mustStayAwake(node.status())) release ??= preventSleep(onError);
+    const status = node.status();
+    if (mustStayAwake(status, dutiesAt(status))) release ??= preventSleep(onError);
     else {
       release?.();
       release = undefined;

@@ -6,6 +6,8 @@ interface Shared {
   users: number;
   /** The number of workers that each user has asked for. The sandbox has the largest. */
   readonly sizes: Map<symbol, number>;
+  /** The users that expect work. One is enough to keep the compilers loaded. */
+  readonly expecting: Set<symbol>;
 }
 
 export class SharedSandboxes {
@@ -13,7 +15,7 @@ export class SharedSandboxes {
 
   /** Callers with the same key get the same sandbox, which closes when the last of them has closed it. */
   readonly share = async (key: string, create: () => Promise<Sandbox>): Promise<Sandbox> => {
-    const shared = this.#open.get(key) ?? { sandbox: create(), users: 0, sizes: new Map() };
+    const shared = this.#open.get(key) ?? { sandbox: create(), users: 0, sizes: new Map(), expecting: new Set() };
     this.#open.set(key, shared);
     shared.users += 1;
     const sandbox = await shared.sandbox.catch((error: unknown) => {
@@ -29,11 +31,17 @@ export class SharedSandboxes {
       shared.sizes.set(user, workers);
       applySizes();
     };
+    const expectWork = (isExpected: boolean): void => {
+      if (isExpected && !isClosed) shared.expecting.add(user);
+      else shared.expecting.delete(user);
+      sandbox.expectWork?.(shared.expecting.size > 0);
+    };
     const close = async (): Promise<void> => {
       if (isClosed) return;
       isClosed = true;
       shared.users -= 1;
       shared.sizes.delete(user);
+      if (shared.expecting.has(user)) expectWork(false);
       if (shared.users > 0) return applySizes();
       this.#open.delete(key);
       await sandbox.close();
@@ -41,6 +49,7 @@ export class SharedSandboxes {
     return new Proxy(sandbox, {
       get: (target, name): unknown => {
         if (name === "resize") return resize;
+        if (name === "expectWork") return expectWork;
         const value: unknown = name === "close" ? close : Reflect.get(target, name);
         return typeof value === "function" ? value.bind(target) : value;
       },

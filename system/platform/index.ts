@@ -2,14 +2,15 @@
  * What differs between Linux, macOS and Windows. Every function takes the platform as a parameter, so that tests can
  * cover all three on any machine.
  */
-export { isVirtualAdapter } from "./adapters.ts";
+export { isTunnel, isVirtualAdapter } from "./adapters.ts";
+export { type Battery, readBattery } from "./battery.ts";
 export { clockAdvice, deniedPortAdvice, localNetworkAdvice } from "./advice.ts";
 export { commandLine, quoted } from "./command-line.ts";
 export { type Confinement, confinedNodeArguments, confinement, type Visible } from "./confinement.ts";
 export { inheritedDescriptors } from "./descriptors.ts";
 export { jsonable } from "./json.ts";
 export { listenLocally, type LocalConnection } from "./listener.ts";
-export { isMemoryShort, type MemoryReading, readMemory } from "./memory.ts";
+export { isMemoryRunningOut, isMemoryShort, type MemoryReading, readMemory } from "./memory.ts";
 export { NativeCodeError } from "./native-code.ts";
 export { isAlive } from "./processes.ts";
 export { expandHome, expandPatterns } from "./paths.ts";

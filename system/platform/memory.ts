@@ -21,9 +21,17 @@ export function readMemory(): MemoryReading {
 
 /** Whether idle processes should give their memory back. */
 export function isMemoryShort(
-  { totalBytes, availableBytes }: MemoryReading = readMemory(),
+  reading: MemoryReading = readMemory(),
+  platform: NodeJS.Platform = process.platform,
+): boolean {
+  return reading.totalBytes <= SMALL_MACHINE_BYTES || isMemoryRunningOut(reading, platform);
+}
+
+/** Whether other programs need the memory right now, however much the machine has. */
+export function isMemoryRunningOut(
+  { availableBytes }: MemoryReading,
   platform: NodeJS.Platform = process.platform,
 ): boolean {
   // macOS counts its file cache as used, so it always seems to have little memory available.
-  return totalBytes <= SMALL_MACHINE_BYTES || (platform !== "darwin" && availableBytes < AVAILABLE_BYTES_MIN);
+  return platform !== "darwin" && availableBytes < AVAILABLE_BYTES_MIN;
 }

@@ -45,6 +45,7 @@ export const QUIET = {
   DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0",
   DIKAST_NEARBY: "off",
   DIKAST_KEEP_AWAKE: "off",
+  DIKAST_WARM_UP: "off",
   DIKAST_PRIORITY: "normal",
 };
 

@@ -42,6 +42,7 @@ export function start(
       DIKAST_KEEP_WARM: "off",
       DIKAST_PRIORITY: "normal",
       DIKAST_KEEP_AWAKE: "off",
+      DIKAST_WARM_UP: "off",
       ...environment,
     },
   });

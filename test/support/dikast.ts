@@ -25,6 +25,7 @@ export async function dikast(
     DIKAST_KEEP_WARM: "off",
     DIKAST_PRIORITY: "normal",
     DIKAST_KEEP_AWAKE: "off",
+    DIKAST_WARM_UP: "off",
     ...options.env,
   };
   const child = execFile(

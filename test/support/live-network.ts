@@ -234,7 +234,11 @@ export class LiveNetwork {
     await mkdir(dataDirectory, { recursive: true });
     const guestsRun = process.env["DIKAST_GUESTS_RUN"] ?? "host";
     const flags = { dataDirectory, name, listen: "/ip4/127.0.0.1/tcp/0", guestsRun };
-    const settings = await loadSettings({ flags, environment: {}, workingDirectory: dataDirectory });
+    const settings = await loadSettings({
+      flags,
+      environment: { DIKAST_WARM_UP: "off", DIKAST_LOW_BATTERY: "0" },
+      workingDirectory: dataDirectory,
+    });
     const store = await openStore(path.join(dataDirectory, "store"));
     const shared: Sandbox = {
       profile: this.#options.sandbox.profile,

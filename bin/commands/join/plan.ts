@@ -225,11 +225,13 @@ const POLL_INTERVAL_MS = 250;
 /** Prints the checklist when the node is ready or the timeout passes, and again if it becomes ready later. */
 async function showReadiness(node: RunningNode, progress: Progress): Promise<void> {
   for (const endMs = Date.now() + READY_MS_MAX; Date.now() < endMs && !isSettled(node); ) await delay(POLL_INTERVAL_MS);
+  progress.show("loading the contest's languages …");
   const readiness = await node.readiness();
   progress.clear();
   printReadiness(readiness);
   if (readiness.ready || !readiness.healthy) return;
   while (!isSettled(node)) await delay(POLL_INTERVAL_MS, undefined, { ref: false });
+  await node.languages.load();
   printReadiness(await node.readiness());
 }
 

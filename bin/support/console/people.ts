@@ -19,6 +19,7 @@ const PLAIN: ReadonlySet<string> = new Set([
   "final-tests-withheld",
   "false-recovery",
   "disk-changed",
+  "battery-changed",
   "clock-changed",
   "problem-replaced",
   "authority-passed",

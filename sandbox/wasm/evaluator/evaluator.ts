@@ -1,6 +1,6 @@
 /** Dispatches jobs to run processes, one at a time each, and manages those processes. */
 import { availableParallelism } from "node:os";
-import { isMemoryShort } from "../../../system/platform/index.ts";
+import { readMemory } from "../../../system/platform/index.ts";
 import { isPackLanguage, type Language } from "../../../protocol/model/language-table.ts";
 import { SandboxError } from "../../sandbox.ts";
 import type { JudgeOptions, PackReference } from "../../sandbox.ts";
@@ -12,6 +12,7 @@ import { filesOf } from "./confined.ts";
 import { FairQueue } from "./fair-queue.ts";
 import type { FromRunProcess, Job, JobResult, ToRunProcess } from "./messages.ts";
 import { GRACE_MS, Helpers } from "./helpers.ts";
+import { keptWhileIdle, RELEASE_CHECK_MS } from "./idle-memory.ts";
 import { type Member, SharedTests } from "./shared-tests.ts";
 import { sampleOf } from "./toolchains.ts";
 import { COMPILE_PROCESS_FLAGS, RUN_PROCESS_FLAGS, SHORT_LIVED_COMPILE_PROCESS_FLAGS } from "./process-flags.ts";
@@ -23,8 +24,6 @@ const TEST_RUNS_WAITING_MAX = 4;
 const TEST_RUN_WAIT_MS_MAX = 1_500;
 /** A run process that holds more after a job is replaced before the next one. */
 const RECYCLE_BYTES = 768 * 1024 * 1024;
-/** How long the evaluator must be idle before it considers giving memory back, and how often it looks again. */
-const RELEASE_CHECK_MS = 2 * 60_000;
 /** A submission whose tests take less than this is not worth sharing. */
 const ALONE_MS = 100;
 /** A compiler takes 0.7 GB, so an evaluator that is resized gets one for this many workers. */
@@ -100,6 +99,8 @@ export class Evaluator {
   #compilersWarming = 0;
   #closed = false;
   #releaseTimer: NodeJS.Timeout | undefined;
+  #idleFromMs = performance.now();
+  #isWorkExpected = true;
 
   constructor(options: EvaluatorOptions) {
     this.#options = options;
@@ -134,6 +135,10 @@ export class Evaluator {
     this.#workers = workers;
     this.#compiler.resize(Math.max(this.#options.compileWorkers, Math.floor(workers / WORKERS_PER_COMPILER)));
     this.#dispatch();
+  }
+
+  expectWork(isExpected: boolean): void {
+    this.#isWorkExpected = isExpected;
   }
 
   preload(language: Language, packs?: readonly PackReference[]): void {
@@ -310,6 +315,7 @@ export class Evaluator {
     if (this.#closed) return;
     this.#dispatch();
     this.#refill();
+    this.#idleFromMs = performance.now();
     this.#scheduleRelease();
   }
 
@@ -318,14 +324,18 @@ export class Evaluator {
     this.#releaseTimer = setTimeout(() => this.#release(), this.#options.releaseAfterMs ?? RELEASE_CHECK_MS).unref();
   }
 
-  /** Ends the extra processes and, if memory is needed, all the others too. */
+  /** Ends the extra processes, and as many of the others as memory and the expected work call for. */
   #release(): void {
     // The end of the job schedules the next check.
     if (this.#working + this.#trying > 0 || this.#isQuickLaneBusy) return;
-    const releasesAll = this.#options.releaseAfterMs !== undefined || isMemoryShort();
-    for (const child of this.#idle.slice(releasesAll ? 0 : this.#keptWorkers)) void this.#discard(child);
-    if (releasesAll) this.#compiler.release();
-    else this.#scheduleRelease();
+    const kept =
+      this.#options.releaseAfterMs === undefined
+        ? keptWhileIdle(performance.now() - this.#idleFromMs, this.#isWorkExpected, readMemory())
+        : "nothing";
+    const keptWorkers = { everything: this.#keptWorkers, interpreters: 1, nothing: 0 }[kept];
+    for (const child of this.#idle.slice(keptWorkers)) void this.#discard(child);
+    if (kept !== "everything") this.#compiler.release();
+    if (kept !== "nothing") this.#scheduleRelease();
   }
 
   /** True if a core is free, or if a test run has waited long enough to share one with the evaluations. */

@@ -72,6 +72,10 @@ export class LocalSandbox implements Sandbox {
     this.#evaluator.resize(workers);
   }
 
+  expectWork(isExpected: boolean): void {
+    this.#evaluator.expectWork(isExpected);
+  }
+
   async close(): Promise<void> {
     await this.#onClose();
   }

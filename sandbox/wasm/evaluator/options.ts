@@ -28,7 +28,7 @@ export interface WasmSandboxOptions {
   readonly lowPriority?: boolean;
   /**
    * All processes are ended after this long without work, and start again with the next job. By default that happens
-   * after two minutes, and only while memory is short.
+   * only while memory is short or no work is expected (`idle-memory.ts`).
    */
   readonly releaseAfterMs?: number | undefined;
   /** The stack of long-lived threads. A job that needs more is repeated. By default only Windows has a limit. */

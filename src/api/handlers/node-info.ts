@@ -41,6 +41,7 @@ export type ServiceNode = Pick<
   readonly limits?: RunningNode["limits"];
   readonly setLimits?: RunningNode["setLimits"];
   readonly damage?: RunningNode["damage"];
+  readonly battery?: Pick<RunningNode["battery"], "warning">;
   readonly isReadOnly?: boolean;
   readonly isWarmingUp?: boolean;
   readonly testRun?: RunningNode["testRun"];
@@ -124,6 +125,7 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
     },
     problemsOpen: node.library.openCount,
     diskWarning: node.diskWarning(),
+    ...(node.battery?.warning !== undefined && { batteryWarning: node.battery.warning }),
     ...(damage == null ? {} : { damage }),
     counters: node.counters(),
   };

@@ -28,6 +28,7 @@ export type Trigger =
   | "problem-changed"
   | "damage-changed"
   | "disk-changed"
+  | "battery-changed"
   | "network-changed"
   | "desk-changed"
   | "forum-changed"

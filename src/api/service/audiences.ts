@@ -25,6 +25,7 @@ const INTERNAL: ReadonlySet<string> = new Set<Trigger>([
   "problem-changed",
   "damage-changed",
   "disk-changed",
+  "battery-changed",
   "network-changed",
   "desk-changed",
 ]);

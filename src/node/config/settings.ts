@@ -32,7 +32,7 @@ export interface Settings {
   readonly unloadAfter: number | "auto";
   /** Idle minutes after which a finished contest is closed. */
   readonly closeAfter: number | "never";
-  readonly warmUp: "on" | "off";
+  readonly warmUp: "auto" | "on" | "off";
   readonly sandbox: "wasm" | "docker" | "fake";
   readonly web: number | "off";
   readonly api: ToolsAddress | "off";
@@ -48,6 +48,7 @@ export interface Settings {
   readonly judgeSecretFile: string;
   readonly standbySecretFile: string;
   readonly keepAwake: "on" | "off";
+  readonly lowBattery: number;
   readonly directoryUrl: string;
   readonly editorPorts: readonly number[];
   readonly nearby: "auto" | "on" | "off";
@@ -294,7 +295,7 @@ export const SETTINGS: Table = {
   },
   unloadAfter: {
     variable: "DIKAST_UNLOAD_AFTER",
-    help: "idle minutes after which compilers are unloaded to free memory; auto does so after two if memory is short",
+    help: "idle minutes after which compilers are unloaded to free memory; auto keeps them from shortly before the start until the end, unless memory is short",
     read: (text) => (text === "auto" ? text : Number(text) > 0 && Number(text) <= 10_000 ? Number(text) : undefined),
     expected: "auto, or a number of minutes up to 10000",
     fallback: "auto",
@@ -308,10 +309,10 @@ export const SETTINGS: Table = {
   },
   warmUp: {
     variable: "DIKAST_WARM_UP",
-    help: "whether to load the contest's compilers and tests before taking submissions, for at most five minutes",
-    read: oneOf(["on", "off"]),
-    expected: "on or off",
-    fallback: "off",
+    help: "when to load the contest's languages: auto shortly before the start, off at their first use, and on before taking submissions, which waits up to five minutes for them and the tests",
+    read: oneOf(["auto", "on", "off"]),
+    expected: "auto, on or off",
+    fallback: "auto",
   },
   sandbox: {
     variable: "DIKAST_SANDBOX",
@@ -409,10 +410,17 @@ export const SETTINGS: Table = {
   },
   keepAwake: {
     variable: "DIKAST_KEEP_AWAKE",
-    help: "whether to prevent this machine from sleeping until the contest is over",
+    help: "whether to prevent this machine from sleeping, from shortly before the start until the last verdict",
     read: oneOf(["on", "off"]),
     expected: "on or off",
     fallback: "on",
+  },
+  lowBattery: {
+    variable: "DIKAST_LOW_BATTERY",
+    help: "the charge in percent at which a contestant's unplugged laptop stops judging and may sleep; 0 turns that off",
+    read: (text) => (/^\d{1,3}$/.test(text) && Number(text) <= 100 ? Number(text) : undefined),
+    expected: "a number from 0 to 100",
+    fallback: 20,
   },
   directoryUrl: {
     variable: "DIKAST_DIRECTORY_URL",

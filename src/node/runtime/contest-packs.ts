@@ -9,7 +9,7 @@ import {
   runLanguagesOf,
   SandboxError,
 } from "../../../sandbox/packs/using/index.ts";
-import { LANGUAGE_NAMES, type Language, LANGUAGES } from "../../../protocol/model/language-table.ts";
+import { isPackLanguage, LANGUAGE_NAMES, type Language, LANGUAGES } from "../../../protocol/model/language-table.ts";
 import type { Manifest, PackEntry } from "../../../protocol/model/messages/manifest.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { PackProgress } from "../readiness/index.ts";
@@ -66,6 +66,12 @@ export class ContestPacks {
       );
       this.#arrivals.set(entry.language, { entry, reference, progress });
     }
+  }
+
+  /** False while the language's pack is being downloaded, or if that has failed. */
+  isHere(language: Language): boolean {
+    const isPack = this.#options.manifest()?.packs?.some((pack) => pack.language === language) === true;
+    return isPack ? this.#arrivals.get(language)?.progress.state === "here" : !isPackLanguage(language);
   }
 
   progress(): readonly PackProgress[] {

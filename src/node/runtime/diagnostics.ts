@@ -1,4 +1,5 @@
 /** Collects the checks that say whether a running node can take part. */
+import { setTimeout as delay } from "node:timers/promises";
 import type { ParticipantState } from "../../../sessions/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { LANGUAGES } from "../../../protocol/model/index.ts";
@@ -23,7 +24,17 @@ import type { ContestPacks } from "./contest-packs.ts";
 import type { NodeOptions } from "./options.ts";
 import type { ProblemView } from "./problem-text.ts";
 
+/** A machine that needs longer to load its languages is reported as not ready yet. */
+const LOADING_MS_MAX = 45_000;
+const STILL_LOADING: Check = {
+  id: "sandbox",
+  state: "wait",
+  text: "the contest's languages are still loading",
+  fix: "wait a minute; your node takes part meanwhile",
+};
+
 interface CheckedNode {
+  readonly languages: { load(): Promise<void> };
   readonly settings: Settings;
   readonly state: ParticipantState;
   problems(): readonly ProblemView[];
@@ -60,6 +71,11 @@ export async function checkReadiness(node: CheckedNode, parts: NodeParts): Promi
   };
   // A sage needs no self-test to be ready, but it judges when too few others are left, and it has the organizer's key.
   const isReserveJudge = role === "sage" && expectation.slots === 0 && settings.sandbox === "wasm";
+  const judgeCheck = async (): Promise<Check> => {
+    const timeout = delay(LOADING_MS_MAX, false, { ref: false });
+    const isLoaded = await Promise.race([node.languages.load().then(() => true), timeout]);
+    return isLoaded ? await sandboxCheck(contestPacks.sandbox, expectation) : STILL_LOADING;
+  };
   return readinessOf([
     runtimeCheck(expectation.slots),
     await diskCheck(settings.dataDirectory, toFetch * BUNDLE_CHUNK_BYTES),
@@ -68,6 +84,6 @@ export async function checkReadiness(node: CheckedNode, parts: NodeParts): Promi
     node.reachability(),
     registrationCheck(role, phase, { ...machine.registration(), rejection }),
     bundlesCheck(problems, packs),
-    isReserveJudge ? await isolationCheck() : await sandboxCheck(contestPacks.sandbox, expectation),
+    isReserveJudge ? await isolationCheck() : await judgeCheck(),
   ]);
 }

@@ -48,6 +48,9 @@ import { storedProfile } from "./judge-record.ts";
 import { type Hardware, readHardware, slotsInMemory } from "./slots.ts";
 import { warmUp } from "./warm-up.ts";
 import { ForumPoster } from "./forum-poster.ts";
+import { BatteryWatch } from "./battery-watch.ts";
+import { LanguageLoader } from "./language-loader.ts";
+import { servesOthers, WorkForecast } from "./work-forecast.ts";
 import { CopyWatch } from "./copy-watch.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
@@ -73,6 +76,10 @@ export class RunningNode {
   readonly #copies: CopyWatch;
   readonly practice: Practice;
   readonly damage: DamageReport;
+  readonly languages: LanguageLoader;
+  readonly battery: BatteryWatch;
+  readonly #forecast = new WorkForecast();
+  #forecastTimer: NodeJS.Timeout | undefined;
   readonly #authority: Authority;
   readonly #disk: DiskWatch;
   readonly #networkWatch = new NetworkWatch(() => this.connectivity());
@@ -179,6 +186,24 @@ export class RunningNode {
         this.emit({ type: "disk-changed", level, text } as NodeNotice);
       },
     });
+    // A shared evaluator loads its languages itself.
+    const preloads = slots > 0 && profile.sandbox === "wasm" && this.settings.evaluator === "";
+    this.languages = new LanguageLoader({
+      sandbox,
+      languages: () =>
+        preloads && this.settings.warmUp !== "off"
+          ? (this.manifest()?.languages ?? []).filter((each) => this.#packs.isHere(each) && this.#packs.canJudge(each))
+          : [],
+      onFailed: (error) => this.#logger.warn({ err: error }, "the languages could not be loaded ahead of time"),
+    });
+    this.battery = new BatteryWatch({
+      node: this,
+      lowPercent: this.settings.lowBattery,
+      onChange: (isLow, text) => {
+        this.#logger.info({ isLow }, text);
+        this.emit({ type: "battery-changed", isLow, text } as NodeNotice);
+      },
+    });
     const parts = { machine, network, signer, slots, sageConfig, problems: this.#problems, files: this.archived.files };
     const emit = (notice: NodeNotice): void => this.emit(notice);
     const services = organizerServices(options, { ...parts, driver: this.#driver, disk: this.#disk, emit });
@@ -245,6 +270,18 @@ export class RunningNode {
     await this.practice.submissions.load();
     await this.organizing.resume();
     this.forum.start();
+    this.#forecastTimer = setInterval(() => this.#followForecast(), FORECAST_INTERVAL_MS).unref();
+    this.#followForecast();
+  }
+
+  #followForecast(): void {
+    const status = this.#machine.status();
+    // With `warm-up: on`, the machine is a dedicated judge.
+    const isExpected = this.#forecast.isWorkExpected(status) || this.settings.warmUp === "on";
+    const onFailed = (error: unknown): void => this.#logger.warn({ err: error }, "the node could not adapt its work");
+    this.languages.expectWork(isExpected).catch(onFailed);
+    const isContestant = status.role === "participant" && !servesOthers(status) && !this.isWarmingUp;
+    if ((isExpected && isContestant) || this.battery.isLow) this.battery.check().catch(onFailed);
   }
 
   get isWarmingUp(): boolean {
@@ -393,7 +430,7 @@ export class RunningNode {
     return this.#problems.named(text);
   }
 
-  /** Whether this node can take part. Runs the sandbox's self-test. */
+  /** Whether this node can take part. Loads the contest's languages, and runs the sandbox's self-test. */
   async readiness(): Promise<Readiness> {
     const parts = { machine: this.#machine, network: this.#network, packs: this.#packs, rejection: this.#rejection };
     return await checkReadiness(this, parts);
@@ -522,6 +559,8 @@ export class RunningNode {
 
   async stop(): Promise<void> {
     this.#warmUp?.abort();
+    clearInterval(this.#forecastTimer);
+    this.languages.stop();
     await this.forum.stop();
     await this.practice.submissions.stop();
     await this.#problems.stop();
@@ -573,3 +612,4 @@ export class RunningNode {
 }
 
 const OPEN_BUNDLES_MS = 20_000;
+const FORECAST_INTERVAL_MS = 5_000;

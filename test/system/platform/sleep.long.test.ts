@@ -4,7 +4,6 @@ import { once } from "node:events";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
-import { mustStayAwake } from "../../../src/host/keep-awake.ts";
 import { preventSleep, sleepInhibitor } from "../../../system/platform/index.ts";
 import { lineOf, run, start } from "../../support/command.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
@@ -20,17 +19,6 @@ test("sleep: each system's command ends with the node, and a container needs non
     sleepInhibitor("linux", 42, {}, () => false),
     undefined,
   );
-});
-
-test("sleep: the machine stays awake from registration until the last verdict", () => {
-  const cases = [
-    ["waiting", 0, true],
-    ["running", 0, true],
-    ["ended", 2, true],
-    ["ended", 0, false],
-  ] as const;
-  for (const [phase, pending, expected] of cases)
-    assert.equal(mustStayAwake({ phase, pending, final: false }), expected);
 });
 
 const PYTHON = "/usr/bin/python3";

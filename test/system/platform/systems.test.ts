@@ -10,6 +10,7 @@ import { test } from "node:test";
 import { noticeLine } from "../../../bin/support/notices.ts";
 import { whySageIsUnreachable } from "../../../src/node/network/connectivity.ts";
 import { openCommand } from "../../../src/servers/page/open-browser.ts";
+import { isTunnel } from "../../../system/platform/adapters.ts";
 import { ownAddresses } from "../../../src/servers/page/own-addresses.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
@@ -32,6 +33,22 @@ for (const [name, mac] of [
     assert.deepEqual(found, ["192.168.1.23", "192.168.56.1"]);
   });
 }
+
+for (const [kind, vpn] of Object.entries({
+  "without a hardware address": { mac: "00:00:00:00:00:00", netmask: "255.255.255.0" },
+  "with a network of one address": { mac: "3a:11:22:33:44:55", netmask: "255.255.255.255" },
+})) {
+  test(`addresses: a VPN ${kind}: guests get the room's public address first`, () => {
+    const corp = [{ family: "IPv4", internal: false, address: "10.99.0.5", ...vpn }];
+    assert.equal(ownAddresses({ corp, wlan0: adapter("198.51.100.7", "a4:c3:f0:00:00:01") })[0], "198.51.100.7");
+  });
+}
+
+test("addresses: a VPN that poses as an Ethernet card: its driver gives it away", () => {
+  assert.ok(isTunnel("Ethernet 3", "00:05:9A:3C:7A:00", "win32"));
+  assert.ok(isTunnel("corp", "3a:11:22:33:44:55", "linux", (file) => file === "/sys/class/net/corp/tun_flags"));
+  assert.ok(!isTunnel("Ethernet 3", "a4:c3:f0:00:00:01", "win32"));
+});
 
 test("addresses: inside a VMware machine: its own adapter is the real one", () => {
   const interfaces = {
