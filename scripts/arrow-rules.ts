@@ -43,7 +43,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   "protocol/contest": { folders: ["protocol/model"], packages: [], pure: true },
   "protocol/ledger": { folders: ["protocol/model", "protocol/contest"], packages: [], pure: true },
   "problems/statements": {
-    folders: ["protocol/model"],
+    folders: ["protocol/model", "system/yaml"],
     packages: ["temml", "markdown-it*", "htmlparser2", "yaml"],
     pure: true,
   },
@@ -120,7 +120,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   },
   // Reads class lists as spreadsheets save them.
   "src/classroom/lists": {
-    folders: ["protocol/model", "problems/packages", "src/classroom/rules"],
+    folders: ["protocol/model", "system/yaml", "problems/packages", "src/classroom/rules"],
     packages: ["csv-parse", "numfmt", "saxes", "yaml"],
     pure: false,
   },

@@ -24,8 +24,9 @@ if (isFetching && process.env.npm_config_global === "true") {
 }
 
 forwardReleasedPaths();
+// The language packs take minutes to build, and are never part of the package.
 if (!isInstall || (!isFetching && path.relative(ROOT, calledIn).startsWith("..")))
-  await bootstrap("scripts/build.ts", isInstall ? ["--quick"] : [], {
+  await bootstrap("scripts/build.ts", [isInstall ? "--quick" : "--no-packs"], {
     nodeDirectory: sharedNodeDirectory(),
     isInstalled: existsSync(path.join(ROOT, "node_modules", "typescript")),
   });

@@ -1,7 +1,9 @@
 /** `dikast backup` and `dikast restore`: a whole data directory in one file. */
 import path from "node:path";
 import { type Command, InvalidArgumentError } from "commander";
-import { restoreBackup } from "../../src/host/backup/restore.ts";
+import type { Renamed } from "../../src/host/backup/places.ts";
+import { RENAMED_FILE, restoreBackup } from "../../src/host/backup/restore.ts";
+import { unreadableText } from "../../src/host/backup/unreadable.ts";
 import { type BackupResult, writeBackup } from "../../src/host/backup/write.ts";
 import { askProcess } from "../../src/host/control-client.ts";
 import { isRestored } from "../../src/host/restored.ts";
@@ -32,7 +34,8 @@ export function registerBackup(program: Command): void {
       `
 A backup can be made while contests run. It opens every hidden test and grade, so keep it safe or give it a passphrase.
 It includes the folders that your contests and drafts were made from, wherever they are. If the file exists and has something that
-the new backup lacks, it is kept under another name. If a contest is damaged, the backup is written and the exit code is 1.
+the new backup lacks, it is kept under another name. If a contest is damaged or a file cannot be read,
+the backup is written and the exit code is 1.
 
 Examples:
   dikast backup
@@ -64,11 +67,15 @@ Examples:
     });
 }
 
-/** A running process of 0.5.0 reports neither. */
-function warnOf({ kept = null, damage = [] }: Partial<BackupResult>): void {
+/** A running process of an earlier release does not report all of these. */
+function warnOf({ kept = null, damage = [], unreadable = [] }: Partial<BackupResult>): void {
   if (kept !== null) printNote(`note: the old file is kept as ${printable(`${kept.file}, because ${kept.reason}`)}\n`);
   for (const text of damage) printNote(`dikast: ${printable(text)}, and so has this backup; see \`dikast repair\`\n`);
-  if (damage.length > 0) process.exitCode = 1;
+  if (unreadable.length > 0)
+    printNote(
+      `dikast: ${printable(unreadableText(unreadable))}; everything else is saved and no good copy was replaced\n`,
+    );
+  if (damage.length + unreadable.length > 0) process.exitCode = 1;
 }
 
 async function keep(root: string, file: string | undefined, options: BackupOptions): Promise<void> {
@@ -87,6 +94,8 @@ async function newPassphrase(): Promise<string> {
     throw new CommandError("DIKAST_PASSPHRASE", "the two passphrases differ", EXIT_USAGE);
   return passphrase;
 }
+
+const RENAMED_SHOWN_MAX = 10;
 
 interface RestoreOptions extends SharedOptions {
   readonly continue?: true;
@@ -166,15 +175,25 @@ async function restore(
     throw new CommandError("DIKAST_USAGE", "name the backup file to restore", EXIT_USAGE);
   }
   const { file, passphrase } = await backupSource(root, given);
-  return await restoreBackup(file, root, passphrase, {
+  let renamed: readonly Renamed[] = [];
+  const contests = await restoreBackup(file, root, passphrase, {
     generation,
-    onRead: ({ savedAt, isCutOff }) => {
+    onRead: (about) => {
+      const { savedAt, isCutOff } = about;
+      renamed = about.renamed;
       if (savedAt !== undefined && options.json !== true)
         print(`the backup is complete up to ${new Date(savedAt).toLocaleString()}`);
       if (isCutOff === true)
         printNote("note: the file ends with an incomplete save; if it is a copy, the original may have more\n");
     },
   });
+  for (const { name, restoredAs } of renamed.slice(0, RENAMED_SHOWN_MAX))
+    printNote(
+      `note: this drive cannot hold the name ${printable(name)}, so it is restored as ${printable(restoredAs)}\n`,
+    );
+  if (renamed.length > RENAMED_SHOWN_MAX)
+    printNote(`note: all ${renamed.length} changed names are listed in ${path.join(root, RENAMED_FILE)}\n`);
+  return contests;
 }
 
 /** A process that is running may have the contests open for reading, so it does the work itself. */

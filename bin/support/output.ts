@@ -3,6 +3,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import process from "node:process";
 import { stripVTControlCharacters, styleText } from "node:util";
 import { eastAsianWidth } from "get-east-asian-width";
+import { realCause } from "../../protocol/model/errors.ts";
 import { jsonable } from "../../system/platform/index.ts";
 
 export const EXIT_FAILURE = 1;
@@ -23,7 +24,8 @@ export class CommandError extends Error {
   }
 }
 
-export function reportError(error: unknown, json: boolean): void {
+export function reportError(thrown: unknown, json: boolean): void {
+  const error = realCause(thrown);
   const full = isDiskFull(error);
   const code = full ? "DIKAST_DISK_FULL" : codeOf(error);
   const message = full ? DISK_FULL : error instanceof Error ? error.message : String(error);

@@ -1,5 +1,6 @@
 # Add this file to the resources in kustomization.yaml. It needs an adapter, such as prometheus-adapter, that serves
-# max(dikast_waiting_work_seconds) of the sage and the standby as an external metric.
+# max(dikast_waiting_work_seconds) of the sage and the standby as an external metric. Prometheus needs a token of its own
+# for each of them, because tokens are not shared (see "Autoscaling" in docs/guides/fleet.md).
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:

@@ -1,5 +1,6 @@
 /** The problem's names in problem.yaml: one for each language, or one for all. */
 import { parse } from "yaml";
+import { yamlExcess } from "../../system/yaml/index.ts";
 import type { PackageFile } from "./model.ts";
 import { textOf } from "./text.ts";
 
@@ -10,7 +11,9 @@ export function namesOf(files: readonly PackageFile[]): ReadonlyMap<string, stri
   if (file === undefined || file.bytes.length > BYTES_MAX) return new Map();
   let document: unknown;
   try {
-    document = parse(textOf(file.bytes), { logLevel: "silent", uniqueKeys: false });
+    const text = textOf(file.bytes);
+    if (yamlExcess(text) !== undefined) return new Map();
+    document = parse(text, { logLevel: "silent", uniqueKeys: false });
   } catch {
     // The package was read earlier, so the caller has already reported any error.
     return new Map();

@@ -15,3 +15,13 @@ export function invariant(condition: boolean, what: string): asserts condition {
 export function unreachable(value: never): never {
   throw new InvariantError(`unreachable: ${JSON.stringify(value)}`);
 }
+
+/**
+ * If a `using` block fails and its cleanup fails too, JavaScript throws a wrapper that only says "An error was
+ * suppressed during disposal". This returns the first failure. Call it before an error is shown or classified.
+ */
+export function realCause(error: unknown): unknown {
+  return error instanceof Error && error.name === "SuppressedError" && "suppressed" in error
+    ? realCause(error.suppressed)
+    : error;
+}

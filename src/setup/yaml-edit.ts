@@ -3,7 +3,7 @@
  * keys. People write these files by hand, too.
  */
 import { type Document, isMap, isScalar, parseDocument, type Scalar } from "yaml";
-import { cleanYaml, YAML_OPTIONS } from "../../system/yaml/index.ts";
+import { cleanYaml, YAML_OPTIONS, yamlExcess } from "../../system/yaml/index.ts";
 
 interface YamlRange {
   /** As the file spells it. */
@@ -81,13 +81,17 @@ export function withValue(text: string, keys: readonly [string, ...string[]], va
   });
 }
 
+function contentsOf(text: string): Document.Parsed["contents"] {
+  return yamlExcess(text) === undefined ? parseDocument(text, YAML_OPTIONS).contents : null;
+}
+
 function isFlow(text: string): boolean {
-  const { contents } = parseDocument(text, YAML_OPTIONS);
+  const contents = contentsOf(text);
   return isMap(contents) && contents.flow === true;
 }
 
 function placeOf(text: string, keys: readonly string[]): YamlRange | undefined {
-  const { contents } = parseDocument(text, YAML_OPTIONS);
+  const contents = contentsOf(text);
   if (!isMap(contents)) return undefined;
   for (const wanted of keys) {
     for (const { key, value } of contents.items) {

@@ -29,3 +29,5 @@ export { otherDrives } from "./drives.ts";
 export { ADDRESS_RANGES_SYNTAX, AddressRanges } from "./address-ranges.ts";
 export { type ProcessTree, processTree } from "./process-tree.ts";
 export { copiesKeepBirthTime } from "./birth-times.ts";
+export { isForbiddenName } from "./file-names.ts";
+export { handOverLimitMs } from "./closing.ts";

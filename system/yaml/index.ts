@@ -1,5 +1,5 @@
 /** Parses YAML as people save and paste it, in linear time, and explains the usual mistakes. */
-import { type Document, isScalar, LineCounter, parseDocument, visit, type YAMLError } from "yaml";
+import { type Document, isScalar, Lexer, LineCounter, parseDocument, Parser, visit, type YAMLError } from "yaml";
 
 export interface YamlMistake {
   readonly line: number;
@@ -17,6 +17,8 @@ export interface ParsedYaml {
 }
 
 const MISTAKES_MAX = 20;
+/** Real files have fewer than ten levels, or a few more for nested test groups. */
+const DEPTH_MAX = 100;
 const QUOTED_LENGTH_MAX = 80;
 /** Keys whose values are free text or colours, where `#` is likely to be part of the value. */
 const TEXT_KEY = /(?:name|title|question|source|rgb|colou?r)$/i;
@@ -32,8 +34,27 @@ export function cleanYaml(text: string): string {
     .replaceAll(/[\u00A0\u202F]/g, " ");
 }
 
+/**
+ * Why a text must not be parsed, if it must not. The library needs about a kilobyte for each level and each token, and
+ * builds its document recursively. Call this before any of the library's own functions.
+ */
+export function yamlExcess(text: string, tokensMax = Number.POSITIVE_INFINITY): string | undefined {
+  const parser = new Parser();
+  let tokens = 0;
+  for (const token of new Lexer().lex(text)) {
+    Array.from(parser.next(token));
+    tokens += 1;
+    if (parser.stack.length > DEPTH_MAX) return `nested too deeply; the limit is ${DEPTH_MAX} levels`;
+    if (tokens > tokensMax) return "it has too many keys and values";
+  }
+  return undefined;
+}
+
 /** With `merge`, the key `<<` inserts the entries of other maps, as in YAML 1.1. */
-export function parseYamlText(written: string, { merge = false } = {}): ParsedYaml {
+export function parseYamlText(
+  written: string,
+  { merge = false, tokensMax = Number.POSITIVE_INFINITY } = {},
+): ParsedYaml {
   const text = cleanYaml(written);
   const lines = new LineCounter();
   const failed = (message: string): ParsedYaml => ({
@@ -44,14 +65,15 @@ export function parseYamlText(written: string, { merge = false } = {}): ParsedYa
   });
   if (text.trimStart().startsWith("```"))
     return failed("begins with a code fence (```) that was copied with the text; remove it and the one at the end");
+  const excess = yamlExcess(text, tokensMax);
+  if (excess !== undefined) return failed(`not valid YAML: ${excess}`);
   try {
     const document = parseDocument(text, { ...YAML_OPTIONS, merge, lineCounter: lines, prettyErrors: false });
     if (document.errors.length === 0) return { document, lines, ...findMistakes(document, text, lines) };
     const errors = document.errors.slice(0, MISTAKES_MAX).map((error) => at(lines, error.pos[0], explain(error, text)));
     return { document, lines, errors, warnings: [] };
   } catch (error) {
-    // The parser is recursive, so thousands of nested brackets exhaust the stack.
-    return failed(`not valid YAML: ${error instanceof RangeError ? "nested too deeply" : String(error)}`);
+    return failed(`not valid YAML: ${String(error)}`);
   }
 }
 

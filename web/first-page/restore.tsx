@@ -26,6 +26,7 @@ export function Restore() {
   const fault = useSignal("");
   const list = useSignal<BackupGenerations | null>(null);
   const chosen = useSignal(1);
+  const renamedIn = useSignal<string | null>(null);
   const restore = async (file: File | null, passphrase: string | null): Promise<void> => {
     [isBusy.value, fault.value] = [true, ""];
     try {
@@ -42,8 +43,8 @@ export function Restore() {
           return;
         }
       }
-      await call("restore", { passphrase, generation: chosen.value });
-      location.reload();
+      renamedIn.value = (await call("restore", { passphrase, generation: chosen.value })).renamedIn;
+      if (renamedIn.value === null) location.reload();
     } catch (error) {
       isLocked.value = (error as { readonly code?: string }).code === "DIKAST_PASSPHRASE";
       if (!isLocked.value) fault.value = messageOf(error);
@@ -51,6 +52,15 @@ export function Restore() {
       isBusy.value = false;
     }
   };
+  if (renamedIn.value !== null)
+    return (
+      <div class="card padded backup">
+        <p role="status">{words.restoredRenamed(renamedIn.value)}</p>
+        <button type="button" class="button" onClick={() => location.reload()}>
+          {words.showRestored}
+        </button>
+      </div>
+    );
   return (
     <form
       class="card padded backup"

@@ -1,6 +1,8 @@
 /** Runs a command's contest in the data directory's one process: this one, or the one that is already running. */
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
+import { handOverLimitMs } from "../../../system/platform/index.ts";
+import { realCause } from "../../../protocol/model/errors.ts";
 import { askProcess, type FinalReply } from "../../../src/host/control-client.ts";
 import { serveControl } from "../../../src/host/control-server.ts";
 import { Host } from "../../../src/host/host.ts";
@@ -101,7 +103,7 @@ export async function openHost(settings: Settings, options: DaemonOptions, isKep
       return await planOf(command);
     },
     home: async (host) => (await import("../web/home.ts")).homeOf(host, output),
-    onFailure: (error) => printNote(`dikast: a contest has stopped: ${(error as Error).message}\n`),
+    onFailure: (error) => printNote(`dikast: a contest has stopped: ${(realCause(error) as Error).message}\n`),
   });
 }
 
@@ -181,6 +183,8 @@ export async function interruption(withInput: boolean): Promise<string> {
         asked += 1;
         firstAt ??= performance.now();
         if (performance.now() - firstAt > SAME_SIGNAL_MS) secondSignal.resolve();
+        const limitMs = handOverLimitMs(signal);
+        if (limitMs !== undefined) setTimeout(secondSignal.resolve, limitMs).unref();
         // The second signal skips the hand-over, and the third does not even close the store.
         if (asked > 2) process.exit(1);
         resolve(signal);

@@ -16,6 +16,8 @@ kind: Ingress
 metadata:
   name: dikast
 spec:
+  # `kubectl get ingressclass` lists your cluster's classes. Without one, only a default controller would serve this.
+  ingressClassName: nginx
   tls:
     - hosts: [contest.example.org, standby.example.org, jury.example.org]
       secretName: dikast-tls

@@ -111,15 +111,17 @@ class Reader {
   }
 
   #unknown(at: Node, name: string, known: readonly string[], where = ""): void {
+    if (this.#yaml.isFull) return;
     const nearest = nearestOf(name, known);
     const section = nearest === undefined ? undefined : KEY_OF.get(nearest)?.section;
     const place = section === undefined || section === where ? "" : ` under "${section}:"`;
     const hint = nearest === undefined ? "" : `; did you mean "${nearest}"${place}?`;
-    this.#yaml.fail(at, `unknown word "${name}"${hint}`);
+    this.#yaml.fail(at, `unknown word "${name.slice(0, 60)}"${hint}`);
   }
 
   #section(section: Section, holder: Entry): void {
     for (const entry of this.#yaml.map(holder)) {
+      if (this.#yaml.isFull) return;
       const key = this.#keyNamed(entry.name, section);
       if (key === undefined) {
         const own = KEYS.filter((each) => each.section === section).map((each) => each.name);

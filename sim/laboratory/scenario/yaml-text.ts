@@ -16,6 +16,9 @@ export interface Entry {
 
 const PROBLEMS_MAX = 20;
 const FILE_CHARACTERS_MAX = 1_000_000;
+/** This is enough for a list with a value for each of the 10,000 points that a study may have. */
+const TOKENS_MAX = 100_000;
+const MESSAGE_CHARACTERS_MAX = 400;
 
 export class YamlText {
   readonly problems: Problem[] = [];
@@ -32,7 +35,7 @@ export class YamlText {
       this.problems.push({ line: 1, column: 1, message: "the file is longer than a million characters" });
       return undefined;
     }
-    const { document, lines, errors } = parseYamlText(this.#text);
+    const { document, lines, errors } = parseYamlText(this.#text, { tokensMax: TOKENS_MAX });
     this.#lines = lines;
     this.problems.push(...errors);
     if (this.problems.length > 0) return undefined;
@@ -41,9 +44,16 @@ export class YamlText {
     return undefined;
   }
 
+  /** Further mistakes are not reported, so there is no need to explain them. */
+  get isFull(): boolean {
+    return this.problems.length >= PROBLEMS_MAX;
+  }
+
   fail(at: Node | null | undefined, message: string): void {
     const { line, col } = this.#lines.linePos(at?.range?.[0] ?? 0);
-    if (this.problems.length < PROBLEMS_MAX) this.problems.push({ line, column: col, message });
+    // A message quotes the file, where a word can be of any length.
+    const shown = message.length > MESSAGE_CHARACTERS_MAX ? `${message.slice(0, MESSAGE_CHARACTERS_MAX)}…` : message;
+    if (!this.isFull) this.problems.push({ line, column: col, message: shown });
   }
 
   entries(map: YAMLMap): readonly Entry[] {

@@ -1,4 +1,5 @@
 /** The one error class of the API: handlers throw it, servers send it, and the socket client throws it again. */
+import { realCause } from "../../../protocol/model/errors.ts";
 import type { ErrorDetails } from "../../../protocol/model/error-details.ts";
 
 export interface ApiErrorOptions extends ErrorOptions {
@@ -51,11 +52,12 @@ export function refused(failed: Failed): ApiError {
 }
 
 /** What a client is told about any error. */
-export function errorBody(error: unknown): {
+export function errorBody(thrown: unknown): {
   readonly code: string;
   readonly message: string;
   readonly details?: ErrorDetails;
 } {
+  const error = realCause(thrown);
   const code = (error as { readonly code?: unknown } | null)?.code;
   const message = error instanceof Error ? error.message : String(error);
   const details = error instanceof ApiError ? error.details : undefined;

@@ -143,7 +143,12 @@ export const BACKUP_OPERATIONS = {
   /** Uploads a backup for `restore`, in order. */
   "backup-piece": { request: v.object({ at: integer(0), bytes: base64 }), allow: ["owner"] },
   /** After `DIKAST_PASSPHRASE` the upload is kept for another attempt. */
-  restore: { request: v.object({ passphrase, generation: v.optional(integer(1)) }), allow: ["owner"] },
+  restore: {
+    request: v.object({ passphrase, generation: v.optional(integer(1)) }),
+    /** `renamedIn` is the file that lists the names that this drive could not hold, if there were any. */
+    reply: typed<{ type: "restored"; renamedIn: string | null }>(),
+    allow: ["owner"],
+  },
 } satisfies Contracts;
 
 export const HOME_OPERATIONS = {

@@ -3,6 +3,7 @@
  * Contest API (DOMjudge manual, "Adding contest data in bulk"). They refer to each other by id.
  */
 import { parse as parseYaml } from "yaml";
+import { yamlExcess } from "../../../system/yaml/index.ts";
 import type { RosterRow } from "../rules/roster/index.ts";
 import { counted } from "../../../protocol/model/index.ts";
 import { type Account, addAccounts } from "./accounts.ts";
@@ -76,6 +77,8 @@ function unquoted(cell: string): string {
 
 function listOf(name: string, text: string): DomjudgeFile {
   const isYaml = /\.ya?ml$/i.test(name);
+  const excess = isYaml ? yamlExcess(text) : undefined;
+  if (excess !== undefined) throw new RosterError(`${name} is not valid YAML: ${excess}`);
   let parsed: unknown;
   try {
     // All values but null stay texts, so that a password such as 007 or 1e5 keeps its form.

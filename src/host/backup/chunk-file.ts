@@ -4,11 +4,11 @@
  * stored once, or a *catalog*, which completes a save. Each has its own checksums, so damage stays local.
  */
 import { createCipheriv, createDecipheriv, createHmac, hash, randomBytes } from "node:crypto";
-import { type FileHandle, open, writeFile } from "node:fs/promises";
+import { type FileHandle, open } from "node:fs/promises";
 import { promisify } from "node:util";
 import { crc32, deflateRaw, inflateRawSync } from "node:zlib";
 import { ApiError } from "../../api/client/index.ts";
-import { writeAll } from "../../../system/files/index.ts";
+import { Appender } from "./appender.ts";
 import { damaged, FORMAT, type Header, keyFrom, wrongPassphrase } from "./format.ts";
 import { headerOf, type Passphrase } from "./header.ts";
 
@@ -33,7 +33,10 @@ interface Extent {
 }
 
 export class ChunkFile {
-  readonly #handle: FileHandle;
+  readonly #path: string;
+  readonly #appender: Appender;
+  /** Some drives cannot read and write through one handle. */
+  #reader: FileHandle | undefined;
   readonly #key: Buffer | undefined;
   readonly #index = new Map<string, Extent>();
   #window = { at: 0, bytes: Buffer.alloc(0) };
@@ -41,8 +44,9 @@ export class ChunkFile {
   #end = 0;
   #faults = 0;
 
-  private constructor(handle: FileHandle, key: Buffer | undefined) {
-    this.#handle = handle;
+  private constructor(file: string, appender: Appender, key: Buffer | undefined) {
+    this.#path = file;
+    this.#appender = appender;
     this.#key = key;
   }
 
@@ -51,21 +55,27 @@ export class ChunkFile {
     const key = passphrase === null ? undefined : await keyFrom(passphrase, salt);
     const secrecy = key === undefined ? { salt: null } : { salt, check: labelOf(key, "check") };
     const line = Buffer.from(`${JSON.stringify({ format: FORMAT, version: 2, ...secrecy } satisfies Header)}\n`);
-    await writeFile(file, line, { flag: "wx", mode: 0o600 });
-    const created = new ChunkFile(await open(file, "r+"), key);
+    const created = new ChunkFile(file, await Appender.create(file), key);
+    await created.#appender.append(line, 0).catch(async (error: unknown) => {
+      await created[Symbol.asyncDispose]();
+      throw error;
+    });
     created.#end = line.length;
     return created;
   }
 
-  /** With `verifies`, the whole file is read, and damaged records count as absent. @throws ApiError */
-  static async open(file: string, passphrase: Passphrase, flags: "r" | "r+", verifies: boolean): Promise<ChunkFile> {
+  /**
+   * With `verifies`, the whole file is read, and damaged records count as absent. If the drive cannot append, the file
+   * is continued in `copy`. @throws ApiError
+   */
+  static async open(file: string, passphrase: Passphrase, verifies: boolean, copy?: string): Promise<ChunkFile> {
     const { version, salt, check, start } = await headerOf(file);
     if (version !== 2) throw damaged();
     const key = salt === null ? undefined : await keyFrom(await passphrase(), salt);
     if (key !== undefined && labelOf(key, "check") !== check) throw wrongPassphrase();
-    const opened = new ChunkFile(await open(file, flags), key);
+    const opened = new ChunkFile(file, new Appender(file, copy), key);
     await opened.#scan(start, verifies).catch(async (error: unknown) => {
-      await opened.close();
+      await opened[Symbol.asyncDispose]();
       throw error;
     });
     return opened;
@@ -73,6 +83,11 @@ export class ChunkFile {
 
   get bytes(): number {
     return this.#end;
+  }
+
+  /** True if the new records went into the copy, which has to replace the file after `close`. */
+  get isInCopy(): boolean {
+    return this.#appender.isInCopy;
   }
 
   get isEncrypted(): boolean {
@@ -119,22 +134,28 @@ export class ChunkFile {
 
   /** The chunks reach the drive before the catalog that names them. It is written twice, as nothing can replace it. */
   async commit(catalog: Buffer): Promise<void> {
-    await this.#handle.sync();
+    await this.#appender.sync();
     await this.#append(CATALOG_LABEL, catalog);
     await this.#append(CATALOG_LABEL, catalog);
-    await this.#handle.sync();
+    await this.#appender.sync();
   }
 
   async close(): Promise<void> {
-    await this.#handle.close();
+    await Promise.all([this.#reader?.close(), this.#appender.close()]);
   }
 
+  /** This never fails, because that would hide the error that ended the work. A writer also calls `close`. */
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.close();
+    await Promise.allSettled([this.#reader?.close(), this.#appender.close()]);
+  }
+
+  async #openReader(): Promise<FileHandle> {
+    this.#reader ??= await open(this.#path);
+    return this.#reader;
   }
 
   async #scan(start: number, verifies: boolean): Promise<void> {
-    const { size } = await this.#handle.stat();
+    const { size } = await (await this.#openReader()).stat();
     // Even unreadable bytes are never overwritten, because the drive may read them correctly the next time.
     this.#end = size;
     for (let at = start, records = 0; at < size; records += 1) {
@@ -170,7 +191,7 @@ export class ChunkFile {
   async #read(at: number, length: number): Promise<Buffer> {
     if (at < this.#window.at || at + length > this.#window.at + this.#window.bytes.length) {
       const buffer = Buffer.allocUnsafe(length + READ_AHEAD_BYTES);
-      const { bytesRead } = await this.#handle
+      const { bytesRead } = await (await this.#openReader())
         .read(buffer, 0, buffer.length, at)
         .catch((error: NodeJS.ErrnoException) => {
           if (error.code !== "EIO") throw error;
@@ -203,10 +224,7 @@ export class ChunkFile {
     head.writeUInt32BE(stored.length, HEAD.length);
     head.writeUInt32BE(crc32(stored), HEAD.checksum);
     head.writeUInt32BE(checksumOfHead(head, this.#end), HEAD.ownChecksum);
-    await writeAll(this.#handle, Buffer.concat([head, stored]), this.#end).catch(async (error: unknown) => {
-      await Promise.allSettled([this.#handle.truncate(this.#end)]);
-      throw error;
-    });
+    await this.#appender.append(Buffer.concat([head, stored]), this.#end);
     this.#index.set(label, { at: this.#end + HEAD.end, length: stored.length });
     this.#end += HEAD.end + stored.length;
   }

@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { mkdir, readdir, realpath, rmdir, stat } from "node:fs/promises";
 import path from "node:path";
+import { realCause } from "../../../protocol/model/errors.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { ifUnreadable, isFolder } from "../../../system/files/index.ts";
 import {
@@ -13,6 +14,7 @@ import {
   missingDrive,
 } from "../../node/config/index.ts";
 import { lockSoon } from "../../node/store/index.ts";
+import { isOwnEarlier } from "./earlier.ts";
 import { headerOf, type Passphrase } from "./header.ts";
 import { rewrite, saveGeneration, type SaveOptions } from "./save.ts";
 import type { OpenContests } from "./sources.ts";
@@ -36,7 +38,7 @@ export async function keptBackups(
     .reverse()) {
     const file = path.join(folder, name);
     const header = await headerOf(file).catch(ifUnreadable(undefined));
-    if (header !== undefined && header.isEarlier !== true)
+    if (header !== undefined && !isOwnEarlier(header))
       backups.push({ file, passphrase, isEncrypted: header.salt !== null });
   }
   return backups;
@@ -99,7 +101,8 @@ export async function chooseBackupFolder(
         if (before.folder === folder) await BACKUP_FOLDER_FILE.write(root, { ...before, passphrase });
       }
       await saveGeneration(root, { folder, passphrase }, { running, verifies: true });
-    } catch (error) {
+    } catch (thrown) {
+      const error = realCause(thrown);
       await Promise.allSettled([rmdir(folder)]);
       throw error instanceof ApiError ? error : new ApiError("DIKAST_BACKUP", faultOf(parent, error).message);
     }
@@ -132,7 +135,7 @@ export async function refreshBackup(
 }
 
 function faultOf(folder: string, error: unknown): BackupFault {
-  const { code = "", message, path: file } = error as NodeJS.ErrnoException;
+  const { code = "", message, path: file } = realCause(error) as NodeJS.ErrnoException;
   if (["ENOSPC", "EDQUOT"].includes(code))
     return { type: "full", message: `the drive of ${folder} is full; it needs room for two backups` };
   const isOfFolder = file?.startsWith(folder) === true;

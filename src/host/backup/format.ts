@@ -18,7 +18,9 @@ export interface Header {
   readonly salt: string | null;
   /** In version 2, this tells a wrong passphrase from damage. */
   readonly check?: string;
-  /** The file has no data, and stands for an earlier generation of the automatic backup beside it. */
+  /** The automatic backup wrote this file as a copy of that generation, and may replace it. */
+  readonly generation?: number;
+  /** The file has no data. 0.6.0 wrote it to stand for an earlier generation of the automatic backup beside it. */
   readonly isEarlier?: true;
 }
 
@@ -64,6 +66,8 @@ const FRAME_BYTES_MAX = 64 * 1024 * 1024;
 /** A file is cut into frames of this size. */
 export const DATA_BYTES = 256 * 1024;
 const NAME_BYTES_MAX = 4_096;
+/** All names stay in memory while a backup is read. This is enough for about a million files. */
+const ALL_NAMES = { bytesMax: 128 * 1024 * 1024, overheadBytes: 64 };
 /** The first frame, a catalog or a list of chunks. */
 const DESCRIPTION_BYTES_MAX = 8 * 1024 * 1024;
 /** Parsing takes far more memory than the text. The classes of a large school stay well below these. */
@@ -82,6 +86,12 @@ export function frame(type: number, content: Uint8Array | string = ""): Buffer {
 export function damaged(): ApiError {
   return new ApiError("DIKAST_BACKUP", "this backup is damaged or incomplete; nothing was restored");
 }
+
+export function overBudget(): ApiError {
+  return new ApiError("DIKAST_BACKUP", "this backup lists far more than a real one could hold, so it was not read");
+}
+
+export const jsonBytes = (value: unknown): Buffer => Buffer.from(JSON.stringify(value));
 
 export function wrongPassphrase(): ApiError {
   return new ApiError("DIKAST_PASSPHRASE", "this is not the backup's passphrase");
@@ -136,6 +146,7 @@ const SHORT_FRAME = { bytes: 512, countMax: 1_000 };
 /** Stops at the first frame that dikast would not have written, such as one that repeats forever. @throws ApiError */
 export async function* checkedFrames(source: AsyncIterable<Buffer>): AsyncGenerator<Frame> {
   const names = new Set<string>();
+  let nameBytes = 0;
   let previous = 0;
   let lastKey: Buffer | undefined;
   let shortFrames = 0;
@@ -143,6 +154,8 @@ export async function* checkedFrames(source: AsyncIterable<Buffer>): AsyncGenera
     if (MAY_FOLLOW[previous]?.includes(type) !== true) throw damaged();
     if (type === FRAME.file || type === FRAME.store) {
       if (bytes.length > NAME_BYTES_MAX || names.has(bytes.toString())) throw damaged();
+      nameBytes += bytes.length + ALL_NAMES.overheadBytes;
+      if (nameBytes > ALL_NAMES.bytesMax) throw overBudget();
       names.add(bytes.toString());
       lastKey = undefined;
       shortFrames = 0;

@@ -5,11 +5,19 @@
 import * as v from "valibot";
 import { ApiError } from "../../api/client/index.ts";
 import type { ChunkFile } from "./chunk-file.ts";
-import { about, chunkId, FRAME, frame, parsed } from "./format.ts";
+import { about, chunkId, FRAME, frame, jsonBytes, overBudget, parsed } from "./format.ts";
 import { type Entry, entry } from "./retention.ts";
 
 /** Retention keeps about sixty, and one for each deleted contest. */
 const GENERATIONS_MAX = 5_000;
+
+/**
+ * How many bytes of snapshots and lists one reader may go through, however often the file refers to the same ones.
+ * Real ones are mostly hashes, which compress to a fifth at best, and a reader uses each of them about twice.
+ */
+const BUDGET = { bytes: 4 * 1024 * 1024, perFileByte: 32, bytesMax: 128 * 1024 * 1024 };
+/** The size of a chunk's id in a list. */
+const ID_BYTES = 67;
 
 const catalog = v.pipe(v.array(entry), v.minLength(1), v.maxLength(GENERATIONS_MAX));
 const snapshot = v.object({
@@ -25,9 +33,28 @@ export class Generations {
   readonly file: ChunkFile;
   /** Most groups are the same in all generations. */
   readonly #parts = new Map<string, readonly SavedPart[]>();
+  readonly #intactGroups = new Map<string, boolean>();
+  /** Some drives cannot read a file while it is being written. */
+  readonly #ownSnapshots = new Map<string, Snapshot>();
+  #budget: number;
 
-  constructor(file: ChunkFile) {
+  /** A save has no budget, because it must never fail over the size of what earlier saves have written. */
+  constructor(file: ChunkFile, purpose: "read" | "save" = "read") {
     this.file = file;
+    const allowed = Math.min(BUDGET.bytesMax, BUDGET.bytes + BUDGET.perFileByte * file.bytes);
+    this.#budget = purpose === "save" ? Number.POSITIVE_INFINITY : allowed;
+  }
+
+  async putParts(list: readonly SavedPart[]): Promise<string> {
+    const id = await this.file.put(jsonBytes(list));
+    this.#parts.set(id, list);
+    return id;
+  }
+
+  async putSnapshot(taken: Snapshot): Promise<string> {
+    const id = await this.file.put(jsonBytes(taken));
+    this.#ownSnapshots.set(id, taken);
+    return id;
   }
 
   /** The newest first. @throws ApiError */
@@ -37,12 +64,13 @@ export class Generations {
 
   /** Undefined if its chunk is damaged. */
   async snapshotOf({ snapshot: id }: Entry): Promise<Snapshot | undefined> {
-    return this.file.has(id) ? parsed(snapshot, await this.file.get(id)) : undefined;
+    if (this.#ownSnapshots.has(id) || !this.file.has(id)) return this.#ownSnapshots.get(id);
+    return parsed(snapshot, await this.#description(id));
   }
 
   /** Empty if the chunk is damaged. */
   async partsIn(id: string): Promise<readonly SavedPart[]> {
-    if (!this.#parts.has(id) && this.file.has(id)) this.#parts.set(id, parsed(parts, await this.file.get(id)));
+    if (!this.#parts.has(id) && this.file.has(id)) this.#parts.set(id, parsed(parts, await this.#description(id)));
     return this.#parts.get(id) ?? [];
   }
 
@@ -61,8 +89,35 @@ export class Generations {
     return ids;
   }
 
-  async isIntact(generation: Entry): Promise<boolean> {
-    return [...(await this.chunksOf([generation]))].every((id) => this.file.has(id));
+  /** The room that these generations take in the file. */
+  async bytesOf(entries: readonly Entry[]): Promise<number> {
+    return [...(await this.chunksOf(entries))].reduce((bytes, id) => bytes + this.file.bytesOf(id), 0);
+  }
+
+  /** Undefined unless the file has every chunk of the generation. */
+  async intactSnapshotOf(generation: Entry): Promise<Snapshot | undefined> {
+    const found = await this.snapshotOf(generation);
+    for (const group of found?.groups ?? []) if (!(await this.#isIntactGroup(group.parts))) return undefined;
+    return found;
+  }
+
+  async #isIntactGroup(id: string): Promise<boolean> {
+    if (!this.#intactGroups.has(id)) {
+      const ids = (await this.partsIn(id)).flatMap(({ chunks }) => chunks);
+      this.#intactGroups.set(id, this.file.has(id) && ids.every((each) => this.file.has(each)));
+    }
+    return this.#intactGroups.get(id) === true;
+  }
+
+  async #description(id: string): Promise<Buffer> {
+    const bytes = await this.file.get(id);
+    this.#spend(bytes.length);
+    return bytes;
+  }
+
+  #spend(bytes: number): void {
+    this.#budget -= bytes;
+    if (this.#budget < 0) throw overBudget();
   }
 
   /** The bytes of a generation's frames. @throws ApiError */
@@ -79,7 +134,8 @@ export class Generations {
     yield frame(FRAME.about, JSON.stringify({ ...found.about, savedAt, isCutOff: !this.file.endsWithCatalog }));
     for (const group of groups) {
       const ids = (await this.partsIn(group.parts)).flatMap(({ chunks }) => chunks);
-      if (![group.parts, ...ids].every((id) => this.file.has(id))) throw damage;
+      this.#spend(ID_BYTES * ids.length);
+      if (!(await this.#isIntactGroup(group.parts))) throw damage;
       for (const id of ids) yield await this.file.get(id);
     }
     yield frame(FRAME.end);

@@ -1,11 +1,13 @@
-/** Reads the first line of a backup, and the frames of a file that `dikast backup FILE` wrote. */
-import { createReadStream } from "node:fs";
+/** Reads the first line of a backup, and reads and writes the frames of an ordinary backup (format version 1). */
+import { randomBytes } from "node:crypto";
+import { createReadStream, createWriteStream } from "node:fs";
 import { pipeline } from "node:stream";
 import { buffer } from "node:stream/consumers";
-import { createGunzip } from "node:zlib";
+import { pipeline as runPipeline } from "node:stream/promises";
+import { createGunzip, createGzip } from "node:zlib";
 import { ApiError } from "../../api/client/index.ts";
 import { attempt } from "../../../system/files/index.ts";
-import { damaged, DATA_BYTES, decrypted, FORMAT, type Header, keyFrom } from "./format.ts";
+import { damaged, DATA_BYTES, decrypted, encrypted, FORMAT, type Header, keyFrom } from "./format.ts";
 
 const HEADER_BYTES_MAX = 256;
 
@@ -57,4 +59,24 @@ export async function* streamOf(
     // Windows cannot rename a file that is still open.
     if (!source.closed) await new Promise<void>((resolve) => source.destroy().once("close", resolve));
   }
+}
+
+export async function writeFrames(
+  file: string,
+  frames: AsyncIterable<Buffer>,
+  passphrase: string | null,
+  more: Pick<Header, "generation"> = {},
+): Promise<void> {
+  const salt = passphrase === null ? null : randomBytes(16).toString("hex");
+  const header: Header = { format: FORMAT, version: 1, used: 0, salt, ...more };
+  const key = passphrase === null ? undefined : await keyFrom(passphrase, salt ?? "");
+  await runPipeline(
+    frames,
+    createGzip({ level: 1, chunkSize: DATA_BYTES }),
+    async function* (packed: AsyncIterable<Buffer>) {
+      yield `${JSON.stringify(header)}\n`;
+      yield* key === undefined ? packed : encrypted(packed, key);
+    },
+    createWriteStream(file, { mode: 0o600, flush: true }),
+  );
 }

@@ -10,6 +10,7 @@ import { otherDrives } from "../../../system/platform/index.ts";
 import type { PageHost } from "../pages.ts";
 import { RESTORED_FOLDER } from "../restored.ts";
 import type { Passphrase } from "./header.ts";
+import type { Unpacked } from "./unpack.ts";
 
 const BACKUP = "dikast.dikast-backup";
 const UPLOAD = "uploaded";
@@ -36,7 +37,9 @@ export const BACKUP_HANDLERS: Handlers<typeof BACKUP_OPERATIONS, { readonly host
     await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
     // The browser has downloaded the last one.
     await rm(file, { force: true });
-    const { contests, missing, damage } = await writeBackup(root, { ...request, file }, host);
+    const { contests, missing, unreadable, ...found } = await writeBackup(root, { ...request, file }, host);
+    const { unreadableText } = await import("./unreadable.ts");
+    const damage = unreadable.length === 0 ? found.damage : [...found.damage, unreadableText(unreadable)];
     return { type: "backup", contests, missing, damage, file: path.basename(file) };
   },
   "backup-folder": async ({ host }) => {
@@ -84,12 +87,17 @@ export const BACKUP_HANDLERS: Handlers<typeof BACKUP_OPERATIONS, { readonly host
     await appendFile(file, bytes, { mode: 0o600 });
   },
   restore: async ({ host }, { passphrase, generation }) => {
-    const { restoreBackup } = await import("./restore.ts");
+    const { RENAMED_FILE, restoreBackup } = await import("./restore.ts");
+    let renamedIn: string | null = null;
+    const onRead = ({ renamed }: Unpacked): void => {
+      if (renamed.length > 0) renamedIn = path.join(host.options.root, RENAMED_FILE);
+    };
     await withUpload(host.options.root, passphrase, async (file, ask) => {
-      await restoreBackup(file, host.options.root, ask, { generation });
+      await restoreBackup(file, host.options.root, ask, { generation, onRead });
       await rm(file, { force: true });
     });
     void host.opener.resumeAll();
+    return { type: "restored", renamedIn };
   },
 };
 

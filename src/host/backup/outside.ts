@@ -1,7 +1,7 @@
 /** Finds the contest folders that a data directory uses but does not contain, so that a backup can take them along. */
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { exists } from "../../../system/files/index.ts";
+import { exists, ifUnreadable } from "../../../system/files/index.ts";
 import { DRAFTS_FILE } from "../../setup/drafts/index.ts";
 import { contestsIn } from "../../node/config/index.ts";
 
@@ -21,7 +21,8 @@ export async function outsideOf(root: string): Promise<Outside> {
   const names = new Map<string, string>();
   const taken = new Set<string>();
   for (const folder of new Set([...sources, ...(DRAFTS_FILE.read(root) ?? []).filter(isOutside)])) {
-    if (!(await exists(folder))) continue;
+    // A folder that cannot be reached stays in the backup.
+    if (!(await exists(folder).catch(ifUnreadable(true)))) continue;
     const { name: stem, ext } = path.parse(folder);
     let name = `${MADE_FOLDER}/${stem}${ext}`;
     // The other machine may ignore letter case.

@@ -9,7 +9,7 @@ import { ChunkFile } from "./chunk-file.ts";
 import { type About, about, checkedFrames, damaged, type Item, namesOf, parsed } from "./format.ts";
 import { Generations } from "./generations.ts";
 import { headerOf, type Passphrase, streamOf } from "./header.ts";
-import { type Entry, HOUR_MS } from "./retention.ts";
+import { earlierAmong, type Entry } from "./retention.ts";
 import { ROOT_GROUP } from "./sources.ts";
 
 export interface Selection {
@@ -35,7 +35,7 @@ async function openChunks(file: string, isEarlier: boolean, passphrase: Passphra
   const whole = isEarlier ? path.join(path.dirname(file), LATEST_BACKUP) : file;
   if (!(await exists(whole)))
     throw new ApiError("DIKAST_BACKUP", `the earlier generations are in ${LATEST_BACKUP}; choose that file`);
-  return await ChunkFile.open(whole, passphrase, "r", true);
+  return await ChunkFile.open(whole, passphrase, true);
 }
 
 /** The bytes of a backup's frames. @throws ApiError */
@@ -55,8 +55,7 @@ export async function* contentsOf(
   const newest = entries[0] as Entry;
   let chosen: Entry | undefined = newest;
   if (generation !== undefined) chosen = entries.find(({ number }) => number === generation);
-  else if (header.isEarlier === true)
-    chosen = entries.find(({ savedAt }) => newest.savedAt - savedAt > HOUR_MS) ?? entries.at(-1);
+  else if (header.isEarlier === true) chosen = earlierAmong(entries);
   else if (contest !== undefined) chosen = (await bestCopyOf(contest, generations, entries)) ?? newest;
   if (chosen === undefined) throw unknown;
   yield* generations.stream(chosen, (id) => contest === undefined || id === ROOT_GROUP || id.startsWith(contest));
@@ -71,10 +70,10 @@ async function bestCopyOf(
   let best: { readonly entry: Entry; readonly blocks: number } | undefined;
   for (const entry of entries) {
     if (best !== undefined && !entry.isFound) continue;
-    const items = (await generations.snapshotOf(entry))?.about.items;
+    const items = (await generations.intactSnapshotOf(entry))?.about.items;
     const blocks = items?.find(({ type, id }) => type === "contest" && id === contest)?.count;
     if (blocks === undefined || (best !== undefined && blocks <= best.blocks)) continue;
-    if (await generations.isIntact(entry)) best = { entry, blocks };
+    best = { entry, blocks };
   }
   return best?.entry;
 }
@@ -96,8 +95,9 @@ export async function generationsIn(file: string, passphrase: Passphrase): Promi
   const entries = await all.entries();
   const generations: BackupGeneration[] = [];
   for (const entry of entries) {
-    if (!(await all.isIntact(entry))) continue;
-    const contests = contestsAmong((await all.snapshotOf(entry))?.about.items);
+    const snapshot = await all.intactSnapshotOf(entry);
+    if (snapshot === undefined) continue;
+    const contests = contestsAmong(snapshot.about.items);
     generations.push({ number: entry.number, savedAt: entry.savedAt, contests, lastCopyOf: namesOf(entry.lastCopyOf) });
   }
   return { generations, damaged: entries.length - generations.length };

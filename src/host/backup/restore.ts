@@ -1,6 +1,6 @@
 /** Brings a backup into an empty data directory, or one of its contests back into the directory that it came from. */
 import { existsSync } from "node:fs";
-import { mkdir, mkdtemp, open, readdir, rm } from "node:fs/promises";
+import { appendFile, mkdir, mkdtemp, open, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { DRAFTS_FILE } from "../../setup/drafts/index.ts";
 import { ApiError } from "../../api/client/index.ts";
@@ -10,29 +10,39 @@ import { contestsIn, type KnownContest, markLeft, saveMembership } from "../../n
 import { loadKey } from "../../node/identity/index.ts";
 import { isOfFirstContest } from "../removal.ts";
 import { markRestored } from "../restored.ts";
-import type { About } from "./format.ts";
 import { headerOf, type Passphrase } from "./header.ts";
+import { type Renamed, restoredName } from "./places.ts";
 import { contentsOf, type Selection } from "./read.ts";
-import { unpack } from "./unpack.ts";
+import { unpack, type Unpacked } from "./unpack.ts";
 
 /** If the new machine has its own settings already, it keeps them. */
 const SETTINGS_FILES: ReadonlySet<string> = new Set(["preferences.json", "preferences.json.spare", "dikast.yaml"]);
+
+/** Lists the names that the drive could not hold, in the data directory. */
+export const RENAMED_FILE = "renamed-files.txt";
+
+interface RestoreOptions extends Pick<Selection, "generation"> {
+  readonly onRead?: (about: Unpacked) => void;
+  /** The system whose rules for file names apply. By default, it is this one. */
+  readonly platform?: string;
+}
 
 /** `passphrase` is called only if the backup has one. Returns the contests. @throws ApiError, or errors of the disk */
 export async function restoreBackup(
   file: string,
   root: string,
   passphrase: Passphrase,
-  { generation, onRead }: Pick<Selection, "generation"> & { readonly onRead?: (about: About) => void } = {},
+  { generation, onRead, platform }: RestoreOptions = {},
 ): Promise<readonly KnownContest[]> {
   const { usedAt, used } = await headerOf(file);
   if (contestsIn(root).length > 0 || existsSync(path.join(root, "key"))) throw notEmpty(root, "a key or contests");
   await mkdir(root, { recursive: true, mode: 0o700 });
   const work = await mkdtemp(path.join(root, ".restoring-"));
   try {
-    const about = await unpackBackup(file, work, passphrase, { generation });
+    const about = await unpack(contentsOf(file, passphrase, { generation }), work, platform);
     onRead?.(about);
     await adjust(work, root, { ...about, isMove: about.isMove && used !== 1 });
+    await noteRenamed(work, about.renamed);
     const isKept = (name: string): boolean => SETTINGS_FILES.has(name) && existsSync(path.join(root, name));
     const names = (await readdir(work)).filter((name) => !isKept(name));
     const taken = names.find((name) => existsSync(path.join(root, name)));
@@ -48,13 +58,13 @@ export async function restoreBackup(
   return contestsIn(root);
 }
 
-/** Writes a backup's contents to a folder exactly as they were saved. @throws ApiError, or errors of the disk */
+/** Writes a backup's contents to a folder as they were saved. @throws ApiError, or errors of the disk */
 export async function unpackBackup(
   file: string,
   folder: string,
   passphrase: Passphrase,
   selection?: Selection,
-): Promise<About> {
+): Promise<Unpacked> {
   return await unpack(contentsOf(file, passphrase, selection), folder);
 }
 
@@ -72,10 +82,11 @@ export async function restoreContest(
     throw new ApiError("DIKAST_BACKUP", `${root} has no key yet; restore the whole backup instead`);
   const work = await mkdtemp(path.join(root, ".restoring-"));
   try {
-    const { savedAt } = await unpackBackup(file, work, passphrase, selection);
+    const { savedAt, renamed } = await unpackBackup(file, work, passphrase, selection);
     let folder = contestsIn(work).find((each) => each.contest === contest)?.directory;
     if (folder === undefined) throw new ApiError("DIKAST_NO_CONTEST", "this generation does not have that contest");
     if (String(await loadKey(work)) !== String(await loadKey(root))) throw notEmpty(root, "another key");
+    const place = `${path.relative(work, folder).replaceAll(path.sep, "/")}/`;
     if (folder === work) {
       folder = await mkdtemp(path.join(work, "first-"));
       for (const name of (await readdir(work)).filter(isOfFirstContest))
@@ -89,9 +100,20 @@ export async function restoreContest(
     let target = stem;
     for (let number = 2; existsSync(target); number += 1) target = `${stem}-${number}`;
     await replaceFile(folder, target);
+    await noteRenamed(
+      root,
+      renamed.filter(({ name }) => name.startsWith(place)),
+    );
   } finally {
     await rm(work, { recursive: true, force: true });
   }
+}
+
+async function noteRenamed(folder: string, renamed: readonly Renamed[]): Promise<void> {
+  if (renamed.length === 0) return;
+  const lines = renamed.map(({ name, restoredAs }) => `${JSON.stringify(name)} is now ${JSON.stringify(restoredAs)}\n`);
+  const heading = "This drive cannot hold these names from the backup, so they were changed:\n";
+  await appendFile(path.join(folder, RENAMED_FILE), heading + lines.join(""), { mode: 0o600 });
 }
 
 async function markUsed(file: string, at: number): Promise<void> {
@@ -104,12 +126,13 @@ function notEmpty(root: string, what: string): ApiError {
 }
 
 /** Marks the contests that must not sign, and points the paths of contest folders at the new data directory. */
-async function adjust(work: string, root: string, about: About): Promise<void> {
+async function adjust(work: string, root: string, about: Unpacked): Promise<void> {
+  const inRoot = (name: string): string => path.join(root, ...restoredName(name, about.renamed).split("/"));
   const moved = (file: string): string => {
     const name = about.outside?.[file];
-    if (typeof name === "string") return path.join(root, ...name.split("/"));
+    if (typeof name === "string") return inRoot(name);
     const rest = file.slice(about.root.length);
-    return file.startsWith(about.root) && /^[\\/]/.test(rest) ? path.join(root, ...rest.split(/[\\/]/)) : file;
+    return file.startsWith(about.root) && /^[\\/]/.test(rest) ? inRoot(rest.slice(1).replaceAll("\\", "/")) : file;
   };
   for (const known of contestsIn(work)) {
     if (!about.isMove) await markRestored(known.directory, about.savedAt);

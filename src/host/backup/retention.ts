@@ -44,3 +44,9 @@ export function retained(entries: readonly Entry[]): readonly Entry[] {
   }
   return entries.filter((each) => kept.has(each));
 }
+
+/** The generation of `earlier.dikast-backup`: more than an hour older than the newest, or else the oldest. */
+export function earlierAmong(entries: readonly Entry[]): Entry | undefined {
+  const newestAt = entries[0]?.savedAt ?? 0;
+  return entries.find(({ savedAt }) => newestAt - savedAt > HOUR_MS) ?? entries.at(-1);
+}

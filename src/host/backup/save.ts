@@ -1,28 +1,25 @@
 /** Saves one generation of the automatic backup. The drive can be pulled out at any moment. */
 import { readdir, rm, stat, statfs } from "node:fs/promises";
 import path from "node:path";
+import { realCause } from "../../../protocol/model/errors.ts";
 import { ApiError } from "../../api/client/index.ts";
-import { exists, replaceFile, statOf, writeAtomic } from "../../../system/files/index.ts";
+import { exists, replaceFile, statOf } from "../../../system/files/index.ts";
 import { BACKUP_STATE_FILE, type BackupFault, backupStateIn, LATEST_BACKUP } from "../../node/config/index.ts";
 import { ChunkFile } from "./chunk-file.ts";
-import { FORMAT, type Header, lacking, wrongPassphrase } from "./format.ts";
+import { refreshEarlier, removeEarlier, setEarlierAside, type Target } from "./earlier.ts";
+import { jsonBytes, lacking, wrongPassphrase } from "./format.ts";
 import { Generations } from "./generations.ts";
 import { type Entry, HOUR_MS, retained } from "./retention.ts";
-import { jsonBytes, takeSnapshot } from "./snapshot.ts";
+import { setAside } from "./set-aside.ts";
+import { type TakenSnapshot, takeSnapshot } from "./snapshot.ts";
 import { type OpenContests, sourcesOf } from "./sources.ts";
+import { codeOf, stillFailing, unreadableText } from "./unreadable.ts";
 
-const EARLIER = "earlier.dikast-backup";
-const EARLIER_TEXT = `${JSON.stringify({ format: FORMAT, version: 2, salt: null, isEarlier: true } satisfies Header)}\n`;
 const INCOMING = "incoming.dikast-backup.new.partial";
 /** Everything on the drive and in the data directory is read this often, even if nothing seems to have changed. */
 const VERIFY_MS = 24 * HOUR_MS;
 /** The file is rewritten when it is this many times as large as it needs to be. That waits while contests run. */
 const GROWTH_MAX = { idle: 1.25, busy: 1.75 };
-
-export interface Target {
-  readonly folder: string;
-  readonly passphrase: string | null;
-}
 
 export interface SaveOptions {
   readonly running?: OpenContests | undefined;
@@ -32,21 +29,31 @@ export interface SaveOptions {
 }
 
 /**
- * Returns the damage that it found in the data directory. The folder is never created here, because without its drive
+ * Returns what it could not save as it is now. The folder is never created here, because without its drive
  * it would land in the empty mount point. @throws ApiError, or errors of the disk
  */
 export async function saveGeneration(root: string, target: Target, options: SaveOptions): Promise<BackupFault | null> {
+  try {
+    return await save(root, target, options);
+  } catch (error) {
+    // The present data matters more than a second copy of an earlier generation.
+    if (!["ENOSPC", "EDQUOT"].includes(codeOf(realCause(error))) || !(await removeEarlier(target.folder))) throw error;
+    return await save(root, target, options);
+  }
+}
+
+async function save(root: string, target: Target, options: SaveOptions): Promise<BackupFault | null> {
   const { running = { runs: [] }, nowMs = Date.now() } = options;
   const latest = path.join(target.folder, LATEST_BACKUP);
   await using _cleanup = await withoutLeftovers(target.folder);
   const state = backupStateIn(root);
   const isDue = options.verifies ?? Math.abs(nowMs - state.verifiedAt) > VERIFY_MS;
-  const sources = await sourcesOf(root, running, [target.folder]);
+  const sources = await sourcesOf(root, running, [target.folder], await stillFailing(isDue ? [] : state.unreadable));
   // A chunk is never written twice, so a damaged one that went unnoticed would spoil every later generation.
   const mayBeDamaged = state.intactFile !== (await stampOfFile(latest));
   const found = await openLatest(target, isDue || mayBeDamaged);
   await using file = found?.file ?? (await ChunkFile.create(path.join(target.folder, INCOMING), target.passphrase));
-  const generations = new Generations(file);
+  const generations = new Generations(file, "save");
   let entries = found?.entries ?? [];
   const [last, ...older] = entries;
   const isKnown = last?.snapshot === state.snapshot;
@@ -69,23 +76,32 @@ export async function saveGeneration(root: string, target: Target, options: Save
   await file.close();
   if (found === undefined) {
     await setAside(latest);
-    await replaceFile(path.join(target.folder, INCOMING), latest);
+    await setEarlierAside(target.folder);
   }
+  if (found === undefined || file.isInCopy) await replaceFile(path.join(target.folder, INCOMING), latest);
   // The generation is safe by now. If there is no room for these, a later save tries again.
   if (isWasteful) await Promise.allSettled([rewrite(target, target.passphrase)]);
-  if (entries.length > 1) await Promise.allSettled([pointToEarlier(target.folder)]);
-  const message = `${taken.damage.join(", and ")}; everything else is saved and no good copy was replaced; see \`dikast repair\``;
-  const fault: BackupFault | null = taken.damage.length === 0 ? null : { type: "failed", message };
+  await Promise.allSettled([refreshEarlier(target, entries, { nowMs, verifies: isDue })]);
+  const fault = faultIn(taken);
   await BACKUP_STATE_FILE.write(root, {
     savedAt: nowMs,
     bytes: (await stat(latest)).size,
     fault,
     snapshot: taken.id,
     stamps: taken.stamps,
+    unreadable: taken.unreadable.map(({ file: each }) => each),
     verifiedAt: isDue ? nowMs : state.verifiedAt,
     intactFile: file.hasFaults ? "" : await stampOfFile(latest),
   });
   return fault;
+}
+
+function faultIn({ damage, unreadable }: TakenSnapshot): BackupFault | null {
+  const causes = unreadable.length === 0 ? damage : [...damage, unreadableText(unreadable)];
+  if (causes.length === 0) return null;
+  const advice = damage.length === 0 ? "" : "; see `dikast repair`";
+  const message = `${causes.join(", and ")}; everything else is saved and no good copy was replaced${advice}`;
+  return { type: "failed", message };
 }
 
 /** Deletes our own half-written files now, and again afterwards. */
@@ -112,20 +128,18 @@ async function openLatest(
   if (!(await exists(latest))) return undefined;
   let file: ChunkFile | undefined;
   try {
-    file = await ChunkFile.open(latest, async () => passphrase ?? "", "r+", verifies);
+    file = await ChunkFile.open(latest, async () => passphrase ?? "", verifies, path.join(folder, INCOMING));
     if (file.isEncrypted !== (passphrase !== null)) throw wrongPassphrase();
     return { file, entries: await new Generations(file).entries() };
   } catch (error) {
-    await file?.close();
+    await file?.[Symbol.asyncDispose]();
     if (!(error instanceof ApiError) || error.code === "DIKAST_NOT_FOUND") throw error;
     return verifies ? undefined : await openLatest({ folder, passphrase }, true);
   }
 }
 
 async function growthOf(generations: Generations, entries: readonly Entry[]): Promise<number> {
-  let needed = 3 * jsonBytes(entries).length;
-  for (const id of await generations.chunksOf(entries)) needed += generations.file.bytesOf(id);
-  return generations.file.bytes / needed;
+  return generations.file.bytes / (3 * jsonBytes(entries).length + (await generations.bytesOf(entries)));
 }
 
 /** Copies the generations into a new file with this passphrase, which then replaces the old one. */
@@ -134,7 +148,7 @@ export async function rewrite(target: Target, passphrase: string | null): Promis
   const found = await openLatest(target, true);
   if (found === undefined) return;
   await using source = found.file;
-  const ids = [...(await new Generations(source).chunksOf(found.entries))];
+  const ids = [...(await new Generations(source, "save").chunksOf(found.entries))];
   const { bavail, bsize } = await statfs(target.folder);
   // Otherwise every save would fill a nearly full drive needlessly.
   if (bavail * bsize < ids.reduce((bytes, id) => bytes + source.bytesOf(id), 0))
@@ -149,23 +163,7 @@ export async function rewrite(target: Target, passphrase: string | null): Promis
   const latest = path.join(target.folder, LATEST_BACKUP);
   // What could not be read this time may be readable another time.
   if (!ids.every((id) => source.has(id)) && source.hasFaults) await setAside(latest);
+  // The next save writes it again, with the new passphrase.
+  if (passphrase !== target.passphrase) await removeEarlier(target.folder);
   await replaceFile(incoming, latest);
-}
-
-/** Keeps a file that is in the way, because it may be the only one with some data. */
-async function setAside(file: string): Promise<void> {
-  const found = await statOf(file);
-  if (found === undefined) return;
-  const named = (time: number): string => path.join(path.dirname(file), `found-${time}.dikast-backup`);
-  let time = Math.floor(found.mtimeMs);
-  while (await exists(named(time))) time += 1;
-  await replaceFile(file, named(time));
-}
-
-/** Scripts restore this name, under which 0.5.0 kept a second whole backup. */
-async function pointToEarlier(folder: string): Promise<void> {
-  const file = path.join(folder, EARLIER);
-  if ((await statOf(file))?.size === EARLIER_TEXT.length) return;
-  await setAside(file);
-  await writeAtomic(file, EARLIER_TEXT);
 }

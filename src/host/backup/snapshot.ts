@@ -4,7 +4,8 @@ import type { ChunkFile } from "./chunk-file.ts";
 import { DATA_BYTES, FRAME, type Item, keyOfItem } from "./format.ts";
 import type { Generations, SavedPart, Snapshot } from "./generations.ts";
 import type { Entry } from "./retention.ts";
-import { damageText, type Group, isBundlePart, type Sources } from "./sources.ts";
+import { damageText, type Group, isBundlePart, type Part, type Sources } from "./sources.ts";
+import { lastCopies, type UnreadableFile, withWholeFiles } from "./unreadable.ts";
 
 /** On average, a chunk has this many small files or records. */
 const NAMES_PER_CHUNK = 16;
@@ -19,9 +20,8 @@ export interface TakenSnapshot {
   readonly intact: readonly Item[];
   readonly stamps: Stamps;
   readonly damage: readonly string[];
+  readonly unreadable: readonly UnreadableFile[];
 }
-
-export const jsonBytes = (value: unknown): Buffer => Buffer.from(JSON.stringify(value));
 
 /** `stamps` are those of `last`. */
 export async function takeSnapshot(
@@ -35,21 +35,23 @@ export async function takeSnapshot(
   const itemsBefore = new Map(before?.about.items?.map((each) => [keyOfItem(each), each]));
   const groups: Snapshot["groups"] = [];
   const taken = { items: [] as Item[], intact: [] as Item[], stamps: {}, damage: [] as string[] };
+  let unreadable: readonly UnreadableFile[] = [];
   for (const group of sources.groups) {
     const earlier = before?.groups.find(({ id }) => id === group.id);
     const good = (await generations.partsIn(earlier?.parts ?? "")).filter(
       ({ isIntact, chunks }) => isIntact && chunks.every((id) => generations.file.has(id)),
     );
     const saved = await saveGroup(generations.file, group, good, stamps);
-    const parts = await generations.file.put(jsonBytes(saved.parts));
+    const parts = await generations.putParts(saved.parts);
     groups.push({ id: group.id, parts, savedAt: saved.isOlder ? (earlier?.savedAt ?? last?.savedAt) : undefined });
     taken.items.push(...group.items.map((each) => (saved.isOlder ? (itemsBefore.get(keyOfItem(each)) ?? each) : each)));
     Object.assign(taken.stamps, saved.stamps);
+    unreadable = unreadable.concat(saved.unreadable);
     if (saved.damage === undefined) taken.intact.push(...group.items);
     else taken.damage.push(damageText(group, saved.damage));
   }
   const about = { root, isMove: false, outside: sources.names, items: taken.items };
-  return { ...taken, id: await generations.file.put(jsonBytes({ about, groups } satisfies Snapshot)) };
+  return { ...taken, unreadable, id: await generations.putSnapshot({ about, groups }) };
 }
 
 interface SavedGroup {
@@ -58,6 +60,7 @@ interface SavedGroup {
   readonly damage: string | undefined;
   /** True if a good copy stands in for data that may have changed since. */
   readonly isOlder: boolean;
+  readonly unreadable: readonly UnreadableFile[];
 }
 
 async function saveGroup(
@@ -71,7 +74,9 @@ async function saveGroup(
   const stamps: Stamps = {};
   let damage: string | undefined;
   let isOlder = false;
+  const seen: Part[] = [];
   for await (const part of group.parts()) {
+    seen.push(part);
     const { name, stamp } = part;
     const key = `${group.id}/${name}`;
     const copy = good.find((each) => each.name === name);
@@ -83,18 +88,37 @@ async function saveGroup(
       if (isUnchanged) stamps[key] = stamp;
       continue;
     }
-    const read = await part.read();
-    const isIntact = read.damage === undefined;
-    damage ??= read.damage;
-    if (isIntact) stamps[key] = stamp;
-    if (isIntact || copy === undefined)
-      parts.set(name, { name, isIntact, chunks: await saveFrames(file, read.frames) });
-    else {
+    const saved = await withWholeFiles(async () => {
+      const read = await part.read();
+      const isWanted = read.damage === undefined || copy === undefined;
+      const chunks = isWanted ? await saveFrames(file, read.frames) : undefined;
+      return { damage: read.damage, chunks };
+    });
+    const isIntact = saved.damage === undefined;
+    damage ??= saved.damage;
+    if (isIntact) stamps[key] = part.stamp;
+    if (saved.chunks !== undefined)
+      parts.set(name, { name, isIntact, chunks: [...saved.chunks, ...(await saveLastCopies(file, part, good))] });
+    else if (copy !== undefined) {
       parts.set(name, copy);
       isOlder ||= !isBundlePart(part);
     }
   }
-  return { parts: [...parts.values()].sort((a, b) => (a.name < b.name ? -1 : 1)), stamps, damage, isOlder };
+  const unreadable = seen.flatMap((part) => part.unreadable ?? []);
+  return { parts: [...parts.values()].sort((a, b) => (a.name < b.name ? -1 : 1)), stamps, damage, isOlder, unreadable };
+}
+
+async function saveLastCopies(file: ChunkFile, part: Part, good: readonly SavedPart[]): Promise<readonly string[]> {
+  const { unreadable = [] } = part;
+  if (unreadable.length === 0) return [];
+  // Each draft is a part of its own, so the folder of the drafts has its copies in several.
+  const isRelated = (saved: SavedPart): boolean =>
+    saved.name === part.name ||
+    (!isBundlePart(saved) && unreadable.some(({ name }) => saved.name.startsWith(`${name}/`)));
+  async function* earlier(): AsyncGenerator<Buffer> {
+    for (const id of good.filter(isRelated).flatMap(({ chunks }) => chunks)) yield await file.get(id);
+  }
+  return await saveFrames(file, lastCopies(earlier(), unreadable));
 }
 
 /**

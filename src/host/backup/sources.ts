@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { ApiError } from "../../api/client/index.ts";
-import { attempt, decodeState, ifMissing, ifUnreadable, readStateText, SPARE } from "../../../system/files/index.ts";
+import { attempt, decodeState, ifUnreadable, readStateText, SPARE } from "../../../system/files/index.ts";
 import { type Hash, parseHash } from "../../../protocol/model/index.ts";
 import { BundleFiles } from "../../node/bundles/index.ts";
 import { readRegistry } from "../../classroom/store/index.ts";
@@ -13,10 +13,11 @@ import { FINDINGS_FILE } from "../../node/runtime/index.ts";
 import { PROGRESS_FILE, type Store } from "../../node/store/index.ts";
 import { keyOf } from "../key.ts";
 import { isOfFirstContest } from "../removal.ts";
-import { filesAt, type FoundFile, framesOfFiles, stampOf } from "./files.ts";
+import { filesAt, type FoundFile, framesOfFiles, stampOf, unreadableAmong } from "./files.ts";
 import type { Item } from "./format.ts";
 import { MADE_FOLDER, type Outside, outsideOf } from "./outside.ts";
 import { readStore } from "./stores.ts";
+import type { Failures, UnreadableFile } from "./unreadable.ts";
 
 /** The contests that this process has open. Their stores are read in place. */
 export interface OpenContests {
@@ -32,8 +33,10 @@ export interface OpenContests {
 /** Data that is verified and read as a whole: a store, a bundle, or the other files of a folder. */
 export interface Part {
   readonly name: string;
-  /** Changes whenever one of its files does. */
+  /** Changes whenever one of its files does, or turns out to be unreadable. */
   readonly stamp: string;
+  /** The files that its frames lack. This is complete only after they have been read. */
+  readonly unreadable?: readonly UnreadableFile[];
   read(): Promise<{ readonly damage: string | undefined; readonly frames: AsyncIterable<Buffer> | Iterable<Buffer> }>;
 }
 
@@ -59,7 +62,12 @@ const LEFT_OUT_EVERYWHERE = /^(?:\.git|node_modules|lost\+found|.*\.dikast-backu
 const STATE_FILE = /\.json\.spare$|^(?:contests\/[^/]+\/)?(?:classes|contest)\.json$/;
 
 /** `skipped` are further paths to leave out. @throws ApiError */
-export async function sourcesOf(root: string, running: OpenContests, skipped: readonly string[]): Promise<Sources> {
+export async function sourcesOf(
+  root: string,
+  running: OpenContests,
+  skipped: readonly string[],
+  failures: Failures,
+): Promise<Sources> {
   const contests = contestsIn(root).toSorted((a, b) => (a.directory < b.directory ? -1 : 1));
   if (contests.length === 0 && !["key", "made.json", "classes.json"].some((name) => existsSync(path.join(root, name))))
     throw new ApiError("DIKAST_NO_CONTEST", `there is nothing to back up in ${root}`);
@@ -76,6 +84,7 @@ export async function sourcesOf(root: string, running: OpenContests, skipped: re
       root,
       known,
       running,
+      failures,
       (file) => isLeftOut(file) || (path.dirname(file) === root && !isOfContest(file)),
     ),
   );
@@ -91,7 +100,7 @@ export async function sourcesOf(root: string, running: OpenContests, skipped: re
       );
       // The drafts can be large, and should not be read again whenever a class changes.
       for (const [name, own] of Map.groupBy(files, (file) => /^made\/[^/]+/.exec(file.name)?.[0] ?? "files"))
-        yield filesPart(name, own, async () => damagedStateFile(own));
+        yield filesPart(name, own, failures, async () => damagedStateFile(own));
     },
   });
   const outside = await outsideOf(root);
@@ -101,7 +110,7 @@ export async function sourcesOf(root: string, running: OpenContests, skipped: re
       title: folder,
       items: isEmptyFolder(folder) ? [] : [{ type: "folder", id: folder, name: folder }],
       async *parts() {
-        yield filesPart(name, await filesAt(folder, name, isLeftOut));
+        yield filesPart(name, await filesAt(folder, name, isLeftOut), failures);
       },
     });
   }
@@ -114,7 +123,7 @@ function isEmptyFolder(folder: string): boolean {
 }
 
 function draftItems(root: string): readonly Item[] {
-  return attempt(() => readdirSync(path.join(root, MADE_FOLDER)), ifMissing<string[]>([]))
+  return attempt(() => readdirSync(path.join(root, MADE_FOLDER)), ifUnreadable<string[]>([]))
     .filter((name) => !name.startsWith(".") && !isEmptyFolder(path.join(root, MADE_FOLDER, name)))
     .sort()
     .map((name) => ({ type: "folder", id: `${MADE_FOLDER}/${name}`, name: `${MADE_FOLDER}/${name}` }));
@@ -131,6 +140,7 @@ function contestGroup(
   root: string,
   known: KnownContest,
   running: OpenContests,
+  failures: Failures,
   isLeftOut: (file: string) => boolean,
 ): Group {
   const { contest, directory } = known;
@@ -138,10 +148,11 @@ function contestGroup(
   const place = path.relative(root, directory).replaceAll(path.sep, "/");
   const store = path.join(directory, "store");
   const bundles = path.join(directory, "bundles");
-  const items: Item[] = [{ type: "contest", id: contest, name: title, count: PROGRESS_FILE.read(store)?.blocks ?? -1 }];
+  const blocks = attempt(() => PROGRESS_FILE.read(store)?.blocks, ifUnreadable(undefined));
+  const items: Item[] = [{ type: "contest", id: contest, name: title, count: blocks ?? -1 }];
   // A file that has vanished without a trace can be noticed only by comparing two backups.
   const hasKeys = ["contest.json", `contest.json${SPARE}`].some((name) => existsSync(path.join(directory, name)));
-  const bundleCount = attempt(() => readdirSync(bundles), ifMissing([])).filter((name) =>
+  const bundleCount = attempt(() => readdirSync(bundles), ifUnreadable([])).filter((name) =>
     name.endsWith(".bundle"),
   ).length;
   items.push({ type: "problems", id: contest, name: title, count: bundleCount + Number(hasKeys) });
@@ -154,24 +165,36 @@ function contestGroup(
       const name = path.posix.join(place, "store");
       const open = (): Store | undefined =>
         running.runs.find((run) => run.directory === directory && !run.isEnding)?.store;
-      const read: Part["read"] = async () => await readStore(store, name, open, known.name != null);
+      const read: Part["read"] = async () => await readStore(store, name, open, known.name != null, failures);
       yield { name: "store", stamp: stampOf(await filesAt(store, name)), read };
       const files = await filesAt(directory, place, isLeftOut);
       const others = files.filter(({ file }) => path.dirname(file) !== bundles);
-      yield filesPart("files", others, async () => damagedStateFile(others));
+      yield filesPart("files", others, failures, async () => damagedStateFile(others));
       const bundled = files.filter(({ file }) => path.dirname(file) === bundles);
       for (const [id, own] of Map.groupBy(bundled, ({ file }) => parseHash(path.basename(file).slice(0, 64))))
         if (id !== undefined)
-          yield filesPart(`bundles/${id}`, own, async () => await damagedBundle(directory, id, own));
+          yield filesPart(`bundles/${id}`, own, failures, async () => await damagedBundle(directory, id, own));
     },
   };
 }
 
-function filesPart(name: string, files: readonly FoundFile[], verify?: () => Promise<string | undefined>): Part {
+function filesPart(
+  name: string,
+  files: readonly FoundFile[],
+  failures: Failures,
+  verify?: () => Promise<string | undefined>,
+): Part {
+  const stamp = stampOf(files);
   return {
     name,
-    stamp: stampOf(files),
-    read: async () => ({ damage: await verify?.(), frames: framesOfFiles(files) }),
+    get stamp() {
+      const lacking = unreadableAmong(files, failures).map(({ file }) => file);
+      return lacking.length === 0 ? stamp : `${stamp} ${hash("sha256", lacking.join("\0"), "base64")}`;
+    },
+    get unreadable() {
+      return unreadableAmong(files, failures);
+    },
+    read: async () => ({ damage: await verify?.(), frames: framesOfFiles(files, failures) }),
   };
 }
 
@@ -182,7 +205,8 @@ async function damagedBundle(directory: string, id: Hash, files: readonly FoundF
   return isDownloading && wasLost !== true ? undefined : `the bundle ${id.slice(0, 8)} is damaged`;
 }
 
-const isIntact = (file: string): boolean => decodeState(readStateText(file) ?? "", file) !== undefined;
+const isIntact = (file: string): boolean =>
+  attempt(() => decodeState(readStateText(file) ?? "", file) !== undefined, ifUnreadable(false));
 
 /** One intact copy of a state file is enough, because a restored machine reads either. */
 function damagedStateFile(files: readonly FoundFile[]): string | undefined {

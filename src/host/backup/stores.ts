@@ -7,6 +7,7 @@ import { STORED } from "../../../protocol/model/index.ts";
 import { inspectStore, KEY_END, MACHINE, salvageStore, type Store } from "../../node/store/index.ts";
 import { filesAt, framesOfFiles, sizesAndTimes } from "./files.ts";
 import { FRAME, frame } from "./format.ts";
+import { codeOf, type Failures } from "./unreadable.ts";
 
 const ATTEMPTS = 10;
 const PAUSE_MS = 100;
@@ -16,12 +17,31 @@ interface ReadStore {
   readonly frames: AsyncIterable<Buffer> | Iterable<Buffer>;
 }
 
-/** `open` returns the store if this process has it open. @throws ApiError if its files never keep still */
+const REFUSALS: ReadonlySet<string> = new Set(["EACCES", "EPERM", "EBUSY"]);
+
+/** `open` returns the store if this process has it open. @throws ApiError if its files keep changing */
 export async function readStore(
   folder: string,
   name: string,
   open: () => Store | undefined,
   mustExist: boolean,
+  failures: Failures,
+): Promise<ReadStore> {
+  try {
+    return await readAccessibleStore(folder, name, open, mustExist, failures);
+  } catch (error) {
+    // One contest's store must not hold up the others.
+    if (!REFUSALS.has(codeOf(error))) throw error;
+    return { damage: `its store cannot be read: ${codeOf(error)}`, frames: [] };
+  }
+}
+
+async function readAccessibleStore(
+  folder: string,
+  name: string,
+  open: () => Store | undefined,
+  mustExist: boolean,
+  failures: Failures,
 ): Promise<ReadStore> {
   for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
     // LevelDB does not verify what it reads. One read sees the store at one moment, even while its contest runs.
@@ -37,7 +57,8 @@ export async function readStore(
     }
     // A damaged store is copied as its files, so that a restored machine notices the damage too.
     const [fault] = faults;
-    if (fault !== undefined) return { damage: `store/${fault.file} ${fault.problem}`, frames: framesOfFiles(files) };
+    if (fault !== undefined)
+      return { damage: `store/${fault.file} ${fault.problem}`, frames: framesOfFiles(files, failures) };
     if (files.some(({ file }) => path.basename(file) === "CURRENT")) return fromRecords(name, records);
     return { damage: mustExist ? "its store is missing" : undefined, frames: [] };
   }

@@ -1,30 +1,17 @@
 /** Writes a data directory to one file: keys, contests, their folders, rosters and drafts, but no caches or logs. */
 import { randomBytes } from "node:crypto";
-import { createWriteStream } from "node:fs";
 import { access, constants, rm, stat } from "node:fs/promises";
 import path from "node:path";
-import { pipeline } from "node:stream/promises";
-import { createGzip } from "node:zlib";
 import { ApiError } from "../../api/client/index.ts";
 import { exists, replaceFile, statOf, writeAtomic } from "../../../system/files/index.ts";
 import { BACKUP_TIME_FILE, contestsIn } from "../../node/config/index.ts";
 import { lockDirectory } from "../../node/store/index.ts";
 import { isRestored, READ_ONLY_FILE } from "../restored.ts";
-import {
-  type About,
-  encrypted,
-  FORMAT,
-  FRAME,
-  frame,
-  type Header,
-  type Item,
-  keyFrom,
-  lacking,
-  namesOf,
-} from "./format.ts";
-import { headerOf } from "./header.ts";
-import { aboutOf } from "./read.ts";
+import { type About, FRAME, frame, type Item, lacking, namesOf } from "./format.ts";
+import { headerOf, writeFrames } from "./header.ts";
+import { aboutOf, contentsOf, generationsIn } from "./read.ts";
 import { damageText, type Group, type OpenContests, sourcesOf } from "./sources.ts";
+import { lastCopies, type UnreadableFile, withWholeFiles } from "./unreadable.ts";
 
 export type { OpenContests };
 
@@ -43,6 +30,8 @@ export interface BackupResult {
   readonly missing: readonly string[];
   /** What is damaged in the data directory, and so in this backup too. */
   readonly damage: readonly string[];
+  /** The files and folders that could not be read. They keep their copies from the backup that this one replaced. */
+  readonly unreadable: readonly Pick<UnreadableFile, "file" | "code">[];
   /** The new name of the file that was there before, if replacing it could have lost something. */
   readonly kept: { readonly file: string; readonly reason: string } | null;
 }
@@ -75,28 +64,27 @@ export async function writeBackup(
     }
     for (const folder of isMove ? folders : []) await (await lockDirectory(folder)).release();
     const savedAt = Date.now();
-    const { groups, names: outside, missing } = await sourcesOf(root, running, [file, partial, ...readOnlyFiles]);
+    const skipped = [file, partial, ...readOnlyFiles];
+    const { groups, names: outside, missing } = await sourcesOf(root, running, skipped, new Map());
     const { intact, damage } = await verified(groups);
-    const header: Header = {
-      format: FORMAT,
-      version: 1,
-      used: 0,
-      salt: passphrase === null ? null : randomBytes(16).toString("hex"),
-    };
-    const key = passphrase === null ? undefined : await keyFrom(passphrase, header.salt ?? "");
-    await pipeline(
-      async function* () {
-        yield frame(FRAME.about, JSON.stringify({ root, isMove, outside, savedAt, items: intact } satisfies About));
-        for (const group of groups) for await (const part of group.parts()) yield* (await part.read()).frames;
-        yield frame(FRAME.end);
-      },
-      createGzip({ level: 1, chunkSize: 256 * 1024 }),
-      async function* (packed: AsyncIterable<Buffer>) {
-        yield `${JSON.stringify(header)}\n`;
-        yield* key === undefined ? packed : encrypted(packed, key);
-      },
-      createWriteStream(partial, { mode: 0o600, flush: true }),
-    );
+    let lacked: readonly UnreadableFile[] = [];
+    async function* frames(): AsyncGenerator<Buffer> {
+      lacked = [];
+      yield frame(FRAME.about, JSON.stringify({ root, isMove, outside, savedAt, items: intact } satisfies About));
+      for (const group of groups) {
+        for await (const part of group.parts()) {
+          yield* (await part.read()).frames;
+          lacked = lacked.concat(part.unreadable ?? []);
+        }
+      }
+      if (lacked.length > 0) yield* lastCopiesIn(root, request, lacked);
+      yield frame(FRAME.end);
+    }
+    await withWholeFiles(async () => {
+      await rm(partial, { force: true });
+      await writeFrames(partial, frames(), passphrase);
+    });
+    const unreadable = lacked.map((each) => ({ file: each.file, code: each.code }));
     const reason = await reasonToKeep(root, file, passphrase, intact);
     const kept = reason === undefined ? null : { file: await keptNameOf(file), reason };
     const bytes = (await stat(partial)).size;
@@ -104,11 +92,27 @@ export async function writeBackup(
     await replaceFile(partial, file);
     // A data directory on a full or read-only disk needs its backup most.
     await Promise.allSettled([BACKUP_TIME_FILE.write(root, { savedAt })]);
-    return { file, contests: folders.length, bytes, missing, damage, kept };
+    return { file, contests: folders.length, bytes, missing, damage, unreadable, kept };
   } catch (error) {
     for (const each of [partial, ...readOnlyFiles]) await rm(each, { force: true });
     throw error;
   }
+}
+
+/** Takes them from the file that is about to be replaced, if that is an intact backup of this data directory. */
+async function* lastCopiesIn(
+  root: string,
+  { file, passphrase }: BackupRequest,
+  unreadable: readonly UnreadableFile[],
+): AsyncGenerator<Buffer> {
+  const givePassphrase = async (): Promise<string> => passphrase ?? "";
+  try {
+    if ((await aboutOf(file, givePassphrase)).root !== root) return;
+    await generationsIn(file, givePassphrase);
+  } catch {
+    return;
+  }
+  yield* lastCopies(contentsOf(file, givePassphrase), unreadable);
 }
 
 /** This is a pass of its own, because the first frame says what is intact. */

@@ -24,6 +24,8 @@ const backupState = v.object({
   nextSnapshot: v.optional(v.string(), ""),
   /** How the data directory's files looked at `snapshot`. */
   stamps: v.optional(v.record(v.string(), v.string()), {}),
+  /** The files and folders that could not be read then. */
+  unreadable: v.optional(v.array(v.string()), []),
   verifiedAt: v.optional(v.number(), 0),
   /** The size and time of the backup's file, unless it has a damaged record. */
   intactFile: v.optional(v.string(), ""),

@@ -59,6 +59,9 @@ export const home: Translation<typeof homeTexts> = {
   restore: "Restaurer une sauvegarde",
   restoreFile: "Fichier de sauvegarde",
   itsPassphrase: "Phrase secrète de la sauvegarde",
+  restoredRenamed: (file) =>
+    `La sauvegarde est restaurée. Ce disque n’accepte pas certains noms de fichier, qui ont donc été modifiés. La liste se trouve dans ${file}.`,
+  showRestored: "Afficher les concours",
   wrongPassphrase: "Ce n’est pas la phrase secrète de la sauvegarde.",
   restoring: "Restauration…",
   continueHere: "Continuer ici",

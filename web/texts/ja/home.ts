@@ -56,6 +56,9 @@ export const home: Translation<typeof homeTexts> = {
   restore: "バックアップを復元",
   restoreFile: "バックアップファイル",
   itsPassphrase: "バックアップのパスフレーズ",
+  restoredRenamed: (file) =>
+    `バックアップを復元しました。このドライブで使えないファイル名は変更されました。一覧は ${file} にあります。`,
+  showRestored: "コンテストを表示",
   wrongPassphrase: "このバックアップのパスフレーズではありません。",
   restoring: "復元中…",
   continueHere: "ここで続ける",

@@ -54,6 +54,8 @@ export const home: Translation<typeof homeTexts> = {
   restore: "恢复备份",
   restoreFile: "备份文件",
   itsPassphrase: "备份的口令",
+  restoredRenamed: (file) => `备份已恢复。此磁盘不支持部分文件名，因此已将其更改。列表见 ${file}。`,
+  showRestored: "查看比赛",
   wrongPassphrase: "这不是该备份的口令。",
   restoring: "正在恢复…",
   continueHere: "在这里继续",

@@ -62,6 +62,7 @@ test("backup: caches and this machine's files stay behind, but files with simila
     bytes: statSync(file).size,
     missing: [],
     damage: [],
+    unreadable: [],
     kept: null,
   });
   if (process.platform !== "win32") assert.equal(statSync(file).mode & 0o777, 0o600);

@@ -99,7 +99,6 @@ const MALFORMED = {
   "a nested state file": [ABOUT, ...fileFrames("membership.json", `{"fileVersion":1,"a":${NESTED}}`)],
   "nested folders": [ABOUT, ...fileFrames(`${"a/".repeat(500)}b`)],
   "a path that leaves the folder": [ABOUT, ...fileFrames("../outside")],
-  "a file that is also a folder": [ABOUT, ...fileFrames("a"), ...fileFrames("a/b")],
   "endless empty frames": [ABOUT, ...fileFrames("a"), ...Array.from({ length: 2_000 }, () => frame(FRAME.data))],
   "a repeated record": [ABOUT, frame(FRAME.store, "store"), ...record, ...record],
 };

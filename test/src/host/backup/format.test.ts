@@ -1,7 +1,8 @@
 /** The two file formats: their bounds, their encryption, and damage in each part of them. */
 import assert from "node:assert/strict";
 import { hash, randomBytes } from "node:crypto";
-import { readFile, stat, writeFile } from "node:fs/promises";
+import { readdir, readFile, stat, writeFile } from "node:fs/promises";
+import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import * as v from "valibot";
@@ -14,11 +15,13 @@ import {
   FRAME,
   frame,
   framesIn,
+  jsonBytes,
   jsonGuard,
   lacking,
   parsed,
 } from "../../../../src/host/backup/format.ts";
 import { headerOf } from "../../../../src/host/backup/header.ts";
+import { Places, restoredName } from "../../../../src/host/backup/places.ts";
 import { generationsIn } from "../../../../src/host/backup/read.ts";
 import { HOUR_MS, retained } from "../../../../src/host/backup/retention.ts";
 import { unpack } from "../../../../src/host/backup/unpack.ts";
@@ -132,7 +135,7 @@ test("header: a missing, foreign, newer or ruined file is named as such", async 
     await writeFile(at("file"), text);
     await assert.rejects(generationsIn(at("file")), { code: "DIKAST_BACKUP", message });
   }
-  await assert.rejects(ChunkFile.open(at("file"), null, "r", true), DAMAGED);
+  await assert.rejects(ChunkFile.open(at("file"), null, true), DAMAGED);
 });
 
 test("unpacking: odd names are refused, and only state files are bounded as JSON", async (t) => {
@@ -147,10 +150,44 @@ test("unpacking: odd names are refused, and only state files are bounded as JSON
   if (process.platform !== "win32") assert.equal((await stat(at("1", "a"))).mode & 0o777, 0o700);
   for (const name of ["a/../b", "./a", "a//b", "a\0", "contests/two/contest.json.spare", "store/progress"])
     await assert.rejects(unpacked(file(name, deep)), DAMAGED, name);
-  await assert.rejects(unpacked(file("a/b"), store("a")), /the name "a" in this backup is too long or used twice/);
+  assert.match((await unpacked(file("a/b"), store("a"))).renamed[0].restoredAs, /^a~\w{6}$/);
   if (process.platform === "win32") return;
-  await assert.rejects(unpacked(file("a"), file("a/b/c")), /used twice/);
-  await assert.rejects(unpacked(file("n".repeat(300))), /the name "n{100}" /);
+  assert.match((await unpacked(file(`${"n".repeat(300)}.md`))).renamed[0].restoredAs, /^n{50}~\w{6}\.md$/);
+  const tooLong = Array(95).fill("n".repeat(42)).join("/");
+  await assert.rejects(unpacked(file(tooLong)), /cannot hold "[n/]{100}" under any name/);
+});
+
+test("places: on a drive that ignores case, the name in lower case stays, and the other gets a substitute", async (t) => {
+  const { stick } = await laptop(t);
+  const places = new Places(stick);
+  for (const name of ["Key", "key", "src/SUM.java", "src/Sum.java"])
+    await places.create(name, async (place) => {
+      const taken = (await readdir(path.dirname(place))).map((each) => each.toLowerCase());
+      if (taken.includes(path.basename(place).toLowerCase())) throw Object.assign(new Error(), { code: "EEXIST" });
+      await writeFile(place, name);
+    });
+  assert.deepEqual(
+    places.renamed.map(({ name }) => name),
+    ["Key", "src/Sum.java"],
+  );
+  for (const name of ["Key", "key", "src/SUM.java", "src/Sum.java"])
+    assert.equal(await readFile(path.join(stick, restoredName(name, places.renamed)), "utf8"), name);
+});
+
+test("budget: generations that all name one large snapshot are refused together", async (t) => {
+  const { at } = await laptop(t);
+  const items = Array.from({ length: 10_000 }, () => ({ type: "contest", id: "a", name: "b" }));
+  for (const count of [5, 200]) {
+    await using chunks = await ChunkFile.create(at(String(count)), null);
+    const snapshot = await chunks.put(jsonBytes({ about: { root: "/", isMove: false, items }, groups: [] }));
+    await chunks.commit(
+      jsonBytes(
+        Array.from({ length: count }, () => ({ number: 1, savedAt: 1, snapshot, lastCopyOf: [], isFound: false })),
+      ),
+    );
+  }
+  assert.equal((await generationsIn(at("5"))).generations.length, 5);
+  await assert.rejects(generationsIn(at("200")), { code: "DIKAST_BACKUP", message: /far more than a real one/ });
 });
 
 test("chunk file: damage to a record loses that record alone", async (t) => {
@@ -185,19 +222,19 @@ test("chunk file: damage to a record loses that record alone", async (t) => {
     ],
   ]) {
     await writeFile(at("copy"), bytes);
-    await using opened = await ChunkFile.open(at("copy"), null, "r", verifies);
+    await using opened = await ChunkFile.open(at("copy"), null, verifies);
     const { hasFaults, endsWithCatalog } = opened;
     assert.deepEqual({ has: opened.has(ids[0]), hasFaults, endsWithCatalog }, expected, situation);
     assert.deepEqual([await opened.get(ids[1]), String(await opened.catalog())], [chunks[1], "catalog"]);
   }
   for (const offset of [53, 100]) {
     await writeFile(at("copy"), flipped(start + offset));
-    await using unverified = await ChunkFile.open(at("copy"), null, "r", false);
+    await using unverified = await ChunkFile.open(at("copy"), null, false);
     assert.ok(unverified.has(ids[0]));
     await assert.rejects(unverified.get(ids[0]), DAMAGED);
   }
   await writeFile(at("copy"), Buffer.concat([whole, Buffer.from("\0dikast\u0002".repeat(2100)), whole]));
-  await assert.rejects(ChunkFile.open(at("copy"), null, "r", true), DAMAGED);
+  await assert.rejects(ChunkFile.open(at("copy"), null, true), DAMAGED);
 });
 
 test("stamps: every change shows, and a file that may still change within its tick matches nothing", (t) => {

@@ -1,5 +1,6 @@
 /** A data directory with real stores, bundles and classes, but without nodes. */
-import { mkdir } from "node:fs/promises";
+import { fstatSync, statSync } from "node:fs";
+import { mkdir, open } from "node:fs/promises";
 import path from "node:path";
 import { keyOf } from "../../../../src/host/key.ts";
 import { hashOfText } from "../../../../protocol/model/index.ts";
@@ -29,4 +30,39 @@ export async function setMark({ directory }, mark) {
   const store = await openStore(path.join(directory, "store"));
   await store.write([{ key: "mark", value: Buffer.from(mark) }]);
   await store.close();
+}
+
+async function fileHandles() {
+  await using handle = await open(import.meta.filename);
+  return Object.getPrototypeOf(handle);
+}
+
+/** Makes reads of a file fail from this offset on, as a lock does on Windows. Returns the function that ends that. */
+export async function lockFile(t, file, from = 0) {
+  const handles = await fileHandles();
+  const { read } = handles;
+  const { ino } = statSync(file);
+  const offsets = new WeakMap();
+  const { mock } = t.mock.method(handles, "read", async function (...args) {
+    if (fstatSync(this.fd).ino === ino && (offsets.get(this) ?? 0) >= from)
+      throw Object.assign(new Error("locked"), { code: "EBUSY", syscall: "read" });
+    const result = await read.apply(this, args);
+    offsets.set(this, (offsets.get(this) ?? 0) + result.bytesRead);
+    return result;
+  });
+  return () => mock.restore();
+}
+
+/** Lets each handle write only a whole file from its beginning, as rclone's default mount does. */
+export async function forbidAppending(t) {
+  const handles = await fileHandles();
+  const { write } = handles;
+  const ends = new WeakMap();
+  const { mock } = t.mock.method(handles, "write", async function (bytes, from, length, at) {
+    if (at !== null && at !== (ends.get(this) ?? 0)) throw Object.assign(new Error("no"), { code: "EPERM" });
+    const result = await write.call(this, bytes, from, length, at);
+    ends.set(this, (ends.get(this) ?? 0) + result.bytesWritten);
+    return result;
+  });
+  return () => mock.restore();
 }

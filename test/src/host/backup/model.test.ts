@@ -1,10 +1,21 @@
 /** Random terms against a simple model: every listed generation restores what it held. BACKUP_SEEDS=N draws more. */
 import assert from "node:assert/strict";
-import { existsSync, globSync, readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { open } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { chooseBackupFolder, refreshBackup } from "../../../../src/host/backup/folder.ts";
+import { restoredName } from "../../../../src/host/backup/places.ts";
 import { generationsIn } from "../../../../src/host/backup/read.ts";
 import { restoreBackup } from "../../../../src/host/backup/restore.ts";
 import { deleteContest } from "../../../../src/host/removal.ts";
@@ -14,9 +25,19 @@ import { contestsIn, keptBackupIn } from "../../../../src/node/config/index.ts";
 import { defaultDetails } from "../../../../src/node/roster/index.ts";
 import { salvageStore } from "../../../../src/node/store/index.ts";
 import { dice } from "../../../support/dice.ts";
-import { addContest, laptop, setMark } from "./laptop.ts";
+import { addContest, forbidAppending, laptop, lockFile, setMark } from "./laptop.ts";
 
-async function contentsOf(root) {
+/** The teacher's own files. Windows can hold only the first of these names. */
+const NOTES = ["notes.md", "Why sort?.md", "Week 1: loops/plan.txt", "nul.txt"].map((name) => `made/draft/${name}`);
+
+async function contentsOf(root, renamed) {
+  const notes = {};
+  for (const name of NOTES) {
+    const place = restoredName(name, renamed);
+    if (!existsSync(path.join(root, place))) continue;
+    assert.doesNotMatch(place, /[?:]|\/nul\./);
+    notes[name] = readFileSync(path.join(root, place), "utf8").trim();
+  }
   const marks = {};
   for (const { name, directory } of contestsIn(root)) {
     marks[name] = Buffer.from((await salvageStore(path.join(directory, "store"))).records.get("mark")).toString();
@@ -25,7 +46,7 @@ async function contentsOf(root) {
       [`tests of ${name}`],
     );
   }
-  return { marks, people: everyoneIn(readRegistry(root)).map(({ name }) => name) };
+  return { marks, notes, people: everyoneIn(readRegistry(root)).map(({ name }) => name) };
 }
 
 function flipByte(file, at) {
@@ -37,7 +58,7 @@ function flipByte(file, at) {
 class Term {
   nowMs = Date.now();
   count = 0;
-  model = { marks: {}, people: [] };
+  model = { marks: {}, notes: {}, people: [] };
   healthy = [];
   /** The model at each attempt to save, by its time. */
   attempts = new Map();
@@ -96,6 +117,43 @@ class Term {
     assert.match((await this.save()).message, new RegExp(`${name} has lost data`));
   }
 
+  /** The padding makes it longer than one read. */
+  writeNote(name) {
+    const text = `note ${(this.count += 1)}`;
+    mkdirSync(path.dirname(path.join(this.root, name)), { recursive: true });
+    writeFileSync(path.join(this.root, name), text.padEnd(300_000));
+    return text;
+  }
+
+  note() {
+    const name = this.dice.pick(process.platform === "win32" ? NOTES.slice(0, 1) : NOTES);
+    this.model.notes[name] = this.writeNote(name);
+    return name;
+  }
+
+  /** While a changed note cannot be read, it keeps its last copy, and everything else is saved. */
+  async lockedNote() {
+    const name = this.note();
+    await this.save();
+    const text = this.writeNote(name);
+    const unlock = await lockFile(this.t, path.join(this.root, name), this.dice.pick([0, 1]));
+    for (let round = 0; round < 2; round += 1) {
+      await this.mark();
+      assert.ok((await this.save()).message.includes(`${path.join(this.root, name)} (EBUSY) cannot be read`));
+    }
+    await this.restored((await generationsIn(this.file)).generations[0]);
+    unlock();
+    this.model.notes[name] = text;
+  }
+
+  async wholeFilesOnly() {
+    await this.mark();
+    const allow = await forbidAppending(this.t);
+    await this.save();
+    allow();
+    assert.equal((await generationsIn(this.file)).generations[0].savedAt, this.nowMs);
+  }
+
   pause() {
     this.nowMs += this.dice.pick([1, 8, 400]) * 86_400_000;
   }
@@ -142,22 +200,26 @@ class Term {
     assert.equal((await generationsIn(this.file)).damaged, 0);
   }
 
-  async restored({ number, savedAt }) {
+  async restored({ number, savedAt }, file = this.file) {
     const folder = this.at(`restored${(this.count += 1)}`);
-    await restoreBackup(this.file, folder, undefined, { generation: number });
-    const contents = await contentsOf(folder);
+    let renamed;
+    const onRead = (about) => (renamed = about.renamed);
+    await restoreBackup(file, folder, undefined, { generation: number, platform: "win32", onRead });
+    assert.equal(existsSync(path.join(folder, "renamed-files.txt")), renamed.length > 0);
+    const contents = await contentsOf(folder, renamed);
     assert.deepEqual(contents, this.attempts.get(savedAt), `generation ${number}`);
     return contents;
   }
 }
 
 const ACTIONS = ["contest", "mark", "import", "deletion", "damage", "pause", "pulledStick", "fullStick", "kill"];
+const ONCE = ["note", "note", "lockedNote", "wholeFilesOnly"];
 
 for (let seed = 1; seed <= Number(process.env["BACKUP_SEEDS"] ?? 2); seed += 1) {
   test(`automatic backup: a random term, seed ${seed}: every generation restores what it held`, async (t) => {
     const term = new Term();
     await term.begin(t, seed);
-    for (const action of term.dice.shuffled([...ACTIONS, ...ACTIONS])) {
+    for (const action of term.dice.shuffled([...ACTIONS, ...ACTIONS, ...ONCE])) {
       if (term.healthy.length === 0) await term.contest();
       await term[action]();
       const isWhole = term.healthy.length === Object.keys(term.model.marks).length;

@@ -30,10 +30,12 @@ import { unpackBackup } from "../../../../src/host/backup/restore.ts";
 import { HOUR_MS } from "../../../../src/host/backup/retention.ts";
 import { rewrite } from "../../../../src/host/backup/save.ts";
 import { takeSnapshot } from "../../../../src/host/backup/snapshot.ts";
+import { writeBackup } from "../../../../src/host/backup/write.ts";
+import { errorBody } from "../../../../src/api/client/index.ts";
 import { processFolder } from "../../../../src/host/control-client.ts";
 import { BACKUP_STATE_FILE, backupStateIn } from "../../../../src/node/config/index.ts";
 import { lockDirectory, LOG_KEYS, openStore } from "../../../../src/node/store/index.ts";
-import { addContest, laptop } from "./laptop.ts";
+import { addContest, laptop, lockFile } from "./laptop.ts";
 
 async function scene(t) {
   const machine = await laptop(t);
@@ -137,6 +139,58 @@ test("saving: everything is verified once a day, and the earlier backup is more 
   });
 });
 
+test("earlier backup: it restores alone, follows the passphrase, and outlives a ruined latest file", async (t) => {
+  const { root, stick, at, file, folder, edit } = await scene(t);
+  const earlier = path.join(folder, "earlier.dikast-backup");
+  edit();
+  await refreshBackup(root);
+  await chooseBackupFolder(root, stick, "pear lamp");
+  cpSync(earlier, at("copy"));
+  await assert.rejects(
+    aboutOf(at("copy"), async () => ""),
+    { code: "DIKAST_PASSPHRASE" },
+  );
+  await unpackBackup(at("copy"), at("restored"), async () => "pear lamp");
+  assert.deepEqual([existsSync(at("restored", "key")), existsSync(at("restored", "notes"))], [true, false]);
+  writeFileSync(file, "junk");
+  await refreshBackup(root);
+  assert.ok(
+    readdirSync(folder).some(
+      (name) => name.startsWith("found-") && readFileSync(path.join(folder, name)).equals(readFileSync(at("copy"))),
+    ),
+  );
+});
+
+test("backup file: a locked file keeps its copy from the backup that is replaced, and is named", async (t) => {
+  const { root, at, edit } = await scene(t);
+  const request = { file: at("term.dikast-backup"), passphrase: null };
+  edit();
+  await writeBackup(root, request);
+  for (const from of [0, 1]) {
+    for (const name of ["notes", "other"]) edit(name);
+    const unlock = await lockFile(t, at("data", "notes"), from);
+    assert.deepEqual((await writeBackup(root, request)).unreadable, [{ file: at("data", "notes"), code: "EBUSY" }]);
+    unlock();
+    await unpackBackup(request.file, at(`restored${from}`));
+    assert.deepEqual(
+      ["notes", "other"].map((name) => readFileSync(at(`restored${from}`, name), "utf8")),
+      ["x", "x".repeat(from + 1)],
+    );
+  }
+});
+
+async function failTwice() {
+  await using _handle = { [Symbol.asyncDispose]: () => Promise.reject(new Error("cannot close")) };
+  throw Object.assign(new Error("no room"), { code: "EDQUOT" });
+}
+
+test("errors: a failed cleanup does not hide the cause", async (t) => {
+  const { root } = await scene(t);
+  await addContest(root, "one");
+  assert.equal((await refreshBackup(root, { runs: [{ directory: root, store: { read: failTwice } }] })).type, "full");
+  assert.deepEqual(await failTwice().catch(errorBody), { code: "EDQUOT", message: "no room" });
+});
+
 test("saving: an interrupted save is completed, and is not taken for another copy's", async (t) => {
   const { root, file, edit } = await scene(t);
   const { size } = statSync(file);
@@ -150,7 +204,7 @@ test("saving: an interrupted save is completed, and is not taken for another cop
   await BACKUP_STATE_FILE.write(root, { ...state, snapshot: "older", nextSnapshot: state.snapshot });
   edit();
   await refreshBackup(root);
-  await using chunks = await ChunkFile.open(file, null, "r", true);
+  await using chunks = await ChunkFile.open(file, null, true);
   assert.deepEqual(
     (await new Generations(chunks).entries()).map(({ isFound }) => isFound),
     [false, false],
