@@ -359,7 +359,7 @@ test("join, doctor, sage: an invalid invite: one sentence with the way out, and 
   await writeTree(directory, { "bad.invite": "hello\n", "large.invite": "x".repeat(20_000) });
   const cases = [
     ["nofile.invite", /"nofile\.invite" is neither an invite \(dikast:\/\/…\) nor a file; copy the whole invite/],
-    ["https://example.org", /is neither an invite .* nor a file/],
+    ["example.org", /is neither an invite .* nor a file/],
     ["bad.invite", /it does not begin with dikast:.*; copy the whole invite, or ask the organizer/],
     ["large.invite", /too large for an invite/],
     ["dikast://xyz", /; copy the whole invite, or ask/],
