@@ -83,6 +83,15 @@ function receive(event: PageEvent): void {
     lastHello = event;
     connection.value = "open";
   }
+  notifyListeners(event);
+}
+
+/** Starts the views from a remembered `hello`, while the connection itself is still missing. */
+export function replayHello(event: PageEvent): void {
+  notifyListeners(event);
+}
+
+function notifyListeners(event: PageEvent): void {
   for (const listener of listeners) {
     try {
       listener(event);

@@ -11,6 +11,7 @@ import { registerStored } from "./contest/stored.ts";
 import { defineStart } from "./open.ts";
 import { registerKeys } from "./contest/secrecy.ts";
 import { registerWeights } from "./contest/weights.ts";
+import { registerRescue } from "./contest/rescue.ts";
 
 export function registerContest(program: Command): void {
   const contest = program.command("contest").description("create, check and pack a contest, or manage the running one");
@@ -27,6 +28,7 @@ export function registerContest(program: Command): void {
   registerAdministration(contest);
   registerReplace(contest);
   registerWeights(contest);
+  registerRescue(contest);
   registerKeys(contest);
   contest.addHelpText(
     "after",

@@ -48,3 +48,4 @@ export { IMAGE, type Move, straySolutions, strayStatement } from "./strays.ts";
 export { scanPackage } from "./tree.ts";
 export { contestIgnoresPrompts, withContestPrompts } from "./ignored-prompts.ts";
 export { withFeedback } from "./final-tests.ts";
+export { hasPointsPerTest } from "./points-per-test.ts";

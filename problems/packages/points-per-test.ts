@@ -1,4 +1,5 @@
 /** `points_per_test:` in contest.yaml makes every hidden test of a pass-fail problem worth an equal share. */
+import { isDeepStrictEqual } from "node:util";
 import {
   PASS_FAIL_SCORING,
   type PointsScoring,
@@ -24,6 +25,17 @@ export function withPointsPerTest(read: ProblemPackage): ProblemPackage {
     scoreRangeMicros: { min: 0, max: Number(scoring.maxScoreMicros) },
     problem: { ...problem, type: "scoring", root: { id: "", scoring: PASS_FAIL_SCORING, children } },
   };
+}
+
+/** Whether the problem's points tell how many of its hidden tests a program passes. */
+export function hasPointsPerTest({ type, root }: ProblemPackage["problem"]): boolean {
+  const hidden = root.children.filter((child) => child.type !== "group" || child.group.id !== "sample");
+  const [only] = hidden;
+  if (type !== "scoring" || hidden.length !== 1 || only?.type !== "group") return false;
+  const { scoring, children } = only.group;
+  return (
+    isDeepStrictEqual(scoring, readPoints(undefined, "secret")) && children.every((child) => child.type === "test")
+  );
 }
 
 function group(id: string, scoring: PointsScoring, tests: readonly TestCase[]): readonly TestNode[] {

@@ -1,9 +1,10 @@
 /**
  * A guest's draft, as browsers and the organizer's host store it. It is encrypted for its author
- * and signed, so any browser can deliver it, and no one else can read or replace it. It never enters the log.
+ * and signed, so any browser can deliver it, and no one else can replace it. No one else can read it either, unless
+ * it has a `sharedKey`. It never enters the log.
  */
 import { fromBase64 } from "./base64.ts";
-import { bytes, decode, integer, list, type ShapeOf, struct, text } from "./codec.ts";
+import { bytes, decode, integer, list, optional, type ShapeOf, struct, text } from "./codec.ts";
 import { countersignature } from "./messages/countersignature.ts";
 import { decodeMessage, MESSAGE_BYTES_MAX, type SignedMessage } from "./signing.ts";
 
@@ -13,6 +14,13 @@ const WRITERS_MAX = 500;
 /** The most that a host stores of one draft, in base64. It is also the size of one request. */
 export const DRAFT_CHARACTERS_MAX = 1_000_000;
 export const DRAFTS_AT_ONCE = 20;
+/** Enough for the most readers that a sealed box can have. */
+const SHARED_KEY_BYTES_MAX = 4_096;
+
+/** The name of the copy that the organizer may read. It stops following the editor when the pupil's time is over. */
+export function collectedName(contest: string, problem: string): string {
+  return `dikast/collected/${contest}/${problem}`;
+}
 
 export const guestDraft = struct({
   name: text(300),
@@ -21,6 +29,8 @@ export const guestDraft = struct({
   /** When it was typed. This only decides which of two conflicting versions the editor shows. */
   at: integer(0, Number.MAX_SAFE_INTEGER),
   box: bytes(MESSAGE_BYTES_MAX),
+  /** Only in a draft that the contest collects: the key of `box`, encrypted for the organizers' machines. */
+  sharedKey: optional(bytes(SHARED_KEY_BYTES_MAX)),
   login: countersignature,
 });
 export type GuestDraft = ShapeOf<typeof guestDraft>;

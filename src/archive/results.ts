@@ -29,7 +29,14 @@ import { caveatText } from "./caveat-text.ts";
 import { type Spreadsheet, spreadsheetOf } from "./spreadsheet.ts";
 import { loginKeysOf, type RosterRow } from "../classroom/rules/roster/index.ts";
 import { resultsIn } from "../classroom/rules/results/index.ts";
-import { bookOf, GRADES_FILE, isPseudonym, personBehind, readRegistry } from "../classroom/store/index.ts";
+import {
+  bookOf,
+  GRADES_FILE,
+  isPseudonym,
+  personBehind,
+  readRegistry,
+  type SavedGrades,
+} from "../classroom/store/index.ts";
 import { asGeneratedPassword } from "../../protocol/model/login.ts";
 
 /** A contest on every school day of a year. */
@@ -80,7 +87,10 @@ export async function gradesInArchive(file: string, home: string, platform?: Pla
   const usernames = new Map(rows.flatMap(({ name, username }) => (username === "" ? [] : [[name, username] as const])));
   const results = { ...resultsOf(audited, home), classList, usernames };
   const hadList = [...audited.ledger.administration.teams.values()].some(({ enrolled }) => enrolled === true);
-  const warnings = [...archiveWarnings(audited, results), ...(hadList && classList.size === 0 ? [NO_CLASS_LIST] : [])];
+  const warnings = [
+    ...archiveWarnings(audited, results, home),
+    ...(hadList && classList.size === 0 ? [NO_CLASS_LIST] : []),
+  ];
   if (platform !== undefined)
     return await platformSpreadsheet(results.name, bookOfContest(results), platform, warnings);
   return await spreadsheetOf(`${results.name} grades`, gradeSheet(await withAddedTeams(results)), warnings);
@@ -136,7 +146,7 @@ export async function combineArchives(files: readonly string[], home: string, be
       grades,
       startsAt: audited.log.startsAt,
     });
-    warnings.push(...archiveWarnings(audited, results).map((warning) => `${name}: ${warning}`));
+    warnings.push(...archiveWarnings(audited, results, home).map((warning) => `${name}: ${warning}`));
   }
   const ordered = [...contests.values()].toSorted((a, b) => a.startsAt - b.startsAt);
   const registry = readRegistry(home);
@@ -193,24 +203,33 @@ function warningsOf({ submissions }: ContestResults, isRunning: boolean): readon
 }
 
 /** The log of an ended contest may stop before the end, so only finalizing shows that an archive is complete. */
-function archiveWarnings({ log, ledger }: AuditedArchive, results: ContestResults): readonly string[] {
+function archiveWarnings(
+  { contest, log, ledger }: AuditedArchive,
+  results: ContestResults,
+  home: string,
+): readonly string[] {
   const caveats = caveatsOf(ledger, Number.MAX_SAFE_INTEGER).filter(({ type }) => type !== "running");
   return [
+    ...(savedGradesOf(contest, home)?.outage ?? []),
     ...(log.finalized === null ? ["the results were not finalized"] : []),
     ...caveats.map((each) => caveatText(each, results.board.problems)),
     ...lateWorkWarnings(results),
   ];
 }
 
+function savedGradesOf(contest: string, home: string): SavedGrades | undefined {
+  const directory = hostedDirectory(contest, home);
+  return directory === undefined ? undefined : GRADES_FILE.read(directory)?.grades;
+}
+
 /** Marks and a class's names are private, so only the host's data directory has them. */
 function resultsOf({ contest, log, ledger }: AuditedArchive, home: string): ContestResults {
-  const directory = hostedDirectory(contest, home);
-  const saved = directory === undefined ? undefined : GRADES_FILE.read(directory)?.grades;
+  const saved = savedGradesOf(contest, home);
   const registry = readRegistry(home);
   const entrants = new Map(
-    saved?.teams.map(({ team, name, person, isErased }) => [
+    saved?.teams.map(({ team, name, person, isErased, outage }) => [
       team,
-      { name, isErased, person: personBehind(registry, team, person)?.id ?? person },
+      { name, isErased, outage, person: personBehind(registry, team, person)?.id ?? person },
     ]),
   );
   return { ...resultsIn(ledger, entrants), board: log.board, marks: saved?.marks };

@@ -5,6 +5,7 @@
 import { toBase64 } from "../../protocol/model/base64.ts";
 import { toHex } from "../../protocol/model/bytes.ts";
 import {
+  collectedName,
   type Edits,
   editsAfter,
   GUEST_DRAFT_KIND,
@@ -12,7 +13,7 @@ import {
   includesEdits,
   parseDraft,
 } from "../../protocol/model/guest-draft.ts";
-import type { ContestId } from "../../protocol/model/ids.ts";
+import type { ContestId, NodeId } from "../../protocol/model/ids.ts";
 import { contestOfKey } from "../../protocol/model/page-storage.ts";
 import { decryptDeterministic, deriveKey, encryptDeterministic } from "../../protocol/model/secrecy.ts";
 import { encodeMessage, signMessage } from "../../protocol/model/signing.ts";
@@ -58,9 +59,16 @@ export class Drafts {
   readonly #memory: GuestMemory;
   readonly #contest: ContestId;
   readonly #key: GuestKey;
+  readonly #collectors: () => readonly NodeId[];
+  /** Encrypting a key takes a phone tens of milliseconds, and a draft is stored several times a second. */
+  readonly #sharedKeys = new Map<string, Uint8Array>();
 
-  /** The key is fixed, so a tab that is still open after someone else has signed in cannot write into their drafts. */
-  constructor(memory: GuestMemory, contest: string, key: GuestKey) {
+  /**
+   * The key is fixed, so a tab that is still open after someone else has signed in cannot write into their drafts.
+   * `collectors` gives the machines that may read collected drafts. There are none unless the manifest says so.
+   */
+  constructor(memory: GuestMemory, contest: string, key: GuestKey, collectors: () => readonly NodeId[] = () => []) {
+    this.#collectors = collectors;
     this.prefix = `${DRAFTS}${contest}/${key.signer.id}/`;
     this.#memory = memory;
     this.#contest = contest as ContestId;
@@ -89,6 +97,11 @@ export class Drafts {
     const own = this.#own(name);
     if (own?.text !== text) this.#writeOver(own === undefined ? [] : [own], { name, text, at });
     return !this.#memory.isUnsaved(this.prefix + name);
+  }
+
+  /** Keeps the copy that the organizer can read after the end. It does nothing if the contest collects no drafts. */
+  collect(problem: string, draft: { language: string; files: unknown; isSubmitted: boolean }, at: number): void {
+    if (this.#collectors().length > 0) this.write(collectedName(this.#contest, problem), JSON.stringify(draft), at);
   }
 
   /** Takes over the drafts that are stored as plain text: those of 0.4.0 and earlier, and those from a fail-over. */
@@ -154,9 +167,20 @@ export class Drafts {
 
   #store({ name, text, edits, at }: Version, state: DraftRecord["state"], writer = this.#writerOf(name)): void {
     const box = encryptDeterministic(this.#keyFor(name), new TextEncoder().encode(text));
-    const body = countersigned({ key: this.#key, contest: this.#contest }, guestDraft, { name, edits, at, box });
+    const sharedKey = this.#sharedKeyFor(name);
+    const draft = { name, edits, at, box, ...(sharedKey && { sharedKey }) };
+    const body = countersigned({ key: this.#key, contest: this.#contest }, guestDraft, draft);
     const signed = toBase64(encodeMessage(signMessage(this.#key.signer, this.#contest, GUEST_DRAFT_KIND, body)));
     this.#memory.write(this.prefix + name, JSON.stringify({ writer, signed, at, state } satisfies DraftRecord));
+  }
+
+  #sharedKeyFor(name: string): Uint8Array | undefined {
+    const collectors = name.startsWith(collectedName(this.#contest, "")) ? this.#collectors() : [];
+    if (collectors.length === 0) return undefined;
+    const id = `${name} ${collectors.join()}`;
+    const sharedKey = this.#sharedKeys.get(id) ?? this.#key.box.seal(collectors, this.#keyFor(name));
+    this.#sharedKeys.set(id, sharedKey);
+    return sharedKey;
   }
 
   #keyFor(name: string): Uint8Array {

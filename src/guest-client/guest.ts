@@ -21,7 +21,7 @@ import {
 import { takeKeyFromAddress } from "./address.ts";
 import { fromBase64 } from "../../protocol/model/base64.ts";
 import type { Checked } from "./log-checker.ts";
-import type { HostConnection } from "./host.ts";
+import { HostConnection, type SavedConnection } from "./host.ts";
 import { type HostStatus, Hosts } from "./hosts.ts";
 import { type GuestKey, knownKey } from "./key.ts";
 import { CopyKeeper } from "./giving-back.ts";
@@ -37,6 +37,7 @@ import { Drafts } from "./drafts.ts";
 import type { Login } from "./memory.ts";
 import { draftsIn, keeperFor, sendDrafts } from "./sending-drafts.ts";
 import { switchTo } from "./sign-out.ts";
+import { undeliveredWork } from "./undelivered.ts";
 
 export type { Checked } from "./log-checker.ts";
 export type { HostStatus } from "./hosts.ts";
@@ -54,6 +55,8 @@ export interface GuestOptions {
   readonly isPaged?: boolean;
   /** Gives the address of one more host, which is asked only if no other answers. */
   readonly lastResort?: () => Promise<string>;
+  /** From {@link Guest.saveConnection}. With it, the guest can submit before any host has answered. */
+  readonly saved?: SavedConnection | undefined;
 }
 
 /** The same interface as a node's own page uses. `submit`, `ask` and `dispute` are signed in the browser. */
@@ -66,6 +69,8 @@ export interface Guest extends Transport {
   readonly needsToken: ReadonlySignal<boolean>;
   /** Whether the contest has a roster with logins. */
   readonly hasLogins: ReadonlySignal<boolean>;
+  /** Whether the signed manifest lets the organizers read the last draft of each problem. */
+  readonly collectsDrafts: ReadonlySignal<boolean>;
   /** True after the organizers have reset the login that this browser used. */
   readonly isReset: ReadonlySignal<boolean>;
   /** Why this device may not use its login, or null. It clears when the event stream connects again. */
@@ -91,6 +96,8 @@ export interface Guest extends Transport {
   fetchDrafts(): Promise<readonly string[]>;
   /** Sends the drafts that wait. Returns false if one has been refused for good. @throws NodeError */
   sendDrafts(drafts: Drafts): Promise<boolean>;
+  /** @throws NodeError if no host has answered yet */
+  saveConnection(): Promise<SavedConnection>;
   /** Returns the secret key as text, for a file or a QR code. */
   exportKey(): string;
   /** Replaces the key. Reload all data afterwards. @throws NodeError if the text contains no key */
@@ -123,6 +130,7 @@ class BrowserGuest implements Guest {
   readonly name = signal<string | null>(null);
   readonly needsToken = signal(false);
   readonly hasLogins = signal(false);
+  readonly collectsDrafts = signal(false);
   readonly isReset = signal(false);
   readonly refusal = signal<LoginRefusal | null>(null);
   readonly closed = signal<string | null>(null);
@@ -140,12 +148,16 @@ class BrowserGuest implements Guest {
   /** The guest's frozen verdicts, which only this browser can decrypt. */
   readonly #frozen = new Map<string, SubmissionView>();
   #secrets: Omit<SecretContext, "key"> | undefined;
+  /** The machines that may read collected drafts. */
+  #collectors: readonly NodeId[] = [];
+  /** Whether the drafts that waited for the current connection have been sent. */
+  #hasSentDrafts = false;
   /** The session in which drafts are saved, for each session with a host. */
   readonly #draftHosts = new WeakMap<HostConnection, HostConnection>();
   /** The operations that are not simply forwarded to the host. */
   readonly #answers: { readonly [N in Name]?: Answer<N> };
 
-  constructor({ address, contest, storage, checks = true, isPaged = false, lastResort }: GuestOptions) {
+  constructor({ address, contest, storage, checks = true, isPaged = false, lastResort, saved }: GuestOptions) {
     this.#checks = checks;
     this.#isPaged = isPaged;
     this.#store = new GuestStore(storage, contest);
@@ -163,6 +175,7 @@ class BrowserGuest implements Guest {
       () => this.id,
       (view) => (this.#secrets === undefined ? view : openedView({ ...this.#secrets, key: this.#store.key() }, view)),
     );
+    if (saved !== undefined) this.#resume(HostConnection.fromSaved(saved));
     this.#answers = {
       submit: async (request) => await this.#outbox.submit(request),
       ask: async (...asked) => await this.#outbox.ask(...asked),
@@ -220,10 +233,36 @@ class BrowserGuest implements Guest {
     this.#hosts.connect().catch(() => undefined);
   }
 
+  async saveConnection(): Promise<SavedConnection> {
+    const { address, invitation, offsetMs } = await this.#hosts.known();
+    return { address, invitation, offsetMs, name: this.name.peek() };
+  }
+
+  #resume(connection: HostConnection): void {
+    this.#hosts.assume(connection);
+    this.#learnContest(connection);
+    this.name.value = connection.name;
+    this.hasLogins.value = connection.invitation.hasLogins;
+  }
+
+  #learnContest(connection: HostConnection): void {
+    const { id, manifest } = connection.contest;
+    this.contest.value = manifest.name;
+    this.#secrets = { contest: id, manifest };
+    this.collectsDrafts.value = manifest.registration.collectDrafts === true;
+    this.#collectors = this.collectsDrafts.peek() ? connection.readers() : [];
+  }
+
+  #hasUndelivered(): boolean {
+    const { submissions, drafts } = undeliveredWork(this.#store.memory, this.#store.contest ?? "", this.id);
+    // Someone who keeps typing always has a draft on its way.
+    return submissions.length > 0 || (drafts.length > 0 && !this.#hasSentDrafts);
+  }
+
   #entered(connection: HostConnection): void {
-    const { invitation, contest, name } = connection;
-    this.contest.value = contest.manifest.name;
-    this.#secrets = { contest: contest.id, manifest: contest.manifest };
+    const { invitation, name } = connection;
+    this.#learnContest(connection);
+    this.#hasSentDrafts = false;
     this.needsToken.value = invitation.needsToken;
     this.isReset.value = connection.isReset;
     this.refusal.value = connection.refusal;
@@ -383,7 +422,11 @@ class BrowserGuest implements Guest {
     const left = new AbortController();
     const listening = async (): Promise<void> => {
       const host = await this.#hosts.connect();
-      const unsubscribe = this.#hosts.watch(host, (closed) => (this.closed.value = closed));
+      const unsubscribe = this.#hosts.watch(
+        host,
+        (closed) => (this.closed.value = closed),
+        () => this.#hasUndelivered(),
+      );
       try {
         await host.listen((event) => onEvent(this.#onEvent(event, host)), left.signal, this.#isPaged);
       } catch (error) {
@@ -436,7 +479,7 @@ class BrowserGuest implements Guest {
   }
 
   drafts(): Drafts {
-    return new Drafts(this.#store.memory, this.#store.contest ?? "", this.#store.key());
+    return new Drafts(this.#store.memory, this.#store.contest ?? "", this.#store.key(), () => this.#collectors);
   }
 
   async fetchDrafts(): Promise<readonly string[]> {
@@ -446,6 +489,7 @@ class BrowserGuest implements Guest {
   async sendDrafts(drafts: Drafts): Promise<boolean> {
     const [{ memory }, { prefix }] = [this.#store, drafts];
     if (drafts.isWaiting()) await this.#atDraftHost(async (host) => await sendDrafts(host, memory, prefix));
+    this.#hasSentDrafts = true;
     return draftsIn(memory, prefix, "refused").length === 0;
   }
 

@@ -28,6 +28,14 @@ export interface Contest {
   readonly authorities: readonly SignedMessage[];
 }
 
+/** What a page needs to keep signing after a reload without a host. It is plain JSON, and has no secret. */
+export interface SavedConnection {
+  readonly address: string;
+  readonly invitation: Invitation;
+  readonly offsetMs: number;
+  readonly name: string | null;
+}
+
 export class HostConnection {
   readonly address: string;
   readonly invitation: Invitation;
@@ -87,6 +95,12 @@ export class HostConnection {
       if (timeout.aborted) throw new NodeError(UNREACHABLE, "the host does not answer");
       throw error;
     }
+  }
+
+  /** The result has no session, so the host refuses its requests as it does after a restart. @throws NodeError */
+  static fromSaved({ address, invitation, offsetMs, name }: SavedConnection): HostConnection {
+    const entered = { type: "entered", session: "", isReset: false, name } as const;
+    return new HostConnection(address, invitation, contestOf(invitation), offsetMs, entered);
   }
 
   /** Corrects the offset by as much as this reading proves it wrong. Hosts of 0.3.0 send no time. */

@@ -66,6 +66,11 @@ export class Hosts {
     return this.#known ?? (await this.connect());
   }
 
+  /** Stands in for the last connection until a host answers. */
+  assume(connection: HostConnection): void {
+    this.#known ??= connection;
+  }
+
   /** The next request opens a new session. */
   disconnect(): void {
     this.#connecting = undefined;
@@ -91,14 +96,19 @@ export class Hosts {
   }
 
   /** Polls the list of hosts. Returns a function that stops polling. */
-  watch(connection: HostConnection, onClosed: (closed: string | null) => void): () => void {
+  watch(
+    connection: HostConnection,
+    onClosed: (closed: string | null) => void,
+    hasUndelivered = () => false,
+  ): () => void {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isLeft = false;
     let aloneMs = ALONE_WATCH_MS;
     let knownTransfers = connection.invitation.authorities.length;
     const poll = async (): Promise<void> => {
       const askedAt = Date.now();
-      const { host, others, closed, at, transfers = 0, waitMs = 0 } = await connection.ask("hosts", { clock: askedAt });
+      const request = { clock: askedAt, hasUndelivered: hasUndelivered() };
+      const { host, others, closed, at, transfers = 0, waitMs = 0 } = await connection.ask("hosts", request);
       aloneMs = Math.min(Math.max(ALONE_WATCH_MS, waitMs), WATCH_MS);
       connection.measureClock(askedAt, at);
       this.#store.saveHosts([host, ...others]);

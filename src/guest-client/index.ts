@@ -14,3 +14,5 @@ export { allCopies } from "./copies.ts";
 export { deliverAll, queueLost } from "./courier.ts";
 export { type DraftChange, Drafts, migrateDrafts } from "./drafts.ts";
 export { signOut } from "./sign-out.ts";
+export { undeliveredWork } from "./undelivered.ts";
+export type { SavedConnection } from "./host.ts";

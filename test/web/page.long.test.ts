@@ -62,7 +62,7 @@ test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, 
   await t.test("submit: a wrong answer, then the right one, with tests and source", async () => {
     await write(page, WRONG);
     await page.keyboard.press("Control+Shift+Enter");
-    await page.locator(".mine").getByText("Wrong answer").click();
+    await page.locator(".mine > li > a").getByText("Wrong answer").click();
     await page.getByText(/\d+ passed, 1 failed/).waitFor();
     await page.locator(".source").getByText("console.log(3").waitFor();
     await page.getByRole("button", { name: "Open in editor" }).click();

@@ -1,6 +1,5 @@
 /** The banner that tells a guest about a lost or changed host, or about a key that could be lost. */
 import type { Guest } from "../../src/guest-client/index.ts";
-import { connection } from "../events.ts";
 import { ended, life } from "../state/contest.ts";
 import { nameOfHost } from "../state/guest.ts";
 import { t } from "../texts/index.ts";
@@ -12,6 +11,9 @@ import { move } from "./failover.ts";
 import { SaveKey } from "./key.tsx";
 import { hasLogin } from "./login.tsx";
 import { NewAddress } from "./new-address.tsx";
+import { deliveryTexts } from "../texts/en/delivery.ts";
+import { survivesReload } from "./offline.ts";
+import { isHostLost, UndeliveredBanner } from "./undelivered.tsx";
 
 const OFFERED_HOSTS_MAX = 3;
 /** Safari deletes a site's storage after seven days without a visit. A shorter contest may still be extended. */
@@ -20,6 +22,15 @@ const LONG_CONTEST_MS = 5 * 24 * 3_600_000;
 const isReminded = stored(`key-reminder/${GUEST_CONTEST}`, false, (value) => value === true);
 
 export function HostBanner({ guest }: { readonly guest: Guest }) {
+  return (
+    <>
+      <HostState guest={guest} />
+      <UndeliveredBanner guest={guest} />
+    </>
+  );
+}
+
+function HostState({ guest }: { readonly guest: Guest }) {
   const words = loginTexts().host;
   const { host, others, hasSwitchedHost } = guest.status.value;
   // The sign-in form explains a reset and a refusal.
@@ -39,11 +50,12 @@ export function HostBanner({ guest }: { readonly guest: Guest }) {
         </button>
       </div>
     );
-  if (host !== null && connection.value !== "lost") return <KeyReminder guest={guest} />;
+  if (!isHostLost(guest)) return <KeyReminder guest={guest} />;
   const blocked = others.filter(({ addresses }) => mayBeBlocked(addresses));
   return (
     <div class="banner tone-slow">
       <strong>{t().guest.noHost}</strong> <span>{words.noHostMore}</span>
+      {!survivesReload.value && guest.name.value !== null && <strong>{deliveryTexts().noReload}</strong>}
       {blocked.slice(0, OFFERED_HOSTS_MAX).map((other) => (
         <ContinueAt key={other.node} host={other} />
       ))}

@@ -38,8 +38,15 @@ export const hasLeft = signal(false);
 /** Whether the organizer's host has this contest's drafts. */
 export const draftState = signal<"saved" | "waiting" | "refused">("waiting");
 
-export async function guestIn(contest: string | undefined): Promise<Guest> {
-  return await openGuest({ address: ADDRESS, contest, storage, checks: contest === GUEST_CONTEST, isPaged: true });
+export async function guestIn(contest: string | undefined, saved?: GuestOptions["saved"]): Promise<Guest> {
+  return await openGuest({
+    address: ADDRESS,
+    contest,
+    storage,
+    checks: contest === GUEST_CONTEST,
+    isPaged: true,
+    saved,
+  });
 }
 
 /** Null if the host does not answer. */

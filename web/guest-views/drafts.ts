@@ -11,11 +11,15 @@ import { read, useWorkStorage } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { t } from "../texts/index.ts";
 import { draftState, hasLeft, memory } from "./contests.ts";
+import type { Progress } from "../editor/unsubmitted.ts";
+import { clock } from "../state/time.ts";
 
 const SEND_DELAY_MS = 1_500;
 const SEND_DELAY_MS_MAX = 30_000;
 /** After this time the editor opens with what the browser has. */
 const RESTORE_MS_MAX = 4_000;
+/** A host that is asleep is noticed only after a long silence, but its drafts are overdue much earlier. */
+const OVERDUE_MS = 2 * SEND_DELAY_MS;
 const FETCH_EVERY_MS_MIN = 2_000;
 /** A program that was edited in this tab so recently is not replaced, because teammates may work on one problem. */
 const IN_USE_MS = 10 * 60_000;
@@ -28,11 +32,17 @@ let delayMs = SEND_DELAY_MS;
 let fetchedMs = Number.NEGATIVE_INFINITY;
 let isClosing = false;
 let isFetchDue = true;
+/** When the oldest edit that the host has not confirmed was made. */
+let waitingSinceMs: number | undefined;
 const editedAt = new Map<string, number>();
 
 /** The guest's work in this contest, as plain text by storage key. */
 export function ownWork(): readonly (readonly [name: string, text: string])[] {
   return (drafts?.names() ?? []).map((name) => [name, read(name) ?? ""]);
+}
+
+export function areDraftsOverdue(): boolean {
+  return waitingSinceMs !== undefined && performance.now() - waitingSinceMs > OVERDUE_MS;
 }
 
 /** Call once, when the guest has a name. */
@@ -43,7 +53,11 @@ export function keepDrafts(guest: Guest): void {
     read: (name) => (PERSONAL.has(name) ? memory.read(name) : null) ?? own.read(name),
     write: (name, text) => {
       if (PERSONAL.has(name) && !hasLeft.peek()) memory.write(name, text);
-      if (name.startsWith("dikast/draft/")) editedAt.set(name, Date.now());
+      if (name.startsWith("dikast/draft/")) {
+        editedAt.set(name, Date.now());
+        collect(own, name, text);
+      }
+      waitingSinceMs ??= performance.now();
       if (draftState.peek() === "saved") draftState.value = "waiting";
       // A hidden tab may be closing, and its timers would never fire.
       if (document.hidden || isClosing) queueMicrotask(() => void send(guest, own));
@@ -75,6 +89,15 @@ export function keepDrafts(guest: Guest): void {
   });
 }
 
+/** An untouched template must not replace the program that was written in another language. */
+function collect(own: Drafts, name: string, text: string): void {
+  const [problem = "", language = ""] = name.split("/").slice(3);
+  const { files, progress } = JSON.parse(text) as { readonly files: unknown; readonly progress?: Progress };
+  const { type } = clock.peek();
+  if (progress === undefined || (type !== "running" && type !== "paused")) return;
+  own.collect(problem, { language, files, isSubmitted: progress === "submitted" }, Math.round(contestNow()));
+}
+
 async function synchronize(guest: Guest, own: Drafts): Promise<void> {
   if (hasLeft.peek()) return;
   fetchedMs = performance.now();
@@ -91,6 +114,7 @@ async function send(guest: Guest, own: Drafts): Promise<void> {
   const startedMs = performance.now();
   try {
     const isAccepted = await guest.sendDrafts(own);
+    waitingSinceMs = own.isWaiting() ? startedMs : undefined;
     if (!isAccepted && draftState.peek() !== "refused") toast(loginTexts().drafts.refused, { tone: "slow" });
     draftState.value = !isAccepted ? "refused" : own.isWaiting() ? "waiting" : "saved";
     // A slow host gets fewer requests.

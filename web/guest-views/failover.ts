@@ -67,6 +67,11 @@ export function followHost(): void {
 
 let isMoving = false;
 
+/** Whether the page is leaving for another host, with everything that it has stored. */
+export function isMovingAway(): boolean {
+  return isMoving;
+}
+
 /** Navigates to a host, by default the current one. */
 export async function move(
   host: Pick<GuestHost, "addresses"> | null | undefined = guest.peek()?.status.peek().host,

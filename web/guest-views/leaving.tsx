@@ -7,6 +7,7 @@ import { GUEST_CONTEST, urlAt, withBase } from "../base.ts";
 import { Mark } from "../parts/icon.tsx";
 import { loginTexts } from "../texts/en/login.ts";
 import { deliverNow, hasLeft, listContests, memory } from "./contests.ts";
+import { forgetReplies } from "./offline.ts";
 
 /** Whatever takes longer is delivered by the next page. */
 const DELIVER_MS_MAX = 2_000;
@@ -44,6 +45,7 @@ export function signOutGuest(): void {
 function closePage(): void {
   if (hasLeft.peek()) return;
   hasLeft.value = true;
+  forgetReplies();
   document.title = "dikast";
   render(<SignedOut />, document.getElementById("page") as HTMLElement);
 }

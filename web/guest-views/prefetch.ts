@@ -23,6 +23,9 @@ export function prefetch(): void {
         import("../editor/versions.tsx"),
         import("../views/submissions.tsx"),
         import("../settings.tsx"),
+        import("../submissions/outcome.tsx"),
+        import("../problem/summary.tsx"),
+        import("../problem/reminder.tsx"),
       ]);
     };
     const timer = setTimeout(() => void load().catch(() => undefined), DELAY_MS * (0.5 + Math.random()));

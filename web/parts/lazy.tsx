@@ -3,7 +3,8 @@ import type { ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { loadTexts, t } from "../texts/index.ts";
 
-export function lazy<Props extends object>(load: () => Promise<ComponentType<Props>>): ComponentType<Props> {
+/** With `isQuiet`, nothing takes its place while it loads, or if it cannot be loaded. */
+export function lazy<Props extends object>(load: () => Promise<ComponentType<Props>>, { isQuiet = false } = {}): ComponentType<Props> {
   let loaded: ComponentType<Props> | undefined;
   return (props) => {
     const [state, setState] = useState<"loading" | "failed" | "ready">(loaded === undefined ? "loading" : "ready");
@@ -22,6 +23,7 @@ export function lazy<Props extends object>(load: () => Promise<ComponentType<Pro
       const View = loaded;
       return <View {...props} />;
     }
+    if (isQuiet) return null;
     if (state !== "failed") return <div class="empty" aria-busy="true" />;
     return (
       <div class="empty">

@@ -21,8 +21,15 @@ import { isPaged, ownStandings } from "../state/standings.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import { Letter, styleOf } from "./letter.tsx";
-import { OwnGrade } from "./own-grade.tsx";
+import { CollectionNotice } from "./collection-notice.tsx";
+import type { OwnGrade } from "../../src/api/views/index.ts";
+import { lazy } from "../parts/lazy.tsx";
+import { useOwnGrade } from "../state/own-grade.ts";
 
+const Summary = lazy(async () => (await import("./summary.tsx")).Summary, { isQuiet: true });
+
+/** Grades are rounded. */
+const ROUNDING = 0.01;
 const NO_ROWS = signal({ from: 0, count: 0 });
 const received = signal<BoardPart | null>(null);
 
@@ -90,20 +97,27 @@ export function ProblemList() {
   // The problems may load before the clock. A countdown that then vanished would move the list under the pointer.
   const isBefore =
     clock.value.type === "before" || (clock.value.type === "unknown" && all.every(({ state }) => state !== "open"));
+  const grade = useOwnGrade();
+  const total = totalOf(grade);
+  const hasSummary = clock.value.type === "over" && !isArchived.value && ownRow.value !== undefined;
   return (
     <div class="sheet">
       {isBefore && <Countdown all={all} />}
       {!isBefore && (
         <div class="sheet-head">
           <h1>{words.title}</h1>
-          {!arePointsUnknown.value && board.value?.rules === "ioi" && ownRow.value !== undefined && (
-            <strong>{words.total(outOf(ownRow.value.pointsMicros))}</strong>
-          )}
-          {!arePointsUnknown.value && isClass.value && ownRow.value !== undefined && board.value !== undefined && (
-            <OwnGrade judged={board.value.rules === "ioi" ? ownRow.value.pointsMicros / 1e6 : ownRow.value.solved} />
-          )}
+          {!arePointsUnknown.value && !hasSummary && total !== null && <strong>{words.total(total)}</strong>}
           <RulesLink />
         </div>
+      )}
+      {hasSummary && (
+        <Summary
+          total={total}
+          solved={ownRow.value?.solved ?? 0}
+          problems={all.filter(({ id }) => !isWithdrawn(id)).length}
+          rank={isClass.value || status.value?.frozen === true ? null : totals.value?.own?.row.rank || null}
+          arePointsUnknown={arePointsUnknown.value}
+        />
       )}
       {all.length > 0 && (
         <div class="card problem-list">
@@ -116,13 +130,26 @@ export function ProblemList() {
             ]}
           >
             {all.map((problem) => (
-              <Row key={problem.id} problem={problem} isBefore={isBefore} />
+              <Row key={problem.id} problem={problem} isBefore={isBefore} grade={grade} />
             ))}
           </Table>
         </div>
       )}
+      <CollectionNotice />
     </div>
   );
+}
+
+/** One total: the grade if the teacher's decisions make it differ from the scoreboard's. Null without points. */
+function totalOf(grade: OwnGrade | undefined): string | null {
+  if (ownRow.value === undefined) return null;
+  const isScored = board.value?.rules === "ioi";
+  const judged = isScored ? ownRow.value.pointsMicros / 1e6 : ownRow.value.solved;
+  if (grade === undefined || (grade.adjusted === undefined && Math.abs(grade.points - judged) < ROUNDING))
+    return isScored ? outOf(ownRow.value.pointsMicros) : null;
+  if (grade.isExcused) return t().problems.results.excused;
+  const possible = grade.possible === null ? "" : `/${points(grade.possible * 1e6)}`;
+  return t().problems.points(points(grade.points * 1e6) + possible);
 }
 
 function RulesLink() {
@@ -156,7 +183,13 @@ function Countdown({ all }: { readonly all: readonly ProblemView[] }) {
   );
 }
 
-function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly isBefore: boolean }) {
+interface RowProps {
+  readonly problem: ProblemView;
+  readonly isBefore: boolean;
+  readonly grade: OwnGrade | undefined;
+}
+
+function Row({ problem, isBefore, grade }: RowProps) {
   const words = t().problems;
   const { id, label, name, state, balloon } = problem;
   const fate = resultOf(id);
@@ -165,6 +198,7 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
     (isBefore || isArchived.value ? null : rules.value?.problems.find((each) => each.id === id)) ?? {};
   const { attempts = 0, pending = 0 } = result?.mine ?? {};
   const isSubmitted = arePointsUnknown.value && !isOutputOnly && fate !== "unsent" && attempts + pending > 0;
+  const adjusted = grade?.adjusted?.find((each) => each.problem === id);
   const isScored = board.value?.rules === "ioi";
   return (
     <tr>
@@ -202,6 +236,11 @@ function Row({ problem, isBefore }: { readonly problem: ProblemView; readonly is
           <span class="muted small">{stateOf(problem)}</span>
         ) : isWithdrawn(id) ? (
           <span class="muted">{words.results.withdrawn}</span>
+        ) : adjusted !== undefined && !arePointsUnknown.value ? (
+          <>
+            {adjusted.source !== "excused" && outOf(adjusted.points * 1e6, id)}{" "}
+            <small class="muted">{words.results[adjusted.source]}</small>
+          </>
         ) : isSubmitted ? (
           <span class="fate">{words.results.submitted}</span>
         ) : result?.mine?.valueMicros !== undefined && status.value?.frozen === true ? (

@@ -12,17 +12,17 @@ import { RunPanel, type RunTab } from "../run/panel.tsx";
 import { Runner } from "../run/runner.ts";
 import { siteFacts } from "../site/parts.ts";
 import { classroom, classroomReply } from "../state/classroom.ts";
-import { isArchived, resultOf, problems, status } from "../state/contest.ts";
+import { isArchived, resultOf, problems, status, submissions } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
 import { pageOf } from "../state/pages.ts";
 import { isRestored } from "../state/restored.ts";
 import { t } from "../texts/index.ts";
 import { Letter } from "./letter.tsx";
-import { OpenInEditor } from "./open-in-editor.tsx";
 import { Statement } from "./statement.tsx";
 import { languageWarning, useSubmit } from "./submit.tsx";
 import { lazy } from "../parts/lazy.tsx";
 
+const OpenInEditor = lazy(async () => (await import("./open-in-editor.tsx")).OpenInEditor, { isQuiet: true });
 const OutputOnly = lazy(async () => (await import("./answers.tsx")).OutputOnly);
 
 /** While there is a failure or a custom test to show, the editor gives up some of its height. */
@@ -115,6 +115,8 @@ function Solver({ page, contest }: { readonly page: ProblemPage; readonly contes
   const state = runner.state.value;
   const hasDetails =
     state.type === "done" && (state.verdict === "CE" || state.runs.some(({ verdict }) => verdict !== "AC"));
+  const latest = submissions.value?.find(({ problem }) => problem === page.id);
+  const needsRoom = tab === "samples" ? hasDetails : tab !== "mine" || (latest?.verdict ?? "AC") !== "AC";
   useEffect(() => () => bench.close(), [bench]);
   useEffect(() => () => runner.stop(), [runner]);
 
@@ -156,7 +158,7 @@ function Solver({ page, contest }: { readonly page: ProblemPage; readonly contes
         id="results"
         direction="column"
         initial={66}
-        limit={tab === "own" || tab === "stress" || (hasDetails && tab === "samples") ? EDITOR_PERCENT_MAX : undefined}
+        limit={needsRoom ? EDITOR_PERCENT_MAX : undefined}
         label={t().problems.resizeRun}
       >
         <EditorPane

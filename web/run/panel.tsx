@@ -13,10 +13,12 @@ import { Delay, SubmissionBadge } from "../submissions/badge.tsx";
 import { SubmittedAt } from "../submissions/figures.tsx";
 import { t } from "../texts/index.ts";
 import type { CustomTest, Runner } from "./runner.ts";
+import { CollectionNotice } from "../problem/collection-notice.tsx";
 
 export type RunTab = "samples" | "own" | "stress" | "mine";
 
 const Results = lazy(async () => (await import("./results.tsx")).Results);
+const Outcome = lazy(async () => (await import("../submissions/outcome.tsx")).Outcome, { isQuiet: true });
 const CustomTests = lazy(async () => (await import("./custom-test-editor.tsx")).CustomTests);
 const Stress = lazy(async () => (await import("./stress.tsx")).Stress);
 
@@ -85,6 +87,7 @@ export function RunPanel({ page, bench, runner, tab, onTab, tests, onSubmit }: P
             <Results state={state} runner={runner} onSubmit={bench.isSubmitted.value ? undefined : onSubmit} />
           )
         )}
+        {tab === "samples" && state.type === "idle" && <CollectionNotice />}
         {GuestRuns && <GuestRuns page={page} language={bench.language.value} />}
       </div>
     </section>
@@ -106,7 +109,7 @@ export function Mine({ problem }: { readonly problem: string }) {
           {!isSending && <div class="delay">{words.submissions.here}</div>}
         </li>
       ))}
-      {mine.map((each) => (
+      {mine.map((each, index) => (
         <li key={each.submission}>
           <a href={`/submissions/${each.submission}`}>
             <SubmissionBadge submission={each} />
@@ -116,6 +119,7 @@ export function Mine({ problem }: { readonly problem: string }) {
             <SubmittedAt submission={each} />
           </span>
           <Delay submission={each} />
+          {index === 0 && each.verdict !== null && <Outcome submission={each} />}
         </li>
       ))}
     </ul>

@@ -21,13 +21,15 @@ import { workTexts } from "../texts/en/work.ts";
 interface ResultsProps {
   readonly state: RunState;
   readonly scrolls?: boolean;
+  /** False where a badge beside it already gives the verdict. */
+  readonly hasHead?: boolean;
   /** With it, the results are explained and lead to the editor. */
   readonly runner?: Runner | undefined;
   /** Given while the program is not submitted. */
   readonly onSubmit?: (() => void) | undefined;
 }
 
-export function Results({ state, scrolls = true, runner, onSubmit }: ResultsProps) {
+export function Results({ state, scrolls = true, hasHead = true, runner, onSubmit }: ResultsProps) {
   const words = t().run;
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -47,9 +49,11 @@ export function Results({ state, scrolls = true, runner, onSubmit }: ResultsProp
     state.type === "done" && state.runs.length > 0 && state.runs.every(({ verdict }) => verdict === "AC");
   return (
     <div class="results" ref={element}>
-      <p class="results-head" role="status">
-        {headOf(state)}
-      </p>
+      {hasHead && (
+        <p class="results-head" role="status">
+          {headOf(state)}
+        </p>
+      )}
       {hasPassed && onSubmit !== undefined && (
         <p class="message tone-pending">
           <span>{workTexts().notSubmitted}</span>

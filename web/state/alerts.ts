@@ -137,7 +137,7 @@ export function startAlerts(): void {
     if (phase === "running" && now === "ended") {
       const id = `${hello.peek()?.node}/over/${status.peek()?.endsAt}`;
       const isSage = status.peek()?.role === "sage";
-      const href = hello.peek()?.organizes === true ? "/results" : "/board";
+      const href = hello.peek()?.organizes === true ? "/results" : "/problems";
       notify({ id, title: t().alerts.over, text: isSage ? "" : t().alerts.overMore, href, tone: "pending" });
     }
     phase = now ?? phase;

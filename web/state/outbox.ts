@@ -124,6 +124,8 @@ function deliverAll(node: Parameters<typeof ownOf>[0], pauseMs: number): void {
   });
 }
 
+addEventListener("beforeunload", (event) => void (waitingHere().length > 0 && event.preventDefault()));
+
 onEvent((event) => {
   if (event.type !== "hello" || event.state !== "contest" || event.node === null || waiting.peek().length === 0) return;
   // If the node is lost again, the next hello retries.

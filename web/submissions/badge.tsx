@@ -7,6 +7,7 @@ import { now } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import { withoutCommands } from "../without-commands.ts";
 import { afterEnd, isAfterEnd } from "../state/classroom.ts";
+import { guest } from "../state/guest.ts";
 
 /** A submission that is undelivered for longer than this is waiting for a leader. */
 const DELIVERY_MS = 3000;
@@ -49,7 +50,7 @@ function isUndelivered({ phase, sentAt, isHostBusy }: SubmissionView): boolean {
   return phase === "queued" && (isHostBusy === true || now.value - (sentAt ?? 0) > DELIVERY_MS);
 }
 
-/** Says that a delayed submission is safe, and which time counts. Null while it is making normal progress. */
+/** Says where a delayed submission is, and which time counts. Null while it is making normal progress. */
 export function delayOf(submission: SubmissionView): string | null {
   const words = t().submissions;
   const { phase, verdict, refusal, waits, receivedAt, attestedAt } = submission;
@@ -57,8 +58,11 @@ export function delayOf(submission: SubmissionView): string | null {
   if (verdict !== null || (waits === undefined && refusal === null && !isUndelivered(submission))) return null;
   const at = receivedAt ?? attestedAt;
   const time = at === undefined ? words.countsOnArrival : words.countsAt(wallTime(at));
-  if (submission.isHostBusy === true) return `${words.hostBusy} ${words.safeUndelivered} ${time}`;
-  return `${receivedAt === null ? words.safeUndelivered : words.safeWaiting} ${time}`;
+  if (receivedAt !== null) return `${words.safeWaiting} ${time}`;
+  // A node has it on disk and keeps trying. A guest's browser may have the only copy.
+  if (guest.value === null)
+    return `${submission.isHostBusy === true ? `${words.hostBusy} ` : ""}${words.safeUndelivered} ${time}`;
+  return `${submission.isHostBusy === true ? words.hostBusy : words.undelivered} ${time}`;
 }
 
 /** The two sentences, with the node's own account behind a link. */

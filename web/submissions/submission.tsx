@@ -4,7 +4,6 @@ import type { SubmissionView } from "../../sessions/index.ts";
 import { pointsOf } from "../../protocol/contest/index.ts";
 import { openSourceNext } from "../editor/open-source.ts";
 import { afterEnd, isAfterEnd, classroom, isClass } from "../state/classroom.ts";
-import { describeResult } from "../state/results.ts";
 import { outageTexts } from "../texts/en/outages.ts";
 import { toast } from "../parts/announce.tsx";
 import { Icon } from "../parts/icon.tsx";
@@ -15,7 +14,8 @@ import { practice } from "../practice/state.ts";
 import { go } from "../router.ts";
 import { Output } from "../run/results.tsx";
 import { Comments } from "./comments.tsx";
-import { FailedHiddenTest, FailedSample } from "./failure.tsx";
+import { Outcome } from "./outcome.tsx";
+import { isSample } from "./reason.ts";
 import { SubmittedAt, usageOf } from "./figures.tsx";
 import { Verification } from "./verification.tsx";
 import { guest } from "../state/guest.ts";
@@ -96,13 +96,15 @@ export function Submission({ submission, others }: SubmissionProps) {
       <OverrideNote submission={submission} />
       <ConfirmationNote submission={submission} />
       <Comments submission={submission.submission} />
+      <Outcome submission={submission} showsSample={practice.value?.testsReleased !== true} />
       <Subtasks submission={submission} />
       <TestValues submission={submission} />
       {isAfterEnd(submission) && <p class="message tone-quiet">{t().editor[afterEnd.value]}</p>}
       {submission.rejudging && <p class="message tone-pending">{words.rejudging}</p>}
-      {compileLog !== null && compileLog !== "" && <Output title={words.compiler} text={compileLog} />}
+      {compileLog !== null && compileLog !== "" && (verdict !== "CE" || submission.language === "text") && (
+        <Output title={words.compiler} text={compileLog} />
+      )}
       {verdict !== null && <Tests submission={submission} />}
-      {failsHiddenTest(submission) && <FailedHiddenTest submission={submission} />}
       <Source submission={submission} others={others} />
     </div>
   );
@@ -225,23 +227,9 @@ function Tests({ submission }: { readonly submission: SubmissionView }) {
         {test.cost > 0 && <span>{bytes(test.memoryBytes)}</span>}
       </p>
       {isReleased && <TestDetail submission={submission.submission} test={test.id} />}
-      {!isReleased && isSample(tests[failed]?.id ?? "") && <FailedSample submission={submission} />}
       {isSamplesOnly && !isReleased && isSecret.value && (classroom.value?.failedTests ?? "never") === "never" && (
         <p class="muted">{words.testsSecret}</p>
       )}
     </section>
   );
-}
-
-function isSample(test: string): boolean {
-  return test.startsWith("sample/");
-}
-
-/** Whether a hidden test is the first one that failed, as far as the submitter can tell. */
-function failsHiddenTest(submission: SubmissionView): boolean {
-  const { verdict, tests, local } = submission;
-  if (verdict === null || verdict === "CE" || verdict === "JE" || local === true) return false;
-  if (submission.language === "text") return false;
-  const failsSample = tests?.some((test) => isSample(test.id) && test.verdict !== "AC") === true;
-  return !failsSample && describeResult(submission).tone !== "good";
 }

@@ -6,7 +6,7 @@ import { followHost, movedFrom, importMigratedStorage } from "../guest-views/fai
 import { guestIn, keepDelivering } from "../guest-views/contests.ts";
 import { GUEST_CONTEST } from "../base.ts";
 import { startEvents } from "../events.ts";
-import { type Transport, useTransport } from "../node.ts";
+import { useTransport } from "../node.ts";
 import { toast } from "../parts/announce.tsx";
 import { guest } from "../state/guest.ts";
 import { loginTexts } from "../texts/en/login.ts";
@@ -15,6 +15,9 @@ import { followKey, prepareBrowser } from "../guest-views/leaving.tsx";
 import { isSigningIn, signInByLink } from "../guest-views/login.tsx";
 import { prefetch } from "../guest-views/prefetch.ts";
 import { followReplacement } from "../guest-views/replaced-contest.ts";
+import { prepareForReload, savedConnection, withMemory } from "../guest-views/offline.ts";
+import { guardUndelivered } from "../guest-views/undelivered.tsx";
+import { followGrade } from "../guest-views/own-grade.ts";
 
 export { HostBanner } from "../guest-views/banner.tsx";
 export { SignIn } from "../guest-views/sign-in.tsx";
@@ -24,16 +27,18 @@ export async function becomeGuest(): Promise<void> {
   await askForKey();
   await importMigratedStorage();
   takeToken();
+  const saved = savedConnection();
   // Signing out must work while the host is off.
-  const [self] = await Promise.all([guestIn(GUEST_CONTEST), import("../account.tsx").catch(() => undefined)]);
+  const [self] = await Promise.all([guestIn(GUEST_CONTEST, saved), import("../account.tsx").catch(() => undefined)]);
   // A host refuses the operations that only a node's own page has.
-  useTransport(self as Transport);
+  useTransport(withMemory(self, saved !== undefined));
   guest.value = self;
   followHost();
   signInByLink(self);
   void keepDelivering();
   void followReplacement(self);
   prefetch();
+  followGrade(self);
   if (GUEST_CONTEST !== undefined) sessionStorage.setItem("dikast/guest-tab", GUEST_CONTEST);
   // A host sends events only to registered guests. While a card's link signs in, the name is the previous person's.
   let isListening = false;
@@ -43,6 +48,8 @@ export async function becomeGuest(): Promise<void> {
     untracked(() => {
       followKey();
       keepDrafts(self);
+      guardUndelivered(self);
+      prepareForReload(self, saved !== undefined);
       startEvents();
     });
   });

@@ -8,6 +8,7 @@ import { rules } from "../state/rules.ts";
 import { t } from "../texts/index.ts";
 import { rulesTexts } from "../texts/en/rules.ts";
 import { kindsTexts } from "../texts/en/kinds.ts";
+import { CollectionNotice } from "../problem/collection-notice.tsx";
 
 export function RulesView() {
   const words = rulesTexts();
@@ -22,6 +23,7 @@ export function RulesView() {
           <li key={sentence}>{sentence}</li>
         ))}
       </ul>
+      <CollectionNotice />
       <h2>{words.judging}</h2>
       <ul>
         {secrecyOf(reply).map((sentence) => (

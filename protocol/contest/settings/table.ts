@@ -172,6 +172,17 @@ export const CONTEST_SETTINGS = {
     help: "A guest's login is tied to the first browser that uses it after the start, until you move it.",
     default: false,
   },
+  collectDrafts: {
+    keys: ["collect_drafts"],
+    section: "grades",
+    storedIn: { manifest: "registration.collectDrafts", optional: true },
+    kind: { type: "boolean" },
+    label: "Collect drafts at the end",
+    help:
+      "When a guest's time is over, you can read their last draft of each problem, see the points that it would get, " +
+      "and count it. Guests are told so beforehand. Without this, no one but its author can read a draft.",
+    default: false,
+  },
   loginAddresses: {
     keys: ["login_addresses"],
     section: "people",

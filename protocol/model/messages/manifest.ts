@@ -227,6 +227,8 @@ export const manifest = struct({
     exam: optional(boolean),
     oneDevice: optional(boolean),
     loginAddresses: optional(text(LOGIN_ADDRESSES_CHARACTERS_MAX)),
+    /** True if guests' browsers let the organizers read the last draft of each problem. */
+    collectDrafts: optional(boolean),
   }),
   /** Tips of the sages' hash chains (§3), sorted by sage. */
   beacon: list(struct({ sage: nodeId, tip: hash }), SAGES_MAX),

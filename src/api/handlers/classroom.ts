@@ -31,11 +31,14 @@ export interface Classroom {
   readonly failedTests: FailedTests;
   /** The language of the model solutions, if they all have the same. The editor opens in it. */
   readonly language: Language | null;
+  /** The problems whose hidden tests are all worth the same. Only a class has this. */
+  readonly pointsPerTest?: readonly string[];
 }
 
 interface FolderFacts {
   readonly preset: Preset | undefined;
   readonly pointsPerTest: boolean;
+  readonly evenlyScored: readonly string[];
   readonly language: Language | null;
 }
 
@@ -72,6 +75,7 @@ export async function classroomOf({ node, dataDirectory }: ServiceOptions): Prom
     preset: folder?.preset,
     failedTests: failedTestsIn(dataDirectory),
     language: isClass ? (folder?.language ?? null) : null,
+    ...(isClass && folder !== undefined && { pointsPerTest: folder.evenlyScored }),
   };
 }
 
@@ -79,7 +83,7 @@ export async function classroomOf({ node, dataDirectory }: ServiceOptions): Prom
 async function readFolder(dataDirectory: string): Promise<FolderFacts | undefined> {
   const source = membershipIn(dataDirectory)?.source;
   if (source == null) return undefined;
-  const { readContest } = await import("../../../problems/packages/index.ts");
+  const { hasPointsPerTest, readContest } = await import("../../../problems/packages/index.ts");
   const { settings, problems } = await readContest(source);
   const models = problems
     .flatMap((each) => each.package.submissions)
@@ -87,6 +91,7 @@ async function readFolder(dataDirectory: string): Promise<FolderFacts | undefine
   const [language = null, other] = new Set(models.map((each) => each.language));
   return {
     pointsPerTest: settings.pointsPerTest,
+    evenlyScored: problems.filter((each) => hasPointsPerTest(each.package.problem)).map(({ id }) => id),
     preset: presetOf(settings),
     language: other === undefined ? language : null,
   };

@@ -26,19 +26,28 @@ import type { SavedGrades } from "../../classroom/store/index.ts";
 import { RETIRED, type TeamRecord } from "../../node/roster/index.ts";
 import type { OwnGrade } from "../views/index.ts";
 import { assertComplete } from "./machine.ts";
-import { conflictWarnings, marksAt } from "./marks.ts";
+import { conflictWarnings, marksAt, outdatedWarnings } from "./marks.ts";
+import type { AffectedTeam } from "../../classroom/rules/outages/index.ts";
+import { outageReportAt, outageWarnings } from "./outages.ts";
 
 /** In the order of the class list. */
 function entrantsOf(node: ServiceNode, teams: readonly TeamRecord[]): ReadonlyMap<NodeId, Entrant> {
+  const affected = new Map(outageReportAt(node)?.teams.map((each) => [each.team, each]));
   return new Map(
     teams
       .toSorted((a, b) => position(a) - position(b) || isFurther(a) - isFurther(b))
       .map(({ id, name, person, pseudonym, login, isErased }) => {
         const isNameless = (pseudonym !== undefined && login !== null) || undefined;
         const departure = person === undefined ? undefined : node.organizing.classLink.departureOf(person);
-        return [id, { name, person, isNameless, isErased, ...(departure && { departure }) }];
+        const outage = outageEffectOf(affected.get(id));
+        return [id, { name, person, isNameless, isErased, ...(departure && { departure }), ...(outage && { outage }) }];
       }),
   );
+}
+
+function outageEffectOf(affected: AffectedTeam | undefined): Entrant["outage"] {
+  if (affected === undefined) return undefined;
+  return affected.absence === undefined || affected.absence === "never-seen" ? "lost-time" : "missing-work";
 }
 
 /** Null before the start. */
@@ -75,10 +84,16 @@ export async function gradesAt(node: ServiceNode): Promise<SavedGrades> {
     return { ...unstarted, contest: node.contest, name: node.manifest()?.name ?? "", teams, marks };
   }
   const grades = contestGradesOf(node.contest, results);
-  const warnings = [...conflictWarnings(grades, marks), ...lateWorkWarnings(results)];
+  const outage = outageWarnings(outageReportAt(node));
+  const warnings = [
+    ...outage,
+    ...conflictWarnings(grades, marks),
+    ...outdatedWarnings(grades, marks),
+    ...lateWorkWarnings(results),
+  ];
   for (const each of caveatsOf(ledger, node.state.now).filter(({ type }) => type !== "running"))
     warnings.push((await import("../../archive/index.ts")).caveatText(each, results.board.problems));
-  return { ...grades, endsAt: endOf(results.rules), marks, warnings };
+  return { ...grades, endsAt: endOf(results.rules), marks, warnings, ...(outage.length > 0 && { outage }) };
 }
 
 /** A whole class asks for its points again and again, so they are computed once for each change. */
@@ -103,10 +118,14 @@ export function pointsIn({ teams, problems, weight = 1 }: SavedGrades, team: Nod
   const [grade] = mergedBy(own, () => "");
   if (grade === undefined) return null;
   const { micros, possibleMicros, open, ...flags } = weightedTotal(grade, problems);
+  const adjusted = grade.cells.flatMap(({ source, micros: own }, index) =>
+    source === undefined ? [] : [{ problem: problems[index]?.id ?? "", source, points: pointsFrom(own) }],
+  );
   return {
     points: pointsFrom(micros),
     possible: possibleMicros && pointsFrom(possibleMicros),
     ...flags,
+    ...(adjusted.length > 0 && { adjusted }),
     ...(weight !== 1 && { weight }),
     ...(open === "pending" && { isPending: true }),
     ...(!isDue(grade, Date.now()) && { isNotDue: true }),

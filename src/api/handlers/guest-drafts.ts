@@ -1,4 +1,4 @@
-/** The organizer's copy of the guests' drafts, with one file for each guest. This machine never decrypts them. */
+/** The organizer's copy of the guests' drafts, with one file for each guest. It can read only collected drafts. */
 import { mkdir, readdir } from "node:fs/promises";
 import path from "node:path";
 import Mutex from "p-mutex";
@@ -26,6 +26,7 @@ const storedDraft = v.object({
   name: v.string(),
   edits: v.pipe(v.array(v.object({ writer: v.string(), count: v.number() })), v.readonly()),
   signed: v.string(),
+  receivedAt: v.optional(v.number()),
 });
 type StoredDraft = v.InferOutput<typeof storedDraft>;
 const CONTENT = v.object({ drafts: v.array(storedDraft), isErased: v.optional(v.boolean()) });
@@ -37,7 +38,11 @@ let waiting = 0;
 
 /** A name appears more than once if its versions are in conflict. */
 export function draftsOf(directory: string, guest: NodeId): readonly string[] {
-  return (fileOf(guest).read(directory)?.drafts ?? []).map(({ signed }) => signed);
+  return storedDraftsOf(directory, guest).map(({ signed }) => signed);
+}
+
+export function storedDraftsOf(directory: string, guest: NodeId): readonly StoredDraft[] {
+  return fileOf(guest).read(directory)?.drafts ?? [];
 }
 
 /** Returns the guest who signed all of these drafts with their current login. @throws ApiError */
@@ -60,12 +65,17 @@ export function authorOf(node: ServiceNode, drafts: readonly string[]): NodeId {
 }
 
 /** A version replaces only those that it was written on top of. Resolves when they are on disk. @throws ApiError */
-export async function saveDrafts(directory: string, guest: NodeId, added: readonly string[]): Promise<void> {
+export async function saveDrafts(
+  directory: string,
+  guest: NodeId,
+  added: readonly string[],
+  now?: number,
+): Promise<void> {
   if (waiting >= WAITING_MAX) throw new ApiError("DIKAST_GUEST_PACE", "this host is busy with other drafts");
   await inTurn(async () => {
     const { drafts: before = [], isErased = false } = fileOf(guest).read(directory) ?? {};
     if (isErased) throw new ApiError("DIKAST_NOT_A_GUEST", "the organizers have erased this contestant");
-    const drafts = added.reduce(withDraft, before);
+    const drafts = added.reduce((all, signed) => withDraft(all, signed, now), before);
     const growth = sizeOf(drafts) - sizeOf(before);
     const total = (bytesByDirectory.get(directory) ?? (await bytesIn(directory))) + growth;
     const isFull = drafts.length > GUEST_DRAFTS_MAX || sizeOf(drafts) > GUEST_CHARACTERS_MAX;
@@ -90,10 +100,13 @@ function parsed(signed: string): NonNullable<ReturnType<typeof parseDraft>> {
   return draft;
 }
 
-function withDraft(drafts: StoredDraft[], signed: string): StoredDraft[] {
+function withDraft(drafts: StoredDraft[], signed: string, receivedAt: number | undefined): StoredDraft[] {
   const { name, edits } = parsed(signed).body;
   if (drafts.some((each) => each.name === name && includesEdits(each.edits, edits))) return drafts;
-  return [...drafts.filter((each) => each.name !== name || !includesEdits(edits, each.edits)), { name, edits, signed }];
+  return [
+    ...drafts.filter((each) => each.name !== name || !includesEdits(edits, each.edits)),
+    { name, edits, signed, receivedAt },
+  ];
 }
 
 function sizeOf(drafts: readonly StoredDraft[]): number {

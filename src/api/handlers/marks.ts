@@ -5,13 +5,18 @@ import type { SavedGrades } from "../../classroom/store/index.ts";
 import { conflictsIn, EDIT_PREFIX, writeTracked } from "../../node/desk/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
+import { STATEMENT_ONLY } from "../../../protocol/model/statement-only.ts";
+import { lastOutageEnd, OUTAGE_PREFIX } from "./outages.ts";
+import { VISITS_PREFIX } from "./presence.ts";
 
 const PREFIX = "mark/";
 const LATE_KEY = "late-work";
 /** Followed by a problem's id, or by nothing for the whole contest. */
 const WEIGHT_PREFIX = "weight/";
 
-export function marksAt({ organizing: { desk } }: ServiceNode): Marks {
+export function marksAt(node: ServiceNode): Marks {
+  const { desk } = node.organizing;
+  const outdated = outdatedMarksAt(node);
   const decisions = desk
     .entries()
     .filter(({ key, value }) => key.startsWith(PREFIX) && value !== "")
@@ -27,10 +32,36 @@ export function marksAt({ organizing: { desk } }: ServiceNode): Marks {
     .map(([key, values]) => [key.slice(PREFIX.length), values.map(decisionIn)] as const);
   return {
     ...(conflicts.length > 0 && { conflicts: Object.fromEntries(conflicts) }),
+    ...(outdated.length > 0 && { outdated }),
     lateDeduction,
     decisions: Object.fromEntries(decisions),
     ...(weights.length > 0 && { weight, problemWeights }),
   };
+}
+
+/** The marks that were given before their problem's tests last changed, by `decisionKey`. */
+export function outdatedMarksAt({ organizing: { desk }, state: { live } }: ServiceNode): readonly string[] {
+  if (live === null) return [];
+  const changedAt = new Map<string, number>();
+  for (const { action, at } of live.ledger.administration.orders)
+    if (action.type === "replace" && action.reason !== STATEMENT_ONLY) changedAt.set(action.problem, at);
+  return desk
+    .entries()
+    .filter(({ key, at }) => key.startsWith(PREFIX) && at < (changedAt.get(key.split("/")[2] ?? "") ?? 0))
+    .filter(({ value }) => decisionIn(value)?.type === "mark")
+    .map(({ key }) => key.slice(PREFIX.length));
+}
+
+export function outdatedWarnings(
+  { teams, problems }: Pick<SavedGrades, "teams" | "problems">,
+  { outdated = [] }: Marks,
+): readonly string[] {
+  const keys = new Set(outdated);
+  return problems.flatMap(({ id, label }) => {
+    const names = new Set(teams.filter(({ team }) => keys.has(decisionKey(team, id))).map(({ name }) => name));
+    if (names.size === 0) return [];
+    return `the tests of problem ${label} changed after these marks, so look at them again: ${[...names].join(", ")}`;
+  });
 }
 
 function decisionIn(value: string): Decision | null {
@@ -120,19 +151,23 @@ export async function eraseNotes({ organizing: { desk } }: ServiceNode, teams: r
   const own = desk
     .entries()
     .filter(({ key }) =>
-      teams.some((team) => [PREFIX, "device/", "refused/"].some((prefix) => key.startsWith(prefix + team))),
+      teams.some((team) =>
+        [PREFIX, VISITS_PREFIX, "device/", "refused/"].some((prefix) => key.startsWith(prefix + team)),
+      ),
     );
   await writeTracked(desk, new Map(own.map(({ key }) => [key, ""])));
 }
 
 /**
- * Grows with every edit of a mark or a team, but not with balloons, which change all the time. The latest time would
- * not do, because one edit with a clock that is ahead would hide all others.
+ * Grows with every outage and every edit of a mark or a team, but not with balloons, which change all the time. The
+ * latest time would not do, because one edit with a clock that is ahead would hide all others.
  */
-export function gradesRevision({ organizing: { desk } }: ServiceNode): bigint {
-  return desk.entries().reduce((sum, { key, at }) => (affectsGrades(key) ? sum + BigInt(at) + 1n : sum), 0n);
+export function gradesRevision(node: ServiceNode): bigint {
+  const edits = node.organizing.desk.entries().filter(({ key }) => affectsGrades(key));
+  return edits.reduce((sum, { at }) => sum + BigInt(at) + 1n, BigInt(lastOutageEnd(node)));
 }
 
 function affectsGrades(key: string): boolean {
-  return key === LATE_KEY || [PREFIX, WEIGHT_PREFIX, EDIT_PREFIX, "team/"].some((prefix) => key.startsWith(prefix));
+  const prefixes = [PREFIX, WEIGHT_PREFIX, EDIT_PREFIX, OUTAGE_PREFIX, VISITS_PREFIX, "team/"];
+  return key === LATE_KEY || prefixes.some((prefix) => key.startsWith(prefix));
 }

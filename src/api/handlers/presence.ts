@@ -1,8 +1,15 @@
-/** Which of a contest's guests have been at this host since it started, and which are there now. */
+/** Which guests are at this host now, and which browsers they have used. The latter is on the organizers' desk. */
 import type { NodeId } from "../../../protocol/model/index.ts";
+import type { Visit } from "../../classroom/rules/outages/index.ts";
+import type { ServiceNode } from "./node-info.ts";
 
+export const VISITS_PREFIX = "visits/";
 /** An open page asks its host for something more often than this. */
 const ONLINE_MS = 120_000;
+/** For each team. The oldest is dropped. */
+const DEVICES_MAX = 8;
+/** A client that changes its device id with every request must not keep the disk busy. */
+const WRITE_INTERVAL_MS = 1_000;
 
 const lastSeen = new WeakMap<object, Map<NodeId, number>>();
 
@@ -11,8 +18,53 @@ export function noteSeen(node: object, guest: NodeId): void {
   lastSeen.set(node, (lastSeen.get(node) ?? new Map<NodeId, number>()).set(guest, performance.now()));
 }
 
-export function presenceAt(node: object): { readonly seen: readonly NodeId[]; readonly online: readonly NodeId[] } {
-  const all = [...(lastSeen.get(node) ?? [])];
+export function presenceAt(node: ServiceNode): {
+  readonly seen: readonly NodeId[];
+  readonly online: readonly NodeId[];
+} {
+  const recent = [...(lastSeen.get(node) ?? [])];
   const since = performance.now() - ONLINE_MS;
-  return { seen: all.map(([guest]) => guest), online: all.filter(([, at]) => at >= since).map(([guest]) => guest) };
+  const recorded = node.organizing.desk
+    .entries()
+    .filter(({ key, value }) => key.startsWith(VISITS_PREFIX) && value !== "")
+    .map(({ key }) => key.slice(VISITS_PREFIX.length) as NodeId);
+  return {
+    seen: [...new Set([...recorded, ...recent.map(([guest]) => guest)])],
+    online: recent.filter(([, at]) => at >= since).map(([guest]) => guest),
+  };
+}
+
+/** Oldest first. An erased entry is empty. */
+export function visitsOf({ organizing: { desk } }: ServiceNode, team: NodeId): readonly Visit[] {
+  return JSON.parse(desk.get(VISITS_PREFIX + team)?.value || "[]") as readonly Visit[];
+}
+
+/** Records a browser when it first connects, and again after the start. It never rejects. */
+export async function noteVisit(node: ServiceNode, team: NodeId, device: string): Promise<void> {
+  const visit = visitsOf(node, team).find((each) => each.device === device);
+  const { live, now } = node.state;
+  const startsAt = live?.basis.startsAt ?? Number.POSITIVE_INFINITY;
+  if (visit === undefined || (visit.at < startsAt && startsAt <= now)) await recordGuest(node, team, device);
+}
+
+/** Records that a browser has nothing left to deliver, unless that is already known at this host since `since`. */
+export async function noteDelivered(node: ServiceNode, team: NodeId, device: string, since: number): Promise<void> {
+  const visit = visitsOf(node, team).find((each) => each.device === device);
+  // Only a page that has opened the problems can hold work, and that page was recorded.
+  if (visit !== undefined && (visit.host !== node.id || visit.at < since)) await recordGuest(node, team, device);
+}
+
+async function recordGuest(node: ServiceNode, team: NodeId, device: string): Promise<void> {
+  if (!node.organizing.isOrganizer || node.isReadOnly === true) return;
+  const sinceLastMs = Date.now() - (node.organizing.desk.get(VISITS_PREFIX + team)?.at ?? 0);
+  if (Math.abs(sinceLastMs) < WRITE_INTERVAL_MS && visitsOf(node, team).length > 2) return;
+  // A full disk must not lock a pupil out. The browser's next request tries again.
+  await recordVisit(node, team, device).catch(() => undefined);
+}
+
+/** @throws RangeError if the desk is full */
+export async function recordVisit(node: ServiceNode, team: NodeId, device: string): Promise<void> {
+  const visit: Visit = { device, host: node.id, at: (node.stateNow?.() ?? node.state).now };
+  const visits = [...visitsOf(node, team).filter((each) => each.device !== device), visit].slice(-DEVICES_MAX);
+  await node.organizing.desk.write(VISITS_PREFIX + team, JSON.stringify(visits), "");
 }

@@ -15,7 +15,7 @@ import { DURATION_MS_MAX } from "../../../protocol/model/messages/manifest.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
 import { keptBackupIn, rootOf } from "../../node/config/index.ts";
 import { contestGradesOf, lateWorkWarnings } from "../../classroom/rules/grades/index.ts";
-import { conflictWarnings } from "../handlers/marks.ts";
+import { conflictWarnings, outdatedWarnings } from "../handlers/marks.ts";
 import { ApiError } from "../client/errors.ts";
 import { classroomOf, failedTestOf, setFailedTests } from "../handlers/classroom.ts";
 import { awaitImminentEnd, boardWith, judgeWaiting, resultsAt } from "../handlers/grades.ts";
@@ -28,6 +28,7 @@ import type { CLASSROOM_OPERATIONS } from "../operations/classroom.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 import { withMachineNames } from "../handlers/guarded.ts";
+import { outageReportAt, outageWarnings } from "../handlers/outages.ts";
 
 export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> = {
   classroom: async (context) => ({ type: "classroom", ...(await classroomOf(context)) }),
@@ -113,10 +114,14 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
     });
     const { gradesOf } = await import("../../archive/index.ts");
     const sheet = await gradesOf({ ...results, gradedBoard }, !isOver(results.rules, state.now), caveats, platform);
-    const warnings = [...sheet.warnings, ...lateWorkWarnings(results)];
-    if (results.marks?.conflicts === undefined) return { ...sheet, warnings };
-    const conflicts = conflictWarnings(contestGradesOf(node.contest, results), results.marks);
-    return { ...sheet, warnings: [...conflicts, ...warnings] };
+    const warnings = [...outageWarnings(outageReportAt(node)), ...sheet.warnings, ...lateWorkWarnings(results)];
+    const { marks } = results;
+    if (marks === undefined || (marks.conflicts ?? marks.outdated) === undefined) return { ...sheet, warnings };
+    const grades = contestGradesOf(node.contest, results);
+    return {
+      ...sheet,
+      warnings: [...conflictWarnings(grades, marks), ...outdatedWarnings(grades, marks), ...warnings],
+    };
   },
   "start-window": async (context) => await askMachine<"started">(context, { type: "start" }),
   "reopen-time": async ({ node, state: { live, now } }, { team, fromNowMs, reason }) => {

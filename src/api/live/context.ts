@@ -17,6 +17,8 @@ export interface Context extends ServiceOptions {
 export interface Hosting {
   /** The calling guest. Only operations that allow visitors run without one. */
   readonly caller: NodeId;
+  /** The id that the calling browser has given itself. */
+  readonly device: string;
   readonly addresses: readonly string[];
   readonly enter: (
     entry: Uint8Array,

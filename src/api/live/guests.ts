@@ -1,12 +1,9 @@
 /** Handlers for the operations that only guests use. */
 import { compareCopies, wantedSources, guestNameOf, type ParticipantCommand } from "../../../sessions/index.ts";
-import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
 import {
-  decodeBody,
   decodeMessage,
   encodeMessage,
   sealPayload,
-  type SignedMessage,
   SUBMISSION_KIND,
   submissionIdOf,
 } from "../../../protocol/model/index.ts";
@@ -23,7 +20,7 @@ import {
   toBase64,
   unseal,
 } from "../handlers/guests.ts";
-import { hasLoginsAt, isReplacedLogin, unlock } from "../handlers/logins.ts";
+import { hasLoginsAt, unlock } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
 import { testRunAt } from "../handlers/node-info.ts";
 import { ownGrades } from "../handlers/own-grades.ts";
@@ -35,6 +32,9 @@ import { parseRequest } from "../operations/schemas.ts";
 import type { Context, Hosting } from "./context.ts";
 import { verdictProofOf } from "../handlers/verdict-proof.ts";
 import { isExam } from "../handlers/devices.ts";
+import { presentForAuthor } from "../handlers/delivery.ts";
+import { lastOutageEnd } from "../handlers/outages.ts";
+import { noteDelivered } from "../handlers/presence.ts";
 
 /** All guests together ask for the hosts about twenty times a second. */
 const POLL_MS_PER_GUEST = 50;
@@ -60,9 +60,11 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       closed: hasLogins && isExam(node) ? LOGINS_ONLY : closedReason(node),
     };
   },
-  hosts: ({ node, state, addresses, caller }, { clock }) => {
-    if (clock !== undefined && guestNameOf(node.state, caller) !== undefined)
+  hosts: ({ node, state, addresses, caller, device }, { clock, hasUndelivered }) => {
+    const isRegistered = guestNameOf(node.state, caller) !== undefined;
+    if (clock !== undefined && isRegistered)
       node.command({ type: "guest-clock", guest: caller, at: clock } as ParticipantCommand, () => {});
+    if (!hasUndelivered && isRegistered) void noteDelivered(node, caller, device, lastOutageEnd(node));
     return {
       type: "hosts",
       transfers: state.joining.seats?.chain.length ?? 0,
@@ -109,10 +111,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     const receipt = request.receipt === null ? undefined : decodeMessage(request.receipt);
     const returned = { type: "return-receipt", guest: message.signer, submission: message, start: undefined } as const;
     const isTaken = receipt && (await askMachine<"taken-back">({ node, signal }, { ...returned, receipt })).isTaken;
-    if (isTaken !== true) {
-      if (isNewWorkOfOldLogin(node, message)) throw new ApiError("DIKAST_LOGIN_RESET", LOGIN_RESET);
-      await askMachine({ node, signal }, { type: "present", message });
-    }
+    if (isTaken !== true) await presentForAuthor(node, message, signal);
     const logged = node.state.live?.ledger.submissions;
     return {
       type: "delivered",
@@ -125,7 +124,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     if (!node.organizing.isOrganizer) throw new ApiError("DIKAST_NO_SAGE", "only the organizer's host keeps drafts");
     const author = authorOf(node, drafts);
     admit(author);
-    await saveDrafts(dataDirectory, author, drafts);
+    await saveDrafts(dataDirectory, author, drafts, (node.stateNow?.() ?? node.state).now);
   },
   "compare-copies": ({ node, caller }, { copies }) => {
     const { missing, receipts } = compareCopies(node.state, caller, copies);
@@ -166,14 +165,6 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
   "verdict-proof": async ({ node, caller }, { submission }) => await verdictProofOf(node, caller, submission),
   log: async ({ node, queueRead }, { from }) => await queueRead(async () => await logFrom(node, from)),
 };
-
-/** The state machine refuses it too, but only once the log has the reset. */
-function isNewWorkOfOldLogin(node: Context["node"], message: SignedMessage): boolean {
-  const body = message.kind === SUBMISSION_KIND ? decodeBody(SUBMISSION_KIND, message.body) : undefined;
-  if (body === undefined || !isReplacedLogin(node, message.signer, body.login?.key)) return false;
-  const id = submissionIdOf(message);
-  return !node.state.outbox.has(id) && node.state.live?.ledger.submissions.has(id) !== true;
-}
 
 function sealedFor(
   { node, caller }: Context & Hosting,

@@ -13,12 +13,14 @@ import { STANDBY_HANDLERS } from "./standbys.ts";
 import { SUBMISSION_HANDLERS } from "./submissions.ts";
 import { VENUE_HANDLERS } from "./venue.ts";
 import { MARK_HANDLERS } from "./marks.ts";
+import { RESCUE_HANDLERS } from "./rescue.ts";
 
 export const LIVE_ROUTES: Routes<Context> = implement(OPERATIONS, {
   ...CLASSROOM_HANDLERS,
   ...CONTEST_HANDLERS,
   ...JURY_HANDLERS,
   ...MARK_HANDLERS,
+  ...RESCUE_HANDLERS,
   ...NODE_HANDLERS,
   ...ORGANIZER_HANDLERS,
   ...ROSTER_HANDLERS,

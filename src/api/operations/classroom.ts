@@ -23,7 +23,7 @@ export const CLASSROOM_OPERATIONS = {
     allow: ["owner", "guest"],
     invalidatedBy: ["phase-changed"],
   },
-  /** The guests who have signed in at this machine since it started, and those who are there now. */
+  /** The guests who have signed in at any time, and those who are at this machine now. */
   presence: {
     reply: typed<{ type: "presence"; seen: readonly NodeId[]; online: readonly NodeId[] }>(),
     allow: ["organizer"],

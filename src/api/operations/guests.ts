@@ -51,9 +51,12 @@ export const loginAttempt = v.object({ locator: v.nullable(hash), box: v.pipe(ba
 export const GUEST_OPERATIONS = {
   /** Describes the contest and how to enter it. */
   invitation: { reply: typed<Invitation>(), allow: ["visitor"] },
-  /** Lists the hosts that a guest can fail over to. `clock` is the time on the browser's own clock. */
+  /**
+   * Lists the hosts that a guest can fail over to. `clock` is the time on the browser's own clock. After an outage, a
+   * browser counts as back once it asks without `hasUndelivered`.
+   */
   hosts: {
-    request: v.object({ clock: v.optional(integer(0)) }),
+    request: v.object({ clock: v.optional(integer(0)), hasUndelivered: v.optional(v.boolean(), false) }),
     /** `transfers` is the length of the invitation's `authorities` now. `waitMs` is the least time between polls. */
     reply: typed<{ type: "hosts"; transfers?: number; waitMs?: number } & Hosts>(),
     allow: ["guest"],

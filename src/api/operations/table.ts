@@ -11,6 +11,7 @@ import { STANDBY_OPERATIONS } from "./standbys.ts";
 import { SUBMISSION_OPERATIONS } from "./submissions.ts";
 import { VENUE_OPERATIONS } from "./venue.ts";
 import { MARK_OPERATIONS } from "./marks.ts";
+import { RESCUE_OPERATIONS } from "./rescue.ts";
 
 export const OPERATIONS = {
   ...JURY_OPERATIONS,
@@ -24,6 +25,7 @@ export const OPERATIONS = {
   ...ROUND_OPERATIONS,
   ...CLASSROOM_OPERATIONS,
   ...MARK_OPERATIONS,
+  ...RESCUE_OPERATIONS,
 };
 
 export type OperationName = keyof typeof OPERATIONS;

@@ -14,7 +14,7 @@ import { otherHosts } from "../handlers/guests.ts";
 import { hasLoginsAt } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
 import { namedAt, type ServiceOptions } from "../handlers/node-info.ts";
-import { noteSeen } from "../handlers/presence.ts";
+import { noteSeen, noteVisit } from "../handlers/presence.ts";
 import { guestFolderOf, personalFolderOf } from "../handlers/problem-page.ts";
 import type { Context, Hosting } from "../live/context.ts";
 import { GUEST_HANDLERS } from "../live/guests.ts";
@@ -166,6 +166,7 @@ export class GuestService {
     const guest = isPublic ? ANYONE : this.#guestOf(call.session);
     const origin = { device: this.#sessions.deviceOf(call.session), address: call.address ?? "" };
     if (!isPublic && !UNLIMITED.has(name)) this.#gate.admit(guest, origin, purposeOf(name));
+    if (!isPublic && purposeOf(name) === "work") this.#noteVisit(guest, origin);
     const target = { ...contextOf(this.#options, guest), ...this.#hosting(guest, origin, call.signal) };
     return await route(ROUTES, name, request, {
       ...call,
@@ -205,6 +206,7 @@ export class GuestService {
         hasEnded = true;
       },
     );
+    this.#noteVisit(guest, origin);
     const stop = this.#events.listen(guest, isPaged ? (event) => this.#paged.deliver(guest, send, event) : send);
     const leave = this.#options.activity?.begin();
     return () => {
@@ -222,6 +224,11 @@ export class GuestService {
     const { node } = this.#options;
     if (guestNameOf(node.state, guest) !== undefined) noteSeen(node, guest);
     return guest;
+  }
+
+  #noteVisit(guest: NodeId, { device }: Origin): void {
+    const { node } = this.#options;
+    if (guestNameOf(node.state, guest) !== undefined) void noteVisit(node, guest, device);
   }
 
   #isReset(session: string | null): boolean {
@@ -262,6 +269,7 @@ export class GuestService {
     const { node } = this.#options;
     return {
       caller,
+      device: origin.device,
       addresses: this.#addresses,
       admit: (guest) => this.#gate.admit(guest, origin, "delivery"),
       enter: (entry, device) => {

@@ -67,6 +67,12 @@ export interface OwnGrade {
   readonly possible: number | null;
   readonly isLate: boolean;
   readonly isExcused: boolean;
+  /** The problems whose points are not the scoreboard's, with the reason. */
+  readonly adjusted?: readonly {
+    readonly problem: string;
+    readonly source: "mark" | "late" | "excused";
+    readonly points: number;
+  }[];
   /** What the points and the maximum are multiplied by in the term's total. The default is 1. */
   readonly weight?: number;
   /** Work is submitted, but the hidden tests have not run, so `points` means nothing yet. */

@@ -27,6 +27,8 @@ export interface SavedGrades extends ContestGrades {
   readonly marks: Marks;
   /** Why the grades may still change, apart from the time that is left. */
   readonly warnings: readonly string[];
+  /** The warnings about an open outage. They are kept apart too, because an archive does not know who was there. */
+  readonly outage?: readonly string[];
 }
 
 const grades = v.custom<SavedGrades>((value) => v.is(v.looseObject({ contest: v.string() }), value));

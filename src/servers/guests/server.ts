@@ -29,7 +29,7 @@ import { Assets } from "../page/assets.ts";
 import type { Client } from "../page/client-build.ts";
 import { sendErrorOrPage } from "../page/error-page.ts";
 import { sendFile } from "../page/files.ts";
-import { HTML_TYPE, pageHtml } from "../page/page-html.ts";
+import { HTML_TYPE, pageHtml, typeOf } from "../page/page-html.ts";
 import { type ClosedContests, type Desk, notOnline, type ServedContest, ServedContests } from "./contests.ts";
 import { Downloads } from "./downloads.ts";
 import { EntryCodes } from "./entry-code.ts";
@@ -37,6 +37,7 @@ import { GUEST_LIMITS, type GuestLimits, RATE_MESSAGES } from "./limits.ts";
 import { PublicUrl } from "./public-url.ts";
 import { Toolchains } from "./toolchains.ts";
 import { Turns } from "./turns.ts";
+import { SERVICE_WORKER, SERVICE_WORKER_PATH } from "./service-worker.ts";
 
 export interface GuestServerOptions extends Pick<HttpServerOptions, "port" | "tls"> {
   /** An IP address. Undefined listens on all of them. */
@@ -247,6 +248,7 @@ export class GuestServer {
       checkRead(request);
       return await this.#toolchains.answer(served?.desk, pathname.slice(12), response);
     }
+    if (pathname === SERVICE_WORKER_PATH) return send(response, 200, typeOf(pathname), SERVICE_WORKER, pageHeaders());
     const isAsset = pathname.startsWith("/assets/");
     if (isAsset || pathname.startsWith("/files/")) {
       checkRead(request);

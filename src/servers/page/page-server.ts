@@ -170,7 +170,7 @@ export class PageServer {
       async (body, hooks) => await backend.call(operation, body, hooks),
       request,
       response,
-      operation === "submit" ? ANSWERS_REQUEST_BYTES_MAX : undefined,
+      operation === "submit" || operation === "import-work" ? ANSWERS_REQUEST_BYTES_MAX : undefined,
     );
   }
 

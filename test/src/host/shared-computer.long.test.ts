@@ -102,7 +102,7 @@ test("work belongs to the login", { skip: NO_BROWSER }, async (t) => {
     await lab.getByRole("button", { name: "Sign out" }).click();
     await tab.getByText("You are signed out").waitFor();
     await tab.close();
-    await lab.getByText("Your work is safe on this computer").waitFor();
+    await lab.getByText("exists only on this computer").waitFor();
     await inspect(lab, "signed-out");
     await write(home, "# continued at home");
     await home.goto("about:blank");
@@ -139,7 +139,7 @@ test("work belongs to the login", { skip: NO_BROWSER }, async (t) => {
       decision: { type: "mark", points: 80 },
     });
     await home.goto(`${homework.address}/problems`);
-    await home.getByText("With marks and late work: 80/100").waitFor();
+    await home.getByText("Total: 80/100 points").waitFor();
     await inspect(home, "pupil-marked");
     await home.goto(`http://${guests}/home/`);
     await home.getByText("80/100 points").waitFor();

@@ -91,7 +91,7 @@ test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t
     await page.getByLabel("Language", { exact: true }).selectOption("javascript");
     await write(page, source);
     await page.keyboard.press("Control+Shift+Enter");
-    await page.locator(".mine").getByText(verdict).first().waitFor();
+    await page.locator(".mine > li > a").getByText(verdict).first().waitFor();
   };
 
   await t.test("reading loads neither tests nor compilers, and a deep link survives a reload", async () => {

@@ -77,9 +77,9 @@ test("page: explanations for a guest, for the jury and in upsolving", { skip: NO
     await ada.getByRole("button", { name: "Start stress test" }).click();
     await ada.getByText("It is saved as custom test 1.").waitFor();
     await submit(ada, program(1));
-    await ada.locator(".mine").getByText("Runtime error on test 1").waitFor();
+    await ada.locator(".mine > li > a").getByText("Runtime error on test 1").waitFor();
     await submit(ada, program(9));
-    await ada.locator(".mine").getByText("Runtime error on test 2").waitFor();
+    await ada.locator(".mine > li > a").getByText("Runtime error on test 2").waitFor();
     await openSubmission("on test 1");
     await expectExplained(ada, causeOf(1, 1), "sample");
   });

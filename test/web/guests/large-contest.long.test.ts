@@ -37,7 +37,7 @@ test("guests: 500 teams: the page verifies, scrolls, filters and updates from sm
   await page.locator(".problem-list").getByText("501").waitFor();
   await page.getByRole("link", { name: /Sum/ }).first().click();
   await submit(page, WRONG);
-  await page.locator(".mine").getByText("Wrong answer").first().click();
+  await page.locator(".mine > li > a").getByText("Wrong answer").first().click();
   await page.getByText(/Signed by [23] of 3 judging machines and verified/).waitFor();
 
   await page.getByRole("link", { name: "Scoreboard" }).click();

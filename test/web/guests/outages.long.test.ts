@@ -24,7 +24,7 @@ test("guests: a dispute reaches its result, and a submission without a leader sa
 
   await ada.getByRole("link", { name: "Sum" }).click();
   await submit(ada, WRONG);
-  await ada.locator(".mine").getByText("Wrong answer on test 1").click();
+  await ada.locator(".mine > li > a").getByText("Wrong answer on test 1").click();
   await ada.getByRole("button", { name: "Dispute" }).click();
   await ada.getByLabel("Reason").fill("It works on my machine.");
   await ada.getByRole("button", { name: "Send dispute" }).click();
@@ -41,7 +41,7 @@ test("guests: a dispute reaches its result, and a submission without a leader sa
   await submit(ada, RIGHT);
   await ada.getByRole("tab", { name: "Submissions (2)" }).waitFor();
   await ada.locator(".mine").getByText("Not delivered yet").waitFor();
-  await ada.locator(".mine").getByText("Your submission is safe and will be delivered automatically.").waitFor();
+  await ada.locator(".mine").getByText("Your submission has not been delivered yet.").waitFor();
 });
 
 test("a silent organizer: a guest keeps waiting, and `dikast join` does not blame the invite", {

@@ -45,7 +45,7 @@ test("page: trusted judges, pretests and withheld keys", { skip: NO_BROWSER }, a
 
   await ada.getByRole("link", { name: "Sum" }).click();
   await submit(ada, "# @FAKE@ print 3\n");
-  await ada.locator(".mine").getByText("Wrong answer on test 2").waitFor();
+  await ada.locator(".mine > li > a").getByText("Wrong answer on test 2").waitFor();
   await submit(ada, `# @FAKE@ when 1 2: print 3\n# @FAKE@ when 20 22: print 42\n`);
   await ada.locator(".mine").getByText("Pretests passed").click();
   const sent = await network.records("p1");

@@ -233,7 +233,7 @@ test("page: a hanging node: the submission has a row at once, and a banner follo
   await page.getByRole("button", { name: "Submit", exact: true }).click();
   await page.locator(".mine li").waitFor();
   await page.getByText("dikast is not responding on this machine.").waitFor();
-  await page.locator(".mine").getByText("Your submission is safe in this browser.").waitFor();
+  await page.locator(".mine").getByText("Your submission exists only in this browser.").waitFor();
   resolve({ type: "submitted", submission: hashOf(7) });
   await page.locator(".banner").waitFor({ state: "detached" });
   assert.equal(count("submit"), 1);

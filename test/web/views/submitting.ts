@@ -69,7 +69,7 @@ test("page: a verdict names the failing test, and a practice submission says so"
   });
   await page.getByRole("tab", { name: "Submissions (1)" }).click();
   await page.locator(".mine").getByText("Practice").waitFor();
-  await page.locator(".mine").getByText("Wrong answer on test 2").click();
+  await page.locator(".mine > li > a").getByText("Wrong answer on test 2").click();
   await page.getByText("This is a practice submission").waitFor();
   assert.doesNotMatch(await page.locator("main").innerText(), /1 of 2/);
 });
@@ -83,7 +83,7 @@ for (const isPossible of [true, false])
     });
     await page.getByRole("tab", { name: "Submissions (1)" }).click();
     const answers = ["disputable", "disputes"].map((name) => page.waitForResponse(new RegExp(`/${name}\\b`)));
-    await page.locator(".mine").getByText("Wrong answer").click();
+    await page.locator(".mine > li > a").getByText("Wrong answer").click();
     for (const answer of answers) await (await answer).finished();
     await page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");
     assert.equal(await page.getByRole("button", { name: "Dispute" }).count(), isPossible ? 1 : 0);

@@ -29,6 +29,8 @@ import { type ProblemGrade, weightedTotal } from "../../../src/classroom/rules/g
 import { remarkOn } from "./marks.tsx";
 import { PupilActions } from "./pupil-actions.tsx";
 import { rules as contestRules } from "../../state/rules.ts";
+import { rescueTexts } from "../../texts/en/organizer/rescue.ts";
+import { GradeCaveats, gradeCaveats } from "./outage.tsx";
 
 const times = resource("team-times", {});
 const marks = resource("marks", {});
@@ -114,6 +116,7 @@ export function ClassGrid() {
   return (
     <div class="class-view">
       <AddressWarning />
+      <GradeCaveats />
       <Warnings />
       <CaveatList shown={(caveats.value ?? []).filter(({ type }) => !["running", "unjudged"].includes(type))} />
       {openQuestions.value.length > 0 && (
@@ -201,6 +204,8 @@ function Grid({ all }: { readonly all: readonly Pupil[] }) {
 }
 
 function absence(pupil: NodeId, cells: readonly Cell[]): string {
+  const { absence: kind } = gradeCaveats.value?.outage?.teams.find(({ team }) => team === pupil) ?? {};
+  if (kind === "not-back") return rescueTexts().notBack;
   const hasStarted =
     times.value?.windowMs != null && times.value.teams.some((each) => each.team === pupil && each.startedAt);
   const wasHere = hasStarted || presence.value?.seen.includes(pupil) || cells.some(({ made }) => made.length > 0);

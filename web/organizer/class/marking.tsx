@@ -18,6 +18,9 @@ import { Pending } from "../classes/parts.tsx";
 import { COMMENT_CHARACTERS_MAX, sendComment } from "../jury/comment.tsx";
 import { juryPath } from "../jury/paths.ts";
 import { decisionIn, MarkFields } from "./mark-fields.tsx";
+import { rescueTexts } from "../../texts/en/organizer/rescue.ts";
+import { ActionButton } from "../action-button.tsx";
+import { CollectedDraft } from "./collected-draft.tsx";
 
 type Submission = ReplyOf<"jury-submissions">["submissions"][number];
 
@@ -31,10 +34,11 @@ interface MarkingProps {
   readonly teams: readonly EntrantGrade[];
   /** They tell namesakes apart. */
   readonly labels: ReadonlyMap<string, string>;
+  readonly isOutdated: (pupil: EntrantGrade, problem: string) => boolean;
   readonly onClose: () => void;
 }
 
-export function Marking({ first, problem: id, problems, pupils, teams, labels, onClose }: MarkingProps) {
+export function Marking({ first, problem: id, problems, pupils, teams, labels, isOutdated, onClose }: MarkingProps) {
   const words = teachingTexts();
   const [team, setTeam] = useState(first);
   const [fault, setFault] = useState<string | null>(null);
@@ -53,6 +57,11 @@ export function Marking({ first, problem: id, problems, pupils, teams, labels, o
   if (pupil === undefined || problem === undefined) return null;
   const cell = pupil.cells[column] ?? { micros: 0 };
 
+  const { decision } = cell;
+  const giveMark = async (points: number): Promise<void> => {
+    await call("mark", { team: pupil.team, problem: id, decision: { type: "mark", points } });
+    unsaved.mark = false;
+  };
   const save = async (fields: FormData): Promise<void> => {
     if (unsaved.mark)
       await call("mark", { team: pupil.team, problem: fields.has("all") ? null : id, decision: decisionIn(fields) });
@@ -102,10 +111,32 @@ export function Marking({ first, problem: id, problems, pupils, teams, labels, o
         }}
       >
         <div class="marking" key={team}>
-          {attempts === null ? <Pending fault={null} /> : <Program attempts={attempts} late={cell.late?.submission} />}
           <div>
+            {own.map((each) => (
+              <CollectedDraft key={each.team} team={each.team} problem={id} onCount={giveMark} />
+            ))}
+            {attempts === null ? (
+              <Pending fault={null} />
+            ) : (
+              <Program attempts={attempts} late={cell.late?.submission} />
+            )}
+          </div>
+          <div>
+            {decision?.type === "mark" && isOutdated(pupil, id) && (
+              <p class="message tone-slow">
+                <span>{rescueTexts().testsChangedMore}</span>
+                <ActionButton class="compact" onAction={async () => await giveMark(decision.points)}>
+                  {rescueTexts().keepMark}
+                </ActionButton>
+              </p>
+            )}
             <div class="setup-section" onInput={() => (unsaved.mark = true)}>
-              <MarkFields cell={cell} maxMicros={problem.maxMicros} hasOtherProblems={problems.length > 1} />
+              <MarkFields
+                key={JSON.stringify(decision)}
+                cell={cell}
+                maxMicros={problem.maxMicros}
+                hasOtherProblems={problems.length > 1}
+              />
             </div>
             {attempts !== null && attempts.length > 0 && (
               <Comment attempts={attempts} onInput={(text) => (unsaved.comment = text !== "")} />
@@ -157,9 +188,9 @@ function Program({ attempts, late }: { readonly attempts: readonly Submission[];
   const [chosen, choose] = useState(late);
   const [best] = attempts.toSorted((a, b) => worthOf(b) - worthOf(a) || Number(a.practice) - Number(b.practice));
   const shown = attempts.find(({ submission }) => submission === chosen) ?? best;
-  if (shown === undefined) return <p class="card empty">{words.nothingSubmitted}</p>;
+  if (shown === undefined) return <p class="message tone-quiet">{words.nothingSubmitted}</p>;
   return (
-    <div>
+    <div class="marking-program">
       <div class="classes-bar">
         <label class="classes-option">
           {words.attempt}

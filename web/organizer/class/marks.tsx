@@ -1,6 +1,7 @@
 /** The grades of one contest. A cell opens the teacher's decision about that person's work on that problem. */
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import {
+  decisionKey,
   type EntrantGrade,
   getsGrade,
   mergedBy,
@@ -25,9 +26,12 @@ import { contestNow } from "../../state/contest.ts";
 import { WeightsButton } from "./weights.tsx";
 import { Deduction } from "./mark-fields.tsx";
 import { Marking } from "./marking.tsx";
+import { rescueTexts } from "../../texts/en/organizer/rescue.ts";
 
 type Problem = ReplyOf<"marks">["grades"]["problems"][number];
 type Field = (name: string) => string;
+
+const DRAFTS_POLL_MS = 15_000;
 
 interface Chosen {
   readonly team: string;
@@ -37,16 +41,37 @@ interface Chosen {
 export function MarksTable() {
   const words = peopleTexts();
   const { value, fault } = useReply("marks", {});
+  const collected = useReply("collected-drafts", {});
+  // Drafts arrive without an event.
+  useEffect(() => {
+    const timer = setInterval(collected.reload, DRAFTS_POLL_MS);
+    return () => clearInterval(timer);
+  }, []);
   const [chosen, setChosen] = useState<Chosen | "late-work" | null>(null);
   if (value === null) return <Pending fault={fault} />;
   const { problems, teams, marks } = value.grades;
   const rows = mergedBy(teams.filter(getsGrade), ({ team, person }) => person ?? team);
   const labelOf = namesakeLabeler(roster.value ?? []);
   const labels = new Map(roster.value?.map((team) => [team.id, labelOf(team)]));
+  const drafts = collected.value?.drafts ?? [];
+  const hasDraft = ({ team, person }: EntrantGrade, problem: string): boolean =>
+    drafts.some(
+      (draft) =>
+        draft.problem === problem &&
+        (draft.team === team ||
+          (person !== undefined && teams.some((each) => each.team === draft.team && each.person === person))),
+    );
+  const isOutdated = ({ team }: EntrantGrade, problem: string): boolean =>
+    marks.outdated?.includes(decisionKey(team, problem)) === true;
+  const notesOn = (grade: EntrantGrade, problem: string): readonly string[] => [
+    ...(isOutdated(grade, problem) ? [rescueTexts().testsChanged] : []),
+    ...(hasDraft(grade, problem) ? [rescueTexts().draft] : []),
+  ];
   const close = (): void => setChosen(null);
   return (
     <div class="class-view classes-marks">
       {marks.conflicts !== undefined && <Notes notes={value.grades.warnings} />}
+      {drafts.length > 0 && <p class="message tone-pending">{rescueTexts().drafts(drafts.length)}</p>}
       <div class="classes-bar">
         <span>{words.lateRule(marks.lateDeduction)}</span>
         <button type="button" class="button" onClick={() => setChosen("late-work")}>
@@ -82,6 +107,7 @@ export function MarksTable() {
                 grade={grade}
                 label={labels.get(grade.team)}
                 problems={problems}
+                notesOn={notesOn}
                 onChoose={setChosen}
               />
             ))}
@@ -100,6 +126,7 @@ export function MarksTable() {
             pupils={rows.filter(({ isDisqualified }) => !isDisqualified)}
             teams={teams}
             labels={labels}
+            isOutdated={isOutdated}
             onClose={close}
           />
         )
@@ -121,21 +148,24 @@ function Row({
   grade,
   label,
   problems,
+  notesOn,
   onChoose,
 }: {
   readonly grade: EntrantGrade;
   readonly label: string | undefined;
   readonly problems: readonly Problem[];
+  readonly notesOn: (grade: EntrantGrade, problem: string) => readonly string[];
   readonly onChoose: (chosen: Chosen) => void;
 }) {
   const total = weightedTotal(grade, problems, contestNow());
-  const percent = total.open === undefined ? percentOf(total) : null;
+  const percent = total.open === undefined && !total.isUnfinished ? percentOf(total) : null;
   return (
     <tr>
       <th scope="row">
         {grade.name}
         {label && <small>{label}</small>}
         {grade.isDisqualified && <small>{peopleTexts().flags.disqualified}</small>}
+        {grade.outage && <small>{peopleTexts().flags[grade.outage]}</small>}
       </th>
       {problems.map((problem, index) => {
         const cell = grade.cells[index] ?? { micros: 0 };
@@ -149,7 +179,7 @@ function Row({
             >
               {isGraded(grade, cell, contestNow()) ? points(cell.micros) : "–"}
             </button>
-            <small>{remarkOn(cell)}</small>
+            <small>{[remarkOn(cell), ...notesOn(grade, problem.id)].filter(Boolean).join(", ")}</small>
           </td>
         );
       })}

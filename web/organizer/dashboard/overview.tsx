@@ -40,6 +40,7 @@ import { confirmationTexts } from "../../texts/en/organizer/confirmations.ts";
 import { FailedCommands } from "./failed-commands.tsx";
 import { isClass } from "../../state/classroom.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
+import { GradeCaveats, gradeCaveats } from "../class/outage.tsx";
 
 const backupReply = resource("kept-backup", {});
 
@@ -65,12 +66,14 @@ export function OverviewTab() {
         <Facts />
         <h2>{words.warnings}</h2>
         <AddressWarning />
+        {!isBefore && <GradeCaveats />}
         <CaveatList shown={decisions.value} />
         <UnheardResume />
         <FailedCommands />
         <GuardWarning />
         <Warnings />
         {warnings.value.length + decisions.value.length === 0 &&
+          gradeCaveats.value?.outage == null &&
           life.value?.unheardResume === undefined &&
           life.value?.failedCommands === undefined &&
           !hasGuardWarning() &&

@@ -17,6 +17,8 @@ import { doubtsReply } from "../dashboard/guard.tsx";
 import { juryPath, mainFilter } from "../jury/paths.ts";
 import { saveSpreadsheet } from "../setup/spreadsheet.ts";
 import { AcceptTimes, KeepVerdicts } from "./decisions.tsx";
+import { connection } from "../../events.ts";
+import { GradeCaveats, gradeCaveats } from "../class/outage.tsx";
 
 const reply = resource("caveats", {});
 
@@ -29,19 +31,32 @@ export const decisions = computed(() =>
 );
 
 export function Caveats() {
+  return (
+    <>
+      <GradeCaveats />
+      <LoggedCaveats />
+    </>
+  );
+}
+
+function LoggedCaveats() {
   const words = gradeTexts();
-  if (caveats.value === null) return null;
+  if (caveats.value === null || gradeCaveats.value === null) return null;
   const merged =
     status.value?.final === true ? 0 : (life.value?.merges ?? []).reduce((sum, each) => sum + each.decisions, 0);
   const isCutOff = status.value?.final !== true && life.value?.cutOff !== undefined;
   const isInDoubt = isCutOff || (doubtsReply.value?.doubts.length ?? 0) > 0;
-  if (caveats.value.length + merged === 0 && !isInDoubt)
+  if (caveats.value.length + merged === 0 && !isInDoubt) {
+    const { outage, outdatedMarks } = gradeCaveats.value;
+    // While this page cannot reach dikast, an outage may be under way.
+    if (outage !== null || outdatedMarks > 0 || connection.value !== "open") return null;
     return (
       <p class="message tone-good">
         <Icon name="check" />
         {words.settled}
       </p>
     );
+  }
   return (
     <>
       {status.value?.final !== true && <strong>{words.mayChange}</strong>}

@@ -9,6 +9,7 @@ import { call } from "../../node.ts";
 import { PlatformButtons } from "../classes/platforms.tsx";
 import { MarksTable } from "../class/marks.tsx";
 import { isClass } from "../../state/classroom.ts";
+import { ImportWork } from "../class/outage.tsx";
 
 export function Grades() {
   const text = nextTexts();
@@ -28,6 +29,7 @@ export function Grades() {
           {text.csv}
         </ActionButton>
         {isClass.value && <PlatformButtons load={async (platform) => await call("grades", { platform })} />}
+        {isClass.value && <ImportWork class="plain" />}
         {!showsMarks && (
           <button type="button" class="button plain" onClick={() => setAskedFor(true)}>
             {peopleTexts().showMarks}

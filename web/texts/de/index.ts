@@ -2,6 +2,7 @@
 export { backup } from "./backup.ts";
 export { board } from "./board.ts";
 export { connections } from "./connections.ts";
+export { delivery } from "./delivery.ts";
 export { disputes } from "./disputes.ts";
 export { errors } from "./errors.ts";
 export { explanations } from "./explanations.ts";
@@ -14,6 +15,7 @@ export { login } from "./login.ts";
 export { main } from "./main.ts";
 export { network } from "./network.ts";
 export { outages } from "./outages.ts";
+export { outcome } from "./outcome.ts";
 export { practice } from "./practice.ts";
 export { printing } from "./printing.ts";
 export { questions } from "./questions.ts";

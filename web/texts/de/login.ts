@@ -44,8 +44,7 @@ export const login: Translation<typeof loginTexts> = {
   },
   host: {
     ended: "Du nimmst nicht mehr an diesem Wettbewerb teil.",
-    noHostMore:
-      "Dein Code und deine Einsendungen sind in diesem Browser gespeichert. Die Seite verbindet sich automatisch neu.",
+    noHostMore: "Du kannst weiterarbeiten. Die Seite verbindet sich automatisch neu.",
     switched: (host) => `Dein Host antwortet nicht mehr. Du bist jetzt mit ${host} verbunden.`,
     switchedMore: "Es ging nichts verloren.",
     move: "Vom neuen Host neu laden",
@@ -79,7 +78,7 @@ export const login: Translation<typeof loginTexts> = {
     "Einige Einsendungen sind noch nicht zugestellt. Lass diese Seite offen: Sie stellt sie zu, sobald die Verbindung zurück ist, auch nach dem Abmelden.",
   signedOut: "Du bist abgemeldet",
   signedOutMore:
-    "Der Wettbewerb ist nicht erreichbar. Deine Arbeit ist auf diesem Computer sicher, und die nächste Person kann sie nicht öffnen. Lass diese Seite offen: Sie sendet deine Arbeit, sobald die Verbindung zurück ist.",
+    "Der Wettbewerb ist nicht erreichbar. Noch nicht gesendete Arbeit existiert nur auf diesem Computer, und die nächste Person kann sie nicht öffnen. Lass diese Seite offen: Sie sendet deine Arbeit, sobald die Verbindung zurück ist.",
   notYou: "Nicht du?",
   blocked: "Dieser Browser blockiert Websitedaten",
   blockedMore: (site) =>

@@ -133,10 +133,14 @@ export const main: Translation<typeof t> = {
       unsent: "Noch nicht übermittelt",
       submitted: "Abgegeben",
       withdrawn: "Zurückgezogen, zählt nicht",
+      mark: "Von der Lehrkraft bewertet",
+      late: "Verspätet",
+      excused: "Befreit",
       upsolved: "Nach dem Ende gelöst",
     },
-    grade: (points) => `Mit Bewertungen und späten Abgaben: ${points}`,
     total: (points) => `Gesamt: ${points}`,
+    collected:
+    "Wenn deine Zeit um ist, kann deine Lehrkraft deinen letzten Entwurf zu jeder Aufgabe lesen, auch wenn du ihn nicht eingesendet hast.",
     skipToEditor: "Zum Editor springen",
     points: (points) => `${points} Punkte`,
     unknown: (name) => `In diesem Wettbewerb gibt es keine Aufgabe ${name}.`,
@@ -276,6 +280,8 @@ export const main: Translation<typeof t> = {
   submissions: {
     hostBusy: "Der Rechner des Wettbewerbs ist ausgelastet. Lass diese Seite geöffnet.",
     safeUndelivered: "Deine Einsendung ist gesichert und wird automatisch übermittelt.",
+    undelivered:
+      "Deine Einsendung ist noch nicht übermittelt. Lass diese Seite offen, dann wird sie automatisch gesendet.",
     safeWaiting: "Deine Einsendung ist gesichert und wartet auf die Bewertung.",
     countsAt: (time) => `Als Einsendezeit gilt ${time}.`,
     countsOnArrival: "Es gilt die Ankunftszeit, außer die Leitung erkennt deine Sendezeit an.",
@@ -315,7 +321,7 @@ export const main: Translation<typeof t> = {
     source: "Quelltext",
     compare: "Vergleichen mit",
     compareNone: "nichts",
-    here: "Deine Einsendung ist in diesem Browser gesichert. Sie zählt, sobald dikast wieder antwortet.",
+    here: "Deine Einsendung existiert nur in diesem Browser. Lass diese Seite offen. Sie zählt, sobald dikast wieder antwortet.",
     discard: "Verwerfen",
     noSource: "Der Quelltext ist auf diesem Rechner nicht verfügbar.",
     notText: (size) => `Binärdatei, ${size}`,

@@ -42,7 +42,7 @@ export const loginTexts = translated("login", {
   },
   host: {
     ended: "You are no longer in this contest.",
-    noHostMore: "Your code and submissions are saved in this browser. The page will reconnect automatically.",
+    noHostMore: "You can keep working. The page will reconnect automatically.",
     switched: (host: string) => `Your host stopped responding. Switched to ${host}.`,
     switchedMore: "Nothing was lost.",
     move: "Reload from the new host",
@@ -77,7 +77,7 @@ export const loginTexts = translated("login", {
     "Some submissions have not been delivered yet. Leave this page open: it delivers them when the connection returns, even after you sign out.",
   signedOut: "You are signed out",
   signedOutMore:
-    "The contest cannot be reached. Your work is safe on this computer, and the next person cannot open it. Leave this page open, and it will send your work when the connection returns.",
+    "The contest cannot be reached. Work that has not been sent exists only on this computer, where the next person cannot open it. Leave this page open, and it will send your work when the connection returns.",
   notYou: "Not you?",
   blocked: "This browser is blocking site data",
   blockedMore: (site: string) =>

@@ -42,7 +42,7 @@ export const login: Translation<typeof loginTexts> = {
   },
   host: {
     ended: "Ya no participas en este concurso.",
-    noHostMore: "Tu código y tus envíos están guardados en este navegador. La página se reconectará automáticamente.",
+    noHostMore: "Puedes seguir trabajando. La página se reconectará automáticamente.",
     switched: (host: string) => `Tu servidor dejó de responder. Ahora usas ${host}.`,
     switchedMore: "No se ha perdido nada.",
     move: "Recargar desde el nuevo servidor",
@@ -77,7 +77,7 @@ export const login: Translation<typeof loginTexts> = {
     "Hay envíos sin entregar. Deja esta página abierta: los entregará cuando vuelva la conexión, aunque cierres la sesión.",
   signedOut: "Has cerrado la sesión",
   signedOutMore:
-    "No hay conexión con el concurso. Tu trabajo está a salvo en este ordenador y la siguiente persona no puede abrirlo. Deja esta página abierta y lo enviará cuando vuelva la conexión.",
+    "No se puede conectar con el concurso. El trabajo sin enviar solo existe en este equipo, y la siguiente persona no puede abrirlo. Deja esta página abierta: lo enviará cuando vuelva la conexión.",
   notYou: "¿No eres tú?",
   blocked: "Este navegador bloquea los datos de sitios",
   blockedMore: (site) =>

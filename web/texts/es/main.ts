@@ -104,8 +104,9 @@ export const main: Translation<typeof t> = {
     pending: "Evaluando",
   },
   problems: {
-    grade: (points) => `Con notas y entregas tardías: ${points}`,
     total: (points) => `Total: ${points}`,
+    collected:
+    "Cuando termine tu tiempo, tu docente podrá leer tu último borrador de cada problema, aunque no lo hayas enviado.",
     skipToEditor: "Ir al editor",
     title: "Problemas",
     balloon: "Color del globo",
@@ -121,6 +122,9 @@ export const main: Translation<typeof t> = {
       unsent: "Aún sin entregar",
       submitted: "Enviado",
       withdrawn: "Retirado, no cuenta",
+      mark: "Calificado por tu docente",
+      late: "Con retraso",
+      excused: "Exento",
       upsolved: "Resuelto tras el final",
       solved: "Resuelto",
       partial: "Resuelto en parte",
@@ -257,6 +261,7 @@ export const main: Translation<typeof t> = {
   submissions: {
     hostBusy: "La máquina del concurso está ocupada. Deja esta página abierta.",
     safeUndelivered: "Tu envío está a salvo y se entregará automáticamente.",
+    undelivered: "Tu envío aún no se ha entregado. Mantén esta página abierta y se enviará automáticamente.",
     safeWaiting: "Tu envío está a salvo y espera a ser evaluado.",
     countsAt: (time) => `Cuenta con la hora ${time}.`,
     countsOnArrival: "Cuenta desde que llegue, salvo que la organización acepte la hora en que lo enviaste.",
@@ -297,7 +302,7 @@ export const main: Translation<typeof t> = {
     source: "Código",
     compare: "Comparar con",
     compareNone: "nada",
-    here: "Guardado en este navegador. Se enviará cuando dikast vuelva a responder.",
+    here: "Tu envío solo existe en este navegador. Mantén esta página abierta. Contará desde que dikast vuelva a responder.",
     discard: "Descartar",
     noSource: "El código no está disponible en esta máquina.",
     notText: (size) => `Archivo binario, ${size}`,

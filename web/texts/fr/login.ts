@@ -44,8 +44,7 @@ export const login: Translation<typeof loginTexts> = {
   },
   host: {
     ended: "Vous ne participez plus à ce concours.",
-    noHostMore:
-      "Votre code et vos soumissions sont enregistrés dans ce navigateur. La page se reconnectera automatiquement.",
+    noHostMore: "Vous pouvez continuer à travailler. La page se reconnectera automatiquement.",
     switched: (host) => `Votre hôte ne répond plus. Vous êtes passé à ${host}.`,
     switchedMore: "Rien n’a été perdu.",
     move: "Recharger depuis le nouvel hôte",
@@ -79,7 +78,7 @@ export const login: Translation<typeof loginTexts> = {
     "Des soumissions n’ont pas encore été transmises. Laissez cette page ouverte : elle les transmettra au retour de la connexion, même après votre déconnexion.",
   signedOut: "Votre session est fermée",
   signedOutMore:
-    "Le concours est injoignable. Votre travail est en sécurité sur cet ordinateur, et la personne suivante ne peut pas l’ouvrir. Laissez cette page ouverte : elle l’enverra au retour de la connexion.",
+    "Le concours est injoignable. Le travail non envoyé n’existe que sur cet ordinateur, et la personne suivante ne peut pas l’ouvrir. Laissez cette page ouverte : elle l’enverra au retour de la connexion.",
   notYou: "Ce n’est pas vous ?",
   blocked: "Ce navigateur bloque les données de site",
   blockedMore: (site) =>

@@ -133,10 +133,14 @@ export const main: Translation<typeof t> = {
       unsent: "Pas encore transmise",
       submitted: "Soumis",
       withdrawn: "Retiré, ne compte pas",
+      mark: "Noté par votre enseignant",
+      late: "En retard",
+      excused: "Dispensé",
       upsolved: "Résolu après la fin",
     },
-    grade: (points) => `Avec les notes et les retards : ${points}`,
     total: (points) => `Total : ${points}`,
+    collected:
+    "Une fois votre temps écoulé, votre enseignant pourra lire votre dernier brouillon de chaque problème, même non soumis.",
     skipToEditor: "Aller à l’éditeur",
     points: (points) => `${points} pts`,
     unknown: (name) => `Ce concours n’a pas de problème ${name}.`,
@@ -274,6 +278,8 @@ export const main: Translation<typeof t> = {
   submissions: {
     hostBusy: "La machine du concours est occupée. Laissez cette page ouverte.",
     safeUndelivered: "Votre soumission est en sécurité et sera transmise automatiquement.",
+    undelivered:
+      "Votre soumission n’a pas encore été transmise. Gardez cette page ouverte : elle sera envoyée automatiquement.",
     safeWaiting: "Votre soumission est en sécurité et attend son évaluation.",
     countsAt: (time) => `Heure retenue : ${time}.`,
     countsOnArrival: "L’heure d’arrivée compte, sauf si les organisateurs acceptent votre heure d’envoi.",
@@ -313,7 +319,7 @@ export const main: Translation<typeof t> = {
     source: "Code source",
     compare: "Comparer avec",
     compareNone: "rien",
-    here: "Votre soumission est en sécurité dans ce navigateur. Elle comptera dès que dikast répondra.",
+    here: "Votre soumission n’existe que dans ce navigateur. Gardez cette page ouverte. Elle comptera dès que dikast répondra à nouveau.",
     discard: "Abandonner",
     noSource: "Le code source n’est pas disponible sur cette machine.",
     notText: (size) => `Fichier binaire, ${size}`,

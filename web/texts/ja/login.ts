@@ -41,7 +41,7 @@ export const login: Translation<typeof loginTexts> = {
   },
   host: {
     ended: "このコンテストにはもう参加していません。",
-    noHostMore: "コードと提出はこのブラウザに保存されています。自動的に再接続します。",
+    noHostMore: "作業は続けられます。ページは自動的に再接続します。",
     switched: (host) => `ホストが応答しなくなったため、${host} に切り替えました。`,
     switchedMore: "失われたものはありません。",
     move: "新しいホストから再読み込み",
@@ -71,7 +71,7 @@ export const login: Translation<typeof loginTexts> = {
   undelivered: "未送信の提出があります。このページを開いたままにすると、ログアウト後でも接続が戻りしだい送信されます。",
   signedOut: "ログアウトしました",
   signedOutMore:
-    "コンテストに接続できません。作業内容はこのコンピュータに保存されており、次の人は開けません。このページを開いたままにすると、接続が戻りしだい送信されます。",
+    "コンテストに接続できません。未送信の作業はこのコンピューターにしかなく、次の人は開けません。このページを開いたままにすると、接続が戻ったときに送信されます。",
   notYou: "別の人ですか？",
   blocked: "このブラウザはサイトデータをブロックしています",
   blockedMore: (site) =>

@@ -42,7 +42,7 @@ export const login: Translation<typeof loginTexts> = {
   },
   host: {
     ended: "Você não está mais nesta competição.",
-    noHostMore: "Seu código e suas submissões estão salvos neste navegador. A página se reconectará automaticamente.",
+    noHostMore: "Você pode continuar trabalhando. A página se reconectará automaticamente.",
     switched: (host) => `Seu servidor parou de responder. Você passou para ${host}.`,
     switchedMore: "Nada se perdeu.",
     move: "Recarregar do novo servidor",
@@ -76,7 +76,7 @@ export const login: Translation<typeof loginTexts> = {
     "Algumas submissões ainda não foram entregues. Deixe esta página aberta: ela as entrega quando a conexão voltar, mesmo depois de você sair.",
   signedOut: "Você saiu",
   signedOutMore:
-    "Não há conexão com a competição. Seu trabalho está seguro neste computador, e a próxima pessoa não pode abri-lo. Deixe esta página aberta, e ela o enviará quando a conexão voltar.",
+    "Não é possível acessar a competição. O trabalho não enviado existe apenas neste computador, e a próxima pessoa não pode abri-lo. Deixe esta página aberta: ela o enviará quando a conexão voltar.",
   notYou: "Não é você?",
   blocked: "Este navegador bloqueia dados de sites",
   blockedMore: (site) =>

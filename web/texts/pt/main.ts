@@ -131,10 +131,14 @@ export const main: Translation<typeof t> = {
       unsent: "Ainda não entregue",
       submitted: "Enviado",
       withdrawn: "Retirado, não conta",
+      mark: "Nota do professor",
+      late: "Atrasado",
+      excused: "Dispensado",
       upsolved: "Resolvido após o fim",
     },
-    grade: (points) => `Com notas e entregas atrasadas: ${points}`,
     total: (points) => `Total: ${points}`,
+    collected:
+    "Quando o seu tempo acabar, o professor poderá ler o seu último rascunho de cada problema, mesmo que você não o tenha enviado.",
     skipToEditor: "Ir para o editor",
     points: (points) => `${points} pontos`,
     unknown: (name) => `Não há problema ${name} nesta competição.`,
@@ -273,6 +277,8 @@ export const main: Translation<typeof t> = {
   submissions: {
     hostBusy: "A máquina da competição está ocupada. Mantenha esta página aberta.",
     safeUndelivered: "Sua submissão está segura e será entregue automaticamente.",
+    undelivered:
+      "A sua submissão ainda não foi entregue. Mantenha esta página aberta, e ela será enviada automaticamente.",
     safeWaiting: "Sua submissão está segura e aguarda um juiz.",
     countsAt: (time) => `Vale o horário ${time}.`,
     countsOnArrival: "Vale o horário de chegada, a menos que a organização aceite o horário do envio.",
@@ -312,7 +318,7 @@ export const main: Translation<typeof t> = {
     source: "Código-fonte",
     compare: "Comparar com",
     compareNone: "nada",
-    here: "Sua submissão está segura neste navegador. Ela vale a partir de quando o dikast voltar a responder.",
+    here: "A sua submissão existe apenas neste navegador. Mantenha esta página aberta. Ela conta a partir de quando o dikast voltar a responder.",
     discard: "Descartar",
     noSource: "O código-fonte não está disponível nesta máquina.",
     notText: (size) => `Arquivo binário, ${size}`,

@@ -41,7 +41,7 @@ export const login: Translation<typeof loginTexts> = {
   },
   host: {
     ended: "你已不在这场比赛中。",
-    noHostMore: "你的代码和提交已保存在此浏览器中，页面会自动重连。",
+    noHostMore: "你可以继续作答。页面会自动重新连接。",
     switched: (host) => `主机没有响应，已切换到 ${host}。`,
     switchedMore: "没有丢失任何内容。",
     move: "从新主机重新加载",
@@ -69,7 +69,7 @@ export const login: Translation<typeof loginTexts> = {
   undelivered: "有些提交尚未送达。请保持此页面打开：连接恢复后会自动送达，即使你已退出登录。",
   signedOut: "你已退出登录",
   signedOutMore:
-    "无法连接比赛。你的内容已安全保存在这台电脑上，下一个人无法打开。请保持此页面打开，连接恢复后会自动发送。",
+    "无法连接到比赛。尚未发送的作答只存在于这台电脑上，下一位使用者无法打开。请保持此页面打开，连接恢复后会自动发送。",
   notYou: "不是你？",
   blocked: "此浏览器阻止了网站数据",
   blockedMore: (site) =>

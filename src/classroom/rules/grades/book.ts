@@ -2,7 +2,7 @@
 import { byRank, ranksOf, SOLVED_POINTS } from "./combined.ts";
 import { withListColumns } from "./grades.ts";
 import { mergedBy, percentOf, sumOfMaxima } from "./marks.ts";
-import { type ListedTeam, pointsFrom, type Sheet } from "./sheet.ts";
+import { type ListedTeam, OUTAGE_NOTES, pointsFrom, type Sheet } from "./sheet.ts";
 import type { ContestGrades, EntrantGrade } from "./summary.ts";
 import { isDue, weightedMaximum, type WeightedTotal, weightedTotal } from "./total.ts";
 
@@ -21,8 +21,18 @@ export interface BookCell {
    * `dropped` means that the contest is not among this person's best. With `not-due`, and with `pending` while the
    * hidden tests have not run, there are no points yet.
    */
-  readonly flags: readonly ("late" | "excused" | "missing" | "disqualified" | "dropped" | "not-due" | "pending")[];
-  /** Some problems are neither submitted nor due, and `possible` leaves them out. */
+  readonly flags: readonly (
+    | "late"
+    | "excused"
+    | "missing"
+    | "disqualified"
+    | "dropped"
+    | "not-due"
+    | "pending"
+    | "in-progress"
+    | keyof typeof OUTAGE_NOTES
+  )[];
+  /** Some problems are neither submitted nor due. In a class, the cell is not in the totals yet. */
   readonly isUnfinished?: true;
 }
 
@@ -81,6 +91,7 @@ export function gradeBookOf(
     });
     const due = results
       .filter((each) => each !== null)
+      .filter(({ total }) => isRanked || total.isUnfinished !== true)
       // What is worth nothing must not take one of the best places.
       .filter(({ total, weight }) => weight > 0 && total.possibleMicros !== 0 && total.open === undefined);
     const isByShare = !isRanked && due.every(({ total }) => total.possibleMicros !== null);
@@ -97,6 +108,8 @@ export function gradeBookOf(
       const { grade, total } = each;
       const flags = flagsOf(grade, total, now);
       if (dropped.has(each)) flags.push("dropped");
+      if (total.isUnfinished && !isRanked) flags.push("in-progress");
+      if (grade.outage !== undefined) flags.push(grade.outage);
       return {
         points: pointsFrom(total.micros),
         possible: pointsOrNull(total.possibleMicros),
@@ -152,6 +165,9 @@ const FLAG_NOTES = [
   ["dropped", "Not counted"],
   ["not-due", "Not due yet"],
   ["pending", "Waiting for the hidden tests"],
+  ["in-progress", "In progress, not counted yet"],
+  ["missing-work", OUTAGE_NOTES["missing-work"]],
+  ["lost-time", OUTAGE_NOTES["lost-time"]],
 ] as const;
 
 export function bookSheet({ isRanked, hasPoints, contests, rows }: GradeBook): Sheet {

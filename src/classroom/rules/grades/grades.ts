@@ -1,7 +1,7 @@
 /** A row for each contestant, as a grade book has them: in the order of the class list, or else alphabetically. */
 import { teamColumns } from "../../../../protocol/contest/export/index.ts";
 import { mergedBy, percentOf, type ProblemGrade, type TeamGrade } from "./marks.ts";
-import { compareNames, type ContestResults, type ListedTeam, pointsFrom, type Sheet } from "./sheet.ts";
+import { compareNames, type ContestResults, type ListedTeam, OUTAGE_NOTES, pointsFrom, type Sheet } from "./sheet.ts";
 import { contestGradesOf, getsGrade } from "./summary.ts";
 import { isGraded, weightedTotal } from "./total.ts";
 
@@ -38,12 +38,16 @@ export function gradeSheet(contest: ContestResults): Sheet {
     const { name, cells, row } = grade;
     const total = weightedTotal(grade, problems, now);
     const hasTotal = !total.isExcused && total.open === undefined;
+    const notes = [
+      grade.outage && OUTAGE_NOTES[grade.outage],
+      total.open === "not-due" ? "Not due yet" : noteOn(grade, problems, total.isUnfinished),
+    ];
     const results = [
       ...cells.map((cell) => (isGraded(grade, cell, now) ? pointsFrom(cell.micros) : "")),
       hasTotal ? pointsFrom(total.micros) : "",
-      hasTotal ? (percentOf(total) ?? "") : "",
+      hasTotal && !total.isUnfinished ? (percentOf(total) ?? "") : "",
       grade.submissions,
-      total.open === "not-due" ? "Not due yet" : noteOn(grade, problems, total.isUnfinished),
+      notes.filter(Boolean).join("; "),
     ];
     return { name, listed: classList?.get(name), details: details.map((column) => column.of(row)), results };
   });
@@ -76,7 +80,7 @@ function noteOn(
     const labels = cells.flatMap((cell, index) => (applies(cell) ? [problems[index]?.label] : []));
     return labels.length === 0 ? [] : [`${note}: ${labels.join(", ")}`];
   });
-  if (isUnfinished) notes.push("The percentage leaves out problems that are not due yet");
+  if (isUnfinished) notes.push("Still in progress");
   if (pending > 0) notes.push(`${pending} not judged yet`);
   return notes.length === 0 && submissions === 0 ? "No submissions" : notes.join("; ");
 }

@@ -28,6 +28,8 @@ export interface Marks {
   readonly decisions: Readonly<Record<string, Decision>>;
   /** Decisions that were made on another machine at the same time, and do not count. Null removed the mark. */
   readonly conflicts?: Readonly<Record<string, readonly (Decision | null)[]>>;
+  /** The keys of the marks that are older than their problem's tests. They count until the teacher changes them. */
+  readonly outdated?: readonly string[];
   /** What the contest's points and maximum are multiplied by in the grade book. The default is 1. */
   readonly weight?: number;
   /** The same for each problem within the contest, by its id. */
@@ -43,7 +45,14 @@ export interface Entrant {
   readonly isErased?: true | undefined;
   /** Why this person is no longer in the class: they have left, or the import that added them was undone. */
   readonly departure?: "left" | "undone";
+  /** Present while an outage is open: the person's work may be missing, or they have only lost time. */
+  readonly outage?: "missing-work" | "lost-time" | undefined;
 }
+
+export const OUTAGE_NOTES = {
+  "missing-work": "Work may be missing after an outage",
+  "lost-time": "Lost time in an outage",
+} as const;
 
 export interface ContestResults {
   readonly name: string;

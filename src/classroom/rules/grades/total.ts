@@ -1,4 +1,4 @@
-/** One person's total in one contest, with the problems' weights and without what is not due yet. */
+/** One person's total in one contest, with the problems' weights. */
 import { type ProblemGrade, sumOfMaxima, type TeamGrade, type Total, totalOf } from "./marks.ts";
 
 export interface WeightedProblem {
@@ -10,7 +10,7 @@ export interface WeightedProblem {
 export interface WeightedTotal extends Total {
   /** Present if there is no result yet: nothing is submitted or due, or the hidden tests have not run. */
   readonly open?: "not-due" | "pending";
-  /** There is a result, but the maximum leaves out problems that are neither submitted nor due. */
+  /** There are points, but some problems are neither submitted nor due, so it is too early for a percentage. */
   readonly isUnfinished?: true;
 }
 
@@ -29,7 +29,6 @@ export function weightedMaximum(problems: readonly WeightedProblem[]): number | 
   return sumOfMaxima(problems.map(worthOf));
 }
 
-/** Until the person's time is over, the maximum leaves out the problems that they have not submitted. */
 export function weightedTotal(grade: TeamGrade, problems: readonly WeightedProblem[], now?: number): WeightedTotal {
   const weighted = problems.flatMap((problem, index) => {
     const { weight = 1 } = problem;
@@ -38,8 +37,8 @@ export function weightedTotal(grade: TeamGrade, problems: readonly WeightedProbl
   });
   const counted = isDue(grade, now) ? weighted : weighted.filter(({ awaits }) => awaits !== "work");
   const total = totalOf(
-    counted,
-    counted.map(({ worth }) => worth),
+    weighted,
+    weighted.map(({ worth }) => worth),
   );
   if (weighted.length === 0) return { ...total, isExcused: false };
   if (counted.some(({ awaits }) => awaits === "tests")) return { ...total, open: "pending" };

@@ -99,7 +99,7 @@ test("a function problem is solved by nodes and a guest, and audited", { skip: N
 
   await t.test("the guest's submissions count", async () => {
     await submitInPage(page, GUESSES);
-    await page.locator(".mine").getByText("Wrong answer").waitFor();
+    await page.locator(".mine > li > a").getByText("Wrong answer").waitFor();
     await submitInPage(page, await readFile(SOLUTION, "utf8"));
     await until(
       "all have solved it",

@@ -117,6 +117,7 @@ function expectedCell(notes, pupil, now, seen) {
   const graded = parts.filter(({ result }) => typeof result === "number");
   if (has("pending")) return "pending";
   if (graded.length === 0 && parts.length > 0) return has("not-due") ? "not-due" : "excused";
+  if (has("not-due")) return "in-progress";
   return [sum(graded.map(({ weight, result }) => weight * result)), sum(graded.map(({ weight }) => weight * 100))];
 }
 
@@ -147,7 +148,7 @@ function actualRows(term, best) {
 }
 
 function shortCell({ flags, points, possible }) {
-  return flags.find((flag) => ["pending", "not-due", "excused"].includes(flag)) ?? [points, possible];
+  return flags.find((flag) => ["pending", "not-due", "in-progress", "excused"].includes(flag)) ?? [points, possible];
 }
 
 test("grade book: late work, extensions, corrections, weights, marks and later sittings in any order: it equals the model", () => {
@@ -167,6 +168,7 @@ test("grade book: late work, extensions, corrections, weights, marks and later s
   }
   assert.deepEqual(Array.from(seen, String).sort(), [
     "excused",
+    "in-progress",
     "later sitting",
     "not-due",
     "pending",

@@ -146,13 +146,13 @@ test("grade sheet: before the due date, with a second login and an erased person
   );
   assert.deepEqual(linesOf(gradeSheet(results)), [
     "Name|A. Task|B. Task|Solved|Percent|Submissions|Note",
-    "Ann Lee|1||1|100|2|The percentage leaves out problems that are not due yet",
+    "Ann Lee|1||1||2|Still in progress",
     "Bob|||||0|Not due yet",
   ]);
   const classList = new Map([["Bob", listed({ ID: "7" })]]);
   assert.deepEqual(linesOf(bookSheet(bookOfContest({ ...results, classList }))), [
     "ID|Name in the contest|One|Total|Possible|Percent|Note",
-    "|Ann Lee|1|1|1|100|",
+    "|Ann Lee|1|0|0||In progress, not counted yet: One",
     "|Absent||0|0||Not due yet: One",
     "7|Bob||0|0||Not due yet: One",
   ]);
@@ -304,7 +304,7 @@ test("grade book: a worthless contest takes no place, and without a maximum the 
     ),
     {
       micros: 0,
-      possibleMicros: 5,
+      possibleMicros: 10,
       isLate: false,
       isExcused: false,
       isUnfinished: true,

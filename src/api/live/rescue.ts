@@ -1,0 +1,44 @@
+/** Handlers for outages, saved work and collected drafts. */
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { collectedDraftsOf, judgeDraft } from "../handlers/collected-drafts.ts";
+import { importWork } from "../handlers/delivery.ts";
+import { problemId } from "../handlers/machine.ts";
+import { outdatedMarksAt } from "../handlers/marks.ts";
+import { answerOutages, holdsFinalTests, outageReportAt } from "../handlers/outages.ts";
+import type { RESCUE_OPERATIONS } from "../operations/rescue.ts";
+import type { Handlers } from "../operations/router.ts";
+import type { Context } from "./context.ts";
+
+export const RESCUE_HANDLERS: Handlers<typeof RESCUE_OPERATIONS, Context> = {
+  "grade-caveats": ({ node }) => {
+    const outage = outageReportAt(node);
+    return {
+      type: "grade-caveats",
+      outage,
+      holdsFinalTests: holdsFinalTests(node, outage),
+      outdatedMarks: outdatedMarksAt(node).length,
+    };
+  },
+  "answer-outage": async ({ node }, { answer }) => await answerOutages(node, answer),
+  "import-work": async (context, { file }) => ({
+    type: "imported-work",
+    ...(await importWork(context, file, context.signal)),
+  }),
+  "collected-drafts": async (context) => {
+    const drafts = [];
+    for (const team of context.state.live?.ledger.maps.guests.keys() ?? []) {
+      drafts.push(...collectedDraftsOf(context, team).map(({ problem }) => ({ team, problem })));
+      // Each draft takes a key agreement, and other requests must not wait for a whole class.
+      await nextTurn();
+    }
+    return { type: "collected-drafts", drafts };
+  },
+  "collected-draft": (context, { team, problem }) => ({
+    type: "collected-draft",
+    draft: collectedDraftsOf(context, team).find((each) => each.problem === problemId(context.node, problem)) ?? null,
+  }),
+  "judge-draft": async (context, { team, problem }) => ({
+    type: "judged-draft",
+    ...(await judgeDraft(context, team, problemId(context.node, problem), context.signal)),
+  }),
+};

@@ -1,0 +1,140 @@
+/** What an outage of the organizer's host means for the contestants who work in a browser. */
+import {
+  awaitsStart,
+  elapsedMs,
+  extraTimeFromNow,
+  ownTimeline,
+  type Timeline,
+} from "../../../../protocol/contest/index.ts";
+import type { NodeId } from "../../../../protocol/model/index.ts";
+
+/** An organizer's machine was off or asleep. */
+export interface Outage {
+  readonly by: NodeId;
+  readonly from: number;
+  readonly until: number;
+  /** Absent until the organizer has decided. */
+  readonly answer?: OutageAnswer | undefined;
+}
+
+export const OUTAGE_ANSWERS = ["give-back", "accept"] as const;
+export type OutageAnswer = (typeof OUTAGE_ANSWERS)[number];
+
+/** A browser's last recorded contact. After an outage, it is recorded again once it has delivered everything. */
+export interface Visit {
+  readonly device: string;
+  readonly host: NodeId;
+  readonly at: number;
+}
+
+export interface Attendee {
+  readonly team: NodeId;
+  readonly name: string;
+  readonly visits: readonly Visit[];
+  readonly hasSubmitted: boolean;
+}
+
+export interface AffectedTeam {
+  readonly team: NodeId;
+  readonly name: string;
+  /** The time that has been neither given back nor written off. */
+  readonly lostMs: number;
+  /**
+   * Why this team is not accounted for. With `not-back` and `other-device`, a browser may hold undelivered work. With
+   * `never-seen`, the team may have tried to take part while the host was off.
+   */
+  readonly absence?: "not-back" | "other-device" | "never-seen";
+}
+
+export interface OutageReport {
+  readonly outages: readonly Outage[];
+  readonly teams: readonly AffectedTeam[];
+}
+
+export interface OutageFacts {
+  readonly timeline: Timeline;
+  readonly outages: readonly Outage[];
+  readonly attendees: readonly Attendee[];
+  /** True if only the organizer's machines serve the contest, so that their outage also keeps newcomers out. */
+  readonly dependsOnHost: boolean;
+}
+
+/** Work from the last seconds before the end may still be on its way when the host fails. */
+const DELIVERY_MS = 5_000;
+
+/** Null if no outage is left to decide about. */
+export function outageReport(facts: OutageFacts): OutageReport | null {
+  const open = facts.outages.filter(({ answer }) => answer !== "accept");
+  const relevant = new Set<Outage>();
+  const teams = facts.attendees.flatMap((attendee): readonly AffectedTeam[] => {
+    let lostMs = 0;
+    let absence: AffectedTeam["absence"];
+    for (const outage of open) {
+      const effect = effectOf(outage, attendee, facts);
+      if (effect.lostMs > 0 || effect.absence !== undefined) relevant.add(outage);
+      lostMs += effect.lostMs;
+      absence ??= effect.absence;
+    }
+    if (lostMs === 0 && absence === undefined) return [];
+    return [{ team: attendee.team, name: attendee.name, lostMs, ...(absence && { absence }) }];
+  });
+  return teams.length === 0 ? null : { outages: open.filter((outage) => relevant.has(outage)), teams };
+}
+
+function effectOf(
+  outage: Outage,
+  { team, visits, hasSubmitted }: Attendee,
+  { timeline, dependsOnHost }: OutageFacts,
+): Omit<AffectedTeam, "team" | "name"> {
+  const own = ownTimeline(timeline, team);
+  const [fromMs, untilMs] = [elapsedMs(own, outage.from), elapsedMs(own, outage.until)];
+  if (outage.until <= own.startsAt || fromMs >= own.durationMs + DELIVERY_MS) return { lostMs: 0 };
+  const lostMs = outage.answer === undefined ? overlapMs(own, outage) : 0;
+  const working = visits.filter(({ at }) => at >= timeline.startsAt);
+  if (awaitsStart(timeline, team) || (working.length === 0 && !hasSubmitted)) {
+    // Someone who was kept out only for a while could still have come afterwards.
+    const wasKeptOut = dependsOnHost && lostMs > 0 && untilMs >= own.durationMs;
+    return wasKeptOut ? { lostMs, absence: "never-seen" } : { lostMs: 0 };
+  }
+  const atHost = working.filter(({ host }) => host === outage.by);
+  if (atHost.length === 0 && !dependsOnHost) return { lostMs: 0 };
+  if (atHost.every(({ at }) => at >= outage.until)) return { lostMs };
+  return { lostMs, absence: working.some(({ at }) => at >= outage.until) ? "other-device" : "not-back" };
+}
+
+/** A pause costs no time, so it does not count. */
+function overlapMs(timeline: Timeline, { from, until }: Outage): number {
+  const within = (at: number): number => Math.min(Math.max(0, elapsedMs(timeline, at)), timeline.durationMs);
+  return Math.ceil(within(until) - within(from));
+}
+
+export interface Compensation {
+  /** How much later the contest ends for everyone. */
+  readonly extensionMs: number;
+  /** The new total extra time of each team for which the extension is not enough. */
+  readonly extraTimes: readonly { readonly team: NodeId; readonly extraMs: number }[];
+}
+
+/** Each team gets its lost time on top of what it has left. If its time is over, the lost time starts now. */
+export function compensationFor(
+  { outages, teams }: OutageReport,
+  timeline: Timeline,
+  now: number,
+  mayExtend: boolean,
+): Compensation {
+  const unanswered = outages.filter(({ answer }) => answer === undefined);
+  const sharedMs = unanswered.reduce((sum, outage) => sum + overlapMs(timeline, outage), 0);
+  const overdueMs = Math.max(0, Math.ceil(elapsedMs(timeline, now) - timeline.durationMs));
+  // An extension does not lengthen individual windows. It only helps those who could not open theirs.
+  const helps = timeline.windowMs === undefined || teams.some(({ absence }) => absence === "never-seen");
+  const extensionMs = mayExtend && helps && sharedMs > 0 ? overdueMs + sharedMs : 0;
+  const extended = { ...timeline, durationMs: timeline.durationMs + extensionMs };
+  const extraTimes = teams.flatMap(({ team, lostMs }) => {
+    if (lostMs === 0 || awaitsStart(timeline, team)) return [];
+    const own = ownTimeline(timeline, team);
+    const leftMs = Math.max(0, own.durationMs - elapsedMs(own, now));
+    const extraMs = extraTimeFromNow(extended, team, now, leftMs + lostMs);
+    return extraMs > (timeline.extraMs?.[team] ?? 0) ? [{ team, extraMs }] : [];
+  });
+  return { extensionMs, extraTimes };
+}

@@ -1,0 +1,59 @@
+/** Who is affected by an outage, and what giving the time back does. Times are in minutes. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { elapsedMs, ownTimeline } from "../../../../protocol/contest/index.ts";
+import { compensationFor, outageReport } from "../../../../src/classroom/rules/outages/index.ts";
+
+const MINUTE = 60_000;
+const EXAM = { startsAt: 10 * MINUTE, durationMs: 60 * MINUTE };
+const off = (from, until, answer) => ({ by: "host", from: from * MINUTE, until: until * MINUTE, answer });
+const visit = (at, device = "desk", host = "host") => ({ at: at * MINUTE, device, host });
+const pupil = (team, ...visits) => ({ team, name: team, visits, hasSubmitted: false });
+const report = (outages, attendees, timeline = EXAM, dependsOnHost = true) =>
+  outageReport({ timeline, outages, attendees, dependsOnHost });
+
+const AFFECTED = [
+  ["closed the tab", off(60, 75), [visit(10)], "10 not-back"],
+  ["came back", off(60, 75), [visit(76)], "10"],
+  ["came back on a phone only", off(60, 75), [visit(10), visit(76, "phone")], "10 other-device"],
+  ["tried a phone the day before", off(60, 75), [visit(1, "phone"), visit(76)], "10"],
+  ["never came, and the outage covered the end", off(60, 75), [], "10 never-seen"],
+  ["never came, but could have", off(20, 30), [], undefined],
+  ["the outage ended before the start", off(0, 9), [visit(1)], undefined],
+  ["the outage began at the bell", off(70.02, 75), [visit(10)], "0 not-back"],
+  ["the outage began after the end", off(71, 75), [visit(10)], undefined],
+  ["got the time back, and is still away", off(60, 75, "give-back"), [visit(10)], "0 not-back"],
+  ["got the time back, and came", off(60, 75, "give-back"), [visit(76)], undefined],
+  ["the teacher accepted the results", off(60, 75, "accept"), [visit(10)], undefined],
+];
+for (const [situation, outage, visits, expected] of AFFECTED)
+  test(`outages: ${situation}: ${expected ?? "nothing to report"}`, () => {
+    const [affected] = report([outage], [pupil("ada", ...visits)])?.teams ?? [];
+    assert.equal(affected && `${affected.lostMs / MINUTE} ${affected.absence ?? ""}`.trim(), expected);
+  });
+
+test("outages: a contest that runs without its organizer: only that host's guests are affected", () => {
+  const attendees = [pupil("here", visit(10)), pupil("elsewhere", visit(10, "desk", "other")), pupil("absent")];
+  assert.deepEqual(
+    report([off(60, 75)], attendees, EXAM, false).teams.map(({ team }) => team),
+    ["here"],
+  );
+});
+
+const COMPENSATED = [
+  ["in the middle", EXAM, off(20, 30), 31, true, 49],
+  ["across the end", EXAM, off(60, 75), 80, true, 10],
+  ["after the hidden tests", EXAM, off(60, 75), 80, false, 10],
+  ["partly in a pause", { ...EXAM, pauses: [{ from: 25 * MINUTE, until: 35 * MINUTE }] }, off(20, 30), 40, true, 45],
+  ["only in extra time", { ...EXAM, extraMs: { ada: 20 * MINUTE } }, off(80, 95), 100, true, 10],
+  ["in a window", { ...EXAM, windowMs: 20 * MINUTE, starts: { ada: 15 * MINUTE } }, off(30, 40), 45, true, 5],
+];
+for (const [situation, timeline, outage, now, mayExtend, expectedLeft] of COMPENSATED)
+  test(`giving time back: an outage ${situation}: ${expectedLeft} minutes are left`, () => {
+    const open = report([outage], [pupil("ada", visit(16))], timeline);
+    const { extensionMs, extraTimes } = compensationFor(open, timeline, now * MINUTE, mayExtend);
+    assert.ok(mayExtend || extensionMs === 0);
+    const extraMs = { ...timeline.extraMs, ...Object.fromEntries(extraTimes.map((each) => [each.team, each.extraMs])) };
+    const own = ownTimeline({ ...timeline, durationMs: timeline.durationMs + extensionMs, extraMs }, "ada");
+    assert.equal((own.durationMs - elapsedMs(own, now * MINUTE)) / MINUTE, expectedLeft);
+  });

@@ -1,0 +1,55 @@
+/** Work that exists only in this browser: the page says so, asks before it closes, and can save the work as a file. */
+import { type Guest, undeliveredWork } from "../../src/guest-client/index.ts";
+import { GUEST_CONTEST } from "../base.ts";
+import { connection } from "../events.ts";
+import { toast } from "../parts/announce.tsx";
+import { saveFile } from "../parts/save-file.ts";
+import { now } from "../state/time.ts";
+import { deliveryTexts } from "../texts/en/delivery.ts";
+import { memory } from "./contests.ts";
+import { areDraftsOverdue } from "./drafts.ts";
+import { isMovingAway } from "./failover.ts";
+
+/** A submission has its receipt long before this. */
+const DELIVERY_MS = 3_000;
+
+export function isHostLost(guest: Guest): boolean {
+  return guest.status.value.host === null || connection.value === "lost";
+}
+
+/** Call once the guest has a name. It keeps working after they sign out, because this page still delivers. */
+export function guardUndelivered(guest: Guest): void {
+  const { id } = guest;
+  addEventListener("beforeunload", (event) => {
+    if (isMovingAway()) return;
+    const { submissions, drafts } = undeliveredWork(memory, GUEST_CONTEST ?? "", id);
+    // While the host answers, a closing page sends its last edits on the way out.
+    if (submissions.length > 0 || (drafts.length > 0 && (isHostLost(guest) || areDraftsOverdue())))
+      event.preventDefault();
+  });
+}
+
+export function UndeliveredBanner({ guest }: { readonly guest: Guest }) {
+  const words = deliveryTexts();
+  const work = () => undeliveredWork(memory, GUEST_CONTEST ?? "", guest.id);
+  // Drafts are not signals, so they are read again at each tick of the clock.
+  const dueAt = now.value - DELIVERY_MS;
+  const isLost = isHostLost(guest);
+  const hasSubmission = guest.unsent.value.some(
+    ({ refusal, sentAt }) => refusal === null && (isLost || (sentAt ?? 0) < dueAt),
+  );
+  if (!hasSubmission && !(isLost && work().drafts.length > 0)) return null;
+  const save = (): void => {
+    const name = (guest.name.peek() ?? "").replaceAll(/[^\p{L}\p{N}]+/gu, "-");
+    saveFile(`dikast-work-${name}.json`, JSON.stringify(work()));
+    toast(words.saved, { tone: "slow" });
+  };
+  return (
+    <div class="banner tone-bad undelivered">
+      <strong>{words.onlyHere}</strong>
+      <button type="button" class="button compact" onClick={save}>
+        {words.save}
+      </button>
+    </div>
+  );
+}
