@@ -6,7 +6,7 @@ import type { PageEvent } from "../../src/api/operations/types.ts";
 import { version } from "../../src/host/version.ts";
 import type { CallHooks, PageBackend, PageFile } from "../../src/servers/page/index.ts";
 import type { Controls } from "./controls.ts";
-import { HomePage } from "./home-page.ts";
+import type { HomePage } from "./home-page.ts";
 import type { DemoNetwork } from "./network.ts";
 import type { NodeProcess } from "./node-process.ts";
 
@@ -17,22 +17,25 @@ export class DemoBackend implements PageBackend {
   readonly #visitor: NodeProcess;
   readonly #own: RemoteService;
   readonly #sage: RemoteService;
-  readonly #home = new HomePage();
   readonly #routes: Routes;
   #pages = 0;
   #watchedMs = 0;
 
-  constructor({ participants, sage }: DemoNetwork, controls: Controls) {
+  constructor({ participants, sage }: DemoNetwork, controls: Controls, home: HomePage, restart: () => void) {
     this.#visitor = participants[0] as NodeProcess;
     this.#own = new RemoteService({ dataDirectory: this.#visitor.dataDirectory, version: version() });
     this.#sage = new RemoteService({ dataDirectory: sage.dataDirectory, version: version() });
     this.#routes = implement(DEMO_OPERATIONS, {
-      demo: () => controls.state,
+      demo: async () => {
+        await controls.refresh();
+        return controls.state;
+      },
+      "demo-restart": () => restart(),
       "demo-control": (_context, { control }) => {
         controls.press(control);
         return controls.state;
       },
-      "demo-create": async () => ({ type: "demo-create", address: await this.#home.address() }),
+      "demo-create": async () => ({ type: "demo-create", address: await home.address() }),
     });
   }
 
@@ -81,9 +84,8 @@ export class DemoBackend implements PageBackend {
     return await this.#own.download(file);
   }
 
-  async close(): Promise<void> {
+  close(): void {
     this.#own.close();
     this.#sage.close();
-    await this.#home.stop();
   }
 }

@@ -1,25 +1,30 @@
 /** What the buttons of the demo's page do to the real nodes. */
 import { setTimeout as delay } from "node:timers/promises";
-import Mutex from "p-mutex";
-import type { Control, ControlOutcome, DemoState } from "../../src/api/operations/demo.ts";
+import { type Control, type ControlOutcome, CONTROLS, type DemoState, type Obstacle } from "../../src/api/operations/demo.ts";
 import type { Hash, NodeId, Verdict } from "../../protocol/model/index.ts";
 import { submit } from "./campaign.ts";
-import { deceive } from "./deception.ts";
+import { clustersForLie, deceive } from "./deception.ts";
 import { overviewOf, waitFor } from "./log-reader.ts";
 import type { Narrator } from "./narrator.ts";
 import type { DemoNetwork } from "./network.ts";
 import type { NodeProcess } from "./node-process.ts";
 import { describeOutcome } from "./report.ts";
 import type { Examples } from "./examples.ts";
+import type { NetworkOverview } from "../../src/api/views/index.ts";
+import { CLUSTER_SIZE_MIN } from "../../protocol/ledger/clusters/cluster-map.ts";
 
 /** How long a control waits for a leader or a cluster that it can act on. */
-const TARGET_MS_MAX = 4_000;
+const TARGET_MS_MAX = 15_000;
 /** Long enough to be seen. It then restarts even without a successor, because the election may need its vote. */
 const DEAD_MS = 4_000;
 /** A split that the visitor forgets about ends automatically. */
 const SPLIT_MS_MAX = 60_000;
 /** A lie is over in a moment, and the page's animation of it comes later. */
 const LIAR_MARK_MS = 3_000;
+/** The page asks for the controls' state several times a second. */
+const OVERVIEW_MS = 500;
+/** These run one at a time, because each would otherwise be credited with what another has caused. */
+const EXPERIMENTS: readonly Control[] = ["kill-leader", "lying-judge", "lying-cluster", "split", "heal"];
 const UNAVAILABLE = { type: "unavailable" } as const;
 const TIMEOUT = { type: "timeout" } as const;
 
@@ -35,7 +40,9 @@ export class Controls {
   /** What a machine submitted while it was cut off. */
   #stranded: Promise<Hash | undefined> | undefined;
   #healTimer: NodeJS.Timeout | undefined;
-  readonly #lieLock = new Mutex();
+  readonly #excluded = new Set<NodeId>();
+  #overview: NetworkOverview | undefined;
+  #overviewMs = Number.NEGATIVE_INFINITY;
 
   constructor(network: DemoNetwork, narrator: Narrator, examples: Examples) {
     this.#network = network;
@@ -45,7 +52,47 @@ export class Controls {
 
   get state(): DemoState {
     const presses = [...this.#presses].map(([control, outcome]) => ({ control, outcome }));
-    return { type: "demo", presses, killed: [...this.#killed], lying: this.#lying, cutOff: this.#cutOff };
+    const obstacles = Object.fromEntries(CONTROLS.map((control) => [control, this.#obstacleTo(control)]));
+    const machines = { excluded: [...this.#excluded], killed: [...this.#killed], lying: this.#lying, cutOff: this.#cutOff };
+    return { type: "demo", presses, obstacles, ...machines };
+  }
+
+  /** Reads the clusters again, on which the obstacles depend. */
+  async refresh(isForced = false): Promise<void> {
+    if (!isForced && performance.now() - this.#overviewMs < OVERVIEW_MS) return;
+    this.#overviewMs = performance.now();
+    this.#overview = await overviewOf(this.#network).catch(() => this.#overview);
+  }
+
+  /** Returns false if the machine was known to be excluded. */
+  noteExcluded(node: NodeId): boolean {
+    const isNew = !this.#excluded.has(node);
+    this.#excluded.add(node);
+    return isNew;
+  }
+
+  isExcluded(node: NodeId | undefined): boolean {
+    return node !== undefined && this.#excluded.has(node);
+  }
+
+  stop(): void {
+    clearTimeout(this.#healTimer);
+  }
+
+  #obstacleTo(control: Control): Obstacle | undefined {
+    if (control === "submit") return this.#examples.language === undefined ? "exhausted" : undefined;
+    if (control === "heal" || this.#presses.get(control) === null) return undefined;
+    if (!this.#network.isControllable) return "exhausted";
+    if (this.#cutOff.length > 0) return "split";
+    if (this.#killed.size > 0 || EXPERIMENTS.some((each) => this.#presses.get(each) === null)) return "busy";
+    const overview = this.#overview;
+    if (control === "kill-leader" || overview === undefined) return undefined;
+    if (control === "split") return overview.clusters.length === 0 ? "clusters" : undefined;
+    if (this.#examples.wrong() === undefined || overview.board?.frozen === true) return "exhausted";
+    const by = control === "lying-judge" ? "judge" : "cluster";
+    if (clustersForLie(this.#network, overview, { by }).length > 0) return undefined;
+    const honest = this.#network.participants.length - this.#excluded.size;
+    return honest < 2 * CLUSTER_SIZE_MIN ? "exhausted" : "clusters";
   }
 
   /** Whether the visitor is following a submission, from which others would distract. */
@@ -58,7 +105,8 @@ export class Controls {
   }
 
   press(control: Control): void {
-    if (this.#presses.get(control) === null) return;
+    if (this.#presses.get(control) === null || this.#obstacleTo(control) !== undefined) return;
+    if (control === "heal" && this.#cutOff.length === 0) return;
     this.#presses.delete(control);
     this.#presses.set(control, null);
     void this.#run(control)
@@ -66,7 +114,8 @@ export class Controls {
         this.#narrator.say(`${control} failed: ${(error as Error).message}`);
         return UNAVAILABLE;
       })
-      .then((outcome) => {
+      .then(async (outcome) => {
+        await this.refresh(true);
         this.#presses.set(control, outcome);
         this.#narrator.say(describeOutcome(outcome));
         this.#narrator.event("control", { control, outcome });
@@ -113,8 +162,6 @@ export class Controls {
 
   async #killLeader(): Promise<ControlOutcome> {
     const network = this.#network;
-    // With two of them dead at once, the council could lose its majority.
-    await waitFor(() => this.#killed.size === 0 || undefined);
     const restart = Promise.withResolvers<void>();
     const killed = await waitFor(async () => await network.killLeader(restart.promise, false), TARGET_MS_MAX);
     const node = network.participants.find(({ name }) => name === killed?.name);
@@ -135,15 +182,12 @@ export class Controls {
     return { type: "elected", killed: killed.name, leader: network.nameOf(elected.node), electionMs };
   }
 
-  /** Lies take turns, because there is only one set of liars. */
   async #lie(by: "judge" | "cluster"): Promise<ControlOutcome> {
     const attempt = this.#examples.wrong();
     if (attempt === undefined) return UNAVAILABLE;
     const isReachable = (node: NodeId): boolean => this.isReachable(node);
     const onLying = (liars: readonly NodeId[]): void => void (this.#lying = liars);
-    return await this.#lieLock
-      .withLock(async () => await deceive(this.#network, { by, attempt, isReachable, onLying, waitMs: TARGET_MS_MAX }))
-      .finally(() => {
+    return await deceive(this.#network, { by, attempt, isReachable, onLying, waitMs: TARGET_MS_MAX }).finally(() => {
         const liars = this.#lying;
         setTimeout(() => this.#lying === liars && onLying([]), LIAR_MARK_MS);
       });
@@ -151,9 +195,6 @@ export class Controls {
 
   async #split(): Promise<ControlOutcome> {
     const network = this.#network;
-    // A heal ends when all logs are equal. A new split would prevent that, and its button would stay busy.
-    await waitFor(() => this.#presses.get("heal") !== null || undefined, Infinity);
-    if (this.#cutOff.length > 0 || !network.isControllable) return UNAVAILABLE;
     const cutOff = await this.#minority();
     if (cutOff.length === 0) return UNAVAILABLE;
     this.#cutOff = cutOff;
@@ -197,7 +238,6 @@ export class Controls {
   }
 
   async #heal(): Promise<ControlOutcome> {
-    if (this.#cutOff.length === 0) return UNAVAILABLE;
     clearTimeout(this.#healTimer);
     this.#cutOff = [];
     await this.#network.split([]);

@@ -1,6 +1,6 @@
 /** Submits a wrong solution, makes one of its judges or all of them accept it, and reads what the log made of that. */
 import type { ControlOutcome } from "../../src/api/operations/demo.ts";
-import type { NetworkCluster } from "../../src/api/views/index.ts";
+import type { NetworkCluster, NetworkOverview } from "../../src/api/views/index.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { CLUSTER_SIZE_MIN } from "../../protocol/ledger/clusters/cluster-map.ts";
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
@@ -44,35 +44,49 @@ export async function deceive(network: DemoNetwork, deception: Deception): Promi
   return { type: "unavailable" };
 }
 
-/** Finds a participant whose submission would go to a cluster in which every vote counts. */
-async function planOf(network: DemoNetwork, deception: Deception): Promise<Plan | undefined> {
-  const { by, attempt, isReachable = () => true } = deception;
-  const overview = await overviewOf(network);
+/** The clusters in which this kind of lie can be staged. The visitor's machine is never made to lie. */
+export function clustersForLie(
+  network: DemoNetwork,
+  overview: NetworkOverview,
+  { by, isReachable = () => true }: Pick<Deception, "by" | "isReachable">,
+): readonly NetworkCluster[] {
   // A freeze would hide the outcome.
-  if (overview === undefined || overview.board?.frozen === true) return undefined;
+  if (overview.board?.frozen === true) return [];
   const isFit = (id: NodeId): boolean => overview.machines[id]?.standing === "good" && isReachable(id);
   const honest = overview.clusters.flatMap(({ members }) => members).filter(isFit).length;
-  const visitor = network.participants[0]?.id;
-  const candidates = network.participants.flatMap((node) =>
-    node.id !== undefined && node.id !== visitor && node.id in overview.machines && isReachable(node.id)
-      ? [{ node, id: node.id }]
-      : [],
-  );
-  const places = await network.place(candidates.map(({ id }) => ({ submitter: id, language: attempt.language })));
-  const plans = candidates.flatMap(({ node, id }, position): Plan[] => {
-    const cluster = overview.clusters.find(({ index }) => index === places[position]);
-    if (cluster === undefined || cluster.members.includes(id)) return [];
+  // The submitter must come from another cluster.
+  return (overview.clusters.length < 2 ? [] : overview.clusters).filter((cluster) => {
     const fit = cluster.members.filter(isFit).length;
     const majority = majorityOf(cluster.members.length);
     // Outvoting a judge takes all of the others, whereas a majority is enough for a false verdict.
-    const isEnough = by === "judge" ? fit === cluster.members.length : fit >= majority;
+    const isEnough = by === "judge" ? fit === cluster.members.length : fit >= majority && !hasVisitor(network, cluster);
     // Those who sign the lie are excluded, and a whole cluster should remain.
-    const leavesEnough = honest - (by === "judge" ? 1 : majority) >= CLUSTER_SIZE_MIN;
-    return isEnough && leavesEnough ? [{ submitter: node, cluster }] : [];
+    return isEnough && honest - (by === "judge" ? 1 : majority) >= CLUSTER_SIZE_MIN;
   });
-  // The visitor's machine should stay honest. A single liar is best spent in its cluster, which saves the others.
-  const hasVisitor = ({ cluster }: Plan): boolean => cluster.members.some((id) => id === visitor);
-  return plans.find((plan) => hasVisitor(plan) === (by === "judge")) ?? plans[0];
+}
+
+function hasVisitor({ participants: [visitor] }: DemoNetwork, { members }: NetworkCluster): boolean {
+  return members.some((id) => id === visitor?.id);
+}
+
+/** Finds a participant whose submission would go to a suitable cluster. */
+async function planOf(network: DemoNetwork, deception: Deception): Promise<Plan | undefined> {
+  const { attempt, isReachable = () => true } = deception;
+  const overview = await overviewOf(network);
+  if (overview === undefined) return undefined;
+  const suitable = clustersForLie(network, overview, deception);
+  const candidates = network.participants
+    .slice(1)
+    .flatMap((node) =>
+      node.id !== undefined && node.id in overview.machines && isReachable(node.id) ? [{ node, id: node.id }] : [],
+    );
+  const places = await network.place(candidates.map(({ id }) => ({ submitter: id, language: attempt.language })));
+  const plans = candidates.flatMap(({ node, id }, position): Plan[] => {
+    const cluster = suitable.find(({ index }) => index === places[position]);
+    return cluster === undefined || cluster.members.includes(id) ? [] : [{ submitter: node, cluster }];
+  });
+  // A single liar is best spent in the visitor's cluster, which cannot lie as a whole anyway.
+  return plans.find(({ cluster }) => hasVisitor(network, cluster)) ?? plans[0];
 }
 
 /** Returns undefined if the lie had no part in the verdict. */

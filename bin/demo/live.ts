@@ -2,7 +2,7 @@
 import { availableParallelism } from "node:os";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Status } from "../../sessions/index.ts";
-import { LANGUAGES, type NodeId } from "../../protocol/model/index.ts";
+import { LANGUAGES } from "../../protocol/model/index.ts";
 import { submit } from "./campaign.ts";
 import { Controls } from "./controls.ts";
 import { type Examples, randomOf } from "./examples.ts";
@@ -30,6 +30,7 @@ export class LiveDemo {
   readonly #network: DemoNetwork;
   readonly #narrator: Narrator;
   readonly #examples: Examples;
+  #isStopped = false;
 
   constructor(network: DemoNetwork, narrator: Narrator, examples: Examples) {
     this.#network = network;
@@ -47,25 +48,34 @@ export class LiveDemo {
   }
 
   /** A liar is excluded for good, so a new participant joins for each. The next draws put them into clusters. */
-  replaceExcluded(): void {
+  followExclusions(allowsLate: boolean): void {
     const network = this.#network;
-    const replaced = new Set<NodeId>();
+    let replaced = 0;
     network.subscribe((_node, notice) => {
-      if (notice.type !== "excluded" || replaced.has(notice.node) || replaced.size >= REPLACEMENTS_MAX) return;
-      replaced.add(notice.node);
-      if (network.isControllable) network.addParticipant();
+      if (notice.type !== "excluded" || !this.controls.noteExcluded(notice.node)) return;
+      if (!allowsLate || replaced >= REPLACEMENTS_MAX || this.#isStopped || !network.isControllable) return;
+      replaced += 1;
+      network.addParticipant();
     });
   }
 
-  async keepSubmitting(page: DemoPage): Promise<never> {
+  stop(): void {
+    this.#isStopped = true;
+    this.controls.stop();
+  }
+
+  async keepSubmitting(page: DemoPage): Promise<void> {
     const hasSpareCores = availableParallelism() >= CORES_FOR_ALL_AT_ONCE;
-    for (; ; await delay(IDLE_POLL_MS)) {
+    for (; !this.#isStopped; await delay(IDLE_POLL_MS)) {
       // A visitor who has left the network's picture may be about to write a program.
       if (hasSpareCores || page.isElsewhere) this.#network.warm(LANGUAGES);
       if (!page.isOpen || this.controls.isShowingSubmission) continue;
       const status = await this.#status();
       if (status?.phase !== "running" || status.pending >= PENDING_MAX) continue;
-      const others = this.#network.participants.slice(1).filter(({ id }) => this.controls.isReachable(id));
+      // A convicted machine may still compete, but a liar at the top of the scoreboard would tell the wrong story.
+      const others = this.#network.participants
+        .slice(1)
+        .filter(({ id }) => this.controls.isReachable(id) && !this.controls.isExcluded(id));
       await this.#submit(randomOf(others), Math.random() < RIGHT_SHARE ? "right" : "wrong");
       await delay(PACE_MS);
     }

@@ -4,6 +4,7 @@ import { startPage } from "../../src/host/page.ts";
 import { version } from "../../src/host/version.ts";
 import type { DemoBackend } from "./backend.ts";
 import type { AnyNotice } from "./node-process.ts";
+import { HomePage } from "./home-page.ts";
 
 export interface DemoPageOptions {
   readonly directory: string;
@@ -16,7 +17,9 @@ export class DemoPage {
   readonly server: PageServer;
   /** Resolves when the page's client is built. */
   readonly built: Promise<void>;
-  readonly #starting: StartingBackend;
+  /** It outlasts a restart of the demo. */
+  readonly home = new HomePage();
+  #starting: StartingBackend;
   readonly #total: number;
   readonly #seen = new Set<string>();
   #backend: DemoBackend | undefined;
@@ -57,10 +60,21 @@ export class DemoPage {
     this.server.setBackend(backend);
   }
 
+  /** Shows the startup of the next network. */
+  reset(): void {
+    this.#starting = new StartingBackend(version());
+    this.server.setBackend(this.#starting);
+    this.#backend?.close();
+    this.#backend = undefined;
+    this.#seen.clear();
+    this.#report("starting the organizer's node");
+  }
+
   /** Open pages show `failure` as the reason why there is no contest. */
   async stop(failure?: unknown): Promise<void> {
     await this.server.close(failure);
-    await this.#backend?.close();
+    this.#backend?.close();
+    await this.home.stop();
   }
 
   /** Every node reports the same events, so duplicates are dropped. */

@@ -1,5 +1,5 @@
 /** `dikast demo`: runs a contest network and prints what happens in it. */
-import { existsSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import process from "node:process";
@@ -50,11 +50,26 @@ const BOARD_DELAY_MS = { quiet: 2_000, busy: 30_000 };
 const READY_MS_MAX = 120_000;
 
 /** Exits the process when the demo ends. @throws if the contest is invalid or the network does not start */
-export async function runDemo({ directory, page, interrupted }: DemoStage, options: DemoOptions): Promise<void> {
+export async function runDemo(stage: DemoStage, options: DemoOptions): Promise<void> {
   const contest = await loadContest(options.contest);
   const clusterSize = options.clusterSize ?? contest.stated.clusterSize ?? CLUSTER_SIZE_DEFAULT;
   checkClusterSize(clusterSize, options.nodes);
-  watchNpm(() => interrupted.resolve("SIGTERM"));
+  watchNpm(() => stage.interrupted.resolve("SIGTERM"));
+  let round = 1;
+  while ((await runRound(stage, contest, { ...options, clusterSize }, round)) === "restart") round += 1;
+  // An interrupted campaign still waits for nodes that are gone.
+  process.exit();
+}
+
+/** Runs one network until the demo ends, or the visitor asks for a new one. */
+async function runRound(
+  { directory: home, page, interrupted }: DemoStage,
+  contest: Contest,
+  options: DemoOptions,
+  round: number,
+): Promise<"restart" | "end"> {
+  const directory = round === 1 ? home : path.join(home, `${round}`);
+  mkdirSync(directory, { recursive: true });
   const labels = new Map(contest.problems.map(({ id, label }) => [id, label]));
   const narrator: Narrator = new Narrator(
     options.json === true,
@@ -83,7 +98,7 @@ export async function runDemo({ directory, page, interrupted }: DemoStage, optio
     crowd,
     contest,
     participants: options.nodes,
-    clusterSize,
+    clusterSize: options.clusterSize,
     sessionMs: options.sessionLength * 1_000,
     port: options.port,
     sandbox: options.sandbox,
@@ -105,24 +120,30 @@ export async function runDemo({ directory, page, interrupted }: DemoStage, optio
     },
   });
   // Clean up on every exit that still runs handlers.
-  process.on("exit", () => {
+  const cleanUp = (): void => {
     network.kill();
-    removeDirectory(directory);
-  });
+    removeDirectory(home);
+  };
+  process.on("exit", cleanUp);
+  let isRestart = false;
   try {
-    const done = await Promise.race([present(network, narrator, contest, options, page), interrupted.promise]);
-    if (typeof done === "string") {
+    const shown = { ...options, open: options.open && round === 1 };
+    const done = await Promise.race([present(network, narrator, contest, shown, page), interrupted.promise]);
+    isRestart = done === "restart";
+    if (isRestart) narrator.say("starting again");
+    else if (done !== undefined) {
       narrator.say(`${done}: stopping`);
       if (options.once === true) process.exitCode = done === "SIGINT" ? 130 : 143;
     }
   } finally {
     narrator.silence();
-    await page?.stop();
+    if (isRestart) page?.reset();
+    else await page?.stop();
     await network.stop();
-    removeDirectory(directory);
+    for (const folder of isRestart ? network.nodes.map((node) => node.dataDirectory) : [home]) removeDirectory(folder);
   }
-  // An interrupted campaign still waits for nodes that are gone.
-  process.exit();
+  if (isRestart) process.off("exit", cleanUp);
+  return isRestart ? "restart" : "end";
 }
 
 async function loadContest(given: string | undefined): Promise<Contest> {
@@ -163,7 +184,7 @@ async function present(
   contest: Contest,
   options: DemoOptions,
   page: DemoPage | undefined,
-): Promise<undefined> {
+): Promise<"restart" | undefined> {
   const startedMs = performance.now();
   const { attempts } = attemptsOf(contest, LANGUAGES);
   const examples = new Examples(attempts);
@@ -191,7 +212,7 @@ async function present(
     return undefined;
   }
   const live = new LiveDemo(network, narrator, examples);
-  if (contest.settings.late) live.replaceExcluded();
+  live.followExclusions(contest.settings.late);
   await Promise.all(network.participants.slice(1).map(pressStart));
   // A script gets only the submissions that it makes itself, until it opens the page.
   if (options.json !== true && examples.language !== undefined) {
@@ -202,13 +223,16 @@ async function present(
     narrator.waitFor(undefined);
   }
   if (options.json === true || page === undefined) network.warm(LANGUAGES);
-  page?.show(new (await import("./backend.ts")).DemoBackend(network, live.controls));
+  const restart = Promise.withResolvers<void>();
+  page?.show(new (await import("./backend.ts")).DemoBackend(network, live.controls, page.home, restart.resolve));
   printSubmitCommand(network, narrator, contest, examples);
   if (page === undefined) return await new Promise<never>(() => {});
   narrator.plain(`The others submit while this page is open: ${styled("bold", page.server.addressWithToken)}\n`);
   if (options.open && options.json !== true)
     await (await import("../../src/host/page.ts")).showPage(page.server, network.directory);
-  return await live.keepSubmitting(page);
+  await Promise.race([live.keepSubmitting(page), restart.promise]);
+  live.stop();
+  return "restart";
 }
 
 /** Waits until every node knows its leaders, and so can take submissions. Returns what the last one saw. */

@@ -1,40 +1,13 @@
 /** Presses every control of the demo's page, and checks each outcome with the sage. Only the sandbox is fake. */
 import assert from "node:assert/strict";
-import path from "node:path";
 import { test } from "node:test";
-import { connectApi } from "../../src/api/client/index.ts";
-import { start } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
-import { writeFolder } from "../support/folders.ts";
 import { NO_BROWSER, startBrowser } from "./browser.ts";
 import { checkView } from "./pictures.ts";
-
-const LONG_MS = 120_000;
-const FILES = {
-  "contest/sum/problem.yaml": "name: Sum\nlimits:\n  time_limit: 1\n",
-  "contest/sum/problem_statement/problem.en.tex": "\\problemname{Sum}\nAdd two numbers.\n",
-  "contest/sum/data/secret/1.in": "1 2\n",
-  "contest/sum/data/secret/1.ans": "3\n",
-  "contest/sum/submissions/accepted/good.py": "# @FAKE@ sum\n",
-  "contest/sum/submissions/wrong_answer/wrong.py": "# @FAKE@ print 4\n",
-};
+import { LONG_MS, startDemo } from "./demo-network.ts";
 
 test("demo: every control acts on the real nodes", { skip: NO_BROWSER }, async (t) => {
-  const folder = await writeFolder(FILES);
-  const flags = ["--sandbox", "fake", "--json", "--session-length", "3600", "--contest", `${folder.directory}/contest`];
-  const demo = start(["demo", ...flags], { DIKAST_DATA_DIR: `${folder.directory}/own` }, 5 * LONG_MS);
-  t.after(async () => {
-    demo.process.kill();
-    await demo.ended;
-    await folder[Symbol.asyncDispose]();
-  });
-  const printed = (type) => JSON.parse(new RegExp(`^{"type":"${type}".*\n`, "m").exec(demo.stdout())?.[0] ?? "null");
-  await eventually("the network is up", () => printed("submit-command") !== null, LONG_MS);
-  const directory = path.dirname(printed("submit-command").command.split(" ").at(-1));
-  const ask = async (type, request = {}, name = "sage") => {
-    const api = await connectApi(path.join(directory, name.toLowerCase()));
-    return await api.call(type, request).finally(() => api.close());
-  };
+  const { demo, printed, ask } = await startDemo(t, 3600);
   const status = async (name) => (await ask("status", {}, name)).status;
   const { peers } = await ask("peers");
   const nameOf = (id) => peers.find(({ peer }) => peer === id)?.displayName;
@@ -53,7 +26,7 @@ test("demo: every control acts on the real nodes", { skip: NO_BROWSER }, async (
   assert.equal(await page.locator(".picture .machine").count(), 9);
 
   const press = async (name, control, pattern) => {
-    await page.getByRole("button", { name }).press("Enter");
+    await page.getByRole("button", { name, disabled: false }).press("Enter");
     const outcome = page.locator(`[data-control=${control}]:not(.outcome-awaited)`);
     const text = await outcome.innerText();
     t.diagnostic(text);
@@ -111,6 +84,15 @@ test("demo: every control acts on the real nodes", { skip: NO_BROWSER }, async (
   await page.goBack();
   const { judged } = await status();
   await eventually("the contest still works", async () => (await status()).judged > judged, LONG_MS);
+
+  await page.locator(".top-teams").getByText("caught lying", { exact: true }).first().waitFor();
+  const { contest } = await status();
+  await page.getByRole("button", { name: "Start again" }).click();
+  const second = async () => (await ask("status", {}, "2/sage").catch(() => undefined))?.status;
+  await eventually("a new contest runs", async () => (await second())?.phase === "running", LONG_MS);
+  assert.notEqual((await second()).contest, contest);
+  await page.getByText("Each button acts on the real nodes").waitFor();
+  await page.getByRole("button", { name: "Make a whole cluster lie", disabled: false }).waitFor();
 
   await page.getByRole("link", { name: "Solve a problem" }).click();
   await page.getByText("Add two numbers.").waitFor();

@@ -7,6 +7,7 @@ import { boardTexts } from "../texts/en/board.ts";
 import { t } from "../texts/index.ts";
 import { toggleFavourite } from "./state.ts";
 import { affiliationOf } from "./affiliation.ts";
+import { ExcludedMark } from "../network/excluded-mark.tsx";
 
 type Measure = NonNullable<Board["measure"]>["of"] | undefined;
 
@@ -38,6 +39,7 @@ export const Row = memo(({ row, type, problems, measure, isOwn, isFavourite, onO
           {row.displayName}
           {affiliation !== "" && <small>{affiliation}</small>}
         </button>
+        <ExcludedMark team={row.team} />
         {isOwn && <span class="you">{t().common.you}</span>}
         <button
           type="button"

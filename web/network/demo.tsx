@@ -34,6 +34,13 @@ async function press(control: Control): Promise<void> {
   });
 }
 
+async function restart(): Promise<void> {
+  await attempt(async () => {
+    await call("demo-restart", {});
+    location.reload();
+  });
+}
+
 export function DemoLinks() {
   const words = networkTexts().demo;
   const [isOpening, setOpening] = useState(false);
@@ -48,6 +55,9 @@ export function DemoLinks() {
         <Icon name="problems" />
         {words.solve}
       </a>
+      <button type="button" class="button" onClick={() => void restart()}>
+        {words.restart}
+      </button>
       <button type="button" class="button primary" disabled={isOpening} onClick={() => void create()}>
         {isOpening ? <span class="spinner" /> : <Icon name="plus" />}
         {words.create}
@@ -58,19 +68,22 @@ export function DemoLinks() {
 
 export function DemoControls() {
   const words = networkTexts().demo;
-  const { presses = [], cutOff = [] } = demo.value ?? {};
+  const { presses = [], cutOff = [], obstacles = {} } = demo.value ?? {};
   const button = (control: Control) => {
     const isBusy = presses.some((each) => each.control === control && each.outcome === null);
+    const obstacle = obstacles[control];
     // A disabled button would lose the keyboard's focus.
     return (
       <button
         type="button"
-        class={`button control-${control}`}
-        aria-disabled={isBusy}
+        class={`button control-${control}${obstacle === undefined ? "" : " blocked"}`}
+        aria-disabled={isBusy || obstacle !== undefined}
         onClick={() => void press(control)}
       >
         {isBusy ? <span class="spinner" /> : <Icon name={ICONS[control]} />}
-        {words.controls[control]}
+        <span>
+          {words.controls[control]} {obstacle !== undefined && <small>{words.obstacles[obstacle]}</small>}
+        </span>
       </button>
     );
   };
@@ -113,6 +126,7 @@ function describe(outcome: ControlOutcome): string {
     case "judged":
       return words.judged(listOf(outcome.judges), t().verdicts[outcome.verdict]);
     case "elected":
+      if (outcome.killed === outcome.leader) return words.reelected(outcome.killed, milliseconds(outcome.electionMs));
       return words.elected(outcome.killed, outcome.leader, milliseconds(outcome.electionMs));
     case "outvoted":
     case "corrected":

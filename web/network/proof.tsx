@@ -32,7 +32,7 @@ export function ProofOf({ proof }: { readonly proof: Proof }) {
           {receipt === null ? words.steps.notYet : <ContestTime at={receipt.at} />}
         </Step>
         <Step isDone={last !== undefined} title={words.steps.assigned}>
-          {last === undefined ? words.steps.notYet : describeAssignment(last)}
+          {last === undefined ? words.steps.notYet : describeAssignments(attempts)}
         </Step>
         <Step isDone={certificate !== null} title={words.steps.judged}>
           {certificate === null
@@ -97,6 +97,12 @@ export function ProofOf({ proof }: { readonly proof: Proof }) {
       </details>
     </>
   );
+}
+
+/** A corrected verdict has two assignments that matter: the cluster's, and that of the judges who ran it again. */
+function describeAssignments(attempts: Proof["attempts"]): string {
+  const original = attempts.findLast(({ cluster, jury }) => !jury && cluster !== TRUSTED);
+  return [...new Set([original, attempts.at(-1)])].flatMap((each) => (each ? describeAssignment(each) : [])).join(" → ");
 }
 
 function describeAssignment({ cluster, jury, members, leader }: Proof["attempts"][number]): string {

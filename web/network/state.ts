@@ -42,6 +42,11 @@ export function isSelf(node: string): boolean {
   return node === hello.value?.node;
 }
 
+/** Only the demo marks liars on a scoreboard. In a real contest, it is for the jury to accuse a team. */
+export function isExcluded(node: string): boolean {
+  return demo.value?.excluded.some((each) => each === node) === true;
+}
+
 /** For labels. */
 export function nameOf(node: string): string {
   return isSelf(node) ? t().common.you : properNameOf(node);

@@ -2,7 +2,8 @@
 import type { Board, BoardCell } from "../../protocol/contest/index.ts";
 import { points } from "../parts/quantity.ts";
 import { networkTexts } from "../texts/en/network.ts";
-import { isSelf } from "./state.ts";
+import { isExcluded, isSelf } from "./state.ts";
+import { ExcludedMark } from "./excluded-mark.tsx";
 
 const ROW_REM = 1.5;
 /** With more problems, only the totals fit. */
@@ -23,6 +24,7 @@ export function TopTeams({ board: { rows, problems, rules } }: { readonly board:
           >
             <span class="muted">{row.rank || "–"}</span>
             <bdi>{row.displayName}</bdi>
+            <ExcludedMark team={row.team} />
             {problems.length <= PROBLEMS_MAX &&
               row.cells.map((cell, index) => (
                 <span key={cell.problem} class={`top-cell ${classOf(cell)}`} aria-hidden="true">
@@ -33,6 +35,7 @@ export function TopTeams({ board: { rows, problems, rules } }: { readonly board:
           </li>
         ))}
       </ol>
+      {rows.some(({ team }) => isExcluded(team)) && <p class="muted small">{networkTexts().excludedMore}</p>}
     </section>
   );
 }

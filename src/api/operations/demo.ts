@@ -6,6 +6,12 @@ import { type Contracts, typed } from "./operation.ts";
 export const CONTROLS = ["submit", "kill-leader", "lying-judge", "lying-cluster", "split", "heal"] as const;
 export type Control = (typeof CONTROLS)[number];
 
+/**
+ * Why a control cannot work now. `busy`: another experiment is under way. `split`: the network must be healed first.
+ * `clusters`: no cluster suits it until the next draw. `exhausted`: only a new demo can help.
+ */
+export type Obstacle = "busy" | "split" | "clusters" | "exhausted";
+
 /** What came of a control, according to the log. Machines are given by name. */
 export type ControlOutcome =
   | {
@@ -33,6 +39,9 @@ export interface DemoState {
   readonly type: "demo";
   /** The last press of each control, oldest first. `outcome` is null while it is under way. */
   readonly presses: readonly { readonly control: Control; readonly outcome: ControlOutcome | null }[];
+  readonly obstacles: Readonly<Partial<Record<Control, Obstacle>>>;
+  /** The machines that the log has convicted of lying. */
+  readonly excluded: readonly NodeId[];
   readonly killed: readonly NodeId[];
   readonly lying: readonly NodeId[];
   readonly cutOff: readonly NodeId[];
@@ -40,8 +49,10 @@ export interface DemoState {
 
 export const DEMO_OPERATIONS = {
   demo: { reply: typed<DemoState>(), allow: ["owner"] },
-  /** Returns at once. A control that is still under way is not started again. */
+  /** Returns at once. A control that is under way, or has an obstacle, is not started. */
   "demo-control": { request: v.object({ control: v.picklist(CONTROLS) }), reply: typed<DemoState>(), allow: ["owner"] },
+  /** Discards the contest and starts a new network. The page shows its progress. */
+  "demo-restart": { allow: ["owner"] },
   /** Starts `dikast web`, whose contests outlast the demo, and returns the address of its page. */
   "demo-create": { reply: typed<{ type: "demo-create"; address: string }>(), allow: ["owner"] },
 } satisfies Contracts;

@@ -62,6 +62,8 @@ export const network: Translation<typeof networkTexts> = {
     corrected: (team, problem, before, verdict, judges) =>
       `Das Ergebnis von ${team} für ${problem} wurde durch ${judges} von „${before}“ auf „${verdict}“ korrigiert.`,
   },
+  caught: "beim Lügen ertappt",
+  excludedMore: "Ein Rechner, der beim Lügen ertappt wurde, darf nicht mehr bewerten. Seine Lügen wurden korrigiert und brachten niemandem Punkte.",
   demo: {
     title: "Ein Wettbewerb ohne Server",
     lead: "Das sind echte Knoten auf deinem Rechner. Ein gewählter Leiter schickt jede Einsendung an den am wenigsten ausgelasteten Cluster, dessen Rechner sie ausführen und über das Ergebnis abstimmen. Versuche, das zu stören.",
@@ -76,6 +78,13 @@ export const network: Translation<typeof networkTexts> = {
       split: "Netzwerk teilen",
       heal: "Netzwerk verbinden",
     },
+    restart: "Neu starten",
+    obstacles: {
+busy: "Warte das letzte Experiment ab",
+split: "Verbinde zuerst das Netz wieder",
+clusters: "Warte auf neue Cluster",
+exhausted: "In diesem Wettbewerb nicht möglich",
+},
     underWay: {
       submit: "Dein Rechner sendet eine Lösung ein …",
       "kill-leader": "Der Leiter wird abgeschaltet. Die anderen müssen neu wählen …",
@@ -87,6 +96,7 @@ export const network: Translation<typeof networkTexts> = {
     outcomes: {
       judged: (judges, verdict) => `Deine Einsendung wurde von ${judges} ausgeführt und mit „${verdict}“ signiert.`,
       elected: (killed, name, time) => `${killed} wurde abgeschaltet. ${name} wurde ${time} später gewählt.`,
+      reelected: (name, time) => `${name} wurde beendet, startete neu und wurde nach ${time} wiedergewählt.`,
       outvoted: (liars, judges, verdict) =>
         `${liars} hat gelogen und wurde überstimmt: ${judges} haben „${verdict}“ signiert.`,
       corrected: (liars, judges, verdict) =>

@@ -60,6 +60,8 @@ export const networkTexts = translated("network", {
     corrected: (team: string, problem: string, before: string, verdict: string, judges: string) =>
       `${judges} corrected ${team}'s verdict on ${problem} from ${before} to ${verdict}.`,
   },
+  caught: "caught lying",
+  excludedMore: "A machine that was caught lying may no longer judge. Its lies were corrected, so they earned no one any points.",
   demo: {
     title: "A contest without a server",
     lead: "These are real nodes, running on your computer. An elected leader sends each submission to the least-loaded cluster, whose machines run it and vote on the verdict. Try to break it.",
@@ -74,6 +76,13 @@ export const networkTexts = translated("network", {
       split: "Split the network",
       heal: "Heal the network",
     },
+    restart: "Start again",
+    obstacles: {
+busy: "Wait for the last experiment",
+split: "Heal the network first",
+clusters: "Wait for new clusters",
+exhausted: "Not possible in this contest",
+},
     underWay: {
       submit: "Submitting a solution from your machine…",
       "kill-leader": "Killing the leader. The others must elect a new one…",
@@ -86,6 +95,7 @@ export const networkTexts = translated("network", {
       judged: (judges: string, verdict: string) => `${judges} ran your submission and signed ${verdict}.`,
       elected: (killed: string, name: string, time: string) =>
         `${killed} was killed. ${name} was elected ${time} later.`,
+      reelected: (name: string, time: string) => `${name} was killed, restarted, and was elected again after ${time}.`,
       outvoted: (liars: string, judges: string, verdict: string) =>
         `${liars} lied and was outvoted: ${judges} signed ${verdict}.`,
       corrected: (liars: string, judges: string, verdict: string) =>

@@ -59,6 +59,8 @@ export const network: Translation<typeof networkTexts> = {
     corrected: (team, problem, before, verdict, judges) =>
       `El veredicto de ${team} en ${problem} fue corregido de «${before}» a «${verdict}» por ${judges}.`,
   },
+  caught: "mintió",
+  excludedMore: "Una máquina que mintió ya no puede evaluar. Sus mentiras se corrigieron, así que no dieron puntos a nadie.",
   demo: {
     title: "Un concurso sin servidor",
     lead: "Son nodos reales que se ejecutan en tu equipo. Un líder elegido manda cada envío al clúster con menos carga, cuyas máquinas lo ejecutan y votan el veredicto. Intenta romperlo.",
@@ -73,6 +75,13 @@ export const network: Translation<typeof networkTexts> = {
       split: "Dividir la red",
       heal: "Reparar la red",
     },
+    restart: "Empezar de nuevo",
+    obstacles: {
+busy: "Espera al último experimento",
+split: "Repara primero la red",
+clusters: "Espera a nuevos clústeres",
+exhausted: "No es posible en este concurso",
+},
     underWay: {
       submit: "Enviando una solución desde tu máquina…",
       "kill-leader": "Apagando al líder. Los demás deben elegir otro…",
@@ -84,6 +93,7 @@ export const network: Translation<typeof networkTexts> = {
     outcomes: {
       judged: (judges, verdict) => `Tu envío obtuvo «${verdict}», con la firma de ${judges}.`,
       elected: (killed, name, time) => `Se apagó a ${killed}. Se eligió a ${name} ${time} después.`,
+      reelected: (name, time) => `${name} se detuvo, se reinició y volvió a ganar la elección tras ${time}.`,
       outvoted: (liars, judges, verdict) => `${liars} mintió y perdió la votación: ${judges} firmaron «${verdict}».`,
       corrected: (liars, judges, verdict) =>
         `${liars} aceptaron una solución incorrecta. Tras ejecutarla de nuevo en ${judges}, el veredicto se corrigió a «${verdict}».`,

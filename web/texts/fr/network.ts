@@ -62,6 +62,8 @@ export const network: Translation<typeof networkTexts> = {
     corrected: (team, problem, before, verdict, judges) =>
       `Le verdict de ${team} pour ${problem} a été corrigé de « ${before} » en « ${verdict} » par ${judges}.`,
   },
+  caught: "a menti",
+  excludedMore: "Une machine qui a menti ne peut plus juger. Ses mensonges ont été corrigés et n’ont rapporté de points à personne.",
   demo: {
     title: "Un concours sans serveur",
     lead: "Ce sont de vrais nœuds, qui tournent sur votre ordinateur. Un coordinateur élu envoie chaque soumission à la grappe la moins chargée, dont les machines l’exécutent et votent le verdict. Essayez de tout casser.",
@@ -76,6 +78,13 @@ export const network: Translation<typeof networkTexts> = {
       split: "Couper le réseau",
       heal: "Rétablir le réseau",
     },
+    restart: "Recommencer",
+    obstacles: {
+busy: "Attendez la fin de l’expérience",
+split: "Réparez d’abord le réseau",
+clusters: "Attendez de nouveaux clusters",
+exhausted: "Impossible dans ce concours",
+},
     underWay: {
       submit: "Votre machine soumet une solution…",
       "kill-leader": "Arrêt du coordinateur. Les autres doivent en élire un nouveau…",
@@ -88,6 +97,7 @@ export const network: Translation<typeof networkTexts> = {
       judged: (judges, verdict) => `Votre soumission a obtenu « ${verdict} », signé par ${judges}.`,
       elected: (killed, name, time) =>
         `La machine de ${killed} a été arrêtée. ${name} a remporté l’élection ${time} plus tard.`,
+      reelected: (name, time) => `${name} a été arrêté, a redémarré et a été réélu après ${time}.`,
       outvoted: (liars, judges, verdict) => `${liars} a menti et a perdu le vote : ${judges} ont signé « ${verdict} ».`,
       corrected: (liars, judges, verdict) =>
         `${liars} ont accepté une solution fausse. Après une nouvelle exécution par ${judges}, le verdict est « ${verdict} ».`,

@@ -59,6 +59,8 @@ export const network: Translation<typeof networkTexts> = {
     corrected: (team, problem, before, verdict, judges) =>
       `${judges} が ${team} の問題 ${problem} の結果を「${before}」から「${verdict}」に訂正しました。`,
   },
+  caught: "不正が発覚",
+  excludedMore: "不正が発覚したマシンはもうジャッジできません。嘘は訂正されたので、誰の得点にもなっていません。",
   demo: {
     title: "サーバーのないコンテスト",
     lead: "これらはあなたのコンピューターで動く本物のノードです。選ばれたリーダーが各提出を最も負荷の低いクラスタに送り、そのマシンが実行して結果を投票で決めます。壊してみてください。",
@@ -73,6 +75,13 @@ export const network: Translation<typeof networkTexts> = {
       split: "ネットワークを分断",
       heal: "ネットワークを復旧",
     },
+    restart: "最初からやり直す",
+    obstacles: {
+busy: "前の実験の終了待ち",
+split: "先にネットワークを復旧",
+clusters: "新しいクラスター待ち",
+exhausted: "このコンテストでは不可",
+},
     underWay: {
       submit: "あなたのマシンから解答を提出しています…",
       "kill-leader": "リーダーを停止しています。残りのマシンが新しいリーダーを選びます…",
@@ -84,6 +93,7 @@ export const network: Translation<typeof networkTexts> = {
     outcomes: {
       judged: (judges, verdict) => `${judges} があなたの提出を実行し、「${verdict}」に署名しました。`,
       elected: (killed, name, time) => `${killed} を停止しました。${time} 後に ${name} が選ばれました。`,
+      reelected: (name, time) => `${name} は停止後に再起動し、${time} 後に再び選出されました。`,
       outvoted: (liars, judges, verdict) => `${liars} の嘘は否決されました。${judges} が「${verdict}」に署名しました。`,
       corrected: (liars, judges, verdict) =>
         `${liars} が誤った解答を正解にしました。${judges} が再実行し、「${verdict}」に訂正しました。`,

@@ -62,6 +62,8 @@ export const network: Translation<typeof networkTexts> = {
     corrected: (team, problem, before, verdict, judges) =>
       `O veredito de ${team} em ${problem} foi corrigido de “${before}” para “${verdict}” por ${judges}.`,
   },
+  caught: "mentiu",
+  excludedMore: "Uma máquina que mentiu não pode mais julgar. As suas mentiras foram corrigidas e não deram pontos a ninguém.",
   demo: {
     title: "Uma competição sem servidor",
     lead: "Estes são nós reais, rodando no seu computador. Um líder eleito envia cada submissão ao cluster menos carregado, cujas máquinas a executam e votam no veredito. Tente quebrá-lo.",
@@ -76,6 +78,13 @@ export const network: Translation<typeof networkTexts> = {
       split: "Dividir a rede",
       heal: "Restaurar a rede",
     },
+    restart: "Recomeçar",
+    obstacles: {
+busy: "Aguarde o último experimento",
+split: "Repare a rede primeiro",
+clusters: "Aguarde novos clusters",
+exhausted: "Não é possível nesta competição",
+},
     underWay: {
       submit: "Submetendo uma solução da sua máquina…",
       "kill-leader": "Desligando o líder. Os outros precisam eleger um novo…",
@@ -87,6 +96,7 @@ export const network: Translation<typeof networkTexts> = {
     outcomes: {
       judged: (judges, verdict) => `Sua submissão obteve “${verdict}”, assinado por ${judges}.`,
       elected: (killed, name, time) => `A máquina de ${killed} foi desligada. ${name} venceu a eleição ${time} depois.`,
+      reelected: (name, time) => `${name} foi encerrado, reiniciou e foi reeleito após ${time}.`,
       outvoted: (liars, judges, verdict) => `${liars} mentiu e perdeu a votação: ${judges} assinaram “${verdict}”.`,
       corrected: (liars, judges, verdict) =>
         `${liars} aceitaram uma solução errada. Após nova execução por ${judges}, o veredito foi corrigido para “${verdict}”.`,

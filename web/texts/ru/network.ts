@@ -62,6 +62,8 @@ export const network: Translation<typeof networkTexts> = {
     corrected: (team, problem, before, verdict, judges) =>
       `${team}, задача ${problem}: вердикт «${before}» исправлен на «${verdict}». Подписи: ${judges}.`,
   },
+  caught: "уличён во лжи",
+  excludedMore: "Машина, уличённая во лжи, больше не проверяет решения. Её ложь исправлена и никому не принесла баллов.",
   demo: {
     title: "Соревнование без сервера",
     lead: "Это настоящие узлы, запущенные на вашем компьютере. Избранный лидер отправляет каждую посылку наименее загруженному кластеру, а тот запускает её и голосует за вердикт. Попробуйте всё сломать.",
@@ -76,6 +78,13 @@ export const network: Translation<typeof networkTexts> = {
       split: "Разделить сеть",
       heal: "Восстановить сеть",
     },
+    restart: "Начать заново",
+    obstacles: {
+busy: "Дождитесь конца опыта",
+split: "Сначала восстановите сеть",
+clusters: "Дождитесь новых кластеров",
+exhausted: "В этом соревновании невозможно",
+},
     underWay: {
       submit: "Ваш компьютер отправляет решение…",
       "kill-leader": "Лидер выключается. Остальным придётся выбрать нового…",
@@ -87,6 +96,7 @@ export const network: Translation<typeof networkTexts> = {
     outcomes: {
       judged: (judges, verdict) => `Ваша посылка получила «${verdict}». Подписи: ${judges}.`,
       elected: (killed, name, time) => `Узел ${killed} выключен. Через ${time} избран узел ${name}.`,
+      reelected: (name, time) => `Узел ${name} был остановлен, перезапустился и был переизбран через ${time}.`,
       outvoted: (liars, judges, verdict) =>
         `Узел ${liars} солгал и остался в меньшинстве: ${judges} подписали «${verdict}».`,
       corrected: (liars, judges, verdict) =>

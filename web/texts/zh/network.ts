@@ -59,6 +59,8 @@ export const network: Translation<typeof networkTexts> = {
     corrected: (team, problem, before, verdict, judges) =>
       `${judges} 将 ${team} 的题目 ${problem} 的结果从“${before}”更正为“${verdict}”。`,
   },
+  caught: "说谎被抓",
+  excludedMore: "说谎被抓的机器不能再评测。它的谎言已被纠正，没有给任何人带来分数。",
   demo: {
     title: "没有服务器的比赛",
     lead: "这些是在你的电脑上运行的真实节点。选出的主节点把每次提交发给负载最低的集群，由其中的机器运行并投票决定结果。试着破坏它吧。",
@@ -73,6 +75,13 @@ export const network: Translation<typeof networkTexts> = {
       split: "分割网络",
       heal: "恢复网络",
     },
+    restart: "重新开始",
+    obstacles: {
+busy: "请等上一个实验结束",
+split: "请先恢复网络",
+clusters: "请等待新的集群",
+exhausted: "在本场比赛中无法进行",
+},
     underWay: {
       submit: "正在从你的机器提交解答…",
       "kill-leader": "正在关闭主节点，其他机器需要重新选举…",
@@ -84,6 +93,7 @@ export const network: Translation<typeof networkTexts> = {
     outcomes: {
       judged: (judges, verdict) => `${judges} 运行了你的提交，并签名“${verdict}”。`,
       elected: (killed, name, time) => `${killed} 已被关闭。${time} 后 ${name} 当选。`,
+      reelected: (name, time) => `${name} 被终止后重启，并在 ${time} 后再次当选。`,
       outvoted: (liars, judges, verdict) => `${liars} 说谎但被多数否决：${judges} 签名了“${verdict}”。`,
       corrected: (liars, judges, verdict) =>
         `${liars} 判错误的解答通过。${judges} 重新运行后将结果更正为“${verdict}”。`,
