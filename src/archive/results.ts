@@ -38,6 +38,7 @@ import {
   type SavedGrades,
 } from "../classroom/store/index.ts";
 import { asGeneratedPassword } from "../../protocol/model/login.ts";
+import { withTitles } from "../../protocol/model/hidden-titles.ts";
 
 /** A contest on every school day of a year. */
 const ARCHIVES_MAX = 200;
@@ -232,7 +233,9 @@ function resultsOf({ contest, log, ledger }: AuditedArchive, home: string): Cont
       { name, isErased, outage, person: personBehind(registry, team, person)?.id ?? person },
     ]),
   );
-  return { ...resultsIn(ledger, entrants), board: log.board, marks: saved?.marks };
+  const results = resultsIn(ledger, entrants);
+  const titles = new Map(saved?.problems.map(({ label, name }) => [label, name]));
+  return { ...results, rules: withTitles(results.rules, titles), board: log.board, marks: saved?.marks };
 }
 
 /**

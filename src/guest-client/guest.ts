@@ -69,6 +69,8 @@ export interface Guest extends Transport {
   readonly needsToken: ReadonlySignal<boolean>;
   /** Whether the contest has a roster with logins. */
   readonly hasLogins: ReadonlySignal<boolean>;
+  /** Whether the contest is an exam, which admits no one without a login if it has a roster. */
+  readonly isExam: ReadonlySignal<boolean>;
   /** Whether the signed manifest lets the organizers read the last draft of each problem. */
   readonly collectsDrafts: ReadonlySignal<boolean>;
   /** True after the organizers have reset the login that this browser used. */
@@ -130,6 +132,7 @@ class BrowserGuest implements Guest {
   readonly name = signal<string | null>(null);
   readonly needsToken = signal(false);
   readonly hasLogins = signal(false);
+  readonly isExam = signal(false);
   readonly collectsDrafts = signal(false);
   readonly isReset = signal(false);
   readonly refusal = signal<LoginRefusal | null>(null);
@@ -249,6 +252,7 @@ class BrowserGuest implements Guest {
     const { id, manifest } = connection.contest;
     this.contest.value = manifest.name;
     this.#secrets = { contest: id, manifest };
+    this.isExam.value = manifest.registration.exam === true;
     this.collectsDrafts.value = manifest.registration.collectDrafts === true;
     this.#collectors = this.collectsDrafts.peek() ? connection.readers() : [];
   }

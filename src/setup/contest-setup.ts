@@ -31,9 +31,10 @@ import type { SetupTools } from "./tools.ts";
 import { removeLeftUploads, Uploads } from "./uploads.ts";
 import { viewOf } from "./view.ts";
 import { freeId } from "./write-problem.ts";
-import { contestIgnoresPrompts } from "../../problems/packages/index.ts";
+import { contestIgnoresPrompts, readPackage } from "../../problems/packages/index.ts";
 import { formatSignature } from "../../protocol/model/functions/signature.ts";
 import type { Preset } from "../../protocol/contest/settings/index.ts";
+import { settingsIn } from "./settings.ts";
 
 /** Pages are notified at most this often. */
 const NOTIFY_INTERVAL_MS = 250;
@@ -43,7 +44,14 @@ interface Open {
   readonly reading: Reading;
 }
 
+type ShownFiles = Awaited<ReturnType<typeof shownFiles>>;
+
+/** The id under which the images of a previewed library problem are served. */
+const LIBRARY_PREVIEW = "library-preview";
+
 export class ContestSetup implements EditorTarget {
+  /** The files of the library problem that was previewed last. */
+  #libraryFiles: ShownFiles = [];
   readonly uploads = new Uploads(() => this.#open?.folder ?? this.#tools.home);
   readonly editor: ProblemEditor;
   readonly #tools: SetupTools;
@@ -175,15 +183,35 @@ export class ContestSetup implements EditorTarget {
     return await libraryOf(await this.drafts(), this.#tools.hostedSources?.() ?? [], this.#open?.folder);
   }
 
-  /** Copies a package, so that later changes do not reach the earlier contest. */
-  async takeFromLibrary(directory: string): Promise<void> {
-    const problem = [...(await this.library()), ...(await shippedProblems())].find(
-      (each) => each.directory === directory,
-    );
+  async #inLibrary(directory: string): Promise<LibraryProblem> {
+    const all = [...(await this.library()), ...(await shippedProblems())];
+    const problem = all.find((each) => each.directory === directory);
     if (problem === undefined)
       throw new SetupError("DIKAST_MAKING_PROBLEM", "this problem is no longer in the library");
+    return problem;
+  }
+
+  /** Shows a problem of the library without adding it. */
+  async previewFromLibrary(directory: string): Promise<ProblemPage> {
+    const { name, unpack } = await this.#inLibrary(directory);
+    const work = unpack && (await mkdtemp(path.join(this.#opened().folder, ".work-")));
+    try {
+      const place = work === undefined ? directory : path.join(work, LIBRARY_PREVIEW);
+      await unpack?.(place);
+      const read = await readPackage(place);
+      const files = await shownFiles(read.directory, read.problem);
+      this.#libraryFiles = files;
+      return this.#pageOf({ id: LIBRARY_PREVIEW, label: "", name }, read, files);
+    } finally {
+      if (work !== undefined) await rm(work, { recursive: true, force: true });
+    }
+  }
+
+  /** Copies a package, so that later changes do not reach the earlier contest. */
+  async takeFromLibrary(directory: string): Promise<void> {
+    const problem = await this.#inLibrary(directory);
     await this.#change(async ({ folder, reading }) => {
-      const id = freeId(path.basename(directory), [...idsOf(reading), ...(await readdir(folder))]);
+      const id = freeId(shortNameFor(reading, path.basename(directory)), [...idsOf(reading), ...(await readdir(folder))]);
       const work = await mkdtemp(path.join(folder, ".work-"));
       try {
         if (problem.unpack !== undefined) await problem.unpack(path.join(work, id));
@@ -199,7 +227,7 @@ export class ContestSetup implements EditorTarget {
   /** Returns the problem's id. */
   async saveProblem(form: SavedProblem): Promise<string> {
     return await this.#change(async ({ folder, reading }) => {
-      const id = form.problem ?? freeId(form.name, [...idsOf(reading), ...(await readdir(folder))]);
+      const id = form.problem ?? freeId(shortNameFor(reading, form.name), [...idsOf(reading), ...(await readdir(folder))]);
       const work = await mkdtemp(path.join(folder, ".work-"));
       try {
         const packages = new Map([[id, await this.editor.write(id, form, work)]]);
@@ -259,25 +287,29 @@ export class ContestSetup implements EditorTarget {
     const { problems } = (await this.view()) ?? { problems: [] };
     const shown = problems.find((each) => each.id === id);
     const read = this.#packageOf(id);
-    const { problem } = read;
-    const files = await shownFiles(read.directory, problem);
+    const named = { id, label: shown?.label ?? "", name: shown?.name ?? read.problem.name };
+    return this.#pageOf(named, read, await shownFiles(read.directory, read.problem));
+  }
+
+  #pageOf({ id, label, name }: Pick<ProblemPage, "id" | "label" | "name">, { problem }: ProblemPackage, files: ShownFiles): ProblemPage {
     const { contest } = this.#opened().reading;
     return {
       id,
-      label: shown?.label ?? "",
-      name: shown?.name ?? problem.name,
+      label,
+      name,
       scoring: problem.type === "scoring",
       interactive: problem.validator.type === "interactive",
       passes: problem.passesMax ?? 1,
       limits: problem.limits,
       ...(problem.function && { function: { signature: formatSignature(problem.function.signature), comparison: [] } }),
       languages: problem.languages ?? contest?.languages ?? [],
-      ...renderProblem({ id, name: shown?.name ?? problem.name, files }),
+      ...renderProblem({ id, name, files }),
     };
   }
 
   /** An image or attachment of a preview. */
   async file(id: string, file: string): Promise<{ readonly path: string; readonly bytes: Uint8Array } | undefined> {
+    if (id === LIBRARY_PREVIEW) return this.#libraryFiles.find((each) => each.path === file);
     const { directory, problem } = this.#packageOf(id);
     return (await shownFiles(directory, problem)).find((each) => each.path === file);
   }
@@ -418,4 +450,9 @@ export class ContestSetup implements EditorTarget {
 function idsOf({ text, packages, contest }: Reading): readonly string[] {
   const named = namedProblems(text)?.map(({ id }) => id);
   return named ?? contest?.problems.map(({ id }) => id) ?? packages.map(({ directory }) => path.basename(directory));
+}
+
+/** Short names are public from registration on, so those of an exam must not repeat the titles. */
+function shortNameFor({ text }: Reading, name: string): string {
+  return settingsIn(text)?.settings.exam === true ? "problem" : name;
 }

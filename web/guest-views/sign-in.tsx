@@ -146,7 +146,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
       </header>
       {hasLogins && <LoginForm guest={guest} />}
       {!hasLogins && byName}
-      {hasLogins && !guest.isReset.value && (
+      {hasLogins && !guest.isReset.value && !guest.isExam.value && (
         <details class="without-login" open={fault.value !== "" || undefined}>
           <summary>{loginTexts().without}</summary>
           {byName}

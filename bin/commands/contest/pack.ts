@@ -152,6 +152,7 @@ async function packProblems(
       signal,
       onProgress,
       evaluators: contest.settings.evaluators,
+      hidesTitle: contest.settings.exam,
     });
     progress.clear();
     entries.push(entry);

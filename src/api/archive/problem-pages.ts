@@ -16,10 +16,20 @@ export function openedIn(contest: UnpackedProblems, id: string): OpenProblem {
   return opened;
 }
 
+/** An exam's manifest has no titles, so they come from the packages. They are by label. */
+export function titlesIn({ manifest, problems, statements }: UnpackedProblems): ReadonlyMap<string, string> {
+  return new Map(
+    manifest.problems.flatMap(({ id, label, sealedTitle }) => {
+      const opened = problems.get(id) ?? statements.get(id);
+      return sealedTitle === undefined || opened === undefined ? [] : [[label, opened.problem.name] as const];
+    }),
+  );
+}
+
 export async function textOf(contest: UnpackedProblems, id: string): Promise<ProblemText> {
   const { problem, directory } = openedIn(contest, id);
   const entry = contest.manifest.problems.find((each) => each.id === id);
-  return await problemTextOf({ id, label: entry?.label ?? id, name: entry?.name ?? id }, problem, directory);
+  return await problemTextOf({ id, label: entry?.label ?? id, name: titlesIn(contest).get(entry?.label ?? "") ?? entry?.name ?? id }, problem, directory);
 }
 
 export async function pageOf(contest: UnpackedProblems, id: string): Promise<ProblemPage> {

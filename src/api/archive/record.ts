@@ -2,9 +2,10 @@
 import { teamDetailsOf } from "../../../protocol/contest/index.ts";
 import { pointsOf } from "../handlers/node-info.ts";
 import type { ArchivedContest, UnpackedProblems } from "./archived-contest.ts";
-import { editorialOf, openedIn, pageOf } from "./problem-pages.ts";
+import { editorialOf, openedIn, pageOf, titlesIn } from "./problem-pages.ts";
 import { filesOf, solutionsOf } from "./solutions.ts";
 import type { ContestRecord, PublishedContest } from "./training/index.ts";
+import { withTitles } from "../../../protocol/model/hidden-titles.ts";
 
 export function publishedOf(contest: ArchivedContest): PublishedContest {
   return {
@@ -35,7 +36,7 @@ export function recordOfProblems(contest: UnpackedProblems): Pick<ContestRecord,
     const { limits, timeFactors } = problem;
     return { id, limits, ...(timeFactors && { timeFactors }), hasTests: contest.problems.has(id) };
   });
-  return { manifest, points: pointsOf(contest.manifest), problems };
+  return { manifest: withTitles(manifest, titlesIn(contest)), points: pointsOf(contest.manifest), problems };
 }
 
 export function recordOf(contest: ArchivedContest): ContestRecord {
@@ -44,7 +45,7 @@ export function recordOf(contest: ArchivedContest): ContestRecord {
   return {
     ...recordOfProblems(contest),
     contest: contest.contest,
-    rules: standings.rules,
+    rules: withTitles(standings.rules, titlesIn(contest)),
     teams: [...standings.teams.values()].map((team) => ({
       id: team.id,
       displayName: team.displayName,

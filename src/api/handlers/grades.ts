@@ -7,7 +7,7 @@ import { judged, type LedgerSubmission } from "../../../protocol/ledger/submissi
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { judgeHere, loggedSubmissions } from "./jury.ts";
-import type { ServiceNode } from "./node-info.ts";
+import { namedAt, type ServiceNode } from "./node-info.ts";
 import { caveatsOf } from "../../../protocol/ledger/administration/caveats.ts";
 import {
   type ContestResults,
@@ -56,8 +56,10 @@ export async function resultsAt(node: ServiceNode): Promise<ContestResults | nul
   const ledger = logOf(node.state)?.ledger;
   if (ledger === undefined) return null;
   const classList = new Map(teams.flatMap(({ name, listed }) => (listed == null ? [] : [[name, listed] as const])));
+  const results = resultsIn(ledger, entrantsOf(node, teams));
   return {
-    ...resultsIn(ledger, entrantsOf(node, teams)),
+    ...results,
+    rules: { ...results.rules, problems: namedAt(node, results.rules.problems) },
     classList,
     usernames: new Map(teams.flatMap(({ name, login }) => (login === null ? [] : [[name, login.username] as const]))),
     marks: marksAt(node),

@@ -115,6 +115,11 @@ export const DRAFT_OPERATIONS = {
     allow: ["owner"],
   },
   /** The problem as contestants will read it. */
+  "preview-library": {
+    request: v.object({ directory: line }),
+    reply: typed<{ type: "preview"; page: ProblemPage }>(),
+    allow: ["owner"],
+  },
   preview: {
     request: v.object({ problem: line }),
     reply: typed<{ type: "preview"; page: ProblemPage }>(),

@@ -39,6 +39,8 @@ export interface UndoableChange {
   readonly type: "import" | "merge" | "deletion";
   readonly name: string;
   readonly at: number;
+  /** The names of those whom undoing it takes out of a class, brings back, or changes otherwise. */
+  readonly effects?: Readonly<Record<"leave" | "return" | "revert", readonly string[]>>;
 }
 
 /** Earlier contests that become part of one class. */

@@ -20,6 +20,7 @@ import {
   resetPerson,
   saveClass,
   undoably,
+  undoEffects,
   undoLastChange,
 } from "../store/editing/index.ts";
 import {
@@ -53,7 +54,7 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
     const classes = Array.from(registry.classes.values(), (record) => classView(registry, record, known));
     classes.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
     const last = registry.lastChange;
-    const lastChange = last && { type: last.type, name: last.name, at: last.at };
+    const lastChange = last && { type: last.type, name: last.name, at: last.at, effects: undoEffects(registry) };
     return {
       type: "classes",
       classes,

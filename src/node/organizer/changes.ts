@@ -48,7 +48,7 @@ export async function changesSince(compared: ComparedContest): Promise<readonly 
     const found = now.find((each) => each.id === id);
     if (found === undefined) continue;
     const of = (what: string): string => `${label} ${id}: ${what}`;
-    settings.push(...changed(of("name"), name, found.name.slice(0, 200)));
+    if (entry.sealedTitle === undefined) settings.push(...changed(of("name"), name, found.name.slice(0, 200)));
     const known = compared.files[id] ?? ("entries" in contest ? entry.package : undefined);
     if (known === undefined || known === null || files[id] === known) continue;
     const remedy = `dikast contest replace ${label} DIR while it runs, then dikast rejudge --problem ${label}`;

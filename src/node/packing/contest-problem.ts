@@ -22,6 +22,7 @@ import {
 } from "./secret-parts.ts";
 import { SOURCE_BYTES_MAX, SUBMITTED_BYTES_MAX } from "../../../protocol/model/messages/evaluation.ts";
 import { answerGroupSizes } from "../../../protocol/model/answers.ts";
+import { neutralTitle, sealTitle } from "../../../protocol/model/hidden-titles.ts";
 
 /**
  * The organizer's parsed form of a package. It is in every sealed bundle, so that all nodes judge by the same
@@ -36,6 +37,8 @@ const EXPECTED_COST_MS_MAX = 3_600_000;
 export interface ContestPackOptions extends Pick<PackOptions, "signal" | "onProgress"> {
   /** Decides whether the hidden tests get a key of their own. The default is `all`. */
   readonly evaluators?: Manifest["evaluators"] | undefined;
+  /** For an exam: the title is encrypted like the statement. */
+  readonly hidesTitle?: boolean | undefined;
   /** For replaced tests: a new key for the bundle that everyone opens. */
   readonly statementKey?: Uint8Array;
 }
@@ -45,12 +48,13 @@ export async function packContestProblem(
   problem: ContestProblem,
   key: Uint8Array,
   sink: BundleSink,
-  { evaluators, statementKey, ...options }: ContestPackOptions = {},
+  { evaluators, statementKey, hidesTitle = false, ...options }: ContestPackOptions = {},
 ): Promise<ProblemEntry> {
   const { id, label, package: read, finalTests = [] } = problem;
   const { limits, languages, optimization, outputOnly } = read.problem;
   await checkFunctionTests(problem);
-  const name = problem.name.slice(0, 200);
+  const title = problem.name.slice(0, 200);
+  const name = hidesTitle ? neutralTitle(label) : title;
   const packing = (part: ProblemPart): PackOptions => ({
     ...options,
     id,
@@ -86,6 +90,7 @@ export async function packContestProblem(
     id,
     label,
     name,
+    ...(hidesTitle && { sealedTitle: sealTitle(title, statementKeyOf(key, secrets)) }),
     ...balloonOf(problem),
     openBundle: packed.openBundle,
     sealedBundle: packed.sealedBundle,

@@ -11,6 +11,7 @@ import { ValidatorWarmup } from "./validator-warmup.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 import type { ProblemView } from "./problem-text.ts";
 import { bundlesOfProblem, isSecretLevel } from "../../../protocol/model/secrecy.ts";
+import { openTitle } from "../../../protocol/model/hidden-titles.ts";
 
 export type ReplacedNotice = Extract<Notice, { readonly type: "problem-replaced" }>;
 
@@ -29,6 +30,8 @@ export interface ContestProblemsOptions {
   /** Null if this node does not evaluate. */
   readonly sandbox: (() => Promise<Sandbox>) | null;
   readonly logger: Logger;
+  /** The problems' root keys, if this is an organizer's machine. */
+  readonly rootKeys?: () => readonly { readonly problem: string; readonly key: Uint8Array }[] | undefined;
 }
 
 /** A node compiles validators after this long without evaluations. */
@@ -37,6 +40,7 @@ const QUIET_MS = 3_000;
 export class ContestProblems {
   readonly #options: ContestProblemsOptions;
   readonly #warmup: ValidatorWarmup | null;
+  readonly #titles = new Map<string, string>();
 
   constructor(options: ContestProblemsOptions) {
     this.#options = options;
@@ -59,12 +63,13 @@ export class ContestProblems {
   /** The problems in manifest order, each with its download state. */
   views(): readonly ProblemView[] {
     const known = new Map(this.#options.library.status().map((status) => [status.problem, status]));
+    const titles = this.titles();
     return this.#entries().map(({ id, label, name, balloon }) => {
       const status = known.get(id);
       return {
         id,
         label,
-        name,
+        name: titles.get(label) ?? name,
         ...(balloon === undefined ? {} : { balloon }),
         state: status?.state ?? "wanted",
         chunksDone: status?.chunksDone ?? 0,
@@ -72,6 +77,18 @@ export class ContestProblems {
         fault: status?.fault ?? null,
       };
     });
+  }
+
+  /** An exam's titles by label. Only an organizer's machine can read them, and it tells no one before the start. */
+  titles(): ReadonlyMap<string, string> {
+    const { live, now } = this.#options.machine.participant;
+    if (this.#titles.size > 0 || live === null || now < live.basis.startsAt) return this.#titles;
+    for (const entry of this.#entries().filter(({ sealedTitle }) => sealedTitle !== undefined)) {
+      const root = this.#options.rootKeys?.()?.find(({ problem }) => problem === entry.id)?.key;
+      const title = root && openTitle(entry, statementKeyOf(root, entry));
+      if (title !== undefined) this.#titles.set(entry.label, title);
+    }
+    return this.#titles;
   }
 
   /** Resolves a short name or a scoreboard label to the problem's short name. */

@@ -52,6 +52,7 @@ import { BatteryWatch } from "./battery-watch.ts";
 import { LanguageLoader } from "./language-loader.ts";
 import { servesOthers, WorkForecast } from "./work-forecast.ts";
 import { CopyWatch } from "./copy-watch.ts";
+import { withTitles } from "../../../protocol/model/hidden-titles.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
 
@@ -140,6 +141,7 @@ export class RunningNode {
       machine,
       files: this.archived.files,
       keys: section(options.store, "library/"),
+      rootKeys: () => this.organized?.problemKeys,
       sandbox: slots === 0 ? null : sandbox,
       logger: options.logger,
     });
@@ -312,7 +314,7 @@ export class RunningNode {
 
   /** Puts the names of a class in place of the log's pseudonyms. */
   named<T>(value: T): T {
-    return this.organizing.classLink.named(value);
+    return withTitles(this.organizing.classLink.named(value), this.#problems.titles());
   }
 
   /** Set if this node is, or has been, a sage. */

@@ -13,7 +13,11 @@ export function UndoButton({ people, reload }: ClassProps) {
   if (last == null || last.type === "deletion") return null;
   const label = last.type === "import" ? words.undoImport(last.name) : words.undoMerge(last.name);
   const undo = async (): Promise<void> => {
-    if (!confirm(words.undoQuestion(new Date(last.at).toLocaleString(document.documentElement.lang)))) return;
+    const effects = Object.entries(last.effects ?? {})
+      .filter(([, names]) => names.length > 0)
+      .map(([effect, names]) => `${words.undoEffects[effect as keyof typeof words.undoEffects]} ${names.join(", ")}`);
+    const question = words.undoQuestion(new Date(last.at).toLocaleString(document.documentElement.lang));
+    if (!confirm([question, ...effects].join("\n\n"))) return;
     await call("undo-class-change", { at: last.at });
     await Promise.all([reload(), classesReply.reload()]);
   };

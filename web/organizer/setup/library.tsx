@@ -8,6 +8,7 @@ import { useResource } from "../../use-resource.ts";
 import { ActionButton } from "../action-button.tsx";
 import { Pending } from "../classes/parts.tsx";
 import { withToast } from "./state.ts";
+import { Preview } from "./problem-dialogs.tsx";
 
 const GROUPS = ["exercises", "earlier", "examples"] as const;
 
@@ -48,6 +49,7 @@ export function Picker({ making }: { readonly making: Setup }) {
   const { value, fault } = useResource("library", {});
   const [search, setSearch] = useState("");
   const [taken, setTaken] = useState<readonly string[]>([]);
+  const [previewed, setPreviewed] = useState<string | null>(null);
   if (value === null) return <Pending fault={fault} />;
   const found = entriesOf(value).filter(({ name, note }) => `${name} ${note}`.toLowerCase().includes(search));
   const add = async ({ directory }: Entry): Promise<void> => {
@@ -79,6 +81,10 @@ export function Picker({ making }: { readonly making: Setup }) {
                     <span>
                       <strong>{each.name}</strong> <small class="muted">{each.note}</small>
                     </span>
+                    <button type="button" class="button plain compact" onClick={() => setPreviewed(each.directory)}>
+                      {text.read}
+                      <span class="visually-hidden"> {each.name}</span>
+                    </button>
                     <ActionButton class="compact" disabled={isAdded(each)} onAction={async () => await add(each)}>
                       {isAdded(each) ? text.added : text.add}
                       <span class="visually-hidden"> {each.name}</span>
@@ -89,6 +95,7 @@ export function Picker({ making }: { readonly making: Setup }) {
           </section>
         ))}
       </div>
+      {previewed !== null && <Preview problem={previewed} isInLibrary onClose={() => setPreviewed(null)} />}
     </>
   );
 }

@@ -9,10 +9,17 @@ import { setupTexts } from "../../texts/en/organizer/setup.ts";
 
 const Statement = lazy(async () => (await import("../../problem/statement.tsx")).Statement);
 
-export function Preview({ problem, onClose }: { readonly problem: string; readonly onClose: () => void }) {
+interface PreviewProps {
+  /** A problem of the draft, or with `isInLibrary` the folder of one that has not been added. */
+  readonly problem: string;
+  readonly isInLibrary?: boolean;
+  readonly onClose: () => void;
+}
+
+export function Preview({ problem, isInLibrary = false, onClose }: PreviewProps) {
   const [page, setPage] = useState<ProblemPage | string | null>(null);
   useEffect(() => {
-    call("preview", { problem }).then(
+    (isInLibrary ? call("preview-library", { directory: problem }) : call("preview", { problem })).then(
       (reply) => setPage(reply.page),
       (error: unknown) => setPage(messageOf(error)),
     );

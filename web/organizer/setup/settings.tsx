@@ -12,13 +12,13 @@ import {
 } from "../../../protocol/contest/settings/index.ts";
 import { call } from "../../node.ts";
 import { Control, type Value } from "./setting-controls.tsx";
-import { attempt } from "./state.ts";
+import { attempt, preset } from "./state.ts";
 import { withoutCommands } from "../../without-commands.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 
 const MORE_SECTIONS = (Object.keys(SECTIONS) as Section[]).filter(
   (section) =>
-    section !== "basics" && section !== "grades" && settingsIn(section).some((row) => controlOf(row) !== "none"),
+    section !== "basics" && settingsIn(section).some((row) => controlOf(row) !== "none"),
 );
 
 /** "allow-list" was chosen but cannot be saved yet, because the file is invalid without a list. */
@@ -35,15 +35,17 @@ export async function untilSaved(): Promise<void> {
 
 export function Settings({ making }: { readonly making: Setup }) {
   const text = setupTexts().settings;
+  // The grades' settings must not move while one of them is being changed.
+  const [isClass] = useState(preset.peek() !== undefined);
   return (
     <section class="card padded setup-section">
       <h2>{text.title}</h2>
       <p class="muted">{text.lead}</p>
       <Table section="basics" making={making} />
-      <Table section="grades" making={making} />
+      {isClass && <Table section="grades" making={making} />}
       <details>
         <summary>{text.more}</summary>
-        {MORE_SECTIONS.map((section) => (
+        {MORE_SECTIONS.filter((section) => !isClass || section !== "grades").map((section) => (
           <Fragment key={section}>
             <h3>{text.groups[section] ?? SECTIONS[section]}</h3>
             <Table section={section} making={making} />
@@ -84,8 +86,9 @@ interface FieldProps {
 
 function Field({ row, making, isShort = false }: FieldProps) {
   const [name] = row.keys;
+  // A new contest starts with a row's `initial` value, so the value of an omitted key is not what the form shows.
   const help =
-    row.ifOmitted === undefined || row.control === "languages" ? row.help : `${row.help} Default: ${row.ifOmitted}.`;
+    row.ifOmitted === undefined || row.control === "languages" || row.initial !== undefined ? row.help : `${row.help} Default: ${row.ifOmitted}.`;
   const text = setupTexts().settings.keys[name] ?? { name: row.label, more: withoutCommands(help) };
   const id = useId();
   const [error, setError] = useState("");

@@ -100,6 +100,14 @@ function checkPairs(contest: Contest, report: Report): void {
     const sameName = twin(names, problem.name);
     if (sameName !== undefined)
       report("warning", "name-twice", file, `has the same name as "${sameName}": "${problem.name}"`);
+    // Pupils' machines sign their submissions with the short name, so it cannot be hidden like the title.
+    if (contest.settings.exam && sharesWord(problem.id, problem.name))
+      report(
+        "warning",
+        "title-in-short-name",
+        file,
+        `pupils can see the short name "${problem.id}" before the exam; give the folder a name that says nothing, such as "problem-${problem.label.toLowerCase()}"`,
+      );
     const sameUuid = twin(uuids, problem.package.uuid);
     if (sameUuid !== undefined) report("error", "uuid-twice", file, `has the same uuid as "${sameUuid}"`);
     const sameColor = twin(colors, problem.rgb ?? problem.color);
@@ -124,4 +132,9 @@ function checkPairs(contest: Contest, report: Report): void {
         `no accepted submission is in a language of the contest (${languages.join(", ")})`,
       );
   }
+}
+
+function sharesWord(shortName: string, title: string): boolean {
+  const words = title.toLowerCase().match(/\p{L}{3,}/gu) ?? [];
+  return words.some((word) => word !== "problem" && shortName.toLowerCase().includes(word));
 }

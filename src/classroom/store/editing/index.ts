@@ -12,4 +12,4 @@ export {
   saveClass,
 } from "./people.ts";
 export { classRoster, type RosterEditor } from "./class-roster.ts";
-export { deleteClassUndoably, undoably, undoLastChange } from "./undoing.ts";
+export { deleteClassUndoably, undoably, undoEffects, undoLastChange } from "./undoing.ts";

@@ -4,6 +4,7 @@ import { translated } from "../../translated.ts";
 export const libraryTexts = translated("organizer/library", {
   title: "Problem library",
   add: "Add",
+  read: "Read",
   added: "Added",
   nothingFound: "No problem matches the search.",
   open: "Add from the library…",

@@ -1,0 +1,40 @@
+/**
+ * Every pupil's machine has the manifest before the start, and a title such as "Palindrome" gives an exam away. So an
+ * exam's manifest says "Problem A", and holds the title encrypted under the key of the problem's statement.
+ */
+import { fromHex, toHex } from "./bytes.ts";
+import type { ProblemEntry } from "./messages/manifest.ts";
+import { decryptDeterministic, deriveKey, encryptDeterministic } from "./secrecy.ts";
+
+/** Titles are padded to a multiple of this many bytes, so that their length says nothing. */
+const PADDING_BYTES = 64;
+
+export function neutralTitle(label: string): string {
+  return `Problem ${label}`;
+}
+
+export function sealTitle(title: string, statementKey: Uint8Array): string {
+  const { length } = new TextEncoder().encode(title);
+  const padded = new TextEncoder().encode(title + " ".repeat(PADDING_BYTES - (length % PADDING_BYTES)));
+  return toHex(encryptDeterministic(deriveKey(statementKey, "title"), padded));
+}
+
+/** Undefined if the title is not hidden, or the key is another problem's. */
+export function openTitle({ sealedTitle }: ProblemEntry, statementKey: Uint8Array): string | undefined {
+  const plain = sealedTitle && decryptDeterministic(deriveKey(statementKey, "title"), fromHex(sealedTitle));
+  return plain ? new TextDecoder().decode(plain).trimEnd() : undefined;
+}
+
+/** Gives every problem in plain data its title. `titles` is by label. Parts without a problem are not copied. */
+export function withTitles<T>(value: T, titles: ReadonlyMap<string, string>): T {
+  if (titles.size === 0 || typeof value !== "object" || value === null) return value;
+  if (!Array.isArray(value) && Object.getPrototypeOf(value) !== Object.prototype) return value;
+  const { label, name } = value as { readonly label?: unknown; readonly name?: unknown };
+  if (typeof label === "string" && name === neutralTitle(label)) return { ...value, name: titles.get(label) ?? name };
+  let copy: object | undefined;
+  for (const [key, part] of Object.entries(value)) {
+    const titled: unknown = withTitles(part, titles);
+    if (titled !== part) Reflect.set((copy ??= Array.isArray(value) ? [...value] : { ...value }), key, titled);
+  }
+  return (copy ?? value) as T;
+}
