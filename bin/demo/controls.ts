@@ -1,6 +1,12 @@
 /** What the buttons of the demo's page do to the real nodes. */
 import { setTimeout as delay } from "node:timers/promises";
-import { type Control, type ControlOutcome, CONTROLS, type DemoState, type Obstacle } from "../../src/api/operations/demo.ts";
+import {
+  type Control,
+  type ControlOutcome,
+  CONTROLS,
+  type DemoState,
+  type Obstacle,
+} from "../../src/api/operations/demo.ts";
 import type { Hash, NodeId, Verdict } from "../../protocol/model/index.ts";
 import { submit } from "./campaign.ts";
 import { clustersForLie, deceive } from "./deception.ts";
@@ -53,7 +59,12 @@ export class Controls {
   get state(): DemoState {
     const presses = [...this.#presses].map(([control, outcome]) => ({ control, outcome }));
     const obstacles = Object.fromEntries(CONTROLS.map((control) => [control, this.#obstacleTo(control)]));
-    const machines = { excluded: [...this.#excluded], killed: [...this.#killed], lying: this.#lying, cutOff: this.#cutOff };
+    const machines = {
+      excluded: [...this.#excluded],
+      killed: [...this.#killed],
+      lying: this.#lying,
+      cutOff: this.#cutOff,
+    };
     return { type: "demo", presses, obstacles, ...machines };
   }
 
@@ -188,9 +199,9 @@ export class Controls {
     const isReachable = (node: NodeId): boolean => this.isReachable(node);
     const onLying = (liars: readonly NodeId[]): void => void (this.#lying = liars);
     return await deceive(this.#network, { by, attempt, isReachable, onLying, waitMs: TARGET_MS_MAX }).finally(() => {
-        const liars = this.#lying;
-        setTimeout(() => this.#lying === liars && onLying([]), LIAR_MARK_MS);
-      });
+      const liars = this.#lying;
+      setTimeout(() => this.#lying === liars && onLying([]), LIAR_MARK_MS);
+    });
   }
 
   async #split(): Promise<ControlOutcome> {

@@ -211,7 +211,10 @@ export class ContestSetup implements EditorTarget {
   async takeFromLibrary(directory: string): Promise<void> {
     const problem = await this.#inLibrary(directory);
     await this.#change(async ({ folder, reading }) => {
-      const id = freeId(shortNameFor(reading, path.basename(directory)), [...idsOf(reading), ...(await readdir(folder))]);
+      const id = freeId(shortNameFor(reading, path.basename(directory)), [
+        ...idsOf(reading),
+        ...(await readdir(folder)),
+      ]);
       const work = await mkdtemp(path.join(folder, ".work-"));
       try {
         if (problem.unpack !== undefined) await problem.unpack(path.join(work, id));
@@ -227,7 +230,8 @@ export class ContestSetup implements EditorTarget {
   /** Returns the problem's id. */
   async saveProblem(form: SavedProblem): Promise<string> {
     return await this.#change(async ({ folder, reading }) => {
-      const id = form.problem ?? freeId(shortNameFor(reading, form.name), [...idsOf(reading), ...(await readdir(folder))]);
+      const id =
+        form.problem ?? freeId(shortNameFor(reading, form.name), [...idsOf(reading), ...(await readdir(folder))]);
       const work = await mkdtemp(path.join(folder, ".work-"));
       try {
         const packages = new Map([[id, await this.editor.write(id, form, work)]]);
@@ -291,7 +295,11 @@ export class ContestSetup implements EditorTarget {
     return this.#pageOf(named, read, await shownFiles(read.directory, read.problem));
   }
 
-  #pageOf({ id, label, name }: Pick<ProblemPage, "id" | "label" | "name">, { problem }: ProblemPackage, files: ShownFiles): ProblemPage {
+  #pageOf(
+    { id, label, name }: Pick<ProblemPage, "id" | "label" | "name">,
+    { problem }: ProblemPackage,
+    files: ShownFiles,
+  ): ProblemPage {
     const { contest } = this.#opened().reading;
     return {
       id,

@@ -42,7 +42,10 @@ const ROUTES: Routes<{ setup: ContestSetup; folder: EditorTarget }> = implement(
   mend: ({ setup }, { problem, rule, value, file, skipsStyle }) =>
     setup.fix(problem, rule, { value, file: file && { name: file.name, bytes: file.source } }, skipsStyle),
   preview: async ({ setup }, { problem }) => ({ type: "preview", page: await setup.preview(problem) }),
-  "preview-library": async ({ setup }, { directory }) => ({ type: "preview", page: await setup.previewFromLibrary(directory) }),
+  "preview-library": async ({ setup }, { directory }) => ({
+    type: "preview",
+    page: await setup.previewFromLibrary(directory),
+  }),
   "add-language": ({ setup }, { language }) => setup.addLanguage(language),
   rehearse: ({ setup }, { participants }) => setup.rehearse(participants),
   "open-registration": ({ setup }, { port, announce, isNew }) => setup.openRegistration(port, announce, isNew),

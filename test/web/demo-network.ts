@@ -17,7 +17,15 @@ const FILES = {
 
 export async function startDemo(t, sessionSeconds) {
   const folder = await writeFolder(FILES);
-  const flags = ["--sandbox", "fake", "--json", "--session-length", `${sessionSeconds}`, "--contest", `${folder.directory}/contest`];
+  const flags = [
+    "--sandbox",
+    "fake",
+    "--json",
+    "--session-length",
+    `${sessionSeconds}`,
+    "--contest",
+    `${folder.directory}/contest`,
+  ];
   const demo = start(["demo", ...flags], { DIKAST_DATA_DIR: `${folder.directory}/own` }, 10 * LONG_MS);
   t.after(async () => {
     demo.process.kill();

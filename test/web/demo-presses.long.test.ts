@@ -1,4 +1,4 @@
-/** Presses the demo's controls in a seeded order, and compares the page's sentences with the log. `PRESSES=100` for more. */
+/** Presses the demo's controls in a seeded order, and checks the page against the log. `PRESSES=100` does more. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
@@ -9,7 +9,9 @@ import { LONG_MS, startDemo } from "./demo-network.ts";
 const [PRESSES, SEED] = [Number(process.env.PRESSES ?? 12), Number(process.env.SEED ?? 1)];
 const namesIn = (list) => list.split(/,? and |, /);
 
-test(`demo: ${PRESSES} presses with seed ${SEED}: every sentence agrees with the log`, { skip: NO_BROWSER }, async (t) => {
+test(`demo: ${PRESSES} presses with seed ${SEED}: every sentence agrees with the log`, {
+  skip: NO_BROWSER,
+}, async (t) => {
   const { printed, ask } = await startDemo(t, 30);
   const browser = await startBrowser();
   t.after(async () => await browser.close());
@@ -26,7 +28,8 @@ test(`demo: ${PRESSES} presses with seed ${SEED}: every sentence agrees with the
     const [{ peers }, { network }] = [await ask("peers"), await ask("network")];
     const nameOf = (id) => peers.find(({ peer }) => peer === id)?.displayName ?? "Sage";
     const logged = submission && (await ask("submission", { submission })).submission;
-    const signedBy = (list, verdict) => assert.deepEqual([logged.voters.map(nameOf), logged.verdict], [namesIn(list), verdict], text);
+    const signedBy = (list, verdict) =>
+      assert.deepEqual([logged.voters.map(nameOf), logged.verdict], [namesIn(list), verdict], text);
     const signers = (type, of = (event) => event) =>
       of(network.events.find((event) => event.type === type && event.submission === submission)).signers.map(nameOf);
     const checks = [
@@ -34,7 +37,10 @@ test(`demo: ${PRESSES} presses with seed ${SEED}: every sentence agrees with the
       [
         /^.+ was killed(?:\. (.+) was elected|, restarted)/,
         (leader = text.split(" was ")[0]) =>
-          assert.ok(network.events.some(({ type, node }) => type === "elected" && nameOf(node) === leader), text),
+          assert.ok(
+            network.events.some(({ type, node }) => type === "elected" && nameOf(node) === leader),
+            text,
+          ),
       ],
       [
         /^(.+) lied and was outvoted: (.+) signed Wrong answer/,
@@ -46,7 +52,11 @@ test(`demo: ${PRESSES} presses with seed ${SEED}: every sentence agrees with the
       [
         /^(.+) accepted a wrong solution\. (.+) ran it again and corrected the verdict to Wrong answer/,
         (liars, judges) => {
-          assert.deepEqual(signers("corrected", ({ before }) => before), namesIn(liars), text);
+          assert.deepEqual(
+            signers("corrected", ({ before }) => before),
+            namesIn(liars),
+            text,
+          );
           signedBy(judges, "WA");
         },
       ],
@@ -54,7 +64,8 @@ test(`demo: ${PRESSES} presses with seed ${SEED}: every sentence agrees with the
       [/^The network was healed before/, () => assert.equal(submission, undefined)],
       [
         /^Healed: all (\d+) machines have the same log of (\d+) blocks/,
-        async (count, blocks) => assert.ok(count <= peers.length + 1 && blocks <= (await ask("status")).status.blocks, text),
+        async (count, blocks) =>
+          assert.ok(count <= peers.length + 1 && blocks <= (await ask("status")).status.blocks, text),
       ],
     ];
     const [pattern, verify] = checks.find(([each]) => each.test(text)) ?? assert.fail(`a press did nothing: ${text}`);
@@ -62,12 +73,20 @@ test(`demo: ${PRESSES} presses with seed ${SEED}: every sentence agrees with the
     const excluded = peers.filter(({ standing }) => standing === "excluded").map(({ displayName }) => displayName);
     assert.ok(!excluded.includes("Solon"), "the visitor is never convicted");
     for (const name of await page.locator(".top-teams li:has(.excluded-mark) bdi").allInnerTexts())
-      assert.ok((await ask("peers")).peers.some((each) => each.displayName === name && each.standing === "excluded"), name);
+      assert.ok(
+        (await ask("peers")).peers.some((each) => each.displayName === name && each.standing === "excluded"),
+        name,
+      );
   };
   const checkAll = async () => {
     const outcomes = await page
       .locator(".outcome:not(.outcome-awaited)")
-      .evaluateAll((all) => all.map((each) => ({ text: each.querySelector("span").textContent, submission: each.querySelector("a")?.href.slice(-64) })));
+      .evaluateAll((all) =>
+        all.map((each) => ({
+          text: each.querySelector("span").textContent,
+          submission: each.querySelector("a")?.href.slice(-64),
+        })),
+      );
     for (const outcome of outcomes) await check(outcome);
   };
   const settle = async () => await page.locator(".demo-controls .spinner").first().waitFor({ state: "detached" });

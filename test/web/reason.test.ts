@@ -17,6 +17,6 @@ const CASES = [
   ["an exam", { ...PARTIAL, scoreMicros: 0 }, { ...SHARED, partlyTested: "samples-only" }, { type: "samples-only" }],
   ["pretests", PARTIAL, { isFull: true, partlyTested: "pretests" }, { type: "pretests" }],
   ["a judging error", { ...PARTIAL, verdict: "JE" }, SHARED, null],
-];
+] as const;
 for (const [situation, result, facts, expected] of CASES)
   test(`reasons: ${situation}: ${expected?.type ?? "none"}`, () => assert.deepEqual(reasonOf(result, facts), expected));

@@ -102,7 +102,9 @@ export function ProofOf({ proof }: { readonly proof: Proof }) {
 /** A corrected verdict has two assignments that matter: the cluster's, and that of the judges who ran it again. */
 function describeAssignments(attempts: Proof["attempts"]): string {
   const original = attempts.findLast(({ cluster, jury }) => !jury && cluster !== TRUSTED);
-  return [...new Set([original, attempts.at(-1)])].flatMap((each) => (each ? describeAssignment(each) : [])).join(" → ");
+  return [...new Set([original, attempts.at(-1)])]
+    .flatMap((each) => (each ? describeAssignment(each) : []))
+    .join(" → ");
 }
 
 function describeAssignment({ cluster, jury, members, leader }: Proof["attempts"][number]): string {

@@ -4,7 +4,10 @@ import { useEffect, useState } from "preact/hooks";
 import { loadTexts, t } from "../texts/index.ts";
 
 /** With `isQuiet`, nothing takes its place while it loads, or if it cannot be loaded. */
-export function lazy<Props extends object>(load: () => Promise<ComponentType<Props>>, { isQuiet = false } = {}): ComponentType<Props> {
+export function lazy<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+  { isQuiet = false } = {},
+): ComponentType<Props> {
   let loaded: ComponentType<Props> | undefined;
   return (props) => {
     const [state, setState] = useState<"loading" | "failed" | "ready">(loaded === undefined ? "loading" : "ready");

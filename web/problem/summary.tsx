@@ -16,7 +16,10 @@ interface SummaryProps {
 
 export function Summary({ total, solved, problems, rank, arePointsUnknown }: SummaryProps) {
   const words = outcomeTexts().summary;
-  const figures = [...(rank === null ? [] : [words.rank(rank)]), total === null ? words.solved(solved, problems) : t().problems.total(total)];
+  const figures = [
+    ...(rank === null ? [] : [words.rank(rank)]),
+    total === null ? words.solved(solved, problems) : t().problems.total(total),
+  ];
   return (
     <section class="card padded summary" aria-label={words.title}>
       <h2>{words.title}</h2>

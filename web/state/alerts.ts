@@ -15,7 +15,6 @@ import { delivered } from "./outbox.ts";
 import { describeResult } from "./results.ts";
 import { read, write } from "./settings.ts";
 import { afterEnd } from "./classroom.ts";
-import { disputeTexts } from "../texts/en/disputes.ts";
 
 export type Permission = NotificationPermission | "unsupported";
 
@@ -71,7 +70,13 @@ function notify(alert: Alert): void {
 /** Verdicts that were known when the page opened are not announced. */
 const judged = new Map<string, string | null>();
 
-function onSubmission(view: SubmissionView): void {
+/** Corrections are rare, so the first view does not load their texts. */
+async function correctionText(): Promise<string> {
+  const texts = await import("../texts/en/disputes.ts").catch(() => undefined);
+  return texts?.disputeTexts().confirmation.corrected ?? "";
+}
+
+async function onSubmission(view: SubmissionView): Promise<void> {
   const { submission, problem, verdict, attempt } = view;
   const before = judged.get(submission);
   const isCorrected = view.confirmation === "corrected";
@@ -85,7 +90,7 @@ function onSubmission(view: SubmissionView): void {
   notify({
     id: `${submission.slice(0, 16)}/${attempt}/${outcome}`,
     title: t().submissions.verdictOf(labelOf(problem), result.text),
-    text: view.override?.reason ?? (isCorrected ? disputeTexts().confirmation.corrected : remark),
+    text: view.override?.reason ?? (isCorrected ? await correctionText() : remark),
     href: `/submissions/${submission}`,
     tone: result.tone,
   });
@@ -123,7 +128,7 @@ function onNotice(notice: Notice): void {
 export function startAlerts(): void {
   document.addEventListener("visibilitychange", () => (unseen.value = document.hidden ? unseen.peek() : 0));
   onEvent((event) => {
-    if (event.type === "submission") onSubmission(event.submission);
+    if (event.type === "submission") void onSubmission(event.submission);
     else if (event.type === "notice") onNotice(event.notice);
   });
   let phase: string | undefined;

@@ -29,7 +29,11 @@ export function titlesIn({ manifest, problems, statements }: UnpackedProblems): 
 export async function textOf(contest: UnpackedProblems, id: string): Promise<ProblemText> {
   const { problem, directory } = openedIn(contest, id);
   const entry = contest.manifest.problems.find((each) => each.id === id);
-  return await problemTextOf({ id, label: entry?.label ?? id, name: titlesIn(contest).get(entry?.label ?? "") ?? entry?.name ?? id }, problem, directory);
+  return await problemTextOf(
+    { id, label: entry?.label ?? id, name: titlesIn(contest).get(entry?.label ?? "") ?? entry?.name ?? id },
+    problem,
+    directory,
+  );
 }
 
 export async function pageOf(contest: UnpackedProblems, id: string): Promise<ProblemPage> {

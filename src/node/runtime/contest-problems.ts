@@ -10,7 +10,7 @@ import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { ValidatorWarmup } from "./validator-warmup.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 import type { ProblemView } from "./problem-text.ts";
-import { bundlesOfProblem, isSecretLevel } from "../../../protocol/model/secrecy.ts";
+import { bundlesOfProblem, isSecretLevel, statementKeyOf } from "../../../protocol/model/secrecy.ts";
 import { openTitle } from "../../../protocol/model/hidden-titles.ts";
 
 export type ReplacedNotice = Extract<Notice, { readonly type: "problem-replaced" }>;

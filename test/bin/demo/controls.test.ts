@@ -38,7 +38,9 @@ test("demo controls: a whole cluster lies: never the visitor's", () => {
   const clusters = [{ members: ["you", "a", "b"] }, { members: ["c", "d", "e"] }, { members: ["f", "g", "h"] }];
   const suitable = (...excluded) => {
     const ids = clusters.flatMap(({ members }) => members);
-    const machines = Object.fromEntries(ids.map((id) => [id, { standing: excluded.includes(id) ? "excluded" : "good" }]));
+    const machines = Object.fromEntries(
+      ids.map((id) => [id, { standing: excluded.includes(id) ? "excluded" : "good" }]),
+    );
     return clustersForLie({ participants: [{ id: "you" }] }, { clusters, machines }, { by: "cluster" });
   };
   assert.deepEqual(suitable(), clusters.slice(1));

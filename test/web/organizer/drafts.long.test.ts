@@ -89,8 +89,12 @@ test("a lesson without collect_drafts: the organizer cannot read a draft", { ski
   await teacher.open(lesson);
   const ada = await pupilAt(lesson, "ada");
   await type(ada, RIGHT);
-  const records = async () => await ada.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith("dikast/work/")));
+  const records = async () =>
+    await ada.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith("dikast/work/")));
   await until("the draft is stored", async () => (await records()).some((name) => name.includes("/draft/")));
-  assert.deepEqual((await records()).filter((name) => name.includes("collected")), []);
+  assert.deepEqual(
+    (await records()).filter((name) => name.includes("collected")),
+    [],
+  );
   assert.equal(await ada.getByText("your teacher can read").count(), 0);
 });

@@ -64,7 +64,9 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
   const visit = async (view) => await page.goto(new URL(contestPath(exam) + view, teacher.page).href);
 
   // A second problem is added while Ada waits.
-  await ada.locator(".problem-list").waitFor();
+  await ada.locator(".problem-list").getByText("Problem A").waitFor();
+  const { manifest } = await (await fetch(`http://${guests}/guest/invitation?contest=${exam}`, { method: "POST", headers: { "content-type": "application/json" }, body: "{}" })).json();
+  assert.doesNotMatch(atob(manifest) + (await ada.locator("body").innerText()), /Sum/);
   await teacher.ask(exam, "set-login-addresses", { addresses: "127.0.0.0/8, 192.0.2.0/24" });
   await visit("/dashboard/judging");
   await press(page, "Change the problems");
@@ -79,6 +81,7 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
   const phone = await pupilAt(homework, "ada");
   await phone.getByText("closed while you take an exam").waitFor();
   await look(phone, "closed");
+  await ada.locator(".problem-list").getByText("Sum").first().waitFor();
   await submit(ada, RIGHT);
   await ada.locator('a[href$="/problems"]').first().click();
   await ada.getByText("Submitted", { exact: true }).waitFor();
@@ -114,6 +117,7 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
   await page.getByRole("dialog").waitFor({ state: "hidden" });
   await command(teacher, "contest", "withdraw", "B", "--undo", "--contest", exam);
   await command(teacher, "contest", "weight", "0.5", "--problem", "B", "--contest", exam);
+  assert.ok((await teacher.call(exam, "grades", {})).rows[0].includes("A. Sum"));
   const { rows } = (await home("grade-book", { classes: [] })).book;
   const shown = rows.map(({ name, total, possible, cells }) => [
     name,

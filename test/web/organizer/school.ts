@@ -35,7 +35,10 @@ export async function type(page, source) {
 /** Closes the tab as a person would, and returns whether the page asked first. */
 export async function closeTab(page) {
   let hasAsked = false;
-  page.once("dialog", (dialog) => void ((hasAsked = true) && dialog.accept()));
+  page.once("dialog", (dialog) => {
+    hasAsked = true;
+    void dialog.accept();
+  });
   await Promise.all([page.waitForEvent("close"), page.close({ runBeforeUnload: true })]);
   return hasAsked;
 }
@@ -50,7 +53,8 @@ export async function openSchool(t, pupils) {
   const directory = await temporaryDirectory(t);
   const teacher = new Machine(path.join(directory, "teacher"));
   const [guestsPort, pagePort] = [await freePort(), await freePort()];
-  const start = async () => await teacher.start(["web", "--guests", `127.0.0.1:${guestsPort}`], "page", { DIKAST_WEB: `${pagePort}` });
+  const start = async () =>
+    await teacher.start(["web", "--guests", `127.0.0.1:${guestsPort}`], "page", { DIKAST_WEB: `${pagePort}` });
   await start();
   const home = async (name, request) => await teacher.ask(null, name, request);
   await home("create-class", { name: "9A", kind: "class" });

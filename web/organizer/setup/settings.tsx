@@ -17,8 +17,7 @@ import { withoutCommands } from "../../without-commands.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 
 const MORE_SECTIONS = (Object.keys(SECTIONS) as Section[]).filter(
-  (section) =>
-    section !== "basics" && settingsIn(section).some((row) => controlOf(row) !== "none"),
+  (section) => section !== "basics" && settingsIn(section).some((row) => controlOf(row) !== "none"),
 );
 
 /** "allow-list" was chosen but cannot be saved yet, because the file is invalid without a list. */
@@ -88,7 +87,9 @@ function Field({ row, making, isShort = false }: FieldProps) {
   const [name] = row.keys;
   // A new contest starts with a row's `initial` value, so the value of an omitted key is not what the form shows.
   const help =
-    row.ifOmitted === undefined || row.control === "languages" || row.initial !== undefined ? row.help : `${row.help} Default: ${row.ifOmitted}.`;
+    row.ifOmitted === undefined || row.control === "languages" || row.initial !== undefined
+      ? row.help
+      : `${row.help} Default: ${row.ifOmitted}.`;
   const text = setupTexts().settings.keys[name] ?? { name: row.label, more: withoutCommands(help) };
   const id = useId();
   const [error, setError] = useState("");

@@ -140,7 +140,7 @@ export const main: Translation<typeof t> = {
     },
     total: (points) => `Gesamt: ${points}`,
     collected:
-    "Wenn deine Zeit um ist, kann deine Lehrkraft deinen letzten Entwurf zu jeder Aufgabe lesen, auch wenn du ihn nicht eingesendet hast.",
+      "Wenn deine Zeit um ist, kann deine Lehrkraft deinen letzten Entwurf zu jeder Aufgabe lesen, auch wenn du ihn nicht eingesendet hast.",
     skipToEditor: "Zum Editor springen",
     points: (points) => `${points} Punkte`,
     unknown: (name) => `In diesem Wettbewerb gibt es keine Aufgabe ${name}.`,

@@ -63,7 +63,8 @@ export const network: Translation<typeof networkTexts> = {
       `Das Ergebnis von ${team} für ${problem} wurde durch ${judges} von „${before}“ auf „${verdict}“ korrigiert.`,
   },
   caught: "beim Lügen ertappt",
-  excludedMore: "Ein Rechner, der beim Lügen ertappt wurde, darf nicht mehr bewerten. Seine Lügen wurden korrigiert und brachten niemandem Punkte.",
+  excludedMore:
+    "Ein Rechner, der beim Lügen ertappt wurde, darf nicht mehr bewerten. Seine Lügen wurden korrigiert und brachten niemandem Punkte.",
   demo: {
     title: "Ein Wettbewerb ohne Server",
     lead: "Das sind echte Knoten auf deinem Rechner. Ein gewählter Leiter schickt jede Einsendung an den am wenigsten ausgelasteten Cluster, dessen Rechner sie ausführen und über das Ergebnis abstimmen. Versuche, das zu stören.",
@@ -80,11 +81,11 @@ export const network: Translation<typeof networkTexts> = {
     },
     restart: "Neu starten",
     obstacles: {
-busy: "Warte das letzte Experiment ab",
-split: "Verbinde zuerst das Netz wieder",
-clusters: "Warte auf neue Cluster",
-exhausted: "In diesem Wettbewerb nicht möglich",
-},
+      busy: "Warte das letzte Experiment ab",
+      split: "Verbinde zuerst das Netz wieder",
+      clusters: "Warte auf neue Cluster",
+      exhausted: "In diesem Wettbewerb nicht möglich",
+    },
     underWay: {
       submit: "Dein Rechner sendet eine Lösung ein …",
       "kill-leader": "Der Leiter wird abgeschaltet. Die anderen müssen neu wählen …",

@@ -130,7 +130,7 @@ export const t = translated("main", {
     },
     total: (points: string) => `Total: ${points}`,
     collected:
-    "When your time is over, your teacher can read your last draft of each problem, even if you did not submit it.",
+      "When your time is over, your teacher can read your last draft of each problem, even if you did not submit it.",
     skipToEditor: "Skip to the editor",
     points: (points: string) => `${points} points`,
     unknown: (name: string) => `There is no problem ${name} in this contest.`,

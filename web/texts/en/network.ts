@@ -61,7 +61,8 @@ export const networkTexts = translated("network", {
       `${judges} corrected ${team}'s verdict on ${problem} from ${before} to ${verdict}.`,
   },
   caught: "caught lying",
-  excludedMore: "A machine that was caught lying may no longer judge. Its lies were corrected, so they earned no one any points.",
+  excludedMore:
+    "A machine that was caught lying may no longer judge. Its lies were corrected, so they earned no one any points.",
   demo: {
     title: "A contest without a server",
     lead: "These are real nodes, running on your computer. An elected leader sends each submission to the least-loaded cluster, whose machines run it and vote on the verdict. Try to break it.",
@@ -78,11 +79,11 @@ export const networkTexts = translated("network", {
     },
     restart: "Start again",
     obstacles: {
-busy: "Wait for the last experiment",
-split: "Heal the network first",
-clusters: "Wait for new clusters",
-exhausted: "Not possible in this contest",
-},
+      busy: "Wait for the last experiment",
+      split: "Heal the network first",
+      clusters: "Wait for new clusters",
+      exhausted: "Not possible in this contest",
+    },
     underWay: {
       submit: "Submitting a solution from your machine…",
       "kill-leader": "Killing the leader. The others must elect a new one…",

@@ -106,7 +106,7 @@ export const main: Translation<typeof t> = {
   problems: {
     total: (points) => `Total: ${points}`,
     collected:
-    "Cuando termine tu tiempo, tu docente podrá leer tu último borrador de cada problema, aunque no lo hayas enviado.",
+      "Cuando termine tu tiempo, tu docente podrá leer tu último borrador de cada problema, aunque no lo hayas enviado.",
     skipToEditor: "Ir al editor",
     title: "Problemas",
     balloon: "Color del globo",

@@ -60,7 +60,8 @@ export const network: Translation<typeof networkTexts> = {
       `El veredicto de ${team} en ${problem} fue corregido de «${before}» a «${verdict}» por ${judges}.`,
   },
   caught: "mintió",
-  excludedMore: "Una máquina que mintió ya no puede evaluar. Sus mentiras se corrigieron, así que no dieron puntos a nadie.",
+  excludedMore:
+    "Una máquina que mintió ya no puede evaluar. Sus mentiras se corrigieron, así que no dieron puntos a nadie.",
   demo: {
     title: "Un concurso sin servidor",
     lead: "Son nodos reales que se ejecutan en tu equipo. Un líder elegido manda cada envío al clúster con menos carga, cuyas máquinas lo ejecutan y votan el veredicto. Intenta romperlo.",
@@ -77,11 +78,11 @@ export const network: Translation<typeof networkTexts> = {
     },
     restart: "Empezar de nuevo",
     obstacles: {
-busy: "Espera al último experimento",
-split: "Repara primero la red",
-clusters: "Espera a nuevos clústeres",
-exhausted: "No es posible en este concurso",
-},
+      busy: "Espera al último experimento",
+      split: "Repara primero la red",
+      clusters: "Espera a nuevos clústeres",
+      exhausted: "No es posible en este concurso",
+    },
     underWay: {
       submit: "Enviando una solución desde tu máquina…",
       "kill-leader": "Apagando al líder. Los demás deben elegir otro…",

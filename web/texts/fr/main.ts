@@ -140,7 +140,7 @@ export const main: Translation<typeof t> = {
     },
     total: (points) => `Total : ${points}`,
     collected:
-    "Une fois votre temps écoulé, votre enseignant pourra lire votre dernier brouillon de chaque problème, même non soumis.",
+      "Une fois votre temps écoulé, votre enseignant pourra lire votre dernier brouillon de chaque problème, même non soumis.",
     skipToEditor: "Aller à l’éditeur",
     points: (points) => `${points} pts`,
     unknown: (name) => `Ce concours n’a pas de problème ${name}.`,

@@ -63,7 +63,8 @@ export const network: Translation<typeof networkTexts> = {
       `Le verdict de ${team} pour ${problem} a été corrigé de « ${before} » en « ${verdict} » par ${judges}.`,
   },
   caught: "a menti",
-  excludedMore: "Une machine qui a menti ne peut plus juger. Ses mensonges ont été corrigés et n’ont rapporté de points à personne.",
+  excludedMore:
+    "Une machine qui a menti ne peut plus juger. Ses mensonges ont été corrigés et n’ont rapporté de points à personne.",
   demo: {
     title: "Un concours sans serveur",
     lead: "Ce sont de vrais nœuds, qui tournent sur votre ordinateur. Un coordinateur élu envoie chaque soumission à la grappe la moins chargée, dont les machines l’exécutent et votent le verdict. Essayez de tout casser.",
@@ -80,11 +81,11 @@ export const network: Translation<typeof networkTexts> = {
     },
     restart: "Recommencer",
     obstacles: {
-busy: "Attendez la fin de l’expérience",
-split: "Réparez d’abord le réseau",
-clusters: "Attendez de nouveaux clusters",
-exhausted: "Impossible dans ce concours",
-},
+      busy: "Attendez la fin de l’expérience",
+      split: "Réparez d’abord le réseau",
+      clusters: "Attendez de nouveaux clusters",
+      exhausted: "Impossible dans ce concours",
+    },
     underWay: {
       submit: "Votre machine soumet une solution…",
       "kill-leader": "Arrêt du coordinateur. Les autres doivent en élire un nouveau…",

@@ -77,11 +77,11 @@ export const network: Translation<typeof networkTexts> = {
     },
     restart: "最初からやり直す",
     obstacles: {
-busy: "前の実験の終了待ち",
-split: "先にネットワークを復旧",
-clusters: "新しいクラスター待ち",
-exhausted: "このコンテストでは不可",
-},
+      busy: "前の実験の終了待ち",
+      split: "先にネットワークを復旧",
+      clusters: "新しいクラスター待ち",
+      exhausted: "このコンテストでは不可",
+    },
     underWay: {
       submit: "あなたのマシンから解答を提出しています…",
       "kill-leader": "リーダーを停止しています。残りのマシンが新しいリーダーを選びます…",

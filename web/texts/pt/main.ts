@@ -138,7 +138,7 @@ export const main: Translation<typeof t> = {
     },
     total: (points) => `Total: ${points}`,
     collected:
-    "Quando o seu tempo acabar, o professor poderá ler o seu último rascunho de cada problema, mesmo que você não o tenha enviado.",
+      "Quando o seu tempo acabar, o professor poderá ler o seu último rascunho de cada problema, mesmo que você não o tenha enviado.",
     skipToEditor: "Ir para o editor",
     points: (points) => `${points} pontos`,
     unknown: (name) => `Não há problema ${name} nesta competição.`,

@@ -63,7 +63,8 @@ export const network: Translation<typeof networkTexts> = {
       `O veredito de ${team} em ${problem} foi corrigido de “${before}” para “${verdict}” por ${judges}.`,
   },
   caught: "mentiu",
-  excludedMore: "Uma máquina que mentiu não pode mais julgar. As suas mentiras foram corrigidas e não deram pontos a ninguém.",
+  excludedMore:
+    "Uma máquina que mentiu não pode mais julgar. As suas mentiras foram corrigidas e não deram pontos a ninguém.",
   demo: {
     title: "Uma competição sem servidor",
     lead: "Estes são nós reais, rodando no seu computador. Um líder eleito envia cada submissão ao cluster menos carregado, cujas máquinas a executam e votam no veredito. Tente quebrá-lo.",
@@ -80,11 +81,11 @@ export const network: Translation<typeof networkTexts> = {
     },
     restart: "Recomeçar",
     obstacles: {
-busy: "Aguarde o último experimento",
-split: "Repare a rede primeiro",
-clusters: "Aguarde novos clusters",
-exhausted: "Não é possível nesta competição",
-},
+      busy: "Aguarde o último experimento",
+      split: "Repare a rede primeiro",
+      clusters: "Aguarde novos clusters",
+      exhausted: "Não é possível nesta competição",
+    },
     underWay: {
       submit: "Submetendo uma solução da sua máquina…",
       "kill-leader": "Desligando o líder. Os outros precisam eleger um novo…",

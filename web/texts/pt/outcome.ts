@@ -10,7 +10,8 @@ export const outcome: Translation<typeof outcomeTexts> = {
     pretests: "Mais testes serão executados após o fim e podem mudar este resultado.",
     passed: "O seu programa resolve este problema.",
     hidden: "O seu programa não passa em todos os testes dos juízes.",
-    counted: (passed, total) => `Testes ocultos corretos: ${passed} de ${total}. Cada um vale a mesma parte dos pontos.`,
+    counted: (passed, total) =>
+      `Testes ocultos corretos: ${passed} de ${total}. Cada um vale a mesma parte dos pontos.`,
   },
   next: {
     compileError: "Corrija o primeiro erro abaixo e execute o programa.",

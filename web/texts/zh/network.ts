@@ -77,11 +77,11 @@ export const network: Translation<typeof networkTexts> = {
     },
     restart: "重新开始",
     obstacles: {
-busy: "请等上一个实验结束",
-split: "请先恢复网络",
-clusters: "请等待新的集群",
-exhausted: "在本场比赛中无法进行",
-},
+      busy: "请等上一个实验结束",
+      split: "请先恢复网络",
+      clusters: "请等待新的集群",
+      exhausted: "在本场比赛中无法进行",
+    },
     underWay: {
       submit: "正在从你的机器提交解答…",
       "kill-leader": "正在关闭主节点，其他机器需要重新选举…",

@@ -69,17 +69,22 @@ export function undoLastChange(registry: Registry): LastChange {
 export function undoEffects(registry: Registry): Readonly<Record<"leave" | "return" | "revert", readonly string[]>> {
   const copy = structuredClone(registry);
   const effects = { leave: [] as string[], return: [] as string[], revert: [] as string[] };
-  const classesOf = (person: Person | undefined): number =>
-    Object.values(person?.places ?? {}).filter(({ hasLeft }) => !hasLeft).length;
   for (const { after } of undoLastChange(copy).people) {
-    const [now, then] = [registry, copy].map(({ people }) => people.get(after.id)).map((each) => (isPerson(each) ? each : undefined));
+    const [now, then] = [registry, copy]
+      .map(({ people }) => people.get(after.id))
+      .map((each) => (isPerson(each) ? each : undefined));
     const name = now?.name ?? then?.name ?? "";
     if (classesOf(then) < classesOf(now)) effects.leave.push(name);
     else if (classesOf(then) > classesOf(now)) effects.return.push(name);
     else if (then !== undefined && then.name !== name) effects.revert.push(`${name} → ${then.name}`);
-    else if (!isDeepStrictEqual([now?.listed, now?.username], [then?.listed, then?.username])) effects.revert.push(name);
+    else if (!isDeepStrictEqual([now?.listed, now?.username], [then?.listed, then?.username]))
+      effects.revert.push(name);
   }
   return effects;
+}
+
+function classesOf(person: Person | undefined): number {
+  return Object.values(person?.places ?? {}).filter(({ hasLeft }) => !hasLeft).length;
 }
 
 /** Each field gets its earlier value, unless it has been changed again. */

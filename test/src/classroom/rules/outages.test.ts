@@ -25,7 +25,7 @@ const AFFECTED = [
   ["got the time back, and is still away", off(60, 75, "give-back"), [visit(10)], "0 not-back"],
   ["got the time back, and came", off(60, 75, "give-back"), [visit(76)], undefined],
   ["the teacher accepted the results", off(60, 75, "accept"), [visit(10)], undefined],
-];
+] as const;
 for (const [situation, outage, visits, expected] of AFFECTED)
   test(`outages: ${situation}: ${expected ?? "nothing to report"}`, () => {
     const [affected] = report([outage], [pupil("ada", ...visits)])?.teams ?? [];
@@ -47,7 +47,7 @@ const COMPENSATED = [
   ["partly in a pause", { ...EXAM, pauses: [{ from: 25 * MINUTE, until: 35 * MINUTE }] }, off(20, 30), 40, true, 45],
   ["only in extra time", { ...EXAM, extraMs: { ada: 20 * MINUTE } }, off(80, 95), 100, true, 10],
   ["in a window", { ...EXAM, windowMs: 20 * MINUTE, starts: { ada: 15 * MINUTE } }, off(30, 40), 45, true, 5],
-];
+] as const;
 for (const [situation, timeline, outage, now, mayExtend, expectedLeft] of COMPENSATED)
   test(`giving time back: an outage ${situation}: ${expectedLeft} minutes are left`, () => {
     const open = report([outage], [pupil("ada", visit(16))], timeline);

@@ -66,7 +66,10 @@ test("half of the homework is not scaled up to full marks before it is due", () 
   for (const problem of ["a", "b"]) homework.submit(1, problem, () => 60);
   const entrants = new Map(homework.teams.map((team, index) => [team, { name: `S${index}` }]));
   const classList = new Map(["S0", "S1", "S2"].map((name) => [name, { headings: ["ID number"], rows: [[name]] }]));
-  assert.match(String(gradeSheet({ ...resultsIn(homework.ledger), now: homework.now })), /100,,100,,1,Still in progress/);
+  assert.match(
+    String(gradeSheet({ ...resultsIn(homework.ledger), now: homework.now })),
+    /100,,100,,1,Still in progress/,
+  );
   for (const platform of ["canvas", "moodle"]) {
     const pointsAt = (now) => {
       const book = bookOfContest({ ...resultsIn(homework.ledger, entrants), classList, now });

@@ -13,6 +13,10 @@ export const listTexts = translated("lists", {
   undoImport: (name: string) => `Undo the import into ${name}`,
   undoMerge: (name: string) => `Undo the merge of ${name}`,
   undoQuestion: (time: string) => `Undo the change of ${time}? No results are lost.`,
-  undoEffects: { leave: "These leave the class:", return: "These come back:", revert: "These get their earlier details:" },
+  undoEffects: {
+    leave: "These leave the class:",
+    return: "These come back:",
+    revert: "These get their earlier details:",
+  },
   exportFor: (platform: string) => `For ${platform}`,
 });
