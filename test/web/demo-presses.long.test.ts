@@ -79,14 +79,12 @@ test(`demo: ${PRESSES} presses with seed ${SEED}: every sentence agrees with the
       );
   };
   const checkAll = async () => {
-    const outcomes = await page
-      .locator(".outcome:not(.outcome-awaited)")
-      .evaluateAll((all) =>
-        all.map((each) => ({
-          text: each.querySelector("span").textContent,
-          submission: each.querySelector("a")?.href.slice(-64),
-        })),
-      );
+    const outcomes = await page.locator(".outcome:not(.outcome-awaited)").evaluateAll((all) =>
+      all.map((each) => ({
+        text: each.querySelector("span").textContent,
+        submission: each.querySelector("a")?.href.slice(-64),
+      })),
+    );
     for (const outcome of outcomes) await check(outcome);
   };
   const settle = async () => await page.locator(".demo-controls .spinner").first().waitFor({ state: "detached" });

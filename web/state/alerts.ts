@@ -6,7 +6,6 @@ import { effect, signal } from "@preact/signals";
 import type { Notice, SubmissionView } from "../../sessions/index.ts";
 import { isListeningTab, onEvent } from "../events.ts";
 import { toast } from "../parts/announce.tsx";
-import { plainMessage } from "../parts/message-text.tsx";
 import type { Tone } from "../parts/verdict.tsx";
 import { go, route } from "../router.ts";
 import { t } from "../texts/index.ts";
@@ -96,7 +95,13 @@ async function onSubmission(view: SubmissionView): Promise<void> {
   });
 }
 
-function onNotice(notice: Notice): void {
+/** An announcement without its markup. The first view does not need the parser otherwise. */
+async function plainTextOf(text: string): Promise<string> {
+  const parser = await import("../parts/message-text.tsx").catch(() => undefined);
+  return parser?.plainMessage(text) ?? text;
+}
+
+async function onNotice(notice: Notice): Promise<void> {
   const words = t().alerts;
   if (hello.peek()?.organizes === true) {
     // The dashboard already shows the question.
@@ -109,7 +114,7 @@ function onNotice(notice: Notice): void {
   const about = { text: "", href: "/questions", tone: "pending" } as const;
   if (notice.type === "notice-posted") {
     const title = notice.problem === null ? words.notice : `${words.notice} · ${labelOf(notice.problem)}`;
-    notify({ ...about, id: notice.id, title, text: plainMessage(notice.text) });
+    notify({ ...about, id: notice.id, title, text: await plainTextOf(notice.text) });
   } else if (notice.type === "question-answered" && submissionOf(notice.question) !== undefined) {
     const [id, href] = [`${notice.question}/${Math.floor(Date.now() / 5_000)}`, `/submissions/${notice.question}`];
     notify({ ...about, id, title: t().questions.comment, href });
@@ -129,7 +134,7 @@ export function startAlerts(): void {
   document.addEventListener("visibilitychange", () => (unseen.value = document.hidden ? unseen.peek() : 0));
   onEvent((event) => {
     if (event.type === "submission") void onSubmission(event.submission);
-    else if (event.type === "notice") onNotice(event.notice);
+    else if (event.type === "notice") void onNotice(event.notice);
   });
   let phase: string | undefined;
   effect(() => {

@@ -65,7 +65,13 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
 
   // A second problem is added while Ada waits.
   await ada.locator(".problem-list").getByText("Problem A").waitFor();
-  const { manifest } = await (await fetch(`http://${guests}/guest/invitation?contest=${exam}`, { method: "POST", headers: { "content-type": "application/json" }, body: "{}" })).json();
+  const { manifest } = await (
+    await fetch(`http://${guests}/guest/invitation?contest=${exam}`, {
+      method: "POST",
+      headers: { "content-type": "application/json" },
+      body: "{}",
+    })
+  ).json();
   assert.doesNotMatch(atob(manifest) + (await ada.locator("body").innerText()), /Sum/);
   await teacher.ask(exam, "set-login-addresses", { addresses: "127.0.0.0/8, 192.0.2.0/24" });
   await visit("/dashboard/judging");
