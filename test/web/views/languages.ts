@@ -124,7 +124,7 @@ test("page: languages: in a pseudo-language, a contestant's views show no text o
   const { stage, page, visit } = await openIn(t, "de");
   const body = await pseudoLanguage();
   await page.route("**/assets/*.js", async (route) => {
-    const response = await route.fetch();
+    const response = await route.fetch({ maxRetries: 2 });
     await route.fulfill((await response.text()).includes("Zeitlimit") ? { response, body } : { response });
   });
   await page.goto(stage.address);
