@@ -145,6 +145,8 @@ export const CAPABILITIES = {
   strictExclusions: 7,
   /** JavaScript's time is priced against Node instead of a native QuickJS. */
   nodePrices: 7,
+  /** A submitter hands its source to the sages, which settle a submission whose team withholds it. */
+  deliveredSources: 7,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

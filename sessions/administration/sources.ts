@@ -1,5 +1,5 @@
 /** Where a leader finds the source of a submission that it does not hold in memory. */
-import { type NodeId, SUBMISSION_BYTES_MAX } from "../../protocol/model/index.ts";
+import { type NodeId, SUBMISSION_BYTES_MAX, supports } from "../../protocol/model/index.ts";
 import { send } from "../effects.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
@@ -36,5 +36,7 @@ export function sourcesOf(m: Machine, live: Live, submission: LedgerSubmission):
   // Former holders of a seat may have collected it too.
   const { seats } = live.ledger.administration;
   const sources = [...submission.council, ...seats.holders(), ...seats.formerHolders(), submission.submitter];
+  // If the first member of the council keeps it back, the others may too.
+  if (supports(live.basis.manifest, "deliveredSources")) sources.splice(1, 0, submission.submitter);
   return [...new Set(sources)].filter((node) => node !== m.self);
 }

@@ -20,8 +20,10 @@ import { submissionIn } from "../evaluation/task.ts";
 import type { InternalEvent, Live, Machine } from "../state.ts";
 import { addToBacklog, noteChange, renewPlan } from "./backlog.ts";
 import { crossCheckersOf } from "./cross-check.ts";
+import { deliverSources } from "./delivery.ts";
 import { reportFindings } from "./reporting.ts";
 import { advanceReruns, concludeRerun } from "./reruns.ts";
+import { noteRuling, settleWithheld } from "./rulings.ts";
 import { acceptSource, requestSource, SOURCE_READ_PREFIX } from "./sources.ts";
 import { newConfirming } from "./state.ts";
 import { isHidden } from "../submissions/view.ts";
@@ -38,6 +40,7 @@ export function onConfirmationTimer(m: Machine, live: Live): void {
   if (m.now < Math.max(live.confirming.plannedAt, live.confirming.changedAt)) return startOver(m, live);
   live.confirming.wakesAt = null;
   renewPlan(m, live);
+  settleWithheld(m, live);
   advance(m, live);
 }
 
@@ -47,10 +50,10 @@ function advance(m: Machine, live: Live): void {
   schedule(m, live);
 }
 
-function schedule(m: Machine, { confirming }: Live): void {
+function schedule(m: Machine, { confirming, uncollected }: Live): void {
   const { backlog, reruns, findings, changedAt, wakesAt } = confirming;
   const isWorking = reruns.size + findings.size > 0;
-  if (backlog.size === 0 && !isWorking) return;
+  if (backlog.size + uncollected.size === 0 && !isWorking) return;
   const inMs = isWorking || m.now - changedAt < SLOW_TICK_MS ? TICK_MS : SLOW_TICK_MS;
   if (wakesAt !== null && wakesAt <= m.now + inMs) return;
   confirming.wakesAt = m.now + inMs;
@@ -60,7 +63,9 @@ function schedule(m: Machine, { confirming }: Live): void {
 /** Called after the other submodules have handled the event. */
 export function onConfirmationEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
-  if (live === null || m.config.skipsReruns === true) return;
+  if (live === null) return;
+  if (event.type === "block-committed") deliverSources(m, live, event.changes);
+  if (m.config.skipsReruns === true) return;
   if (event.type === "roster-known") startOver(m, live);
   else if (event.type === "block-committed") onBlock(m, live, event.changes);
   else if (event.type === "central-led" && live.confirming.report !== null) live.confirming.report.retryAt = 0;
@@ -74,11 +79,14 @@ function confirms(m: Machine, { ledger }: Live): boolean {
 function startOver(m: Machine, live: Live): void {
   for (const task of live.evaluator.idle.keys()) stopIdleRun(m, live, task);
   const isTrusted = confirms(m, live);
-  live.confirming = { ...newConfirming(), isTrusted, withheld: live.confirming.withheld };
+  const { withheld, refusals } = live.confirming;
+  live.confirming = { ...newConfirming(), isTrusted, withheld, refusals };
   // The log does not say what a member has checked, so it repeats only the latest verdicts.
   const since = isTrusted ? 0 : live.ledger.blockAt - live.basis.manifest.sessionMs;
-  for (const submission of live.ledger.submissions.values())
+  for (const submission of live.ledger.submissions.values()) {
     if (submission.verdict !== null && submission.verdict.at >= since) addToBacklog(m, live, submission);
+    if (isTrusted) noteRuling(live, submission);
+  }
   schedule(m, live);
 }
 
@@ -97,7 +105,11 @@ function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void
     for (const change of changes) {
       for (const submission of affectedBy(ledger, change)) addToBacklog(m, live, submission);
       if (change.type === "heard" && change.heard.confirmedBy === m.self) explainCorrection(m, live, change.submission);
+      const action = change.type === "ordered" ? change.order.action : undefined;
+      const overridden = action?.type === "override" ? ledger.submissions.get(action.submission) : undefined;
+      if (overridden !== undefined) noteRuling(live, overridden);
     }
+    settleWithheld(m, live);
   } else {
     for (const id of crossChecksIn(ledger, changes).get(m.self) ?? [])
       addToBacklog(m, live, ledger.submissions.get(id) as LedgerSubmission);

@@ -30,6 +30,10 @@ export interface Confirming {
   readonly activeAt: Map<NodeId, Instant>;
   /** At a sage: the sources that it has asked for without success (`withheld.ts`). */
   readonly withheld: Set<Hash>;
+  /** At a sage: how often it has asked for each missing source while it could hear the council. */
+  readonly refusals: Map<Hash, number>;
+  /** The submissions that a sage has overridden because their source is withheld (`rulings.ts`). */
+  readonly rulings: Set<Hash>;
   /** When work last arrived or was confirmed. While the organizer finalizes, only the work that is awaited counts. */
   changedAt: number;
   /** The moving average of this machine's runs, or null before the first. */
@@ -84,6 +88,8 @@ export function newConfirming(): Confirming {
     report: null,
     activeAt: new Map(),
     withheld: new Set(),
+    refusals: new Map(),
+    rulings: new Set(),
     changedAt: 0,
     runMs: null,
     failing: null,

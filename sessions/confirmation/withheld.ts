@@ -2,25 +2,54 @@
  * A sage remembers the sources that it could not get while their keepers were online. After a restart it could
  * not tell those from sources that went home with their owners while it was offline.
  */
+import { nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
 import { hasConfirmations } from "../../protocol/ledger/confirmation/status.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
-import { type Hash, STORED } from "../../protocol/model/index.ts";
-import { store } from "../effects.ts";
+import { type Hash, STORED, supports } from "../../protocol/model/index.ts";
+import { lastHeardAt, store } from "../effects.ts";
+import { greet } from "../liveness/greeting.ts";
+import { checkIntervalMs, councilHeardAt } from "../recovery/takeover.ts";
 import type { Live, Machine } from "../state.ts";
 
 /** Finalizing stops waiting for a source, or for other machines, after this many `deadMs`. */
 export const STALLED_AFTER = 24;
 
-export function noteUnanswered(m: Machine, { ledger, confirming }: Live, submission: LedgerSubmission): void {
+/** A sage that has just been cut off counts at most ten requests before it notices. */
+const REFUSALS_MAX = 16;
+/** A sage greets the council at each of its checks, and a node that misses this many is out of reach. */
+const MISSED_CHECKS = 3;
+
+export function noteUnanswered(m: Machine, live: Live, submission: LedgerSubmission): void {
+  const { ledger, confirming } = live;
   const { id, loggedAt, council, practice } = submission;
-  if (!hasConfirmations(ledger) || practice || confirming.withheld.has(id)) return;
+  if (!hasConfirmations(ledger) || practice) return;
+  if (supports(live.basis.manifest, "deliveredSources")) countRefusal(m, live, submission);
+  if (confirming.withheld.has(id)) return;
   const isRecent = m.now - (submission.verdict?.at ?? loggedAt) < STALLED_AFTER * m.timing.deadMs;
   if (!isRecent && !council.some((node) => m.peers.get(node)?.connected === true)) return;
   confirming.withheld.add(id);
   store(m, { key: STORED.withheld + id, value: Uint8Array.of(1) });
 }
 
+/** A request counts against the team only if an honest submitter would have delivered the source. */
+function countRefusal(m: Machine, live: Live, { id, submitter, loggedAt }: LedgerSubmission): void {
+  const { confirming, recovery, ledger } = live;
+  const refusals = confirming.refusals.get(id) ?? 0;
+  const isRecent = (at: number | null): boolean => at !== null && m.now - at < MISSED_CHECKS * checkIntervalMs(m);
+  if (refusals >= REFUSALS_MAX || !isRecent(councilHeardAt(m, live))) return;
+  // If this sage was away at the time, the submitter may have failed to reach it and gone home since.
+  const wasInTouch = Math.max(recovery.watchedSince, recovery.unreachableAt) <= loggedAt;
+  const node = nodeOf(ledger, submitter);
+  if (wasInTouch || isRecent(lastHeardAt(m, node))) confirming.refusals.set(id, refusals + 1);
+  else if (ledger.maps.members.has(node)) greet(m, live, [node]);
+}
+
+export function isWithheldByTeam({ confirming, uncollected }: Live, id: Hash): boolean {
+  return uncollected.has(id) && (confirming.refusals.get(id) ?? 0) >= REFUSALS_MAX;
+}
+
 export function noteCollected(m: Machine, { confirming }: Live, id: Hash): void {
+  confirming.refusals.delete(id);
   if (confirming.withheld.delete(id)) store(m, { key: STORED.withheld + id, value: undefined });
 }
 

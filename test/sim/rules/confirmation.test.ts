@@ -242,8 +242,8 @@ test("finalizing: the sage's sandbox hangs: it waits for one run, and not for ev
   assert.equal(finalize(s), "ordered");
 });
 
-test("finalizing: everyone keeps a source from the sage: it is refused until the jury rules", () => {
-  const s = begin(SMALL);
+test("finalizing in protocol 6: everyone keeps a source from the sage: it is refused until the jury rules", () => {
+  const s = begin({ ...SMALL, protocol: 6 });
   lie(s, ALL);
   for (const node of ALL) s.world.hosts[node].interceptors = [{ name: "withholding", inbound: withoutSourceRequests }];
   const id = s.submit(1, "WA");

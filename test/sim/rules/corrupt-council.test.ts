@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { confirmationProgress } from "../../../sessions/index.ts";
+import { SOURCE_WITHHELD } from "../../../sessions/confirmation/rulings.ts";
 import { CorruptCouncil } from "../../../sim/byzantine/corrupt-council.ts";
 import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
 import { sourceOf } from "../../../sim/contest/judge.ts";
@@ -29,15 +30,15 @@ function editLogged(s, id, nodes, fields) {
   for (const node of nodes) Object.assign(s.ledger(node).submissions.get(id), fields);
 }
 
-function withholdSource(s, id) {
-  const inbound = (event) => {
-    if (event.message?.kind !== "submission-request") return event;
-    const { kind, body, signer } = event.message;
-    const submissions = decodeBody(kind, body).submissions.filter((each) => each !== id);
-    if (submissions.length === 0) return undefined;
-    return { ...event, message: s.sign(s.contest.nodeOf.get(signer), kind, { submissions }) };
-  };
-  for (const node of ALL) s.world.hosts[node].interceptors = [{ name: "withholding", inbound }];
+/** Without an id, the nodes withhold every source. */
+function withholdSource(s, id, nodes = ALL) {
+  const isLeak = ({ type, to, message }) =>
+    type === "send" &&
+    to === s.id(0) &&
+    message.kind === "submissions" &&
+    decodeBody("submissions", message.body).messages.some((each) => id === undefined || submissionIdOf(each) === id);
+  const outbound = (effects) => effects.filter((effect) => !isLeak(effect));
+  for (const node of nodes) s.world.hosts[node].interceptors = [{ name: "withholding", outbound }];
 }
 
 /** The council attacks the next submission, with real blocks. Returns its id once the verdict is logged. */
@@ -184,8 +185,8 @@ for (const [verdict, excluded] of [
 test("a panel excluded a node over late work whose source is withheld: finalizing clears it without the jury", () => {
   const s = begin(SMALL);
   s.until(110);
+  withholdSource(s);
   const id = s.submit(1, "WA");
-  withholdSource(s, id);
   wait(s, 2);
   for (const node of range(0, 4)) convictByPanel(s.ledger(node), [s.id(authorIn(s))], id, 2);
   assert.deepEqual([s.state().live.uncollected.has(id), s.ledger().excluded.size], [true, 1]);
@@ -239,8 +240,8 @@ test("the last source is withheld, its keepers leave, and the sage restarts: fin
   assert.equal(finalize(s), "unconfirmed");
 });
 
-test("a source is withheld while late submissions keep coming: finalizing does not wait forever", () => {
-  const s = begin(SMALL);
+test("protocol 6: a source is withheld while late submissions keep coming: finalizing does not wait forever", () => {
+  const s = begin({ ...SMALL, protocol: 6 });
   attack(s, "withheld-source", "WA", "AC");
   for (const second of [120, 220]) {
     s.until(second);
@@ -250,8 +251,8 @@ test("a source is withheld while late submissions keep coming: finalizing does n
   assert.equal(finalize(s), "unconfirmed");
 });
 
-test("the liars delay their verdict, withhold the source and leave: finalizing stops", () => {
-  const s = begin(SMALL);
+test("protocol 6: the liars delay their verdict, withhold the source and leave: finalizing stops", () => {
+  const s = begin({ ...SMALL, protocol: 6 });
   lie(s, ALL);
   const id = s.submit(1, "WA", 200_000);
   withholdSource(s, id);
@@ -262,8 +263,8 @@ test("the liars delay their verdict, withhold the source and leave: finalizing s
   assert.equal(finalize(s), "unconfirmed");
 });
 
-test("the liars withhold a source and leave, and the sage restarts: finalizing stops", () => {
-  const s = begin(SMALL);
+test("protocol 6: the liars withhold a source and leave, and the sage restarts: finalizing stops", () => {
+  const s = begin({ ...SMALL, protocol: 6 });
   const reform = lie(s, ALL);
   const id = s.submit(1, "WA");
   withholdSource(s, id);
@@ -276,6 +277,63 @@ test("the liars withhold a source and leave, and the sage restarts: finalizing s
   s.world.start(0);
   wait(s, 400);
   assert.equal(finalize(s), "unconfirmed");
+});
+
+/** Node 1 submits, the nodes of `withholders` keep the source from the sage, and all sign the opposite verdict. */
+function submitWithheld(s, truth, withholders = ALL) {
+  lie(s, ALL);
+  withholdSource(s, undefined, withholders);
+  return s.submit(1, truth);
+}
+
+test("a team withholds its source: it counts as a wrong attempt without the jury, until the source arrives", () => {
+  const s = begin({ ...SMALL, durationMs: 200_000 });
+  const id = submitWithheld(s, "AC");
+  wait(s, 45);
+  assert.equal(s.ledger().submissions.get(id).override?.reason, SOURCE_WITHHELD);
+  restartSage(s);
+  s.world.hosts[1].interceptors = [];
+  assertFinalizes(s);
+  assert.deepEqual([scored(s), s.ledger().submissions.get(id).override], [["p0 AC"], undefined]);
+});
+
+test("a team withholds the source of a false AC for good: finalizing asks no one, and the team has a wrong attempt", () => {
+  const s = begin(SMALL);
+  submitWithheld(s, "WA");
+  s.until(110);
+  assert.deepEqual([finalize(s), scored(s)], ["ordered", ["p0 WA"]]);
+  assert.equal(progress(s).corrected, 0);
+});
+
+test("the council withholds a rival's source, and the rival leaves at once: its true verdict counts", () => {
+  const s = begin(SMALL);
+  const id = submitWithheld(s, "AC", [2, 3, 4]);
+  wait(s, 0.5);
+  s.world.crash(1);
+  assertFinalizes(s);
+  assert.deepEqual([scored(s), s.ledger().submissions.get(id).override], [["p0 AC"], undefined]);
+});
+
+test("the sage was offline, the submitter has left, and the council withholds the source: the team is not blamed", () => {
+  const s = begin(SMALL);
+  s.world.crash(0);
+  const id = submitWithheld(s, "AC", [2, 3, 4]);
+  wait(s, 2);
+  s.world.crash(1);
+  wait(s, 10);
+  s.world.start(0);
+  s.until(220);
+  assert.deepEqual([finalize(s), s.ledger().submissions.get(id).override], ["unconfirmed", undefined]);
+});
+
+test("a team withholds a source that never gets a verdict: the sage dismisses it after the end", () => {
+  const s = begin(SMALL);
+  withholdSource(s);
+  const id = s.submit(1, "AC", 10_000_000);
+  s.until(s.end() - 5);
+  assert.equal(s.ledger().submissions.get(id).dismissed, false);
+  s.until(s.end() + 20);
+  assert.deepEqual([s.ledger().submissions.get(id).dismissed, finalize(s)], [true, "ordered"]);
 });
 
 function logAsLeader(s, entries) {
