@@ -30,6 +30,8 @@ export interface Appointment {
   readonly now: number;
   /** Since protocol 6, when a person removes a machine: the end of this machine's log. */
   readonly head?: LogHead | undefined;
+  /** Since protocol 7, in the same case: the last facts that count of the other machines. */
+  readonly accepts?: readonly Hash[] | undefined;
 }
 
 /** Adds a standby, or removes one. */
@@ -62,7 +64,7 @@ function claimSerial({ seats, seat }: Appointment): number {
 }
 
 function sign(
-  { key, contest, seat, to, addresses, now, head }: Appointment,
+  { key, contest, seat, to, addresses, now, head, accepts }: Appointment,
   fields: Partial<Authority> & Pick<Authority, "serial">,
 ): SignedMessage {
   const value: Authority = {
@@ -72,6 +74,7 @@ function sign(
     at: now,
     roster: null,
     ...(head && { head }),
+    ...(accepts && { accepts }),
     ...fields,
   };
   return signMessage(key, contest, AUTHORITY_KIND, encodeBody(AUTHORITY_KIND, value));

@@ -19,7 +19,7 @@ import {
   type SignedMessage,
   TRANSFERS_MAX,
 } from "../protocol/model/index.ts";
-import type { SageReply } from "./types.ts";
+import type { Accepted, SageReply } from "./types.ts";
 import { sendAdmissions } from "./registration.ts";
 import { forward, isNode, type Sage, signed, store } from "./state.ts";
 
@@ -34,7 +34,7 @@ export const NO_AUTHORITY: SageReply = {
 };
 
 /** Transfers all of this sage's seats to another sage or to a registered node. */
-export function transfer(s: Sage, to: NodeId, addresses: readonly string[]): SageReply {
+export function transfer(s: Sage, to: NodeId, addresses: readonly string[], accepts?: Accepted): SageReply {
   if (!s.seats.isHolder(s.self)) return NO_AUTHORITY;
   const held = s.seats.seats.filter((seat) => s.seats.holderOf(seat) === s.self);
   if (held.length === 0)
@@ -43,16 +43,22 @@ export function transfer(s: Sage, to: NodeId, addresses: readonly string[]): Sag
   const registered = isNode(s, to) && !s.removed.has(to) && s.admitted.get(to)?.admission.team === undefined;
   if (to === s.self || !(registered || s.seats.wasSage(to)))
     return { type: "failed", code: "unknown-node", reason: "that node is neither registered nor a sage" };
-  return sign(s, held, to, addresses);
+  return sign(s, held, to, addresses, accepts);
 }
 
 /** Returns a seat to the sage that the manifest names for it. */
-export function giveBack(s: Sage, seat: NodeId, addresses: readonly string[]): SageReply {
+export function giveBack(s: Sage, seat: NodeId, addresses: readonly string[], accepts?: Accepted): SageReply {
   if (s.seats.holderOf(seat) !== s.self || seat === s.self) return NO_AUTHORITY;
-  return sign(s, [seat], seat, addresses);
+  return sign(s, [seat], seat, addresses, accepts);
 }
 
-function sign(s: Sage, seats: readonly NodeId[], to: NodeId, addresses: readonly string[]): SageReply {
+function sign(
+  s: Sage,
+  seats: readonly NodeId[],
+  to: NodeId,
+  addresses: readonly string[],
+  accepts?: Accepted,
+): SageReply {
   // Between the first promise and the signed member list a seat's holder must remember what it promised.
   if (s.closed && s.certificate === null)
     return { type: "failed", code: "opening", reason: "the contest is opening; try again in a few seconds" };
@@ -68,6 +74,7 @@ function sign(s: Sage, seats: readonly NodeId[], to: NodeId, addresses: readonly
       addresses: addresses.slice(0, ADDRESSES_MAX),
       at: s.now,
       roster: null,
+      ...(accepts && { accepts }),
     };
     take(s, signed(s, AUTHORITY_KIND, value));
   }
@@ -79,7 +86,7 @@ function sign(s: Sage, seats: readonly NodeId[], to: NodeId, addresses: readonly
  * Reclaims this sage's own seat without its holder. In a running contest, the log fixes the entry from which that
  * counts. Before the member list is known, this sage first listens for an existing one.
  */
-export function reclaim(s: Sage, addresses: readonly string[], head?: LogHead): SageReply {
+export function reclaim(s: Sage, addresses: readonly string[], head?: LogHead, accepts?: Accepted): SageReply {
   const seat = s.self;
   if (!s.seats.seats.includes(seat))
     return { type: "failed", code: "no-authority", reason: "this node is not one of the contest's sages" };
@@ -95,6 +102,7 @@ export function reclaim(s: Sage, addresses: readonly string[], head?: LogHead): 
     at: s.seats.nextClaimAt(s.now),
     roster: s.certificate === null ? null : hashOf(s.certificate.roster),
     ...(head && { head }),
+    ...(accepts && { accepts }),
   };
   if (value.serial > EPOCH_SERIALS * RECLAIMS_MAX || !take(s, signed(s, AUTHORITY_KIND, value)))
     return { type: "failed", code: "no-authority", reason: "this seat has been taken back too often" };

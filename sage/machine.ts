@@ -324,9 +324,9 @@ function onCommand(s: Sage, command: SageCommand): SageReply {
       scheduleContest(s);
       return { type: "done" };
     case "transfer":
-      return transfer(s, command.to, command.addresses);
+      return transfer(s, command.to, command.addresses, command.accepts);
     case "give-back":
-      return giveBack(s, command.seat, command.addresses);
+      return giveBack(s, command.seat, command.addresses, command.accepts);
     case "reclaim":
       return takeOwnSeatBack(s, command);
     case "enroll":
@@ -342,8 +342,11 @@ function onCommand(s: Sage, command: SageCommand): SageReply {
   }
 }
 
-function takeOwnSeatBack(s: Sage, { addresses, head }: Extract<SageCommand, { readonly type: "reclaim" }>): SageReply {
-  const reply = reclaim(s, addresses, head);
+function takeOwnSeatBack(
+  s: Sage,
+  { addresses, head, accepts }: Extract<SageCommand, { readonly type: "reclaim" }>,
+): SageReply {
+  const reply = reclaim(s, addresses, head, accepts);
   if (reply.type !== "transferred") return reply;
   askForAdmissions(s);
   scheduleOpening(s);

@@ -62,6 +62,9 @@ export interface SageTiming {
   readonly revealLeadMs: number;
 }
 
+/** Since protocol 7: the last facts that count of a machine that loses its seat. The node adds them to a command. */
+export type Accepted = readonly Hash[] | undefined;
+
 export type SageCommand =
   /**
    * Closes the registration and starts the contest in `inMs` (null: the configured lead). Answer: `opening` or
@@ -72,11 +75,26 @@ export type SageCommand =
   /** This node's session machine has given up its member list for this one. */
   | { readonly type: "follow-member-list"; readonly certificate: MemberListCertificate }
   /** Signs the seats of this sage over to another sage or a registered node. Answer: `transferred` or `failed`. */
-  | { readonly type: "transfer"; readonly to: NodeId; readonly addresses: readonly string[] }
+  | {
+      readonly type: "transfer";
+      readonly to: NodeId;
+      readonly addresses: readonly string[];
+      readonly accepts?: Accepted;
+    }
   /** Signs one seat back to the sage that the manifest names. Answer: `transferred` or `failed`. */
-  | { readonly type: "give-back"; readonly seat: NodeId; readonly addresses: readonly string[] }
+  | {
+      readonly type: "give-back";
+      readonly seat: NodeId;
+      readonly addresses: readonly string[];
+      readonly accepts?: Accepted;
+    }
   /** Takes this sage's own seat back without its holder. Answer: `transferred` or `failed`. */
-  | { readonly type: "reclaim"; readonly addresses: readonly string[]; readonly head?: LogHead | undefined }
+  | {
+      readonly type: "reclaim";
+      readonly addresses: readonly string[];
+      readonly head?: LogHead | undefined;
+      readonly accepts?: Accepted;
+    }
   /** Admits teams of the organizer's roster as guests, whatever the registration policy, or renames known teams. */
   | { readonly type: "enroll"; readonly teams: readonly { readonly id: NodeId; readonly displayName: string }[] }
   | { readonly type: "ban"; readonly node: NodeId; readonly reason: string };

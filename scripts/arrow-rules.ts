@@ -41,7 +41,8 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   "system/yaml": { folders: [], packages: ["yaml"], pure: true },
   "protocol/model": { folders: [], packages: ["@noble/*"], pure: true },
   "protocol/contest": { folders: ["protocol/model"], packages: [], pure: true },
-  "protocol/ledger": { folders: ["protocol/model", "protocol/contest"], packages: [], pure: true },
+  "protocol/result": { folders: ["protocol/model", "protocol/contest"], packages: [], pure: true },
+  "protocol/ledger": { folders: ["protocol/model", "protocol/contest", "protocol/result"], packages: [], pure: true },
   "problems/statements": {
     folders: ["protocol/model", "system/yaml"],
     packages: ["temml", "markdown-it*", "htmlparser2", "yaml"],
@@ -63,7 +64,11 @@ const RULES: Readonly<Record<string, FolderRule>> = {
   },
   "problems/similarity": { folders: ["protocol/model", "problems/syntax"], packages: ["@lezer/*"], pure: false },
   sage: { folders: ["protocol/model", "protocol/contest", "protocol/ledger"], packages: ["@noble/*"], pure: true },
-  sessions: { folders: ["protocol/model", "protocol/contest", "protocol/ledger"], packages: [], pure: true },
+  sessions: {
+    folders: ["protocol/model", "protocol/contest", "protocol/result", "protocol/ledger"],
+    packages: [],
+    pure: true,
+  },
   "sessions/core": { folders: ["protocol/model", "protocol/ledger", "sessions", "sage"], packages: [], pure: true },
   sandbox: {
     folders: ["protocol/model", "problems/syntax", "system/files", "system/http-client", "system/platform"],
@@ -417,6 +422,7 @@ function within(target: string, folder: string): boolean {
 /** Folders of small modules that anyone may import by file, so that a command or a page loads only what it uses. */
 const NAMED_BY_FILE: ReadonlySet<string> = new Set([
   "protocol/model",
+  "protocol/result",
   "protocol/ledger",
   "src/api/operations",
   "src/guest-client",

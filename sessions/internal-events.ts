@@ -49,6 +49,7 @@ import { offerBranchesSoon } from "./unlogged/branches.ts";
 import { deliverFacts, deliverFactsAtOnce } from "./unlogged/delivery.ts";
 import { isHeardWithin } from "./liveness/dead-nodes.ts";
 import { askWitnessesAgain } from "./guard/restored.ts";
+import { startWatchingContact } from "./stamps/contact.ts";
 
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
@@ -112,6 +113,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       // A new holder has more to do with a losing branch than a council member had.
       if (mayAdministerSoon(m, live, m.self)) live.forks.reviewed.clear();
       startWatching(m, live);
+      startWatchingContact(m, live);
       return;
     case "member-died":
       onMemberDied(m, live, event.member);
@@ -160,6 +162,7 @@ function onMemberListKnown(m: Machine, live: Live): void {
   setTimer(m, DISCOVERY_TIMER, m.timing.suspectMs);
   resumeSigned(m, live);
   startWatching(m, live);
+  startWatchingContact(m, live);
   askTime(m, live.ledger.administration.seats.holders());
   if (m.now < live.basis.startsAt) greetNextCluster(m, live, 0);
   // The sages may have taken over meanwhile. Nodes that return together must learn that before they elect a leader.

@@ -41,6 +41,7 @@ import { onStartLogged, requestStatements } from "./administration/windows.ts";
 import { mergeSummary } from "./administration/merge-view.ts";
 import { deliverFactsAtOnce } from "./unlogged/delivery.ts";
 import { dropFact } from "./unlogged/set.ts";
+import { stampLogged } from "./stamps/stamping.ts";
 
 export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, index: number): void {
   switch (change.type) {
@@ -58,6 +59,7 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
       break;
     case "received":
       onReceived(m, change, index);
+      stampLogged(m, live, change.submission.id);
       break;
     case "assigned":
       onAssigned(m, change, index);
@@ -108,6 +110,7 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
     case "started":
       onStartLogged(m, live, change);
       if (change.team === m.self) followEnd(m, live);
+      if (change.fact !== undefined) stampLogged(m, live, change.fact);
       break;
     case "resealed":
       dropFact(m, change.request);
@@ -144,6 +147,12 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
     case "merged":
       onMerged(m, live, change, index);
       break;
+    case "attested":
+      stampLogged(m, live, change.submission);
+      break;
+    case "rederived":
+      onRederived(m, live, index);
+      break;
     case "void":
       notify(m, { type: "refused", kind: change.entry, from: live.leader?.leader ?? m.self, code: change.fault });
       break;
@@ -167,6 +176,13 @@ function onMerged(m: Machine, live: Live, { request, merge }: ChangeOf<"merged">
   notify(m, { type: "board-changed", index });
   followEnd(m, live);
   requestStatements(m, live);
+}
+
+function onRederived(m: Machine, live: Live, index: number): void {
+  notify(m, { type: "board-changed", index });
+  followEnd(m, live);
+  requestStatements(m, live);
+  watchOrStand(m, live);
 }
 
 function onAdmitted(m: Machine, { id, displayName }: ListedGuest): void {
@@ -232,6 +248,8 @@ function onRejudged(m: Machine, live: Live, change: Extract<LedgerChange, { read
     nameOf(verdict && readableVerdict(m, submission, verdict)),
   ) as [Verdict, Verdict];
   notify(m, { type: "rejudged", submission: submission.id, before, after });
+  if (change.verdict === submission.verdict)
+    notify(m, { type: "board-changed", index: live.chain.committed.head.index });
   forget(m, live, submission);
   onSettledAtEvaluator(m, live, submission, change.verdict);
 }

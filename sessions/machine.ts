@@ -49,6 +49,7 @@ import { newUpgrades } from "./upgrades/state.ts";
 import { Outbox } from "./submissions/state.ts";
 import { offerBranchesSoon } from "./unlogged/branches.ts";
 import { UnloggedFacts } from "./unlogged/state.ts";
+import { newStamping } from "./stamps/state.ts";
 
 export type { ParticipantEffect, ParticipantEvent } from "./state.ts";
 /** Opaque to drivers: read it through the views. */
@@ -102,6 +103,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     guests: newGuests(),
     slots: config.capabilities.slots,
     secrets: newSecrets(),
+    stamping: newStamping(),
     upgrades: newUpgrades(),
     live: null,
   };

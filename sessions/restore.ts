@@ -30,6 +30,7 @@ import { restoreFence } from "./repair/fence.ts";
 import { restoreRepair } from "./repair/repair.ts";
 import { restoreFailures } from "./unlogged/outcomes.ts";
 import { restoreFacts } from "./unlogged/set.ts";
+import { restoreContact } from "./stamps/contact.ts";
 
 const PREFIX = "session/";
 /** The records that grow with the contest, in key order. They are read in pieces. */
@@ -49,6 +50,7 @@ export function* restoring(m: Machine): Restoring<void> {
     if (key.startsWith(OUTBOX_KEY_PREFIX)) restoreOutboxItem(m, value);
   }
   restoreFacts(m, few);
+  restoreContact(m, stored(STORED.contact));
   restoreFailures(m, stored(STORED.failedCommands));
   const { live } = m;
   const strays: string[] = [];

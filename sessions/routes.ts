@@ -161,7 +161,7 @@ function evaluators<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<
   });
 }
 
-function administrative(kind: "order" | "merge"): Route {
+function administrative(kind: "order" | "merge" | "stamp" | "findings"): Route {
   return during(kind, {
     // A member may hold a seat that this node has not heard of; the leader decides.
     screen: (_m, live, _body, signer) =>
@@ -319,6 +319,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   }),
   [ORDER_KIND]: administrative(ORDER_KIND),
   merge: administrative("merge"),
+  stamp: administrative("stamp"),
+  findings: administrative("findings"),
   [QUESTION_KIND]: participants(QUESTION_KIND, {
     handle: (m, live, _body, signer, from, message) => onRequest(m, live, message, signer, from),
   }),

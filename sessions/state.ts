@@ -61,6 +61,7 @@ export type {
 } from "./evaluation/state.ts";
 import type { Outbox, SubmissionDetail, DetailUsage, Attested } from "./submissions/state.ts";
 import type { Backlog } from "./submissions/backlog.ts";
+import type { Stamping } from "./stamps/state.ts";
 import type { Upgrades } from "./upgrades/state.ts";
 import type { UnloggedFacts } from "./unlogged/state.ts";
 
@@ -124,6 +125,8 @@ export interface Machine {
   slots: number;
   /** secrecy/ */
   readonly secrets: Secrets;
+  /** stamps/ */
+  readonly stamping: Stamping;
   /** upgrades/ */
   readonly upgrades: Upgrades;
   /** Null until the member list is known. */

@@ -43,6 +43,9 @@ import { onRepairTimer, REPAIR_TIMER, SUSPENDED_TIMERS } from "./repair/repair.t
 import { onUpgradeTimer, UPGRADE_TIMER } from "./upgrades/switching.ts";
 import { deliverFacts } from "./unlogged/delivery.ts";
 import { UNLOGGED_TIMER } from "./unlogged/set.ts";
+import { onContactTimer } from "./stamps/contact.ts";
+import { signItems } from "./stamps/signing.ts";
+import { CONTACT_TIMER, STAMP_TIMER } from "./stamps/state.ts";
 
 type TimerHandler = (m: Machine, live: Live) => void;
 
@@ -79,6 +82,8 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [PRESENCE_TIMER]: reportPresence,
   [IGNORED_TIMER]: onIgnoredTimer,
   [ATTESTED_TIMER]: (m, live) => deliverAttested(m, live),
+  [CONTACT_TIMER]: onContactTimer,
+  [STAMP_TIMER]: signItems,
   [UPGRADE_TIMER]: onUpgradeTimer,
   [FORK_TIMER]: endProbe,
   [STATEMENTS_TIMER]: requestStatements,

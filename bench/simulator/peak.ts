@@ -14,9 +14,10 @@ import type { Notice, ParticipantReply } from "../../sessions/index.ts";
 import { sourceOf } from "../../sim/contest/judge.ts";
 import { GUEST_KEYS_FROM } from "../../sim/contest/scenario.ts";
 import { ContestWorld, idealKeys, plainScenario, withShortCuts } from "../../sim/index.ts";
-import { encodeBody, signMessage } from "../../protocol/model/index.ts";
+import { PROTOCOL } from "../../protocol/model/index.ts";
 import { percentile } from "../support/statistics.ts";
 import { measuredMicros } from "../../sim/laboratory/run/message-cost.ts";
+import { signSubmission } from "../../protocol/model/submission-header.ts";
 
 const { values } = parseArgs({
   options: {
@@ -123,9 +124,10 @@ function measure(): { readonly isMet: boolean } {
     let command: object = { type: "submit", ...program };
     if (contestant >= nodes) {
       const at = contest.stateOf(world.hosts[node])?.now ?? 0;
-      const body = encodeBody("submission", { ...program, nonce: new Uint8Array(16), at });
+      const body = { ...program, nonce: new Uint8Array(16), at };
       const signer = keys.signer(GUEST_KEYS_FROM + contestant - nodes);
-      command = { type: "present", message: signMessage(signer, contest.contest, "submission", body) };
+      const { message } = signSubmission({ signer, contest: contest.contest, manifest: { protocol: PROTOCOL } }, body);
+      command = { type: "present", message };
     }
     const since = world.now;
     let isAnswered = false;

@@ -75,7 +75,7 @@ export function validateTime(
   proof: "claimed" | "attested" = "claimed",
 ): RetimeError | undefined {
   const { administration, basis, limits } = ledger;
-  if (administration.finalized !== null) return "finalized";
+  if (administration.finalized !== null && ledger.facts === null) return "finalized";
   if (at >= submission.at) return "not-earlier";
   if (at < basis.startsAt || isBeforeWindow(administration.timeline, submission.submitter, at)) return "not-started";
   // A cut-off team sends a draft during a pause, and then its solution. Without its time, the draft would be last.

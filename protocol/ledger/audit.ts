@@ -152,6 +152,8 @@ function auditBlock(audit: LogAudit, { block }: LinkedBlock): LogError | undefin
 }
 
 function isTimely(audit: LogAudit, block: Block, { at }: EntryOf<"receipt">): boolean {
+  // From protocol 7 on that time is only the council's stamp, which the result does not simply believe.
+  if (audit.ledger.facts !== null) return true;
   return at <= block.at && at >= audit.termBeganAt - RECEIPT_LAG_MS_MAX && at >= audit.ledger.basis.startsAt;
 }
 

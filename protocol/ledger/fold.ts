@@ -35,6 +35,8 @@ import { applyAttested } from "./attestation.ts";
 import { applyAbsence, applyPresence, councilByLot } from "./clusters/attendance.ts";
 import { applyMandateClaim } from "./clusters/mandates.ts";
 import { closeInputs } from "./clusters/next-draw.ts";
+import { followFinalization } from "./facts/decisions.ts";
+import { applyFact } from "./facts/fold.ts";
 import { namesItsBlock, recordBlock } from "./forks.ts";
 import { runDeferred } from "./merge/commands.ts";
 import { applyDepartures } from "./clusters/departures.ts";
@@ -58,6 +60,7 @@ import { fitsProblem } from "./disputes/finding.ts";
 import { hasAllowedProfile } from "./profiles.ts";
 import { revisionFor } from "./secrecy/tests.ts";
 import { applyConfirmation } from "./confirmation/fold.ts";
+import { sessionStart } from "./clusters/session-clock.ts";
 
 /**
  * Folds one committed block. `verifier` checks its signatures; blocks from this node's own store were checked before.
@@ -69,7 +72,7 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
     if (block.index === 0) history.councils.push({ index: -1, at: basis.startsAt, council: councilByLot(ledger) });
     if (block.index === 0) recordElectors(ledger, { index: -1 });
     recordBlock(history, block);
-    closeInputs(ledger, block.at);
+    closeInputs(ledger, scheduledTime(ledger, block));
   }
   // The council refuses the blocks of a banned leader, but it may learn of the ban a moment too late.
   const [first] = block.entries;
@@ -91,9 +94,10 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
     if (favoured.has(entry)) changes.push(voided("assignment", "not-least-loaded"));
     else if (isBanned && !STRUCTURAL.has(entry.type)) changes.push(voided(entry.type, "banned-leader"));
     else if (entry.type === "assignment") changes.push(applyAssignment(ledger, entry, block, choices.get(entry)));
-    else changes.push(...applyEntry(ledger, entry, block, verifier));
+    else append(changes, applyEntry(ledger, entry, block, verifier));
   }
   changes.push(...runDeferred(ledger));
+  if (ledger.facts !== null) append(changes, followFinalization(ledger, ledger.facts, block));
   if (favours.length > 0) changes.push(...excludeLeader(ledger, block));
   changes.push(...reopenAfter(ledger, changes, block));
   changes.push(...acquitAtFinalization(ledger, block.index));
@@ -102,6 +106,17 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   recordElectors(ledger, block, changes);
   ledger.blockAt = block.at;
   return changes;
+}
+
+/** A block that is dated tomorrow must not close the inputs of every draw until then. */
+function scheduledTime({ facts, basis }: Ledger, { at, term }: Block): number {
+  const session = sessionOfTerm(term);
+  return facts !== null && at >= sessionStart(basis, session + 2) ? sessionStart(basis, session) : at;
+}
+
+/** One decision can change more submissions than a call can have arguments. */
+function append(changes: LedgerChange[], more: readonly LedgerChange[]): void {
+  for (const change of more) changes.push(change);
 }
 
 /**
@@ -129,7 +144,13 @@ function excludeLeader(ledger: Ledger, block: Block): readonly LedgerChange[] {
 /** These entries decide who may sign the next blocks, so they cannot be void. */
 const STRUCTURAL: ReadonlySet<LogEntry["type"]> = new Set(["term", "council", "recovery"]);
 
-const AFFECT_FITNESS: ReadonlySet<LedgerChange["type"]> = new Set(["excluded", "quarantined", "released", "ordered"]);
+const AFFECT_FITNESS: ReadonlySet<LedgerChange["type"]> = new Set([
+  "excluded",
+  "quarantined",
+  "released",
+  "ordered",
+  "rederived",
+]);
 
 /** Entries that are void in contests of older versions. */
 const ENTRY_CAPABILITIES: Partial<Record<LogEntry["type"], Capability>> = {
@@ -151,10 +172,13 @@ function applyEntry(
 ): readonly LedgerChange[] {
   const needed = ENTRY_CAPABILITIES[entry.type];
   if (needed !== undefined && !supports(ledger.basis.manifest, needed)) return [voided(entry.type, "old-protocol")];
+  const carried = ledger.facts === null ? undefined : applyFact(ledger, ledger.facts, entry, block, verifier);
+  if (carried !== undefined) return carried;
   if (entry.type === "recovery") return applyRecovery(ledger, entry, block);
   if (entry.type === "dispute") return applyDispute(ledger, entry, block, verifier);
   if (entry.type === "merge") return applyMerge(ledger, entry, block, verifier);
   if (entry.type === "confirmation") return applyConfirmation(ledger, entry, block, verifier);
+  if (entry.type === "fact") return [voided("fact", "old-protocol")];
   if (entry.type === "trial") return applyTrial(ledger, entry, block, verifier);
   if (entry.type === "verdict" && entry.certificate.statement.cluster === DISPUTE_PANEL) {
     return applyDisputeVerdict(ledger, entry, block, verifier);
@@ -167,7 +191,7 @@ function applyPlainEntry(
   ledger: Ledger,
   entry: Exclude<
     LogEntry,
-    { readonly type: "assignment" | "dispute" | "trial" | "recovery" | "merge" | "confirmation" }
+    { readonly type: "assignment" | "dispute" | "trial" | "recovery" | "merge" | "confirmation" | "fact" }
   >,
   block: Block,
   verifier: Verifier,

@@ -57,6 +57,7 @@ export function genesisOf(
       isRecovery,
       allowsDroppedVotes: hasLots,
       refusesBatchSignatures: !supports(basis.manifest, "batches"),
+      carriesFacts: supports(basis.manifest, "facts"),
       isEarlierBlock: ({ index, hash }) => current().history.previous[index + 1] === hash,
       isCouncil: (council) => (hasLots && isOfSages(council)) || isValidCouncil(current(), council),
       ...(hasLots ? { isDrawn: (council) => council.join() === councilByLot(current()).join() } : {}),

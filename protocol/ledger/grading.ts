@@ -22,7 +22,8 @@ export function isOnTime(ledger: Ledger, submission: LedgerSubmission): boolean 
 
 /** Whether a submission that came late is within a deadline that has been extended since. */
 export function hasBecomePunctual(ledger: Ledger, submission: LedgerSubmission): boolean {
-  if (!submission.practice || !isWithinDeadline(ledger, submission)) return false;
+  if (!submission.practice || submission.heldOut !== undefined) return false;
+  if (!isWithinDeadline(ledger, submission)) return false;
   const { submitter, problem, index } = submission;
   const limit = problemOf(ledger, problem)?.submissionsMax ?? null;
   if (limit === null) return true;

@@ -22,6 +22,7 @@ import {
   type Hash,
   hashOf,
   type Instant,
+  type LogEntry,
   type LogHead,
   memo,
   type NodeId,
@@ -66,6 +67,8 @@ export interface LogRules extends CertificateCheck {
   readonly allowsDroppedVotes: boolean;
   /** True before protocol 5. */
   readonly refusesBatchSignatures?: boolean;
+  /** True since protocol 7, in which a block's time only schedules work, and may be earlier than the one before it. */
+  readonly carriesFacts?: boolean;
   /** Since protocol 3: whether the lot gives this council, according to the ledger of the committed log. */
   readonly isDrawn?: (council: readonly NodeId[]) => boolean;
   /** Whether this is a committed block before the last one. */
@@ -146,7 +149,7 @@ function checkedLink(rules: LogRules, view: LogView, parsed: ParsedBlock): Linke
   if (next.index !== view.head.index + 1) return "not-next";
   if (next.previous !== view.head.hash) return "wrong-previous";
   if (next.term < view.term) return "old-term";
-  if (next.at < view.at) return "clock-back";
+  if (next.at < view.at && rules.carriesFacts !== true) return "clock-back";
   const isNewTerm = next.term > view.term;
   const fault = isNewTerm
     ? validateNewTerm(rules, view, next, message.signer)
@@ -157,7 +160,13 @@ function checkedLink(rules: LogRules, view: LogView, parsed: ParsedBlock): Linke
   if (undrawn !== undefined) return undrawn;
   if (!verifyMessage(rules.verifier, rules.contest, message)) return "forged-block";
   if (rules.refusesBatchSignatures === true && hasBatchSignature(next)) return "forged-block";
+  if (rules.carriesFacts !== true && next.entries.some(needsFacts)) return "forged-block";
   return linked(view, parsed);
+}
+
+/** Earlier releases cannot decode such an entry, so a block that has one would split the nodes of an older contest. */
+function needsFacts(entry: LogEntry): boolean {
+  return entry.type === "fact" || (entry.type === "receipt" && entry.header !== undefined);
 }
 
 /** A block that this node made or checked before. */

@@ -36,6 +36,7 @@ import {
   type LoggedQuestion,
   newAdministration,
 } from "./administration/state.ts";
+import { type FactBook, newFactBook } from "./facts/state.ts";
 import { type LogHistory, newLogHistory } from "./forks.ts";
 import { type Limits, newLimits } from "./scheduling/limits.ts";
 import { type LedgerSubmission, type LedgerVerdict } from "./submission.ts";
@@ -81,6 +82,8 @@ export interface Ledger {
   readonly verdicts: LedgerVerdict[];
   /** Maintained by `administration/`. */
   readonly administration: ContestAdministration;
+  /** Null before protocol 7. From then on, the times, `administration` and `standings` follow from it. */
+  readonly facts: FactBook | null;
   /** Maintained by `disputes/`. */
   readonly disputes: DisputeBook;
   readonly quarantine: QuarantineBook;
@@ -149,7 +152,7 @@ export type LedgerChange =
   | { readonly type: "term"; readonly certificate: LeaderCertificate; readonly council: readonly NodeId[] }
   | { readonly type: "cluster-leader"; readonly certificate: LeaderCertificate }
   | { readonly type: "map"; readonly session: number }
-  | { readonly type: "received"; readonly submission: LedgerSubmission }
+  | { readonly type: "received"; readonly submission: LedgerSubmission; readonly wasStamped?: true }
   | { readonly type: "assigned"; readonly submission: LedgerSubmission; readonly attempt: number }
   | { readonly type: "settled"; readonly submission: LedgerSubmission; readonly verdict: LedgerVerdict }
   | { readonly type: "dead-letter"; readonly submission: LedgerSubmission }
@@ -183,7 +186,7 @@ export type LedgerChange =
   /** An admin command was logged. It is void if `fault` is set. */
   | { readonly type: "ordered"; readonly order: LoggedAdminCommand; readonly fault: AdminCommandError | null }
   /** A team's individual window has opened. */
-  | { readonly type: "started"; readonly team: NodeId; readonly at: Instant }
+  | { readonly type: "started"; readonly team: NodeId; readonly at: Instant; readonly fact?: Hash }
   | { readonly type: "asked"; readonly question: LoggedQuestion }
   /** An open question was encrypted again for the current seat holders. */
   | { readonly type: "resealed"; readonly request: Hash }
@@ -200,6 +203,10 @@ export type LedgerChange =
   | { readonly type: "retried"; readonly submission: LedgerSubmission }
   /** Facts from the losing branch of a fork were merged. The changes that they made come before this one. */
   | { readonly type: "merged"; readonly request: Hash; readonly merge: Merge }
+  /** Since protocol 7: an attestation was logged. A separate change says whether the submission's time has changed. */
+  | { readonly type: "attested"; readonly submission: Hash }
+  /** Since protocol 7: a stamp, a removal or a finalization may have changed any part of the result. */
+  | { readonly type: "rederived" }
   | { readonly type: "void"; readonly entry: LogEntry["type"]; readonly fault: string };
 
 export function newLedger(basis: LedgerBasis): Ledger {
@@ -222,6 +229,7 @@ export function newLedger(basis: LedgerBasis): Ledger {
     judged: 0,
     verdicts: [],
     administration: newAdministration(plannedTimeline(basis), basis.manifest),
+    facts: newFactBook(basis),
     disputes: newDisputeBook(),
     quarantine: newQuarantineBook(),
     secrecy: newSecrecyBook(),
@@ -264,7 +272,7 @@ export function firstGuess(ledger: Ledger, submission: { readonly problem: strin
   return problem?.expectedCostMs ?? 1000;
 }
 
-function scoringRules(basis: LedgerBasis): ScoringRules {
+export function scoringRules(basis: LedgerBasis): ScoringRules {
   const { rules, problems } = basis.manifest;
   const scorePrecision = scorePrecisionOf(basis.manifest);
   return { ...rules, ...plannedTimeline(basis), problems, ...(scorePrecision !== undefined && { scorePrecision }) };

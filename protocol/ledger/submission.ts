@@ -13,6 +13,7 @@ import {
   type VerdictCertificate,
 } from "../model/index.ts";
 import { isConcealed, openFinding } from "../model/sealed-verdict.ts";
+import type { Figures } from "../model/messages/facts.ts";
 import type { Measure } from "../model/messages/manifest.ts";
 
 export interface LedgerSubmission {
@@ -26,7 +27,7 @@ export interface LedgerSubmission {
   /** The time of the block that holds its receipt. */
   readonly loggedAt: Instant;
   /** The submitter's own time, if that is much earlier than the receipt. */
-  readonly claimedAt: Instant | undefined;
+  claimedAt: Instant | undefined;
   /** The login key that countersigned it, if the team's login was reset before. */
   readonly login?: NodeId;
   /** The figure of its verdict that the scoreboard needs, if the contest ranks by one. */
@@ -80,7 +81,16 @@ export interface LedgerSubmission {
   /** It had a verdict on the losing branch of a fork, from this revision of the tests. It gets the same tests again. */
   revision?: number;
   /** It counts although it came after the end, because the end was moved on the other side of a fork. */
-  afterEnd?: boolean;
+  afterEnd?: boolean | undefined;
+  /**
+   * Since protocol 7: why it is practice although it came in time. `not-finalized` means that it arrived after the
+   * finalization, and that another one would include it.
+   */
+  heldOut?: "not-started" | "too-many" | "old-login" | "not-finalized" | undefined;
+  /** Since protocol 7: the verdict that the finalization names. It counts even if a fork has lost the certificate. */
+  finalFigures?: Figures | undefined;
+  /** Since protocol 7: the decision behind `override` or `sealedOverride`. */
+  ruledBy?: Hash | undefined;
   /** The last verdict that an organizer's machine confirmed, and the false one that it replaced, if any. */
   confirmation?: { readonly attempt: number; readonly by: NodeId; readonly replaced: LedgerVerdict | undefined };
   /** The attempt whose verdict was in force when the receipt was amended. */
@@ -196,26 +206,27 @@ export function judged(submission: LedgerSubmission): JudgedSubmission {
 }
 
 function boardEntryOf(submission: LedgerSubmission): JudgedSubmission {
-  const { id, submitter, problem, at, index, verdict, override } = submission;
-  if (verdict === null || isSealed(submission)) return { id, submitter, problem, at, index };
+  const { id, submitter, problem, at, index, verdict, override, finalFigures } = submission;
+  const figures = finalFigures ?? verdict?.statement;
+  if (figures === undefined || isSealed(submission)) return { id, submitter, problem, at, index };
   if (override !== undefined) {
     const points = override.pointsMicros === null ? {} : { awardedMicros: override.pointsMicros };
     // A run that the judges stopped early has no figure that could be compared.
-    const measured = measuredIn(verdict.statement, submission.measure);
+    const measured = measuredIn(figures, submission.measure);
     return { id, submitter, problem, at, index, verdict: override.verdict, ...points, ...measured };
   }
-  const known = boardEntries.get(verdict);
+  const known = boardEntries.get(finalFigures ?? (verdict as LedgerVerdict));
   const isSameReceipt = known?.id === id && known.submitter === submitter && known.problem === problem;
   if (isSameReceipt && known.at === at && known.index === index) return known;
-  const { verdict: outcome, scoreMicros, groupScoresMicros, testValues } = verdict.statement;
-  const figures = { ...(testValues && { testValues }), ...measuredIn(verdict.statement, submission.measure) };
-  const entry = { id, submitter, problem, at, index, verdict: outcome, scoreMicros, groupScoresMicros, ...figures };
-  boardEntries.set(verdict, entry);
+  const { verdict: outcome, scoreMicros, groupScoresMicros, testValues } = figures;
+  const further = { ...(testValues && { testValues }), ...measuredIn(figures, submission.measure) };
+  const entry = { id, submitter, problem, at, index, verdict: outcome, scoreMicros, groupScoresMicros, ...further };
+  boardEntries.set(finalFigures ?? (verdict as LedgerVerdict), entry);
   return entry;
 }
 
 /** A verdict's scoreboard entry, cached for as long as the verdict lives. */
-const boardEntries = memo<LedgerVerdict, JudgedSubmission>();
+const boardEntries = memo<LedgerVerdict | Figures, JudgedSubmission>();
 
 /** Updates the scoreboard after a receipt or a verdict, if the submission counts. */
 export function rescore(standings: Standings, submission: LedgerSubmission): void {

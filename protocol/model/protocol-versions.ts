@@ -147,6 +147,8 @@ export const CAPABILITIES = {
   nodePrices: 7,
   /** A submitter hands its source to the sages, which settle a submission whose team withholds it. */
   deliveredSources: 7,
+  /** The result is a function of signed facts, and the log only carries them and schedules the work. */
+  facts: 7,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

@@ -58,6 +58,8 @@ export const STORED = {
   justification: "session/justification",
   /** Submissions and attestations that this node holds until the log has their time. */
   attested: "session/attested/",
+  /** When this organizer's machine was last running, and when it was last in touch with the council. */
+  contact: "session/contact",
   /** The parts of each judge profile that this node has run with, by the profile's hash. */
   judge: "judge/",
   /** The sage's records. */

@@ -37,6 +37,8 @@ import { objectionToFinalizing } from "../confirmation/progress.ts";
 import { QUOTAS, unloggedOf } from "../unlogged/set.ts";
 import { signDecision } from "./held.ts";
 import { markOverruled } from "../guard/queued.ts";
+import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
+import { signFindings } from "./finalizing.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
 
@@ -132,9 +134,10 @@ function start(m: Machine, live: Live, request: string, reply: Reply): void {
 
 /** The log may have grown while a command waited, so it is checked again. */
 export function onGuardTimer(m: Machine, live: Live): void {
-  for (const [request, { command, despite }] of releaseCommands(m, live))
+  for (const [request, { command, despite, hasDoubts }] of releaseCommands(m, live))
     issue(m, live, request, command, (body, final) => m.effects.push({ type: "reply", request, body, final }), {
       isCleared: true,
+      ...(hasDoubts && { hasDoubts }),
       ...(despite && { force: true, despite }),
     });
 }
@@ -142,6 +145,8 @@ export function onGuardTimer(m: Machine, live: Live): void {
 interface GuardStage extends Overruling {
   /** The guard has let the command pass. */
   readonly isCleared?: true;
+  /** It has passed although the guard had doubts, because it can be revised. */
+  readonly hasDoubts?: true;
 }
 
 /** Returns false if the command can be signed now. */
@@ -164,7 +169,8 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
     reply(text, true);
     return;
   }
-  if (command.type === "finalize" && live.ledger.administration.finalized === null && isDelivering(m, live))
+  const mayFinalize = live.ledger.administration.finalized === null || hasLateFacts(live.ledger);
+  if (command.type === "finalize" && mayFinalize && isDelivering(m, live))
     return reply(failed("unjudged", cannotFinalizeText(blockersAt(m, live))), true);
   const action = actionOf(m, live, command);
   if (typeof action === "string") return reply(faulty(live.ledger, action, m.now), true);
@@ -182,7 +188,10 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
     const objection = awaitsConfirmations ? objectionToFinalizing(m, live) : undefined;
     if (objection !== undefined) return reply(objection, true);
     freezeBeforeShortening(m, live, action);
-    const id = submitRequest(m, signAdminCommand(m, action), request);
+    const { facts } = live.ledger;
+    const isFinalization = action.type === "finalize" && facts !== null;
+    const complete = isFinalization ? signFindings(m, live, facts, action, stage.hasDoubts !== true) : action;
+    const id = submitRequest(m, signAdminCommand(m, complete), request);
     markOverruled(m, id, stage);
     reply({ type: "sent", id }, false);
   }

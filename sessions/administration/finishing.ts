@@ -11,24 +11,38 @@ import type { Live, Machine } from "../state.ts";
 import { awaitingReceipt, holdsEarlierTime } from "../submissions/attesting.ts";
 import { unloggedOf } from "../unlogged/set.ts";
 import type { AdminCommand } from "./commands.ts";
+import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
+import { holdsDecisiveStamps } from "../stamps/stamping.ts";
+import { knownDecisions } from "./deciding.ts";
 
 /** An end cannot be moved into the past, so the command needs some time to reach the log. */
 export const END_DELAY_MS = 5_000;
 
 /** The extension that ends the contest as soon as possible. It is 0 if the planned end comes first. */
-export function shiftToEndNow({ now }: Machine, { ledger }: Live): number {
-  const { timeline } = ledger.administration;
+export function shiftToEndNow(m: Machine, { ledger }: Live): number {
+  const { now } = m;
+  const { timeline } = ledger.facts === null ? ledger.administration : knownDecisions(m, ledger.facts.result);
   return Math.min(0, Math.ceil(elapsedMs(timeline, now) + END_DELAY_MS - timeline.durationMs));
 }
 
 export function isDelivering(m: Machine, live: Live): boolean {
-  if (awaitingReceipt(m, live).length > 0 || holdsEarlierTime(m, live)) return true;
+  if (awaitingReceipt(m, live).length > 0 || holdsEarlierTime(m, live) || holdsDecisiveStamps(m, live)) return true;
+  if (live.ledger.facts !== null && holdsCarriedFacts(m)) return true;
   return nextMergePart(m) !== undefined || unloggedOf(m, "receipt").length > 0;
+}
+
+/** Whether decisions or starts from the other side of a fork are still on their way into the log. */
+function holdsCarriedFacts(m: Machine): boolean {
+  return unloggedOf(m, "request").some(({ message, clearance, isAutomatic }) => {
+    const isCarried = clearance?.type === "forced" && isAutomatic === true;
+    return isCarried && (message.kind === "order" || message.kind === "start");
+  });
 }
 
 export function blockersAt(m: Machine, live: Live): readonly Blocker[] {
   const logged = blockersOf(live.ledger, m.now);
-  const mustWait = live.ledger.administration.finalized === null && isDelivering(m, live);
+  const mustWait =
+    (live.ledger.administration.finalized === null || hasLateFacts(live.ledger)) && isDelivering(m, live);
   return mustWait ? [{ type: "delivering", ids: [], canSettle: false }, ...logged] : logged;
 }
 

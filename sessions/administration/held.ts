@@ -5,15 +5,33 @@ import { type Decision, MERGE_KIND } from "../../protocol/model/messages/merge.t
 import { signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { type Failed, faulty } from "./faults.ts";
+import { ignoredDecisions } from "../../protocol/ledger/facts/reports.ts";
+import { signAdminCommand } from "./requests.ts";
 
 /** A decision merges the command once more, on this machine's authority. Undefined if no such command is held. */
 export function signDecision(m: Machine, live: Live, command: Hash, decision: Decision): SignedMessage | undefined {
+  if (live.ledger.facts !== null) return decideIgnored(m, live, command, decision);
   for (const merge of live.ledger.administration.merges) {
     const facts = decidedTogether(undecidedIn(merge), command).map(({ fact }) => fact);
     if (facts.length > 0)
       return signed(m, MERGE_KIND, { fork: merge.fork, at: m.now, part: 0, frozenFrom: null, facts, decision });
   }
   return undefined;
+}
+
+/** From protocol 7 on, this machine signs the same decision as its own, or says that it has seen it. */
+function decideIgnored(m: Machine, { ledger }: Live, command: Hash, decision: Decision): SignedMessage | undefined {
+  const ignored = ignoredDecisions(ledger);
+  const named = ignored.find(({ id }) => id === command);
+  if (named === undefined) return undefined;
+  const { action, at } = named;
+  // A pause takes its `resume` along, which has both ends of it.
+  const resume =
+    action.type === "pause" ? ignored.find((each) => each.action.type === "resume" && each.at >= at) : undefined;
+  const settles = resume === undefined ? [command] : [command, resume.id];
+  if (decision === "discard" || action.type === "finalize") return signAdminCommand(m, { type: "discard" }, settles);
+  const last = resume ?? named;
+  return signAdminCommand(m, last.action.type === "resume" ? { until: last.at, ...last.action } : last.action, settles);
 }
 
 /**

@@ -96,12 +96,19 @@ export function onTransferLogged(m: Machine, live: Live, message: SignedMessage)
   }
 }
 
-const REQUEUE: ReadonlySet<LedgerChange["type"]> = new Set(["ordered", "merged"]);
+const REQUEUE: ReadonlySet<LedgerChange["type"]> = new Set(["ordered", "merged", "rederived"]);
 const NO_CHANGES: readonly LedgerChange[] = [];
 
 /** An earlier time can turn practice into a live submission. Most retimed submissions are assigned already. */
 function needsAssigning(change: LedgerChange): boolean {
+  // The leader took it for practice, but a stamp that was logged before its receipt makes it count.
+  if (change.type === "received") return change.wasStamped === true && change.submission.phase === "accepted";
   return change.type === "retimed" ? change.submission.phase === "accepted" : REQUEUE.has(change.type);
+}
+
+function mayBringResume(change: LedgerChange): boolean {
+  if (change.type === "ordered") return change.order.action.type === "resume" && change.order.loggedAt !== undefined;
+  return change.type === "merged" || change.type === "present";
 }
 
 /** Called after a block's changes have been handled. */
@@ -113,7 +120,7 @@ export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChang
     live.uncollected.set(change.submission.id, 0);
     if (isFirst) scheduleCollecting(m, live);
   }
-  if (collects(m) && changes.some(({ type }) => type === "merged" || type === "present")) giveTimeBack(m, live);
+  if (collects(m) && changes.some(mayBringResume)) giveTimeBack(m, live);
   if (live.leading === null) return;
   // If one block has an extension and a receipt, a submission that looked like practice may count.
   if (changes.some(needsAssigning)) assignUnassigned(m, live);

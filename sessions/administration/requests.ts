@@ -28,17 +28,22 @@ import { deliverFacts } from "../unlogged/delivery.ts";
 import { isAdministrative } from "../unlogged/requests.ts";
 import { keepFact } from "../unlogged/set.ts";
 import { expiryOf, guardedStepIn } from "../guard/expiry.ts";
+import { hasFact } from "../../protocol/ledger/facts/state.ts";
+import { isOrganizersFact } from "../../protocol/result/reading.ts";
+import { isWorthLogging } from "../unlogged/stamps.ts";
+import { asDecision } from "./deciding.ts";
 
 const NONCE_BYTES = 16;
 
 /** A command that a fork dropped waits at most this long for the submissions before it to be judged again. */
 const HELD_MAX_MS = 300_000;
 
-export function signAdminCommand(m: Machine, action: Action): SignedMessage {
+export function signAdminCommand(m: Machine, action: Action, settles: readonly Hash[] = []): SignedMessage {
   const { live } = m;
   const namesHead = live !== null && isIrreversible(action) && supports(live.basis.manifest, "merge");
   const head = namesHead ? { head: live.chain.committed.head } : {};
-  return signed(m, ORDER_KIND, { nonce: m.config.secretBytes(NONCE_BYTES), at: m.now, action, ...head });
+  const nonce = m.config.secretBytes(NONCE_BYTES);
+  return signed(m, ORDER_KIND, { nonce, at: m.now, action, ...head, ...asDecision(m, action, settles) });
 }
 
 /** `again` names an open question of this node that is being encrypted for new readers. */
@@ -79,6 +84,15 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
   }
   const id = requestIdOf(message);
   if (ledger.administration.requests.has(id) || leading.queued.has(id)) return ignore("known");
+  if (ledger.facts !== null && isOrganizersFact(message)) {
+    if (hasFact(ledger.facts, id)) return ignore("known");
+    if (!isWorthLogging(m, live, ledger.facts, message, from)) return ignore("not-entitled");
+    logTransfers(m, live);
+    leading.queued.add(id);
+    const entry = { type: message.kind === ORDER_KIND ? "order" : "fact", message } as const;
+    enqueue(m, live, { type: "entry", entry, expiresAt: expiryOf(m, message) });
+    return ACCEPT;
+  }
   if (message.kind === ORDER_KIND) {
     const body = openOrder(message);
     if (body === undefined) return reject("malformed");
@@ -92,7 +106,8 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
     return ACCEPT;
   }
   if (message.kind === MERGE_KIND) {
-    if (!supports(live.basis.manifest, "merge") || !mayMerge(m, live, signer)) return ignore("not-entitled");
+    if (ledger.facts !== null || !supports(live.basis.manifest, "merge") || !mayMerge(m, live, signer))
+      return ignore("not-entitled");
     logTransfers(m, live);
     leading.queued.add(id);
     enqueue(m, live, { type: "entry", entry: { type: "merge", message } });

@@ -2,15 +2,12 @@
 import { requestIdOf, type NodeId } from "../../protocol/model/index.ts";
 import { enqueue } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
-import { keepsVouching, mayOrder, speaksFor } from "../../protocol/ledger/administration/authority.ts";
+import { keepsVouching } from "../../protocol/ledger/administration/authority.ts";
 import { signed } from "../effects.ts";
 import { keepFact } from "../unlogged/set.ts";
+import { mayAdministerSoon } from "./entitled.ts";
 
-/** Considers every transfer that this node knows of, logged or not. */
-export function mayAdministerSoon(m: Machine, live: Live, node: NodeId): boolean {
-  const { seats } = m.joining;
-  return seats === null ? mayOrder(live.ledger, node) : speaksFor(seats, live.basis.manifest, node);
-}
+export { mayAdministerSoon };
 
 export function mayMerge(m: Machine, live: Live, node: NodeId): boolean {
   return mayAdministerSoon(m, live, node) || keepsVouching(live.ledger, node);

@@ -13,6 +13,7 @@ import { cachingVerifierOf } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import type { UnheardResume } from "./commands.ts";
 import { isCommandWaiting, signAdminCommand, submitRequest } from "./requests.ts";
+import { CLAIM_MIN_MS } from "../../protocol/ledger/attestation.ts";
 
 /** After this long the sage is only catching up, and the organizer may have decided otherwise. */
 const NEWS_MS = 60_000;
@@ -32,6 +33,10 @@ export function unheardResume(m: Machine, live: Live): UnheardResume | undefined
 /** If the other side kept the log going, it heard with the merge. Otherwise it heard when its council came back. */
 function heardAtOf(m: Machine, { ledger }: Live, resume: LoggedAdminCommand, pausedAt: number): number | undefined {
   const { history, administration } = ledger;
+  const pause = administration.orders.find(({ action, at }) => action.type === "pause" && at === pausedAt);
+  // From protocol 7 on the clock runs from when the command was signed, however long it took to reach the log.
+  const isLate = resume.loggedAt !== undefined && resume.loggedAt - resume.at > CLAIM_MIN_MS;
+  if (isLate) return (pause?.loggedAt ?? 0) <= resume.at ? resume.loggedAt : undefined;
   const merge = administration.merges.find(({ commands }) => commands.some(({ id }) => id === resume.id));
   if (merge !== undefined) return pausedAt <= merge.forkedAt ? merge.at : undefined;
   const recovery = history.recoveries.findLast(({ at }) => at > pausedAt && at <= resume.at);

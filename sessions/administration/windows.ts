@@ -52,10 +52,16 @@ export function timelineUntilEnd({ self }: Machine, { ledger }: Live): Timeline 
   return isContestant(ledger, self) ? ownTimeline(timeline, self) : withOvertime(timeline);
 }
 
-export function onStartLogged(m: Machine, live: Live, { team, at }: Extract<LedgerChange, { type: "started" }>): void {
+export function onStartLogged(
+  m: Machine,
+  live: Live,
+  { team, at, fact }: Extract<LedgerChange, { type: "started" }>,
+): void {
   notify(m, { type: "window-opened", team, at });
-  for (const [id, { message }] of m.requests) {
+  for (const [id, { message, isAutomatic }] of m.requests) {
     if (message.kind !== START_KIND || message.signer !== team) continue;
+    // The team may have started earlier on the other side of a fork, and that start counts.
+    if (fact !== undefined && fact !== id && isAutomatic === true) continue;
     for (const request of dropFact(m, id))
       m.effects.push({ type: "reply", request, body: { type: "started", id, at }, final: true });
   }

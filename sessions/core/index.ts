@@ -5,6 +5,7 @@
  */
 import {
   checkInvariants,
+  factsToAccept,
   handleEvent,
   holdRootKeys,
   isRegistered,
@@ -225,6 +226,9 @@ function listFromOwnSage(
   );
 }
 
+/** Only the session machine knows the facts that these commands have to name. */
+const ENDING_AUTHORITY: ReadonlySet<string> = new Set(["transfer", "give-back", "reclaim"]);
+
 function stepBoth(participant: ParticipantState, sage: SageState, event: Event): StepResult {
   const toParticipant = (): StepResult => {
     const known = event.type === "started" ? sage.seats.chain.length : participant.joining.seats?.chain.length;
@@ -268,6 +272,10 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
       }
       if (event.command.type === "ban")
         return answered([...banFromLog(participant, event as SageEvent), ...toSage().effects]);
+      if (ENDING_AUTHORITY.has(event.command.type) && !("accepts" in event.command)) {
+        const command = { ...event.command, accepts: factsToAccept(participant) };
+        return stepBoth(participant, sage, { ...event, command });
+      }
       return SAGE_COMMANDS.has(event.command.type) ? toSage() : toParticipant();
     case "evaluation-finished":
     case "evaluation-progressed":

@@ -16,7 +16,6 @@ import {
 } from "../../protocol/model/index.ts";
 import { chooseCluster, planAssigned } from "../../protocol/ledger/scheduling/scheduler.ts";
 import { isOverFor } from "../../protocol/contest/index.ts";
-import { endOf } from "../../protocol/ledger/chain.ts";
 import { councilByLot } from "../../protocol/ledger/clusters/attendance.ts";
 import { RECEIPT_AGE_MAX_MS } from "../../protocol/ledger/receipts.ts";
 import { costOf, type LedgerSubmission } from "../../protocol/ledger/state.ts";
@@ -26,9 +25,10 @@ import type { Placed } from "../../protocol/ledger/scheduling/placement.ts";
 import { reservedClusterFor } from "../../protocol/ledger/secrecy/route.ts";
 import { clusterFor, mayFallBack } from "../evaluation/fallback.ts";
 import { deadLetterFor, proofOfDecline } from "../evaluation/no-verdict-reason.ts";
-import { attestedEntry } from "../submissions/attesting.ts";
+import { attestedEntry, hasStamp } from "../submissions/attesting.ts";
 import { isSealedAsRequired } from "../../protocol/ledger/secrecy/freeze.ts";
 import { RESULT_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
+import { nextBlockTime } from "./block-time.ts";
 
 /** The maximum size of the bodies that are sent with one block. */
 const BODIES_BYTES_MAX = 1024 * 1024;
@@ -58,7 +58,7 @@ export function buildBlock(
   leading: Leading,
   entriesMax = BLOCK_ENTRIES_MAX,
 ): { readonly entries: readonly LogEntry[]; readonly bodies: readonly SignedMessage[] } {
-  const at = Math.max(m.now, endOf(live.chain).at) as Instant;
+  const at = nextBlockTime(m, live);
   const draft: Draft = {
     at,
     assigned: new Set(),
@@ -137,7 +137,7 @@ function add(m: Machine, live: Live, draft: Draft, proposal: Proposal): void {
       return;
     case "entry":
       draft.entries.push(proposal.entry);
-      draft.merges ||= proposal.entry.type === "merge";
+      draft.merges ||= proposal.entry.type === (live.ledger.facts === null ? "merge" : "order");
       draft.redraws ||=
         proposal.entry.type === "map" &&
         proposal.entry.session === live.ledger.scheduler.session &&
@@ -186,7 +186,8 @@ function addReceipt(
   const { problem, language } = submission;
   const { signer: submitter } = message;
   const isPractice = isOverFor(live.ledger.administration.timeline, submitter, at);
-  if (!isPractice && limitFault(live.ledger.limits, live.basis.manifest, { submitter, problem, at }) !== undefined) {
+  const isLimited = !isPractice && !hasStamp(m, live, id);
+  if (isLimited && limitFault(live.ledger.limits, live.basis.manifest, { submitter, problem, at }) !== undefined) {
     // Submissions ahead of it in the queue used up the limit. It is refused when it is resent.
     live.leading?.queued.delete(id);
     return;
@@ -195,7 +196,9 @@ function addReceipt(
   const sourceBytes = sourceBytesOf(submission);
   // Even the shortest delay matters if the contest has ended in between.
   const missesEnd = isPractice && !isOverFor(live.ledger.administration.timeline, submitter, submission.at);
-  const claim = isNew && (missesEnd || at - submission.at >= CLAIM_MIN_MS) ? { claimedAt: submission.at } : {};
+  const { header } = submission;
+  const isClaimed = isNew && header === undefined && (missesEnd || at - submission.at >= CLAIM_MIN_MS);
+  const claim = isClaimed ? { claimedAt: submission.at } : {};
   const login = submission.login === undefined ? {} : { login: submission.login.key };
   draft.entries.push({
     type: "receipt",
@@ -207,10 +210,11 @@ function addReceipt(
     sourceBytes,
     ...claim,
     ...login,
+    ...(header && { header }),
   });
   addAttested(live, draft, id, at);
   draft.bodies.push(message);
-  draft.bytes += ENTRY_BYTES_GUESS;
+  draft.bytes += header === undefined ? ENTRY_BYTES_GUESS : 2 * ENTRY_BYTES_GUESS;
   draft.bodyBytes += message.body.length;
   // Practice is assigned a few at a time (administration/background).
   if (!isPractice) assign(m, live, draft, { id, submitter, problem, language });

@@ -16,6 +16,9 @@ import type { Live, Machine } from "../state.ts";
 import { giveUpLeader } from "./distrust.ts";
 import { effectiveParts } from "../../protocol/ledger/confirmation/fold.ts";
 import { expiryOf } from "../guard/expiry.ts";
+import { hasFact } from "../../protocol/ledger/facts/state.ts";
+import { isOrganizersFact } from "../../protocol/result/reading.ts";
+import { mayAdministerSoon } from "../administration/transfers.ts";
 
 export const IGNORED_TIMER = "ignored";
 
@@ -44,6 +47,12 @@ function isOpen(m: Machine, live: Live, message: SignedMessage): boolean {
   if (message.kind === "reveal") return isRevealDue(m, live, decodeBody("reveal", message.body) as Reveal);
   if (message.kind === "presence") return endsAbsence(ledger, message);
   if (message.kind === "confirmation") return effectiveParts(ledger, message, live.chain.committed.head).length > 0;
+  if (ledger.facts !== null && isOrganizersFact(message))
+    return (
+      !hasFact(ledger.facts, requestIdOf(message)) &&
+      mayOrder(ledger, message.signer) &&
+      mayAdministerSoon(m, live, message.signer)
+    );
   const claim = openMandateClaim(message);
   if (claim !== undefined) return validateMandateClaim(ledger, message.signer, claim) === undefined;
   const admission = openAdmission(message);

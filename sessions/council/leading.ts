@@ -48,6 +48,7 @@ import { CLOCK_SKEW_MAX_MS } from "./validate-block.ts";
 import { acknowledge } from "./member.ts";
 import { hasRecovery } from "../../protocol/ledger/forks.ts";
 import { dropExpiredSteps } from "../guard/expiry.ts";
+import { nextBlockTime } from "./block-time.ts";
 
 export const APPEND_TIMER = "leading/append";
 export const PREPARE_TIMER = "leading/prepare";
@@ -220,7 +221,7 @@ function propose(
     index: end.head.index + 1,
     term: leading.term,
     previous: end.head.hash,
-    at: Math.max(m.now, end.at),
+    at: nextBlockTime(m, live),
     entries,
   };
   const message = signed(m, BLOCK_KIND, content);
@@ -300,7 +301,7 @@ function commitIfAcknowledged(m: Machine, live: Live, leading: Leading): void {
 function forgetQueued({ queued }: Leading, entries: readonly LogEntry[]): void {
   for (const entry of entries) {
     if (entry.type === "receipt") queued.delete(entry.submission);
-    else if (entry.type === "order" || entry.type === "question" || entry.type === "admission")
+    else if (entry.type === "order" || entry.type === "fact" || entry.type === "question" || entry.type === "admission")
       queued.delete(requestIdOf(entry.message));
   }
 }

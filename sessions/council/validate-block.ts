@@ -21,11 +21,11 @@ import { logHead } from "../../protocol/model/messages/election.ts";
 import { store } from "../effects.ts";
 import { cachingVerifierOf } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
+import { CLOCK_SKEW_MAX_MS } from "./block-time.ts";
 
-/** How far a new block's time may be from a council member's clock. */
-export const CLOCK_SKEW_MAX_MS = 15_000;
 /** Honest clocks agree far better than this, since every member follows the others. */
 const RECEIPT_SKEW_MAX_MS = 1000;
+export { CLOCK_SKEW_MAX_MS };
 
 /**
  * Why this node must not hold these blocks. A candidate asks too, or it would carry a liar's block into its own term.
@@ -38,9 +38,12 @@ export function objectionTo(
 ): string | undefined {
   if (!supports(live.basis.manifest, "leaderChecks")) return undefined;
   const bodies = new Map(coming.map((message) => [submissionIdOf(message), message]));
-  for (const { block, hash } of tail) {
+  for (const [place, { block, hash }] of tail.entries()) {
     if (live.chain.tail.some((held) => held.hash === hash)) continue;
     if (block.at > m.now + CLOCK_SKEW_MAX_MS) return "from-the-future";
+    // A leader may return from a block in the future, but must not use that to date receipts earlier.
+    const previousAt = tail[place - 1]?.block.at ?? live.chain.committed.at;
+    if (block.at < previousAt && block.at < m.now - CLOCK_SKEW_MAX_MS && previousAt <= m.now) return "clock-back";
     for (const entry of block.entries) {
       if (entry.type === "order" && ignoresRemoval(m, live, entry.message.signer, tail)) return "removed";
       if (entry.type !== "receipt" || live.ledger.submissions.has(entry.submission)) continue;

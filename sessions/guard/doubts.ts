@@ -20,6 +20,7 @@ import {
 } from "./gaps.ts";
 import { isInOwnLog, isMerging, otherOrganizers } from "./reports.ts";
 import { hasSignedOff } from "./signing-off.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 
 /** A sage greets the council and the other sages every few seconds. */
 const HEARD_WITHIN_MS = 20_000;
@@ -27,14 +28,19 @@ const HEARD_WITHIN_MS = 20_000;
 /** Why this machine must not take the step on its own. Only answers to what it has asked since `since` count. */
 export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: number): readonly Doubt[] {
   // Final results prevail over any extension, and finalizing has already settled any doubt about silent machines.
-  if (step === "unfreeze" && live.ledger.administration.finalized !== null)
-    return isMerging(m, live) ? [{ type: "merging" }] : [];
+  if (step === "unfreeze" && isSettled(live.ledger)) return isMerging(m, live) ? [{ type: "merging" }] : [];
   const doubts = otherOrganizers(m).flatMap((node) => doubtAboutMachine(m, live, node, step, since) ?? []);
   if (isMerging(m, live)) doubts.push({ type: "merging" });
   doubts.push(...removalDoubts(m, live));
-  if (!needsAllSubmissions(step)) return [...doubts, ...ownDoubts(m, live, undefined)];
+  // From protocol 7 on a later finalization can include any submission, so only an extension can do harm.
+  if (!needsAllSubmissions(step) || live.ledger.facts !== null) return [...doubts, ...ownDoubts(m, live, undefined)];
   const cutOff = cutOffOf(m, since);
   return [...doubts, ...councilDoubts(m, live, cutOff, m.now - since), ...ownDoubts(m, live, cutOff)];
+}
+
+/** Whether the contest is final, and the guard has had its say on that. */
+export function isSettled({ administration: { finalized }, facts }: Ledger): boolean {
+  return finalized !== null && (facts === null || finalized.cleared === true);
 }
 
 /** What is known without asking, for a warning in advance. */
@@ -44,17 +50,19 @@ export function standingDoubts(m: Machine, live: Live): readonly Doubt[] {
   const silent = isGreeting ? otherOrganizers(m).filter(isSilent) : [];
   // A new standby gets its confirmation from the main machine within seconds, which is no reason for a warning.
   const isJoining = silent.length === 0 && openArrival(m)?.type === "standby";
-  const cutOff = cutOffOf(m);
+  const cutOff = live.ledger.facts === null ? cutOffOf(m) : undefined;
   const own = ownDoubts(m, live, cutOff).filter(({ type }) => !(isJoining && type === "restored"));
   // The organizer knows of a removal or an outage, and needs the reminder only after the end.
   const isOver = isOverForAll(live.ledger.administration.timeline, m.now);
-  const rooms = isOver ? [...removalDoubts(m, live), ...councilDoubts(m, live, cutOff)] : [];
+  const rooms =
+    isOver && live.ledger.facts === null ? [...removalDoubts(m, live), ...councilDoubts(m, live, cutOff)] : [];
   return [...silent.map((node) => machineDoubt(live, "silent", node)), ...rooms, ...own];
 }
 
 /** A removed machine may have run a room of its own. Its submissions count, and an extension can be confirmed. */
 function removalDoubts(m: Machine, live: Live): readonly Doubt[] {
-  if (live.ledger.administration.finalized !== null) return [];
+  // From protocol 7 on its extensions do not count, and its submissions can be included later.
+  if (isSettled(live.ledger) || live.ledger.facts !== null) return [];
   return openRemovals(m).map(({ node }) => machineDoubt(live, "removed", node));
 }
 
@@ -65,7 +73,7 @@ function councilDoubts(
   cutOff: AdministrationView["cutOff"],
   withinMs = Number.POSITIVE_INFINITY,
 ): readonly Doubt[] {
-  if (live.ledger.administration.finalized !== null) return [];
+  if (isSettled(live.ledger)) return [];
   // The question about most members covers their council.
   if (cutOff !== undefined) return [];
   const council = missingCouncil(live) ?? silentCouncil(m, live, withinMs);
@@ -101,8 +109,7 @@ function doubtAboutMachine(m: Machine, live: Live, node: NodeId, step: GuardedSt
   if (report.unlogged === "commands") return machineDoubt(live, "ahead", node);
   if (report.unlogged === "submissions" && needsAllSubmissions(step)) return machineDoubt(live, "ahead", node);
   // It runs from an old copy of its data, so this machine has not heard what the original did later.
-  if (report.copiedAt !== undefined && live.ledger.administration.finalized === null)
-    return { type: "copied", at: report.copiedAt };
+  if (report.copiedAt !== undefined && !isSettled(live.ledger)) return { type: "copied", at: report.copiedAt };
   return undefined;
 }
 
@@ -113,7 +120,7 @@ function machineDoubt({ ledger }: Live, type: "silent" | "ahead" | "removed", no
 function ownDoubts(m: Machine, { ledger }: Live, cutOff: AdministrationView["cutOff"]): readonly Doubt[] {
   const doubts: Doubt[] = [];
   // None of these can change final results.
-  if (ledger.administration.finalized === null) {
+  if (!isSettled(ledger)) {
     const arrival = openArrival(m);
     if (arrival !== undefined) doubts.push({ type: "restored", at: arrival.at });
     if (m.guard.copiedAt !== null) doubts.push({ type: "copied", at: m.guard.copiedAt });

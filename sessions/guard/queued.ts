@@ -8,7 +8,7 @@ import type { Hash } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import type { FactStatus } from "../unlogged/rule.ts";
 import type { Clearance, UnloggedFact } from "../unlogged/state.ts";
-import { doubtsAbout } from "./doubts.ts";
+import { doubtsAbout, isSettled } from "./doubts.ts";
 import { guardedStepIn } from "./expiry.ts";
 import { isMerging } from "./reports.ts";
 import { ask, ASK_AGAIN_MS, refusalOf, timeoutMs } from "./waiting.ts";
@@ -57,5 +57,5 @@ function isDecided({ ledger }: Live, { heldUntil }: UnloggedFact, step: GuardedS
   if (heldUntil !== undefined) return true;
   if (step === "final-tests") return ledger.secrecy.finalRuns.size > 0;
   const { finalized } = ledger.administration;
-  return step === "publish-keys" && finalized !== null && finalized.withholdKeys !== true;
+  return step === "publish-keys" && isSettled(ledger) && finalized?.withholdKeys !== true;
 }

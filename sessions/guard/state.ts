@@ -25,6 +25,8 @@ export interface WaitingStep {
   readonly since: Instant;
   /** Counted in timer ticks, because the clock may be corrected meanwhile. */
   waitedMs: number;
+  /** It was let through although there were doubts. */
+  readonly hasDoubts?: true;
 }
 
 export function newGuard(): Guard {

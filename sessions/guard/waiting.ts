@@ -5,7 +5,7 @@ import { type Failed, failed } from "../administration/faults.ts";
 import { notify, setTimer } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";
 import type { Live, Machine } from "../state.ts";
-import { doubtsAbout } from "./doubts.ts";
+import { doubtsAbout, isSettled } from "./doubts.ts";
 import { expectedMembers, mayHaveLostMostMembers } from "./gaps.ts";
 import { otherOrganizers, requestReports } from "./reports.ts";
 import type { WaitingStep } from "./state.ts";
@@ -60,6 +60,10 @@ export function releaseCommands(m: Machine, live: Live): ReadonlyMap<string, Wai
     if (doubts.length === 0 || (each.waitedMs >= ASK_AGAIN_MS && areAccepted(doubts, despite))) {
       waiting.delete(request);
       released.set(request, each);
+    } else if (step === "finalize" && live.ledger.facts !== null && each.waitedMs >= timeoutMs(m)) {
+      // It can be followed by another one. The keys and the frozen verdicts cannot be taken back, so they still wait.
+      waiting.delete(request);
+      released.set(request, { ...each, hasDoubts: true });
     } else if (each.waitedMs >= timeoutMs(m)) {
       waiting.delete(request);
       m.effects.push({ type: "reply", request, body: refusalOf(step, doubts), final: true });
@@ -69,6 +73,14 @@ export function releaseCommands(m: Machine, live: Live): ReadonlyMap<string, Wai
   }
   if (waiting.size > 0) setTimer(m, GUARD_TIMER, TICK_MS);
   return released;
+}
+
+/** Called repeatedly while a finalization wants its keys published. */
+export function mayPublishKeys(m: Machine, live: Live, dueSince: number): boolean {
+  if (isSettled(live.ledger)) return true;
+  if (doubtsAbout(m, live, "publish-keys", Math.max(dueSince, m.now - m.timing.deadMs)).length === 0) return true;
+  requestReports(m, live, otherOrganizers(m));
+  return false;
 }
 
 /** Called repeatedly while the final tests are due. Tells the organizer once if they have to wait. */

@@ -66,6 +66,8 @@ function openVoucher(
   { guest, receipt, submission, start }: Returned,
 ): Voucher | undefined {
   const isOfSage = receipt.kind === VOUCHER_KIND && ledger.administration.seats.wasSage(receipt.signer);
+  // From protocol 7 on it would become this sage's own stamp, and a removed machine can sign any date.
+  if (ledger.facts !== null && m.joining.seats?.wasRemoved(receipt.signer) === true) return undefined;
   const body = isOfSage ? codec.decode(voucherShape, receipt.body, VOUCHER_BYTES_MAX) : undefined;
   if (body?.guest !== guest || body.submission?.submission !== (submission && submissionIdOf(submission)))
     return undefined;

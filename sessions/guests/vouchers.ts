@@ -17,6 +17,7 @@ import { VOUCHER_KIND, voucherShape } from "../../protocol/model/messages/vouche
 import { lacksSource } from "../administration/collecting.ts";
 import { mayAdministerSoon } from "../administration/transfers.ts";
 import type { Live, Machine } from "../state.ts";
+import { earliestStamp } from "../../protocol/ledger/facts/state.ts";
 
 /** Bounds the signatures that one request costs. The browser asks again for the rest. */
 const SIGNED_MAX = 16;
@@ -40,9 +41,14 @@ export function takesVouchers(m: Machine, live: Live): boolean {
 }
 
 /** Whether the log lacks the submission, or has it at a later time that can still be corrected. */
-export function lacks({ submissions, administration, basis }: Ledger, submission: Hash, at: number | null): boolean {
+export function lacks(
+  { submissions, administration, basis, facts }: Ledger,
+  submission: Hash,
+  at: number | null,
+): boolean {
   const logged = submissions.get(submission);
   if (logged === undefined) return true;
+  if (facts !== null) return at !== null && earliestStamp(facts, submission) > Math.max(at, basis.startsAt);
   return at !== null && administration.finalized === null && logged.at > Math.max(at, basis.startsAt);
 }
 

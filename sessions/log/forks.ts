@@ -146,10 +146,10 @@ function readRival(
   groups: readonly Committed[],
 ): { readonly rival: Rival | null; readonly last: number } | "earlier" | "invalid" {
   // The lot and the late joiners of the other branch are checked after a switch, when there is a ledger for it.
-  const { verifier, contest, allowsDroppedVotes } = live.rules;
+  const { verifier, contest, allowsDroppedVotes, carriesFacts = false } = live.rules;
   let rival = before;
   const isRecovery = (found: Recovery): boolean => live.rules.isRecovery(found, (rival?.index ?? 0) - 1);
-  const rules = { verifier, contest, isRecovery, allowsDroppedVotes, isCouncil: () => true };
+  const rules = { verifier, contest, isRecovery, allowsDroppedVotes, carriesFacts, isCouncil: () => true };
   let last = -1;
   for (const group of groups) {
     const blocks = parseBlocks(group.blocks);

@@ -4,6 +4,8 @@ import { codec, decodeBody, type Hash, type Instant, type SignedMessage } from "
 import { type Fact, fact, FACTS_MAX, MERGE_BYTES_MAX, MERGE_KIND } from "../../protocol/model/messages/merge.ts";
 import type { Live, Machine } from "../state.ts";
 import { signed } from "../effects.ts";
+import { hasFact } from "../../protocol/ledger/facts/state.ts";
+import { decisionIn } from "../../protocol/result/reading.ts";
 
 /** Room for the fields beside the facts. */
 const FRAME_BYTES = 256;
@@ -68,7 +70,9 @@ export function believedCouncils(m: Machine, { forks: { droppedCouncils } }: Liv
 }
 
 /** Sent now, the submission would get a late time until the merge, and might be judged without its freeze. */
-export function isBeingMerged(m: Machine, { forks: { expected } }: Live, submission: Hash): boolean {
+export function isBeingMerged(m: Machine, live: Live, submission: Hash): boolean {
+  const { expected } = live.forks;
+  if (live.ledger.facts !== null) return holdsFreeze(m, live);
   return expected !== null && m.now < expected.until && expected.submissions.has(submission);
 }
 
@@ -76,5 +80,16 @@ export function isBeingMerged(m: Machine, { forks: { expected } }: Live, submiss
 export function awaitsMerge(m: Machine, { forks: { expected } }: Live): boolean {
   if (expected !== null && m.now < expected.until) return true;
   for (const { message } of m.requests.values()) if (message.kind === MERGE_KIND) return true;
+  return false;
+}
+
+/** Whether this node has seen a freeze that the log lacks. A submission that it sent now might not be encrypted. */
+function holdsFreeze({ requests }: Machine, { ledger }: Live): boolean {
+  if (ledger.facts === null) return false;
+  for (const [id, { message, clearance }] of requests) {
+    const type =
+      clearance?.type === "forced" && !hasFact(ledger.facts, id) ? decisionIn(message)?.action.type : undefined;
+    if (type === "freeze" || type === "extend") return true;
+  }
   return false;
 }

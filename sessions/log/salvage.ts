@@ -6,50 +6,31 @@ import { factsOf, isAutomatic, missingFacts } from "../../protocol/ledger/merge/
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import {
   ADMISSION_KIND,
-  type Block,
-  decodeBody,
-  decodeMessage,
-  type Hash,
   type Instant,
   invariant,
   later,
   unreachable,
   ORDER_KIND,
   type SignedMessage,
-  STORED,
-  type StoredRecord,
-  SUBMISSION_BYTES_MAX,
   supports,
   verifyMessage,
   QUESTION_KIND,
 } from "../../protocol/model/index.ts";
 import { START_KIND } from "../../protocol/model/messages/jury.ts";
 import type { Fact, ReceiptFact, SignedFact } from "../../protocol/model/messages/merge.ts";
-import { collect } from "../administration/collecting.ts";
 import { submitRequest } from "../administration/requests.ts";
 import { mayAdministerSoon, mayMerge } from "../administration/transfers.ts";
 import { signed } from "../effects.ts";
 import { accuse } from "../evidence/accusation.ts";
 import type { Live, Machine } from "../state.ts";
 import { hold, isAttestor } from "../submissions/attesting.ts";
-import { keepSubmission } from "../submissions/outbox.ts";
+import { takeFacts } from "./exchange.ts";
+import { type LostBranch, readSource } from "./lost-branch.ts";
 import { believeCouncils, expectMerge, signMerge } from "./merging.ts";
 import { resendCommands } from "./resending.ts";
 import { keepFact } from "../unlogged/set.ts";
 
-const BODY_READ = "salvage/";
-
-export interface LostBranch {
-  /** The first block in which the branches differ. */
-  readonly index: number;
-  /** The ledger at the end of the branch. */
-  readonly ledger: Ledger;
-  readonly blocks: readonly Block[];
-  /** Whether its times can be believed. If not, its submissions and starts are sent again like new ones. */
-  readonly isBelieved: boolean;
-  /** Whether this node followed it. */
-  readonly isOwn: boolean;
-}
+export { type LostBranch, onSalvageRead, readSource } from "./lost-branch.ts";
 
 /**
  * - merging-sage: it signs a merge, which gives each fact its original time.
@@ -65,6 +46,7 @@ export function salvage(m: Machine, live: Live, branch: LostBranch): readonly Fa
     blocks.every(({ index }) => index >= branch.index),
     "a lost branch has no common blocks",
   );
+  if (ledger.facts !== null) return takeFacts(m, live, branch, ledger.facts);
   const valid = factsOf(ledger, blocks, live.rules.verifier).filter((fact) => !isAutomatic(ledger, fact));
   const facts = missingFacts(live.ledger, fromOtherList(m, live, ledger, valid));
   const role = roleOf(m, live, branch);
@@ -181,30 +163,4 @@ function salvageReceipt(m: Machine, live: Live, { submission, at }: ReceiptFact,
   if (logged !== undefined && logged.at <= at) return;
   if (isBelieved && isAttestor(live, m.self)) hold(m, live, submission, [signed(m, "attestation", { submission, at })]);
   if (logged === undefined) readSource(m, submission);
-}
-
-/** This node may have stored the source while the submission was on the other branch. */
-export function readSource(m: Machine, submission: Hash): void {
-  const key = STORED.body + submission;
-  m.effects.push({
-    type: "read",
-    read: BODY_READ + submission,
-    from: key,
-    to: `${key}~`,
-    countMax: 1,
-    bytesMax: SUBMISSION_BYTES_MAX,
-  });
-}
-
-/** Returns whether the read was one of this module. */
-export function onSalvageRead(m: Machine, live: Live, read: string, [record]: readonly StoredRecord[]): boolean {
-  if (!read.startsWith(BODY_READ)) return false;
-  const id = read.slice(BODY_READ.length) as Hash;
-  const message = record && decodeMessage(record.value, SUBMISSION_BYTES_MAX + 1024);
-  const body = message && decodeBody("submission", message.body);
-  if (message === undefined || body === undefined) return true;
-  if (live.ledger.submissions.has(id)) collect(m, live, [message]);
-  else if (message.signer !== m.self) hold(m, live, id, [message]);
-  else if (!m.outbox.has(id)) keepSubmission(m, id, message, body);
-  return true;
 }

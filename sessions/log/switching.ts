@@ -18,6 +18,9 @@ import { beginReplay, continueReplay } from "./replay.ts";
 import { salvage } from "./salvage.ts";
 import { markReviewed } from "./review.ts";
 import { keepDropped, keepDroppedLog } from "./dropped.ts";
+import { reopenOutage } from "../stamps/outages.ts";
+import { bookToStamp } from "../stamps/stamping.ts";
+import { outageOf } from "./exchange.ts";
 
 export function beginSwitch(m: Machine, live: Live, rival: Rival): void {
   standDown(m, live);
@@ -54,6 +57,8 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
   storeAcknowledged(m, fresh);
   // What matters in the dropped blocks is stored before they are deleted.
   const facts = salvage(m, fresh, { index, ledger: old.ledger, blocks, isBelieved, isOwn: true });
+  const outage = bookToStamp(m, fresh) && outageOf(m, fresh, { index, ledger: old.ledger, isBelieved }, rival.history);
+  if (outage !== undefined) reopenOutage(m, outage);
   const left = { old, fork: index, groups: own, facts };
   if (certificate === undefined) keepDropped(m, left);
   else keepDroppedLog(m, left);

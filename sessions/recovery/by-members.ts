@@ -22,6 +22,7 @@ import { greet } from "../liveness/greeting.ts";
 import type { Live, Machine } from "../state.ts";
 import { councilsInForce, sameStatement } from "./councils.ts";
 import { councilHeardAt } from "./takeover.ts";
+import { lastBlockTime } from "../council/block-time.ts";
 
 export const MEMBER_RECOVERY_TIMER = "recovery/members";
 const POLLS_PER_TIMEOUT = 4;
@@ -53,7 +54,7 @@ export function onMemberPoll(m: Machine, live: Live): void {
   const order = electorsAfter(ledger, base.index)?.order ?? [];
   if (m.repair !== null || !order.includes(m.self)) return;
   const answerMs = ANSWER_POLLS * pollMs(m);
-  const quietMs = m.now - Math.max(councilHeardAt(m, live), chain.committed.at, recovery.watchedSince);
+  const quietMs = m.now - Math.max(councilHeardAt(m, live), lastBlockTime(m, live), recovery.watchedSince);
   recovery.silentPolls = quietMs < answerMs ? 0 : recovery.silentPolls + 1;
   if (quietMs < pollMs(m) / 2) return;
 

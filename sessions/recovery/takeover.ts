@@ -19,6 +19,7 @@ import type { Live, Machine } from "../state.ts";
 import { awaitingReceipt } from "../submissions/attesting.ts";
 import { councilsInForce } from "./councils.ts";
 import { unloggedOf } from "../unlogged/set.ts";
+import { lastBlockTime } from "../council/block-time.ts";
 
 /** silent: no majority of the council answers. failing: it answers, but the contest does not move as it should. */
 export type TakeoverCause = "silent" | "failing";
@@ -102,13 +103,13 @@ export function councilHeardAt(m: Machine, live: Live): number {
 }
 
 export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefined {
-  const { recovery, ledger, chain, leader } = live;
+  const { recovery, ledger, leader } = live;
   // The organizer is warned, and corrects the clock or vouches for it.
   if (mayBeAhead(m)) return undefined;
   // Its members have said that they cannot vote, so waiting would change nothing.
   if (isCouncilFenced(m, live)) return "silent";
   const isOverdue = (since: number): boolean => m.now - Math.max(since, recovery.watchedSince) >= m.timing.recoveryMs;
-  const silentMs = m.now - Math.max(councilHeardAt(m, live), chain.committed.at, recovery.watchedSince);
+  const silentMs = m.now - Math.max(councilHeardAt(m, live), lastBlockTime(m, live), recovery.watchedSince);
   if (silentMs >= silenceLimitMs(m, councilsInForce(live).flat())) return isNeeded(m, live) ? "silent" : undefined;
   // Members have replaced a council that this sage could hear, and no sage has overruled them yet.
   if ((recovery.falseReplacement ?? -1) > (ledger.history.recoveries.at(-1)?.index ?? -1)) return "failing";
@@ -120,7 +121,7 @@ export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefin
   if (isOverdue(recovery.lotFollowedAt)) return "failing";
   // Submissions wait, and the council does not replace its dead leader.
   const isLeaderless = leader === null || !isHeardWithin(m, leader.leader, m.timing.recoveryMs);
-  if (isLeaderless && ledger.pending.size > 0 && isOverdue(chain.committed.at)) return "failing";
+  if (isLeaderless && ledger.pending.size > 0 && isOverdue(lastBlockTime(m, live))) return "failing";
   // It keeps a command or a submission out of the log.
   // No submission can be logged during a pause, so the council gets its full time after one.
   const resumedAt = ledger.administration.timeline.pauses?.at(-1)?.until ?? 0;
@@ -133,7 +134,11 @@ function isNeeded(m: Machine, live: Live): boolean {
   // Submissions from before a long break have most likely been judged without this machine.
   const pending = isLongBreakUnverified(m) ? 0 : live.ledger.pending.size;
   const waiting =
-    pending + unloggedOf(m, "request").length + m.guests.admissions.size + awaitingReceipt(m, live).length;
+    pending +
+    unloggedOf(m, "request").length +
+    m.stamping.decisive.size +
+    m.guests.admissions.size +
+    awaitingReceipt(m, live).length;
   // A machine that has taken the seat over can do nothing until the log names it.
   if (!live.ledger.administration.seats.isHolder(m.self) && m.config.authorities !== undefined) return true;
   // The contestants have gone home, and the organizer cannot finalize until the confirmations are logged.

@@ -13,7 +13,7 @@ import type { Live, Machine } from "../state.ts";
 import { channelFor, testsKeyFor } from "./keyring.ts";
 import { awaitsMerge } from "../log/merging.ts";
 import { unheardResume } from "../administration/unheard-resume.ts";
-import { mayStartFinalTests } from "../guard/waiting.ts";
+import { mayPublishKeys, mayStartFinalTests } from "../guard/waiting.ts";
 
 /** Final tests rule out an extension, so the organizer gets this long after the end to order one. */
 const FINAL_TESTS_DELAY_MS = 60_000;
@@ -24,6 +24,12 @@ export function sendAutomaticCommand(m: Machine, live: Live): void {
   const rank = live.ledger.administration.seats.holders().indexOf(m.self);
   if (rank < 0 || m.clock.check?.isWaiting === true || m.repair !== null || m.secrets.rootKeys.size === 0) return;
   if (awaitsMerge(m, live) || [...m.requests.values()].some(({ message }) => message.kind === ORDER_KIND)) return;
+  // A machine that this one has removed may have finalized or unfrozen the contest.
+  if (
+    live.ledger.facts !== null &&
+    m.joining.seats?.chain.some((each) => live.ledger.administration.seats.awaits(each))
+  )
+    return;
   const action = dueActions(m, live).find((each) => validateAdminCommand(live.ledger, each, m.now) === undefined);
   m.secrets.orderDueSince = action === undefined ? null : (m.secrets.orderDueSince ?? m.now);
   if (action?.type !== "final-tests") m.guard.withholdsFinalTests = false;
@@ -34,6 +40,7 @@ export function sendAutomaticCommand(m: Machine, live: Live): void {
     if (!mayStartFinalTests(m, live, turnAt)) return;
     m.secrets.finalTestsOrderedAt.set(action.problem, m.now);
   }
+  if (action.type === "publish-keys" && !mayPublishKeys(m, live, turnAt)) return;
   submitRequest(m, signAdminCommand(m, action));
 }
 

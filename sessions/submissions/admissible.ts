@@ -16,6 +16,8 @@ import type { Live, Machine } from "../state.ts";
 import { isCurrentLogin } from "../../protocol/ledger/administration/teams.ts";
 import { cachingVerifierOf } from "../routing.ts";
 import { isBeforeWindow, isContestant } from "../../protocol/ledger/administration/windows.ts";
+import { isHeaderSigned } from "../../protocol/ledger/facts/entries.ts";
+import { hasMatchingHeader } from "../../protocol/model/messages/evaluation.ts";
 
 /** The maximum number of submissions without a verdict. Beyond it, submitters are told to retry later. */
 export const PENDING_MAX = 20_000;
@@ -31,6 +33,11 @@ interface Circumstances {
   readonly at?: number;
   /** It arrives after the end, but has an attested time within the contest. */
   readonly isPunctual?: boolean;
+  /**
+   * Since protocol 7: someone took it earlier, perhaps on the other side of a fork. The result decides whether it
+   * counts, so the checks that are only a courtesy to its submitter do not apply.
+   */
+  readonly isStamped?: boolean;
 }
 
 /** `retryMs` is null if waiting will not help. */
@@ -39,10 +46,11 @@ export function validateSubmission(
   live: Live,
   body: Submission,
   submitter: NodeId,
-  { at = m.now, isPunctual = false }: Circumstances = {},
+  { at = m.now, isPunctual = false, isStamped = false }: Circumstances = {},
 ): { readonly code: Refusal; readonly retryMs: number | null } | undefined {
-  const code = refusalOf(m, live, body, submitter, at);
+  const code = (isStamped ? undefined : refusalAt(live, body, submitter, at)) ?? refusalOf(m, live, body, submitter);
   if (code !== undefined) return { code, retryMs: TEMPORARY.has(code) ? RETRY_OVERLOADED_MS : null };
+  if (isStamped) return undefined;
   if (isOverFor(live.ledger.administration.timeline, submitter, at))
     return isPracticeFull(live) && !isPunctual ? { code: "overloaded", retryMs: RETRY_OVERLOADED_MS } : undefined;
   const limit = limitFault(live.ledger.limits, live.basis.manifest, { submitter, problem: body.problem, at });
@@ -66,15 +74,20 @@ export function isOvertakenByPause(m: Machine, live: Live, body: Submission, sub
 
 const TEMPORARY: ReadonlySet<Refusal> = new Set(["overloaded", "not-started", "paused"]);
 
-function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId, at: number): Refusal | undefined {
+/** The reasons that depend on the time and on the organizer's commands. */
+function refusalAt({ basis, ledger }: Live, body: Submission, signer: NodeId, at: number): Refusal | undefined {
+  const { timeline, disqualified } = ledger.administration;
+  if (at < basis.startsAt) return "not-started";
+  if (isPaused(timeline, at)) return "paused";
+  if (disqualified.has(signer)) return "disqualified";
+  if (!isCurrentLogin(ledger, signer, body.login?.key)) return "login-reset";
+  return isBeforeWindow(timeline, signer, at) ? "not-started" : undefined;
+}
+
+function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId): Refusal | undefined {
   const { manifest } = live.basis;
-  if (at < live.basis.startsAt) return "not-started";
-  const { administration } = live.ledger;
-  if (isPaused(administration.timeline, at)) return "paused";
-  if (administration.disqualified.has(signer)) return "disqualified";
-  if (!isCurrentLogin(live.ledger, signer, body.login?.key)) return "login-reset";
   if (!countersignatureHolds(cachingVerifierOf(m), m.contest, submission, body)) return "malformed";
-  if (isBeforeWindow(administration.timeline, signer, at)) return "not-started";
+  if (!hasRightHeader(m, live, body, signer)) return "malformed";
   if (!isContestant(live.ledger, signer)) return "not-in-roster";
   const problem = manifest.problems.find((each) => each.id === body.problem);
   if (problem === undefined) return "unknown-problem";
@@ -85,4 +98,10 @@ function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId, at:
   if (!hasDistinctNames(body)) return "malformed";
   if (live.ledger.pending.size + (live.leading?.queue.length ?? 0) >= PENDING_MAX) return "overloaded";
   return undefined;
+}
+
+function hasRightHeader(m: Machine, { ledger }: Live, body: Submission, signer: NodeId): boolean {
+  const { header } = body;
+  if (ledger.facts === null || header === undefined) return ledger.facts === null && header === undefined;
+  return hasMatchingHeader(body, signer) && isHeaderSigned(cachingVerifierOf(m), ledger, header);
 }

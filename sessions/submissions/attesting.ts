@@ -31,6 +31,12 @@ import { believedCouncils, isBeingMerged } from "../log/merging.ts";
 import { cutOffTime, wasOnCutOffCouncil } from "./cut-off-council.ts";
 import { hasReminders, isRush, logShowsRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
 import { holdMsMax } from "./window.ts";
+import { takesAttestedTime } from "../../protocol/ledger/facts/entries.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/state.ts";
+import { submissionIn } from "../../protocol/result/reading.ts";
+import { outageSince } from "../stamps/outages.ts";
+import { bookToStamp, stampArrival, stampInOutage } from "../stamps/stamping.ts";
+import { isBeingStamped } from "../stamps/state.ts";
 
 export const ATTESTED_TIMER = "attested";
 
@@ -43,6 +49,8 @@ const OFFERS_MAX = 4;
 const COUNCIL_DOUBLINGS = 3;
 /** Sharing a council's proof takes twenty messages, so in a rush it waits half a minute without a receipt. */
 const SHARE_ATTEMPT = 4;
+/** How long a submission is offered although the leader would refuse it now. */
+const CARRIED_MS = 300_000;
 
 export function isAttestor({ ledger, basis, chain }: Live, node: NodeId): boolean {
   if (!supports(basis.manifest, "attestations")) return false;
@@ -56,6 +64,9 @@ export function attest(m: Machine, live: Live, message: SignedMessage, sender?: 
   if (!isAttestor(live, m.self) || live.ledger.submissions.has(id) || isTimeSuspect(m)) return;
   const known = live.attested.get(id);
   if (known?.submission == null && !hasRoom(live, message)) return;
+  const header = live.ledger.facts === null ? undefined : decodeBody("submission", message.body)?.header;
+  const fact = header && submissionIn(header);
+  if (fact !== undefined) stampArrival(m, live, fact);
   const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at: m.now });
   if (known?.submission == null || !known.attestations.has(m.self)) hold(m, live, id, [own, message]);
   // A message to a guest goes to every host.
@@ -156,13 +167,37 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
 /** A sage turns the proof of a cut-off or a losing branch's council into its own, which the log can verify. */
 function adoptDroppedProof(m: Machine, live: Live, id: Hash): void {
   const cutOffAt = live.ledger.administration.seats.isHolder(m.self) ? cutOffTime(m, live, id) : undefined;
-  if (cutOffAt !== undefined) hold(m, live, id, [signed(m, "attestation", { submission: id, at: cutOffAt })]);
+  if (cutOffAt !== undefined) vouchForCouncil(m, live, id, cutOffAt);
   const councils = believedCouncils(m, live);
   const held = live.attested.get(id);
   if (councils.length === 0 || held === undefined) return;
   const at = attestedTime(live.ledger, id, held.attestations.values(), m.now, councils) as Instant | undefined;
-  if (at !== undefined && at < (provenTime(m, live, id) ?? Number.POSITIVE_INFINITY))
-    hold(m, live, id, [signed(m, "attestation", { submission: id, at })]);
+  if (at !== undefined && at < (provenTime(m, live, id) ?? Number.POSITIVE_INFINITY)) vouchForCouncil(m, live, id, at);
+}
+
+/** From protocol 7 on the sage does not pass such a time off as its own, but names it in an outage. */
+function vouchForCouncil(m: Machine, live: Live, id: Hash, at: number): void {
+  const { ledger } = live;
+  if (ledger.facts === null) return hold(m, live, id, [signed(m, "attestation", { submission: id, at })]);
+  const held = live.attested.get(id)?.submission;
+  const header = held ? decodeBody("submission", held.body)?.header : undefined;
+  const fact = ledger.facts.result.teamFacts.get(id) ?? (header && submissionIn(header));
+  if (fact === undefined || bookToStamp(m, live) === undefined) return;
+  const outage = outageSince(m, [ledger], at);
+  stampInOutage(m, ledger.facts, fact, { at, isOpen: false, outage: { ...outage, from: Math.min(outage.from, at) } });
+}
+
+/** From protocol 7 on: whether a sage or a council is known to have taken the submission. */
+export function hasStamp(m: Machine, live: Live, id: Hash): boolean {
+  const { facts } = live.ledger;
+  if (facts === null) return false;
+  return facts.result.marks.has(id) || isBeingStamped(m.stamping, id) || provenTime(m, live, id) !== undefined;
+}
+
+/** Whether the log would take an attestation that gives this time to a submission that it has. */
+function takesTime({ ledger }: Live, logged: LedgerSubmission, at: number): boolean {
+  if (ledger.facts === null) return validateTime(ledger, logged, at, "attested") === undefined;
+  return takesAttestedTime(ledger.facts, logged.id, at);
 }
 
 /**
@@ -198,7 +233,8 @@ export function attestedEntry(live: Live, id: Hash, loggedAt: number, now: Insta
   const at = provenTime({ now }, live, id);
   if (at === undefined || at >= loggedAt) return undefined;
   const logged = live.ledger.submissions.get(id);
-  if (logged !== undefined && validateTime(live.ledger, logged, at, "attested") !== undefined) return undefined;
+  if (logged !== undefined && !takesTime(live, logged, at)) return undefined;
+  if (live.ledger.facts !== null && !takesAttestedTime(live.ledger.facts, id, at)) return undefined;
   return { type: "attested", messages: [...(live.attested.get(id)?.attestations.values() ?? [])] };
 }
 
@@ -292,6 +328,10 @@ function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
   const messages = [...held.attestations.values(), ...(isLogged || held.submission === null ? [] : [held.submission])];
   if (live.leader !== null) for (const message of messages) forward(m, live.leader.leader, message);
   if (!isLogged && m.outbox.has(id) && provenTime(m, live, id) !== undefined) shareProof(m, live, held);
+  // A submitter may reach the council and no sage. A council's time is believed only if a sage learns of it soon.
+  if (live.ledger.facts !== null && !isLogged && held.submission !== null && held.attempts === 1)
+    for (const sage of live.ledger.administration.seats.holders())
+      if (sage !== m.self) forward(m, sage, held.submission);
   offerToSages(m, live, id, held);
   held.attempts += 1;
   if (isLogged || held.submission === null) held.offers += 1;
@@ -313,13 +353,15 @@ function isDone(m: Machine, live: Live, id: Hash, held: Attested): boolean {
     if (submission === null) return !m.outbox.has(id) && live.ledger.administration.finalized !== null;
     const body = decodeBody("submission", submission.body);
     if (body === undefined) return true;
-    const refusal = validateSubmission(m, live, body, submission.signer);
+    const refusal = validateSubmission(m, live, body, submission.signer, { isStamped: hasStamp(m, live, id) });
+    // Its stamp, its team's admission or the start of its window may be on their way from the same branch.
+    if (live.ledger.facts !== null && m.now - held.since < CARRIED_MS) return false;
     // A late admission may have been dropped in the same fork as the receipt, and is then logged again.
     if (refusal?.code === "not-in-roster") return live.ledger.administration.finalized !== null;
     return refusal?.retryMs === null;
   }
   const cutOffAt = cutOffTime(m, live, id);
-  if (cutOffAt !== undefined && validateTime(live.ledger, logged, cutOffAt, "attested") === undefined) return false;
+  if (cutOffAt !== undefined && takesTime(live, logged, cutOffAt)) return false;
   // A proof is offered for as long as the log can take it, because the leader may be out of reach for any time.
   if (provenTime(m, live, id) !== undefined) return attestedEntry(live, id, logged.at, m.now) === undefined;
   const earliest = Math.min(...[...held.attestations.values()].map(timeOf));
@@ -334,7 +376,10 @@ export function awaitingReceipt(m: Machine, live: Live): readonly Attested[] {
     const body = decodeBody("submission", submission.body);
     if (body === undefined) return [];
     const isPunctual = overtakesPractice(m, live, id, submission.signer);
-    return validateSubmission(m, live, body, submission.signer, { isPunctual }) === undefined ? [held] : [];
+    return validateSubmission(m, live, body, submission.signer, { isPunctual, isStamped: hasStamp(m, live, id) }) ===
+      undefined
+      ? [held]
+      : [];
   });
 }
 

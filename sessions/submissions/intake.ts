@@ -16,7 +16,7 @@ import type { Live, Machine } from "../state.ts";
 import { ACCEPT, type Validity } from "../routing.ts";
 import { hasRoomOverall, takeToken } from "./rate.ts";
 import { isOvertakenByPause, RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
-import { attest, attestedEntry, overtakesPractice } from "./attesting.ts";
+import { attest, attestedEntry, hasStamp, overtakesPractice } from "./attesting.ts";
 import { hasReminders, isRush } from "./rush.ts";
 
 export function onSubmission(
@@ -34,7 +34,7 @@ export function onSubmission(
   const sender = isForGuest || missesReplies(m, live, signer, from) ? from : undefined;
   if (isOvertakenByPause(m, live, body, signer)) attest(m, live, message, sender);
   if (leading === null) {
-    const refusal = validateSubmission(m, live, body, signer);
+    const refusal = validateSubmission(m, live, body, signer, { isStamped: hasStamp(m, live, id) });
     watchPresented(m, live, signer, message, refusal !== undefined);
     if (refusal === undefined || refusal.code === "overloaded") attest(m, live, message, sender);
     // An attestor delivers it later if need be, and the submitter's reminders find out who leads.
@@ -57,7 +57,8 @@ export function onSubmission(
       attest(m, live, message, sender);
     return ACCEPT;
   }
-  const refusal = validateSubmission(m, live, body, signer, { isPunctual: overtakesPractice(m, live, id, signer) });
+  const circumstances = { isPunctual: overtakesPractice(m, live, id, signer), isStamped: hasStamp(m, live, id) };
+  const refusal = validateSubmission(m, live, body, signer, circumstances);
   // A sage that leads may be the only node that can attest.
   const isSage = live.ledger.administration.seats.isHolder(m.self);
   if (refusal !== undefined) {

@@ -11,6 +11,7 @@ import { forward, sendAll, signed } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { hold, isAttestor, timeOf } from "./attesting.ts";
+import { bookToStamp, stamp } from "../stamps/stamping.ts";
 
 /** The most that a lying host can gain. A lying leader can date a receipt back by twice as much. */
 const GRACE_MS = 5000;
@@ -46,6 +47,13 @@ export function onInTime(m: Machine, live: Live, id: Hash): Validity {
   if (attempts.some((each) => each.problem === late.problem && !isPunctual(each))) return ignore("too-late");
   for (const each of withinLimits(ledger, attempts.filter(isPunctual), end - 1)) {
     if (each.seenAt < end) continue;
+    const book = bookToStamp(m, live);
+    const fact = book?.result.teamFacts.get(each.id);
+    // As its own time, the last millisecond would let a council's stamp go back another five seconds.
+    if (book !== undefined && fact !== undefined) {
+      stamp(m, book, fact, { at: Math.min(m.now, each.seenAt), councilAt: end - 1, isOpen: true });
+      continue;
+    }
     const own = signed(m, "attestation", { submission: each.id, at: end - 1 });
     hold(m, live, each.id, [own]);
     if (live.leader !== null) forward(m, live.leader.leader, own);

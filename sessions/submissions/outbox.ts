@@ -21,7 +21,6 @@ import {
   type Submission,
   submission as submissionShape,
   SUBMISSION_BYTES_MAX,
-  SUBMISSION_KIND,
   submissionIdOf,
   utcText,
   supports,
@@ -31,7 +30,7 @@ import { isOverFor, isPaused } from "../../protocol/contest/index.ts";
 import { mustStartFirst } from "../../protocol/ledger/administration/windows.ts";
 import type { CommandFailure, ParticipantCommand } from "../commands.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
-import { backOff, forward, notify, signed, store } from "../effects.ts";
+import { backOff, forward, notify, store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { OUTBOX_TIMER, type OutboxItem } from "./state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -47,6 +46,7 @@ import { holdBack, ORDER_GAP_MS, queueOf } from "./ordering.ts";
 import { provenTime } from "./attesting.ts";
 import { hasReminders, isRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
 import { advanceWindow, countVerdict, enterWindow, LAST_MOMENTS_MS, passesWindow } from "./window.ts";
+import { signSubmission } from "../../protocol/model/submission-header.ts";
 
 export { OUTBOX_TIMER };
 export const OUTBOX_KEY_PREFIX = STORED.outbox;
@@ -72,8 +72,8 @@ export function submit(m: Machine, command: SubmitCommand): Hash | Failure {
     nonce: m.config.secretBytes(NONCE_BYTES),
     at: nextSigningTime(m),
   };
-  const body = sealOwnSubmission(m, plain);
-  const message = signed(m, SUBMISSION_KIND, body);
+  const submitter = { signer: m.config.signer, contest: m.contest, manifest: m.live.basis.manifest };
+  const { message, body } = signSubmission(submitter, sealOwnSubmission(m, plain));
   const id = submissionIdOf(message);
   keepSubmission(m, id, message, body);
   return id;

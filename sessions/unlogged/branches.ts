@@ -15,6 +15,7 @@ import { sweepWithin } from "../submissions/rush.ts";
 import type { DeliveryRule, FactStatus } from "./rule.ts";
 import { UNLOGGED_TIMER, unloggedOf } from "./set.ts";
 import type { DroppedBranch, UnloggedFact } from "./state.ts";
+import { isMissing, lackedFacts } from "../log/exchange.ts";
 
 /** Blocks can also prove a lie or a freeze, so they are shown this many times even if no fact is missing. */
 const OFFERS_MIN = 4;
@@ -27,6 +28,10 @@ export const BRANCH_RULE: DeliveryRule = { statusOf, offer, waitMs };
 
 function statusOf(_m: Machine, live: Live, { branch, attempts }: UnloggedFact): FactStatus {
   if (branch !== undefined && lacksFacts(live.ledger, branch)) return "due";
+  // A sage may decide not to believe the branch's times, and nothing in the log says that it has.
+  const isDoubted =
+    branch !== undefined && live.ledger.facts !== null && lackedFacts(live.ledger, branch.awaited).length > 0;
+  if (isDoubted && attempts < FREQUENT_OFFERS) return "due";
   if (branch?.isBystander === true) return "settled";
   return attempts < OFFERS_MIN || isKeptOut(live) ? "due" : "settled";
 }
@@ -36,12 +41,23 @@ export function holdsDroppedFacts(m: Machine, { ledger }: Live): boolean {
 }
 
 function lacksFacts(ledger: Ledger, { fork, awaited }: DroppedBranch): boolean {
+  if (ledger.facts !== null) return awaited.some((fact) => isAwaited(ledger, fact));
   const missing = missingFacts(ledger, awaited);
   const isMerged = ledger.administration.merges.some((merge) => merge.fork === fork);
   if (!isMerged) return missing.length > 0;
   // A sage has ruled on this fork, so a command that failed stays failed, and a later time stays. But it may have seen
   // only the beginning of the branch.
   return missing.some((fact) => !hasDealtWith(ledger, fact));
+}
+
+/** Whether the log still needs the fact, or an organizer's stamp for it. */
+function isAwaited(ledger: Ledger, fact: Fact): boolean {
+  if (fact.type === "receipt")
+    return !ledger.submissions.has(fact.submission) || ledger.facts?.result.unstamped.has(fact.submission) === true;
+  const { kind, signer } = fact.message;
+  // The log may refuse these for good: a removed machine's facts, or a question under a login that was reset.
+  if (kind === "question" || ledger.administration.seats.departureOf(signer)?.accepts !== undefined) return false;
+  return isMissing(ledger, fact);
 }
 
 function hasDealtWith({ submissions, administration }: Ledger, fact: Fact): boolean {

@@ -13,11 +13,14 @@ import { REQUEST_RULE } from "./requests.ts";
 import type { DeliveryRule, FactStatus } from "./rule.ts";
 import { typeOf, UNLOGGED_TIMER } from "./set.ts";
 import type { FactType, UnloggedFact } from "./state.ts";
+import { recountUnlogged } from "../stamps/signing.ts";
+import { factStatus } from "./stamps.ts";
 
 const RULES: Readonly<Record<FactType, DeliveryRule>> = {
   request: REQUEST_RULE,
   branch: BRANCH_RULE,
   receipt: VOUCHER_RULE,
+  stamp: { ...REQUEST_RULE, statusOf: stampStatus },
   admission: { statusOf: admissionStatus },
   transfers: { statusOf: transfersStatus },
   evidence: { statusOf: evidenceStatus },
@@ -28,10 +31,12 @@ export function deliverFacts(m: Machine): void {
   const { live, requests } = m;
   if (live === null) return;
   let nextAt = Number.POSITIVE_INFINITY;
+  const { size } = requests;
   for (const [id, fact] of requests) {
     if (fact.retryAt <= m.now) deliver(m, live, id, fact);
     if (requests.has(id)) nextAt = Math.min(nextAt, fact.retryAt);
   }
+  if (requests.size !== size && m.stamping.unlogged.size > 0) recountUnlogged(m);
   requests.timerAt = Number.POSITIVE_INFINITY;
   sweepWithin(m, requests, UNLOGGED_TIMER, Math.max(1, nextAt - m.now));
 }
@@ -73,6 +78,10 @@ function admissionStatus(m: Machine, live: Live, { message }: UnloggedFact): Fac
   // A new standby can admit someone before this node's log names it.
   if (fault === "not-a-sage" && mayAdministerSoon(m, live, message.signer)) return "due";
   return fault === undefined ? "due" : "settled";
+}
+
+function stampStatus(m: Machine, live: Live, { message }: UnloggedFact): FactStatus {
+  return live.ledger.facts === null ? "settled" : factStatus(m, live, live.ledger.facts, message);
 }
 
 function transfersStatus(_m: Machine, { ledger }: Live, { message }: UnloggedFact): FactStatus {

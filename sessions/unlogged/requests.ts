@@ -21,6 +21,10 @@ import type { UnloggedFact } from "./state.ts";
 import { guardedStepIn, OFFER_INTERVAL_MAX_MS } from "../guard/expiry.ts";
 import { guardQueued } from "../guard/queued.ts";
 import { otherOrganizers } from "../guard/reports.ts";
+import { FINDINGS_KIND, STAMP_KIND } from "../../protocol/model/messages/facts.ts";
+import { isOrganizersFact } from "../../protocol/result/reading.ts";
+import { isBeingStamped } from "../stamps/state.ts";
+import { factStatus } from "./stamps.ts";
 
 /** After this many unanswered tries an order also goes to the council, since the leader may be ignoring it. */
 const TRIES_ALONE = 3;
@@ -36,9 +40,23 @@ function statusOf(m: Machine, live: Live, fact: UnloggedFact): FactStatus {
   const { message } = fact;
   const id = requestIdOf(message);
   if (live.ledger.administration.requests.has(id)) {
+    // A finalization takes effect with the last of its parts, and its author waits for that.
+    const { facts } = live.ledger;
+    const isIncomplete =
+      facts?.result.decided.finalizations.some((each) => each.id === id) === true && !facts.inEffect.has(id);
+    if (isIncomplete && fact.waitingCommands.length > 0) return "held";
     // A node that catches up folds many blocks before it reacts to them, and the reaction has the exact outcome.
     return m.pending.some(({ type }) => type === "block-committed") ? "held" : "settled";
   }
+  const book = live.ledger.facts;
+  if (book !== null && isOrganizersFact(message)) {
+    const status = factStatus(m, live, book, message);
+    if (status === "settled" && message.signer === m.self) return faulty(live.ledger, "not-an-organizer", m.now);
+    if (status !== "due" || message.signer !== m.self) return status;
+    return mayOvertakeRemoval(m, live, message) ? "held" : guardQueued(m, live, fact);
+  }
+  // This sage has stamped a start from the other side of a fork, and the leader takes it once that stamp is logged.
+  if (isBeingStamped(m.stamping, id)) return "due";
   const fault = faultOf(m, live, message);
   if (fault !== undefined) return fault;
   if (message.kind === MERGE_KIND) return id === nextMergePart(m) ? "due" : "held";
@@ -66,7 +84,7 @@ function offer(m: Machine, live: Live, { message, attempts }: UnloggedFact): voi
 }
 
 export function isAdministrative({ kind }: SignedMessage): boolean {
-  return kind === ORDER_KIND || kind === MERGE_KIND;
+  return kind === ORDER_KIND || kind === MERGE_KIND || kind === STAMP_KIND || kind === FINDINGS_KIND;
 }
 
 /** Whether a command that a fork dropped would overtake something that came before it. */

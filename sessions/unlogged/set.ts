@@ -27,6 +27,8 @@ const TYPES: ReadonlyMap<string, FactType> = new Map([
   ["dropped-log", "branch"],
   ["rival-list", "branch"],
   [VOUCHER_KIND, "receipt"],
+  ["stamp", "stamp"],
+  ["findings", "stamp"],
 ]);
 
 /** How many facts one signer may have waiting. */
@@ -40,6 +42,8 @@ export const QUOTAS: Readonly<Record<FactType, number>> = {
   branch: 512,
   // Browsers repeat the rest once these are merged.
   receipt: 4000,
+  // Two a second, for a day in which no council logs them.
+  stamp: 200_000,
 };
 
 export function typeOf({ kind }: SignedMessage): FactType {
@@ -69,7 +73,8 @@ export function keepFact(m: Machine, message: SignedMessage, details: Partial<Un
     known.waitingCommands.push(...(details.waitingCommands ?? []));
     return id;
   }
-  if (type !== "request" && unloggedOf(m, type, message.signer).length >= QUOTAS[type]) {
+  const mayBeFull = type !== "request" && m.requests.size >= QUOTAS[type];
+  if (mayBeFull && unloggedOf(m, type, message.signer).length >= QUOTAS[type]) {
     notify(m, { type: "fact-refused", fact: type });
     return id;
   }

@@ -9,6 +9,11 @@ import type { Live, Machine } from "../state.ts";
 import type { DeliveryRule } from "./rule.ts";
 import { dropFact, keepFact, unloggedOf } from "./set.ts";
 import type { ReturnedVoucher } from "./state.ts";
+import type { FactBook } from "../../protocol/ledger/facts/state.ts";
+import { startIn } from "../../protocol/result/reading.ts";
+import { readSource } from "../log/lost-branch.ts";
+import { signItems } from "../stamps/signing.ts";
+import { stamp } from "../stamps/stamping.ts";
 
 /** A whole class reconnects at once, and what it returns within this time shares one merge. */
 export const GATHER_MS = 1000;
@@ -30,12 +35,30 @@ function mergeAll(m: Machine, live: Live): void {
     live,
     waiting.flatMap(({ returned }) => returned ?? []),
   );
-  if (facts.length > 0) {
+  if (ledger.facts !== null) {
+    takeReturned(m, live, ledger.facts, facts);
+  } else if (facts.length > 0) {
     const earliest = Math.min(...facts.map(({ at }) => at));
     const fork = ledger.history.times.findLastIndex((at) => at <= earliest) + 1;
     for (const part of signMerge(m, fork, facts, null)) keepFact(m, part, { isAutomatic: true });
   }
   for (const { message } of waiting) dropFact(m, requestIdOf(message));
+}
+
+/** From protocol 7 on a voucher is as good as a stamp, so this sage repeats it and delivers the submission itself. */
+function takeReturned(m: Machine, live: Live, book: FactBook, facts: readonly Fact[]): void {
+  for (const fact of facts) {
+    if (fact.type === "receipt") {
+      const { submission: id, submitter: team, problem, at, login, practice } = fact;
+      stamp(m, book, { type: "submission", id, team, problem, signedAt: at, login }, { at, isOpen: practice !== true });
+      readSource(m, id);
+      continue;
+    }
+    const start = startIn(fact.message);
+    if (start !== undefined) stamp(m, book, start, { at: fact.at, isOpen: true });
+    keepFact(m, fact.message, { isAutomatic: true });
+  }
+  signItems(m, live);
 }
 
 function timeOf({ voucher }: ReturnedVoucher): number {

@@ -340,6 +340,9 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
     case "switch-sandbox":
     case "finalize":
     case "publish-keys":
+    case "reject-outage":
+    case "correct-clock":
+    case "discard":
       return true;
     default:
       return unreachable(action);

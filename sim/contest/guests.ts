@@ -13,7 +13,6 @@ import {
   type SignedMessage,
   type Signer,
   signMessage,
-  submission as submissionShape,
   submissionIdOf,
   type Verdict,
 } from "../../protocol/model/index.ts";
@@ -38,6 +37,7 @@ import {
 import { sealProgram } from "../../protocol/model/secrecy.ts";
 import { channelIn } from "./secrets.ts";
 import { languageOf } from "./kinds.ts";
+import { signSubmission } from "../../protocol/model/submission-header.ts";
 
 /** What guests need of a contest. */
 interface GuestLocation {
@@ -226,8 +226,8 @@ class Browser {
       nonce,
       at: state.now,
     };
-    const body = encodeBody("submission", countersign(this.#login, contest, submissionShape, plain));
-    const message = signMessage(this.#signer, contest, "submission", body);
+    const { manifest } = state.live.basis;
+    const { message } = signSubmission({ signer: this.#signer, login: this.#login, contest, manifest }, plain);
     const submission = submissionIdOf(message);
     plannedOf.set(submission, { ...planned, atMs: world.now / 1000, node: scenario.sages, problem: 0 });
     this.#crowd.signed.push({ guest: this.#guest, submission });

@@ -5,6 +5,7 @@
 import type { Heard } from "../../protocol/ledger/disputes/state.ts";
 import type { Ledger, LedgerChange } from "../../protocol/ledger/state.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../../protocol/ledger/submission.ts";
+import { copyOfFactBook } from "../../protocol/ledger/facts/state.ts";
 import { Seats } from "../../protocol/model/index.ts";
 import { copyOfSecrecyBook } from "../../protocol/ledger/secrecy/state.ts";
 
@@ -101,6 +102,7 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
       toRetry: new Set(administration.toRetry),
       claims: new Set(administration.claims),
     },
+    facts: ledger.facts && copyOfFactBook(ledger.facts),
     disputes: {
       open: mapped(disputes.open, hearingOf),
       heard: [...disputes.heard],
@@ -117,6 +119,7 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
     },
   };
   const changeOf = (change: LedgerChange): LedgerChange => {
+    if (change.type === "attested") return change;
     if ("submission" in change) return { ...change, submission: submissionOf(change.submission) };
     if ("hearing" in change) return { ...change, hearing: hearingOf(change.hearing) };
     return change.type === "asked" ? { ...change, question: questionOf(change.question) } : change;

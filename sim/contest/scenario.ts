@@ -65,7 +65,10 @@ export interface PlannedTeamNode {
 
 /** `final-tests` and `open-verdicts` are missing, because sages issue them automatically. */
 export type OrganizerStep =
-  | Exclude<Action["type"], "final-tests" | "open-verdicts" | "switch-sandbox">
+  | Exclude<
+      Action["type"],
+      "final-tests" | "open-verdicts" | "switch-sandbox" | "reject-outage" | "correct-clock" | "discard"
+    >
   | "end-early"
   | "reset-login"
   | "transfer"

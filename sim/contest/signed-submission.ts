@@ -1,20 +1,12 @@
 /** Signs a submission outside of a node, as a browser or a cheater's own program does. */
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import {
-  type ContestId,
-  countersign,
-  encodeBody,
-  type SignedMessage,
-  type Signer,
-  signMessage,
-  submission,
-  type Verdict,
-} from "../../protocol/model/index.ts";
+import type { ContestId, SignedMessage, Signer, Verdict } from "../../protocol/model/index.ts";
 import { sealProgram } from "../../protocol/model/secrecy.ts";
 import { sourceOf } from "./judge.ts";
 import { languageOf } from "./kinds.ts";
 import type { Scenario } from "./scenario.ts";
 import { channelIn, problemId } from "./secrets.ts";
+import { signSubmission as signWithHeader } from "../../protocol/model/submission-header.ts";
 
 interface Program {
   readonly signer: Signer;
@@ -29,7 +21,7 @@ interface Program {
 /** It is always for the first problem. */
 export function signSubmission(
   { scenario, contest }: { readonly scenario: Scenario; readonly contest: ContestId },
-  { secrecy }: Ledger,
+  { secrecy, basis: { manifest } }: Ledger,
   { signer, login, at, serial, verdict, costMs }: Program,
 ): SignedMessage {
   const problem = problemId(0);
@@ -45,6 +37,5 @@ export function signSubmission(
     nonce,
     at,
   };
-  const body = encodeBody("submission", countersign(login, contest, submission, plain));
-  return signMessage(signer, contest, "submission", body);
+  return signWithHeader({ signer, login, contest, manifest }, plain).message;
 }

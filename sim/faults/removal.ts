@@ -5,6 +5,7 @@ import { encodeBody, type Event, type Signer, signMessage } from "../../protocol
 import type { IdealKeys } from "../crypto/ideal.ts";
 import type { Host } from "../world/host.ts";
 import type { Interceptor } from "../world/machine.ts";
+import { factsToAccept } from "../../sessions/index.ts";
 
 export interface PlannedRemoval {
   readonly atMs: number;
@@ -50,6 +51,7 @@ export function signRemoval(
     addresses: [],
     now,
     head: live.chain.committed.head,
+    accepts: factsToAccept(state),
   };
   const message =
     type === "remove-standby"

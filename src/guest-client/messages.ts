@@ -4,7 +4,7 @@ import type { ContestId, Hash, NodeId } from "../../protocol/model/ids.ts";
 import { parseHash } from "../../protocol/model/ids.ts";
 import type { Language } from "../../protocol/model/language.ts";
 import { DISPUTE_KIND, dispute } from "../../protocol/model/messages/disputes.ts";
-import { FILENAME, type Submission, SUBMISSION_KIND, submission } from "../../protocol/model/messages/evaluation.ts";
+import { FILENAME, type Submission } from "../../protocol/model/messages/evaluation.ts";
 import { GUEST_ENTRY_KIND, guestEntry } from "../../protocol/model/messages/guests.ts";
 import { start, START_KIND } from "../../protocol/model/messages/jury.ts";
 import type { Manifest } from "../../protocol/model/messages/manifest.ts";
@@ -18,6 +18,7 @@ import { fromBase64 } from "../../protocol/model/base64.ts";
 import { type GuestKey, secretBytes } from "./key.ts";
 import { sealedSubmission } from "./secrets.ts";
 import { countersign, type Countersigned } from "../../protocol/model/messages/countersignature.ts";
+import { signSubmission } from "../../protocol/model/submission-header.ts";
 
 const NONCE_BYTES = 16;
 /** Guests do not judge, so they have no judge profile. */
@@ -79,10 +80,7 @@ export function submissionOf(
     at,
   };
   const body = sealedSubmission(context, plain, context.sourceKeys?.get(plain.problem) ?? 0);
-  return {
-    message: signMessage(key.signer, contest, SUBMISSION_KIND, countersigned(context, submission, body)),
-    body,
-  };
+  return encoded(() => signSubmission({ signer: key.signer, login: key.login, contest, manifest }, body));
 }
 
 /** People name a problem by its short name, or by its letter in either case. The host refuses any other name. */
@@ -131,7 +129,7 @@ export function countersigned<Body extends Countersigned>(
 }
 
 /** Encoding fails if the user's text is too long. */
-function encoded(encoding: () => Uint8Array): Uint8Array {
+function encoded<Result>(encoding: () => Result): Result {
   try {
     return encoding();
   } catch (error) {

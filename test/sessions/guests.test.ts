@@ -6,12 +6,14 @@ import {
   encodeBody,
   type Hash,
   type NodeId,
+  PROTOCOL,
   type SignedMessage,
   type Signer,
   signMessage,
   submissionIdOf,
 } from "../../protocol/model/index.ts";
 import { AdministeredContest } from "./administration/network.ts";
+import { signSubmission } from "../../protocol/model/submission-header.ts";
 
 const PAGE = "http://192.168.1.7:8080";
 
@@ -19,7 +21,7 @@ function submissionBy(network: AdministeredContest, guest: Signer, text: string)
   const source = new TextEncoder().encode(text);
   const program = { problem: "hello", language: "cpp", filename: "a.cpp", source, companions: [] } as const;
   const body = { ...program, companions: [], nonce: new Uint8Array(16), at: network.now };
-  return signMessage(guest, network.contest, "submission", encodeBody("submission", body));
+  return signSubmission({ signer: guest, contest: network.contest, manifest: { protocol: PROTOCOL } }, body).message;
 }
 
 /** Nodes 0 and 1 serve guests. */

@@ -59,6 +59,10 @@ import { placeTask } from "../../protocol/ledger/scheduling/placement.ts";
 import { fastSigner } from "../../src/node/identity/index.ts";
 import { secretKeyFor } from "./keys.ts";
 import { hashIn } from "../../protocol/ledger/forks.ts";
+import { signSubmission } from "../../protocol/model/submission-header.ts";
+import { nextFindings } from "../../protocol/ledger/facts/finalizing.ts";
+import { findings, FINDINGS_KIND, stamp, STAMP_KIND } from "../../protocol/model/messages/facts.ts";
+import { asDecision } from "../../sessions/administration/deciding.ts";
 
 export const MADE_STARTS_AT = 1_800_000_000_000;
 const PROFILE = hashOf(new TextEncoder().encode("made profile"));
@@ -99,6 +103,7 @@ export class ContestLogBuilder {
   readonly #council: readonly NodeId[];
   #at: number;
   #submitted = 0;
+  #lastStamp: Hash | null = null;
   readonly #messages = new Map<Hash, SignedMessage>();
 
   constructor(options: MakeOptions) {
@@ -264,6 +269,8 @@ export class ContestLogBuilder {
       at: this.#at,
       ...(this.#options.sourceLogin && { login: this.#options.sourceLogin }),
     } as const;
+    const { manifest, contest } = this.audit.ledger.basis;
+    if (supports(manifest, "facts")) return signSubmission({ signer, contest, manifest }, body).message;
     return this.#sign(signer, SUBMISSION_KIND, submission, body);
   }
 
@@ -276,7 +283,7 @@ export class ContestLogBuilder {
       const id = submissionIdOf(message);
       const body = codec.decode(submission, message.body, 1_000_000);
       if (body === undefined) throw new Error("malformed");
-      const { problem, language, source } = body;
+      const { problem, language, source, header } = body;
       entries.push({
         type: "receipt",
         submission: id,
@@ -285,6 +292,7 @@ export class ContestLogBuilder {
         language: (this.#options.receiptLanguage ?? language) as typeof language,
         at: this.#options.receiptAt?.(this.#at) ?? this.#at,
         sourceBytes: source.length,
+        ...(header && { header }),
       });
       const wanted = placeTask(ledger, { submitter: message.signer, language }, this.#at);
       if (wanted === undefined) throw new Error("no cluster");
@@ -295,6 +303,12 @@ export class ContestLogBuilder {
       this.#put(`session/body/${id}`, encodeMessage(message));
     }
     for (const step of undo.reverse()) step();
+    if (ledger.facts !== null) {
+      const items = batch.map((message) => ({ fact: submissionIdOf(message), at: this.#at, open: true as const }));
+      const message = this.#sign(this.#sage, STAMP_KIND, stamp, { previous: this.#lastStamp, at: this.#at, items });
+      this.#lastStamp = requestIdOf(message);
+      entries.push({ type: "fact", message });
+    }
     this.#commit(entries);
   }
 
@@ -339,14 +353,27 @@ export class ContestLogBuilder {
   /** The organizer's own key signs an admin command, so no council member is needed. */
   order(action: Action): void {
     const nonce = new TextEncoder().encode(`${this.#at}`.padStart(16, "0"));
-    const message = this.#sign(this.#sage, ORDER_KIND, order, { nonce, at: this.#at, action });
+    const message = this.#sign(this.#sage, ORDER_KIND, order, { nonce, at: this.#at, action, ...this.#decide(action) });
     this.#at += 10;
     this.#commit([{ type: "order", message }]);
   }
 
+  /** Asks the product's own code, as if the sage were a node that holds nothing for the log. */
+  #decide(action: Action) {
+    const sage = { self: this.#sage.id, now: this.#at, requests: new Map(), joining: { seats: null } };
+    return asDecision({ ...sage, live: { ledger: this.audit.ledger } } as never, action);
+  }
+
   finalize(): void {
-    this.#at = Math.max(this.#at, endOf(this.audit.ledger.administration.timeline) ?? 0) + 1000;
-    this.order({ type: "finalize", board: boardHashOf(signedBoardOf(this.audit.ledger.standings)) });
+    const { ledger } = this.audit;
+    this.#at = Math.max(this.#at, endOf(ledger.administration.timeline) ?? 0) + 1000;
+    const board = boardHashOf(signedBoardOf(ledger.standings));
+    if (ledger.facts === null) return this.order({ type: "finalize", board });
+    const parts = nextFindings(ledger, ledger.facts).map((part) =>
+      this.#sign(this.#sage, FINDINGS_KIND, findings, part),
+    );
+    for (const message of parts) this.#commit([{ type: "fact", message }]);
+    this.order({ type: "finalize", board, parts: parts.map(requestIdOf), cleared: true });
   }
 
   #commit(entries: readonly LogEntry[]): void {

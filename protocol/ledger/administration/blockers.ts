@@ -4,6 +4,7 @@ import type { Instant, NodeId } from "../../model/index.ts";
 import type { BlockerType } from "../../model/blocker-types.ts";
 import { sessionAt, sessionStart } from "../clusters/session-clock.ts";
 import type { Hearing } from "../disputes/state.ts";
+import { hasLateFacts, mayCount } from "../facts/finalizing.ts";
 import { failedFinalTests, finalRunsOf, problemsWithPretests } from "../secrecy/final-tests.ts";
 import type { Ledger } from "../state.ts";
 import { awaitedDisputes, maySettle } from "./settling.ts";
@@ -21,8 +22,8 @@ export interface Blocker {
 
 /** In the order in which they are best settled. Nothing else matters while teams still compete. */
 export function blockersOf(ledger: Ledger, at: number): readonly Blocker[] {
-  const { timeline, finalized } = ledger.administration;
-  if (finalized !== null) return [];
+  const { timeline } = ledger.facts?.result ?? ledger.administration;
+  if (ledger.administration.finalized !== null && !hasLateFacts(ledger)) return [];
   if (!isOver(timeline, at)) return [{ type: "running", ids: [], canSettle: true }];
   const teams = Object.keys(timeline.extraMs ?? {}) as NodeId[];
   const competing = teams.filter((team) => !isOver(ownTimeline(timeline, team), at));
@@ -35,8 +36,8 @@ function openWork(ledger: Ledger, at: number): readonly Blocker[] {
   const canSettle = maySettle(ledger, at);
   const rejudgings = [...administration.rejudgings.values()];
   const judging = rejudgings.filter(({ status }) => status === "judging");
-  const unjudged = [...pending.values()].filter(({ practice, rejudging }) => !practice && rejudging === null);
-  const deadLetters = [...administration.deadLetters.values()].filter(({ practice }) => !practice);
+  const unjudged = [...pending.values()].filter((each) => mayCount(each) && each.rejudging === null);
+  const deadLetters = [...administration.deadLetters.values()].filter(mayCount);
   const pretested = problemsWithPretests(ledger);
   const failed = pretested.flatMap((problem) => failedFinalTests(ledger, problem));
   const due = pretested.filter(

@@ -44,6 +44,7 @@ export function validateAdmission(
   // During the contest, a team's node takes its mandate with a `team-seat` entry.
   if (team !== undefined) return "closed";
   if (takesPart(maps, node)) return "known";
+  if (ledger.facts !== null) return validateAsFact(ledger, signer, at);
   // A node that was admitted before the start and is not on the member list was removed from it, or withdrew.
   if (!late || at < basis.startsAt || (closesAt !== null && at >= closesAt)) return "closed";
   if (administration.seats.heldBy(signer).length === 0) return "not-a-sage";
@@ -53,6 +54,19 @@ export function validateAdmission(
   if (!wasInTime && (finalized !== null || isOver(timeline, now))) return "over";
   const most = supports(maps.manifest, "guests") ? MEMBERS_MAX : MEMBERS_MAX_1;
   return maps.members.size + maps.guests.size >= most ? "full" : undefined;
+}
+
+/** The signer has applied the rules of registration by what it knew. That stands, however late the log hears of it. */
+function validateAsFact(
+  { basis, administration, maps }: Ledger,
+  signer: NodeId,
+  at: number,
+): AdmissionError | undefined {
+  const { seats } = administration;
+  if (at < basis.startsAt) return "closed";
+  // A lost laptop may have admitted people before its successor took over.
+  if (!seats.wasSage(signer) || seats.departureOf(signer)?.accepts !== undefined) return "not-a-sage";
+  return maps.members.size + maps.guests.size >= MEMBERS_MAX ? "full" : undefined;
 }
 
 export function applyAdmission(

@@ -18,7 +18,6 @@ import {
   hashOf,
   hashOfText,
   type Instant,
-  type NodeId,
   type Order,
   order as orderShape,
   ORDER_BYTES_MAX,
@@ -32,12 +31,14 @@ import {
   verifyMessage,
   supports,
 } from "../../model/index.ts";
+import { isDecision } from "../../result/reading.ts";
 import { retime, validateTime } from "../attestation.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import { type LedgerSubmission, rescore } from "../submission.ts";
 import { takesPart } from "../clusters/history.ts";
-import { mandateOf } from "../clusters/mandates.ts";
-import { suspendVotes } from "../disputes/quarantine.ts";
+import { outagesOf } from "../facts/reports.ts";
+import { hasLateFacts, mayCount } from "../facts/finalizing.ts";
+import { setDisqualified } from "./disqualification.ts";
 import { mayOrder } from "./authority.ts";
 import { answerable } from "./comments.ts";
 import { applyRejudging, cancelRejudging, replayable, requeue, revive, startRejudging } from "./rejudging.ts";
@@ -58,6 +59,16 @@ export function openOrder(message: SignedMessage): Order | undefined {
   return message.kind === ORDER_KIND ? codec.decode(orderShape, message.body, ORDER_BYTES_MAX) : undefined;
 }
 
+/** From protocol 7 on, most commands are decisions. Earlier releases cannot decode the fields that came with those. */
+function belongsToLog({ facts }: Ledger, { action, decision }: Order): boolean {
+  if (decision !== undefined) return false;
+  if (facts !== null) return !isDecision(action);
+  return (
+    !["durationMs", "from", "until", "isOver", "parts", "cleared"].some((field) => field in action) &&
+    action.type !== "discard"
+  );
+}
+
 export function applyAdminCommand(
   ledger: Ledger,
   entry: EntryOf<"order">,
@@ -67,7 +78,7 @@ export function applyAdminCommand(
   const { message } = entry;
   const { contest } = ledger.basis;
   const body = mayOrder(ledger, message.signer) ? openOrder(message) : undefined;
-  if (body === undefined) return { type: "void", entry: "order", fault: "not-entitled" };
+  if (body === undefined || !belongsToLog(ledger, body)) return { type: "void", entry: "order", fault: "not-entitled" };
   const id = requestIdOf(message);
   if (ledger.administration.requests.has(id)) return { type: "void", entry: "order", fault: "duplicate" };
   if (!verifyMessage(verifier, contest, message)) return { type: "void", entry: "order", fault: "forged" };
@@ -90,11 +101,32 @@ export function validateAdminCommand(ledger: Ledger, action: Action, at: number)
   // Contestants' questions must not use up the commands that finalizing needs.
   const requestsMax = supports(ledger.basis.manifest, "settling") ? 3 * REQUESTS_MAX : REQUESTS_MAX;
   if (administration.requests.size >= requestsMax) return "too-many";
-  const staysPossible =
-    action.type === "teams" ? isFinalReset(ledger, action.teams) : AFTER_FINALIZING.has(action.type);
-  if (administration.finalized !== null && !staysPossible) return "finalized";
+  if (administration.finalized !== null && !staysPossible(ledger, action)) return "finalized";
   return validateAction(ledger, action, at) ?? validateAgainstSecrecy(ledger, action);
 }
+
+function staysPossible(ledger: Ledger, action: Action): boolean {
+  if (action.type === "teams") return isFinalReset(ledger, action.teams);
+  if (AFTER_FINALIZING.has(action.type)) return true;
+  if (ledger.facts === null) return false;
+  // These correct the facts, and take effect with the next finalization.
+  if (CORRECTIONS.has(action.type)) return true;
+  if (action.type === "override" || action.type === "dismiss") return ledger.facts.late.has(action.submission);
+  return SETTLING.has(action.type) && hasLateFacts(ledger);
+}
+
+const CORRECTIONS = new Set<Action["type"]>(["accept-time", "correct-clock", "discard", "reject-outage"]);
+/** What another finalization may need first. */
+const SETTLING = new Set<Action["type"]>([
+  "answer",
+  "close-disputes",
+  "extend",
+  "final-tests",
+  "finalize",
+  "rejudge-apply",
+  "rejudge-cancel",
+  "replay",
+]);
 
 const AFTER_FINALIZING = new Set<Action["type"]>([
   "notice",
@@ -106,7 +138,7 @@ const AFTER_FINALIZING = new Set<Action["type"]>([
   "switch-sandbox",
 ]);
 
-function validateAction(ledger: Ledger, action: Action, at: number): AdminCommandError | undefined {
+export function validateAction(ledger: Ledger, action: Action, at: number): AdminCommandError | undefined {
   const { administration } = ledger;
   switch (action.type) {
     case "judge":
@@ -173,6 +205,16 @@ function validateAction(ledger: Ledger, action: Action, at: number): AdminComman
     case "disqualify":
       if (!takesPart(ledger.maps, action.node)) return "unknown-node";
       return administration.disqualified.has(action.node) === action.out ? "unknown-node" : undefined;
+    case "reject-outage": {
+      const outage = outagesOf(ledger).find(({ machine, from }) => machine === action.machine && from === action.from);
+      if (ledger.facts === null) return "needs-protocol-7";
+      return outage === undefined || outage.isRejected === action.out ? "nothing-selected" : undefined;
+    }
+    case "correct-clock":
+      if (ledger.facts === null) return "needs-protocol-7";
+      return administration.seats.wasSage(action.machine) ? undefined : "unknown-node";
+    case "discard":
+      return ledger.facts === null ? "needs-protocol-7" : undefined;
     case "finalize":
       return validateFinalize(ledger, action, at);
     default:
@@ -227,9 +269,9 @@ export interface Unfinished {
 export function unfinished(ledger: Ledger, at: number): Unfinished {
   const { administration, pending } = ledger;
   return {
-    isRunning: !isOverForAll(administration.timeline, at),
-    unjudged: [...pending.values()].filter((submission) => !submission.practice).length,
-    deadLetters: [...administration.deadLetters.values()].filter((submission) => !submission.practice).length,
+    isRunning: !isOverForAll(ledger.facts?.result.timeline ?? administration.timeline, at),
+    unjudged: [...pending.values()].filter(mayCount).length,
+    deadLetters: [...administration.deadLetters.values()].filter(mayCount).length,
     unanswered: unansweredOf(administration).length,
     rejudgings: [...administration.rejudgings.values()].filter(
       ({ status }) => status === "judging" || status === "judged",
@@ -247,6 +289,8 @@ function validateFinalize(
   if (open.isRunning) return "not-over";
   if (open.unjudged + open.deadLetters + open.rejudgings + open.disputes > 0) return "unjudged";
   if (open.unanswered > 0) return "unanswered";
+  // The command names its facts, so it does not depend on what the log has by the time that it arrives.
+  if (ledger.facts !== null) return undefined;
   if (!hasEncryptedVerdicts(ledger))
     return boardHashOf(signedBoardOf(ledger.standings)) === board ? undefined : "other-board";
   // Only sages can compute a scoreboard with encrypted verdicts. The audit compares its hash once they are open.
@@ -299,6 +343,11 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       return;
     case "notice":
       administration.notices.push({ id, by, at, problem: action.problem, text: action.text });
+      return;
+    case "correct-clock":
+    case "discard":
+    case "reject-outage":
+      // Only the result reads these.
       return;
     case "message":
       // Views read messages from the list of commands.
@@ -382,14 +431,11 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       setTeams(ledger.standings, teamsOf(ledger));
       return;
     case "disqualify":
-      if (action.out) administration.disqualified.set(action.node, action.reason);
-      else administration.disqualified.delete(action.node);
-      if (supports(ledger.basis.manifest, "bans"))
-        for (const node of [action.node, ...mandateOf(ledger, action.node).nodes]) setBarred(ledger, node, action.out);
+      setDisqualified(ledger, action.node, action.out ? action.reason : null);
       setTeams(ledger.standings, teamsOf(ledger));
       return;
     case "finalize": {
-      const { type: _type, verdicts: _verdicts, ...signed } = action;
+      const { type: _type, verdicts: _verdicts, parts: _parts, ...signed } = action;
       administration.finalized = { by, at, ...signed };
       ledger.disputes.open.clear();
       return;
@@ -409,19 +455,4 @@ function extend(ledger: Ledger, byMs: number, at: Instant): void {
 /** The ranked teams. */
 export function teamsOf(ledger: Ledger): readonly Team[] {
   return describedTeamsOf(ledger).filter(({ id }) => !ledger.administration.disqualified.has(id));
-}
-
-/** A disqualified node loses every role from the next block on, as a proven liar does. A sage keeps its seat. */
-function setBarred(ledger: Ledger, node: NodeId, isOut: boolean): void {
-  const { attendance, excluded, quarantine } = ledger;
-  if (isOut && !excluded.has(node) && ledger.maps.members.has(node) && !mayOrder(ledger, node)) {
-    attendance.barred.add(node);
-    excluded.add(node);
-    // Its results stop counting even in tasks that are assigned already.
-    suspendVotes(ledger, node, -1);
-    quarantine.suspended.set(node, -1);
-  } else if (!isOut && attendance.barred.delete(node)) {
-    excluded.delete(node);
-    quarantine.suspended.delete(node);
-  }
 }

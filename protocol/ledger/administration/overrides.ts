@@ -71,7 +71,7 @@ export function openedOverride(
   return isValid ? overrideOf(order, ruling) : undefined;
 }
 
-function overrideOf(order: Pick<Override, "id" | "by" | "at">, ruling: Ruling): Override | undefined {
+export function overrideOf(order: Pick<Override, "id" | "by" | "at">, ruling: Ruling): Override | undefined {
   const { verdict, pointsMicros, reason } = ruling;
   return verdict === null ? undefined : { ...order, verdict, pointsMicros, reason };
 }

@@ -32,6 +32,9 @@ export type QuestionError =
   | "login-reset"
   | "disqualified";
 
+/** A question that takes longer to reach the log is shown with the time at which it was asked. */
+const DELIVERY_MS = 15_000;
+
 export function openQuestion(message: SignedMessage): Question | undefined {
   return message.kind === QUESTION_KIND ? codec.decode(questionShape, message.body, ORDER_BYTES_MAX) : undefined;
 }
@@ -39,13 +42,15 @@ export function openQuestion(message: SignedMessage): Question | undefined {
 export function validateQuestion(
   ledger: Ledger,
   asker: NodeId,
-  question: Pick<Question, "problem" | "again" | "login" | "print">,
+  question: Pick<Question, "problem" | "again" | "login" | "print"> & Partial<Pick<Question, "at">>,
 ): QuestionError | undefined {
   const { administration, basis, maps } = ledger;
   if (!takesPart(maps, asker)) return "not-in-roster";
   if (administration.disqualified.has(asker)) return "disqualified";
   if (!isCurrentLogin(ledger, asker, question.login?.key)) return "login-reset";
-  if (administration.finalized !== null) return "finalized";
+  // A question from a room that was cut off is kept, even if the contest has been finalized meanwhile.
+  const wasInTime = ledger.facts !== null && (question.at ?? Infinity) < (administration.finalized?.at ?? 0);
+  if (administration.finalized !== null && !wasInTime) return "finalized";
   const { problem, print } = question;
   if (print === true && !supports(basis.manifest, "printRequests")) return "needs-protocol-7";
   if (problem !== null && !basis.manifest.problems.some((each) => each.id === problem)) return "unknown-problem";
@@ -78,7 +83,8 @@ export function applyQuestion(
   if (fault !== undefined) return { type: "void", entry: "question", fault };
   if (!verifyMessage(verifier, ledger.basis.contest, message) || !isCountersigned(verifier, ledger, message))
     return { type: "void", entry: "question", fault: "forged" };
-  return recordQuestion(ledger, message, body, block.at);
+  const isCarried = ledger.facts !== null && body.at < block.at - DELIVERY_MS;
+  return recordQuestion(ledger, message, body, isCarried ? body.at : block.at);
 }
 
 export function recordQuestion(ledger: Ledger, message: SignedMessage, body: Question, at: number): LedgerChange {

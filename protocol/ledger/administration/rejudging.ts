@@ -48,7 +48,8 @@ export function isErased({ administration }: Ledger, { submitter }: LedgerSubmis
 }
 
 /** Late work can count in a grade, so it needs the same tests as any other. Older contests judge it only once. */
-export function followsTests({ basis, administration }: Ledger, { practice }: LedgerSubmission): boolean {
+export function followsTests({ basis, administration }: Ledger, { practice, heldOut }: LedgerSubmission): boolean {
+  if (heldOut === "not-finalized") return true;
   return !practice || (supports(basis.manifest, "lateRejudging") && administration.finalized === null);
 }
 
@@ -143,6 +144,7 @@ export function recordRejudged(ledger: Ledger, submission: LedgerSubmission, ver
   if (rejudging?.status !== "judging") return;
   rejudging.results.set(submission.id, verdict);
   if (rejudging.results.size === rejudging.submissions.length) rejudging.status = "judged";
+  if (rejudging.status === "judged" && rejudging.isApproved === true) applyRejudging(ledger, rejudging.id);
 }
 
 export function applyRejudging(ledger: Ledger, id: Hash): void {

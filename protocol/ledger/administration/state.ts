@@ -11,11 +11,13 @@ import {
   type TeamEntry,
 } from "../../model/index.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
+import type { Freeze } from "../../result/freeze.ts";
 import type { LoggedAdminCommand } from "./commands.ts";
 import type { LockedBundle } from "../../model/messages/manifest.ts";
 import type { DeferredCommand, Merge } from "../merge/state.ts";
 import type { SandboxProfiles } from "../../model/judge-profile.ts";
 
+export type { Freeze };
 export type { AdminCommandError, LoggedAdminCommand } from "./commands.ts";
 
 /** The maximum number of admin commands and questions in a contest. Later ones are void. */
@@ -66,6 +68,8 @@ export interface Rejudging {
   /** A null result means that no cluster could rejudge the submission, and the old verdict stands. */
   readonly results: Map<Hash, LedgerVerdict | null>;
   status: "judging" | "judged" | "applied" | "cancelled";
+  /** The organizer applied it on the other side of a fork, so it is applied here as soon as it is judged. */
+  isApproved?: true;
 }
 
 /** Tests that replaced those of the manifest or of an earlier revision. */
@@ -85,17 +89,11 @@ export interface Finalized {
   readonly board: Hash;
   /** The organizer keeps the tests and sources secret after the contest. */
   readonly withholdKeys?: true;
+  /** Since protocol 7: the id of the command. */
+  readonly id?: Hash;
+  /** Since protocol 7: no other machine of the organizer could have extended the contest, or a person said so. */
+  readonly cleared?: true;
 }
-
-/**
- * - auto: as the manifest says.
- * - on: from an instant, by command.
- * - off: a command lifted the freeze that began at `from`.
- */
-export type Freeze =
-  | { readonly type: "auto" }
-  | { readonly type: "on"; readonly from: Instant }
-  | { readonly type: "off"; readonly from: Instant; readonly at: Instant };
 
 export interface ContestAdministration {
   /** The holders of the sages' seats, according to the log. */

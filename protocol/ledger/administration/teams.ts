@@ -28,26 +28,33 @@ import type { Ledger } from "../state.ts";
 export type TeamsError = "no-rosters" | "unknown-node" | "too-many";
 
 export function validateTeams(ledger: Ledger, teams: readonly TeamEntry[]): TeamsError | undefined {
-  const { maps, basis, administration } = ledger;
+  const { maps, basis } = ledger;
   if (!supports(basis.manifest, "teams")) return "no-rosters";
   if (teams.some(({ erased }) => erased) && !supports(basis.manifest, "erasedTeams")) return "no-rosters";
   const isOfficial = teams.some((team) => OFFICIAL_FIELDS.some((field) => team[field] !== undefined));
   if (isOfficial && !supports(basis.manifest, "divisions")) return "no-rosters";
-  for (const { id, enrolled, login } of teams) {
-    // A machine signs with its one key, so it can have no login.
-    const isMachine = maps.members.has(id) || administration.seats.wasSage(id);
-    if (enrolled === true ? isMachine : !takesPart(maps, id) || login !== undefined) return "unknown-node";
-  }
+  if (!teams.every((entry) => fitsParticipant(ledger, entry))) return "unknown-node";
   return maps.members.size + maps.guests.size + teams.length > MEMBERS_MAX ? "too-many" : undefined;
 }
 
+export function fitsParticipant({ maps, administration }: Ledger, { id, enrolled, login }: TeamEntry): boolean {
+  // A machine signs with its one key, so it can have no login.
+  if (enrolled === true) return !maps.members.has(id) && !administration.seats.wasSage(id);
+  return takesPart(maps, id) && login === undefined;
+}
+
 export function applyTeams(ledger: Ledger, teams: readonly TeamEntry[]): void {
-  const { maps, administration } = ledger;
+  const { administration } = ledger;
   const newer = new Map<NodeId, TeamEntry>();
   for (const team of teams) {
     const known = newer.get(team.id) ?? administration.teams.get(team.id);
     if (team.revision > (known?.revision ?? 0)) newer.set(team.id, team);
   }
+  setTeamEntries(ledger, newer);
+}
+
+export function setTeamEntries(ledger: Ledger, newer: ReadonlyMap<NodeId, TeamEntry>): void {
+  const { maps, administration } = ledger;
   // Several ledgers of one process may share these maps.
   const members = new Map(maps.members);
   const guests = new Map(maps.guests);
@@ -95,9 +102,12 @@ export function applyLogins(ledger: Ledger, teams: readonly TeamEntry[]): void {
 }
 
 /** All competing teams with their details, including disqualified ones. */
-export function describedTeamsOf({ maps, administration }: Ledger): readonly Team[] {
+export function describedTeamsOf(
+  { maps, administration }: Ledger,
+  entries: ReadonlyMap<NodeId, TeamEntry> = administration.teams,
+): readonly Team[] {
   return rankedOf(maps).map((team) => {
-    const entry = administration.teams.get(team.id);
+    const entry = entries.get(team.id);
     return entry === undefined ? team : { id: team.id, displayName: team.displayName, ...teamDetailsOf(entry) };
   });
 }

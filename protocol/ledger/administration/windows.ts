@@ -3,7 +3,6 @@ import {
   awaitsStart,
   elapsedMs,
   isOver,
-  isOverFor,
   isOverForAll,
   isPaused,
   ownTimeline,
@@ -17,12 +16,14 @@ import {
   type EntryOf,
   type Instant,
   type NodeId,
+  requestIdOf,
   type SignedMessage,
   type Verifier,
   verifyMessage,
   supports,
 } from "../../model/index.ts";
 import { START_KIND } from "../../model/messages/jury.ts";
+import { isBeforeWindow } from "../../result/outcomes.ts";
 import { competes } from "../clusters/history.ts";
 import { contestantOf } from "../clusters/mandates.ts";
 import { isTrustedJudge } from "../secrecy/judges.ts";
@@ -65,6 +66,8 @@ export function validateStart(ledger: Ledger, team: NodeId, at: number): StartEr
 export function validateStartMessage(ledger: Ledger, message: SignedMessage, at: number): StartError | undefined {
   const body = message.kind === START_KIND ? decodeBody(START_KIND, message.body) : undefined;
   if (body === undefined) return "not-a-contestant";
+  // It happened on the other side of a fork, and the result decides what it means.
+  if (ledger.facts?.result.marks.has(requestIdOf(message)) === true) return undefined;
   if (!isCurrentLogin(ledger, message.signer, body.login?.key)) return "login-reset";
   const restartedAt = ledger.administration.timeline.restarts?.[message.signer]?.at(-1) ?? -1;
   return (
@@ -112,12 +115,7 @@ export function applyStart(
   return { type: "started", team, at };
 }
 
-/** Whether a submission of this time comes before the team's first window. After the end it is practice instead. */
-export function isBeforeWindow(timeline: Timeline, team: NodeId, at: number): boolean {
-  if (timeline.windowMs === undefined) return false;
-  const startsAt = timeline.starts?.[team];
-  return startsAt === undefined ? !isOverFor(timeline, team, at) : at < startsAt;
-}
+export { isBeforeWindow };
 
 export function mustStartFirst(timeline: Timeline, team: NodeId, at: number): boolean {
   return awaitsStart(timeline, team) && !isOver(ownTimeline(timeline, team), at);

@@ -38,8 +38,15 @@ export function mayScore(submission: LedgerSubmission): boolean {
 
 /** Whether the submission can be run again, and its verdict can still change. */
 export function isReviewable(ledger: Ledger, submission: LedgerSubmission): boolean {
-  if (ledger.administration.finalized !== null || isErased(ledger, submission)) return false;
+  if (isErased(ledger, submission)) return false;
+  if (ledger.administration.finalized !== null && !cameAfterFinalizing(ledger, submission)) return false;
   return submission.verdict !== null && submission.rejudging === null;
+}
+
+/** Such a verdict belongs to work from a room that was cut off, or was given again because a fork had lost it. */
+function cameAfterFinalizing({ facts }: Ledger, { heldOut, practice, verdict }: LedgerSubmission): boolean {
+  if (facts?.final == null) return false;
+  return heldOut === "not-finalized" || (!practice && (verdict?.block ?? 0) > facts.final.block);
 }
 
 export function awaitsConfirmation(ledger: Ledger, submission: LedgerSubmission): boolean {

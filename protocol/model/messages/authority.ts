@@ -42,6 +42,8 @@ export const AUTHORITIES_MAX = 256;
 const ALL_TRANSFERS_MAX = 192;
 /** A clarification request is encrypted for every standby, and has at most 40 readers. */
 export const STANDBYS_MAX = 5;
+/** A machine has one last stamp and one last decision, and more only if some never reached the signer. */
+export const ACCEPTED_MAX = 64;
 export const AUTHORITIES_BYTES_MAX = AUTHORITIES_MAX * 1024;
 
 /**
@@ -68,6 +70,8 @@ export const authority = struct({
   head: optional(logHead),
   /** Since protocol 6, signed by the recovery key: this key replaces it, and `to` is the seat's only machine. */
   recoveryKey: optional(nodeId),
+  /** Since protocol 7: the last stamps and decisions that still count of the machines that lose their authority. */
+  accepts: optional(list(hash, ACCEPTED_MAX)),
 });
 export type Authority = ShapeOf<typeof authority>;
 
@@ -84,6 +88,8 @@ export interface Departure {
   readonly head?: LogHead | undefined;
   /** A recovered or restored machine took its place. It may have run on in good faith, without hearing of that. */
   readonly isReplaced?: boolean;
+  /** Since protocol 7: its last facts that count, unless it was only replaced. */
+  readonly accepts?: readonly Hash[] | undefined;
 }
 
 /**
@@ -120,6 +126,7 @@ export class Seats {
   #lockedOut: NodeId | undefined;
   readonly #formerKeys = new Set<NodeId>();
   readonly #hasRemovals: boolean;
+  readonly #hasFacts: boolean;
   readonly #quorum: number;
   /** The latest claim to the organizer's seat, by the recovery key or the seat's own key. */
   #claim: Authority | undefined;
@@ -129,6 +136,7 @@ export class Seats {
     const { organizer, recoveryKey, sageMajority, sages } = manifest;
     this.#recovery = recoveryKey && organizer && { key: recoveryKey, seat: organizer };
     this.#hasRemovals = supports(manifest, "removals");
+    this.#hasFacts = supports(manifest, "facts");
     this.#quorum = supports(manifest, "standbys") && sageMajority !== true ? 1 : Math.floor(sages.length / 2) + 1;
     this.#seats = sages.map(({ id }) => id).sort();
     for (const { id, addresses } of manifest.sages) {
@@ -317,15 +325,16 @@ export class Seats {
   }
 
   #noteDepartures(value: Authority, before: readonly NodeId[], isTakeover: boolean): void {
-    const { seat, to, at, head, standby, recoveryKey } = value;
-    const isReplaced = isTakeover && head === undefined;
+    const { seat, to, at, head, standby, recoveryKey, accepts } = value;
+    const isReplaced = isTakeover && head === undefined && accepts === undefined;
     for (const node of this.formerHolders()) {
       const isNamed = standby === false && node === to;
       // A stolen laptop is usually replaced first, and locked out afterwards.
       const isLockedOut = recoveryKey !== undefined && this.#ever.get(node)?.has(seat) === true;
       if (isNamed || isLockedOut) this.#dismissedAt.set(node, at);
       if (before.includes(node) && head !== undefined) this.#changes.push({ type: "removal", node, at });
-      if (before.includes(node) || isNamed || isLockedOut) this.#departures.set(node, { at, head, isReplaced });
+      if (before.includes(node) || isNamed || isLockedOut)
+        this.#departures.set(node, { at, head, isReplaced, ...(accepts && { accepts }) });
       // Its claim has arrived after the one that outranks it.
       else if (!this.#departures.has(node)) this.#departures.set(node, { at: this.#claim?.at ?? at, isReplaced });
     }
@@ -391,6 +400,7 @@ export class Seats {
   #isNext(value: Authority, signer: NodeId): boolean {
     const { seat, serial, to, standby, head, recoveryKey } = value;
     if ((head ?? recoveryKey) !== undefined && !this.#hasRemovals) return false;
+    if (value.accepts !== undefined && !this.#hasFacts) return false;
     if (isReclaim(value, signer) && !this.mayReclaim(signer)) return false;
     // Only the current key can replace itself, so the first replacement is the one that counts.
     const isByRecoveryKey = signer === this.#recovery?.key && seat === this.#recovery.seat;

@@ -1,6 +1,8 @@
 /** From submission to verdict (protocol.md §6). */
 import {
   bytes,
+  decode,
+  encode,
   hash,
   integer,
   list,
@@ -13,8 +15,8 @@ import {
   struct,
   text,
 } from "../codec.ts";
-import { hashOfJoined } from "../hashing.ts";
-import type { Hash } from "../ids.ts";
+import { hashOf, hashOfJoined } from "../hashing.ts";
+import type { Hash, NodeId } from "../ids.ts";
 import { SUBMISSION_LANGUAGES } from "../language-table.ts";
 import { type Memo, memo } from "../memo.ts";
 import { FILENAME } from "../program.ts";
@@ -58,8 +60,52 @@ export const submission = struct({
   nonce: bytes(16, 16),
   at: integer(0, INSTANT_MAX),
   login: countersignature,
+  /** Since protocol 7: the signed {@link submissionHeader}. */
+  header: optional(signedMessage),
 });
 export type Submission = ShapeOf<typeof submission>;
+
+export const HEADER_KIND = "header";
+const HEADER_BYTES_MAX = 512;
+
+/** What a team signs about a submission apart from its source. The log has this, so no one can invent a receipt. */
+export const submissionHeader = struct({
+  problem: text(60, SHORT_NAME),
+  language: oneOf(SUBMISSION_LANGUAGES),
+  /** {@link sourceHashOf} */
+  source: hash,
+  at: integer(0, INSTANT_MAX),
+  login: countersignature,
+});
+export type SubmissionHeader = ShapeOf<typeof submissionHeader>;
+
+/** Decodes a header. Its signatures are not checked here. */
+export function openHeader({ kind, body }: SignedMessage): SubmissionHeader | undefined {
+  return kind === HEADER_KIND ? decode(submissionHeader, body, HEADER_BYTES_MAX) : undefined;
+}
+
+/** Covers the nonce too, so a rival cannot test guesses about the source. */
+export function sourceHashOf({ header: _header, login: _login, ...program }: Submission): Hash {
+  return hashOf(encode(submission, program));
+}
+
+/** The id of the submission that a header describes. */
+export function idOfHeader({ signer, body }: SignedMessage): Hash {
+  return hashOfJoined(signer, body);
+}
+
+/** Whether the submission has a header that describes it. The header's signatures are not checked here. */
+export function hasMatchingHeader(program: Submission, signer: NodeId): boolean {
+  const header = program.header?.signer === signer ? openHeader(program.header) : undefined;
+  if (header?.problem !== program.problem || header.language !== program.language) return false;
+  if (header.at !== program.at || header.login?.key !== program.login?.key) return false;
+  return header.source === sourceHashOf(program);
+}
+
+function idByHeader({ signer, body }: SignedMessage): Hash | undefined {
+  const program = decode(submission, body, SUBMISSION_BYTES_MAX);
+  return program?.header !== undefined && hasMatchingHeader(program, signer) ? idOfHeader(program.header) : undefined;
+}
 
 /** All files of a submission, the main one first. */
 export function sourceFilesOf(body: Pick<Submission, "filename" | "source" | "companions">): readonly SourceFile[] {
@@ -78,9 +124,12 @@ export function hasDistinctNames(body: Pick<Submission, "filename" | "source" | 
   return new Set(files.map(({ filename }) => filename)).size === files.length;
 }
 
-/** Hashes the submitter and the body but not the signature, so a resent submission has the same id. */
+/**
+ * The id does not cover the signature, so a resent submission has the same one. A submission with a false header gets
+ * an id that no header has, so it cannot be passed off as the source of a receipt.
+ */
 export function submissionIdOf(message: SignedMessage): Hash {
-  return remembered(submissionIds, message, () => hashOfJoined(message.signer, message.body));
+  return remembered(submissionIds, message, () => idByHeader(message) ?? hashOfJoined(message.signer, message.body));
 }
 
 /** Cached, because every stage of processing asks for it. */

@@ -66,6 +66,8 @@ const receiptEntry = struct({
   claimedAt: optional(integer(0, INSTANT_MAX)),
   /** Since protocol 3: the login key that countersigned the submission. */
   login: optional(nodeId),
+  /** Since protocol 7: the team's signature. `at` is then only the council's stamp. */
+  header: optional(signedMessage),
 });
 /** In the session of the block's term (§6.3). */
 const assignmentEntry = struct({
@@ -145,6 +147,9 @@ const mergeEntry = struct({ type: literal("merge"), message: signedMessage });
 /** Since protocol 6: an organizer's machine confirms or corrects verdicts (§7). */
 const confirmationEntry = struct({ type: literal("confirmation"), message: signedMessage });
 
+/** Since protocol 7: an organizer's stamp, or a part of a finalization. */
+const factEntry = struct({ type: literal("fact"), message: signedMessage });
+
 export const logEntry = union(
   receiptEntry,
   assignmentEntry,
@@ -171,6 +176,7 @@ export const logEntry = union(
   confirmationEntry,
   departureEntry,
   judgeRollEntry,
+  factEntry,
 );
 export type LogEntry = ShapeOf<typeof logEntry>;
 export type EntryOf<T extends LogEntry["type"]> = Extract<LogEntry, { readonly type: T }>;

@@ -41,6 +41,9 @@ export const SEALED_BYTES_MAX = 24 * 1024;
 /** No box has more readers than this. */
 const RECIPIENTS_MAX = 40;
 export const ORDER_BYTES_MAX = 32 * 1024;
+export const REPLACED_MAX = 16;
+/** That is room for over a million submissions. */
+export const FINALIZATION_PARTS_MAX = 800;
 export { REASON_CHARACTERS_MAX };
 
 /** Public or encrypted text. The log is public, and a question may give away a solution. */
@@ -85,12 +88,27 @@ export const action = union(
     asked: nullable(text(LETTER_CHARACTERS_MAX)),
     content: letter,
   }),
-  /** Moves the end by this much. A negative value ends the contest sooner. */
-  struct({ type: literal("extend"), byMs: integer(-DURATION_MS_MAX, DURATION_MS_MAX) }),
+  /**
+   * Moves the end by this much. A negative value ends the contest sooner. Since protocol 7 the signer adds the
+   * resulting length, and only that counts.
+   */
+  struct({
+    type: literal("extend"),
+    byMs: integer(-DURATION_MS_MAX, DURATION_MS_MAX),
+    durationMs: optional(integer(0, INSTANT_MAX)),
+  }),
   struct({ type: literal("pause"), reason }),
-  struct({ type: literal("resume") }),
+  /** Since protocol 7 it says when the pause began, and also when it ended if that was not just now. */
+  struct({
+    type: literal("resume"),
+    from: optional(integer(0, INSTANT_MAX)),
+    until: optional(integer(0, INSTANT_MAX)),
+  }),
   struct({ type: literal("freeze") }),
-  struct({ type: literal("unfreeze") }),
+  /** Since protocol 7 it says whether the contest was over for every team, because it then lifts any freeze. */
+  struct({ type: literal("unfreeze"), isOver: optional(literal(true)) }),
+  /** Since protocol 7: the decisions of a removed machine that this one `replaces` stay ignored. */
+  struct({ type: literal("discard") }),
   /** Rejudges submissions. The old verdicts stand until `rejudge-apply`. */
   struct({ type: literal("rejudge"), selection, reason }),
   struct({ type: literal("rejudge-apply"), rejudging: hash }),
@@ -123,8 +141,28 @@ export const action = union(
   /**
    * Makes the results final. `board` is the hash of the unfrozen scoreboard. Not every node can compute that while
    * verdicts are encrypted, so since protocol 6 `verdicts` is then a hash of the results as they are logged.
+   * Since protocol 7, `parts` names the `findings` that list what counts, and a later finalization replaces this one.
    */
-  struct({ type: literal("finalize"), board: hash, withholdKeys: optional(literal(true)), verdicts: optional(hash) }),
+  struct({
+    type: literal("finalize"),
+    board: hash,
+    withholdKeys: optional(literal(true)),
+    verdicts: optional(hash),
+    parts: optional(list(hash, FINALIZATION_PARTS_MAX, 1)),
+    /** The guard did not object, or a person overruled it. The keys and the frozen verdicts may then follow. */
+    cleared: optional(literal(true)),
+  }),
+  /** Since protocol 7: the council's stamps that this outage names are not believed. `out: false` undoes that. */
+  struct({ type: literal("reject-outage"), machine: nodeId, from: integer(0, INSTANT_MAX), out: boolean, reason }),
+  /** Since protocol 7: adds `byMs` to the times from `from` to `until` that this machine stamped with a wrong clock. */
+  struct({
+    type: literal("correct-clock"),
+    machine: nodeId,
+    from: integer(0, INSTANT_MAX),
+    until: integer(0, INSTANT_MAX),
+    byMs: integer(-INSTANT_MAX, INSTANT_MAX),
+    reason,
+  }),
   /** Since protocol 5: members judge the tasks of later blocks with this sandbox. A sage gives it automatically. */
   struct({ type: literal("switch-sandbox"), judgeProfile: hash, languages: languageProfiles }),
   teamsAction,
@@ -140,6 +178,17 @@ export const order = struct({
   action,
   /** Since protocol 4, in a command that cannot be undone: the end of the signer's log, which ties it to a branch. */
   head: optional(logHead),
+  /**
+   * Since protocol 7. `counter` is higher than that of every decision that the signer knew. `previous` is its own last
+   * decision, and `replaces` has those that it knew on the same subject.
+   */
+  decision: optional(
+    struct({
+      counter: integer(0, Number.MAX_SAFE_INTEGER),
+      previous: nullable(hash),
+      replaces: list(hash, REPLACED_MAX),
+    }),
+  ),
 });
 
 /** No fork may undo these (protocol.md §5, "Forks"). */

@@ -99,6 +99,7 @@ import { absence, attestation, departure, inTime, presence, REPORT_BYTES_MAX, su
 import { judgeRequest, judgeStatus, keyDelivery, keyRequest } from "./secrecy.ts";
 import { start, START_BYTES_MAX, statementRequest } from "./jury.ts";
 import { merge, MERGE_BYTES_MAX } from "./merge.ts";
+import { FACT_BYTES_MAX, findings, stamp } from "./facts.ts";
 
 /** Urgent messages keep leaders in office. Bulk messages carry data that a node catches up with. */
 export type Priority = "urgent" | "normal" | "bulk";
@@ -548,6 +549,8 @@ export const MESSAGES = {
     "central leader",
     "pause, freeze, answer, rejudge, …",
   ),
+  stamp: row(stamp, FACT_BYTES_MAX, "normal", "sage", "central leader", "when the signer first had these submissions"),
+  findings: row(findings, FACT_BYTES_MAX, "normal", "sage", "central leader", "a part of the set that is finalized"),
   merge: row(
     merge,
     MERGE_BYTES_MAX,

@@ -37,6 +37,8 @@ import { speaksFor } from "../../../protocol/ledger/administration/authority.ts"
 import { RECOVERY_SECRET_BYTES, recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
 import { fastSigner } from "../identity/index.ts";
 import { isSecretLevel, publicIdOf } from "../../../protocol/model/secrecy.ts";
+import type { Appointment } from "../../../sage/index.ts";
+import { factsToAccept } from "../../../sessions/index.ts";
 
 export interface AuthorityOptions {
   readonly contest: ContestId;
@@ -185,12 +187,16 @@ export class Authority implements SageSource {
     const seats = machine.seats();
     if (recoverySecret === undefined || seat === undefined || seats?.heldBy(node).includes(seat) !== true) return false;
     const key = fastSigner(recoveryKeyFor(recoverySecret, "sign"));
-    const appointment = { key, contest, seats, seat, addresses: [], now: Date.now(), head: this.#head() };
+    const appointment = { key, contest, seats, seat, addresses: [], now: Date.now(), ...this.#removal() };
     const takeover = seats.holderOf(seat) === node ? signTakeover({ ...appointment, to: signer.id }, null) : [];
     // A holder that began as a standby would otherwise become one again.
     this.#deliver([...takeover, signStandby({ ...appointment, to: node }, false)]);
     for (const endMs = Date.now() + ASKED_FIRST_MS; Date.now() < endMs && seats.isHolder(node); ) await delay(PAUSE_MS);
     return !seats.heldBy(node).includes(seat);
+  }
+
+  #removal(): Pick<Appointment, "head" | "accepts"> {
+    return { head: this.#head(), accepts: factsToAccept(this.#options.machine.participant) };
   }
 
   /** A removal names the branch of the log on which the organizer decided it. */
@@ -209,7 +215,7 @@ export class Authority implements SageSource {
     const recoverySecret = new Uint8Array(randomBytes(RECOVERY_SECRET_BYTES));
     const next = publicIdOf(recoveryKeyFor(recoverySecret, "sign"));
     const appointment = { key: fastSigner(former), contest, seats, seat, to: signer.id, addresses: ownAddresses() };
-    const message = signKeyReplacement({ ...appointment, now: Date.now(), head: this.#head() }, next);
+    const message = signKeyReplacement({ ...appointment, now: Date.now(), ...this.#removal() }, next);
     if (!seats.awaits(message)) return false;
     this.#isReplacingKey = true;
     try {

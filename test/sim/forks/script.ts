@@ -4,7 +4,8 @@ import { administrationView } from "../../../sessions/administration/view.ts";
 import { FaultInjector } from "../../../sim/faults/injector.ts";
 import { ContestWorld, EPOCH_MS, idealKeys, plainScenario } from "../../../sim/index.ts";
 import { endOf } from "../../../protocol/contest/index.ts";
-import { encodeBody, signMessage } from "../../../protocol/model/index.ts";
+import { encodeBody, PROTOCOL, signMessage } from "../../../protocol/model/index.ts";
+import { signSubmission } from "../../../protocol/model/submission-header.ts";
 
 /** Slow heartbeats only save processor time. */
 const TIMING = { heartbeatMs: 1000, suspectMs: 3000, deadMs: 7500 };
@@ -45,6 +46,8 @@ export function begin(options = {}, early = (_script) => {}) {
   const nodes = world.hosts.map((_, node) => node);
   const council = ledger().council.map((id) => contest.nodeOf.get(id));
   let serial = 0;
+  const manifest = { protocol: contest.scenario.protocol ?? PROTOCOL };
+
   return {
     contest,
     world,
@@ -62,7 +65,9 @@ export function begin(options = {}, early = (_script) => {}) {
     end: (node = 0) => seconds(endOf(ledger(node).administration.timeline)),
     merges: () => administrationView(state(), state().live).merges ?? [],
     sign: (node: number, kind, body) =>
-      signMessage(contest.keys.signer(node), contest.contest, kind, encodeBody(kind, body)),
+      kind === "submission"
+        ? signSubmission({ signer: contest.keys.signer(node), contest: contest.contest, manifest }, body).message
+        : signMessage(contest.keys.signer(node), contest.contest, kind, encodeBody(kind, body)),
     /** Cuts the council off from everyone else, or `side` from the rest. */
     cutUntil: (second: number, side = council) => cutUntil(second, side),
     /** Runs for a second, and asserts that the command took effect. `force` overrules the guard. */

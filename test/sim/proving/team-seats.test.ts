@@ -9,6 +9,7 @@ import { applyMandateClaim } from "../../../protocol/ledger/clusters/mandates.ts
 import { isSolver } from "../../../protocol/ledger/secrecy/solvers.ts";
 import { encodeBody, PANEL, signMessage, submissionIdOf } from "../../../protocol/model/index.ts";
 import { proveTeamNode } from "../../../protocol/model/messages/mandates.ts";
+import { signSubmission } from "../../../protocol/model/submission-header.ts";
 
 /** `nodes` lists the team of each node after the sage. `submissions` has the times of each team's correct solutions. */
 function begin({ nodes, signsInMs = () => 500, submissions = {}, steps = [], faults = [], lockedOut = [], ...rest }) {
@@ -90,8 +91,9 @@ describe("simulator: team mandates", () => {
     const s = begin({ nodes: [0, 1, 2, 0], signsInMs: (node) => (node === 4 ? 5000 : 500) });
     const submit = (at) => {
       const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], nonce: new Uint8Array(16) };
-      const body = encodeBody("submission", { ...program, source: new TextEncoder().encode("// WA 50 1"), at });
-      const message = signMessage(s.team(0), s.contest.contest, "submission", body);
+      const body = { ...program, source: new TextEncoder().encode("// WA 50 1"), at };
+      const submitter = { signer: s.team(0), contest: s.contest.contest, manifest: s.ledger().basis.manifest };
+      const { message } = signSubmission(submitter, body);
       s.contest.world.command(4, { type: "present", message });
       return submissionIdOf(message);
     };

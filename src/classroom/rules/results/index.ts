@@ -15,7 +15,8 @@ import type { ContestResults, Entrant } from "../grades/index.ts";
 export function resultsIn(ledger: Ledger, entrants?: ReadonlyMap<NodeId, Entrant>): ContestResults {
   const { standings, administration, basis, maps } = ledger;
   const all = [...ledger.submissions.values()].filter(
-    ({ dismissed, problem }) => !dismissed && standings.rules.withdrawn?.includes(problem) !== true,
+    ({ dismissed, heldOut, problem }) =>
+      !dismissed && heldOut !== "old-login" && standings.rules.withdrawn?.includes(problem) !== true,
   );
   const { onTime = [], late = [] } = Object.groupBy(all, (each) => (isOnTime(ledger, each) ? "onTime" : "late"));
   const untested = basis.manifest.rules.feedback === "samples" ? problemsWithPretests(ledger) : [];

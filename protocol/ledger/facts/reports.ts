@@ -1,0 +1,134 @@
+/** What the organizer, the scoreboard and an auditor are told about the facts. Older contests have none of this. */
+import type { Hash, NodeId } from "../../model/index.ts";
+import { hasAuthority } from "../../result/authority.ts";
+import { actionInForce, compareDecisions } from "../../result/decisions.ts";
+import { type Decision, outageKey } from "../../result/facts.ts";
+import { type FinalSet, finalSetOf, missingFor } from "../../result/finalization.ts";
+import type { Outcome } from "../../result/outcomes.ts";
+import { COUNCIL_LEAD_MS } from "../../result/times.ts";
+import type { Ledger } from "../state.ts";
+
+export interface OutageRecord {
+  readonly machine: NodeId;
+  readonly from: number;
+  readonly until: number;
+  /** The parts of it in which the machine was switched off or asleep. In the rest it was only cut off. */
+  readonly off: readonly { readonly from: number; readonly until: number }[];
+  readonly isRejected: boolean;
+  /** The submissions that count at a time for which only this outage and a council vouch. */
+  readonly submissions: readonly Hash[];
+}
+
+/** In the order of their beginnings. */
+export function outagesOf({ facts }: Ledger): readonly OutageRecord[] {
+  if (facts === null) return [];
+  const { outages, authority, decided, outcomes } = facts.result;
+  const resting = Map.groupBy(
+    outages.size === 0 ? [] : [...outcomes.values()].filter(({ status }) => status === "counts"),
+    ({ time }) => time.outage,
+  );
+  const records = new Map<string, OutageRecord>();
+  for (const stamp of outages.values()) {
+    if (stamp.outage === undefined || !hasAuthority(authority, stamp)) continue;
+    const { from, until, off } = stamp.outage;
+    const key = outageKey(stamp.by, from);
+    const known = records.get(key);
+    const others = known?.off.filter((period) => period.from !== off?.from) ?? [];
+    records.set(key, {
+      machine: stamp.by,
+      from,
+      until: Math.max(until, known?.until ?? until),
+      off: off === undefined ? others : [...others, off].sort((a, b) => a.from - b.from),
+      isRejected: actionInForce(decided, "reject-outage", key)?.out === true,
+      submissions: resting.get(key)?.map(({ fact }) => fact.id) ?? [],
+    });
+  }
+  return [...records.values()].sort((a, b) => a.from - b.from);
+}
+
+/** The submissions that count on a council's stamp alone: in an outage, or until an organizer's machine sees them. */
+export function restingOnCouncil({ facts }: Ledger): readonly Outcome[] {
+  return [...(facts?.result.outcomes.values() ?? [])].filter(
+    ({ status, time }) => status === "counts" && (time.source === "outage" || time.source === "council"),
+  );
+}
+
+export interface DistantStamp {
+  readonly submission: Hash;
+  readonly machine: NodeId;
+  readonly stampedAt: number;
+  readonly councilAt: number;
+}
+
+/** Where an organizer's machine and the council disagree without an outage. One of the two is wrong, or is lying. */
+export function distantStamps({ facts }: Ledger): readonly DistantStamp[] {
+  if (facts === null) return [];
+  const { outcomes, marks, councilStamps, authority } = facts.result;
+  return [...outcomes.values()].flatMap(({ fact, time }) => {
+    const councilAt = Math.min(...(councilStamps.get(fact.id) ?? []).map(({ at }) => at));
+    if (time.source !== "organizer" || Math.abs(councilAt - time.at) <= COUNCIL_LEAD_MS) return [];
+    const counted = marks.get(fact.id)?.filter(({ stamp }) => hasAuthority(authority, stamp)) ?? [];
+    const [first] = counted.sort((a, b) => a.at - b.at);
+    return first === undefined ? [] : [{ submission: fact.id, machine: first.stamp.by, stampedAt: time.at, councilAt }];
+  });
+}
+
+export interface Conflict {
+  readonly inForce: Decision;
+  /** Made on the same subject by machines that did not know of each other. A new decision settles it. */
+  readonly overruled: readonly Decision[];
+}
+
+export function conflictsOf({ facts }: Ledger): readonly Conflict[] {
+  if (facts === null) return [];
+  const { inForce, overruled } = facts.result.decided;
+  return [...overruled].flatMap(([subject, losers]) => {
+    const winner = inForce.get(subject);
+    return winner === undefined ? [] : [{ inForce: winner, overruled: losers }];
+  });
+}
+
+/** The decisions that machines signed without authority, and that the organizer has not looked at. */
+export function ignoredDecisions({ facts }: Ledger): readonly Decision[] {
+  if (facts === null) return [];
+  const { decisions, authority } = facts.result;
+  const all = [...decisions.values()];
+  const ignored = all.filter((decision) => !hasAuthority(authority, decision));
+  if (ignored.length === 0) return [];
+  const settled = new Set(all.flatMap((decision) => (hasAuthority(authority, decision) ? decision.replaces : [])));
+  return ignored.filter(({ id }) => !settled.has(id)).sort(compareDecisions);
+}
+
+export interface FinalizationRecord {
+  readonly finalization: Decision;
+  /** Compared with the finalization before it. The first one adds everything. */
+  readonly added: readonly Hash[];
+  readonly removed: readonly Hash[];
+  /** Their time or their verdict is different. */
+  readonly changed: readonly Hash[];
+  readonly decisions: readonly Decision[];
+}
+
+/** Every finalization whose facts the log has, the one in force last. */
+export function finalizationsOf({ facts }: Ledger): readonly FinalizationRecord[] {
+  if (facts === null) return [];
+  const { result } = facts;
+  const complete = result.decided.finalizations.filter((each) => missingFor(result, each).length === 0);
+  const sets = complete.map((each) => finalSetOf(result, each));
+  return sets.map(({ finalization, submissions, decisions }, place) => {
+    const before: FinalSet | undefined = sets[place - 1];
+    const ids = [...submissions.keys()];
+    const isKnown = (id: Hash): boolean => before?.submissions.has(id) === true;
+    const isChanged = (id: Hash): boolean =>
+      JSON.stringify(before?.submissions.get(id)) !== JSON.stringify(submissions.get(id));
+    return {
+      finalization,
+      added: ids.filter((id) => !isKnown(id)),
+      removed: [...(before?.submissions.keys() ?? [])].filter((id) => !submissions.has(id)),
+      changed: ids.filter((id) => isKnown(id) && isChanged(id)),
+      decisions: [...decisions].flatMap((id) =>
+        before?.decisions.has(id) === true ? [] : (result.decisions.get(id) ?? []),
+      ),
+    };
+  });
+}

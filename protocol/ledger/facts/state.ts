@@ -1,0 +1,60 @@
+/** The facts that the log of a protocol 7 contest has carried, and what follows from them. */
+import { type Hash, type Instant, supports } from "../../model/index.ts";
+import type { ResultBasis } from "../../result/facts.ts";
+import type { FinalSet } from "../../result/finalization.ts";
+import { copyOfResult, type Result, resultOf } from "../../result/result.ts";
+import type { LoggedAdminCommand } from "../administration/commands.ts";
+
+export interface FactBook {
+  /** The result of all facts. After a finalization, the ledger shows `final` instead. */
+  readonly result: Result;
+  /** The finalization in force, and the block that completed it. */
+  final: (FinalSet & { readonly block: number }) | null;
+  /** The submissions that another finalization would treat differently. */
+  readonly late: Set<Hash>;
+  /** When each decision was logged. */
+  readonly loggedAt: Map<Hash, Instant>;
+  /** The decisions that the ledger has acted on. */
+  readonly inEffect: Set<Hash>;
+  /** Answers that were logged before their question or submission, by its id. */
+  readonly earlyAnswers: Map<Hash, readonly LoggedAdminCommand[]>;
+  /** How many stamps and decisions had no authority when they were logged. */
+  ignored: number;
+}
+
+/** Null for a contest of an earlier protocol. */
+export function newFactBook({ manifest, startsAt }: ResultBasis): FactBook | null {
+  if (!supports(manifest, "facts")) return null;
+  return {
+    result: resultOf({ manifest, startsAt }, []),
+    final: null,
+    late: new Set(),
+    loggedAt: new Map(),
+    inEffect: new Set(),
+    earlyAnswers: new Map(),
+    ignored: 0,
+  };
+}
+
+export function copyOfFactBook(book: FactBook): FactBook {
+  return {
+    ...book,
+    result: copyOfResult(book.result),
+    late: new Set(book.late),
+    loggedAt: new Map(book.loggedAt),
+    inEffect: new Set(book.inEffect),
+    earlyAnswers: new Map(book.earlyAnswers),
+  };
+}
+
+/** Whether the log has this submission, start, stamp, decision or part of a finalization. */
+export function hasFact({ result }: FactBook, id: Hash): boolean {
+  return result.teamFacts.has(id) || result.authority.links.has(id) || result.findings.has(id);
+}
+
+/** The earliest time that any logged stamp gives the fact, whether it is believed or not. */
+export function earliestStamp({ result }: FactBook, id: Hash): number {
+  const marks = result.marks.get(id) ?? [];
+  const councilStamps = result.councilStamps.get(id) ?? [];
+  return Math.min(...marks.map(({ at, councilAt = at }) => councilAt), ...councilStamps.map(({ at }) => at));
+}

@@ -1,0 +1,116 @@
+/** When a submission or a start counts: at its earliest believed stamp. */
+import { type Hash, invariant, type NodeId } from "../model/index.ts";
+import type { StampItem } from "../model/messages/facts.ts";
+import { type Authority, hasAuthority } from "./authority.ts";
+import { actionInForce, type Decided } from "./decisions.ts";
+import { type CouncilStamp, outageKey, type StampFact, type TeamFact } from "./facts.ts";
+
+/** A council's stamp is believed if an organizer's machine had the fact this soon afterwards. */
+export const COUNCIL_LEAD_MS = 5000;
+
+export type StampHeader = Omit<StampFact, "items">;
+
+/** What one stamp of an organizer's machine says about one fact. */
+export interface Mark extends Omit<StampItem, "fact"> {
+  readonly stamp: StampHeader;
+}
+
+export interface Stamps {
+  readonly marks: Map<Hash, readonly Mark[]>;
+  readonly councilStamps: Map<Hash, readonly CouncilStamp[]>;
+}
+
+/**
+ * - organizer: an organizer's machine had it at that time, or at most five seconds later.
+ * - outage: only a council says so, and an outage of an organizer's machine names its stamp.
+ * - council: no organizer's machine has stamped it yet, so the time is provisional.
+ * - accepted: the organizer has accepted the time that the team claims.
+ */
+export type TimeSource = "organizer" | "outage" | "council" | "accepted";
+
+export interface BelievedTime {
+  readonly at: number;
+  readonly source: TimeSource;
+  /** The key of the outage, if that is the source. */
+  readonly outage?: string;
+  /** The signer of a believed stamp took the contest to be open. */
+  readonly wasOpen: boolean;
+}
+
+interface Context extends Stamps {
+  readonly authority: Authority;
+  readonly decided: Decided;
+}
+
+/** Undefined while the fact has no stamp at all. */
+export function believedTime(context: Context, fact: TeamFact): BelievedTime | undefined {
+  const stamped = stampedTime(context, fact);
+  const accepted = actionInForce(context.decided, "accept-time", fact.id);
+  if (accepted === undefined || (stamped !== undefined && stamped.at <= accepted.at)) return stamped;
+  return { at: accepted.at, source: "accepted", wasOpen: stamped?.wasOpen ?? false };
+}
+
+function stampedTime(context: Context, fact: TeamFact): BelievedTime | undefined {
+  const { decided } = context;
+  const marks = (context.marks.get(fact.id) ?? [])
+    .filter(({ stamp }) => hasAuthority(context.authority, stamp))
+    .map((mark) => corrected(decided, mark));
+  const councilStamps = context.councilStamps.get(fact.id) ?? [];
+  if (marks.length === 0) {
+    if (councilStamps.length === 0) return undefined;
+    const at = Math.min(...councilStamps.map((each) => notBeforeOwnTime(fact, each.at)));
+    return { at, source: "council", wasOpen: councilStamps.some(({ isOpen }) => isOpen) };
+  }
+
+  const seenAt = Math.min(...marks.map((mark) => mark.at));
+  let at = seenAt;
+  let wasOpen = false;
+  const inOutages: { readonly at: number; readonly outage: string }[] = [];
+  for (const councilStamp of councilStamps) {
+    const claimed = notBeforeOwnTime(fact, councilStamp.at);
+    if (claimed >= seenAt - COUNCIL_LEAD_MS) at = Math.min(at, claimed);
+  }
+  for (const mark of marks) {
+    const claimed = Math.min(mark.at, notBeforeOwnTime(fact, mark.councilAt ?? mark.at));
+    const outage = outageNaming(decided, mark);
+    if (claimed >= seenAt - COUNCIL_LEAD_MS) at = Math.min(at, claimed);
+    else if (outage !== undefined) inOutages.push({ at: claimed, outage });
+    // The flag speaks of the council's time, so it falls with it.
+    else continue;
+    wasOpen ||= mark.open === true;
+  }
+  if (inOutages.length === 0) return { at, source: "organizer", wasOpen };
+  const [earliest] = inOutages.sort((a, b) => a.at - b.at || (a.outage < b.outage ? -1 : 1));
+  invariant(earliest !== undefined && earliest.at < at, "an outage matters only for an earlier time");
+  return { ...earliest, source: "outage", wasOpen };
+}
+
+/**
+ * A council's stamp cannot be earlier than the team's own time. Suppose that Ann submits a draft at 10:00 and her
+ * solution at 10:30, and the last submission counts. Three dishonest council members could otherwise stamp the solution
+ * at 9:50, and Ann would be scored on her draft.
+ *
+ * A start is different, because a later time helps the team. It would sign tomorrow's date and read the problems now.
+ */
+function notBeforeOwnTime(fact: TeamFact, at: number): number {
+  return fact.type === "submission" ? Math.max(at, fact.signedAt) : at;
+}
+
+function outageNaming(decided: Decided, { stamp: { by, outage }, councilAt }: Mark): string | undefined {
+  if (outage === undefined || councilAt === undefined) return undefined;
+  if (councilAt < outage.from || councilAt > outage.until) return undefined;
+  const key = outageKey(by, outage.from);
+  return actionInForce(decided, "reject-outage", key)?.out === true ? undefined : key;
+}
+
+/** A machine with a wrong clock was also wrong about whether the contest was open. */
+function corrected({ clockCorrections }: Decided, mark: Mark): Mark {
+  const { stamp, at, councilAt } = mark;
+  const correction = clockCorrections.findLast((each) => isCorrected(each, stamp.by, at));
+  if (correction === undefined || correction.byMs === 0) return mark;
+  return { stamp, at: at + correction.byMs, ...(councilAt !== undefined && { councilAt }) };
+}
+
+function isCorrected({ machine, from, until }: Decided["clockCorrections"][number], by: NodeId, at: number): boolean {
+  return machine === by && from <= at && at <= until;
+}

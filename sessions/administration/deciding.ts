@@ -1,0 +1,106 @@
+/** From protocol 7 on, a command is a decision: it is absolute, and has a place among those that its signer knows. */
+import { isOverForAll } from "../../protocol/contest/index.ts";
+import { UNKNOWN_START } from "../../protocol/ledger/planned.ts";
+import { type Action, type Hash, type Instant, ORDER_KIND, type Order, supports } from "../../protocol/model/index.ts";
+import { ACCEPTED_MAX } from "../../protocol/model/messages/authority.ts";
+import { REPLACED_MAX } from "../../protocol/model/messages/orders.ts";
+import { type Authority, hasAuthority, lastFacts, setDepartures } from "../../protocol/result/authority.ts";
+import { decide, type Decided, subjectOf } from "../../protocol/result/decisions.ts";
+import type { ChainLink, Decision } from "../../protocol/result/facts.ts";
+import { withWindows } from "../../protocol/result/outcomes.ts";
+import { decisionIn, isDecision, stampIn } from "../../protocol/result/reading.ts";
+import { type Result, resultOf } from "../../protocol/result/result.ts";
+import { departuresOf } from "../../protocol/ledger/facts/decisions.ts";
+import type { Machine } from "../state.ts";
+
+/** The result of the logged facts. Before the start there are none. Undefined before protocol 7. */
+export function loggedResult({ live, manifest }: Machine): Result | undefined {
+  if (live !== null) return live.ledger.facts?.result;
+  if (manifest === null || !supports(manifest, "facts")) return undefined;
+  return resultOf({ manifest, startsAt: (manifest.startsAt as Instant | null) ?? UNKNOWN_START }, []);
+}
+
+function unloggedDecisions({ requests }: Machine, { decisions }: Result): readonly Decision[] {
+  const unlogged: Decision[] = [];
+  for (const [id, { message }] of requests) {
+    const decision = message.kind === ORDER_KIND && !decisions.has(id) ? decisionIn(message) : undefined;
+    if (decision !== undefined) unlogged.push(decision);
+  }
+  return unlogged;
+}
+
+/** Authority by every removal that this node has heard of, logged or not. */
+export function knownAuthority(
+  { joining: { seats } }: Machine,
+  { authority }: Result,
+  further: readonly ChainLink[],
+): Authority {
+  if (seats === null || seats.formerHolders().length + authority.departures.size === 0) return authority;
+  const links = new Map([...authority.links, ...further.map((link) => [link.id, link] as const)]);
+  const known = { ...authority, links };
+  setDepartures(known, departuresOf(seats));
+  return known;
+}
+
+/** What is in force by the logged decisions, together with those that this node holds for the log. */
+export function knownDecisions(m: Machine, result: Result): Decided {
+  const unlogged = unloggedDecisions(m, result);
+  if (unlogged.length === 0) return result.decided;
+  const authority = knownAuthority(m, result, unlogged);
+  const all = [...result.decisions.values(), ...unlogged];
+  return decide(
+    result.basis,
+    all.filter((decision) => hasAuthority(authority, decision)),
+  );
+}
+
+function knownLastFacts(m: Machine, result: Result): readonly ChainLink[] {
+  const stamps = [...m.requests.values()].flatMap(({ message }) => stampIn(message) ?? []);
+  const unlogged = [...unloggedDecisions(m, result), ...stamps];
+  return lastFacts(knownAuthority(m, result, unlogged), unlogged);
+}
+
+/** For a message that ends a machine's authority. Undefined before protocol 7. */
+export function factsToAccept(m: Machine): readonly Hash[] | undefined {
+  const result = loggedResult(m);
+  return (
+    result &&
+    knownLastFacts(m, result)
+      .slice(0, ACCEPTED_MAX)
+      .map(({ id }) => id)
+  );
+}
+
+/**
+ * The fields of a new command. Undefined if it is no decision, or the contest is older than protocol 7.
+ * @param settles further decisions that the organizer has looked at
+ */
+export function asDecision(
+  m: Machine,
+  action: Action,
+  settles: readonly Hash[] = [],
+): Pick<Order, "action" | "decision"> | undefined {
+  const result = isDecision(action) ? loggedResult(m) : undefined;
+  if (result === undefined) return undefined;
+  const decided = knownDecisions(m, result);
+  const subject = subjectOf(action) ?? "";
+  const rivals = [decided.inForce.get(subject) ?? [], decided.overruled.get(subject) ?? []].flat();
+  const previous = knownLastFacts(m, result).find(({ type, by }) => type === "decision" && by === m.self);
+  return {
+    action: inAbsoluteForm(m, result, decided, action),
+    decision: {
+      // The later decision wins if two machines do not know of each other. A machine that has seen a
+      // decision outranks it even if its own clock is behind.
+      counter: Math.max(m.now, (decided.last?.counter ?? 0) + 1),
+      previous: previous?.id ?? null,
+      replaces: [...settles, ...rivals.map(({ id }) => id)].slice(0, REPLACED_MAX),
+    },
+  };
+}
+
+function inAbsoluteForm({ now }: Machine, { windows }: Result, { timeline }: Decided, action: Action): Action {
+  if (action.type === "extend") return { durationMs: timeline.durationMs + action.byMs, ...action };
+  if (action.type === "resume") return { from: timeline.pauses?.at(-1)?.from ?? now, ...action };
+  const isOver = action.type === "unfreeze" && isOverForAll(withWindows(timeline, windows), now);
+  return isOver ? { ...action, isOver: true } : action;
+}

@@ -1,0 +1,163 @@
+/**
+ * An organizer's machine keeps asking the council for the end of its log, so that it knows when it was out of touch.
+ * Only then does it believe a council about a time that it did not see for itself.
+ */
+import { endOf, isOverForAll, withOvertime } from "../../protocol/contest/index.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { codec, STORED } from "../../protocol/model/index.ts";
+import { INSTANT_MAX } from "../../protocol/model/messages/manifest.ts";
+import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
+import { lastHeardAt, setTimer, store } from "../effects.ts";
+import { greet } from "../liveness/greeting.ts";
+import { checkIntervalMs } from "../recovery/takeover.ts";
+import type { Live, Machine } from "../state.ts";
+import { IN_FLIGHT_MS } from "./outages.ts";
+import { recountUnlogged, signStamp } from "./signing.ts";
+import { bookToStamp, mayStampNow, stampLate } from "./stamping.ts";
+import { type Contact, CONTACT_TIMER } from "./state.ts";
+import type { Outage } from "../../protocol/model/messages/facts.ts";
+import { stampIn } from "../../protocol/result/reading.ts";
+import { unloggedOf } from "../unlogged/set.ts";
+
+/** A break that no poll notices is shorter than two of these, so the council's stamps from it are believed anyway. */
+const POLL_MS = 2000;
+/** A council that had lost its leader needs a few seconds to log what it attested meanwhile. */
+const AFTERMATH_MS = 15_000;
+/** After a crash, the outage begins at most this much too early. */
+const STORE_EVERY_MS = 4000;
+/** A timer that is this late means that the machine was asleep. */
+const ASLEEP_MS = 5000;
+/** A shorter break is signed only if the council stamped something in it. */
+const NOTABLE_MS = 10_000;
+
+const storedContact = codec.struct({
+  aliveAt: codec.integer(0, INSTANT_MAX),
+  inTouchAt: codec.integer(0, INSTANT_MAX),
+});
+
+export function restoreContact(m: Machine, value: Uint8Array | undefined): void {
+  const stored = value && codec.decode(storedContact, value, value.length);
+  if (stored !== undefined) Object.assign(m.stamping.contact, stored);
+  recountUnlogged(m);
+  for (const fact of m.stamping.unlogged.keys()) m.stamping.decisive.add(fact);
+}
+
+/** Call this when the contest's log is opened, and when this node may have become an organizer's machine. */
+export function startWatchingContact(m: Machine, live: Live): void {
+  if (bookToStamp(m, live) !== undefined && m.stamping.contact.poll === null) setTimer(m, CONTACT_TIMER, 0);
+}
+
+export function onContactTimer(m: Machine, live: Live): void {
+  const book = bookToStamp(m, live);
+  const { contact } = m.stamping;
+  if (book === undefined) {
+    contact.poll = null;
+    return;
+  }
+  // Without a clock that it trusts, this machine cannot even say how long it was away.
+  if (!mayStampNow(m)) {
+    beginOutage(live, contact);
+    contact.poll = null;
+    return setTimer(m, CONTACT_TIMER, POLL_MS / 4);
+  }
+  const isCatchingUp =
+    live.catchUp.target > live.chain.committed.head.index && live.chain.committed.at < m.now - COUNCIL_LEAD_MS;
+  const isProgressing = live.chain.committed.head.index !== contact.poll?.index;
+  noticeBreak(m, live, contact);
+  followOutage(m, live, contact, isCatchingUp);
+  // The blocks that are still to come may have another machine's stamps.
+  if (!(isCatchingUp && isProgressing)) stampLate(m, live, book);
+  if (contact.outage?.until != null && m.now >= contact.outage.until + AFTERMATH_MS) contact.outage = null;
+  contact.aliveAt = m.now;
+  storeContact(m, live, contact);
+  poll(m, live, contact);
+}
+
+function beginOutage({ basis }: Live, contact: Contact): void {
+  const from = Math.max(contact.inTouchAt - IN_FLIGHT_MS, basis.startsAt);
+  contact.outage = { from: Math.min(from, contact.outage?.from ?? from), until: null };
+}
+
+/** Signs at once that this machine was off or asleep, because a class on a lone laptop could not work meanwhile. */
+function noticeBreak(m: Machine, live: Live, contact: Contact): void {
+  if (!wasAway(m, live, m.now)) return;
+  const off = timeOff(m, live, m.now);
+  beginOutage(live, contact);
+  contact.poll = null;
+  if (off !== undefined) signStamp(m, live, [], { from: contact.outage?.from ?? off.from, until: m.now, off });
+}
+
+function wasAway(m: Machine, live: Live, now: number): boolean {
+  const { poll } = m.stamping.contact;
+  if (now <= live.basis.startsAt + COUNCIL_LEAD_MS) return false;
+  return poll === null || now - poll.at > intervalMs(m, live, poll.at) + ASLEEP_MS;
+}
+
+function timeOff(m: Machine, live: Live, until: number): Outage["off"] {
+  const from = Math.max(m.stamping.contact.aliveAt ?? until, live.basis.startsAt);
+  return until - from > ASLEEP_MS + POLL_MS && isRunning(live, from) ? { from, until } : undefined;
+}
+
+/** The periods in which this machine was off or asleep, as far as the log does not have them yet. */
+export function ownOutages(m: Machine, now = m.now): readonly NonNullable<Outage["off"]>[] {
+  const { live } = m;
+  if (live === null || bookToStamp(m, live) === undefined) return [];
+  const unlogged = unloggedOf(m, "stamp", m.self).flatMap(({ message }) => stampIn(message)?.outage?.off ?? []);
+  const unsigned = wasAway(m, live, now) ? timeOff(m, live, now) : undefined;
+  return unsigned === undefined ? unlogged : [...unlogged, unsigned];
+}
+
+function followOutage(m: Machine, live: Live, contact: Contact, isCatchingUp: boolean): void {
+  const { poll, outage } = contact;
+  if (m.now <= live.basis.startsAt) {
+    contact.outage = null;
+    return;
+  }
+  if (poll === null) return;
+  const answers = poll.council.filter((node) => node === m.self || (lastHeardAt(m, node) ?? 0) >= poll.at);
+  const isSwitching = live.forks.replay !== null;
+  if (answers.length < majorityOf(poll.council.length) || isCatchingUp || isSwitching)
+    return beginOutage(live, contact);
+  contact.inTouchAt = poll.at;
+  if (outage?.until !== null) return;
+  outage.until = m.now;
+  if (m.now - outage.from >= NOTABLE_MS + IN_FLIGHT_MS && isRunning(live, outage.from))
+    signStamp(m, live, [], { from: outage.from, until: m.now });
+}
+
+function isRunning({ ledger }: Live, at: number): boolean {
+  return !isOverForAll(ledger.administration.timeline, at);
+}
+
+/** Before the start and after the end, one record is enough. */
+function storeContact(m: Machine, live: Live, contact: Contact): void {
+  const { storedAt, inTouchAt, outage } = contact;
+  const isWithinContest = m.now >= live.basis.startsAt && isRunning(live, storedAt);
+  const isDue = m.now - storedAt >= STORE_EVERY_MS || !isRunning(live, m.now);
+  if (storedAt !== 0 && !(isWithinContest && isDue)) return;
+  contact.storedAt = m.now;
+  // An outage that may still name stamps has to survive a restart.
+  const value = codec.encode(storedContact, {
+    aliveAt: m.now,
+    inTouchAt: Math.min(inTouchAt, (outage?.from ?? inTouchAt) + IN_FLIGHT_MS),
+  });
+  store(m, { key: STORED.contact, value });
+}
+
+function poll(m: Machine, live: Live, contact: Contact): void {
+  const { council } = live.ledger;
+  const asked = council.length === 0 ? (live.chain.committed.councils[0] ?? []) : council;
+  contact.poll = { at: m.now, council: asked, index: live.chain.committed.head.index };
+  greet(m, live, asked);
+  // A laptop that is closed right after the end must not look as if it had missed the last seconds.
+  const leftMs = (endOf(withOvertime(live.ledger.administration.timeline)) ?? 0) - m.now;
+  const waitMs = intervalMs(m, live, m.now);
+  setTimer(m, CONTACT_TIMER, leftMs >= 0 && leftMs < waitMs ? Math.max(leftMs + 1, POLL_MS / 4) : waitMs);
+}
+
+/** Outside the contest a second more or less decides nothing. */
+function intervalMs(m: Machine, live: Live, at: number): number {
+  const slowMs = Math.max(POLL_MS, checkIntervalMs(m));
+  const isNear = at + slowMs >= live.basis.startsAt && isRunning(live, at - AFTERMATH_MS);
+  return isNear || m.stamping.late.size > 0 ? POLL_MS : slowMs;
+}

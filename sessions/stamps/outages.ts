@@ -1,0 +1,40 @@
+/** The outages of this machine that may still name a council's stamp. */
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { Outage } from "../../protocol/model/messages/facts.ts";
+import { stampIn } from "../../protocol/result/reading.ts";
+import type { Machine } from "../state.ts";
+import { unloggedOf } from "../unlogged/set.ts";
+
+/** A receipt is dated when the leader gets the submission, which is a little before anyone else can know of it. */
+export const IN_FLIGHT_MS = 2000;
+
+/** The current outage, or one that has only just ended, if it covers that time. */
+export function outageAround({ stamping, now }: Machine, at: number): Outage | undefined {
+  const { outage } = stamping.contact;
+  if (outage === null) return undefined;
+  const until = outage.until ?? now;
+  return outage.from <= at && at <= until ? { from: outage.from, until } : undefined;
+}
+
+/**
+ * This machine finds that it has been out of touch with some other council, whose last known block is from `since`. If
+ * it noticed an outage at the time, this is the same one, and has only lasted longer.
+ */
+export function outageSince(m: Machine, ledgers: readonly Ledger[], since: number): Outage {
+  const stamps = [
+    ...ledgers.flatMap(({ facts }) => [...(facts?.result.outages.values() ?? [])]),
+    ...unloggedOf(m, "stamp", m.self).flatMap(({ message }) => stampIn(message) ?? []),
+  ];
+  const noticed = stamps.flatMap(({ by, outage }) => (by === m.self && outage !== undefined ? [outage] : []));
+  const current = m.stamping.contact.outage;
+  if (current !== null) noticed.push({ from: current.from, until: current.until ?? m.now });
+  const beginnings = noticed.filter(({ until }) => until >= since).map(({ from }) => from);
+  const from = beginnings.length === 0 ? Math.max(0, since - IN_FLIGHT_MS) : Math.min(...beginnings);
+  return { from, until: m.now };
+}
+
+/** This machine has switched to a branch that it could not see, and is about to catch up with it. */
+export function reopenOutage({ stamping: { contact } }: Machine, { from }: Outage): void {
+  contact.outage = { from, until: null };
+  contact.poll = null;
+}

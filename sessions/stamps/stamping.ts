@@ -1,0 +1,177 @@
+/**
+ * What an organizer's machine says about the submissions and starts that it sees (docs/internals/results.md).
+ *
+ * It stamps each one with its own time. If it sees one late, there are two explanations. Either it was out of touch,
+ * and then it names the council's stamp in an outage. Or it was in touch, and the council is lying: three members have
+ * taken a solution from after the end and dated it to the first minute. Then only its own time is believed.
+ */
+import { isFresh } from "../../protocol/ledger/forks.ts";
+import type { FactBook } from "../../protocol/ledger/facts/state.ts";
+import type { Hash, NodeId } from "../../protocol/model/index.ts";
+import type { Outage } from "../../protocol/model/messages/facts.ts";
+import { hasAuthority } from "../../protocol/result/authority.ts";
+import type { CouncilStamp, TeamFact } from "../../protocol/result/facts.ts";
+import { isOpenFor, withWindows } from "../../protocol/result/outcomes.ts";
+import { COUNCIL_LEAD_MS, type Mark } from "../../protocol/result/times.ts";
+import { knownDecisions } from "../administration/deciding.ts";
+import { mayAdministerSoon } from "../administration/entitled.ts";
+import { isTimeSuspect } from "../clock/doubt.ts";
+import { forkAt } from "../log/forks.ts";
+import type { Live, Machine } from "../state.ts";
+import { outageAround, outageSince } from "./outages.ts";
+import { addItem } from "./signing.ts";
+import { isBeingStamped } from "./state.ts";
+
+/** The facts of this contest, if this machine is one that stamps them. */
+export function bookToStamp(m: Machine, live: Live): FactBook | undefined {
+  const { facts } = live.ledger;
+  return facts !== null && mayAdministerSoon(m, live, m.self) ? facts : undefined;
+}
+
+/** A stamp with a wrong time could not be taken back, whereas an outage can be signed later. */
+export function mayStampNow(m: Machine): boolean {
+  return m.repair === null && !isTimeSuspect(m);
+}
+
+/** The fact itself has reached this machine, and the log does not have it yet. */
+export function stampArrival(m: Machine, live: Live, fact: TeamFact): void {
+  const book = bookToStamp(m, live);
+  if (book === undefined || !mayStampNow(m) || ownTime(m, book, fact.id) !== undefined) return;
+  stamp(m, book, fact, { at: m.now });
+}
+
+/** The log has a new stamp of a council for this fact. */
+export function stampLogged(m: Machine, live: Live, id: Hash): void {
+  const book = bookToStamp(m, live);
+  if (book !== undefined && !(mayStampNow(m) && stampIfTimely(m, live, book, id))) m.stamping.late.add(id);
+}
+
+/** Returns false if a council has given the fact a time that this machine cannot vouch for. */
+function stampIfTimely(m: Machine, { ledger }: Live, book: FactBook, id: Hash): boolean {
+  const fact = book.result.teamFacts.get(id);
+  if (fact === undefined) return true;
+  const { seats } = ledger.administration;
+  const councilStamps = book.result.councilStamps.get(id) ?? [];
+  // A council of the organizer's machines with this one on it cannot have been out of its sight.
+  const own = councilStamps.filter(
+    ({ council }) => council.includes(m.self) && council.every((node) => seats.wasSage(node)),
+  );
+  // A lost laptop's attestation counts only until that laptop is locked out, unless its successor repeats it.
+  const singles = countedMarks(book, id).filter(({ stamp }) => stamp.isSingle === true);
+  const known = ownTime(m, book, id);
+  const seenAt = Math.min(m.now, known?.at ?? m.now, ...[...own, ...singles].map(({ at }) => at));
+  const times = councilStamps.map(({ at }) => at);
+  const councilAt = Math.min(seenAt, ...times.filter((at) => at >= seenAt - COUNCIL_LEAD_MS));
+  const isTimely = times.every((at) => at >= councilAt);
+  if (known === undefined ? isTimely : councilAt < known.earliest) stamp(m, book, fact, { at: seenAt, councilAt });
+  return isTimely;
+}
+
+/** Stamps what came late, or came while this machine could not stamp. Call this when it has caught up. */
+export function stampLate(m: Machine, live: Live, book: FactBook): void {
+  const { stamping } = m;
+  const unstamped = [...book.result.unstamped].filter((id) => !isBeingStamped(stamping, id));
+  for (const id of new Set([...stamping.late, ...unstamped])) {
+    const fact = book.result.teamFacts.get(id);
+    if (fact === undefined || stampIfTimely(m, live, book, id)) continue;
+    const councilStamps = book.result.councilStamps.get(id)?.toSorted((a, b) => a.at - b.at) ?? [];
+    const excused = councilStamps.flatMap((each) => {
+      const outage = outageAround(m, each.at) ?? outageOfReplaced(m, live, each);
+      return outage === undefined ? [] : [{ ...each, outage }];
+    });
+    const [first] = excused;
+    if (first !== undefined) stampInOutage(m, book, fact, first);
+    else if (book.result.unstamped.has(id) && !isBeingStamped(stamping, id)) stamp(m, book, fact, { at: m.now });
+  }
+  stamping.late.clear();
+}
+
+/** A council that a sage gave up for dead may have gone on attesting, long after that sage was back in touch. */
+function outageOfReplaced(m: Machine, live: Live, { at, council }: CouncilStamp): Outage | undefined {
+  const { history } = live.ledger;
+  for (const { index, overrules } of [...history.recoveries, ...history.replacements]) {
+    const replaced = history.councils.findLast((each) => each.index < index)?.council;
+    if (overrules || replaced?.join() !== council.join()) continue;
+    if (!isFresh(forkAt(m, live, index), history, live.chain.committed.head, m.now)) continue;
+    const outage = outageSince(m, [live.ledger], history.times[index - 1] ?? live.basis.startsAt);
+    if (at >= outage.from) return outage;
+  }
+  return undefined;
+}
+
+export interface FoundStamp {
+  readonly at: number;
+  readonly isOpen: boolean;
+  readonly outage: Outage;
+}
+
+/** Names a council's stamp in an outage, unless another of the organizer's machines was there to see the fact. */
+export function stampInOutage(m: Machine, book: FactBook, fact: TeamFact, { at, isOpen, outage }: FoundStamp): void {
+  if (at < outage.from || at > outage.until) return;
+  const wasSeen = countedMarks(book, fact.id).some(
+    (mark) =>
+      mark.stamp.by !== m.self && (mark.at < outage.until - COUNCIL_LEAD_MS || (mark.councilAt ?? mark.at) <= at),
+  );
+  const known = ownTime(m, book, fact.id);
+  if (wasSeen || (known !== undefined && known.earliest <= at)) return;
+  stamp(m, book, fact, { at: Math.max(at, known?.at ?? m.now), councilAt: at, outage, isOpen });
+}
+
+function countedMarks({ result }: FactBook, id: Hash): readonly Mark[] {
+  return result.marks.get(id)?.filter(({ stamp }) => hasAuthority(result.authority, stamp)) ?? [];
+}
+
+/** What this machine has said about the fact so far: when it had it, and the earliest time that it gave it. */
+function ownTime(
+  { stamping, self }: Machine,
+  { result }: FactBook,
+  id: Hash,
+): { at: number; earliest: number } | undefined {
+  const isOwn = ({ by, isSingle }: { readonly by: NodeId; readonly isSingle?: true }): boolean =>
+    by === self && !isSingle;
+  const said: { readonly at: number; readonly councilAt?: number }[] = [
+    ...(result.marks.get(id)?.filter(({ stamp }) => isOwn(stamp)) ?? []),
+  ];
+  const unsigned = stamping.unsigned.get(id)?.item;
+  const unlogged = stamping.unlogged.get(id);
+  if (unsigned !== undefined) said.push(unsigned);
+  if (unlogged !== undefined) said.push(unlogged);
+  if (said.length === 0) return undefined;
+  return {
+    at: Math.min(...said.map(({ at }) => at)),
+    earliest: Math.min(...said.map(({ at, councilAt = at }) => councilAt)),
+  };
+}
+
+interface Said {
+  readonly at: number;
+  readonly councilAt?: number;
+  readonly outage?: Outage;
+  /** Someone who was there took the contest to be open. */
+  readonly isOpen?: boolean;
+}
+
+export function stamp(m: Machine, { result }: FactBook, fact: TeamFact, said: Said): void {
+  const { at, councilAt = at, outage } = said;
+  // Its own decisions bind this machine even while a dishonest leader keeps them out of the log.
+  const decided = knownDecisions(m, result);
+  const timeline = decided === result.decided ? result.timeline : withWindows(decided.timeline, result.windows);
+  const countsAt = Math.min(at, fact.type === "start" ? councilAt : Math.max(councilAt, fact.signedAt));
+  const isOpen = said.isOpen === true || isOpenFor({ decided, timeline }, fact, countsAt);
+  const shown = result.outcomes.get(fact.id)?.time;
+  const shownAt = shown?.at ?? result.councilStamps.get(fact.id)?.[0]?.at ?? countsAt;
+  const isDecisive = Math.abs(shownAt - countsAt) > DECISIVE_MS || (shown !== undefined && shown.wasOpen !== isOpen);
+  const item = { fact: fact.id, at, ...(councilAt < at && { councilAt }), ...(isOpen && { open: true as const }) };
+  addItem(m, item, { outage, isDecisive });
+}
+
+/** A smaller difference is only that between two clocks. */
+const DECISIVE_MS = 1000;
+
+/** Whether this machine knows of a time that the log does not show yet, and that could change a rank. */
+export function holdsDecisiveStamps(m: Machine, live: Live): boolean {
+  const book = bookToStamp(m, live);
+  if (book === undefined) return false;
+  const { stamping } = m;
+  return stamping.decisive.size > 0 || [...book.result.unstamped].some((id) => !isBeingStamped(stamping, id));
+}

@@ -1,0 +1,56 @@
+/** What an organizer's machine keeps in order to stamp facts (docs/internals/results.md). */
+import type { Hash, NodeId } from "../../protocol/model/index.ts";
+import type { Outage, StampItem } from "../../protocol/model/messages/facts.ts";
+
+export const CONTACT_TIMER = "contact";
+export const STAMP_TIMER = "stamp";
+
+export interface Stamping {
+  /** Items that wait for the next signature, by fact. */
+  readonly unsigned: Map<Hash, { readonly item: StampItem; readonly outage?: Outage | undefined }>;
+  /** For each fact in a stamp that is signed and not logged yet, the item with the earliest time. */
+  readonly unlogged: Map<Hash, StampItem>;
+  /** The facts whose time or outcome will change when those stamps are logged. */
+  readonly decisive: Set<Hash>;
+  /** Facts with a council's stamp that came late. They are looked at when this machine has caught up. */
+  readonly late: Set<Hash>;
+  /** This machine's last stamp. Undefined until it has been looked up after a start. */
+  last: Hash | null | undefined;
+  /** When the timer for the next signature fires. */
+  timerAt: number;
+  readonly contact: Contact;
+}
+
+/** See `contact.ts`. */
+export interface Contact {
+  /** When this machine was last running. Null if it has never watched this contest. */
+  aliveAt: number | null;
+  /** As of this time, it has everything that the council had committed. */
+  inTouchAt: number;
+  storedAt: number;
+  poll: { readonly at: number; readonly council: readonly NodeId[]; readonly index: number } | null;
+  outage: OpenOutage | null;
+}
+
+export interface OpenOutage {
+  readonly from: number;
+  /** Null until the council answers again. */
+  until: number | null;
+}
+
+export function newStamping(): Stamping {
+  return {
+    unsigned: new Map(),
+    unlogged: new Map(),
+    decisive: new Set(),
+    late: new Set(),
+    last: undefined,
+    timerAt: Number.POSITIVE_INFINITY,
+    contact: { aliveAt: null, inTouchAt: 0, storedAt: 0, poll: null, outage: null },
+  };
+}
+
+/** Whether this machine has a stamp for the fact on its way to the log. */
+export function isBeingStamped({ unsigned, unlogged }: Stamping, fact: Hash): boolean {
+  return unsigned.has(fact) || unlogged.has(fact);
+}
