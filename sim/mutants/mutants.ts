@@ -167,8 +167,8 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "ban-ignored",
     "a banned node continues judging and leading",
-    "protocol/ledger/administration/orders.ts",
-    "setBarred(ledger, node, action.out);",
+    "protocol/ledger/administration/disqualification.ts",
+    "setBarred(ledger, node, reason !== null);",
     "{}",
   ),
   one(

@@ -64,14 +64,14 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
   [
     "freeze-backdated",
     "an early end moves the scheduled freeze into the past",
-    "protocol/ledger/administration/hidden-from.ts",
+    "protocol/result/freeze.ts",
     "return isDue ?",
     "return false ?",
   ],
   [
     "scheduled-freeze-lost",
     "lifting a manual freeze cancels the scheduled one",
-    "protocol/ledger/administration/hidden-from.ts",
+    "protocol/result/freeze.ts",
     "if (!hasSchedule ||",
     "if (true ||",
   ],

@@ -62,7 +62,7 @@ import { hashIn } from "../../protocol/ledger/forks.ts";
 import { signSubmission } from "../../protocol/model/submission-header.ts";
 import { nextFindings } from "../../protocol/ledger/facts/finalizing.ts";
 import { findings, FINDINGS_KIND, stamp, STAMP_KIND } from "../../protocol/model/messages/facts.ts";
-import { asDecision } from "../../sessions/administration/deciding.ts";
+import { orderOn } from "./entries.ts";
 
 export const MADE_STARTS_AT = 1_800_000_000_000;
 const PROFILE = hashOf(new TextEncoder().encode("made profile"));
@@ -352,16 +352,9 @@ export class ContestLogBuilder {
 
   /** The organizer's own key signs an admin command, so no council member is needed. */
   order(action: Action): void {
-    const nonce = new TextEncoder().encode(`${this.#at}`.padStart(16, "0"));
-    const message = this.#sign(this.#sage, ORDER_KIND, order, { nonce, at: this.#at, action, ...this.#decide(action) });
+    const message = this.#sign(this.#sage, ORDER_KIND, order, orderOn(this.audit.ledger, this.#at, action, this.#at));
     this.#at += 10;
     this.#commit([{ type: "order", message }]);
-  }
-
-  /** Asks the product's own code, as if the sage were a node that holds nothing for the log. */
-  #decide(action: Action) {
-    const sage = { self: this.#sage.id, now: this.#at, requests: new Map(), joining: { seats: null } };
-    return asDecision({ ...sage, live: { ledger: this.audit.ledger } } as never, action);
   }
 
   finalize(): void {

@@ -4,9 +4,10 @@ import { test } from "node:test";
 import { recentEvents } from "../../../src/api/handlers/network-events.ts";
 import { StoredBlocks } from "../../../src/api/handlers/proof.ts";
 import { applyBlock } from "../../../protocol/ledger/fold.ts";
-import { codec, hashOf, order, ORDER_KIND } from "../../../protocol/model/index.ts";
+import { hashOf } from "../../../protocol/model/index.ts";
 import { mapOf } from "../../../protocol/ledger/clusters/history.ts";
 import { ContestLogBuilder } from "../../support/contest-maker.ts";
+import { orderEntry, receiptEntry } from "../../support/entries.ts";
 
 const signature = new Uint8Array(64);
 const bodyOf = (index) => new Uint8Array(16).fill(index);
@@ -15,7 +16,9 @@ function contestWithOneVerdict(t, isFrozen) {
   const { ledger } = new ContestLogBuilder({ participants: 3, submissions: 0, perBlock: 1 }).audit;
   const { manifest, startsAt } = ledger.basis;
   const [submitter, ...judges] = mapOf(ledger.maps, 0).map.clusters[0];
-  const [at, submission, blocks] = [startsAt + 1000, hashOf(signature), []];
+  const [at, problem, blocks] = [startsAt + 1000, manifest.problems[0].id, []];
+  const receipt = receiptEntry(ledger, { submitter, problem, at }, 0);
+  const { submission } = receipt;
   t.mock.method(StoredBlocks.prototype, "at", (index) => ({ block: blocks[index], message: { body: bodyOf(index) } }));
   const commit = (entry) => {
     const index = blocks.length;
@@ -23,10 +26,7 @@ function contestWithOneVerdict(t, isFrozen) {
     for (const { fault } of applyBlock(ledger, blocks[index], { verify: () => true }))
       assert.equal(fault ?? null, null);
   };
-  const command = (action) => {
-    const body = codec.encode(order, { nonce: bodyOf(blocks.length), at, action });
-    commit({ type: "order", message: { kind: ORDER_KIND, signer: manifest.organizer, body, signature } });
-  };
+  const command = (action) => commit(orderEntry(ledger, at, action, blocks.length));
   const judge = (attempt, verdict) => {
     const task = { submission, attempt, session: 0, cluster: 0 };
     commit({ type: "assignment", ...task });
@@ -46,8 +46,7 @@ function contestWithOneVerdict(t, isFrozen) {
     commit({ type: "verdict", certificate: { statement, votes } });
   };
   if (isFrozen) command({ type: "freeze" });
-  const problem = manifest.problems[0].id;
-  commit({ type: "receipt", submission, submitter, problem, language: "python3", at, sourceBytes: 1 });
+  commit(receipt);
   judge(1, "WA");
   return {
     rejudge(ending) {

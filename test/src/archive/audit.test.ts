@@ -320,7 +320,8 @@ test("audit: a leader that assigns tasks to the wrong cluster: its assignments a
   assert.equal(waiting.length, refused);
 });
 
-test("audit: a receipt from before its term, or from the future: found", () => {
-  assert.throws(lying({ receiptAt: () => MADE_STARTS_AT - 120_000 }), /receipt-time/);
-  assert.throws(lying({ receiptAt: (at) => at + 10_000 }), /receipt-time/);
+test("audit: protocol 6: a receipt from before its term, or from the future: found", () => {
+  const manifest = { protocol: 6 };
+  assert.throws(lying({ manifest, receiptAt: () => MADE_STARTS_AT - 120_000 }), /receipt-time/);
+  assert.throws(lying({ manifest, receiptAt: (at) => at + 10_000 }), /receipt-time/);
 });

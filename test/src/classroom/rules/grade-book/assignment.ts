@@ -6,8 +6,9 @@ import { plainProblem } from "../../../../../sim/contest/plain-manifest.ts";
 import { validateAdminCommand } from "../../../../../protocol/ledger/administration/orders.ts";
 import { applyBlock } from "../../../../../protocol/ledger/fold.ts";
 import { testsAt } from "../../../../../protocol/ledger/secrecy/tests.ts";
-import { codec, hashOf, order, ORDER_KIND, TRUSTED } from "../../../../../protocol/model/index.ts";
+import { hashOf, TRUSTED } from "../../../../../protocol/model/index.ts";
 import { ContestLogBuilder } from "../../../../support/contest-maker.ts";
+import { orderEntry, receiptEntry } from "../../../../support/entries.ts";
 
 export const PROBLEMS = ["a", "b"];
 export const PUPILS = [0, 1, 2];
@@ -57,27 +58,16 @@ export class Assignment {
   order(action) {
     const fault = validateAdminCommand(this.ledger, action, this.now);
     if (fault !== undefined) return fault;
-    const nonce = new TextEncoder().encode(String(this.#index).padStart(16));
-    const body = codec.encode(order, { nonce, at: this.now, action });
-    this.#commit({ type: "order", message: { kind: ORDER_KIND, signer: this.sage, body, signature } });
+    this.#commit(orderEntry(this.ledger, this.now, action, this.#index));
     this.#judge();
     return undefined;
   }
 
   /** `program` gives its points on each version of the tests. */
   submit(pupil, problem, program) {
-    const submission = hash(`submission ${this.#index}`);
-    this.#programs.set(submission, program);
-    const submitter = this.teams[pupil];
-    this.#commit({
-      type: "receipt",
-      submission,
-      submitter,
-      problem,
-      language: "python3",
-      at: this.now,
-      sourceBytes: 1,
-    });
+    const receipt = receiptEntry(this.ledger, { submitter: this.teams[pupil], problem, at: this.now }, this.#index);
+    this.#programs.set(receipt.submission, program);
+    this.#commit(receipt);
     this.#judge();
   }
 
