@@ -12,6 +12,7 @@ export const CORE: readonly string[] = [
   "test/install/install.long.test.ts",
   "test/src/node/failures/failures.long.test.ts",
   "test/src/node/secrecy/leaks.long.test.ts",
+  "test/released/scripts.long.test.ts",
   "test/released/upgrade.long.test.ts",
   "test/sandbox/hostile/wasm.long.test.ts",
   "test/sandbox/wasm/compliance.long.test.ts",
