@@ -12,7 +12,7 @@ import type { Ruling } from "../protocol/model/messages/jury.ts";
 import { openRuling } from "../protocol/model/sealed-ruling.ts";
 import { resultKeyFor } from "./secrecy/readable.ts";
 import { textOf } from "./administration/requests.ts";
-import { undecidedIn } from "../protocol/ledger/merge/state.ts";
+import { heldCommandsIn } from "./administration/held.ts";
 
 export interface AdminCommandView {
   readonly id: Hash;
@@ -72,8 +72,9 @@ export function ordersOf(m: Machine): readonly AdminCommandView[] {
 export function heldCommandsOf(m: Machine): readonly AdminCommandView[] {
   const ledger = m.live?.ledger;
   if (ledger === undefined) return [];
-  const held = ledger.administration.merges.flatMap(undecidedIn).sort((a, b) => a.order.at - b.order.at);
-  return held.slice(0, COMMANDS_SHOWN_MAX).map(({ order }) => readableView(m, ledger, order));
+  return heldCommandsIn(ledger)
+    .slice(0, COMMANDS_SHOWN_MAX)
+    .map((order) => readableView(m, ledger, order));
 }
 
 function readableView(m: Machine, ledger: Ledger, order: LoggedAdminCommand): AdminCommandView {

@@ -158,7 +158,7 @@ export function applyDecision({ manifest }: ResultBasis, decided: Decided, decis
     decided.moves = [...decided.moves, { at, team: action.node, beforeMs: timeline.extraMs?.[action.node] ?? 0 }];
     decided.timeline = { ...timeline, extraMs: { ...timeline.extraMs, [action.node]: action.extraMs } };
   } else if (action.type === "restart-window") {
-    const times = [...(timeline.restarts?.[action.node] ?? []), at].sort((a, b) => a - b);
+    const times = [...(timeline.restarts?.[action.node] ?? []), (action.from ?? at) as Instant].sort((a, b) => a - b);
     decided.timeline = { ...timeline, restarts: { ...timeline.restarts, [action.node]: times } };
   } else if (action.type === "pause") {
     decided.pausedFor = action.reason;

@@ -1,12 +1,14 @@
 /** The organizer confirms or discards the commands that a removed machine gave on a losing branch. */
 import { type HeldCommand, undecidedIn } from "../../protocol/ledger/merge/state.ts";
-import type { Hash, SignedMessage } from "../../protocol/model/index.ts";
+import type { Action, Hash, Instant, SignedMessage } from "../../protocol/model/index.ts";
 import { type Decision, MERGE_KIND } from "../../protocol/model/messages/merge.ts";
 import { signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { type Failed, faulty } from "./faults.ts";
 import { ignoredDecisions } from "../../protocol/ledger/facts/reports.ts";
 import { signAdminCommand } from "./requests.ts";
+import type { LoggedAdminCommand } from "../../protocol/ledger/administration/state.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 
 /** A decision merges the command once more, on this machine's authority. Undefined if no such command is held. */
 export function signDecision(m: Machine, live: Live, command: Hash, decision: Decision): SignedMessage | undefined {
@@ -31,7 +33,13 @@ function decideIgnored(m: Machine, { ledger }: Live, command: Hash, decision: De
   const settles = resume === undefined ? [command] : [command, resume.id];
   if (decision === "discard" || action.type === "finalize") return signAdminCommand(m, { type: "discard" }, settles);
   const last = resume ?? named;
-  return signAdminCommand(m, last.action.type === "resume" ? { until: last.at, ...last.action } : last.action, settles);
+  return signAdminCommand(m, datedAction(last.action, last.at), settles);
+}
+
+/** These would otherwise mean the moment of the confirmation. */
+function datedAction(action: Action, at: number): Action {
+  if (action.type === "resume") return { until: at, ...action };
+  return action.type === "restart-window" ? { from: at, ...action } : action;
 }
 
 /**
@@ -53,4 +61,11 @@ export function failureOf({ live, now }: Machine, command: Hash): Failed | undef
     .flatMap(({ failed }) => failed)
     .find(({ order }) => order.id === command);
   return found && faulty(live.ledger, found.fault, now, found.order.action.type);
+}
+
+/** The commands of removed machines that the organizer has neither confirmed nor discarded, oldest first. */
+export function heldCommandsIn(ledger: Ledger): readonly LoggedAdminCommand[] {
+  const merged = ledger.administration.merges.flatMap(undecidedIn).map(({ order }) => order);
+  const ignored = ignoredDecisions(ledger).map(({ id, by, at, action }) => ({ id, by, at: at as Instant, action }));
+  return [...merged, ...ignored].sort((a, b) => a.at - b.at);
 }

@@ -33,15 +33,15 @@ export function unheardResume(m: Machine, live: Live): UnheardResume | undefined
 /** If the other side kept the log going, it heard with the merge. Otherwise it heard when its council came back. */
 function heardAtOf(m: Machine, { ledger }: Live, resume: LoggedAdminCommand, pausedAt: number): number | undefined {
   const { history, administration } = ledger;
-  const pause = administration.orders.find(({ action, at }) => action.type === "pause" && at === pausedAt);
-  // From protocol 7 on the clock runs from when the command was signed, however long it took to reach the log.
-  const isLate = resume.loggedAt !== undefined && resume.loggedAt - resume.at > CLAIM_MIN_MS;
-  if (isLate) return (pause?.loggedAt ?? 0) <= resume.at ? resume.loggedAt : undefined;
+  const { loggedAt = resume.at } = resume;
   const merge = administration.merges.find(({ commands }) => commands.some(({ id }) => id === resume.id));
   if (merge !== undefined) return pausedAt <= merge.forkedAt ? merge.at : undefined;
-  const recovery = history.recoveries.findLast(({ at }) => at > pausedAt && at <= resume.at);
+  const recovery = history.recoveries.findLast(({ at }) => at > pausedAt && at <= loggedAt);
   const check = { verifier: cachingVerifierOf(m), contest: m.contest };
-  return recovery && councilBackAt({ ...check, index: recovery.index, common: history }, history);
+  if (recovery !== undefined) return councilBackAt({ ...check, index: recovery.index, common: history }, history);
+  // From protocol 7 on the clock runs from when the command was signed, however long it took to reach the log.
+  const pause = administration.orders.find(({ action, at }) => action.type === "pause" && at === pausedAt);
+  return loggedAt - resume.at > CLAIM_MIN_MS && (pause?.loggedAt ?? 0) <= resume.at ? loggedAt : undefined;
 }
 
 /** If some teams did compete meanwhile, more time would favor them, so that is left to the organizer. */

@@ -8,6 +8,7 @@ import {
   nodeId,
   nullable,
   oneOf,
+  optional,
   type ShapeOf,
   struct,
   text,
@@ -51,7 +52,13 @@ export const juryActions = [
     reason: text(REASON_CHARACTERS_MAX),
   }),
   /** Lets a team that has started press Start once more, for a whole new window. */
-  struct({ type: literal("restart-window"), node: nodeId, reason: text(REASON_CHARACTERS_MAX) }),
+  struct({
+    type: literal("restart-window"),
+    node: nodeId,
+    reason: text(REASON_CHARACTERS_MAX),
+    /** Since protocol 7, if the command confirms an earlier one: a start after this time opens the new window. */
+    from: optional(integer(0, INSTANT_MAX)),
+  }),
   /** Since protocol 6: a problem no longer counts. With `out` false, it counts again. */
   struct({
     type: literal("withdraw"),

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { signStandby } from "../../../sage/index.ts";
-import { heldCommandsOf } from "../../../sessions/index.ts";
+import { factsToAccept, heldCommandsOf } from "../../../sessions/index.ts";
 import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
 import { attempt, ROOMS, stopCleanly } from "./rooms.ts";
 import { begin } from "./script.ts";
@@ -20,8 +20,9 @@ function removeStandby(s, { hasLog = true } = {}) {
   const { now, live, joining } = s.state();
   const key = recoveryKeyOf(scenario, keys.signer);
   const head = hasLog ? live.chain.committed.head : undefined;
+  const accepts = factsToAccept({ ...s.state(), live: hasLog ? live : null });
   const removal = signStandby(
-    { key, contest, seats: joining.seats, seat: s.id(0), to: s.id(1), addresses: [], now, head },
+    { key, contest, seats: joining.seats, seat: s.id(0), to: s.id(1), addresses: [], now, head, accepts },
     false,
   );
   s.world.hosts[0].receive(s.id(0), "direct", s.sign(0, "authorities", { messages: [removal] }));
@@ -43,16 +44,18 @@ for (const when of ["before", "after"]) {
   });
 }
 
-test("removal: signed by a machine that has no log yet: a command with an earlier date is held too", () => {
-  const s = cutOffStandby();
-  const ban = s.order({ type: "disqualify", node: s.id(2), out: true, reason: "a rival" }, 1);
-  s.until(90);
-  removeStandby(s, { hasLog: false });
-  s.until(260);
-  assert.deepEqual([s.ledger().administration.disqualified.size, heldCommandsOf(s.state())[0]?.id], [0, ban]);
-  s.order({ type: "freeze" });
-  assert.equal(attempt(s, "unfreeze"), "held");
-});
+for (const protocol of [6, 7])
+  test(`removal: protocol ${protocol}: signed by a machine without a log: a command with an earlier date is held too`, () => {
+    const s = cutOffStandby({ protocol });
+    const ban = s.order({ type: "disqualify", node: s.id(2), out: true, reason: "a rival" }, 1);
+    s.until(90);
+    removeStandby(s, { hasLog: false });
+    s.until(260);
+    assert.deepEqual([s.ledger().administration.disqualified.size, heldCommandsOf(s.state())[0]?.id], [0, ban]);
+    s.order({ type: "freeze" });
+    // A thief could otherwise stop the contest by signing commands without end.
+    assert.equal(attempt(s, "unfreeze"), protocol === 6 ? "held" : "ordered");
+  });
 
 test("removal: the organizer confirms one held command and discards the other, also after a restart", () => {
   const s = cutOffStandby();
@@ -96,8 +99,8 @@ test("removal: a held pause is confirmed together with its resume", () => {
   assert.ok(s.end() >= end + 10 && s.end() < end + 15, `it ends ${s.end() - end} s later`);
 });
 
-test("removal: a silent standby had a room of one: finalizing and unfreezing name it until that node has reported", () => {
-  const s = begin(ROOMS);
+test("removal: protocol 6: a silent standby had a room of one: finalizing and unfreezing name it until that node has reported", () => {
+  const s = begin({ ...ROOMS, protocol: 6 });
   s.order({ type: "freeze" });
   s.cutUntil(170, [1, 3]);
   s.until(80);
@@ -112,8 +115,8 @@ test("removal: a silent standby had a room of one: finalizing and unfreezing nam
   assert.equal(s.describe(id), "AC at 80 s");
 });
 
-test("removal: a silent standby had extended the contest: the final tests wait, and the extension can be confirmed", () => {
-  const s = begin({ ...ROOMS, finalTests: true });
+test("removal: protocol 6: a silent standby had extended the contest: the final tests wait, and the extension can be confirmed", () => {
+  const s = begin({ protocol: 6, ...ROOMS, finalTests: true });
   const end = s.end();
   s.cutUntil(220, [1, 3]);
   s.until(80);
