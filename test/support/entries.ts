@@ -1,6 +1,6 @@
 /** Log entries for tests that fold blocks without a network. Their signatures are not real. */
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import { type Action, codec, hashOf, ORDER_KIND, order } from "../../protocol/model/index.ts";
+import { type Action, codec, hashOf, type NodeId, ORDER_KIND, order } from "../../protocol/model/index.ts";
 import { HEADER_KIND, idOfHeader, submissionHeader } from "../../protocol/model/messages/evaluation.ts";
 import { asDecision } from "../../sessions/administration/deciding.ts";
 
@@ -18,7 +18,13 @@ export function orderEntry(ledger: Ledger, at: number, action: Action, serial: n
   return { type: "order", message: { kind: ORDER_KIND, signer: ledger.basis.manifest.organizer, body, signature } };
 }
 
-export function receiptEntry({ facts }: Ledger, { submitter, problem, at }, serial: number) {
+interface Received {
+  readonly submitter: NodeId;
+  readonly problem: string;
+  readonly at: number;
+}
+
+export function receiptEntry({ facts }: Ledger, { submitter, problem, at }: Received, serial: number) {
   const language = "python3";
   const body = codec.encode(submissionHeader, { problem, language, at, source: hashOf(bytesOf(serial)) });
   const header = { kind: HEADER_KIND, signer: submitter, body, signature };

@@ -42,8 +42,8 @@ test("guard: an unattended standby misses an extension: it starts no final tests
 });
 
 for (const fuller of [0, 1]) {
-  test(`guard: both rooms are finalized by force: room ${fuller}, which has the submissions, counts`, () => {
-    const s = begin(ROOMS);
+  test(`guard: protocol 6: both rooms are finalized by force: room ${fuller}, which has the submissions, counts`, () => {
+    const s = begin({ ...ROOMS, protocol: 6 });
     s.cutUntil(160, [1, 3]);
     s.until(80);
     const id = s.submit(2 + fuller);
@@ -55,8 +55,8 @@ for (const fuller of [0, 1]) {
   });
 }
 
-test("guard: a successor has met no earlier node: it asks even after a restart, until they confirm its log", () => {
-  const s = begin({ ...ROOMS, appointed: { 1: "successor" }, lateJoiners: { 1: 130_000 } });
+test("guard: protocol 6: a successor has met no earlier node: it asks even after a restart, until they confirm its log", () => {
+  const s = begin({ protocol: 6, ...ROOMS, appointed: { 1: "successor" }, lateJoiners: { 1: 130_000 } });
   const backup = s.world.hosts[0].disk.read().map(([key, value]) => ({ key, value }));
   const id = s.submit(2);
   s.until(40);
@@ -78,8 +78,8 @@ test("guard: a successor has met no earlier node: it asks even after a restart, 
   assert.equal(s.describe(id, 1), "AC at 20 s");
 });
 
-test("guard: the council was cut off with few members: finalizing waits for its submissions", () => {
-  const s = begin({ ...ROOMS, sages: 1, appointed: {}, participants: 6, councilSize: 3 });
+test("guard: protocol 6: the council was cut off with few members: finalizing waits for its submissions", () => {
+  const s = begin({ protocol: 6, ...ROOMS, sages: 1, appointed: {}, participants: 6, councilSize: 3 });
   s.cutUntil(200);
   s.until(80);
   const id = s.submit(s.far[0]);
@@ -89,8 +89,8 @@ test("guard: the council was cut off with few members: finalizing waits for its 
   assert.deepEqual([attempt(s, "finalize"), s.describe(id)], ["ordered", "AC at 80 s"]);
 });
 
-test("guard: the council is cut off just before the end: finalizing does not wait in the queue for a takeover", () => {
-  const s = begin({ ...ROOMS, sages: 1, appointed: {}, participants: 6, councilSize: 3 });
+test("guard: protocol 6: the council is cut off just before the end: finalizing does not wait in the queue for a takeover", () => {
+  const s = begin({ protocol: 6, ...ROOMS, sages: 1, appointed: {}, participants: 6, councilSize: 3 });
   s.until(90);
   s.cutUntil(300);
   s.submit(s.far[0]);

@@ -271,8 +271,8 @@ describe("simulator: faults that campaigns found", () => {
     assert.ok(!s.notices.some(({ type }) => type === "dead-letter"));
   });
 
-  it("a submission whose receipt a pause in the same block voids is accepted after the pause", () => {
-    const s = begin({ participants: 3, councilSize: 3, timing: TIMING });
+  it("protocol 6: a submission whose receipt a pause in the same block voids is accepted after the pause", () => {
+    const s = begin({ protocol: 6, participants: 3, councilSize: 3, timing: TIMING });
     const { leading } = s.state(s.leader()).live;
     const action = { type: "pause", reason: "" };
     const message = s.sign(0, "order", { nonce: new Uint8Array(16), at: s.state().now, action });

@@ -41,8 +41,14 @@ for (const protocol of [5, 6]) {
   });
 }
 
-test("takeover: most members had stopped cleanly: they cannot confirm the backup without the one that stayed", () => {
-  const s = begin({ ...ROOMS, participants: 3, appointed: { 1: "successor" }, lateJoiners: { 1: 50_000 } });
+test("takeover: protocol 6: most members had stopped cleanly: they cannot confirm the backup without the one that stayed", () => {
+  const s = begin({
+    protocol: 6,
+    ...ROOMS,
+    participants: 3,
+    appointed: { 1: "successor" },
+    lateJoiners: { 1: 50_000 },
+  });
   copyLaptop(s, 1);
   stopCleanly(s, [2, 3]);
   const id = s.submit(4);
@@ -56,9 +62,9 @@ test("takeover: most members had stopped cleanly: they cannot confirm the backup
   assert.deepEqual([attempt(s, "finalize", 1), s.describe(id, 1)], ["ordered", "AC at 35 s"]);
 });
 
-test("takeover: a class's only judge had stopped cleanly: it cannot confirm the backup", () => {
+test("takeover: protocol 6: a class's only judge had stopped cleanly: it cannot confirm the backup", () => {
   const members = { participants: 0, jurors: 1, guests: [{ comesMs: 0, submissions: [] }] };
-  const s = begin({ ...ROOMS, ...members, appointed: { 1: "successor" }, lateJoiners: { 1: 110_000 } });
+  const s = begin({ protocol: 6, ...ROOMS, ...members, appointed: { 1: "successor" }, lateJoiners: { 1: 110_000 } });
   stopCleanly(s, [2]);
   copyLaptop(s, 1);
   s.until(100);
@@ -112,9 +118,9 @@ test("takeover: the data directory is moved after most judges were scaled down: 
   assert.equal(attempt(s, "finalize"), "ordered");
 });
 
-test("takeover: a standby's backup is continued: the laptop still waits for that standby's room", () => {
+test("takeover: protocol 6: a standby's backup is continued: the laptop still waits for that standby's room", () => {
   const appointed = { 1: "standby", 2: "standby" };
-  const s = begin({ ...ROOMS, sages: 3, participants: 3, appointed, lateJoiners: { 2: 200_000 } });
+  const s = begin({ protocol: 6, ...ROOMS, sages: 3, participants: 3, appointed, lateJoiners: { 2: 200_000 } });
   s.cutUntil(260, [1, 3]);
   s.until(30);
   const id = s.submit(3);
@@ -132,16 +138,16 @@ test("takeover: a standby's backup is continued: the laptop still waits for that
   assert.match(s.describe(id), /^AC at 3\d s$/);
 });
 
-function continueBackup(side) {
-  const s = begin({ ...ROOMS, appointed: { 1: "successor" }, lateJoiners: { 1: 40_000 } });
+function continueBackup(side, options = {}) {
+  const s = begin({ ...ROOMS, ...options, appointed: { 1: "successor" }, lateJoiners: { 1: 40_000 } });
   copyLaptop(s, 1);
   s.cutUntil(200, side);
   s.until(90);
   return s;
 }
 
-test("takeover: a backup is continued offline: the laptop's final results stand", () => {
-  const s = continueBackup([1]);
+test("takeover: protocol 6: a backup is continued offline: the laptop's final results stand", () => {
+  const s = continueBackup([1], { protocol: 6 });
   s.order({ type: "extend", byMs: 40_000 });
   s.until(130);
   const id = s.submit(2);

@@ -1,4 +1,4 @@
-/** A `finalize` that the fold has refused makes nothing final. Node 0 is the laptop, and node 1 the standby. */
+/** Up to protocol 6 the fold can refuse a `finalize`. Node 0 is the laptop, and node 1 the standby. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ROOMS } from "./rooms.ts";
@@ -17,7 +17,7 @@ function logVoidFinalize(s, sage) {
 }
 
 function twoRooms() {
-  const s = begin(ROOMS);
+  const s = begin({ ...ROOMS, protocol: 6 });
   s.cutUntil(200, [1, 3]);
   s.until(80);
   return s;

@@ -76,8 +76,8 @@ function holdFinalizeBack(s, meanwhile) {
 }
 
 for (const which of ["another", "the first"])
-  test(`correction: the leader holds \`finalize\` back and logs ${which} encrypted verdict: the command is void`, () => {
-    const s = withLyingSolvers({ durationMs: 70_000 });
+  test(`correction: protocol 6: the leader holds \`finalize\` back and logs ${which} encrypted verdict: the command is void`, () => {
+    const s = withLyingSolvers({ protocol: 6, durationMs: 70_000 });
     s.order({ type: "freeze" });
     if (which === "another") s.submit(1);
     const outcome = holdFinalizeBack(s, () => {
@@ -97,8 +97,8 @@ for (const [what, outcome, commandFor] of [
   ["an override", "other-board", (_, submission) => ({ type: "override", submission, verdict: "WA", reason: "x" })],
   ["the end of the freeze", "ordered", () => ({ type: "unfreeze", force: true })],
 ] as const)
-  test(`finalizing: verdicts are encrypted, and ${what} overtakes the command: ${outcome}`, () => {
-    const s = withLyingSolvers({ durationMs: 70_000 });
+  test(`finalizing: protocol 6: verdicts are encrypted, and ${what} overtakes the command: ${outcome}`, () => {
+    const s = withLyingSolvers({ protocol: 6, durationMs: 70_000 });
     s.order({ type: "freeze" });
     const id = s.submit(1);
     assert.equal(

@@ -69,8 +69,8 @@ function assertFinalizes(s) {
 }
 
 for (const wanted of ["AC", "WA"])
-  test(`a solution is logged as ${wanted} for another problem: it counts for its own, and the signers are excluded`, () => {
-    const s = begin(SMALL);
+  test(`protocol 6: a solution is logged as ${wanted} for another problem: it counts for its own, and the signers are excluded`, () => {
+    const s = begin({ ...SMALL, protocol: 6 });
     attack(s, "other-problem", "AC", wanted);
     wait(s, 0.2);
     assert.deepEqual(scored(s), [`p1 ${wanted}`]);
@@ -78,8 +78,8 @@ for (const wanted of ["AC", "WA"])
     assert.deepEqual([scored(s), progress(s).corrected, s.ledger().excluded.size], [["p0 AC"], 1, 3]);
   });
 
-test("a receipt names another team: the submission goes back to the team that signed it", () => {
-  const s = begin(SMALL);
+test("protocol 6: a receipt names another team: the submission goes back to the team that signed it", () => {
+  const s = begin({ ...SMALL, protocol: 6 });
   const id = s.submit(1, "WA");
   wait(s, 0.4);
   for (const node of range(0, 4)) {
@@ -92,17 +92,17 @@ test("a receipt names another team: the submission goes back to the team that si
   assert.deepEqual([triesOf(1), triesOf(2)], [1, 0]);
 });
 
-test("a false receipt gets around the limit on submissions: the submission is rejected", () => {
+test("protocol 6: a false receipt gets around the limit on submissions: the submission is rejected", () => {
   const problems = [plainProblem("p0", { label: "A", submissionsMax: 1 }), plainProblem("p1", { label: "B" })];
-  const s = begin({ ...SMALL, manifest: { problems } });
+  const s = begin({ protocol: 6, ...SMALL, manifest: { problems } });
   attack(s, "other-problem", "AC", "AC");
   s.submit(authorIn(s), "WA");
   assertFinalizes(s);
   assert.deepEqual(scored(s), ["p1 CE", "p0 WA"]);
 });
 
-test("a receipt names a language that the contest does not have: it is void", () => {
-  const s = begin({ ...SMALL, manifest: { languages: ["cpp"] } });
+test("protocol 6: a receipt names a language that the contest does not have: it is void", () => {
+  const s = begin({ protocol: 6, ...SMALL, manifest: { languages: ["cpp"] } });
   attack(s, "other-language", "WA", "AC");
   assert.ok(s.notices.some(({ kind, code }) => kind === "receipt" && code === "language-not-allowed"));
   assertFinalizes(s);
@@ -213,16 +213,16 @@ function submitWithFalseLogin(s, bodyOf, edit = {}) {
   return id;
 }
 
-test("a source names a login that its receipt does not: the submission is rejected", () => {
-  const s = begin(SMALL);
+test("protocol 6: a source names a login that its receipt does not: the submission is rejected", () => {
+  const s = begin({ ...SMALL, protocol: 6 });
   submitWithFalseLogin(s, (body) => countersign(s.contest.keys.signer(1), s.contest.contest, submissionShape, body));
   assertFinalizes(s);
   assert.deepEqual(scored(s), ["p0 CE"]);
 });
 
 for (const isForged of [false, true])
-  test(`after a reset, a source ${isForged ? "forges" : "lacks"} the new login's signature: the jury decides`, () => {
-    const s = begin(SMALL);
+  test(`protocol 6: after a reset, a source ${isForged ? "forges" : "lacks"} the new login's signature: the jury decides`, () => {
+    const s = begin({ ...SMALL, protocol: 6 });
     const login = { key: s.id(1), signature: new Uint8Array(64) };
     submitWithFalseLogin(s, (body) => (isForged ? { ...body, login } : body), { login: login.key });
     s.until(110);

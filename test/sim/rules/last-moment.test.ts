@@ -52,7 +52,9 @@ for (const isSageUp of [true, false]) {
     if (!isSageUp) s.world.crash(0);
     const ids = [s.present(s.end - 101), s.present()];
     s.wait(8);
-    for (const id of ids) assert.deepEqual([s.logged(id).practice, s.logged(id).at], [false, s.end - 1]);
+    assert.deepEqual(s.counted(ids), [true, true]);
+    // No two submissions of a team have the same time.
+    assert.deepEqual([s.logged(ids[0]).at, s.logged(ids[1]).at], [s.end - 1, s.end]);
     assert.ok(s.logged(ids[0]).index < s.logged(ids[1]).index);
   });
 }

@@ -1,0 +1,164 @@
+/** The worked examples of docs/internals/results.md, in its order. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { finalizationInForce, finalSetOf, findingsOf } from "../../../protocol/result/finalization.ts";
+import { addFact, resultOf } from "../../../protocol/result/result.ts";
+import {
+  basisWith,
+  councilStamp,
+  decision,
+  endsAt,
+  MINUTE,
+  minute,
+  outcomesOf,
+  SECOND,
+  stamp,
+  start,
+  submission,
+} from "./facts.ts";
+
+test("result, rule 1: a removal accepts the facts that it names and their predecessors, whatever their dates", () => {
+  const by = "standby";
+  const facts = [
+    decision("first", 5, endsAt(70), { by }),
+    decision("last", 8, { type: "notice", problem: null, text: "Hello" }, { by, previous: "first" }),
+    decision("forged", 9, endsAt(200), { by, previous: "last" }),
+    submission("s", 1),
+    councilStamp("s", 80),
+    stamp("s", 80),
+    stamp("s", 1, { by }),
+  ];
+  const removed = new Map([[by, { at: minute(15), accepts: ["last"] }]]);
+  assert.equal(resultOf(basisWith(), facts, removed).timeline.durationMs, 70 * MINUTE);
+  assert.deepEqual(outcomesOf(facts, basisWith(), removed), ["s practice 80"]);
+  assert.deepEqual(outcomesOf(facts), ["s counts 1"]);
+});
+
+test("result, rule 1: a laptop that was only replaced still stamps, but no longer decides", () => {
+  const facts = [
+    decision("before", 5, endsAt(70)),
+    decision("after", 20, endsAt(90)),
+    submission("s", 65),
+    stamp("s", 65),
+  ];
+  const replaced = new Map([["laptop", { at: minute(10) }]]);
+  assert.equal(resultOf(basisWith(), facts, replaced).timeline.durationMs, 70 * MINUTE);
+  assert.deepEqual(outcomesOf(facts, basisWith(), replaced), ["s counts 65"]);
+});
+
+test("result, rule 2: two extensions do not add up, and the overruled one is listed until it is replaced", () => {
+  const facts = [decision("hall", 30, endsAt(70)), decision("lab", 31, endsAt(65), { by: "standby" })];
+  const result = resultOf(basisWith(), facts);
+  const overruled = () => result.decided.overruled.get("extend")?.map(({ id }) => id);
+  assert.deepEqual([result.timeline.durationMs, overruled()], [65 * MINUTE, ["hall"]]);
+  addFact(result, decision("both", 40, endsAt(75), { replaces: ["hall", "lab"] }));
+  assert.deepEqual([result.timeline.durationMs, overruled()], [75 * MINUTE, undefined]);
+});
+
+for (const [what, councilAt, outcome] of [
+  ["a council that is three seconds ahead is believed", 10 - 3 * SECOND, "s counts 9.95"],
+  ["one that is six seconds ahead is not", 10 - 6 * SECOND, "s counts 10"],
+  ["one that is late changes nothing", 59, "s counts 10"],
+]) {
+  test(`result, rule 3: ${what}`, () => {
+    assert.deepEqual(outcomesOf([submission("s", 1), councilStamp("s", councilAt), stamp("s", 10)]), [outcome]);
+  });
+}
+
+test("result, rule 3: a council's time is provisional until an organizer's machine has seen the submission", () => {
+  const facts = [submission("s", 1), councilStamp("s", 1)];
+  assert.deepEqual(outcomesOf(facts), ["s counts 1"]);
+  assert.deepEqual(outcomesOf([...facts, stamp("s", 68)]), ["s practice 68"]);
+});
+
+test("result, rule 3: a council cannot date a submission before the team's own time", () => {
+  assert.deepEqual(outcomesOf([submission("s", 30), councilStamp("s", 1)]), ["s counts 30"]);
+});
+
+const found = (fact, councilAt) => stamp(fact, 40, { councilAt, outage: [20, 40], open: true });
+
+test("result, rule 4: an outage makes the council's stamps that it names count, until it is rejected", () => {
+  const facts = [
+    submission("inside", 25), councilStamp("inside", 25), found("inside", 25),
+    submission("outside", 5, { team: "bo" }), councilStamp("outside", 5), found("outside", 5),
+    submission("unnamed", 25, { team: "cy" }), councilStamp("unnamed", 25), stamp("unnamed", 50),
+  ];
+  assert.deepEqual(outcomesOf(facts), ["inside counts 25", "outside counts 40", "unnamed counts 50"]);
+  const rejection = { type: "reject-outage", machine: "laptop", from: minute(20), out: true, reason: "" };
+  assert.equal(outcomesOf([...facts, decision("no", 55, rejection)])[0], "inside counts 40");
+});
+
+test("result, rule 5: the organizer can accept a team's own time, and correct a machine's clock", () => {
+  const facts = [submission("s", 59), stamp("s", 63)];
+  const accepted = { type: "accept-time", submission: "s", at: minute(59) };
+  const corrected = {
+    type: "correct-clock",
+    machine: "laptop",
+    from: minute(0),
+    until: minute(70),
+    byMs: -10 * MINUTE,
+  };
+  assert.deepEqual(outcomesOf(facts), ["s practice 63"]);
+  assert.deepEqual(outcomesOf([...facts, decision("d", 70, accepted)]), ["s counts 59"]);
+  assert.deepEqual(outcomesOf([...facts, decision("d", 70, corrected)]), ["s counts 53"]);
+});
+
+test("result, rule 6: a room that has not heard of an early end keeps its submissions", () => {
+  const facts = [decision("end", 30, endsAt(30)), submission("s", 35)];
+  assert.deepEqual(outcomesOf([...facts, stamp("s", 35, { by: "standby", open: true })]), ["s counts 35"]);
+  assert.deepEqual(outcomesOf([...facts, stamp("s", 35)]), ["s practice 35"]);
+});
+
+test("result, rule 6: reopening the contest does not make earlier practice count", () => {
+  const facts = [
+    submission("s", 62),
+    stamp("s", 62),
+    submission("t", 66),
+    stamp("t", 66),
+    decision("d", 65, endsAt(90)),
+  ];
+  assert.deepEqual(outcomesOf(facts), ["s practice 62", "t counts 66"]);
+});
+
+test("result, rule 6: after a reset, only the new login counts", () => {
+  const reset = { type: "teams", teams: [{ id: "ann", revision: 1, displayName: "Ann", login: "new" }] };
+  const facts = [
+    decision("reset", 10, reset),
+    submission("before", 5), stamp("before", 5), submission("thief", 15), stamp("thief", 15),
+    submission("owner", 20, { login: "new" }), stamp("owner", 20),
+  ];
+  assert.deepEqual(outcomesOf(facts), ["before counts 5", "owner counts 20", "thief old-login 15"]);
+});
+
+test("result, rule 7: a window opens at the team's earliest start, even if it started in two rooms", () => {
+  const facts = [
+    start("hall", 10), stamp("hall", 10), start("lab", 20), stamp("lab", 20, { by: "standby" }),
+    ...[5, 24, 26].flatMap((at) => [submission(`s${at}`, at), stamp(`s${at}`, at)]),
+  ];
+  const basis = basisWith({ windowMs: 15 * MINUTE });
+  assert.deepEqual(outcomesOf(facts, basis), ["s24 counts 24", "s26 practice 26", "s5 not-started 5"]);
+});
+
+test("result, rule 8: the earliest submissions use up the limit, and one that comes too soon counts later", () => {
+  const facts = [30, 10.5, 10].flatMap((at) => [submission(`s${at}`, at), stamp(`s${at}`, at)]);
+  const basis = basisWith({ submissionsMax: 2, intervalMs: MINUTE });
+  assert.deepEqual(outcomesOf(facts, basis), ["s10 counts 10", "s10.5 counts 10.92", "s30 too-many 30"]);
+});
+
+test("result, rule 9: a finalization keeps its set, and takes effect only with all of its parts", () => {
+  const [hall, lab] = ["a", "b"].map((digit) => digit.repeat(64));
+  const result = resultOf(basisWith(), [submission(hall, 10), stamp(hall, 10)]);
+  const finalize = (id, at) => {
+    const [part] = findingsOf(result, [], () => undefined);
+    addFact(result, decision(id, at, { type: "finalize", board: id, parts: [`${id}/part`] }));
+    return () => addFact(result, { type: "findings", id: `${id}/part`, ...part });
+  };
+  const final = () => [...finalSetOf(result, finalizationInForce(result)).submissions.keys()];
+  finalize("first", 65)();
+  for (const fact of [submission(lab, 20), stamp(lab, 20, { by: "standby" })]) addFact(result, fact);
+  assert.deepEqual(final(), [hall]);
+  const deliverPart = finalize("second", 90);
+  assert.deepEqual(final(), [hall]);
+  deliverPart();
+  assert.deepEqual(final(), [hall, lab]);
+});
