@@ -79,9 +79,15 @@ const found = (fact, councilAt) => stamp(fact, 40, { councilAt, outage: [20, 40]
 
 test("result, rule 4: an outage makes the council's stamps that it names count, until it is rejected", () => {
   const facts = [
-    submission("inside", 25), councilStamp("inside", 25), found("inside", 25),
-    submission("outside", 5, { team: "bo" }), councilStamp("outside", 5), found("outside", 5),
-    submission("unnamed", 25, { team: "cy" }), councilStamp("unnamed", 25), stamp("unnamed", 50),
+    submission("inside", 25),
+    councilStamp("inside", 25),
+    found("inside", 25),
+    submission("outside", 5, { team: "bo" }),
+    councilStamp("outside", 5),
+    found("outside", 5),
+    submission("unnamed", 25, { team: "cy" }),
+    councilStamp("unnamed", 25),
+    stamp("unnamed", 50),
   ];
   assert.deepEqual(outcomesOf(facts), ["inside counts 25", "outside counts 40", "unnamed counts 50"]);
   const rejection = { type: "reject-outage", machine: "laptop", from: minute(20), out: true, reason: "" };
@@ -124,15 +130,22 @@ test("result, rule 6: after a reset, only the new login counts", () => {
   const reset = { type: "teams", teams: [{ id: "ann", revision: 1, displayName: "Ann", login: "new" }] };
   const facts = [
     decision("reset", 10, reset),
-    submission("before", 5), stamp("before", 5), submission("thief", 15), stamp("thief", 15),
-    submission("owner", 20, { login: "new" }), stamp("owner", 20),
+    submission("before", 5),
+    stamp("before", 5),
+    submission("thief", 15),
+    stamp("thief", 15),
+    submission("owner", 20, { login: "new" }),
+    stamp("owner", 20),
   ];
   assert.deepEqual(outcomesOf(facts), ["before counts 5", "owner counts 20", "thief old-login 15"]);
 });
 
 test("result, rule 7: a window opens at the team's earliest start, even if it started in two rooms", () => {
   const facts = [
-    start("hall", 10), stamp("hall", 10), start("lab", 20), stamp("lab", 20, { by: "standby" }),
+    start("hall", 10),
+    stamp("hall", 10),
+    start("lab", 20),
+    stamp("lab", 20, { by: "standby" }),
     ...[5, 24, 26].flatMap((at) => [submission(`s${at}`, at), stamp(`s${at}`, at)]),
   ];
   const basis = basisWith({ windowMs: 15 * MINUTE });
