@@ -1,5 +1,5 @@
 /**
- * Signs the messages that make a machine one of the organizer's (protocol.md §2, "Standbys"). Adding a standby,
+ * Signs the messages that make a machine one of the organizer's (administration.md, "Standbys"). Adding a standby,
  * recovering a contest and continuing a backup differ only in where the key comes from.
  */
 import {

@@ -1,6 +1,6 @@
 /**
  * A long contest with many submissions, and what its nodes hold meanwhile: whether state stays bounded
- * (docs/internals/protocol.md, "Bounds").
+ * (docs/internals/load.md, "Bounds").
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";

@@ -1,5 +1,5 @@
 /**
- * One signature for many results (protocol.md §6.11). The evaluator signs the root of a Merkle tree, and each result
+ * One signature for many results (load.md, "Batches"). The evaluator signs the root of a Merkle tree, and each result
  * gets `signature ‖ salt ‖ path` in place of a plain signature, so that it can be verified without the others.
  */
 import { concat } from "./bytes.ts";

@@ -1,4 +1,4 @@
-/** The record that tells a node that its store may lack things that it has signed (protocol.md §8, "Lost data"). */
+/** The record that tells a node that its store may lack things that it has signed (liveness.md, "Lost data"). */
 import * as codec from "./codec.ts";
 import { STORED } from "./stored.ts";
 

@@ -1,5 +1,5 @@
 /**
- * The low-priority lane (protocol.md §6.2): rejudgings, replayed dead letters and practice submissions are assigned a
+ * The low-priority lane (load.md): rejudgings, replayed dead letters and practice submissions are assigned a
  * few at a time. Their sources come from this node's store, from the council that acknowledged their receipts, or from
  * the sages.
  */

@@ -1,4 +1,4 @@
-/** The end of a cycle: a busy node signs its results together, and sends each peer one batch (protocol.md §6.11). */
+/** The end of a cycle: a busy node signs its results together, and sends each peer one batch (load.md, "Batches"). */
 import { type NodeId, type SignedMessage, signMessage } from "../../protocol/model/index.ts";
 import {
   BATCH_FULL_BYTES,

@@ -1,4 +1,4 @@
-/** How busy a node is, and so how long it collects work before it sends it (protocol.md §6.11). */
+/** How busy a node is, and so how long it collects work before it sends it (load.md, "Batches"). */
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { NodeId, SignedMessage } from "../../protocol/model/index.ts";
 import type { Timing } from "../timing.ts";

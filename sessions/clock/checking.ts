@@ -1,4 +1,4 @@
-/** Checks a clock against other machines after a start or a jump (protocol.md §8, "Clocks"). */
+/** Checks a clock against other machines after a start or a jump (liveness.md, "Clocks"). */
 import { lotOrder } from "../../protocol/ledger/clusters/history.ts";
 import { type BodyOf, type Instant, type NodeId, sessionOfTerm } from "../../protocol/model/index.ts";
 import { notify, send, setTimer } from "../effects.ts";

@@ -1,5 +1,5 @@
 /**
- * Whose time a sage takes while its clock is being checked (protocol.md §8, "Clocks"). Once the clock is confirmed, no
+ * Whose time a sage takes while its clock is being checked (liveness.md, "Clocks"). Once the clock is confirmed, no
  * message moves it.
  */
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";

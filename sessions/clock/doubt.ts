@@ -1,4 +1,4 @@
-/** What a node holds back while the time is in doubt, and what it tells its owner (protocol.md §8, "Clocks"). */
+/** What a node holds back while the time is in doubt, and what it tells its owner (liveness.md, "Clocks"). */
 import { isOverForAll } from "../../protocol/contest/index.ts";
 import type { Instant } from "../../protocol/model/index.ts";
 import type { Machine } from "../state.ts";

@@ -1,5 +1,5 @@
 /**
- * What a node knows about its clock (protocol.md §8, "Clocks"). Every offset is added to the machine's own clock, so an
+ * What a node knows about its clock (liveness.md, "Clocks"). Every offset is added to the machine's own clock, so an
  * offset of 0 stands for that clock.
  */
 import type { NodeId } from "../../protocol/model/index.ts";

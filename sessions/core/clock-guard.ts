@@ -1,4 +1,4 @@
-/** Keeps a node's machines from acting on a clock that has not been compared yet (protocol.md §8, "Clocks"). */
+/** Keeps a node's machines from acting on a clock that has not been compared yet (liveness.md, "Clocks"). */
 import { handleSageEvent, RESCHEDULE_TIMER, type SageEvent, type SageState, setSageClock } from "../../sage/index.ts";
 import {
   CLOCK_TIMER,

@@ -1,4 +1,4 @@
-/** An evaluator signs its results with as few signatures as possible (protocol.md §6.11). */
+/** An evaluator signs its results with as few signatures as possible (load.md, "Batches"). */
 import {
   encodeBody,
   rememberOwn,

@@ -1,5 +1,5 @@
 /**
- * Short work goes first (protocol.md §6.2). A long evaluation pauses between tests, and the submitter that has used the
+ * Short work goes first (load.md). A long evaluation pauses between tests, and the submitter that has used the
  * least time continues. A running test cannot be paused, so while long work holds every slot, one more evaluation runs
  * in the *quick lane*, which interrupts long tests.
  */

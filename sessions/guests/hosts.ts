@@ -1,5 +1,5 @@
 /**
- * Nodes that serve guests announce their page addresses to each other (protocol.md §2 "Guests"), so that a browser can
+ * Nodes that serve guests announce their page addresses to each other (guests.md, "Guests"), so that a browser can
  * fail over. Messages for a guest go to all hosts.
  */
 import {

@@ -1,5 +1,5 @@
 /**
- * Guests' messages (protocol.md §2 "Guests"). They are signed in the browser, stored here before they are acknowledged,
+ * Guests' messages (guests.md, "Guests"). They are signed in the browser, stored here before they are acknowledged,
  * and presented until the log has them, like this node's own. If two hosts present the same message, it counts once.
  */
 import {

@@ -1,5 +1,5 @@
 /**
- * A guest's registration (protocol.md §2 "Guests"). The host forwards the signed request to a sage and, during the
+ * A guest's registration (guests.md, "Guests"). The host forwards the signed request to a sage and, during the
  * contest, the sage's admission to the leader until the log has it. The host retries until there is an answer; retries
  * are harmless.
  */

@@ -1,6 +1,6 @@
 /**
  * A sage gives each guest signed vouchers. If a backup takes the log back, the browsers return them with their
- * submissions, and the sage merges those as it would the losing branch of a fork (protocol.md §2 "Guests").
+ * submissions, and the sage merges those as it would the losing branch of a fork (guests.md, "Guests").
  */
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { receiptOf } from "../../protocol/ledger/merge/facts.ts";

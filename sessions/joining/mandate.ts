@@ -1,6 +1,6 @@
 /**
  * A node whose owner has signed in as a team takes the team's mandate whenever the log shows that it is free
- * (protocol.md §2 "Mandates"). The claim is never stored: after a restart or a fork, the node just looks again.
+ * (guests.md, "Mandates"). The claim is never stored: after a restart or a fork, the node just looks again.
  */
 import {
   NODES_PER_LOGIN_MAX,

@@ -1,6 +1,6 @@
 /**
  * The fence is the highest term in which a node may have signed something that it has forgotten. The node acts as if it
- * had voted in that term, so it cannot vote, acknowledge or lead twice in any term (protocol.md §8, "Lost data").
+ * had voted in that term, so it cannot vote, acknowledge or lead twice in any term (liveness.md, "Lost data").
  */
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { endOf } from "../../protocol/ledger/chain.ts";

@@ -1,7 +1,7 @@
 /**
  * A council member behind its fence cannot vote, so a council of three could not replace its leader. While that leader
  * lives, it therefore begins a term above the fence. If too few members can vote even for that, as when all machines
- * were copied, a sage takes over for one term (protocol.md §8, "Lost data").
+ * were copied, a sage takes over for one term (liveness.md, "Lost data").
  */
 import { type BodyOf, type NodeId, roundOfTerm, sessionOfTerm } from "../../protocol/model/index.ts";
 import { passTerm } from "../council/leading.ts";

@@ -1,5 +1,5 @@
 /**
- * A node that has lost data follows the log, but decides nothing until it has caught up (protocol.md §8, "Lost data").
+ * A node that has lost data follows the log, but decides nothing until it has caught up (liveness.md, "Lost data").
  * It then takes part again behind a fence.
  */
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";

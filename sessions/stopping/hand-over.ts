@@ -1,6 +1,6 @@
 /**
  * A node that is asked to stop hands over its place on the council, its leadership and its tasks, and then tells the
- * driver (protocol.md §8, "Clean stops"). It does all of its work until then, so being killed halfway is an ordinary
+ * driver (liveness.md, "Clean stops"). It does all of its work until then, so being killed halfway is an ordinary
  * crash.
  */
 import { councilByLot } from "../../protocol/ledger/clusters/attendance.ts";

@@ -1,4 +1,4 @@
-/** The state of a clean stop (protocol.md §8, "Clean stops"). */
+/** The state of a clean stop (liveness.md, "Clean stops"). */
 import type { Instant, NodeId, SignedMessage } from "../../protocol/model/index.ts";
 
 /** With the time to close its store, a node stops within the 30 s that Kubernetes gives a pod. */

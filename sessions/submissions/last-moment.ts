@@ -1,6 +1,6 @@
 /**
  * A guest's submission that reached its host before the end counts, even if it reaches the attestors only afterwards
- * (protocol.md §6.2). A host can be a contestant's machine, so its word is taken for only a few seconds.
+ * (guests.md). A host can be a contestant's machine, so its word is taken for only a few seconds.
  */
 import { endOf, isOverFor, ownTimelineAt } from "../../protocol/contest/index.ts";
 import { countReceipt, limitFault } from "../../protocol/ledger/scheduling/limits.ts";

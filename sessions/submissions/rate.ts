@@ -1,5 +1,5 @@
 /**
- * Token buckets (protocol.md §6.2): a burst, then one submission for each refill; one for each submitter, one for all
+ * Token buckets (load.md): a burst, then one submission for each refill; one for each submitter, one for all
  * together.
  */
 import { type Instant, later, type NodeId } from "../../protocol/model/index.ts";

@@ -1,4 +1,4 @@
-/** A retry in a rush carries only ids, and the leader asks for what it lacks (protocol.md §6.2). */
+/** A retry in a rush carries only ids, and the leader asks for what it lacks (load.md). */
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
 import { forward, send } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";

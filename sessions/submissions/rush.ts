@@ -1,5 +1,5 @@
 /**
- * How a node retries during a rush (protocol.md §6.2). On a quiet network a late receipt means that something is lost,
+ * How a node retries during a rush (load.md). On a quiet network a late receipt means that something is lost,
  * so copies go to everyone at once. In a rush it means a queue, which every copy would make longer.
  */
 import { type Hash, supports } from "../../protocol/model/index.ts";

@@ -1,5 +1,5 @@
 /**
- * A host passes its guests' submissions on about as fast as verdicts come back (protocol.md §6.2). The rest wait in
+ * A host passes its guests' submissions on about as fast as verdicts come back (load.md). The rest wait in
  * its outbox with an attested time, where they cost the leader, the council and the judges nothing.
  */
 import { isOverFor } from "../../protocol/contest/index.ts";

@@ -1,4 +1,4 @@
-/** Lets a node hand over its duties before it is closed (protocol.md §8, "Clean stops"). */
+/** Lets a node hand over its duties before it is closed (liveness.md, "Clean stops"). */
 import { HAND_OVER_MS_MAX, type HandOverOutcome } from "../../sessions/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
 

@@ -1,4 +1,4 @@
-/** A busy node works in cycles, and an idle one does not wait (protocol.md §6.11). */
+/** A busy node works in cycles, and an idle one does not wait (load.md, "Batches"). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ContestWorld, idealKeys, plainScenario, runScenario } from "../../sim/index.ts";

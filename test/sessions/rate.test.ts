@@ -1,4 +1,4 @@
-/** How much a leader takes on, and whose task an evaluator begins next (protocol.md §6.2). */
+/** How much a leader takes on, and whose task an evaluator begins next (load.md). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { addJob, fairest } from "../../sessions/evaluation/task-order.ts";

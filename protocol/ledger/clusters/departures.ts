@@ -1,5 +1,5 @@
 /**
- * Nodes that stop cleanly (protocol.md §8, "Clean stops"). A node's own signature makes it absent, so a departure needs
+ * Nodes that stop cleanly (liveness.md, "Clean stops"). A node's own signature makes it absent, so a departure needs
  * no report from the council and does not count against the council's allowance.
  */
 import {

@@ -1,5 +1,5 @@
 /**
- * Teams of the roster as members (protocol.md §2 "Mandates"). A team has one mandate, however many of its nodes have
+ * Teams of the roster as members (guests.md, "Mandates"). A team has one mandate, however many of its nodes have
  * signed in. Each of them is a member under its own key, so two devices can never be accused of one double vote.
  *
  * Invariant: a team's node that does not hold the mandate is absent, and stays so. Every draw leaves absent members

@@ -1,4 +1,4 @@
-/** What a busy node has for one peer after a cycle, under one signature (protocol.md §6.11). */
+/** What a busy node has for one peer after a cycle, under one signature (load.md, "Batches"). */
 import { BATCH_SIGNATURE_BYTES_MAX, SIGNATURE_BYTES } from "../batch-signature.ts";
 import { bytes, list, nodeId, nullable, oneOf, type ShapeOf, struct } from "../codec.ts";
 import type { NodeId } from "../ids.ts";

@@ -1,4 +1,4 @@
-/** Checkpoints let a browser verify one verdict without the log (protocol.md §2 "Checkpoints"). */
+/** Checkpoints let a browser verify one verdict without the log (guests.md, "Checkpoints"). */
 import { toHex } from "../bytes.ts";
 import { bytes, integer, list, type ShapeOf, struct } from "../codec.ts";
 import { hashBytesOf } from "../hashing.ts";

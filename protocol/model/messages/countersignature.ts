@@ -1,6 +1,6 @@
 /**
  * After an organizer resets a team's login, the team keeps its key and with it its id, but its messages count only with
- * a second signature by the new login's key (protocol.md §2 "Rosters"). Since protocol 3.
+ * a second signature by the new login's key (guests.md, "Rosters"). Since protocol 3.
  */
 import { bytes, encode, nodeId, optional, type Shape, type ShapeOf, struct } from "../codec.ts";
 import type { ContestId } from "../ids.ts";

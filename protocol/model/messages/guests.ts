@@ -1,4 +1,4 @@
-/** Guests take part from browsers, through nodes that serve them (protocol.md §2 "Guests"). */
+/** Guests take part from browsers, through nodes that serve them (guests.md, "Guests"). */
 import { integer, list, nodeId, nullable, type ShapeOf, struct, text } from "../codec.ts";
 import { signedMessage } from "../signing.ts";
 import { INSTANT_MAX } from "./manifest.ts";

@@ -208,7 +208,7 @@ export const manifest = struct({
   sages: list(struct({ id: nodeId, addresses: list(text(MULTIADDR_CHARACTERS_MAX), 8) }), SAGES_MAX, 1),
   /** True: only a majority of the sages can start the contest or take it over. Absent since protocol 5: any one can. */
   sageMajority: optional(boolean),
-  /** The public half of the key that appoints the organizer's machines (protocol.md §2, "Standbys"). */
+  /** The public half of the key that appoints the organizer's machines (administration.md, "Standbys"). */
   recoveryKey: optional(nodeId),
   registration: struct({
     opensAt: nullable(integer(0, INSTANT_MAX)),

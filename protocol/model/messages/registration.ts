@@ -41,7 +41,7 @@ export const SLOTS_MAX = 1024;
 
 export const ROLES = ["participant", "juror"] as const;
 export type Role = (typeof ROLES)[number];
-/** A guest takes part from a browser through a host node. It does not judge, vote or lead (protocol.md §2 "Guests"). */
+/** A guest takes part from a browser through a host node. It does not judge, vote or lead (guests.md, "Guests"). */
 export const REGISTERED_ROLES = [...ROLES, "guest"] as const;
 export type RegisteredRole = (typeof REGISTERED_ROLES)[number];
 

@@ -1,4 +1,4 @@
-/** What the log says about a team beyond its id (protocol.md §2 "Rosters"). Since protocol 3. */
+/** What the log says about a team beyond its id (guests.md, "Rosters"). Since protocol 3. */
 import { bytes, hash, integer, list, literal, nodeId, optional, type ShapeOf, struct, text } from "../codec.ts";
 import { INSTANT_MAX } from "./manifest.ts";
 import { DISPLAY_NAME, DISPLAY_NAME_CHARACTERS_MAX } from "./registration.ts";

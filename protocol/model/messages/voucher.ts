@@ -1,4 +1,4 @@
-/** What a sage signs for a guest's browser to keep, in case the log is lost (protocol.md §2 "Guests"). */
+/** What a sage signs for a guest's browser to keep, in case the log is lost (guests.md, "Guests"). */
 import { integer, nodeId, nullable, type ShapeOf, struct, text } from "../codec.ts";
 import { INSTANT_MAX } from "./manifest.ts";
 import { receiptFact } from "./merge.ts";

@@ -1,4 +1,4 @@
-/** The `teams` command (protocol.md §2 "Rosters"): details, renaming, and logins that were reset. */
+/** The `teams` command (guests.md, "Rosters"): details, renaming, and logins that were reset. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { objectionTo } from "../../../sessions/council/validate-block.ts";

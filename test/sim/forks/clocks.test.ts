@@ -1,4 +1,4 @@
-/** Two sages whose clocks disagree before either was confirmed (protocol.md §8, "Clocks"). */
+/** Two sages whose clocks disagree before either was confirmed (liveness.md, "Clocks"). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ContestWorld, EPOCH_MS, idealKeys, plainScenario } from "../../../sim/index.ts";

@@ -1,4 +1,4 @@
-/** No submitter waits for another submitter's whole backlog (protocol.md §6.2). */
+/** No submitter waits for another submitter's whole backlog (load.md). */
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { Notice } from "../../../sessions/index.ts";

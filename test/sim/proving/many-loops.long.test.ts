@@ -1,4 +1,4 @@
-/** A few contestants submit more endless loops than a judge can hold (protocol.md §6.2). */
+/** A few contestants submit more endless loops than a judge can hold (load.md). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { begin } from "../forks/script.ts";

@@ -1,4 +1,4 @@
-/** Short work goes first, and long work still finishes (protocol.md §6.2). */
+/** Short work goes first, and long work still finishes (load.md). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { begin } from "../forks/script.ts";

@@ -1,4 +1,4 @@
-/** Teams of the roster that sign in on their own nodes (protocol.md §2 "Mandates"). */
+/** Teams of the roster that sign in on their own nodes (guests.md, "Mandates"). */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { boardOf, mandateStatus } from "../../../sessions/index.ts";

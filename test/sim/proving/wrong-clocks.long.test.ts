@@ -1,4 +1,4 @@
-/** One wrong clock moves nothing, and contestants cannot shift the time (protocol.md §8, "Clocks"). */
+/** One wrong clock moves nothing, and contestants cannot shift the time (liveness.md, "Clocks"). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { statusOf } from "../../../sessions/index.ts";
