@@ -4,7 +4,7 @@
  */
 import { endOf, isOverForAll, withOvertime } from "../../protocol/contest/index.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
-import { codec, STORED } from "../../protocol/model/index.ts";
+import { codec, type NodeId, STORED } from "../../protocol/model/index.ts";
 import { INSTANT_MAX } from "../../protocol/model/messages/manifest.ts";
 import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
 import { lastHeardAt, setTimer, store } from "../effects.ts";
@@ -114,9 +114,13 @@ function followOutage(m: Machine, live: Live, contact: Contact, isCatchingUp: bo
     return;
   }
   if (poll === null) return;
-  const answers = poll.council.filter((node) => node === m.self || (lastHeardAt(m, node) ?? 0) >= poll.at);
+  const hasAnswered = (node: NodeId): boolean => node === m.self || (lastHeardAt(m, node) ?? 0) >= poll.at;
+  const answers = poll.council.filter(hasAnswered);
+  // A leader that is cut off may have committed a block, and have told its submitter, before the council heard of that.
+  const lacksLeader =
+    poll.leader === undefined ? poll.at > live.basis.startsAt + COUNCIL_LEAD_MS : !hasAnswered(poll.leader);
   const isSwitching = live.forks.replay !== null;
-  if (answers.length < majorityOf(poll.council.length) || isCatchingUp || isSwitching)
+  if (answers.length < majorityOf(poll.council.length) || lacksLeader || isCatchingUp || isSwitching)
     return beginOutage(live, contact);
   contact.inTouchAt = poll.at;
   if (outage?.until !== null) return;
@@ -147,8 +151,9 @@ function storeContact(m: Machine, live: Live, contact: Contact): void {
 function poll(m: Machine, live: Live, contact: Contact): void {
   const { council } = live.ledger;
   const asked = council.length === 0 ? (live.chain.committed.councils[0] ?? []) : council;
-  contact.poll = { at: m.now, council: asked, index: live.chain.committed.head.index };
-  greet(m, live, asked);
+  const leader = live.leader?.leader;
+  contact.poll = { at: m.now, council: asked, leader, index: live.chain.committed.head.index };
+  greet(m, live, leader === undefined || asked.includes(leader) ? asked : [...asked, leader]);
   // A laptop that is closed right after the end must not look as if it had missed the last seconds.
   const leftMs = (endOf(withOvertime(live.ledger.administration.timeline)) ?? 0) - m.now;
   const waitMs = intervalMs(m, live, m.now);

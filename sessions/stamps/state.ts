@@ -28,7 +28,12 @@ export interface Contact {
   /** As of this time, it has everything that the council had committed. */
   inTouchAt: number;
   storedAt: number;
-  poll: { readonly at: number; readonly council: readonly NodeId[]; readonly index: number } | null;
+  poll: {
+    readonly at: number;
+    readonly council: readonly NodeId[];
+    readonly leader: NodeId | undefined;
+    readonly index: number;
+  } | null;
   outage: OpenOutage | null;
 }
 
