@@ -58,10 +58,33 @@ export function isAttestor({ ledger, basis, chain }: Live, node: NodeId): boolea
   return ledger.administration.seats.isHolder(node) || chain.committed.councils.flat().includes(node);
 }
 
+/**
+ * The organizer's machines whose word on a time counts. From protocol 7 on that does not depend on the log, which may
+ * not have a new standby yet, or may be written by a leader that ignores a removal.
+ */
+export function stampers({ joining }: Machine, { ledger }: Live): readonly NodeId[] {
+  return ((ledger.facts !== null && joining.seats) || ledger.administration.seats).holders();
+}
+
+/** The log can verify that machine's attestation only once it names the machine, but its stamp is sure to follow. */
+export function isStampPromised(m: Machine, live: Live, id: Hash): boolean {
+  const attestations = live.attested.get(id)?.attestations;
+  return attestations !== undefined && stampers(m, live).some((node) => attestations.has(node));
+}
+
+/** A sage that has handed over must not promise a time any more, because no one would believe it. */
+function mayAttest(m: Machine, live: Live): boolean {
+  if (live.ledger.facts === null) return isAttestor(live, m.self);
+  const isReplaced = m.joining.seats?.departureOf(m.self)?.isReplaced === true;
+  if (m.joining.seats?.wasSage(m.self) === true && !isReplaced && !stampers(m, live).includes(m.self))
+    return live.ledger.maps.members.has(m.self) && live.chain.committed.councils.flat().includes(m.self);
+  return isAttestor(live, m.self) || stampers(m, live).includes(m.self);
+}
+
 /** A valid submission has reached this node and is not in the log. `sender` gets the attestation too. */
 export function attest(m: Machine, live: Live, message: SignedMessage, sender?: NodeId): void {
   const id = submissionIdOf(message);
-  if (!isAttestor(live, m.self) || live.ledger.submissions.has(id) || isTimeSuspect(m)) return;
+  if (!mayAttest(m, live) || live.ledger.submissions.has(id) || isTimeSuspect(m)) return;
   const known = live.attested.get(id);
   if (known?.submission == null && !hasRoom(live, message)) return;
   const header = live.ledger.facts === null ? undefined : decodeBody("submission", message.body)?.header;
@@ -135,7 +158,12 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   const { signer } = message;
   const councils = [...recentCouncils(ledger, m.now), ...believedCouncils(m, live)];
   const wasOnCouncil = councils.some(({ council }) => council.includes(signer));
-  if (!isAttestor(live, signer) && !wasOnCouncil && !wasOnCutOffCouncil(m, live, signer))
+  if (
+    !isAttestor(live, signer) &&
+    !stampers(m, live).includes(signer) &&
+    !wasOnCouncil &&
+    !wasOnCutOffCouncil(m, live, signer)
+  )
     return ignore("not-an-attestor");
   const item = m.outbox.get(submission);
   if (item === undefined && live.attested.get(submission)?.submission == null) {

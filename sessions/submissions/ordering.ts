@@ -8,7 +8,7 @@
 import type { Hash } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { validateSubmission } from "./admissible.ts";
-import { provenTime } from "./attesting.ts";
+import { isStampPromised, provenTime } from "./attesting.ts";
 import type { OutboxItem } from "./state.ts";
 
 /** The wait after an attestation, because the next submission may get its time from another clock. */
@@ -40,7 +40,7 @@ export function queueOf({ message, submission }: OutboxItem): string {
 
 function needsTime(m: Machine, live: Live, id: Hash, item: OutboxItem): boolean {
   const { message, submission, refusal } = item;
-  if (item.isAttestedBySage === true || provenTime(m, live, id) !== undefined) {
+  if (item.isAttestedBySage === true || isStampPromised(m, live, id) || provenTime(m, live, id) !== undefined) {
     item.provenAt ??= m.now;
     return m.now < item.provenAt + ORDER_GAP_MS;
   }

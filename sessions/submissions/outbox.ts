@@ -43,7 +43,7 @@ import { isBeingMerged } from "../log/merging.ts";
 import { LANGUAGE_NAMES } from "../../protocol/model/language-table.ts";
 import { transferMs } from "../large-messages.ts";
 import { holdBack, ORDER_GAP_MS, queueOf } from "./ordering.ts";
-import { provenTime } from "./attesting.ts";
+import { isStampPromised, provenTime, stampers } from "./attesting.ts";
 import { hasReminders, isRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
 import { advanceWindow, countVerdict, enterWindow, LAST_MOMENTS_MS, passesWindow } from "./window.ts";
 import { signSubmission } from "../../protocol/model/submission-header.ts";
@@ -248,6 +248,8 @@ export function deliver(m: Machine, submitter?: NodeId): void {
 
 function retry(m: Machine, live: Live, id: Hash, item: OutboxItem): void {
   for (const receiver of receiversOf(m, live, id, item)) forward(m, receiver, item.message);
+  // The wait is over. A leader that now ignores the submission must not be taken for one that still refuses it.
+  if (item.refusal === "too-fast" && live.ledger.facts !== null) item.refusal = null;
   item.attempts += 1;
   item.retryAt = later(m.now, backOff(m, item.attempts) + extraWaitMs(m, item.message));
   const attestAt = later(item.since, ATTEST_AFTER_MS + extraWaitMs(m, item.message));
@@ -278,7 +280,7 @@ function receiversOf(m: Machine, live: Live, id: Hash, item: OutboxItem): Readon
   const isIgnored = item.attempts >= PRESENT_ATTEMPTS && item.refusal === null && !live.ledger.submissions.has(id);
   const wantsProof = needsAttestation(m, live, id, item);
   if (isIgnored || wantsProof) for (const member of live.chain.committed.councils.flat()) receivers.add(member);
-  if (wantsProof) for (const sage of live.ledger.administration.seats.holders()) receivers.add(sage);
+  if (wantsProof) for (const sage of stampers(m, live)) receivers.add(sage);
   return receivers;
 }
 
@@ -304,7 +306,7 @@ function seekProofInRush(m: Machine, live: Live, id: Hash, item: OutboxItem): vo
   const { times, againAt } = item.shown ?? { times: 0, againAt: 0 };
   if (m.now < againAt || isBeingMerged(m, live, id) || !needsAttestation(m, live, id, item)) return;
   const { sage } = m.outbox;
-  const { seats, timeline } = live.ledger.administration;
+  const { timeline } = live.ledger.administration;
   const waitMs = (times === 0 ? ATTEST_AFTER_MS : slowBackOff(m, times)) + extraWaitMs(m, item.message);
   item.shown = { times: times + 1, againAt: m.now + waitMs };
   if (provenTime(m, live, id) !== undefined) return;
@@ -314,7 +316,7 @@ function seekProofInRush(m: Machine, live: Live, id: Hash, item: OutboxItem): vo
   // A sage that is answering other requests has this one in its queue.
   if (times === 1 && !sage.isSilent && !isUrgent) return;
   const council = sage.isSilent || isUrgent || times > 2 ? live.chain.committed.councils.flat() : [];
-  for (const attestor of new Set([...seats.holders(), ...council])) forward(m, attestor, item.message);
+  for (const attestor of new Set([...stampers(m, live), ...council])) forward(m, attestor, item.message);
 }
 
 /** Large answers must reach the leader, and from there the council, before a receipt can come. */
@@ -331,7 +333,7 @@ function needsAttestation(m: Machine, live: Live, id: Hash, { since, refusal, me
   const { submissions, administration } = live.ledger;
   if (!supports(live.basis.manifest, "attestations") || submissions.has(id) || refusal === "too-fast") return false;
   // A sage's attestation outlasts every council.
-  if (administration.seats.holders().some((sage) => live.attested.get(id)?.attestations.has(sage))) return false;
+  if (isStampPromised(m, live, id)) return false;
   if (m.stopping !== null) return true;
   const isLastMoment =
     !isOverFor(administration.timeline, signer, m.now) &&
