@@ -46,6 +46,11 @@ function isOpen(m: Machine, live: Live, message: SignedMessage): boolean {
   const { ledger } = live;
   if (message.kind === "reveal") return isRevealDue(m, live, decodeBody("reveal", message.body) as Reveal);
   if (message.kind === "presence") return endsAbsence(ledger, message);
+  if (message.kind === "authorities")
+    return (
+      decodeBody("authorities", message.body)?.messages.some((each) => ledger.administration.seats.awaits(each)) ===
+      true
+    );
   if (message.kind === "confirmation") return effectiveParts(ledger, message, live.chain.committed.head).length > 0;
   if (ledger.facts !== null && isOrganizersFact(message))
     return (

@@ -3,6 +3,7 @@ import { openAdmission, validateAdmission } from "../../protocol/ledger/administ
 import { validateAccusation } from "../../protocol/ledger/fold.ts";
 import { decodeBody, type Hash, later } from "../../protocol/model/index.ts";
 import { mayAdministerSoon } from "../administration/transfers.ts";
+import { watchRequest } from "../council/ignored.ts";
 import { backOff, forward } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { sweepWithin } from "../submissions/rush.ts";
@@ -22,7 +23,7 @@ const RULES: Readonly<Record<FactType, DeliveryRule>> = {
   receipt: VOUCHER_RULE,
   stamp: { ...REQUEST_RULE, statusOf: stampStatus },
   admission: { statusOf: admissionStatus },
-  transfers: { statusOf: transfersStatus },
+  transfers: { statusOf: transfersStatus, offer: offerTransfers },
   evidence: { statusOf: evidenceStatus },
 };
 
@@ -68,6 +69,12 @@ function deliver(m: Machine, live: Live, id: Hash, fact: UnloggedFact): void {
 
 function offerToLeader(m: Machine, { leader }: Live, { message }: UnloggedFact): void {
   if (leader !== null) forward(m, leader.leader, message);
+}
+
+/** A leader that is the thief's friend would ignore a removal, and so would its council. */
+function offerTransfers(m: Machine, live: Live, fact: UnloggedFact): void {
+  offerToLeader(m, live, fact);
+  if (live.ledger.facts !== null) watchRequest(m, live, fact.message);
 }
 
 function admissionStatus(m: Machine, live: Live, { message }: UnloggedFact): FactStatus {
