@@ -228,7 +228,8 @@ function isProblem(ledger: Ledger, problem: string): boolean {
 
 /** A contest can be reopened after its end, but its end cannot be moved into the past. */
 function validateExtension(ledger: Ledger, byMs: number, at: number): AdminCommandError | undefined {
-  const { timeline } = ledger.administration;
+  // The next finalization waits for this end, which a late decision may have moved since the last one.
+  const { timeline } = ledger.facts?.result ?? ledger.administration;
   const durationMs = timeline.durationMs + byMs;
   return durationMs < 1000 || (byMs < 0 && durationMs < elapsedMs(timeline, at)) ? "too-short" : undefined;
 }
