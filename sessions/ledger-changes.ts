@@ -42,6 +42,7 @@ import { mergeSummary } from "./administration/merge-view.ts";
 import { deliverFactsAtOnce } from "./unlogged/delivery.ts";
 import { dropFact } from "./unlogged/set.ts";
 import { stampLogged } from "./stamps/stamping.ts";
+import { announceRevisions } from "./joining/keys.ts";
 
 export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, index: number): void {
   switch (change.type) {
@@ -151,6 +152,7 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
       stampLogged(m, live, change.submission);
       break;
     case "rederived":
+      if (change.restored !== undefined) announceRevisions(m, live, change.restored);
       onRederived(m, live, index);
       break;
     case "void":

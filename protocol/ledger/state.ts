@@ -206,7 +206,11 @@ export type LedgerChange =
   /** Since protocol 7: an attestation was logged. A separate change says whether the submission's time has changed. */
   | { readonly type: "attested"; readonly submission: Hash }
   /** Since protocol 7: a stamp, a removal or a finalization may have changed any part of the result. */
-  | { readonly type: "rederived" }
+  | {
+      readonly type: "rederived";
+      /** The problem whose replacement by a removed machine has been taken back. */
+      readonly restored?: string;
+    }
   | { readonly type: "void"; readonly entry: LogEntry["type"]; readonly fault: string };
 
 export function newLedger(basis: LedgerBasis): Ledger {

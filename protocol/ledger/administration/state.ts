@@ -74,7 +74,10 @@ export interface Rejudging {
 
 /** Tests that replaced those of the manifest or of an earlier revision. */
 export interface Revision {
-  /** The bundle that everyone can open, and its key. Both are null in the revision that starts the final tests. */
+  /**
+   * The bundle that everyone can open, and its key. Both are null in the revision that starts the final tests. A
+   * revision that brings back the manifest's bundle has no key of its own.
+   */
   readonly sealedBundle: Hash | null;
   readonly package: Hash | null;
   readonly key: Uint8Array | null;

@@ -23,6 +23,8 @@ import { answerable } from "../administration/comments.ts";
 import { carryOut, validateAction } from "../administration/orders.ts";
 import { applyRejudging, cancelRejudging } from "../administration/rejudging.ts";
 import { validateAgainstSecrecy } from "../secrecy/orders.ts";
+import { rotateSourceKey } from "../secrecy/source-keys.ts";
+import { problemOf } from "../secrecy/tests.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import { showEverything, showFreeze, showOutcomes, showRules, showTeams } from "./showing.ts";
 import { type FactBook, hasFact } from "./state.ts";
@@ -95,12 +97,15 @@ export function followSeats(ledger: Ledger, book: FactBook, block: Block): reado
 export function followAuthority(ledger: Ledger, book: FactBook, block: Block): readonly LedgerChange[] {
   const decisions = [...book.result.decisions.values()].sort(compareDecisions);
   const counts = (decision: Decision): boolean => hasAuthority(book.result.authority, decision);
-  for (const decision of decisions)
-    if (!counts(decision) && book.inEffect.has(decision.id)) undo(ledger, book, decision);
+  const undone = decisions.filter((decision) => !counts(decision) && book.inEffect.has(decision.id));
+  for (const decision of undone) undo(ledger, book, decision);
+  const restored = undone.flatMap(({ action }): LedgerChange[] =>
+    action.type === "replace" ? [{ type: "rederived", restored: action.problem }] : [],
+  );
   const shown = showEverything(ledger, book, block.at);
   const due = decisions.filter((decision) => counts(decision) && !book.inEffect.has(decision.id));
   const effects = due.flatMap((decision) => takeEffect(ledger, book, decision));
-  return [...effects, ...shown, ...followFinalization(ledger, book, block)];
+  return [...restored, ...effects, ...shown, ...followFinalization(ledger, book, block)];
 }
 
 function commandOf(book: FactBook, { id, by, at, action }: Decision): LoggedAdminCommand {
@@ -210,8 +215,21 @@ function undo(ledger: Ledger, book: FactBook, { id, at, by, action }: Decision):
   if (action.type !== "judge" && action.type !== "replace") return;
   const former = book.result.decided.inForce.get(subjectOf(action) ?? "");
   if (former !== undefined) carryOut(ledger, commandOf(book, former));
-  else if (action.type === "judge" && ledger.secrecy.judges.get(action.node)?.trusted === true)
+  else if (action.type === "replace") restoreFirstTests(ledger, action.problem, at as Instant);
+  else if (ledger.secrecy.judges.get(action.node)?.trusted === true)
     carryOut(ledger, { id, by, at: at as Instant, action: { ...action, trusted: false } });
+}
+
+/** Verdicts name their revision by its number, so the manifest's tests come back as a further one. */
+function restoreFirstTests(ledger: Ledger, problem: string, at: Instant): void {
+  const first = problemOf(ledger, problem);
+  const { revisions } = ledger.administration;
+  const replaced = revisions.get(problem);
+  if (first?.sealedBundle == null || replaced === undefined) return;
+  const { sealedBundle, secretTests, finalTests } = first;
+  const locked = { ...(secretTests && { secretTests }), ...(finalTests && { finalTests }) };
+  revisions.set(problem, [...replaced, { sealedBundle, package: first.package, key: null, at, ...locked }]);
+  if (ledger.secrecy.solves.has(problem)) rotateSourceKey(ledger, problem);
 }
 
 /** Call this after anything that may have completed a finalization or taken its authority away. */
