@@ -16,7 +16,7 @@ export { Violation } from "./checkers/checker.ts";
 export { ContestWorld } from "./contest/contest-world.ts";
 export { claimOf, sourceOf, truthOf, wrongVerdict } from "./contest/judge.ts";
 export { plainScenario } from "./contest/plain.ts";
-export type { EvaluatorRole, PlannedSubmission, Scenario } from "./contest/scenario.ts";
+export type { EvaluatorRole, PlannedAttack, PlannedSubmission, Scenario } from "./contest/scenario.ts";
 export { idealKeys, type IdealKeys } from "./crypto/ideal.ts";
 export { type RealCrypto, realKeys } from "./crypto/real.ts";
 export { withShortCuts } from "./crypto/short-cuts.ts";
@@ -34,6 +34,8 @@ export { type RunOptions, type RunResult, runScenario } from "./randomized/run.t
 export { shrink, type Shrunk } from "./randomized/shrink.ts";
 export { narrate, type Narrator } from "./randomized/transcript.ts";
 export { History } from "./results/history.ts";
+export { TOLERANCE_MS } from "./results/promises.ts";
+export { results } from "./checkers/results.ts";
 export { wronglyRanked } from "./results/ranking.ts";
 export { splitVote, wrongMajority } from "./statistics/intervals.ts";
 export { type ClockOptions, contestTime, EPOCH_MS, PERFECT_CLOCK } from "./world/clock.ts";

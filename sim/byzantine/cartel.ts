@@ -22,11 +22,12 @@ import {
   submissionIdOf,
   unreachable,
 } from "../../protocol/model/index.ts";
+import { idOfHeader } from "../../protocol/model/messages/evaluation.ts";
 import type { ParticipantState } from "../../sessions/index.ts";
 import { readingBatches } from "../contest/batches.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { isParticipant, type PlannedAttack } from "../contest/scenario.ts";
-import { signSubmission } from "../contest/signed-submission.ts";
+import { signProgram } from "../contest/signed-submission.ts";
 import { tellsOfAuthority } from "../faults/removal.ts";
 import { contestTime } from "../world/clock.ts";
 import type { Host } from "../world/host.ts";
@@ -38,7 +39,7 @@ const INVENTED_RECEIPTS = 10;
 /** Beyond the serial numbers of all planned submissions. */
 const SERIALS_FROM = 900_000;
 /** What a leader and a council must pass on for a rival's work to count. */
-const CENSORED: ReadonlySet<string> = new Set(["submission", "attestation", "stamp", "start", "order"]);
+const CENSORED: ReadonlySet<string> = new Set(["submission", "attestation", "stamp", "findings", "start", "order"]);
 
 type Live = NonNullable<ParticipantState["live"]>;
 
@@ -148,7 +149,7 @@ class Cartel {
     const at = contestTime(toMs * 1000);
     const planned = { atMs: world.now / 1000, node: cheater.index, problem: 0, verdict: "AC", costMs: 20 } as const;
     const signer = this.#contest.keys.signer(cheater.index);
-    const message = signSubmission(this.#contest, live.ledger, {
+    const message = signProgram(this.#contest, live.ledger, {
       ...planned,
       signer,
       at,
@@ -177,7 +178,11 @@ class Cartel {
     const signer = keys.signer(power.leader.index);
     const receipts = Array.from({ length: INVENTED_RECEIPTS }, (_, index) => {
       const program = { signer, at, serial: SERIALS_FROM + index, verdict: "WA", costMs: 20 } as const;
-      return receiptFor({ ...signSubmission(this.#contest, power.live.ledger, program), signer: rival.id }, at);
+      const receipt = receiptFor({ ...signProgram(this.#contest, power.live.ledger, program), signer: rival.id }, at);
+      if (receipt.header === undefined || index % 2 === 0) return receipt;
+      // This one is consistent, and only its signature is false.
+      const header = { ...receipt.header, signer: rival.id };
+      return { ...receipt, header, submission: idOfHeader(header) };
     });
     return this.#commit(receipts, at);
   }
@@ -234,7 +239,7 @@ class Cartel {
 
 function receiptFor(message: SignedMessage, at: number): EntryOf<"receipt"> {
   const body = decodeBody("submission", message.body) as Submission;
-  const { problem, language, login } = body;
+  const { problem, language, login, header } = body;
   return {
     type: "receipt",
     submission: submissionIdOf(message),
@@ -244,6 +249,7 @@ function receiptFor(message: SignedMessage, at: number): EntryOf<"receipt"> {
     at,
     sourceBytes: sourceBytesOf(body),
     ...(login === undefined ? {} : { login: login.key }),
+    ...(header && { header }),
   };
 }
 

@@ -6,6 +6,7 @@
  */
 import type { ParticipantState } from "../../sessions/index.ts";
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
+import { hasFacts } from "../contest/scenario.ts";
 import { contestTime } from "../world/clock.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
@@ -42,7 +43,8 @@ export const anyOneMachine: CheckerMaker = ({ contest }) => {
     const hosts = survivors();
     for (const { id, index } of hosts)
       if (registered.has(id) && ledger?.maps.members.has(id) !== true) yield `node ${index} has lost its registration`;
-    for (const { submission, planned, takenMs } of contest.taken) {
+    // From protocol 7 on, the judge of results follows the submissions and their times.
+    for (const { submission, planned, takenMs } of hasFacts(scenario) ? [] : contest.taken) {
       const logged = ledger?.submissions.get(submission);
       if (logged === undefined && !refused.has(submission) && hosts.some(({ index }) => index === planned.node))
         yield `a submission of node ${planned.node} is lost`;
@@ -61,6 +63,8 @@ export const anyOneMachine: CheckerMaker = ({ contest }) => {
       if (contest.stateOf(host)?.admission != null) registered.add(host.id);
     },
     committed({ index, block, message }) {
+      // The times of blocks no longer decide anything.
+      if (hasFacts(scenario)) return;
       const aheadMs = block.at - contestTime(world.now);
       // A second fault can leave the machine without anyone who could correct its clock.
       const mayBeAlone = scenario.faults.length > 0 && message.signer === contest.mishap.victim?.id;

@@ -1,6 +1,7 @@
 /** The nodes that one branch of the log has banned for good, each with the block of its ban. */
 import type { Block, Hash, LogEntry, NodeId } from "../../protocol/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
+import { hasFacts } from "../contest/scenario.ts";
 import { commandsIn } from "./logged-facts.ts";
 
 export class Bans extends Map<NodeId, number> {
@@ -13,10 +14,13 @@ export class Bans extends Map<NodeId, number> {
   }
 
   see(entry: LogEntry, { index, at }: Block): void {
-    for (const { id, action } of commandsIn(entry, at)) {
+    const { scenario, nodeOf } = this.#contest;
+    for (const { id, by, action } of commandsIn(entry, at)) {
       if (action.type !== "disqualify") continue;
       const { node, out } = action;
-      if (!out) this.#reinstated.add(node);
+      // From protocol 7 on, a removal can take back what that machine has decided.
+      const mayBeRevoked = hasFacts(scenario) && nodeOf.get(by) === scenario.removal?.removed;
+      if (!out || mayBeRevoked) this.#reinstated.add(node);
       if (this.#reinstated.has(node)) this.delete(node);
       else if (!this.has(node) && this.#takesEffect(entry, id)) this.set(node, index);
     }

@@ -10,8 +10,9 @@ import {
   ORDER_KIND,
   type SignedMessage,
 } from "../../protocol/model/index.ts";
-import { clockSpreadMs, nodesFrom } from "../contest/scenario.ts";
+import { clockSpreadMs, hasFacts, nodesFrom } from "../contest/scenario.ts";
 import { keysIn, secretsOfProblem } from "../contest/secrets.ts";
+import { Schedule } from "../results/schedule.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
@@ -25,7 +26,7 @@ const NAME = "11-final-tests";
 /** The end is logged by the leader's clock, and the node's own may be behind. */
 const CLOCK_ERROR_MS = 500;
 
-export const finalTests: CheckerMaker = ({ contest, isHonest }) => {
+export const finalTests: CheckerMaker = ({ contest, isHonest, history }) => {
   const { scenario } = contest;
   if (scenario.finalTests !== true) return { name: NAME, kinds: [] };
   const locked = nodesFrom(0, scenario.problems).flatMap((index) => secretsOfProblem(scenario, index).finalTests ?? []);
@@ -48,12 +49,17 @@ export const finalTests: CheckerMaker = ({ contest, isHonest }) => {
       [...commandsOf(ledger), ...unheard].sort((a, b) => a.at - b.at),
     );
   };
+  const leftMs = (ledger: Ledger): number => {
+    if (ledger.facts === null) return trueClock(ledger).leftMs(contestTime(contest.world.now));
+    const schedule = new Schedule(history, ledger.basis.manifest);
+    // A person who overrules the guard accepts that another machine may have extended the contest.
+    if (history.decisions.some(({ isForced }) => isForced)) return schedule.leastLeftMs(history.nowMs);
+    return Math.min(...schedule.clocks.map((clock) => clock.leftMs(history.nowMs)));
+  };
   /** Goes by the true time, because the node's own clock may be the fault. */
   const assertOver = (host: Host, what: string): void => {
     const ledger = contest.stateOf(host)?.live?.ledger;
-    const clock = hasEnded || ledger === undefined ? undefined : trueClock(ledger);
-    hasEnded ||=
-      clock !== undefined && clock.leftMs(contestTime(contest.world.now)) <= CLOCK_ERROR_MS + clockSpreadMs(scenario);
+    hasEnded ||= ledger !== undefined && leftMs(ledger) <= CLOCK_ERROR_MS + clockSpreadMs(scenario);
     if (!hasEnded) throw new Violation(NAME, `node ${host.index} ${what} before the end`);
   };
   const keysOf = (from: NodeId, to: NodeId, message: SignedMessage): readonly Uint8Array[] => {
@@ -77,8 +83,8 @@ export const finalTests: CheckerMaker = ({ contest, isHonest }) => {
       }
     },
     settled() {
-      // An organized contest may still be running, and its tests may have been replaced.
-      if (scenario.agenda !== undefined) return;
+      // An organized contest may still be running. Before protocol 7, its organizer accepts verdicts on old tests.
+      if (scenario.agenda !== undefined && (scenario.agenda.closesMs === null || !hasFacts(scenario))) return;
       for (const host of contest.world.hosts) {
         const ledger = host.status === "up" && isHonest(host.index) ? contest.stateOf(host)?.live?.ledger : undefined;
         // Final tests wait for open disputes, whose next session does not begin in a run with only one.
@@ -89,7 +95,7 @@ export const finalTests: CheckerMaker = ({ contest, isHonest }) => {
           if (objectiveOf(kindOf(scenario, each.problem)) !== undefined && all.some((later) => replaces(later, each)))
             continue;
           const isPretested = verdict !== null && assignments[verdict.statement.attempt - 1]?.revision === 0;
-          if (isPretested && !practice && verdict.statement.verdict === "AC")
+          if (isPretested && !practice && each.override === undefined && verdict.statement.verdict === "AC")
             throw new Violation(NAME, `node ${host.index} counts a submission that passed only the pretests`);
         }
       }

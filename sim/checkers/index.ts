@@ -1,4 +1,5 @@
 /** All checkers: one file per invariant of protocol.md. */
+import { hasFacts, type Scenario } from "../contest/scenario.ts";
 import { anyOneMachine } from "./any-one-machine.ts";
 import { assignments } from "./assignments.ts";
 import { centralLeader } from "./central-leader.ts";
@@ -28,6 +29,7 @@ import { oneSpeaker } from "./one-speaker.ts";
 import { quarantine } from "./quarantine.ts";
 import { quorums } from "./quorums.ts";
 import { removalEndsAuthority } from "./removal.ts";
+import { results } from "./results.ts";
 import { rightVerdict } from "./right-verdict.ts";
 import { settledOnce } from "./settled-once.ts";
 import { sourcesHeld } from "./sources-held.ts";
@@ -78,4 +80,29 @@ export const CHECKERS: readonly CheckerMaker[] = [
   submissionOrder,
   liveness,
   anyOneMachine,
+  results,
 ];
+
+/** These describe merges and the log's times. From protocol 7 on, the judge of results checks the promises instead. */
+const BEFORE_FACTS: ReadonlySet<CheckerMaker> = new Set([
+  staysCommitted,
+  guardedSteps,
+  removalEndsAuthority,
+  submissionOrder,
+]);
+
+/** These hold even if cheaters write the log. The others are about how an honest council schedules the work. */
+const DESPITE_CARTEL: ReadonlySet<CheckerMaker> = new Set([
+  results,
+  scores,
+  equalBoards,
+  keptPromises,
+  secrecyAcrossForks,
+  finalTests,
+  liveness,
+]);
+
+export function checkersFor(scenario: Scenario): readonly CheckerMaker[] {
+  if (scenario.cartel !== undefined) return CHECKERS.filter((each) => DESPITE_CARTEL.has(each));
+  return CHECKERS.filter((each) => (hasFacts(scenario) ? !BEFORE_FACTS.has(each) : each !== results));
+}

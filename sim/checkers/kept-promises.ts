@@ -31,6 +31,7 @@ import {
 } from "../../protocol/model/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
 import { voteIn } from "../../protocol/ledger/certificates/leader.ts";
+import { losesData } from "../faults/mishap.ts";
 import { bodyHash } from "./body-hash.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { isBelow, Pledges } from "./pledges.ts";
@@ -56,7 +57,7 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fo
 
   /** A dishonest node's contradiction is only recorded, because it may break what its voters rely on. */
   const contradicts = (node: number, what: string): void => {
-    if (node === victim && hasStartedTwice) return;
+    if ((node === victim && hasStartedTwice) || contradicted.has(node)) return;
     if (isHonest(node)) throw new Violation(NAME, what);
     contradicted.add(node);
   };
@@ -188,6 +189,9 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fo
   return {
     name: NAME,
     noticed({ index }, given) {
+      // A lone laptop that runs from its backup may have no one to tell it what it has signed since.
+      const { sages, mishap } = contest.scenario;
+      if (sages === 1 && losesData(mishap) && contest.mishap.victim?.index === index) contradicted.add(index);
       const notice = given as typeof given | SageNotice;
       if (index !== victim || notice.type !== "roster-signed") return;
       if (contest.mishap.victim === undefined) formerStart = notice.startsAt;

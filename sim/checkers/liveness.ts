@@ -107,7 +107,12 @@ function unsettledAt(host: Host, contest: CheckerContext["contest"], isTimeUp: b
 }
 
 /** Refusals that only the organizer can lift. */
-export const LASTING_REFUSALS: ReadonlySet<string | null> = new Set(["disqualified", "login-reset", "not-started"]);
+export const LASTING_REFUSALS: ReadonlySet<string | null> = new Set([
+  "disqualified",
+  "login-reset",
+  "not-started",
+  "too-many",
+]);
 
 /** In an organized contest, everything that a node has accepted must be judged, or refused for a lasting reason. */
 function unfinishedAt(state: ParticipantState): string | undefined {

@@ -5,7 +5,7 @@
 import type { ParticipantState } from "../../sessions/index.ts";
 import type { Hash } from "../../protocol/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
-import { hasLots } from "../contest/scenario.ts";
+import { hasFacts, hasLots } from "../contest/scenario.ts";
 import { losesData } from "../faults/mishap.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
@@ -54,6 +54,8 @@ export const oneLog: CheckerMaker = ({ contest, isHonest, fork }) => {
       const mayBeLost = losesData(contest.scenario.mishap) && !haveSurvivorsForked;
       if (fork.index !== null && !isReported && !mayBeForgotten && !mayBeLost)
         throw new Violation(NAME, `no one was told of the fork at block ${fork.index}`);
+      // From protocol 7 on, the judge of results follows the submissions and their times.
+      if (hasFacts(contest.scenario)) return;
       // In an organized contest a command can void an attested submission. Invariant 15 covers those with receipts.
       if (contest.scenario.agenda !== undefined) return;
       for (const [id, at] of promised) {

@@ -11,6 +11,7 @@ import type { Scenario } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { adjustmentsOf, attemptsOf, rankedTeams } from "./scoreboard/attempts.ts";
 import { type Attempt, bestOf, expectedCell, rankingKey, sum, valuesOf } from "./scoreboard/formulas.ts";
+import { countedAttempts } from "./scoreboard/counted.ts";
 import { wrongFreeze } from "./scoreboard/freeze.ts";
 import { newcomersIn } from "./logged-facts.ts";
 
@@ -73,14 +74,16 @@ function* differences(
   admittedAt: ReadonlyMap<string, number>,
 ): Generator<string> {
   const { rules } = ledger.basis.manifest;
-  yield* wrongFreeze(ledger, from, now);
-  const teams = rankedTeams(ledger);
-  const attempts = attemptsOf(ledger).filter(({ team }) => teams.has(team));
+  const isOlder = ledger.facts === null;
+  if (isOlder) yield* wrongFreeze(ledger, from, now);
+  const teams = isOlder ? rankedTeams(ledger) : new Set(ledger.standings.teams.keys());
+  const attempts = (isOlder ? attemptsOf(ledger) : countedAttempts(ledger)).filter(({ team }) => teams.has(team));
   const board = boardOf(ledger.standings, from);
   const listed = new Set(board.rows.map(({ team }) => team));
   // A team that came after the finalization gets no row. Invariant 15 checks that the final rows stay the same.
   const finalizedAt = ledger.administration.finalized?.at ?? Number.POSITIVE_INFINITY;
-  const isMissing = (team: NodeId): boolean => !listed.has(team) && (admittedAt.get(team) ?? 0) < finalizedAt;
+  const isMissing = (team: NodeId): boolean =>
+    !listed.has(team) && (!isOlder || (admittedAt.get(team) ?? 0) < finalizedAt);
   if ([...teams].some(isMissing) || board.rows.some(({ team }) => !teams.has(team)))
     yield "the scoreboard lists the wrong teams";
   const visible = attempts.map((each) => (from !== null && each.at >= from ? { ...each, verdict: undefined } : each));

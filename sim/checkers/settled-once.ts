@@ -4,7 +4,7 @@
  * at once.
  */
 import { decodeBody, type Hash, type Statement } from "../../protocol/model/index.ts";
-import { hasLots } from "../contest/scenario.ts";
+import { hasFacts, hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { commandsIn, mergedReceiptsIn } from "./logged-facts.ts";
 import { openedStatement } from "../contest/secrets.ts";
@@ -96,7 +96,8 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model }) => {
       } else if (notice.type === "dead-letter") record(incarnation, notice.submission, "a dead letter");
     },
     settled() {
-      for (const [id, at] of receipts) {
+      // From protocol 7 on, the log does not decide the times.
+      for (const [id, at] of hasFacts(contest.scenario) ? [] : receipts) {
         const isLogged = isOrganized ? loggedTimes.has(`${id}/${at}`) : model.submissions.get(id)?.at === at;
         if (!isLogged && !attested.has(id)) throw new Violation(NAME, "a receipt was reported that is not in the log");
       }

@@ -21,23 +21,19 @@ import type { IdealKeys } from "../crypto/ideal.ts";
 import { losesData } from "../faults/mishap.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
-import { sourceOf } from "./judge.ts";
-import { problemId } from "./manifest.ts";
 import {
   GUEST_KEYS_FROM,
   isHonest,
   isParticipant,
   isSage,
+  mayLackHelp,
   nodeCount,
   nodesFrom,
   type PlannedRequest,
   type PlannedSubmission,
   type Scenario,
 } from "./scenario.ts";
-import { sealProgram } from "../../protocol/model/secrecy.ts";
-import { channelIn } from "./secrets.ts";
-import { languageOf } from "./kinds.ts";
-import { signSubmission } from "../../protocol/model/submission-header.ts";
+import { signProgram } from "./signed-submission.ts";
 
 /** What guests need of a contest. */
 interface GuestLocation {
@@ -179,9 +175,9 @@ class Browser {
     const incarnation = `${host.index}/${host.incarnation}`;
     if (incarnation === this.#entered || state.live === null) return;
     this.#entered = incarnation;
-    // A real browser always presents what its new host lacks. Only after two mishaps may the nodes depend on that.
-    const { mishap, faults } = this.#place.scenario;
-    if (losesData(mishap) && faults.length > 0)
+    // A real browser always presents what its new host lacks. The nodes may need that only if they lack other help.
+    const { scenario } = this.#place;
+    if (losesData(scenario.mishap) && mayLackHelp(scenario))
       for (const [id, message] of this.#copies)
         if (!state.live.ledger.submissions.has(id)) this.#unlogged.set(id, message);
     for (const message of this.#unlogged.values()) this.#present(host, message);
@@ -205,7 +201,7 @@ class Browser {
 
   /** Signs as soon as the contest accepts submissions. From then on the browser is responsible for it. */
   submit(index: number, planned: { readonly verdict: Verdict; readonly costMs: number }): void {
-    const { world, scenario, contest, plannedOf } = this.#place;
+    const { world, scenario, plannedOf } = this.#place;
     const host = world.hosts[this.#hosts[this.#host] ?? 0];
     const state = host?.status === "up" ? this.#place.stateOf(host) : undefined;
     const hasBegun = state?.live != null && state.now >= state.live.basis.startsAt;
@@ -214,20 +210,8 @@ class Browser {
       return;
     }
     const serial = GUEST_KEYS_FROM + this.#guest * 1000 + index;
-    const nonce = new Uint8Array(16);
-    new DataView(nonce.buffer).setUint32(0, serial);
-    const program = { filename: "main.cpp", source: sourceOf(planned.verdict, planned.costMs, serial), companions: [] };
-    const keyIndex = state.live.ledger.secrecy.sourceKeys.get(problemId(0));
-    const channel = channelIn(scenario, contest, problemId(0), this.#signer.id, keyIndex);
-    const plain = {
-      problem: problemId(0),
-      language: languageOf(scenario, problemId(0)),
-      ...(channel === undefined ? program : sealProgram(channel, nonce, program, keyIndex)),
-      nonce,
-      at: state.now,
-    };
-    const { manifest } = state.live.basis;
-    const { message } = signSubmission({ signer: this.#signer, login: this.#login, contest, manifest }, plain);
+    const program = { ...planned, signer: this.#signer, login: this.#login, at: state.now, serial };
+    const message = signProgram(this.#place, state.live.ledger, program);
     const submission = submissionIdOf(message);
     plannedOf.set(submission, { ...planned, atMs: world.now / 1000, node: scenario.sages, problem: 0 });
     this.#crowd.signed.push({ guest: this.#guest, submission });

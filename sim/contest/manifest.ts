@@ -15,7 +15,7 @@ import {
 import { Randomness } from "../engine/random.ts";
 import { EPOCH_MS } from "../world/clock.ts";
 import { plainManifest, plainProblem } from "./plain-manifest.ts";
-import { GUEST_KEYS_FROM, nodeCount, nodesFrom, regionOf, type Scenario } from "./scenario.ts";
+import { GUEST_KEYS_FROM, hasFacts, nodeCount, nodesFrom, regionOf, type Scenario } from "./scenario.ts";
 import { problemId, secretsOfProblem } from "./secrets.ts";
 import { recoveryKeyOf } from "./standbys.ts";
 import { entryOfKind, kindOf } from "./kinds.ts";
@@ -60,6 +60,9 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
       plainProblem(problemId(index), {
         ...secretsOfProblem(scenario, index),
         ...entryOfKind(kindOf(scenario, problemId(index))),
+        // If a removed machine has replaced the tests, this bundle comes back.
+        sealedBundle: scenario.removal !== undefined && hasFacts(scenario) ? hashOf(Uint8Array.of(index)) : null,
+        submissionsMax: scenario.limits?.submissionsMax ?? null,
         label: String.fromCharCode(65 + (index % 26)) + (index < 26 ? "" : `${Math.floor(index / 26)}`),
       }),
     ),
@@ -87,10 +90,16 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
     nonce: new Randomness(scenario.seed).stream(-1, "manifest").bytes(32),
     ...scenario.manifest,
   });
-  const { freezeMs = value.rules.freezeMs, feedback } = scenario;
+  const { freezeMs = value.rules.freezeMs, feedback, limits } = scenario;
   return signManifest(signerOf(0), {
     ...value,
-    rules: { ...value.rules, freezeMs, ...(feedback && { feedback }), ...scenario.scoring?.rules },
+    rules: {
+      ...value.rules,
+      freezeMs,
+      ...(feedback && { feedback }),
+      ...(limits && { submissionIntervalMs: limits.intervalMs }),
+      ...scenario.scoring?.rules,
+    },
   });
 }
 

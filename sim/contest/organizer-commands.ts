@@ -18,7 +18,7 @@ import {
 } from "../../protocol/model/index.ts";
 import { isSecretLevel, testsKeyOf } from "../../protocol/model/secrecy.ts";
 import type { RandomStream } from "../engine/random.ts";
-import type { OrganizerStep, Scenario } from "./scenario.ts";
+import { hasFacts, type OrganizerStep, type Scenario } from "./scenario.ts";
 import { rootKeysOf } from "./secrets.ts";
 
 export interface Dashboard {
@@ -80,8 +80,10 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
       text: "Yes.",
     })),
   extend: ({ random }) => ({ type: "extend", byMs: random.between(1000, 20_000) }),
-  "end-early": ({ ledger: { administration }, now }) => {
-    const byMs = elapsedMs(administration.timeline, now) + END_NOTICE_MS - administration.timeline.durationMs;
+  "end-early": ({ ledger, now }) => {
+    // An extension that arrives after the finalization shows only in the result that the next one would have.
+    const { timeline } = ledger.facts?.result ?? ledger.administration;
+    const byMs = elapsedMs(timeline, now) + END_NOTICE_MS - timeline.durationMs;
     return byMs < 0 ? { type: "extend", byMs } : undefined;
   },
   pause: () => ({ type: "pause", reason }),
@@ -92,6 +94,12 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
     withAny(random, ledger.submissions.values(), ({ id, problem }) => ({
       type: "rejudge",
       selection: { submission: random.chance(0.5) ? id : null, problem, language: null, verdict: null },
+      reason,
+    })),
+  "rejudge-missed": ({ ledger, random }) =>
+    withAny(random, missedByRejudgings(ledger), ({ id }) => ({
+      type: "rejudge",
+      selection: { submission: id, problem: null, language: null, verdict: null },
       reason,
     })),
   "rejudge-apply": ({ ledger, random }) =>
@@ -193,7 +201,7 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
     })),
   finalize: ({ scenario, ledger, random }) => ({
     type: "finalize",
-    ...(lacksOnlyRejudging(scenario, ledger) ? { skipConfirmations: true } : {}),
+    ...(!hasFacts(scenario) && lacksOnlyRejudging(scenario, ledger) ? { skipConfirmations: true } : {}),
     ...(isSecretLevel(scenario) && random.chance(0.3) ? { withholdKeys: true } : {}),
   }),
   "publish-keys": () => ({ type: "publish-keys" }),
@@ -205,7 +213,7 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
   reclaim: () => ({ type: "reclaim", addresses: [] }),
 };
 
-/** This organizer accepts verdicts on old tests, but never one that a sage has yet to confirm. */
+/** Before protocol 7, this organizer accepts verdicts on old tests, but never one that a sage has yet to confirm. */
 function lacksOnlyRejudging({ reruns }: Scenario, ledger: Ledger): boolean {
   if (missedByRejudgings(ledger).length === 0) return false;
   // The sages of such a scenario confirm nothing.

@@ -4,6 +4,7 @@ import {
   type AdminCommand,
   finalTestsOrder,
   heldCommandsOf,
+  leftOnOldTests,
   type ParticipantCommand,
   type ParticipantReply,
   type ParticipantState,
@@ -12,6 +13,7 @@ import {
 } from "../../sessions/index.ts";
 import { isPaused } from "../../protocol/contest/index.ts";
 import { hiddenFrom, unfinished } from "../../protocol/ledger/administration/orders.ts";
+import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { NodeId, Signer, TeamEntry } from "../../protocol/model/index.ts";
 import { isSecretLevel } from "../../protocol/model/secrecy.ts";
@@ -23,7 +25,15 @@ import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 import type { GuestCrowd } from "./guests.ts";
 import { COMMANDS } from "./organizer-commands.ts";
-import { GUEST_KEYS_FROM, nodesFrom, type OrganizerStep, type PlannedStep, type Scenario } from "./scenario.ts";
+import {
+  GUEST_KEYS_FROM,
+  hasFacts,
+  mayLackHelp,
+  nodesFrom,
+  type OrganizerStep,
+  type PlannedStep,
+  type Scenario,
+} from "./scenario.ts";
 import { recoveryKeyOf } from "./standbys.ts";
 import { problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
 
@@ -230,11 +240,12 @@ export class Organizer {
     const [held] = heldCommandsOf(desk.state);
     this.#isBusy = held !== undefined;
     // Unless it was stolen, the same people gave the command, at a machine that had not heard of its removal.
+    // From protocol 7 on, confirming it is the same as giving it again, which the agenda's own steps cover.
     if (held !== undefined)
       return world.command(desk.node, {
         type: "decide-held",
         command: held.id,
-        decision: scenario.removal?.isStolen === true ? "discard" : "confirm",
+        decision: hasFacts(scenario) || scenario.removal?.isStolen === true ? "discard" : "confirm",
       } as ParticipantCommand);
     const { teams: logged, finalized } = desk.ledger.administration;
     // A planned edit can come before the import, and then does not say that the team is on the roster.
@@ -251,9 +262,8 @@ export class Organizer {
 
   /** After two mishaps, a damaged machine may have had the only copy of some blocks. It then asks its owner. */
   #acceptLoss(): void {
-    const { mishap, faults, safetyMs } = this.#at.scenario;
-    const { world } = this.#at;
-    if (mishap === undefined || faults.length === 0 || world.now < (safetyMs + REUNION_MS) * 1000) return;
+    const { scenario, world } = this.#at;
+    if (!mayLackHelp(scenario) || world.now < (scenario.safetyMs + REUNION_MS) * 1000) return;
     for (const host of world.hosts) {
       const state = host.status === "up" ? this.#at.stateOf(host) : undefined;
       if (state?.repair != null && statusOf(state).repair?.isIncomplete === true)
@@ -263,9 +273,9 @@ export class Organizer {
 
   /** After two mishaps, too few machines may be left to outvote a wrong clock. The organizer then looks at a watch. */
   #settleClock({ node, state }: Desk): void {
-    const { mishap, faults, safetyMs } = this.#at.scenario;
-    const { world } = this.#at;
-    if (mishap?.type !== "wrong-clock" || faults.length === 0 || world.now < (safetyMs + REUNION_MS) * 1000) return;
+    const { scenario, world } = this.#at;
+    if (scenario.mishap?.type !== "wrong-clock" || !mayLackHelp(scenario)) return;
+    if (world.now < (scenario.safetyMs + REUNION_MS) * 1000) return;
     const aheadMs = state.now - contestTime(world.now);
     if (aheadMs > WATCH_ERROR_MS || aheadMs < -LOST_TIME_MS_MAX) return;
     world.after(0, () => world.command(node, { type: "trust-clock", clock: "contest" } as ParticipantCommand));
@@ -297,14 +307,16 @@ export class Organizer {
   }
 
   /** The next step towards the state in which a run may end. */
-  #dueStep({ state: { now }, ledger }: Desk): OrganizerStep | undefined {
+  #dueStep({ state, ledger }: Desk): OrganizerStep | undefined {
+    const { now } = state;
     const { scenario, world } = this.#at;
     const { timeline, finalized } = ledger.administration;
     const isClosing = world.now >= 1000 * (scenario.agenda?.closesMs ?? Number.POSITIVE_INFINITY);
     if (!isClosing && world.now < scenario.safetyMs * 1000) return undefined;
     if (finalized === null && isPaused(timeline, now)) return "resume";
     if (!isClosing) return undefined;
-    if (finalized !== null) {
+    // The dashboard says so if work has arrived since the finalization, and the organizer then finalizes again.
+    if (finalized !== null && !hasLateFacts(ledger)) {
       if (hiddenFrom(ledger, now) !== null) return "unfreeze";
       return isSecretLevel(scenario) && ledger.secrecy.rootKeys.size === 0 ? "publish-keys" : undefined;
     }
@@ -313,6 +325,9 @@ export class Organizer {
     if (open.isRunning) return "end-early";
     if (open.deadLetters > 0) return "dismiss";
     if (open.disputes > 0) return "close-disputes";
-    return open.rejudgings > 0 ? "rejudge-apply" : "finalize";
+    if (open.rejudgings > 0) return "rejudge-apply";
+    return hasFacts(scenario) && state.live !== null && leftOnOldTests(state.live).length > 0
+      ? "rejudge-missed"
+      : "finalize";
   }
 }

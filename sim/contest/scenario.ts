@@ -1,7 +1,7 @@
 /** Everything that decides one run, as plain data: printed, stored, shrunk and replayed. */
 import type { Timing } from "../../sessions/index.ts";
 import type { PlacementRule } from "../../protocol/ledger/scheduling/scheduler.ts";
-import type { Action, Manifest, Verdict } from "../../protocol/model/index.ts";
+import { type Action, type Manifest, PROTOCOL, supports, type Verdict } from "../../protocol/model/index.ts";
 import type { LiarRole } from "../byzantine/liar.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Mishap } from "../faults/mishap.ts";
@@ -70,6 +70,7 @@ export type OrganizerStep =
       "final-tests" | "open-verdicts" | "switch-sandbox" | "reject-outage" | "correct-clock" | "discard"
     >
   | "end-early"
+  | "rejudge-missed"
   | "reset-login"
   | "transfer"
   | "give-back"
@@ -184,6 +185,8 @@ export interface Scenario {
   /** `samples` needs `finalTests`. */
   readonly feedback?: "verdict" | "samples";
   readonly scoring?: Scoring;
+  /** How many submissions a team has for each problem, and how far apart they must be. */
+  readonly limits?: { readonly submissionsMax: number | null; readonly intervalMs: number };
   /** The scoreboard freezes this long before the end. */
   readonly freezeMs?: number;
   /** Given by the first sage, in this order. */
@@ -305,6 +308,16 @@ export function isParticipant(scenario: Scenario, node: number): boolean {
 /** Whether the run follows the rules of protocol 3 or later. */
 export function hasLots({ protocol = 3 }: Scenario): boolean {
   return protocol >= 3;
+}
+
+/** Whether the result is a function of signed facts, as it is from protocol 7 on. */
+export function hasFacts({ protocol = PROTOCOL }: Scenario): boolean {
+  return supports({ protocol }, "facts");
+}
+
+/** Whether the machine that fails may be without another one that could repair it or correct its clock. */
+export function mayLackHelp({ mishap, faults, sages }: Scenario): boolean {
+  return mishap !== undefined && (faults.length > 0 || sages === 1);
 }
 
 /** How far two clocks can be apart. A mishap does not count, because the contest must ignore that clock. */

@@ -2,11 +2,11 @@
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { ContestId, SignedMessage, Signer, Verdict } from "../../protocol/model/index.ts";
 import { sealProgram } from "../../protocol/model/secrecy.ts";
+import { signSubmission } from "../../protocol/model/submission-header.ts";
 import { sourceOf } from "./judge.ts";
 import { languageOf } from "./kinds.ts";
 import type { Scenario } from "./scenario.ts";
 import { channelIn, problemId } from "./secrets.ts";
-import { signSubmission as signWithHeader } from "../../protocol/model/submission-header.ts";
 
 interface Program {
   readonly signer: Signer;
@@ -19,7 +19,7 @@ interface Program {
 }
 
 /** It is always for the first problem. */
-export function signSubmission(
+export function signProgram(
   { scenario, contest }: { readonly scenario: Scenario; readonly contest: ContestId },
   { secrecy, basis: { manifest } }: Ledger,
   { signer, login, at, serial, verdict, costMs }: Program,
@@ -37,5 +37,5 @@ export function signSubmission(
     nonce,
     at,
   };
-  return signWithHeader({ signer, login, contest, manifest }, plain).message;
+  return signSubmission({ signer, login, contest, manifest }, plain).message;
 }

@@ -8,6 +8,7 @@ import { CONFIRMATION_MUTANTS } from "./confirmation.ts";
 import { ONE_MACHINE_MUTANTS } from "./one-machine.ts";
 import { ORGANIZED_MUTANTS } from "./organized.ts";
 import { PROOF_MUTANTS } from "./proofs.ts";
+import { RESULT_MUTANTS } from "./results.ts";
 import { SCORE_MUTANTS } from "./scores.ts";
 import { STOPPING_MUTANTS } from "./stopping.ts";
 import { SECRECY_MUTANTS } from "./secrecy.ts";
@@ -41,6 +42,7 @@ const CENTRAL_SCOPE = "sessions/election/central-scope.ts";
 
 export const MUTANTS: readonly Mutant[] = [
   ...CONFIRMATION_MUTANTS.map((mutant) => one(...mutant)),
+  ...RESULT_MUTANTS.map((mutant) => one(...mutant)),
   ...ONE_MACHINE_MUTANTS.map((mutant) => one(...mutant)),
   ...GUARD_MUTANTS.map((mutant) => one(...mutant)),
   ...STOPPING_MUTANTS.map((mutant) => one(...mutant)),

@@ -1,8 +1,16 @@
 /** Which world a seed of `dikast sim test` stands for. */
-import { assignsByLoad, type Scenario } from "../contest/scenario.ts";
+import { PROTOCOL, supports } from "../../protocol/model/index.ts";
+import { assignsByLoad, hasFacts, type Scenario } from "../contest/scenario.ts";
 import { Randomness } from "../engine/random.ts";
-import { drawMishapScenario, drawTwoMishapsScenario } from "./generate-mishap.ts";
-import { drawContest, drawOrganizedScenario } from "./generate-organized.ts";
+import { drawCartelScenario } from "./generate-cartel.ts";
+import { withDrawnLimits } from "./generate-limits.ts";
+import {
+  drawLoneLaptopScenario,
+  drawMishapScenario,
+  drawTwoMishapsScenario,
+  withLimitedClockError,
+} from "./generate-mishap.ts";
+import { drawContest, drawOrganizedScenario, withLiar } from "./generate-organized.ts";
 import { drawScenario } from "./generate.ts";
 import { drawStopsScenario } from "./generate-stops.ts";
 import { withDrawnOfficialRules, withDrawnScoring } from "./generate-scoring.ts";
@@ -22,9 +30,12 @@ import { drawOlderUpgradeScenario, drawUpgradeScenario } from "./generate-upgrad
  * - upgrade: the machines get a release with another sandbox.
  * - stops: nodes are stopped cleanly during other faults.
  * - removal: the organizer removes a standby, or replaces the recovery key.
+ * - lone-laptop: the organizer's only machine fails.
+ * - cartel: cheaters hold the leader and the council, and misdate, invent, withhold and censor.
+ * - hardest: one of the kinds in `HARDEST_WORLDS`.
  * - mixed: any world, and sometimes an older protocol.
  */
-export type WorldKind = "mixed" | "basic" | keyof typeof GENERATORS;
+export type WorldKind = "mixed" | "basic" | "hardest" | keyof typeof GENERATORS;
 
 const GENERATORS = {
   faults: drawScenario,
@@ -36,13 +47,28 @@ const GENERATORS = {
   stops: drawStopsScenario,
   upgrade: drawUpgradeScenario,
   removal: drawRemovalScenario,
+  "lone-laptop": drawLoneLaptopScenario,
+  cartel: drawCartelScenario,
 };
 
-/** The share of protocol 4 in a mixed campaign, and that of protocol 5. */
+const RELEASED_PROTOCOLS = [4, 5, 6];
+/** The share of each of them in a mixed campaign. */
 const RELEASED_PROTOCOL_SHARE = 0.1;
 /** The share of each of the worlds that are not basic. */
 const SPECIAL_SHARE = 0.05;
-const SPECIAL_WORLDS = ["long-outage", "two-mishaps", "upgrade", "stops", "removal"] as const;
+const SPECIAL_WORLDS = [
+  "long-outage",
+  "two-mishaps",
+  "upgrade",
+  "stops",
+  "removal",
+  "lone-laptop",
+  "cartel",
+  "cartel",
+] as const;
+/** Older protocols are known to fail in these. */
+const NEEDS_FACTS: ReadonlySet<WorldKind> = new Set(["lone-laptop", "cartel"]);
+const HARDEST_WORLDS = ["organized", "two-mishaps", "long-outage", "removal", "lone-laptop", "cartel"] as const;
 /** The share of the organized contests that take rare paths, such as a dropped branch in many parts. */
 const RARE_PATHS_SHARE = 0.15;
 
@@ -57,37 +83,49 @@ const ORGANIZED_SHARE = 0.5;
 /** Contests of protocol 3 still run on today's code. The generator itself gives some seeds protocol 2. */
 const PROTOCOL_3_SHARE = 0.1;
 
-/** @param protocol for the worlds that do not draw an older one */
+/** @param protocol the newest one applies to every world, and an older one to those that do not draw their own */
 export function campaignScenario(seed: number, worlds: WorldKind, protocol?: number): Scenario {
-  if (protocol !== undefined) return { protocol, ...campaignScenario(seed, worlds) };
-  const scenario = withDrawnOfficialRules(withDrawnScoring(withDrawnReruns(drawWorld(seed, worlds))));
+  const drawn = drawWorld(seed, worlds, protocol);
+  const keepsOwn = protocol === undefined || (protocol < PROTOCOL && drawn.protocol !== undefined);
+  const world = withHardships(keepsOwn ? drawn : { ...drawn, protocol });
+  const scenario = withDrawnOfficialRules(withDrawnScoring(withDrawnReruns(world)));
   const isByLot = assignsByLoad(scenario) && new Randomness(seed).stream(-1, "draw/scheduling").chance(LOT_SHARE);
   return isByLot ? { ...scenario, manifest: { ...scenario.manifest, scheduling: "lot" } } : scenario;
 }
 
 function withDrawnReruns(scenario: Scenario): Scenario {
+  // Nothing else stops a cartel's false verdicts.
+  if (scenario.plot !== undefined) return scenario;
   const isUnconfirmed = new Randomness(scenario.seed).stream(-1, "draw/reruns").chance(UNCONFIRMED_SHARE);
   return isUnconfirmed ? { ...scenario, reruns: "members" } : scenario;
 }
 
-function drawWorld(seed: number, worlds: WorldKind): Scenario {
-  if (worlds === "mixed") return withDrawnTurns(drawMixedWorld(seed));
+/** Older protocols are spared what they are known not to survive. */
+function withHardships(scenario: Scenario): Scenario {
+  if (!hasFacts(scenario)) return withLimitedClockError(scenario);
+  const mayMeetLiar = scenario.removal !== undefined && scenario.plot === undefined;
+  return withDrawnLimits(mayMeetLiar ? withLiar(scenario) : scenario);
+}
+
+function drawWorld(seed: number, worlds: WorldKind, protocol?: number): Scenario {
+  if (worlds === "mixed") return withDrawnTurns(drawMixedWorld(seed, protocol));
+  if (worlds === "hardest")
+    return drawWorld(seed, new Randomness(seed).stream(-1, "draw/hardest").pick(HARDEST_WORLDS));
   return worlds === "basic" ? drawBasicWorld(seed) : GENERATORS[worlds](seed);
 }
 
-function drawMixedWorld(seed: number): Scenario {
+function drawMixedWorld(seed: number, wanted: number | undefined): Scenario {
   const random = new Randomness(seed).stream(-1, "draw/mix");
-  const protocol = [4, 5][Math.floor(random.fraction() / RELEASED_PROTOCOL_SHARE)];
+  const released = RELEASED_PROTOCOLS[Math.floor(random.fraction() / RELEASED_PROTOCOL_SHARE)];
+  const protocol = wanted ?? released ?? PROTOCOL;
   // Protocol 4 has no standbys.
   if (protocol === 4) return { ...random.pick([drawScenario, drawOlderUpgradeScenario, drawContest])(seed), protocol };
-  const kind = SPECIAL_WORLDS[Math.floor(random.fraction() / SPECIAL_SHARE)] ?? "basic";
+  const special = SPECIAL_WORLDS[Math.floor(random.fraction() / SPECIAL_SHARE)] ?? "basic";
+  const kind = NEEDS_FACTS.has(special) && !supports({ protocol }, "facts") ? "basic" : special;
   // Before protocol 6, a removal does not end authority.
-  if (protocol !== undefined) return { ...drawWorld(seed, kind === "removal" ? "basic" : kind), protocol };
-  const world = withDrawnSteps(
-    withDrawnSteps(drawWorld(seed, kind), "withdraw", "withdrawals"),
-    "adjust",
-    "adjustments",
-  );
+  if (protocol === 5) return { ...drawWorld(seed, kind === "removal" ? "basic" : kind), protocol };
+  const drawn = { ...(protocol < PROTOCOL && { protocol }), ...drawWorld(seed, kind) };
+  const world = withDrawnSteps(withDrawnSteps(drawn, "withdraw", "withdrawals"), "adjust", "adjustments");
   return world.agenda !== undefined && random.chance(RARE_PATHS_SHARE) ? { ...world, maybe: 0.3 } : world;
 }
 

@@ -84,19 +84,46 @@ export function drawTwoMishapsScenario(seed: number): Scenario {
   return {
     ...scenario,
     timing: { ...scenario.timing, recoveryMs: 8000 },
-    mishap: limitClockError({ ...mishap, victim }),
+    mishap: { ...mishap, victim },
     faults: random.pick([[split], [split], powerCut, [{ type: "pause", atMs, node: other, forMs }]]),
     safetyMs: Math.max(scenario.safetyMs, atMs + forMs + 1000),
   };
 }
 
+/** A teacher's laptop fails, and the organizer has no other machine. It comes back, perhaps from its backup. */
+export function drawLoneLaptopScenario(seed: number): Scenario {
+  const random = new Randomness(seed).stream(-1, "lone-laptop");
+  const participants = random.pick([0, 0, 2, 3, 4, 6]);
+  const contest = drawContest(seed, { sages: 1, participants, isCalm: true });
+  const { safetyMs: closesMs, guests = [], agenda } = contest;
+  const hit = { atMs: random.between(2 * STARTED_MS, closesMs + CLOSING_MS), victim: 0 };
+  const downMs = random.pick([200, 3000, 20_000]);
+  const mishap = random.pick<Mishap>([
+    { type: "hung", ...hit, forMs: random.pick([10_000, 40_000]) },
+    { type: "rolled-back", ...hit, copiedMs: random.between(STARTED_MS, hit.atMs), downMs },
+    // A laptop that is alone has no one to repair it, or to correct its clock.
+    ...(participants < 3 ? [] : (["damaged", "wrong-clock"] as const).map((type) => drawMishap(type, hit, random))),
+  ]);
+  return {
+    ...contest,
+    lateJoiners: {},
+    guests: guests.map((guest, index) => (index === 0 ? { ...guest, comesMs: 0 } : guest)),
+    loss: 0,
+    agenda: { steps: agenda?.steps ?? [], requests: agenda?.requests ?? [], closesMs },
+    mishap,
+    safetyMs: Math.max(closesMs, hit.atMs) + 1000,
+  };
+}
+
 /**
- * The organizer's machine may date blocks by its wrong clock while no one can correct it. The log then waits until that
- * time has come (troubleshooting.md, "Wrong clocks"), which must not outlast the run.
+ * Beside a second fault, the organizer's machine may date blocks by its wrong clock while no one can correct it. Before
+ * protocol 7 the log then waits until that time has come, which must not outlast the run.
  */
-function limitClockError(mishap: Mishap): Mishap {
-  if (mishap.type !== "wrong-clock" || (mishap.victim !== 0 && mishap.victim !== SPARE)) return mishap;
-  return { ...mishap, byMs: Math.min(mishap.byMs, ...CLOCK_ERRORS_MS) };
+export function withLimitedClockError(scenario: Scenario): Scenario {
+  const { mishap, faults } = scenario;
+  if (mishap?.type !== "wrong-clock" || faults.length === 0) return scenario;
+  if (mishap.victim !== 0 && mishap.victim !== SPARE) return scenario;
+  return { ...scenario, mishap: { ...mishap, byMs: Math.min(mishap.byMs, ...CLOCK_ERRORS_MS) } };
 }
 
 function drawMishap(type: Mishap["type"], hit: Pick<Mishap, "atMs" | "victim">, random: RandomStream): Mishap {

@@ -76,7 +76,7 @@ const LIAR_SHARE = 0.3;
 /** These roles concern registration and the parsing of messages, which no command affects. */
 const NOISY_ROLES: ReadonlySet<LiarRole> = new Set(["mute", "flooding", "replaying", "garbling"]);
 
-function withLiar(scenario: Scenario): Scenario {
+export function withLiar(scenario: Scenario): Scenario {
   const random = new Randomness(scenario.seed).stream(-1, "organized/liar");
   if (!random.chance(LIAR_SHARE)) return scenario;
   // A leader that logs no verdicts is replaced after three minutes, and may be elected once more.

@@ -2,7 +2,7 @@
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
 import { InvariantError, type NodeId } from "../../protocol/model/index.ts";
-import { CHECKERS } from "../checkers/index.ts";
+import { checkersFor } from "../checkers/index.ts";
 import { type CheckerMaker, Violation } from "../checkers/checker.ts";
 import { Referee } from "../checkers/referee.ts";
 import { ContestWorld } from "../contest/contest-world.ts";
@@ -64,7 +64,7 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
   const { world } = contest;
   playCoalition(contest);
   const attacks = playCartel(contest);
-  const referee = new Referee(contest, options.checkers ?? CHECKERS);
+  const referee = new Referee(contest, options.checkers ?? checkersFor(scenario));
   const { context, sometimes } = referee;
   const leaders = new Leaders();
   const admitted = new Set<number | undefined>();

@@ -34,6 +34,16 @@ function settingOf(command: AdminCommand): Setting | undefined {
       initial: 0,
       read: ({ administration }) => administration.timeline.extraMs?.[command.node] ?? 0,
     };
+  if (command.type === "adjust")
+    return {
+      subject: `the adjustment of ${command.node}`,
+      value: `${command.pointsMicros}/${command.penaltyMinutes}`,
+      initial: "0/0",
+      read({ standings }) {
+        const { pointsMicros = 0, penaltyMinutes = 0 } = standings.rules.adjustments?.[command.node] ?? {};
+        return `${pointsMicros}/${penaltyMinutes}`;
+      },
+    };
   if (command.type === "withdraw")
     return {
       subject: `the withdrawal of ${command.problem}`,
@@ -46,9 +56,11 @@ function settingOf(command: AdminCommand): Setting | undefined {
       subject: `the bundle of ${command.problem}`,
       value: command.sealedBundle,
       initial: null,
-      read: ({ administration }) =>
-        administration.revisions.get(command.problem)?.findLast((each) => each.sealedBundle !== null)?.sealedBundle ??
-        null,
+      read({ administration, basis }) {
+        const last = administration.revisions.get(command.problem)?.findLast((each) => each.sealedBundle !== null);
+        const isFirst = basis.manifest.problems.some(({ sealedBundle }) => sealedBundle === last?.sealedBundle);
+        return isFirst ? null : (last?.sealedBundle ?? null);
+      },
     };
   if (command.type !== "override") return undefined;
   return {
@@ -81,8 +93,18 @@ export function* wrongDecisions(evidence: Evidence): Generator<Finding> {
   for (const decision of history.decisions)
     if (isBinding(history, decision) && !leftItsTrace(shown, decision.command, decision.id))
       yield { promise: "decisions", what: `the ${decision.command.type} of ${decision.givenMs} ms is undone` };
+  yield* missingTeams(history, shown);
   yield* wrongClock(evidence);
   yield* lostStarts(history, shown);
+}
+
+/** A team that has a receipt must be on the scoreboard, unless it is disqualified. */
+function* missingTeams(history: History, { standings, administration, submissions }: Ledger): Generator<Finding> {
+  for (const { id, team } of history.submissions.values()) {
+    const counts = submissions.get(id)?.practice === false;
+    if (counts && standings.teams.has(team) === administration.disqualified.has(team))
+      yield { promise: "receipts", what: `the scoreboard is wrong about whether ${team} takes part` };
+  }
 }
 
 /** For commands that no later one takes back. */
@@ -127,7 +149,6 @@ function* lostStarts(history: History, { administration: { timeline } }: Ledger)
   }
 }
 
-/** Only for a node that has heard of the removal. */
 export function* unauthorizedDecisions(history: History, { administration }: Ledger): Generator<Finding> {
   for (const decision of history.decisions)
     if (isUnauthorized(history, decision) && administration.orders.some(({ id }) => id === decision.id))

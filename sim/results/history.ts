@@ -3,7 +3,7 @@
  * border between people and machines, so nothing in it comes from the log. Times are true virtual milliseconds.
  */
 import type { AdminCommand, Notice, ParticipantCommand, ParticipantReply } from "../../sessions/index.ts";
-import type { Hash, NodeId, Verdict } from "../../protocol/model/index.ts";
+import { decodeBody, type Hash, type NodeId, type Verdict } from "../../protocol/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { verdictIn } from "../contest/judge.ts";
 import { problemId } from "../contest/manifest.ts";
@@ -47,8 +47,8 @@ export interface Attempt {
   failure?: string;
 }
 
-export interface TrueDecision extends Attempt {
-  readonly command: AdminCommand;
+export interface TrueDecision<Type extends AdminCommand["type"] = AdminCommand["type"]> extends Attempt {
+  readonly command: AdminCommand & { readonly type: Type };
   readonly isForced: boolean;
 }
 
@@ -81,9 +81,11 @@ export class History {
     contest.world.observers.push({
       commanded: (host, request, command) => this.#noteCommand(host, request, command as ParticipantCommand),
       // A machine can store what it has signed, and then crash before it replies.
-      stepped: (_host, _event, effects) => {
-        for (const effect of effects)
+      stepped: (host, _event, effects) => {
+        for (const effect of effects) {
           if (effect.type === "reply") this.#noteSigned(effect.request, effect.body as ParticipantReply);
+          if (effect.type === "notify" && effect.notice.type === "resume-unheard") this.#noteTimeGivenBack(host);
+        }
       },
       replied: (host, request, reply) => this.#noteReply(host, request, reply as ParticipantReply),
       noticed: (host, notice) => this.#noteNotice(host, notice as Notice),
@@ -95,12 +97,9 @@ export class History {
   }
 
   /** The decisions that may have had an effect, oldest first. */
-  signed<Type extends AdminCommand["type"]>(
-    ...types: readonly Type[]
-  ): readonly (TrueDecision & { readonly command: { readonly type: Type } })[] {
+  signed<Type extends AdminCommand["type"]>(...types: readonly Type[]): readonly TrueDecision<Type>[] {
     return this.decisions.filter(
-      (each): each is TrueDecision & { readonly command: { readonly type: Type } } =>
-        each.outcome !== "unsigned" && types.includes(each.command.type as Type),
+      (each): each is TrueDecision<Type> => each.outcome !== "unsigned" && types.includes(each.command.type as Type),
     );
   }
 
@@ -163,6 +162,21 @@ export class History {
     if (reply.type !== "submitted") return;
     const handover = { node: host.index, atMs: this.nowMs, organizers: this.organizers() };
     this.submissions.get(reply.submission)?.handovers.push(handover);
+  }
+
+  /** If the teams heard of a `resume` late, the organizer's machine extends the contest automatically. */
+  #noteTimeGivenBack(host: Host): void {
+    const state = this.contest.stateOf(host);
+    const waiting = [...(state?.requests ?? [])].flatMap(([id, { message }]) => {
+      const order = message.kind === "order" ? decodeBody("order", message.body) : undefined;
+      return order === undefined ? [] : [{ ...order, id, by: message.signer }];
+    });
+    for (const { id, by, at, action } of [...waiting, ...(state?.live?.ledger.administration.orders ?? [])]) {
+      const isNew = by === host.id && at === state?.now && this.decisions.every((each) => each.id !== id);
+      if (!isNew || action.type !== "extend") continue;
+      const attempt = { id, node: host.index, givenMs: this.nowMs, outcome: "unknown", doneMs: Infinity } as const;
+      this.decisions.push({ ...attempt, command: action, isForced: false });
+    }
   }
 
   #noteNotice(host: Host, notice: Notice): void {

@@ -6,10 +6,13 @@ import { signedBoardOf } from "../../protocol/contest/index.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { Host } from "../world/host.ts";
 import { unauthorizedDecisions, wrongDecisions } from "./decisions.ts";
+import { readableVerdicts, wrongFreeze } from "./freeze.ts";
 import type { History } from "./history.ts";
 import type { Finding } from "./promises.ts";
 import { Schedule } from "./schedule.ts";
 import { falseVerdicts, wrongSubmissions } from "./submissions.ts";
+
+const DEPOSED_WITHIN_MS = 60_000;
 
 export class Judge {
   readonly #history: History;
@@ -26,9 +29,8 @@ export class Judge {
     const state = contest.stateOf(host);
     if (state?.live == null) return;
     const shown = state.live.ledger;
-    const removed = contest.world.hosts[contest.scenario.removal?.removed ?? -1];
-    if (removed !== undefined && state.joining.seats?.wasRemoved(removed.id) === true)
-      yield* unauthorizedDecisions(this.#history, shown);
+    if (this.#history.nowMs > this.#lockedOutFromMs()) yield* unauthorizedDecisions(this.#history, shown);
+    yield* readableVerdicts(this.#history, new Schedule(this.#history, shown.basis.manifest), shown);
     const { finalized } = shown.administration;
     if (finalized === null) return;
     for (const [part, results] of Object.entries(finalResultsOf(shown))) {
@@ -39,6 +41,13 @@ export class Judge {
     }
   }
 
+  /** A node's scoreboard follows its log, so a removal takes effect when a leader that ignores it has been deposed. */
+  #lockedOutFromMs(): number {
+    const { organizer, scenario } = this.#history.contest;
+    const faultsEndMs = scenario.faults.length > 0 || scenario.cartel !== undefined ? scenario.safetyMs : 0;
+    return Math.max(organizer.removedMs, faultsEndMs) + DEPOSED_WITHIN_MS;
+  }
+
   /** The promises that hold once the faults are over and the machines have met again. */
   *conclude(shown: Ledger): Generator<Finding, undefined> {
     const history = this.#history;
@@ -46,6 +55,7 @@ export class Judge {
     yield* wrongSubmissions(evidence);
     yield* falseVerdicts(evidence);
     yield* wrongDecisions(evidence);
+    yield* wrongFreeze(evidence);
     yield* unauthorizedDecisions(history, shown);
     return undefined;
   }

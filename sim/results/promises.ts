@@ -9,6 +9,7 @@ export const PROMISES = {
   verdicts: "No false verdict reaches the final scoreboard, however many contestants cheat.",
   decisions: "What an organizer was told is done stays done, until an organizer changes it.",
   "final-results": "Contestants cannot change a finalized scoreboard.",
+  secrets: "No one can read a frozen verdict or the final tests before the organizer allows it.",
   "locking-out": "A machine that was removed has no authority at any node that has heard of it.",
 } as const;
 

@@ -3,6 +3,7 @@ import type { Manifest, NodeId } from "../../protocol/model/index.ts";
 import { ContestClock, type TimedCommand } from "../checkers/scoreboard/clock.ts";
 import { isBinding, isLostWithDisk, isUnauthorized, knows } from "./authority.ts";
 import type { History, TrueDecision } from "./history.ts";
+import { TOLERANCE_MS } from "./promises.ts";
 
 /**
  * If organizers on both sides of a split have changed the clock, or one was never told the outcome, more than one
@@ -11,7 +12,11 @@ import type { History, TrueDecision } from "./history.ts";
 export class Schedule {
   readonly clocks: readonly ContestClock[];
   readonly #history: History;
+  readonly #manifest: Manifest;
   readonly #hasWindows: boolean;
+  readonly #decisions: readonly TrueDecision[];
+  readonly #certain: ReadonlySet<TrueDecision>;
+  #allClocks: readonly ContestClock[] | undefined;
 
   constructor(history: History, manifest: Manifest) {
     this.#history = history;
@@ -21,31 +26,64 @@ export class Schedule {
       .filter((each) => !isUnauthorized(history, each));
     const isCertain = (one: TrueDecision): boolean =>
       isBinding(history, one) &&
+      one.doneMs <= history.nowMs - TOLERANCE_MS &&
       decisions.every((other) => !conflict(one, other) || knows(history, one, other) || knows(history, other, one));
+    this.#manifest = manifest;
+    this.#decisions = decisions;
+    this.#certain = new Set(decisions.filter(isCertain));
+    this.clocks = this.#clocksFrom(decisions, this.#certain);
+  }
+
+  /** One clock for each start, and for each choice among the decisions that are not certain. */
+  #clocksFrom(decisions: readonly TrueDecision[], certain: ReadonlySet<TrueDecision>): readonly ContestClock[] {
     let choices: (readonly TimedCommand[])[] = [[]];
     for (const decision of decisions) {
       const taken = choices.map((earlier) => [...earlier, timed(decision)]);
-      choices = isCertain(decision) ? taken : [...choices, ...taken];
+      choices = certain.has(decision) ? taken : [...choices, ...taken];
     }
-    this.clocks = [...history.announcedStartsMs].flatMap((startsMs) =>
-      choices.map((commands) => new ContestClock(manifest, startsMs, commands)),
+    return [...this.#history.announcedStartsMs].flatMap((startsMs) =>
+      choices.map((commands) => new ContestClock(this.#manifest, startsMs, commands)),
     );
+  }
+
+  /** An extension that comes after the end does not turn earlier practice into submissions that count. */
+  #clocksAt(atMs: number, certain = this.#certain): readonly ContestClock[] {
+    const earlier = this.#decisions.filter(({ givenMs }) => givenMs <= atMs);
+    return [...this.clocks, ...this.#clocksFrom(earlier, certain)];
   }
 
   /** Whether the team could submit throughout this time, under every schedule. */
   isSurelyOpen(team: NodeId, fromMs: number, untilMs: number): boolean {
     const startMs = this.#hasWindows ? this.#earliestStart(team, fromMs) : undefined;
     if (this.#hasWindows && startMs === undefined) return false;
-    return this.clocks.every((clock) => !clock.isOverFor(team, untilMs, startMs));
+    return this.#clocksAt(fromMs - TOLERANCE_MS).every((clock) => !clock.isOverFor(team, untilMs, startMs));
   }
 
-  /** Whether the team's time was up by then, under every schedule. */
-  isSurelyOver(team: NodeId, atMs: number): boolean {
+  /**
+   * Whether the team's time was up by then, under every schedule.
+   * @param mayBeCutOff a room that has not heard of an early end is told that its submissions count, and they do
+   */
+  isSurelyOver(team: NodeId, atMs: number, mayBeCutOff: boolean): boolean {
     const starts = this.#history.starts.filter((each) => each.team === team && each.outcome !== "unsigned");
     // A team that was never told that its window is open may have got it at any later time.
     const latest = starts.map(({ doneMs }) => Math.min(doneMs, atMs));
     const startMs = this.#hasWindows && latest.length > 0 ? Math.max(...latest) : undefined;
-    return this.clocks.every((clock) => clock.isOverFor(team, atMs, startMs));
+    const clocks = mayBeCutOff ? this.#clocksAt(atMs + 2 * TOLERANCE_MS, new Set()) : this.clocks;
+    return clocks.every((clock) => clock.isOverFor(team, atMs, startMs));
+  }
+
+  /** Whether at most this much of the contest was left, whichever decisions a machine knew of. */
+  hasAtMostLeft(atMs: number, leftMs: number): boolean {
+    return this.#everyClock.every((clock) => clock.elapsedMs(atMs) >= 0 && clock.leftMs(atMs) <= leftMs);
+  }
+
+  /** The least time that a machine could think was left. */
+  leastLeftMs(atMs: number): number {
+    return Math.min(...this.#everyClock.map((clock) => clock.leftMs(atMs)));
+  }
+
+  get #everyClock(): readonly ContestClock[] {
+    return (this.#allClocks ??= this.#clocksFrom(this.#decisions, new Set()));
   }
 
   /** The earliest time from which the window of that moment can run. Undefined unless the team knew that it had one. */
@@ -58,10 +96,7 @@ export class Schedule {
       .signed("restart-window")
       .findLast(
         (each) =>
-          "node" in each.command &&
-          each.command.node === team &&
-          isBinding(history, each) &&
-          known.some((start) => knows(history, start, each)),
+          each.command.node === team && isBinding(history, each) && known.some((start) => knows(history, start, each)),
       );
     return Math.min(...starts.flatMap(({ givenMs }) => (givenMs > (restart?.givenMs ?? -1) ? givenMs : [])));
   }

@@ -1,4 +1,5 @@
 /** Compares the submissions that a node shows with those that the teams really made. */
+import { outagesOf } from "../../protocol/ledger/facts/reports.ts";
 import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
 import { clockSpreadMs, isCheater, nodeCount, nodesFrom } from "../contest/scenario.ts";
 import { openedStatement } from "../contest/secrets.ts";
@@ -61,17 +62,25 @@ const STARTED_BY_MS = 300;
 
 /** No one, honest or not, may get more than the truth gives. */
 function* undeserved(
-  { history, schedule }: Evidence,
+  { history, schedule, shown }: Evidence,
   truth: TrueSubmission,
   each: LedgerSubmission,
 ): Generator<Finding> {
   const atMs = each.at - EPOCH_MS;
   const earliestMs = Math.min(truth.madeMs, ...grantedMs(history, truth)) - TOLERANCE_MS;
-  // No one can tell a council that backdates during an outage from one that was really cut off.
-  const isInOutage = !truth.isHonest && atMs < earliestMs && !wasWatched(history, atMs);
+  // No one can tell a council that backdates during an outage from one that was really cut off. So the organizer
+  // must be shown that the time rests on that outage.
+  const isInOutage =
+    !truth.isHonest &&
+    atMs < earliestMs &&
+    !wasWatched(history, atMs) &&
+    (each.practice || outagesOf(shown).some(({ submissions }) => submissions.includes(each.id)));
   if (atMs < earliestMs && !isInOutage)
     yield { promise: "true-times", what: `${nameOf(truth)} counts from ${atMs} ms` };
-  if (!each.practice && schedule.isSurelyOver(truth.team, Math.min(earliestMs, atMs)))
+  if (
+    !each.practice &&
+    schedule.isSurelyOver(truth.team, Math.min(earliestMs, atMs), !wasWatched(history, truth.madeMs))
+  )
     yield { promise: "limits", what: `${nameOf(truth)} counts although the team's time was up` };
 }
 
@@ -89,7 +98,10 @@ function* denied(evidence: Evidence, truth: TrueSubmission, ofTeam: readonly Tru
     return;
   }
   const due = dueTime(history, truth);
-  if (due === undefined) return;
+  const wasBanned = bansOf(history, truth).some(
+    ({ command, givenMs }) => command.out && givenMs <= (due?.ms ?? 0) + TOLERANCE_MS,
+  );
+  if (due === undefined || (wasBanned && truth.receipts.every(({ atMs }) => atMs > due.ms + TOLERANCE_MS))) return;
   const startsMs = Math.max(...history.announcedStartsMs);
   const latestMs = Math.max(due.ms, startsMs) + TOLERANCE_MS + rivals.length * rules.submissionIntervalMs;
   const atMs = found.at - EPOCH_MS;
@@ -108,10 +120,14 @@ function isKept(history: History, { handovers, receipts }: TrueSubmission): bool
   );
 }
 
+function bansOf(history: History, { team }: TrueSubmission) {
+  return history.signed("disqualify").filter(({ command }) => command.node === team);
+}
+
 /** The rules refuse a disqualified team, a login that was reset, and a team that has not opened its window. */
-function mayBeRefused({ history, schedule, shown }: Evidence, { team, madeMs }: TrueSubmission): boolean {
-  const bans = history.signed("disqualify").filter(({ command }) => "node" in command && command.node === team);
-  const isBanned = possibleWinners(history, bans).some((ban) => ban?.command.type === "disqualify" && ban.command.out);
+function mayBeRefused({ history, schedule, shown }: Evidence, truth: TrueSubmission): boolean {
+  const { team, madeMs } = truth;
+  const isBanned = possibleWinners(history, bansOf(history, truth)).some((ban) => ban?.command.out);
   const isReset = history.decisions.some(
     ({ command }) => command.type === "teams" && command.teams.some(({ id, login }) => id === team && login),
   );
@@ -125,7 +141,11 @@ function mayBeRefused({ history, schedule, shown }: Evidence, { team, madeMs }: 
  */
 function dueTime(history: History, truth: TrueSubmission): { ms: number; promise: Finding["promise"] } | undefined {
   const seen = truth.handovers.find(({ node, atMs, organizers }) =>
-    organizers.some((each) => history.contact.held(node, each, atMs - TOLERANCE_MS, atMs + TOLERANCE_MS)),
+    organizers.some(
+      (each) =>
+        history.contact.held(node, each, atMs - TOLERANCE_MS, atMs + TOLERANCE_MS) &&
+        !isLostWithDisk(history, each, atMs),
+    ),
   );
   if (seen !== undefined) return { ms: seen.atMs, promise: "true-times" };
   const receipts = truth.receipts.filter(({ node, atMs }) => !isLostWithDisk(history, node, atMs));
@@ -147,7 +167,8 @@ function* beyondLimits({ history, shown }: Evidence, ofTeam: readonly TrueSubmis
   if (ofTeam.some((each) => grantedMs(history, each).length > 0)) return;
   for (const [index, { at }] of counted.entries()) {
     const gapMs = at - (counted[index - 1]?.at ?? 0);
-    if (gapMs < rules.submissionIntervalMs) yield { promise: "limits", what: `${team} submitted twice in ${gapMs} ms` };
+    if (gapMs < rules.submissionIntervalMs - TOLERANCE_MS)
+      yield { promise: "limits", what: `${team} submitted twice in ${gapMs} ms` };
   }
 }
 
@@ -173,8 +194,11 @@ export function* falseVerdicts({ history, shown }: Evidence): Generator<Finding>
   );
   for (const each of shown.submissions.values()) {
     const truth = history.submission(each.id, each.submitter);
-    if (truth === undefined || each.verdict === null || ruledOn.has(each.id)) continue;
-    const verdict = each.override?.verdict ?? openedStatement(contest, each, each.verdict.statement).verdict;
+    const certified = each.verdict === null ? undefined : openedStatement(contest, each, each.verdict.statement);
+    const verdict = (each.override ?? each.finalFigures ?? certified)?.verdict;
+    // Finalizing ends the confirmations of practice.
+    if (each.practice && shown.administration.finalized !== null) continue;
+    if (truth === undefined || verdict === undefined || ruledOn.has(each.id)) continue;
     // A cheater that hides its source from the organizer has no right to any verdict but a rejection.
     if (verdict !== truth.verdict && (truth.isHonest || verdict === "AC"))
       yield { promise: "verdicts", what: `${nameOf(truth)} has ${verdict} instead of ${truth.verdict}` };

@@ -1,6 +1,7 @@
 /** `dikast sim test` and `dikast sim replay`: simulation testing of the protocol. */
 import { availableParallelism } from "node:os";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { PROTOCOL } from "../../../protocol/model/index.ts";
 import { buildCommit } from "../../../src/host/version.ts";
 import type { RunResult, WorldKind } from "../../../sim/index.ts";
 import { counted, print } from "../../support/output.ts";
@@ -11,6 +12,7 @@ interface TestOptions {
   readonly seeds: number;
   readonly from: number;
   readonly worlds: WorldKind;
+  readonly protocol?: number;
   readonly jobs?: number;
   readonly twice?: true;
   readonly json?: true;
@@ -21,6 +23,7 @@ interface TestOptions {
 
 interface ReplayOptions {
   readonly worlds: WorldKind;
+  readonly protocol?: number;
   readonly shrink?: true;
   readonly transcript?: true;
   readonly json?: true;
@@ -28,11 +31,13 @@ interface ReplayOptions {
 }
 
 const DEFAULT_WORLDS: WorldKind = "mixed";
+/** Earlier ones lack the commands that organized worlds give. */
+const OLDEST_PROTOCOL = 4;
 
 function worldsOption(): Option {
   return new Option(
     "--worlds <kind>",
-    "faults: faults and liars; organized: admin commands and outages; one-machine: any one machine fails; overload: a rush; basic: these four; long-outage: up to an hour; two-mishaps; stops; upgrade; removal; mixed: all",
+    "faults: faults and liars; organized: admin commands and outages; one-machine: any one machine fails; overload: a rush; basic: these four; long-outage: up to an hour; two-mishaps; stops; upgrade; removal; lone-laptop; cartel: cheaters hold the council; hardest; mixed: all",
   )
     .choices([
       "mixed",
@@ -46,8 +51,19 @@ function worldsOption(): Option {
       "stops",
       "upgrade",
       "removal",
+      "lone-laptop",
+      "cartel",
+      "hardest",
     ] satisfies WorldKind[])
     .default(DEFAULT_WORLDS);
+}
+
+function protocolOption(): Option {
+  return new Option("--protocol <version>", "the contests' protocol (default: mostly the newest)").argParser((text) => {
+    const version = Number(text);
+    if (Number.isInteger(version) && version >= OLDEST_PROTOCOL && version <= PROTOCOL) return version;
+    throw new InvalidArgumentError(`Expected a version from ${OLDEST_PROTOCOL} to ${PROTOCOL}.`);
+  });
 }
 
 export function registerSimulationTests(sim: Command): void {
@@ -57,6 +73,7 @@ export function registerSimulationTests(sim: Command): void {
     .requiredOption("--seeds <n>", "how many seeds to run", parseCount)
     .option("--from <seed>", "the first seed", parseSeed, 1)
     .addOption(worldsOption())
+    .addOption(protocolOption())
     .option("--jobs <n>", "worker processes (default: one per core)", parseCount)
     .option("--twice", "run each seed twice and compare the trace hashes")
     .option("--failures <n>", "stop after this many failures", parseCount, 10)
@@ -71,6 +88,7 @@ export function registerSimulationTests(sim: Command): void {
     .description("run one seed again")
     .argument("<seed>", "the seed that failed", parseSeed)
     .addOption(worldsOption())
+    .addOption(protocolOption())
     .option("--shrink", "find a smaller scenario that fails in the same way")
     .option("--transcript", "print what every node did")
     .option("--mutant <name>", "inject a known bug into the protocol (only in a checkout)")
@@ -103,6 +121,7 @@ async function runTest(options: TestOptions): Promise<number> {
   const { addResult, newTally, summaryOf } = await import("../../../sim/index.ts");
   const tally = newTally();
   const commit = buildCommit() ?? "unknown";
+  const { worlds, protocol } = options;
   const end = options.from + options.seeds;
   let next = options.from;
   let isInterrupted = false;
@@ -132,10 +151,10 @@ async function runTest(options: TestOptions): Promise<number> {
   };
   const give = (): WorkerTask | undefined => {
     const failed = toShrink.shift();
-    if (failed !== undefined) return { seed: failed, worlds: options.worlds, twice: false, shrink: true };
+    if (failed !== undefined) return { seed: failed, worlds, protocol, twice: false, shrink: true };
     if (isInterrupted || next >= end || tally.failed >= options.failures) return undefined;
     next += 1;
-    return { seed: next - 1, worlds: options.worlds, twice: options.twice === true, shrink: false };
+    return { seed: next - 1, worlds, protocol, twice: options.twice === true, shrink: false };
   };
   // The first Ctrl-C lets the running seeds finish. The second one kills the process as usual.
   const onInterrupt = (): void => {
@@ -177,7 +196,8 @@ function reportFailure(answer: WorkerAnswer, commit: string, options: TestOption
   const { failure, seed } = result;
   const mutant = options.mutant === undefined ? "" : ` --mutant ${options.mutant}`;
   const worlds = options.worlds === DEFAULT_WORLDS ? "" : ` --worlds ${options.worlds}`;
-  const replayLine = `dikast sim replay ${seed}${worlds}${mutant} --shrink`;
+  const protocol = options.protocol === undefined ? "" : ` --protocol ${options.protocol}`;
+  const replayLine = `dikast sim replay ${seed}${worlds}${protocol}${mutant} --shrink`;
   if (options.json === true) {
     print(JSON.stringify({ type: "failure", commit, seed, ...failure, replay: replayLine, shrunk }));
     return;
@@ -203,7 +223,7 @@ async function replay(seed: number, options: ReplayOptions): Promise<boolean> {
   // Imported late, because a mutant is applied while its file is loaded.
   const { campaignScenario, narrate, runScenario, shrink } = await import("../../../sim/index.ts");
   if (applied?.() === false) throw new Error("the mutant's file was loaded before it could be changed");
-  let scenario = campaignScenario(seed, options.worlds);
+  let scenario = campaignScenario(seed, options.worlds, options.protocol);
   let result = runScenario(scenario);
   if (options.shrink === true && result.failure !== undefined) {
     const shrunk = shrink(scenario, (each) => runScenario(each));

@@ -3,7 +3,8 @@
  * the certified verdicts, the starts and the list of commands. What those commands mean is worked out here.
  */
 import type { Ledger, LedgerSubmission } from "../../../protocol/ledger/state.ts";
-import type { NodeId } from "../../../protocol/model/index.ts";
+import type { NodeId, Verdict } from "../../../protocol/model/index.ts";
+import type { Figures } from "../../../protocol/model/messages/facts.ts";
 import type { Ruling } from "../../../protocol/model/messages/jury.ts";
 import { openRuling } from "../../../protocol/model/sealed-ruling.ts";
 import type { LoggedCommand } from "../logged-facts.ts";
@@ -25,6 +26,9 @@ export function rankedTeams(ledger: Ledger): ReadonlySet<NodeId> {
 
 /** The jury's last adjustment of each team. */
 export function adjustmentsOf(ledger: Ledger): ReadonlyMap<NodeId, Record<"pointsMicros" | "penaltyMinutes", number>> {
+  // The judge of results checks these against what the jury did.
+  if (ledger.facts !== null)
+    return new Map(Object.entries(ledger.standings.rules.adjustments ?? {}) as [NodeId, never][]);
   return new Map(commandsOf(ledger).flatMap(({ action }) => (action.type === "adjust" ? [[action.node, action]] : [])));
 }
 
@@ -64,7 +68,15 @@ export function attemptsOf(ledger: Ledger): readonly Attempt[] {
       const start = timeline.laterStarts?.[team]?.findLast((time) => time <= at) ?? timeline.starts?.[team];
       if (dismissed.has(id) || isWithdrawn.get(problem) === true || !counts(submission, start)) return [];
       const minute = Math.max(0, Math.floor(clock.elapsedMs(at, start) / 60_000));
-      return [{ team, problem, at, minute, ...resultOf(ledger, submission, rulingOn(submission, commands)) }];
+      return [
+        {
+          team,
+          problem,
+          at,
+          minute,
+          ...resultOf(ledger, submission.verdict?.statement, rulingOn(submission, commands)),
+        },
+      ];
     });
 }
 
@@ -75,12 +87,11 @@ function rulingOn({ id, resultKey }: LedgerSubmission, commands: readonly Logged
   return last?.type === "sealed" ? resultKey && openRuling(last.box, resultKey) : last;
 }
 
-function resultOf(
+export function resultOf(
   { basis }: Ledger,
-  { verdict }: LedgerSubmission,
-  ruling: Ruling | undefined,
+  found: Figures | undefined,
+  ruling: { readonly verdict: Verdict | null; readonly pointsMicros: number | null } | undefined,
 ): Pick<Attempt, "verdict" | "pointsMicros" | "values" | "measured"> {
-  const found = verdict?.statement;
   // An encrypted verdict reads as a judge error.
   if (found === undefined || found.verdict === "JE")
     return { verdict: undefined, pointsMicros: 0, values: [], measured: undefined };

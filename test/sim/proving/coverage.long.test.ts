@@ -8,9 +8,10 @@ import { action } from "../../../protocol/model/messages/orders.ts";
 const SEEDS_MIN = 30;
 /** The search stops as soon as everything was seen, so this is only reached when the test fails. */
 const SEEDS_MAX = 400;
+/** `upgrades.long.test.ts` has upgrades. The judge of results has no model of an organizer who corrects facts. */
+const UNDRAWN = new Set(["switch-sandbox", "reject-outage", "correct-clock"]);
 const WANTED = [
-  // Campaigns draw no upgrades. `upgrades.long.test.ts` has those.
-  ...action.types.filter((type) => type !== "switch-sandbox").map((type) => `command: ${type}`),
+  ...action.types.filter((type) => !UNDRAWN.has(type)).map((type) => `command: ${type}`),
   ...logEntry.types.map((type) => `${type} committed`),
 ];
 /** Only a wrong evaluator or a liar leads to these, so once nothing else is missing, other worlds are skipped. */

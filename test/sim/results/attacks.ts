@@ -2,13 +2,13 @@
 import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
 import { plainScenario } from "../../../sim/index.ts";
 
-const everyone = (atMs, verdict = "AC") =>
+export const everyone = (atMs, verdict = "AC") =>
   [1, 2, 3, 4, 5].map((node) => ({ node, atMs: atMs + 200 * node, problem: 0, verdict, costMs: 20 }));
-const agendaOf = (closesMs, ...steps) => ({ steps, requests: [], closesMs });
-const plotOf = (...attacks) => ({ size: 3, attacks });
+export const agendaOf = (closesMs, ...steps) => ({ steps, requests: [], closesMs });
+export const plotOf = (...attacks) => ({ size: 3, attacks });
 
 /** It ends 31.5 s after the world begins. */
-const contest = (rest) =>
+export const contest = (rest) =>
   plainScenario({
     participants: 5,
     councilSize: 3,
@@ -55,14 +55,14 @@ export const ATTACKS = {
       plot: plotOf({ type: "future-block", atMs: 8000, byMs: 86_400_000 }),
     }),
   ],
-  "the leader ignores that a stolen machine is locked out": [
-    "locking-out",
+  "the council ignores that a stolen machine is locked out": [
+    "decisions",
     contest({
       sages: 2,
       appointed: { 1: "standby" },
       removal: { type: "replace-key", by: 0, removed: 1, atMs: 16_000, isStolen: true },
       agenda: agendaOf(null, { type: "disqualify", seat: 1, atMs: 22_000 }),
-      plot: { size: 1, attacks: [{ type: "ignore-removals", atMs: 15_000 }] },
+      plot: plotOf({ type: "ignore-removals", atMs: 15_000 }),
     }),
   ],
   "finalizing drops a room that was cut off": [

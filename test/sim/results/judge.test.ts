@@ -14,3 +14,9 @@ for (const [attack, [promise, scenario]] of Object.entries(ATTACKS)) {
     assert.equal(failureOf({ ...older, plot: undefined, faults: [] }), undefined);
   });
 }
+
+for (const [attack, [, scenario]] of Object.entries(ATTACKS)) {
+  test(`judge of results: protocol 7: ${attack}: no longer`, () => {
+    assert.equal(runScenario(scenario).failure, undefined);
+  });
+}

@@ -1,0 +1,26 @@
+/**
+ * What a node says counts, from protocol 7 on. The judge of results compares that with the truth, so invariant 17 only
+ * has to check the way from here to the scoreboard.
+ */
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import { isSealed } from "../../../protocol/ledger/submission.ts";
+import { resultOf } from "./attempts.ts";
+import { type Attempt, sum } from "./formulas.ts";
+
+/** Oldest first. */
+export function countedAttempts(ledger: Ledger): readonly Attempt[] {
+  const { startsAt, starts, laterStarts, pauses = [] } = ledger.administration.timeline;
+  const { withdrawn = [] } = ledger.standings.rules;
+  return [...ledger.submissions.values()]
+    .filter(({ practice, dismissed, problem }) => !practice && !dismissed && !withdrawn.includes(problem))
+    .sort((a, b) => a.at - b.at || a.index - b.index)
+    .map((submission) => {
+      const { submitter: team, problem, at, finalFigures, verdict, override } = submission;
+      const start = laterStarts?.[team]?.findLast((time) => time <= at) ?? starts?.[team] ?? startsAt;
+      const passed = pauses.filter(({ from }) => from >= start && from < at);
+      const pausedMs = sum(passed.map(({ from, until }) => Math.min(at, until ?? at) - from));
+      const minute = Math.max(0, Math.floor((at - start - pausedMs) / 60_000));
+      const figures = isSealed(submission) ? undefined : (finalFigures ?? verdict?.statement);
+      return { team, problem, at, minute, ...resultOf(ledger, figures, override) };
+    });
+}

@@ -1,0 +1,71 @@
+/** Mutants of the function that decides the result. `test/sim/results/exemptions.ts` has their worlds. */
+const TIMES = "protocol/result/times.ts";
+const AUTHORITY = "protocol/result/authority.ts";
+const ENTRIES = "protocol/ledger/facts/entries.ts";
+
+/** Name, what is wrong, file, the text to find, and its replacement. */
+export const RESULT_MUTANTS: readonly (readonly [string, string, string, string, string])[] = [
+  [
+    "council-always-believed",
+    "a council's stamp counts however late an organizer's machine saw the submission",
+    TIMES,
+    "const seenAt = Math.min(...marks.map((mark) => mark.at));",
+    "const seenAt = Math.min(...[...marks, ...councilStamps].map((each) => each.at));",
+  ],
+  [
+    "outage-ignored",
+    "a council's stamp is dropped although an outage names it",
+    TIMES,
+    "const outage = outageNaming(decided, mark);",
+    "const outage = undefined;",
+  ],
+  [
+    "header-unchecked",
+    "a receipt counts without the team's signature",
+    ENTRIES,
+    'if (!isHeaderSigned(verifier, ledger, header)) return [voided("receipt", "forged")];',
+    "",
+  ],
+  [
+    "removal-ignored",
+    "a removed machine's decisions count",
+    AUTHORITY,
+    "if (departure === undefined) return true;",
+    "return true;",
+  ],
+  [
+    "removal-accepts-nothing",
+    "a removal also takes back the decisions that its signer had seen",
+    AUTHORITY,
+    "return accepted.has(fact.id);",
+    "return false;",
+  ],
+  [
+    "first-decision-stays",
+    "a later decision does not replace an earlier one",
+    "protocol/result/decisions.ts",
+    "inForce.set(subject, decision);",
+    "if (before === undefined) inForce.set(subject, decision);",
+  ],
+  [
+    "always-open",
+    "a submission counts whenever it was stamped",
+    "protocol/result/outcomes.ts",
+    "if (!time.wasOpen) {",
+    "if (false) {",
+  ],
+  [
+    "frozen-receipt-plain",
+    "a frozen submission's verdict is not encrypted",
+    ENTRIES,
+    "protectReceipt(ledger, submission, hiddenFrom(ledger, Math.max(block.at, latestAt)));",
+    "",
+  ],
+  [
+    "late-facts-untold",
+    "the organizer is not told of work that arrives after the finalization",
+    "protocol/ledger/facts/finalizing.ts",
+    "return facts !== null && (facts.late.size > 0",
+    "return false && (facts.late.size > 0",
+  ],
+];

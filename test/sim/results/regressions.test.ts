@@ -1,0 +1,32 @@
+/** Faults of the product that the first campaigns of protocol 7 found. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { campaignScenario, runScenario } from "../../../sim/index.ts";
+import { agendaOf, contest, everyone } from "./attacks.ts";
+
+const STANDBY = { sages: 2, appointed: { 1: "standby" } };
+const apart = (side, atMs, forMs) => ({ type: "partition", side, oneWay: false, atMs, forMs });
+const WORLDS = {
+  "a standby that the log lacks is asked for a stamp": campaignScenario(4, "mixed", 7),
+  "a sage that cannot reach the leader records an outage": campaignScenario(65, "mixed", 7),
+  "a sage that has handed over promises no times": campaignScenario(56, "hardest", 7),
+  "an old refusal does not hide that the leader censors": campaignScenario(95, "hardest", 7),
+  "a removal takes back the tests that the removed machine has replaced": contest({
+    ...STANDBY,
+    durationMs: 600_000,
+    faults: [apart([0], 14_000, 6000)],
+    agenda: agendaOf(null, { type: "replace", seat: 1, atMs: 17_000 }),
+    removal: { type: "remove-standby", by: 0, removed: 1, atMs: 15_000 },
+    workload: everyone(30_000),
+  }),
+  "the organizer can end a contest again that the other room extended after the finalization": contest({
+    ...STANDBY,
+    durationMs: 600_000,
+    faults: [apart([1], 14_000, 34_000)],
+    agenda: agendaOf(20_000, { type: "extend", seat: 1, atMs: 45_000 }),
+    safetyMs: 70_000,
+  }),
+};
+
+for (const [name, world] of Object.entries(WORLDS))
+  test(`protocol 7: ${name}`, () => assert.equal(runScenario(world).failure, undefined));
