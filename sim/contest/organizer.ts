@@ -310,10 +310,11 @@ export class Organizer {
   #dueStep({ state, ledger }: Desk): OrganizerStep | undefined {
     const { now } = state;
     const { scenario, world } = this.#at;
-    const { timeline, finalized } = ledger.administration;
+    const { finalized } = ledger.administration;
+    const { timeline } = ledger.facts?.result ?? ledger.administration;
     const isClosing = world.now >= 1000 * (scenario.agenda?.closesMs ?? Number.POSITIVE_INFINITY);
     if (!isClosing && world.now < scenario.safetyMs * 1000) return undefined;
-    if (finalized === null && isPaused(timeline, now)) return "resume";
+    if ((finalized === null || hasLateFacts(ledger)) && isPaused(timeline, now)) return "resume";
     if (!isClosing) return undefined;
     // The dashboard says so if work has arrived since the finalization, and the organizer then finalizes again.
     if (finalized !== null && !hasLateFacts(ledger)) {

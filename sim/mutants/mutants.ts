@@ -500,8 +500,8 @@ export const MUTANTS: readonly Mutant[] = [
     "barred-counts",
     "results of quarantined and excluded evaluators count",
     "protocol/ledger/disputes/quarantine.ts",
-    "return free.length >= majorityOf(members.length)",
-    "return free.length < 0",
+    "if (free.length >= majorityOf(members.length)) return free;",
+    "return others;",
   ),
   one(
     "outvoted-unheard",

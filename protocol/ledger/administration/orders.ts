@@ -126,6 +126,7 @@ const SETTLING = new Set<Action["type"]>([
   "rejudge-apply",
   "rejudge-cancel",
   "replay",
+  "resume",
 ]);
 
 const AFTER_FINALIZING = new Set<Action["type"]>([
@@ -170,7 +171,7 @@ export function validateAction(ledger: Ledger, action: Action, at: number): Admi
       if (isOverForAll(administration.timeline, at)) return "over";
       return isPaused(administration.timeline, at) ? "paused" : undefined;
     case "resume":
-      return isPaused(administration.timeline, at) ? undefined : "not-paused";
+      return isPaused((ledger.facts?.result ?? administration).timeline, at) ? undefined : "not-paused";
     case "freeze":
       return hiddenFrom(ledger, at) === null ? undefined : "frozen";
     case "unfreeze":

@@ -19,11 +19,11 @@ const WORLDS = {
     removal: { type: "remove-standby", by: 0, removed: 1, atMs: 15_000 },
     workload: everyone(30_000),
   }),
-  "the organizer can end a contest again that the other room extended after the finalization": contest({
+  "the organizer can end a contest again that the other room extended and paused after the finalization": contest({
     ...STANDBY,
     durationMs: 600_000,
     faults: [apart([1], 14_000, 34_000)],
-    agenda: agendaOf(20_000, { type: "extend", seat: 1, atMs: 45_000 }),
+    agenda: agendaOf(20_000, { type: "extend", seat: 1, atMs: 45_000 }, { type: "pause", seat: 1, atMs: 46_000 }),
     safetyMs: 70_000,
   }),
 };
