@@ -361,6 +361,7 @@ function registrationsOf(s: Sage): Extract<SageReply, { readonly type: "registra
     role: admission.role,
     ...(admission.role === "guest" || admission.region === "" ? {} : { region: admission.region }),
     ...(admission.team === undefined ? {} : { team: admission.team }),
+    ...(admission.unofficial && { unofficial: true }),
     at: admission.at as Instant,
     admittedBy: message.signer,
     removed: s.removed.has(admission.node),

@@ -86,8 +86,16 @@ export function onRegister(s: Sage, sent: Register, node: NodeId): void {
     s.effects.push({ type: "notify", notice: { type: "rejected", node, ...refusal } });
     return;
   }
-  const { displayName, role, capabilities, region } = request;
-  admit(s, { node, at: admissionTime(s, known), displayName, role, capabilities, region });
+  const { displayName, role, capabilities, region, unofficial } = request;
+  admit(s, {
+    node,
+    at: admissionTime(s, known),
+    displayName,
+    role,
+    capabilities,
+    region,
+    ...(unofficial && { unofficial }),
+  });
 }
 
 /**
@@ -130,6 +138,7 @@ function isUnchanged(known: Admission, request: Register): boolean {
   return (
     known.displayName === request.displayName &&
     known.role === request.role &&
+    known.unofficial === request.unofficial &&
     known.region === request.region &&
     known.capabilities.slots === request.capabilities.slots &&
     known.capabilities.judgeProfile === request.capabilities.judgeProfile &&
@@ -169,6 +178,8 @@ function refusalOf(s: Sage, request: Register, node: NodeId): Refused | undefine
       "not-allowed",
       "this contest was created by a version of dikast without guests; install dikast to join",
     );
+  if (request.unofficial === true && !supports(s.manifest, "divisions"))
+    return refuse("not-allowed", "in this contest only the organizers can make a team unofficial; ask them");
   if (registration.opensAt !== null && s.now < registration.opensAt) {
     return refuse("not-open-yet", `registration opens at ${utcText(registration.opensAt)}`);
   }

@@ -117,6 +117,8 @@ export interface RegistrationView {
   /** The team of the roster that has signed in on this node. The node does not compete itself. */
   readonly team?: NodeId;
   readonly region?: string;
+  /** It has entered out of competition. */
+  readonly unofficial?: true;
   readonly at: Instant;
   readonly admittedBy: NodeId;
   readonly removed: boolean;

@@ -39,6 +39,8 @@ export interface ParticipantConfig {
   readonly token: string | null;
   /** Region hint, at most 32 characters; empty: none. */
   readonly region: string;
+  /** The contestant enters out of competition. */
+  readonly isUnofficial?: boolean;
   /** This node's multiaddrs, which it sends to the sage. */
   readonly addresses: readonly string[];
   readonly capabilities: Capabilities;

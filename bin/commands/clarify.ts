@@ -95,8 +95,9 @@ async function clarificationsOf(api: ApiClient): Promise<Clarifications> {
 
 function show(notices: Clarifications["notices"], questions: readonly QuestionView[]): void {
   if (notices.length + questions.length === 0) print("there are no announcements or questions");
-  for (const { at, problem, text } of notices) {
-    print(`${clock(at)}  ${styled("bold", "announcement")}${about(problem)}`);
+  for (const { at, problem, text, audience } of notices) {
+    const title = audience === undefined ? "announcement" : `message to ${printable(audience)}`;
+    print(`${clock(at)}  ${styled("bold", title)}${about(problem)}`);
     print(indented(text));
   }
   for (const question of questions) {

@@ -6,11 +6,13 @@ import process from "node:process";
 import { type Command, Option } from "commander";
 import {
   type ExportedStandings,
+  icpcResultsTsv,
   standingsCsv,
   standingsHtml,
   standingsJson,
   standingsTsv,
 } from "../../protocol/contest/export/index.ts";
+import { forFormat } from "./export/divisions.ts";
 import { API_VERSIONS, type ApiVersion } from "../../src/clics/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { Status } from "../../sessions/index.ts";
@@ -20,12 +22,18 @@ import { checked, withApi, withReading } from "../support/api.ts";
 import { concealmentAt } from "../support/hidden-board.ts";
 import { dataDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { version } from "../../src/host/version.ts";
-import { CommandError, counted, print, printJson, printNote, styled } from "../support/output.ts";
+import { CommandError, counted, print, printable, printJson, printNote, styled } from "../support/output.ts";
 import { REPLACE_OPTION } from "../support/replacing.ts";
 import { ageLine } from "../support/results-age.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
 
-const FORMATS = { tsv: standingsTsv, csv: standingsCsv, json: standingsJson, html: standingsHtml } as const;
+const FORMATS = {
+  tsv: standingsTsv,
+  csv: standingsCsv,
+  json: standingsJson,
+  html: standingsHtml,
+  icpc: icpcResultsTsv,
+} as const;
 type Format = keyof typeof FORMATS;
 const NAMES = Object.keys(FORMATS) as Format[];
 
@@ -33,6 +41,7 @@ interface ExportOptions extends SharedOptions {
   readonly format?: Format;
   readonly out?: string;
   readonly full?: true;
+  readonly division?: string;
   readonly unofficial?: true;
   readonly archive?: string;
   readonly submissions?: string;
@@ -55,6 +64,13 @@ export function registerExport(program: Command): void {
     )
     .option("-o, --out <file>", "the file, which is replaced (default: standard output)")
     .option(...REPLACE_OPTION)
+    .addOption(
+      new Option("--division <name>", "the standings or the feed of one division").conflicts([
+        "archive",
+        "submissions",
+        "contestPackage",
+      ]),
+    )
     .option("--full", "the standings with the results that the freeze hides (organizers)")
     .addOption(
       new Option("--unofficial", "the unfrozen standings after the end, if the organizer's machine is lost").conflicts([
@@ -88,6 +104,7 @@ Any node can export the standings. Sources, and the verdicts that a freeze hides
 be running. Missing sources are listed. During the contest, participants' nodes export neither submissions nor an archive.
 
   tsv   scoreboard.tsv for the ICPC's tools
+  icpc  results.tsv, which the ICPC's registration system takes
   csv   for spreadsheets; names cannot become formulas
   json  with the field names of the CLICS Contest API
   html  a single page without scripts
@@ -95,6 +112,7 @@ be running. Missing sources are listed. During the contest, participants' nodes 
 Examples:
   dikast export --out standings.html
   dikast export --format csv > standings.csv
+  dikast export --format icpc --full --out results.tsv --data-dir ~/sage
   dikast export --full --out unfrozen.csv --data-dir ~/sage
   dikast export --archive spring.dikast-archive --data-dir ~/sage
   dikast export --submissions spring.zip --data-dir ~/sage
@@ -111,7 +129,8 @@ Examples:
         if (options.out === undefined && options.format === undefined) return;
       }
       const format = formatOf(options);
-      const text = FORMATS[format](await (options.unofficial === true ? unofficialStandings : standings)(options));
+      const whole = await (options.unofficial === true ? unofficialStandings : standings)(options);
+      const text = FORMATS[format](forFormat(whole, format, options.division));
       if (options.out === undefined) process.stdout.write(text);
       else {
         await writeFile(options.out, text);
@@ -148,17 +167,24 @@ async function exportFiles(options: ExportOptions): Promise<void> {
 }
 
 async function exportFeed(options: ExportOptions, file: string): Promise<void> {
-  const { apiVersion } = options;
-  const { bytes, frozen, finalized } = await byNodeOrStore(
+  const { apiVersion, division } = options;
+  const {
+    bytes,
+    frozen,
+    finalized,
+    notes = [],
+  } = await byNodeOrStore(
     options,
-    async (api) => checked(await api.request({ type: "export-feed", file, version: apiVersion })),
-    async (source) => await (await import("../../src/archive/index.ts")).exportFeed(source, file, apiVersion),
+    async (api) =>
+      checked(await api.request({ type: "export-feed", file, version: apiVersion, ...(division && { division }) })),
+    async (source) => await (await import("../../src/archive/index.ts")).exportFeed(source, file, apiVersion, division),
   );
   if (options.json === true) {
-    printJson({ type: "exported", file, feed: apiVersion, bytes, frozen, finalized });
+    printJson({ type: "exported", file, feed: apiVersion, bytes, frozen, finalized, notes });
     return;
   }
   print(`${file}: event feed of the Contest API ${apiVersion}`);
+  for (const note of notes) print(styled("yellow", printable(note)));
   printState(frozen, finalized);
 }
 
@@ -339,7 +365,8 @@ async function standings(options: ExportOptions): Promise<ExportedStandings> {
       );
     const { status } = checked(await api.request({ type: "status" }));
     noteAge(status);
-    const standings = { contestName: status.name ?? "Contest", board, age: ageIn(status) };
+    const medals = options.format === "icpc" ? (await api.call("medals", {})).medals : null;
+    const standings = { contestName: status.name ?? "Contest", board, medals, age: ageIn(status) };
     // A node of an earlier release does not know the operation.
     const counts = board.frozen ? undefined : await api.call("confirmations", {}).catch(() => undefined);
     if (counts === undefined) return standings;

@@ -21,6 +21,7 @@ export function registerJoin(program: Command): void {
       "--contest <name>",
       "without an invite: the contest to resume, or the forum's contest to join, by name or id",
     )
+    .option("--unofficial", "enter out of competition: you are on the scoreboard, but have no rank")
     .addOption(
       new Option(
         "--from <addresses>",

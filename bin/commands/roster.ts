@@ -6,6 +6,7 @@ import type { ApiClient } from "../../src/api/client/index.ts";
 import type { RequestOf, RosterPreview, RosterTeam } from "../../src/api/operations/index.ts";
 import {
   guestAddressOf,
+  type OfficialDetails,
   ROSTER_COLUMNS,
   ROSTER_ENCODINGS,
   ROSTER_FILE,
@@ -27,7 +28,7 @@ export interface ImportOptions extends AnswerOptions {
   readonly encoding?: (typeof ROSTER_ENCODINGS)[number];
 }
 
-interface TeamOptions extends SharedOptions {
+interface TeamOptions extends SharedOptions, OfficialDetails {
   readonly rename?: string;
   readonly username?: string;
   readonly password?: string;
@@ -68,6 +69,7 @@ export function addRosterCommands(parent: Command): void {
     .argument("<teams...>", TEAM)
     .option("--rename <name>", "the new name")
     .option("--no-unofficial", "rank the team again")
+    .option("--no-hidden", "show the team on the scoreboard again")
     .action(async (named: readonly string[], options: TeamOptions) => {
       const change = changeOf(options);
       if (Object.keys(change).length === 0)
@@ -118,10 +120,16 @@ function withDetails(command: Command): Command {
   return command
     .option("--username <name>", "the team's username")
     .option("--members <names>", "the team's members, separated by semicolons")
-    .option("--category <name>", "the team's category, such as a class or a division")
+    .option("--category <name>", "the team's category, such as a class or a region")
     .option("--organization <name>", "the team's school, university or company")
     .option("--country <code>", "the team's country in three letters, such as DEU")
-    .option("--unofficial", "show the team on the scoreboard without a rank");
+    .option("--unofficial", "show the team on the scoreboard without a rank")
+    .option("--hidden", "keep the team off the scoreboard, such as the jury's test account")
+    .option("--division <name>", "the team's division, which has its own ranks, medals and first solves")
+    .option("--external-id <id>", "the team's id in another system, such as the ICPC's")
+    .option("--label <text>", "the team's number")
+    .option("--room <name>", "the team's room")
+    .option("--seat <text>", "the team's seat");
 }
 
 function changeOf({
@@ -132,9 +140,29 @@ function changeOf({
   organization,
   country,
   unofficial,
+  hidden,
+  division,
+  externalId,
+  label,
+  room,
+  seat,
 }: TeamOptions): object {
   const listed = members?.split(";").flatMap((member) => member.trim() || []);
-  const fields = { name, username, members: listed, category, organization, country, unofficial };
+  const fields = {
+    name,
+    username,
+    members: listed,
+    category,
+    organization,
+    country,
+    unofficial,
+    hidden,
+    division,
+    externalId,
+    label,
+    room,
+    seat,
+  };
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
@@ -195,6 +223,12 @@ function cellsOf(
     organization,
     country,
     unofficial: team.unofficial ? "yes" : "",
+    hidden: team.hidden ? "yes" : "",
+    division: team.division ?? "",
+    "external id": team.externalId ?? "",
+    label: team.label ?? "",
+    room: team.room ?? "",
+    seat: team.seat ?? "",
   };
 }
 

@@ -6,6 +6,7 @@ import { registerExtraTime, registerRestartWindow } from "./homework.ts";
 import { showTeam } from "./jury-summaries.ts";
 import { registerBan } from "./registration.ts";
 import { addRosterCommands } from "./roster.ts";
+import { registerAdjust } from "./team/adjust.ts";
 import { registerDisqualify } from "./team/disqualify.ts";
 import { registerDevices } from "./team/devices.ts";
 
@@ -23,6 +24,7 @@ export function registerTeam(program: Command): void {
     });
   registerExtraTime(team);
   registerRestartWindow(team);
+  registerAdjust(team);
   registerDevices(team);
   registerDisqualify(team);
   team.addHelpText(

@@ -149,7 +149,8 @@ async function packagesIn(
     if (info?.isDirectory() !== true)
       throw new CommandError("DIKAST_NO_FOLDER", `the folder "${folder}" does not exist`);
     await generateAll(folder, options, signal);
-    const isPackage = await isFile(join(folder, "problem.yaml"));
+    const isPackage =
+      (await isFile(join(folder, "problem.yaml"))) || (await isFile(join(folder, "domjudge-problem.ini")));
     if (isPackage) return [await withContestPrompts(await readPackage(folder))];
     return (await readContest(folder)).problems.map((problem) => problem.package);
   } catch (error) {

@@ -1,5 +1,5 @@
 /** The scoreboard as text. On a narrow terminal, the least important details are dropped first. */
-import { formatMeasured, formatPoints } from "../../protocol/model/format.ts";
+import { formatAdjustment, formatMeasured, formatPenalty, formatPoints } from "../../protocol/model/format.ts";
 import { type Board, type BoardCell, type BoardRow, rankText } from "../../protocol/contest/index.ts";
 import type { Concealment } from "./hidden-board.ts";
 import { columns, fitted, printable, styled, table, widthOf } from "./output.ts";
@@ -14,7 +14,19 @@ const NAME_COLUMNS_LAST = 6;
 
 export function boardText(board: Board, width: number = columns(), concealment: Concealment = "frozen"): string {
   const frozen = board.frozen ? `\n${styled("cyan", `the scoreboard is ${concealment}`)}` : "";
-  return fittedTable(board, width) + frozen;
+  const divisions = [...Map.groupBy(board.rows, ({ division }) => division)];
+  const tables = divisions.map(([division, rows]) => {
+    const heading = division === undefined ? [] : [styled("bold", fitted(printable(division), width))];
+    const adjusted = rows.flatMap(({ displayName, adjustment }) =>
+      adjustment
+        ? [printable(`${displayName}: ${formatAdjustment(adjustment)} by the jury (${adjustment.reason})`)]
+        : [],
+    );
+    return [...heading, fittedTable({ ...board, rows }, width), ...adjusted.map((line) => fitted(line, width))].join(
+      "\n",
+    );
+  });
+  return (tables.length === 0 ? fittedTable(board, width) : tables.join("\n\n")) + frozen;
 }
 
 function fittedTable(board: Board, width: number): string {
@@ -56,7 +68,7 @@ function cellsOf(board: Board, detail: Detail): readonly (readonly string[])[] {
   const rows = board.rows.map((row) => [
     rankText(row),
     printable(row.displayName),
-    ...totalsOf(row, board.rules),
+    ...totalsOf(row, board),
     ...(board.measure === undefined
       ? []
       : [row.measured === undefined ? "" : formatMeasured(row.measured, board.measure.of)]),
@@ -70,8 +82,10 @@ function headingsOf({ rules, measure }: Board): readonly string[] {
   return [...(rules === "icpc" ? ["=", "time"] : ["points"]), ...measured];
 }
 
-function totalsOf(row: BoardRow, rules: Board["rules"]): readonly string[] {
-  return rules === "icpc" ? [`${row.solved}`, `${row.penaltyMinutes}`] : [formatPoints(row.pointsMicros)];
+function totalsOf(row: BoardRow, { rules, scorePrecision }: Board): readonly string[] {
+  return rules === "icpc"
+    ? [`${row.solved}`, formatPenalty(row)]
+    : [formatPoints(row.pointsMicros, undefined, scorePrecision)];
 }
 
 function cellText(cell: BoardCell, rules: Board["rules"], detail: Detail): string {

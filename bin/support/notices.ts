@@ -211,6 +211,7 @@ export function noticeLine(
     case "question-answered":
       return `question ${notice.question.slice(0, 8)} answered${notice.toAll ? " publicly" : ""}`;
     case "contest-changed":
+      if (notice.change === "message") return "the jury has written to some teams; see `dikast clarify list`";
       // A judge with the invite is approved automatically, so no person may have done this.
       if (notice.change === "judge") return "the trusted judges have changed: dikast judges list";
       return styled("bold", `${name(notice.by)} changed the contest: ${notice.change}`);

@@ -32,6 +32,7 @@ export interface DaemonOptions extends SharedOptions {
   readonly relayLimit?: string;
   readonly stun?: string;
   readonly region?: string;
+  readonly unofficial?: boolean;
   readonly logLevel?: string;
   readonly slots?: string;
   readonly sandbox?: string;
@@ -130,7 +131,8 @@ export async function settingsOf(options: DaemonOptions): Promise<Settings> {
   const internet = options.internet === true ? "on" : undefined;
   const network = { announce, internet, websocket, websocketUrl, relay, relayLimit, stun };
   const ingress = { trustedProxies, juryPort, juryUrl };
-  const rest = { ...network, name, region, logLevel, slots, sandbox, evaluator, ...places, ...ingress };
+  const unofficial = options.unofficial === true ? "on" : undefined;
+  const rest = { ...network, name, unofficial, region, logLevel, slots, sandbox, evaluator, ...places, ...ingress };
   const secrets = { judgeSecretFile: options.judgeSecretFile, standbySecretFile: options.standbySecretFile };
   const given = Object.entries({ ...rest, ...secrets, dataDirectory: dataDir, listen: listenOf(options) });
   const flags = Object.fromEntries(given.filter(([, value]) => value !== undefined)) as SettingsSources["flags"];

@@ -26,6 +26,8 @@ export interface ContestProblem {
   readonly pointsMicros: number | undefined;
   /** The limit on one participant's submissions, if any. */
   readonly submissionsMax: number | undefined;
+  /** The decimal places to which the points for this problem are rounded, if they are. */
+  readonly scorePrecision?: number;
   /** Ids of the groups or tests that run only after the end, such as `secret/final`. Absent if there are none. */
   readonly finalTests?: readonly string[];
   /** Whether test runs may use the interactor. Absent: only where it is not secret anyway. */

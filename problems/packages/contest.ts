@@ -13,6 +13,7 @@ import { ContestError, type Fail, PackageError, type Warning } from "./errors.ts
 import { importAdvice } from "./import/formats.ts";
 import { defaultTimeFactors, mergeJudgingSettings } from "./judging-settings.ts";
 import { readLibraries } from "./libraries.ts";
+import { isIniPackage } from "./domjudge-ini.ts";
 import { misnamedSettings } from "./misnamed.ts";
 import type { ProblemPackage } from "./model.ts";
 import { readPackage } from "./package.ts";
@@ -191,7 +192,7 @@ async function allPackages(root: string, warnings: Warning[]): Promise<ContestPr
  * Also true if its `problem.yaml` is misnamed, so that reading it reports the mistake instead of skipping it silently.
  */
 async function isPackage(folder: string): Promise<boolean> {
-  if (await isFile(join(folder, "problem.yaml"))) return true;
+  if ((await isFile(join(folder, "problem.yaml"))) || (await isIniPackage(folder))) return true;
   return misnamedSettings(await readdir(folder).catch(ifMissing([]))) !== undefined;
 }
 
@@ -252,6 +253,7 @@ function labelled(read: ProblemPackage, label: string, entry: ProblemEntry | und
   const limited = withLimits(read, entry);
   // DOMjudge files often repeat the short name as "name".
   const name = entry?.name === undefined || entry.name === entry.id ? problem.name : entry.name;
+  const scorePrecision = entry?.scorePrecision ?? read.scorePrecision;
   const isUnbounded = problem.type === "scoring" && read.scoreRangeMicros.max === undefined;
   if (entry?.pointsMicros !== undefined && isUnbounded && problem.optimization === undefined)
     badValue(`"points" cannot scale "${problem.id}": its package gives points without a maximum`, entry.position);
@@ -263,6 +265,7 @@ function labelled(read: ProblemPackage, label: string, entry: ProblemEntry | und
     rgb: entry?.rgb,
     pointsMicros: entry?.pointsMicros,
     submissionsMax: entry?.submissionsMax,
+    ...(scorePrecision !== undefined && { scorePrecision }),
     package: limited,
   };
 }

@@ -1,4 +1,6 @@
 /** DOMjudge's own settings of a problem. */
+import { join } from "node:path";
+import { exists } from "../../system/files/index.ts";
 import { YAML_BYTES_MAX } from "./bounds.ts";
 import type { PackageTree } from "./tree.ts";
 
@@ -15,4 +17,25 @@ export async function readIni(tree: PackageTree): Promise<ReadonlyMap<string, st
     ([, name = "", single, double, bare]) => [name.toLowerCase(), single ?? double ?? bare?.trim() ?? ""] as const,
   );
   return new Map(entries.filter(([, value]) => value !== ""));
+}
+
+/** DOMjudge needs no problem.yaml. Its oldest packages have no `data` either, and are imported as plain tests. */
+export async function isIniPackage(folder: string): Promise<boolean> {
+  return (await exists(join(folder, INI))) && (await exists(join(folder, "data")));
+}
+
+/** The package's problem.yaml or, if it has none, one that says what DOMjudge would assume. */
+export async function problemYamlOf(tree: PackageTree): Promise<string> {
+  if (tree.has("problem.yaml")) return await tree.readText("problem.yaml", YAML_BYTES_MAX);
+  const ini = await readIni(tree);
+  const hasChecker =
+    ini.has("special_compare") || ["output_validators", "output_validator"].some((folder) => tree.hasDirectory(folder));
+  const validation = ini.has("special_run") ? "custom interactive" : hasChecker ? "custom" : "default";
+  const flags = ini.get("special_compare_args");
+  return `validation: ${validation}\n${flags === undefined ? "" : `validator_flags: ${JSON.stringify(flags)}\n`}`;
+}
+
+/** The keys that have no effect here. */
+export function unusedKeysIn(ini: ReadonlyMap<string, string>): readonly string[] {
+  return [...ini.keys()].filter((key) => !["name", "timelimit", "special_compare_args", ...SPECIAL_KEYS].includes(key));
 }

@@ -1,4 +1,5 @@
 /** Settings that both problem.yaml and contest.yaml can give to a problem: time factors, and file input and output. */
+import { SCORE_PRECISION_MAX } from "../../protocol/model/messages/manifest.ts";
 import { type Language, languageNamed, LANGUAGES } from "../../protocol/model/language.ts";
 import {
   type FileIo,
@@ -67,4 +68,9 @@ function readFileName(value: YamlValue | undefined): string | undefined {
   const name = value?.string().trim() ?? "";
   if (value === undefined || /^(?:|stdin|stdout|standard (?:in|out)put)$/i.test(name)) return undefined;
   return /^\w[\w.+-]{0,63}$/.test(name) ? name : value.expected("a file name without a folder, such as input.txt");
+}
+
+/** The decimal places to which a team's points for one problem are rounded, as in CMS. */
+export function readScorePrecision(map: YamlMap): number | undefined {
+  return map.get("score_precision")?.integer({ min: 0, max: SCORE_PRECISION_MAX });
 }

@@ -113,6 +113,7 @@ export interface ProblemPackage {
   readonly objective: "max" | "min";
   /** Worst and best score that the package promises, in millionths; undefined = unbounded or not said. */
   readonly scoreRangeMicros: { readonly min: number | undefined; readonly max: number | undefined };
+  readonly scorePrecision?: number;
   readonly statements: readonly Statement[];
   readonly samples: readonly Sample[];
   /** Public files for contestants, relative to the package. */

@@ -7,7 +7,7 @@ import { withManager } from "./communication.ts";
 import { type Fail, PackageError, type Warning } from "./errors.ts";
 import { importAdvice } from "./import/formats.ts";
 import { secondsToMs, TIME_LIMIT_DEFAULT_MS, TIME_LIMIT_MS_MAX } from "./limits.ts";
-import { INI, readIni, SPECIAL_KEYS } from "./domjudge-ini.ts";
+import { INI, problemYamlOf, readIni, SPECIAL_KEYS } from "./domjudge-ini.ts";
 import { checkNames, misnamedSettings } from "./misnamed.ts";
 import type { ProblemPackage } from "./model.ts";
 import { rootWithPoints } from "./partial-points.ts";
@@ -50,7 +50,7 @@ export async function readPackage(directory: string, { withoutTests = false } = 
       `"${basename(tree.directory)}" ${advice}`,
       { file: "problem.yaml" },
     );
-  if (!tree.has("problem.yaml")) {
+  if (!tree.has("problem.yaml") && !tree.has(INI)) {
     throw new PackageError(
       "DIKAST_PACKAGE_NO_PROBLEM_YAML",
       `"${basename(directory)}" is not a problem package: it has no problem.yaml`,
@@ -63,7 +63,7 @@ export async function readPackage(directory: string, { withoutTests = false } = 
   const warnings: Warning[] = [...tree.ignored];
   const warn = (warning: Warning): void => void warnings.push(warning);
   checkNames(tree, badValue, warn);
-  const yaml = readProblemYaml(await tree.readText("problem.yaml", YAML_BYTES_MAX), badValue, warn);
+  const yaml = readProblemYaml(await problemYamlOf(tree), badValue, warn);
   const id = basename(tree.directory);
   const statementFolders =
     yaml.format === "legacy" ? ["problem_statement", "statement"] : ["statement", "problem_statement"];
@@ -83,7 +83,7 @@ export async function readPackage(directory: string, { withoutTests = false } = 
   const { validator, communication } = withManager(
     tree,
     yaml.communication,
-    await findValidator(tree, yaml, warn),
+    await findValidator(tree, yaml, warn, ini.get("special_compare")),
     warn,
   );
   for (const key of SPECIAL_KEYS.filter((each) => ini.has(each) && validator.type === "default"))
@@ -132,6 +132,7 @@ export async function readPackage(directory: string, { withoutTests = false } = 
     languages: yaml.languages,
     objective: yaml.objective,
     scoreRangeMicros: yaml.optimization === undefined ? data.rangeMicros : { min: undefined, max: undefined },
+    ...(yaml.scorePrecision !== undefined && { scorePrecision: yaml.scorePrecision }),
     statements,
     samples: readSamples(tree),
     attachments: tree.below("attachments").map((entry) => entry.path),

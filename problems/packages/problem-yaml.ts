@@ -4,7 +4,7 @@ import { languageNamed } from "../../protocol/model/language.ts";
 import type { Communication } from "../../protocol/model/problem.ts";
 import { readCommunication } from "./communication.ts";
 import type { Fail, Warn } from "./errors.ts";
-import { JUDGING_KEYS, type JudgingSettings, readJudgingSettings } from "./judging-settings.ts";
+import { JUDGING_KEYS, type JudgingSettings, readJudgingSettings, readScorePrecision } from "./judging-settings.ts";
 import { LEGACY_LIMIT_KEYS, MODERN_LIMIT_KEYS, OLD_MULTIPLIERS, readLimits, type ReadLimits } from "./limits.ts";
 import type { PackageFormat, Person } from "./model.ts";
 import { readFlags, words } from "./scoring.ts";
@@ -48,6 +48,7 @@ interface Extensions {
   readonly function: FunctionTask | undefined;
   readonly communication: Communication | undefined;
   readonly optimization: "max" | "min" | undefined;
+  readonly scorePrecision: number | undefined;
   /** The file name that a submission gets, so that the grader of its language can import or include it. */
   readonly submissionNames: ReadonlyMap<string, string>;
 }
@@ -110,6 +111,7 @@ export function readProblemYaml(text: string, fail: Fail, warn: Warn): ProblemYa
     "submission_names",
     "communication",
     "optimization",
+    "score_precision",
     "function",
   ])) {
     warn({ ...unknown.position, message: unknown.message });
@@ -135,6 +137,7 @@ export function readProblemYaml(text: string, fail: Fail, warn: Warn): ProblemYa
     ...(goal && ({ scoring: true, validatorScore: "required", objective: "max" } as const)),
     optimization: goal && (goal === "maximize" ? "max" : "min"),
     function: readFunction(map, yaml, communication !== undefined),
+    scorePrecision: readScorePrecision(map),
     judging: readJudgingSettings(map, warn),
     submissionNames: readSubmissionNames(map.get("submission_names")),
   };

@@ -1,6 +1,7 @@
 /**
  * Which output validator judges: the default one, a program of the package, or one that is missing; and which grader.
  */
+import { INI } from "./domjudge-ini.ts";
 import type { OutputValidator, PackageProgram } from "../../protocol/model/problem.ts";
 import type { Warning } from "./errors.ts";
 import type { ProblemYaml } from "./problem-yaml.ts";
@@ -16,8 +17,15 @@ export async function findValidator(
   tree: PackageTree,
   yaml: ProblemYaml,
   warn: (warning: Warning) => void,
+  /** The checker that domjudge-problem.ini names. */
+  named?: string,
 ): Promise<OutputValidator> {
   const found = yaml.customValidation === false ? undefined : findProgram(tree, warn);
+  if (found === undefined && named !== undefined && yaml.customValidation === true) {
+    const reason = `the checker "${named}" is on the DOMjudge server; copy it into output_validators/`;
+    warn({ file: INI, message: reason });
+    return { type: "missing", reason };
+  }
   if (found === undefined) return withoutProgram(tree, yaml, warn);
   const scripted = await readScripted(tree, found);
   if (scripted?.type === "refused") {

@@ -57,6 +57,7 @@ export interface Board {
   /** As in `ScoringRules`. */
   readonly scorePrecision?: number;
   readonly penaltyRounding?: PenaltyRounding;
+  readonly sharedRanks?: true;
   readonly problems: readonly {
     readonly id: string;
     readonly label: string;

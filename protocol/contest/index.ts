@@ -17,6 +17,7 @@ export {
 export { type Award, awardsOf, type Medal, type MedalCounts, type Medals, medalsIn } from "./awards.ts";
 export { type Balloon, balloonsIn } from "./balloons.ts";
 export { countedSubmissions } from "./counted.ts";
+export { boardOfDivision, divisionNamed, divisionsOf, rankedTogether, unknownDivisionText } from "./divisions.ts";
 export { roundedPoints } from "./precision.ts";
 export type { Board, BoardCell, BoardRow } from "./board.ts";
 export { cellOf, hasMaximum, isFull, isPending, measuredIn, pointsOf, runningPointsOf, scoreFor } from "./cell.ts";

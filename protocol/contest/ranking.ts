@@ -27,7 +27,7 @@ interface Contender {
 type RelativeCells = ReadonlyMap<string, Comparison>;
 
 /** What decides the totals and the order of the rows. */
-export type Order = Pick<Board, "rules" | "measure" | "scorePrecision" | "penaltyRounding">;
+export type Order = Pick<Board, "rules" | "measure" | "scorePrecision" | "penaltyRounding" | "sharedRanks">;
 
 /** By problem. Each division has at most one. */
 type FirstSolvers = ReadonlyMap<string, ReadonlySet<NodeId>>;
@@ -113,13 +113,14 @@ export function rank(ranked: Ranked, hiddenFrom: number | null, before?: Ranking
   };
 }
 
-function orderOf({ type, rankBy, tieBreak, scorePrecision, penaltyRounding }: ScoringRules): Order {
+function orderOf({ type, rankBy, tieBreak, scorePrecision, penaltyRounding, sharedRanks }: ScoringRules): Order {
   const of = rankBy ?? tieBreak;
   return {
     rules: type,
     ...(of && { measure: { of, ranks: rankBy !== undefined } }),
     ...(type === "ioi" && scorePrecision !== undefined && { scorePrecision }),
     ...(type === "icpc" && penaltyRounding !== undefined && { penaltyRounding }),
+    ...(type === "icpc" && sharedRanks === true && { sharedRanks }),
   };
 }
 
@@ -239,7 +240,7 @@ function untried(problem: ScoredProblem): BoardCell {
  * ICPC ranks by problems solved, then penalty, then the time of the last solve. IOI ranks by points alone. Equal rows
  * share a rank; names only decide the display order.
  */
-function compareRows({ rules, measure }: Order, a: UnrankedRow, b: UnrankedRow): number {
+function compareRows({ rules, measure, sharedRanks }: Order, a: UnrankedRow, b: UnrankedRow): number {
   if (rules === "ioi") return b.pointsMicros - a.pointsMicros || (measure === undefined ? 0 : compareMeasured(a, b));
   return (
     b.solved - a.solved ||
@@ -247,7 +248,7 @@ function compareRows({ rules, measure }: Order, a: UnrankedRow, b: UnrankedRow):
     a.penaltyMinutes - b.penaltyMinutes ||
     (a.penaltySeconds ?? 0) - (b.penaltySeconds ?? 0) ||
     (measure?.ranks === false ? compareMeasured(a, b) : 0) ||
-    a.lastMinutes - b.lastMinutes
+    (sharedRanks === true ? 0 : a.lastMinutes - b.lastMinutes)
   );
 }
 

@@ -27,6 +27,8 @@ export interface ScoringRules extends Timeline {
   readonly scorePrecision?: number | undefined;
   /** Undefined if the time of each solve is rounded down to minutes. */
   readonly penaltyRounding?: PenaltyRounding | undefined;
+  /** ICPC: the time of the last solve breaks no tie. */
+  readonly sharedRanks?: boolean | undefined;
   readonly adjustments?: Readonly<Record<NodeId, Adjustment>>;
 }
 

@@ -7,6 +7,7 @@ import {
   type JudgedSubmission,
   newStandings,
   record,
+  unhidden,
 } from "../contest/index.ts";
 import type { Ledger } from "./state.ts";
 import { judged, type LedgerSubmission } from "./submission.ts";
@@ -41,8 +42,9 @@ function isWithinDeadline({ administration }: Ledger, { submitter, problem, at }
   return finalTests === undefined || at < finalTests.at;
 }
 
+/** A hidden team gets a grade too, so it has a row here. */
 export function boardFrom({ standings: { rules, teams } }: Ledger, submissions: readonly JudgedSubmission[]): Board {
-  const standings = { ...newStandings(rules, []), teams };
+  const standings = newStandings(rules, [...teams.values()].map(unhidden));
   for (const each of submissions) record(standings, each);
   return boardOf(standings, null);
 }

@@ -131,7 +131,7 @@ export const CAPABILITIES = {
   fullerFinal: 6,
   /** A guest's submission counts if its host had it before the end, and an attestor a few seconds later. */
   lastMoment: 6,
-  /** Teams rank by their rounded total, and penalty time can be summed in seconds. */
+  /** Teams rank by their rounded total, penalty time can be summed in seconds, and equal totals can share a rank. */
   precision: 7,
   /** The jury can add or deduct points or penalty time. */
   adjustments: 7,

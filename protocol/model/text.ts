@@ -199,3 +199,10 @@ function shareOf(bytes: Uint8Array, label: string, script: RegExp): number {
   const beyond = new TextDecoder(label).decode(bytes).match(/[^\0-\x7f]/gu) ?? [];
   return (beyond.join("").match(script)?.length ?? 0) / Math.max(1, beyond.length);
 }
+
+/** For showing or printing a source. The judge accepts comments in a code page, so those are decoded by a guess. */
+export function sourceText(bytes: Uint8Array): string {
+  const decoded = decodeText(bytes);
+  const text = decoded.type === "text" ? decoded.text : new TextDecoder(likelyEncoding(bytes)).decode(bytes);
+  return withPlainLineEnds(text);
+}

@@ -215,6 +215,7 @@ function sendRegistration(m: Machine, sage: NodeId): void {
     region: config.region,
     addresses: config.addresses,
     token: config.token,
+    ...(config.isUnofficial === true && { unofficial: true }),
   });
 }
 

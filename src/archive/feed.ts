@@ -1,5 +1,14 @@
 /** The contest as an event feed of the CLICS Contest API, in one file, for the ICPC resolver and other tools. */
-import { type ApiVersion, type FeedEvent, NO_KNOWLEDGE, resolverFeedOf, viewOf } from "../clics/index.ts";
+import {
+  type ApiVersion,
+  type FeedEvent,
+  NO_KNOWLEDGE,
+  resolverFeedOf,
+  unexpressedRulesOf,
+  viewOf,
+} from "../clics/index.ts";
+import { boardOf, divisionNamed, divisionsOf, unknownDivisionText } from "../../protocol/contest/index.ts";
+import { ArchiveError } from "./format.ts";
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { writeStream } from "./files.ts";
 import { type ArchiveSource, readableLogIn } from "./collect.ts";
@@ -9,6 +18,8 @@ export interface ExportedFeed {
   /** The board is frozen, and this node's user may not see what it hides: the file lacks those verdicts. */
   readonly frozen: boolean;
   readonly finalized: boolean;
+  /** How a client that ranks the submissions will differ from the whole scoreboard. Absent if it will not. */
+  readonly notes?: readonly string[];
 }
 
 /**
@@ -19,15 +30,27 @@ export async function exportFeed(
   source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "rootKeys">,
   file: string,
   version: ApiVersion,
+  divisionName?: string,
 ): Promise<ExportedFeed> {
   const { reader, at = Date.now(), appearance } = source;
   const { ledger } = (await readableLogIn(source)).audit;
   const role = reader === undefined || mayOrder(ledger, reader) ? "admin" : "public";
   const knowledge = { ...NO_KNOWLEDGE, appearance: (await appearance?.()) ?? null };
+  const board = boardOf(ledger.standings, null);
+  const division = divisionName === undefined ? undefined : divisionNamed(board, divisionName);
+  if (divisionName !== undefined && division === undefined)
+    throw new ArchiveError("DIKAST_ARCHIVE_REFUSED", unknownDivisionText(board, divisionName), 0);
   // If this machine's clock is behind, the log's time is used.
-  const view = viewOf({ ledger, at: Math.max(at, ledger.blockAt), role, version, knowledge });
+  const view = viewOf({ ledger, at: Math.max(at, ledger.blockAt), role, version, knowledge, division });
   const bytes = await writeStream(file, linesOf(resolverFeedOf(view)));
-  return { bytes, frozen: view.hiddenFrom !== null, finalized: ledger.administration.finalized !== null };
+  const notes = unexpressedRulesOf(view).map(
+    (rule) =>
+      `the Contest API cannot express ${rule}: the feed's awards are right, but the resolver's order may differ`,
+  );
+  if (division === undefined && divisionsOf(board).length > 1)
+    notes.push(`the feed ranks ${view.division ?? "the teams without a division"}; export the others with --division`);
+  const finalized = ledger.administration.finalized !== null;
+  return { bytes, frozen: view.hiddenFrom !== null, finalized, ...(notes.length > 0 && { notes }) };
 }
 
 async function* linesOf(events: Iterable<FeedEvent>): AsyncGenerator<Uint8Array> {

@@ -178,7 +178,10 @@ function standingsOf(
   const rows = board.rows.flatMap((row) => {
     const grade = grades.get(row.team);
     if (grade === undefined || grade.isErased === true) return [];
-    const micros = grade.cells.reduce((sum, cell) => sum + cell.micros, 0);
+    const micros = Math.max(
+      0,
+      grade.cells.reduce((sum, cell) => sum + cell.micros, grade.adjustedMicros ?? 0),
+    );
     return {
       ...row,
       displayName: grade.name,

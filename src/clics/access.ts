@@ -1,6 +1,9 @@
 /** `access`: which endpoints there are, with every property that their objects may have. */
+import type { TeamEntry } from "../../protocol/model/index.ts";
 import type { ContestEndpoints } from "./endpoints.ts";
 import type { ApiObject, ContestView } from "./view.ts";
+
+const when = (isPresent: boolean, names: string): string => (isPresent ? names : "");
 
 export function accessOf(
   { ledger, role, version, knowledge }: Pick<ContestView, "ledger" | "role" | "version" | "knowledge">,
@@ -16,14 +19,29 @@ export function accessOf(
   // Only a sage knows the appearance settings of contest.yaml.
   const sages = (names: string): string => (knowledge?.appearance ? names : "");
   const affiliated = (names: string): string => (ledger.administration.teams.size > 0 ? names : sages(names));
+  const { scorePrecision, penaltyRounding, sharedRanks, adjustments = {} } = ledger.standings.rules;
+  const ofTeams = (field: keyof TeamEntry, name: string = field): string =>
+    when(
+      [...ledger.administration.teams.values()].some((team) => team[field] !== undefined),
+      name,
+    );
+  const rounding = isIcpc
+    ? when(penaltyRounding !== undefined, "penalty_rounding")
+    : when(scorePrecision !== undefined, "score_precision");
+  const official = [
+    ofTeams("externalId", "icpc_id"),
+    ofTeams("room"),
+    ofTeams("seat"),
+    when(Object.keys(adjustments).length > 0, "adjustment"),
+  ].join(" ");
   const properties: Readonly<Record<keyof ContestEndpoints | "event-feed", string>> = {
-    contest: `id name shortname ${sages("formal_name")} start_time duration scoreboard_freeze_duration scoreboard_type ${icpc("penalty_time")} ${later("main_scoreboard_group_id")}`,
+    contest: `id name shortname ${sages("formal_name")} start_time duration scoreboard_freeze_duration scoreboard_type ${icpc("penalty_time")} ${later("main_scoreboard_group_id")} ${rounding} ${icpc(when(sharedRanks === true, "shared_ranks"))}`,
     "judgement-types": "id name penalty solved",
     languages: "id name entry_point_required extensions",
     problems: `id label name ordinal ${sages("uuid rgb color")} time_limit ${later("memory_limit output_limit code_limit")} test_data_count ${points("max_score")}`,
-    groups: "id name",
+    groups: `id name ${ofTeams("division", "type")}`,
     organizations: `id name ${affiliated("country")}`,
-    teams: `id name label display_name ${affiliated("organization_id")} group_ids hidden`,
+    teams: `id name label display_name ${affiliated("organization_id")} group_ids hidden ${official}`,
     state: "started frozen ended thawed finalized end_of_updates",
     submissions: `id language_id problem_id team_id time contest_time ${admin("entry_point files")}`,
     judgements: `id submission_id judgement_type_id start_time start_contest_time end_time end_contest_time max_run_time ${points("score")} ${later("current")}`,

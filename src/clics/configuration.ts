@@ -2,7 +2,7 @@
  * The configuration endpoints, from the manifest and the roster: contest, judgement types, languages, problems, groups
  * and teams.
  */
-import { elapsedMs } from "../../protocol/contest/index.ts";
+import { elapsedMs, ownElapsedMs, withOvertime } from "../../protocol/contest/index.ts";
 import { fileNameOf } from "../../protocol/contest/export/index.ts";
 import { UNKNOWN_START } from "../../protocol/ledger/planned.ts";
 import { type Verdict, VERDICTS } from "../../protocol/model/index.ts";
@@ -15,7 +15,9 @@ export function contestOf(view: ContestView): ApiObject {
   const { manifest, contest } = view.ledger.basis;
   const { timeline } = view.ledger.administration;
   const { type, penaltyMinutes } = manifest.rules;
-  const freezeMs = freezeDurationOf(view);
+  const durationMs = longestDurationOf(view);
+  const freezeMs = freezeDurationOf(view, durationMs);
+  const { scorePrecision, penaltyRounding, sharedRanks } = view.ledger.standings.rules;
   return {
     id: hashIdOf(contest),
     name: manifest.name,
@@ -23,21 +25,38 @@ export function contestOf(view: ContestView): ApiObject {
     shortname: fileNameOf(manifest.name),
     ...(view.knowledge?.appearance?.formalName ? { formal_name: view.knowledge.appearance.formalName } : {}),
     start_time: timeline.startsAt === UNKNOWN_START ? null : timeOf(timeline.startsAt),
-    duration: durationOf(timeline.durationMs),
+    duration: durationOf(durationMs),
     scoreboard_freeze_duration: freezeMs === null ? null : durationOf(freezeMs),
     scoreboard_type: type === "icpc" ? "pass-fail" : "score",
     ...(type === "icpc" ? { penalty_time: minutesOf(view.version, penaltyMinutes) } : {}),
     ...(view.version === "2023-06" ? {} : { main_scoreboard_group_id: RANKED }),
+    // These three are our extensions.
+    ...(type === "ioi" && scorePrecision !== undefined && { score_precision: scorePrecision }),
+    ...(type === "icpc" && penaltyRounding !== undefined && { penalty_rounding: penaltyRounding }),
+    ...(type === "icpc" && sharedRanks === true && { shared_ranks: true }),
   };
 }
 
+/**
+ * Clients such as the ICPC resolver drop the submissions after the contest's duration. So it includes every team's
+ * extra time, and any submission that counts although it came later still.
+ */
+function longestDurationOf({ ledger, submissions }: ContestView): number {
+  const { timeline } = ledger.administration;
+  return submissions.reduce(
+    (longest, { submitter, at }) => Math.max(longest, ownElapsedMs(timeline, submitter, at) + 1),
+    withOvertime(timeline).durationMs,
+  );
+}
+
 /** Clients use this to find the submissions of the freeze. A manual freeze counts from its admin command. */
-function freezeDurationOf(view: ContestView): number | null {
+function freezeDurationOf(view: ContestView, durationMs: number): number | null {
   const { timeline, freeze } = view.ledger.administration;
   const frozen = freezeOf(view);
-  if (frozen !== null) return Math.max(0, timeline.durationMs - elapsedMs(timeline, frozen.from));
+  if (frozen !== null) return Math.max(0, durationMs - elapsedMs(timeline, frozen.from));
   const { freezeMs } = view.ledger.basis.manifest.rules;
-  return freezeMs === null || freeze.type !== "auto" ? null : Math.min(freezeMs, timeline.durationMs);
+  if (freezeMs === null || freeze.type !== "auto") return null;
+  return Math.min(freezeMs, timeline.durationMs) + durationMs - timeline.durationMs;
 }
 
 const TYPES: Readonly<Record<Verdict, { readonly id: string; readonly name: string }>> = {

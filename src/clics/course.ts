@@ -1,5 +1,5 @@
 /** The live endpoints: state, submissions, judgements, runs and clarifications. */
-import { cellOf, elapsedMs, endOf, ownElapsedMs, withOvertime } from "../../protocol/contest/index.ts";
+import { cellOf, elapsedMs, endOf, ownElapsedMs, runningPointsOf, withOvertime } from "../../protocol/contest/index.ts";
 import type { Hash, Instant } from "../../protocol/model/index.ts";
 import { judged, type LedgerSubmission, type LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import { judgementTypeOf } from "./configuration.ts";
@@ -109,7 +109,7 @@ function overrideOf(view: ContestView, submission: LedgerSubmission): readonly D
     judgement_type_id: judgementTypeOf(override.verdict),
     end_time: time,
     end_contest_time: contestTime,
-    ...(view.ledger.basis.manifest.rules.type === "ioi" ? { score: scoreOf(view.ledger, submission) } : {}),
+    ...(view.ledger.basis.manifest.rules.type === "ioi" ? { score: scoreOf(view, submission) } : {}),
     ...(view.version === "2023-06" ? {} : { current: true }),
   };
   return [{ at: override.at, data }];
@@ -152,7 +152,7 @@ function judgementOf(view: ContestView, submission: LedgerSubmission, current: b
     end_time: timeOf(verdict.at),
     end_contest_time: contestTime(verdict.at),
     ...timeOfRun(knowledge, "max_run_time", verdict.statement.costMax),
-    ...(ledger.basis.manifest.rules.type === "ioi" ? { score: scoreOf(ledger, submission) } : {}),
+    ...(ledger.basis.manifest.rules.type === "ioi" ? { score: scoreOf(view, submission, current) } : {}),
     ...(version === "2023-06" ? {} : { current }),
   };
   return [{ at: verdict.at, data }];
@@ -189,11 +189,35 @@ export function runsOf(view: ContestView): readonly Dated[] {
   });
 }
 
-/** The points that this submission alone would earn. */
-function scoreOf({ standings: { rules } }: ContestView["ledger"], submission: LedgerSubmission): number {
+const runningPoints = new WeakMap<ContestView, ReadonlyMap<string, number>>();
+
+/** The points of each submission's team in its problem after it, wherever submissions add up. */
+function runningPointsIn(view: ContestView): ReadonlyMap<string, number> {
+  const known = runningPoints.get(view);
+  if (known !== undefined) return known;
+  const { rules, submissions } = view.ledger.standings;
+  const points = new Map<string, number>();
+  for (const made of submissions.values()) {
+    const byProblem = Map.groupBy(made, ({ problem }) => problem);
+    for (const problem of rules.problems)
+      for (const [id, micros] of runningPointsOf(rules, problem, byProblem.get(problem.id) ?? []))
+        points.set(id, micros);
+  }
+  runningPoints.set(view, points);
+  return points;
+}
+
+/**
+ * Clients take a team's best score in each problem. Where subtasks or tests add up over several submissions, the
+ * judgement in force therefore has the points that the team has with it, and not those that it would earn alone.
+ */
+function scoreOf(view: ContestView, submission: LedgerSubmission, isCurrent = true): number {
+  const { rules } = view.ledger.standings;
   const problem = rules.problems.find(({ id }) => id === submission.problem);
+  if (problem === undefined) return 0;
+  const together = isCurrent ? runningPointsIn(view).get(submission.id) : undefined;
   // Relative points change with every other team's result, so such a judgement has the average value instead.
-  return problem === undefined ? 0 : pointsOf(cellOf(rules, problem, [judged(submission)], null).pointsMicros);
+  return pointsOf(together ?? cellOf(rules, problem, [judged(submission)], null).pointsMicros);
 }
 
 /** Announcements and public answers. Questions and private answers are encrypted in the log. */

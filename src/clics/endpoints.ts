@@ -1,7 +1,8 @@
 /** Each endpoint of one contest with all its objects. */
 import { contestOf, judgementTypesOf, languagesOf, problemsOf } from "./configuration.ts";
 import { clarificationsOf, judgementsOf, runsOf, stateOf, submissionsOf } from "./course.ts";
-import { awardsOf, scoreboardOf } from "./scoreboard.ts";
+import { awardsOf } from "./awards.ts";
+import { scoreboardOf } from "./scoreboard.ts";
 import type { ApiObject, ApiVersion, ContestView } from "./view.ts";
 import { groupsOf, organizationsOf, teamsOf } from "./teams.ts";
 

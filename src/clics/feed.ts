@@ -1,7 +1,7 @@
 /** The event feed. An object comes before those that refer to it, and the state comes last. */
 import { contestOf, judgementTypesOf, languagesOf, problemsOf } from "./configuration.ts";
 import { clarificationsOf, type Dated, judgementsOf, runsOf, stateOf, submissionsOf } from "./course.ts";
-import { awardsOf } from "./scoreboard.ts";
+import { awardsOf, unexpressedRulesOf } from "./awards.ts";
 import type { ApiObject, ContestView } from "./view.ts";
 import { groupsOf, organizationsOf, teamsOf } from "./teams.ts";
 
@@ -21,13 +21,15 @@ export function* feedOf(view: ContestView): Generator<FeedEvent> {
 
 /**
  * A complete file for the ICPC resolver. The resolver assigns its own medals if the feed has no awards, so awards are
- * included only if the contest defines medals. It refuses a feed without `end_of_updates`, so that is set as soon as
- * the contest is finalized and no verdict is hidden, even before the freeze is lifted.
+ * included only if the contest defines medals, or has rules by which the resolver's own would be wrong. It refuses a
+ * feed without `end_of_updates`, so that is set as soon as the contest is finalized and no verdict is hidden, even
+ * before the freeze is lifted.
  */
 export function* resolverFeedOf(view: ContestView): Generator<FeedEvent> {
   // A complete file has no need for replaced judgements, which older resolvers would count.
   for (const event of objectsOf(view)) if (event.data["current"] !== false) yield event;
-  if (view.knowledge?.appearance?.medals && view.hiddenFrom === null) yield* eventsOf("awards", awardsOf(view));
+  const needsAwards = view.knowledge?.appearance?.medals != null || unexpressedRulesOf(view).length > 0;
+  if (needsAwards && view.hiddenFrom === null) yield* eventsOf("awards", awardsOf(view));
   const state = stateOf(view);
   const end = state["end_of_updates"] ?? (view.hiddenFrom === null ? state["finalized"] : null);
   yield { type: "state", id: null, data: { ...state, end_of_updates: end } };

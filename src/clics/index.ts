@@ -8,6 +8,7 @@
  * ```
  */
 export { accessOf } from "./access.ts";
+export { unexpressedRulesOf } from "./awards.ts";
 export { changesSince, type Deletion, type Known } from "./changes.ts";
 export { SOURCES_FILE, submissionIdOf, submissionObjectOf } from "./course.ts";
 export { type ContestEndpoints, endpointsOf, informationOf } from "./endpoints.ts";

@@ -1,24 +1,33 @@
-/** The scoreboard, and the awards that follow from it. */
+/** The scoreboard endpoint. */
 import {
-  awardsOf as honoursOf,
-  type Board,
   type BoardCell,
   type BoardRow,
   boardOf,
+  boardOfDivision,
   elapsedMs,
+  rankedTogether,
 } from "../../protocol/contest/index.ts";
 import { stateOf } from "./course.ts";
 import { durationOf, idOf, minutesOf, pointsOf, teamIdOf, timeOf } from "./values.ts";
 import { type ApiObject, type ContestView, showsProblems } from "./view.ts";
 
-export function scoreboardOf(view: ContestView): ApiObject {
+/** The main scoreboard or, with the ids of a group's `members`, those teams ranked among themselves. */
+export function scoreboardOf(view: ContestView, members?: ReadonlySet<unknown>): ApiObject {
   const { ledger, at } = view;
+  const board = boardOf(ledger.standings, view.hiddenFrom);
+  const rows =
+    members === undefined
+      ? boardOfDivision(board, view.division).rows
+      : rankedTogether(
+          board,
+          board.rows.filter(({ team }) => members.has(teamIdOf(team))),
+        );
   return {
     time: timeOf(at),
     contest_time: durationOf(elapsedMs(ledger.administration.timeline, at)),
     state: stateOf(view),
-    rows: boardOf(ledger.standings, view.hiddenFrom)
-      .rows.filter(({ unofficial }) => !unofficial)
+    rows: rows
+      .filter(({ unofficial }) => !unofficial)
       .map((row) => ({
         rank: row.rank,
         team_id: teamIdOf(row.team),
@@ -40,8 +49,14 @@ function scoreOf(view: ContestView, row: BoardRow): ApiObject {
   // 2026-01 requires the last improvement's time in every row, 2023-06 only if there is one.
   const time = last !== null ? { time: minutesOf(version, last) } : version === "2023-06" ? {} : { time: null };
   return isIcpc(view)
-    ? { num_solved: row.solved, total_time: minutesOf(version, row.penaltyMinutes), ...time }
+    ? { num_solved: row.solved, total_time: penaltyOf(view, row), ...time }
     : { score: pointsOf(row.pointsMicros), ...time };
+}
+
+/** 2023-06 has only whole minutes. */
+function penaltyOf({ version }: ContestView, { penaltyMinutes, penaltySeconds }: BoardRow): number | string {
+  if (penaltySeconds === undefined || version === "2023-06") return minutesOf(version, penaltyMinutes);
+  return durationOf(penaltySeconds * 1000);
 }
 
 function problemOf(view: ContestView, cell: BoardCell): ApiObject {
@@ -53,36 +68,4 @@ function problemOf(view: ContestView, cell: BoardCell): ApiObject {
     ...(isIcpc(view) ? { solved: cell.solved } : { score: pointsOf(cell.pointsMicros) }),
     ...(scored ? { time: minutesOf(view.version, cell.minutes ?? 0) } : {}),
   };
-}
-
-/** The awards if the contest ended now, by the scoreboard that the role sees. */
-export function awardsOf(view: ContestView): readonly ApiObject[] {
-  const board = boardOf(view.ledger.standings, view.hiddenFrom);
-  const { rows } = board;
-  const problems = showsProblems(view) ? board.problems : [];
-  const leaders = rows.filter(({ rank, solved, pointsMicros }) => rank === 1 && solved + pointsMicros > 0);
-  return [
-    { id: "winner", citation: "Contest winner", team_ids: leaders.map(({ team }) => teamIdOf(team)) },
-    ...problems.map(({ id, label }, index) => ({
-      id: idOf(`first-to-solve-${id}`),
-      citation: `First to solve problem ${label}`,
-      team_ids: rows.filter(({ cells }) => cells[index]?.first === true).map(({ team }) => teamIdOf(team)),
-    })),
-    ...medalsOf(view, board),
-  ];
-}
-
-function medalsOf({ knowledge }: ContestView, board: Board): readonly ApiObject[] {
-  const { medals = null } = knowledge?.appearance ?? {};
-  if (medals === null) return [];
-  const awards = [...honoursOf(board, medals, false)];
-  return (["gold", "silver", "bronze"] as const)
-    .filter((medal) => medals[medal] > 0)
-    .map((medal) => ({
-      id: `${medal}-medal`,
-      citation: `${medal.charAt(0).toUpperCase()}${medal.slice(1)} medal winner`,
-      team_ids: awards.flatMap(([team, all]) =>
-        all.some((award) => award.type === "medal" && award.medal === medal) ? [teamIdOf(team)] : [],
-      ),
-    }));
 }

@@ -1,11 +1,16 @@
 /** Teams, groups and organizations, from the log and from the patterns of contest.yaml. */
-import { isAmongTeams, type TeamGroup } from "../../protocol/contest/index.ts";
+import { competesForRank, isAmongTeams, type TeamGroup } from "../../protocol/contest/index.ts";
 import { hashOfText, type NodeId } from "../../protocol/model/index.ts";
-import { teamIdOf } from "./values.ts";
+import { pointsOf, teamIdOf } from "./values.ts";
 import type { ApiObject, ContestView } from "./view.ts";
 
-/** In 2026-01, the group of the main scoreboard. Unofficial and disqualified teams are not in it. */
+/** In 2026-01, the group of the main scoreboard. It has the ranked teams of one division. */
 export const RANKED = "participants";
+
+/** Short enough for the id of the award `group-winner-ID`. */
+export function divisionIdOf(division: string): string {
+  return `division-${hashOfText(division).slice(0, 8)}`;
+}
 
 interface Affiliation {
   readonly id: string;
@@ -59,7 +64,9 @@ function distinct(all: readonly Affiliation[]): readonly Affiliation[] {
 export function groupsOf(view: ContestView): readonly ApiObject[] {
   const own = [...declaredIn(view).groups, ...view.teams.flatMap((team) => affiliationsOf(view, team).groups)];
   const ranked = view.version === "2023-06" ? [] : [{ id: RANKED, name: "Participants" }];
-  return [...ranked, ...distinct(own).map(({ id, name }) => ({ id, name }))];
+  const names = new Set(view.teams.flatMap(({ id }) => view.ledger.administration.teams.get(id)?.division ?? []));
+  const divisions = [...names].map((name) => ({ id: divisionIdOf(name), name, type: "division" }));
+  return [...ranked, ...divisions, ...distinct(own).map(({ id, name }) => ({ id, name }))];
 }
 
 export function organizationsOf(view: ContestView): readonly ApiObject[] {
@@ -72,20 +79,36 @@ export function organizationsOf(view: ContestView): readonly ApiObject[] {
 }
 
 export function teamsOf(view: ContestView): readonly ApiObject[] {
-  const { disqualified, teams } = view.ledger.administration;
+  const { administration, standings } = view.ledger;
+  const labels = new Set([...administration.teams.values()].map(({ label }) => label));
   return view.teams.map(({ id, displayName }, place) => {
-    // The Contest API has no unranked rows, so an unofficial team is hidden from its scoreboard.
-    const isOut = disqualified.has(id) || teams.get(id)?.unofficial === true;
+    const { division, externalId, label, room, seat } = administration.teams.get(id) ?? {};
+    const details = standings.teams.get(id);
+    // The Contest API has neither unranked rows nor divisions, so such teams are hidden from its main scoreboard.
+    const isRanked = details !== undefined && competesForRank(details);
+    const isOnMainBoard = isRanked && division === view.division;
     const { groups, organization } = affiliationsOf(view, { id, displayName });
-    const team = {
+    const adjustment = standings.rules.adjustments?.[id];
+    return {
       id: teamIdOf(id),
+      ...(externalId !== undefined && { icpc_id: externalId }),
       name: displayName,
-      label: String(place + 1),
+      label: label ?? (labels.has(`${place + 1}`) ? teamIdOf(id).slice(-6) : `${place + 1}`),
       display_name: displayName,
       ...(organization === undefined ? {} : { organization_id: organization.id }),
+      group_ids: [
+        ...(isOnMainBoard && view.version !== "2023-06" ? [RANKED] : []),
+        ...(isRanked && division !== undefined ? [divisionIdOf(division)] : []),
+        ...groups.map((group) => group.id),
+      ],
+      // In 2026-01 the group implies `hidden`, but the ICPC resolver reads the property in both versions.
+      hidden: !isOnMainBoard,
+      // The rest are our extensions. The API's `location` needs coordinates.
+      ...(room !== undefined && { room }),
+      ...(seat !== undefined && { seat }),
+      ...(adjustment && {
+        adjustment: { score: pointsOf(adjustment.pointsMicros), penalty_time: adjustment.penaltyMinutes },
+      }),
     };
-    const ranked = view.version === "2023-06" || isOut ? [] : [RANKED];
-    // In 2026-01 the group implies `hidden`, but the ICPC resolver reads the property in both versions.
-    return { ...team, group_ids: [...ranked, ...groups.map((group) => group.id)], hidden: isOut };
   });
 }

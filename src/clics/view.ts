@@ -1,5 +1,13 @@
 /** A view of the contest: for which role, at what time, and in which version of the API. */
-import { type Appearance, endOf, isOver, isOverForAll } from "../../protocol/contest/index.ts";
+import {
+  type Appearance,
+  boardOf,
+  countedSubmissions,
+  divisionsOf,
+  endOf,
+  isOver,
+  isOverForAll,
+} from "../../protocol/contest/index.ts";
 import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
 import type { Freeze } from "../../protocol/ledger/administration/state.ts";
 import { rankedOf } from "../../protocol/ledger/clusters/history.ts";
@@ -52,7 +60,9 @@ export interface ContestView {
   readonly version: ApiVersion;
   /** Verdicts of submissions received at or after this time are hidden. Null hides none. */
   readonly hiddenFrom: Instant | null;
-  /** In order of admission, including disqualified teams. */
+  /** The division of the main scoreboard. The Contest API ranks all teams that are not hidden together. */
+  readonly division: string | undefined;
+  /** In order of admission, including disqualified teams. Only admins see hidden teams. */
   readonly teams: readonly ListedGuest[];
   /** The submissions that count or may count, in order of receipt. */
   readonly submissions: readonly LedgerSubmission[];
@@ -67,23 +77,30 @@ export interface ContestView {
 const FILES_MS_MAX = 30_000;
 
 export function viewOf(
-  given: Pick<ContestView, "ledger" | "at" | "role" | "version"> & { readonly knowledge?: Knowledge },
+  given: Pick<ContestView, "ledger" | "at" | "role" | "version"> & {
+    readonly knowledge?: Knowledge;
+    readonly division?: string | undefined;
+  },
 ): ContestView {
   const { ledger, role, at: now, knowledge } = given;
   const isHeldBack = ({ id, at }: LedgerSubmission): boolean =>
     role === "admin" && now - at < FILES_MS_MAX && knowledge?.isComing(id) === true;
   const freeze = freezeOf(given);
   const frozenFrom = role === "public" && freeze !== null && freeze.thawed === null ? freeze.from : null;
-  const teams = rankedOf(ledger.maps);
+  const teams = rankedOf(ledger.maps).filter(
+    ({ id }) => role === "admin" || ledger.administration.teams.get(id)?.hidden !== true,
+  );
+  const counted = new Set(countedSubmissions(ledger.standings).map(({ id }) => id));
+  const from = isWithheld(given) ? ledger.basis.startsAt : frozenFrom;
   const known = new Set<NodeId>(teams.map(({ id }) => id));
   return {
     ...given,
-    hiddenFrom: isWithheld(given) ? ledger.basis.startsAt : frozenFrom,
+    hiddenFrom: from,
+    division: given.division ?? divisionsOf(boardOf(ledger.standings, from))[0],
     teams,
-    // Clients wait for a verdict of every submission and count it, so practice and dismissed submissions are left out.
+    // Clients count every submission that they get, so they get only those that the scoreboard counts.
     submissions: [...ledger.submissions.values()].filter(
-      (submission) =>
-        !submission.practice && !submission.dismissed && known.has(submission.submitter) && !isHeldBack(submission),
+      (submission) => counted.has(submission.id) && known.has(submission.submitter) && !isHeldBack(submission),
     ),
   };
 }

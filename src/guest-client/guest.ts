@@ -2,7 +2,7 @@
 import { computed, type ReadonlySignal, signal } from "@preact/signals-core";
 import type { GuestHost, OwnGrade } from "../api/operations/guests.ts";
 import type { LoginRefusal, PageEvent } from "../api/operations/index.ts";
-import { encodePrintRequest, packed, unpacked } from "../../protocol/contest/index.ts";
+import { encodePrintRequest, packed, PRINTED_CHARACTERS_MAX, unpacked } from "../../protocol/contest/index.ts";
 import { fromHex } from "../../protocol/model/bytes.ts";
 import type { Hash, NodeId } from "../../protocol/model/ids.ts";
 import { openPayload } from "../../protocol/model/sealed-box.ts";
@@ -85,7 +85,7 @@ export interface Guest extends Transport {
   /** The verification result of each of the guest's verdicts, by submission id. */
   readonly checked: ReadonlySignal<ReadonlyMap<string, Checked>>;
   /** @throws NodeError with the sage's reason (`DIKAST_REJECTED_NAME_TAKEN`, …) */
-  register(name: string, token: string | null): Promise<void>;
+  register(name: string, token: string | null, isUnofficial?: boolean): Promise<void>;
   /** Replaces the key with the team's. Returns the team's name. Reload all data afterwards. @throws NodeError */
   signIn(username: string, password: string): Promise<string>;
   /** Tries the login from another contest of this address, once. True if it works. Reload all data afterwards. */
@@ -212,6 +212,8 @@ class BrowserGuest implements Guest {
         this.#opened((await this.#read("clarifications", request, stop)) as GuestClarifications),
       // A print request reaches the organizers as a question.
       print: async ({ title, submission, text = "" }) => {
+        if (submission === undefined && text.length > PRINTED_CHARACTERS_MAX)
+          throw new NodeError("DIKAST_TOO_LONG", `at most ${PRINTED_CHARACTERS_MAX} characters can be printed at once`);
         const request = submission === undefined ? { title, text } : { title, submission: submission as Hash };
         const asked = await this.#outbox.ask({ problem: null, text: encodePrintRequest(request) }, () => {});
         return { type: "printing", id: (asked as ReplyOf<"ask">).id };
@@ -280,12 +282,12 @@ class BrowserGuest implements Guest {
     this.#keeper.compare(connection);
   }
 
-  async register(name: string, token: string | null): Promise<void> {
+  async register(name: string, token: string | null, isUnofficial = false): Promise<void> {
     const until = Date.now() + REGISTER_MS_MAX;
     for (let retryMs = RETRY_FIRST_MS; ; retryMs *= 2) {
       try {
         const reply = await this.#hosts.ask(async (host) => {
-          const message = registrationOf(this.#outbox.contextAt(host), name, token);
+          const message = registrationOf(this.#outbox.contextAt(host), name, token, isUnofficial);
           return await host.ask("register", { sealed: host.sealed(encodeMessage(message)) });
         });
         this.#store.bindKey();

@@ -42,6 +42,7 @@ export function registrationOf(
   { key, contest, at }: SigningContext,
   displayName: string,
   token: string | null,
+  isUnofficial = false,
 ): SignedMessage {
   const capabilities = { languages: [], judgeProfile: NO_PROFILE, slots: 0 };
   const body = { at, displayName, role: "guest", capabilities, region: "", addresses: [], token } as const;
@@ -49,7 +50,7 @@ export function registrationOf(
     key.signer,
     contest,
     "register",
-    encoded(() => encode(register, { ...body, addresses: [] })),
+    encoded(() => encode(register, { ...body, addresses: [], ...(isUnofficial && { unofficial: true }) })),
   );
 }
 

@@ -17,6 +17,7 @@ const OF_CONTEST = [
   "relayLimit",
   "stun",
   "region",
+  "unofficial",
   "slots",
   "sandbox",
   "api",

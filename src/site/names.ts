@@ -106,13 +106,18 @@ export class Pseudonyms {
   /** A key identifies a person in every contest, so keys are replaced too. */
   apply(record: ContestRecord): ContestRecord {
     const without = (text: string): string => this.finder.without(text);
-    const teams = record.teams.map(({ id, unofficial }) => ({
+    const teams = record.teams.map(({ id, unofficial, division }) => ({
       id,
       displayName: this.#others.get(id)?.name ?? "",
       ...(unofficial && { unofficial }),
+      ...(division && { division }),
     }));
+    const adjustments = Object.entries(record.rules.adjustments ?? {}).map(
+      ([team, adjustment]) => [team, { ...adjustment, reason: without(adjustment.reason) }] as const,
+    );
     const renamed: ContestRecord = {
       ...record,
+      ...(adjustments.length > 0 && { rules: { ...record.rules, adjustments: Object.fromEntries(adjustments) } }),
       teams: teams.toSorted((a, b) => a.displayName.localeCompare(b.displayName, "en", { numeric: true })),
       notices: record.notices.map((notice) => ({ ...notice, text: without(notice.text) })),
       questions: record.questions.map((question) => ({

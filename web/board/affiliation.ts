@@ -1,10 +1,19 @@
-/** A team's category and organization in words. */
-import type { TeamDetails } from "../../protocol/contest/index.ts";
+/** A team's division, category and organization, and the jury's adjustment, in words. */
+import type { BoardRow, TeamDetails } from "../../protocol/contest/index.ts";
+import { formatAdjustment } from "../../protocol/model/format.ts";
 import { boardTexts } from "../texts/en/board.ts";
 
 /** For example `Unofficial · Northfield University · Year 9`. Empty if the team has no details. */
-export function affiliationOf(team: TeamDetails): string {
-  return [team.unofficial && boardTexts().teams.unofficial, team.organization, team.category]
+export function affiliationOf(team: TeamDetails & Pick<BoardRow, "adjustment">): string {
+  const { unofficial, division, organization, category, adjustment } = team;
+  const adjusted = adjustment && `${formatAdjustment(adjustment)} (${adjustment.reason})`;
+  return [
+    unofficial && boardTexts().teams.unofficial,
+    division,
+    adjusted,
+    organization,
+    category !== division && category,
+  ]
     .filter(Boolean)
     .join(" · ");
 }

@@ -36,7 +36,13 @@ export function List({ part, rowHeight, onOpen }: ListProps) {
   const { place: ownAt = -1, row: ownRow } = part.own ?? {};
   const start = Math.max(first, from);
   const shown = rows.slice(start - from, Math.max(0, last - from));
-  const common = { type: board.rules, problems: board.problems, measure: board.measure?.of, onOpen };
+  const common = {
+    type: board.rules,
+    problems: board.problems,
+    precision: board.scorePrecision,
+    measure: board.measure?.of,
+    onOpen,
+  };
   const side = sideOutOfView(ownAt, first, last);
   const isOwnAway = ownAt >= 0 && side !== null && total > last - first;
   const isAbove = side === "above";

@@ -1,8 +1,9 @@
 /** One team's row, and its cells. */
 import { memo } from "../parts/memo.ts";
 import { type Board, type BoardCell, type BoardRow, rankText } from "../../protocol/contest/index.ts";
+import { formatPenalty } from "../../protocol/model/format.ts";
 import { Icon } from "../parts/icon.tsx";
-import { measured, points } from "../parts/quantity.ts";
+import { measured, points, totalPoints } from "../parts/quantity.ts";
 import { boardTexts } from "../texts/en/board.ts";
 import { t } from "../texts/index.ts";
 import { toggleFavourite } from "./state.ts";
@@ -15,13 +16,14 @@ interface RowProps {
   readonly row: BoardRow;
   readonly type: Board["rules"];
   readonly problems: Board["problems"];
+  readonly precision: number | undefined;
   readonly measure: Measure;
   readonly isOwn: boolean;
   readonly isFavourite: boolean;
   readonly onOpen: (row: BoardRow) => void;
 }
 
-export const Row = memo(({ row, type, problems, measure, isOwn, isFavourite, onOpen }: RowProps) => {
+export const Row = memo(({ row, type, problems, precision, measure, isOwn, isFavourite, onOpen }: RowProps) => {
   const words = boardTexts();
   const affiliation = affiliationOf(row);
   return (
@@ -52,11 +54,11 @@ export const Row = memo(({ row, type, problems, measure, isOwn, isFavourite, onO
         </button>
       </span>
       <span role="cell" class="score">
-        <strong>{type === "icpc" ? row.solved : points(row.pointsMicros)}</strong>
+        <strong>{type === "icpc" ? row.solved : totalPoints(row.pointsMicros, precision)}</strong>
       </span>
       {type === "icpc" && (
         <span role="cell" class="penalty">
-          {row.penaltyMinutes}
+          {formatPenalty(row)}
         </span>
       )}
       {measure !== undefined && (

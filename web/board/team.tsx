@@ -1,7 +1,7 @@
 /** A team's attempts. */
 import type { Board, BoardRow } from "../../protocol/contest/index.ts";
 import { Dialog } from "../parts/dialog.tsx";
-import { points } from "../parts/quantity.ts";
+import { totalPoints } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";
 import { ContestTime } from "../parts/time.tsx";
 import { ResultBadge } from "../submissions/badge.tsx";
@@ -28,7 +28,7 @@ export function Team({ row, board, onClose }: TeamProps) {
   const summary =
     board.rules === "icpc"
       ? boardTexts().summary(row.rank, row.solved, row.penaltyMinutes)
-      : boardTexts().summaryPoints(row.rank, points(row.pointsMicros));
+      : boardTexts().summaryPoints(row.rank, totalPoints(row.pointsMicros, board.scorePrecision));
   return (
     <Dialog title={row.displayName} onClose={onClose}>
       {affiliationOf(row) !== "" && <p>{[affiliationOf(row), row.country].filter(Boolean).join(" · ")}</p>}

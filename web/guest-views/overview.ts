@@ -1,6 +1,6 @@
 /** A guest's name, deadline and points in one contest. The browser keeps them for when the contest is offline. */
 import type { OwnGrade } from "../../src/api/views/index.ts";
-import { boardOf, hasMaximum, newStandings, record, unpacked } from "../../protocol/contest/index.ts";
+import { boardOf, hasMaximum, newStandings, unhidden, record, unpacked } from "../../protocol/contest/index.ts";
 import { type Guest, nameIn } from "../../src/guest-client/index.ts";
 import { memory } from "./contests.ts";
 import { unreadComments } from "./reminders.ts";
@@ -73,7 +73,7 @@ function shown(
 async function resultOf(guest: Guest): Promise<Overview["result"]> {
   const { packed } = await guest.ask("standings", { packed: true, of: guest.id }, ignore);
   if (packed == null) return null;
-  const standings = newStandings(packed.rules, packed.teams);
+  const standings = newStandings(packed.rules, packed.teams.map(unhidden));
   for (const submission of unpacked(packed)) record(standings, submission);
   const { rules, rows, problems } = boardOf(standings, null);
   const row = rows.find(({ team }) => team === guest.id);

@@ -1,5 +1,5 @@
 /** The form in which a guest enters a name, or a login if the contest has a roster. */
-import { useSignal } from "@preact/signals";
+import { signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { GUEST_CONTEST, PROXY_BASE } from "../base.ts";
 import { tokenFor } from "../../src/guest-client/entry-code.ts";
@@ -26,6 +26,8 @@ export function takeToken(): void {
   const rest = location.hash.replace(TOKEN, "");
   history.replaceState(null, "", location.pathname + (rest === "#" ? "" : rest));
 }
+
+const isUnofficial = signal(false);
 
 export function SignIn({ guest }: { readonly guest: Guest }) {
   const refusal = guest.refusal.value;
@@ -61,7 +63,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
         needsToken && shown.value.trim() !== ""
           ? await tokenFor(location.origin + PROXY_BASE, shown.value.trim(), GUEST_CONTEST)
           : null;
-      await guest.register(name.value.trim(), token);
+      await guest.register(name.value.trim(), token, isUnofficial.value);
       registered.value = self;
       requestPersistence();
     });
@@ -108,6 +110,14 @@ function Entrance({ guest }: { readonly guest: Guest }) {
             <span class="muted small">{words.tokenMore}</span>
           </label>
         )}
+        <label class="muted small">
+          <input
+            type="checkbox"
+            checked={isUnofficial.value}
+            onChange={(event) => (isUnofficial.value = event.currentTarget.checked)}
+          />{" "}
+          {words.unofficial}
+        </label>
         {fault.value !== "" && (
           <p class="message tone-bad" role="alert">
             {fault.value}

@@ -14,6 +14,11 @@ export function points(micros: number): string {
   return formatPoints(micros, locale());
 }
 
+/** With every decimal place that decides a rank. */
+export function totalPoints(micros: number, precision: number | undefined): string {
+  return formatPoints(micros, locale(), precision);
+}
+
 /** @param share from 0 to 1. */
 export function percent(share: number): string {
   return share.toLocaleString(locale(), { style: "percent", minimumFractionDigits: 1 });

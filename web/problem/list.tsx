@@ -4,6 +4,7 @@ import {
   type BoardPart,
   hasMaximum,
   newStandings,
+  unhidden,
   partOf,
   record,
 } from "../../protocol/contest/scoring/index.ts";
@@ -45,7 +46,7 @@ const ownRow = computed(() => {
   const { fold } = ownStandings.value ?? {};
   const team = hello.value?.node == null ? undefined : fold?.teams.get(hello.value.node);
   if (fold === undefined || team === undefined) return undefined;
-  const alone = newStandings(fold.rules, [team]);
+  const alone = newStandings(fold.rules, [unhidden(team)]);
   for (const each of fold.submissions.get(team.id) ?? []) record(alone, each);
   const { rows, problems: listed } = boardOf(alone, null);
   if (rows[0] === undefined || !listed.some(({ isRelative }) => isRelative)) return rows[0];

@@ -26,6 +26,8 @@ export function PrintRequest() {
   const [what, setWhat] = useState(TEXT);
   const [text, setText] = useState("");
   const [isBusy, setBusy] = useState(false);
+  // A `maxLength` would cut pasted text without a word.
+  const isTooLong = what === TEXT && text.length > PRINTED_CHARACTERS_MAX;
   const send = async (): Promise<void> => {
     setBusy(true);
     try {
@@ -71,13 +73,18 @@ export function PrintRequest() {
           <textarea
             class="input"
             aria-label={words.text}
-            maxLength={PRINTED_CHARACTERS_MAX}
+            aria-invalid={isTooLong}
             value={text}
             onInput={(event) => setText(event.currentTarget.value)}
           />
         )}
+        {isTooLong && (
+          <p class="message tone-bad" role="alert">
+            {words.tooLong(text.length, PRINTED_CHARACTERS_MAX)}
+          </p>
+        )}
         <p class="muted small">{words.more}</p>
-        <button type="submit" class="button" disabled={isBusy || (what === TEXT && text.trim() === "")}>
+        <button type="submit" class="button" disabled={isBusy || isTooLong || (what === TEXT && text.trim() === "")}>
           {words.send}
         </button>
         {requests.value.length > 0 && (

@@ -81,11 +81,12 @@ function About({ problem }: { readonly problem: string | null }) {
   return <span>{problem === null ? t().questions.general : t().questions.problem(labelOf(problem))}</span>;
 }
 
-function Notice({ notice: { at, problem, text } }: { readonly notice: NoticeView }) {
+function Notice({ notice: { at, problem, text, audience } }: { readonly notice: NoticeView }) {
   return (
     <li class="card entry notice">
       <p class="entry-head">
         <strong>{t().questions.notice}</strong>
+        {audience !== undefined && <span>→ {audience}</span>}
         <About problem={problem} />
         <ContestTime at={at} />
       </p>

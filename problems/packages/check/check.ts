@@ -11,6 +11,7 @@ import { generateTests, type GenerationOptions } from "../generate/index.ts";
 import { readPackage } from "../package.ts";
 import { compareNames, scanPackage } from "../tree.ts";
 import { type Finding, Findings, type Report, sortedFindings } from "./finding.ts";
+import { isIniPackage } from "../domjudge-ini.ts";
 import { checkCompiling } from "./rules/compiling.ts";
 import { checkContestRules } from "./rules/contest.ts";
 import { checkDecimals } from "./rules/decimals.ts";
@@ -208,5 +209,5 @@ export async function packageFolders(directory: string): Promise<string[]> {
 
 async function isPackage(folder: string): Promise<boolean> {
   const info = await statOf(join(folder, "problem.yaml"));
-  return info?.isFile() === true && info.size <= YAML_BYTES_MAX;
+  return info === undefined ? await isIniPackage(folder) : info.isFile() && info.size <= YAML_BYTES_MAX;
 }

@@ -3,7 +3,7 @@ import { isMap, isScalar } from "yaml";
 import type { TestCase } from "../../../protocol/model/problem.ts";
 import { testsOf } from "../../../protocol/model/problem.ts";
 import { parseYamlText } from "../../../system/yaml/index.ts";
-import { YAML_BYTES_MAX } from "../bounds.ts";
+import { problemYamlOf } from "../domjudge-ini.ts";
 import type { ProblemPackage } from "../model.ts";
 import type { PackageTree } from "../tree.ts";
 
@@ -34,7 +34,7 @@ export async function subjectOf(
   read: ProblemPackage,
   options: CheckOptions,
 ): Promise<PackageSubject> {
-  const lines = keyLines(await tree.readText("problem.yaml", YAML_BYTES_MAX));
+  const lines = keyLines(await problemYamlOf(tree));
   return { tree, package: read, tests: testsOf(read.problem.root), lineOf: (key) => lines.get(key), options };
 }
 

@@ -1,7 +1,7 @@
 /** Parses contest.yaml and the lists of problems beside it. The settings are defined in protocol/contest/settings. */
 import { withReleasedFields } from "../../../compat/contest-fields.ts";
 import { substitutionNote } from "../../../protocol/model/language-table.ts";
-import type { Medals, Organization, TeamGroup } from "../../../protocol/contest/index.ts";
+import type { MedalCounts, Medals, Organization, TeamGroup } from "../../../protocol/contest/index.ts";
 import { CONTEST_SETTINGS, type Setting, withDefaults } from "../../../protocol/contest/settings/index.ts";
 import { languageNamed, type Language } from "../../../protocol/model/language.ts";
 import { nearestOf } from "../../../protocol/model/nearest.ts";
@@ -10,7 +10,7 @@ import type { ContestPlan } from "../contest-model.ts";
 import type { Fail, Warn } from "../errors.ts";
 import { readTimeFactors, unknownLanguage } from "../judging-settings.ts";
 import { parseYaml, parseYamlValue, type YamlMap, type YamlValue } from "../yaml.ts";
-import { CONTEST_KEYS, FOREIGN } from "./keys.ts";
+import { CONTEST_KEYS, DROPPED, FOREIGN } from "./keys.ts";
 import { readNetwork } from "./network.ts";
 import { type ProblemEntry, readProblemEntry } from "./problem-entries.ts";
 import { readGroups, readOrganizations } from "./teams.ts";
@@ -84,6 +84,11 @@ function checkKeys(map: YamlMap, fail: Fail, warn: Warn): void {
     if (nearestOf(name, known) !== undefined) fail(message, position);
     warn({ ...position, message: `${message}; it is ignored` });
   }
+  for (const [key, advice] of Object.entries(DROPPED)) {
+    const value = map.get(key);
+    if (value === undefined || value.isMap || value.isList || /^(?:false|0)$/i.test(value.string())) continue;
+    warn({ ...value.position, message: `"${key}" is ignored; ${advice}` });
+  }
 }
 
 /**
@@ -122,13 +127,23 @@ const MEDAL_RANKS_MAX = 1000;
 function readMedals(value: YamlValue | undefined): Medals | undefined {
   if (value?.isMap !== true) return undefined;
   const map = value.map();
-  const [gold, silver, bronze] = ["gold", "silver", "bronze"].map((medal) => {
+  if (map.get("enabled")?.string().trim().toLowerCase() === "false") return undefined;
+  const counts = medalCountsOf(map);
+  const divisions = map.get("divisions")?.map().entries() ?? [];
+  if (divisions.length === 0) return counts.gold + counts.silver + counts.bronze === 0 ? undefined : counts;
+  return {
+    ...counts,
+    divisions: Object.fromEntries(divisions.map((each) => [each.name, medalCountsOf(each.value.map())])),
+  };
+}
+
+function medalCountsOf(map: YamlMap): MedalCounts {
+  const countOf = (medal: string): number => {
     const count = map.get(medal);
     const number = count?.isNumber === true ? count.number() : 0;
     return Number.isSafeInteger(number) && number >= 0 ? Math.min(number, MEDAL_RANKS_MAX) : 0;
-  }) as [number, number, number];
-  const isOff = map.get("enabled")?.string().trim().toLowerCase() === "false";
-  return isOff || gold + silver + bronze === 0 ? undefined : { gold, silver, bronze };
+  };
+  return { gold: countOf("gold"), silver: countOf("silver"), bronze: countOf("bronze") };
 }
 
 /** A list of names, or of maps with `id` or `name` as in DOMjudge. */

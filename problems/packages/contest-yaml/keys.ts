@@ -9,6 +9,13 @@ export const CONTEST_KEYS = Object.fromEntries(
   ]),
 ) as Readonly<Record<SettingName, readonly [string, ...string[]]>>;
 
+/** Keys of other tools that would change the contest, with what to do instead. */
+export const DROPPED: Readonly<Record<string, string>> = {
+  runtime_as_score_tiebreaker: 'set "tie_break: time" instead',
+  main_scoreboard_group_id: "put the other teams into a division",
+  verification_required: "verdicts are shown without waiting for the jury",
+};
+
 /**
  * Keys of CLICS (2010 to 2026), DOMjudge and BAPCtools that dikast does not need. They are ignored without a warning.
  */

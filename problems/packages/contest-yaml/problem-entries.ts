@@ -3,7 +3,7 @@ import { PROBLEM_SETTINGS } from "../../../protocol/contest/settings/index.ts";
 import { SUBMISSIONS_MAX } from "../../../protocol/model/messages/manifest.ts";
 import { nearestOf } from "../../../protocol/model/nearest.ts";
 import type { Position, Warn } from "../errors.ts";
-import { type JudgingSettings, readJudgingSettings } from "../judging-settings.ts";
+import { type JudgingSettings, readJudgingSettings, readScorePrecision } from "../judging-settings.ts";
 import { secondsToMs } from "../limits.ts";
 import type { YamlMap, YamlValue } from "../yaml.ts";
 import { textsOf } from "./values.ts";
@@ -24,6 +24,7 @@ export interface ProblemEntry {
   readonly codeKiB: number | undefined;
   readonly pointsMicros: number | undefined;
   readonly submissionsMax: number | undefined;
+  readonly scorePrecision?: number | undefined;
   readonly judging: JudgingSettings;
   readonly finalTests?: YamlValue | undefined;
   /** The text of each key that is packed into the problem. */
@@ -99,6 +100,7 @@ export function readProblemEntry(item: YamlValue, warn: Warn): ProblemEntry {
     codeKiB: amount("code_limit", "KiB"),
     pointsMicros: points === undefined ? undefined : Math.round(points * 1_000_000),
     submissionsMax: map.get("max_submissions")?.integer({ min: 1, max: SUBMISSIONS_MAX }),
+    scorePrecision: readScorePrecision(map),
     judging: readJudgingSettings(map, warn),
     finalTests: map.get("final_tests"),
     texts: textsOf(map, PACKED_SETTINGS),

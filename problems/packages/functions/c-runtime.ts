@@ -1,5 +1,5 @@
 /** The part of the grader that C and C++ share. It includes only stdio.h, as a submission may have its own `abs`. */
-import { REPLY, RETURNED_STRING } from "../../../protocol/model/functions/grader-contract.ts";
+import { REPLY, RETURNED_NUMBER, RETURNED_STRING } from "../../../protocol/model/functions/grader-contract.ts";
 import { MARK } from "./types.ts";
 
 /** It reads in large blocks, because a call of `fread` costs more than a short row. */
@@ -82,8 +82,10 @@ static void dikast_put_char(char c) { dikast_put_quoted(&c, 1); }
 static void dikast_put_string(const char* s) { if (s) dikast_put_quoted(s, __builtin_strlen(s)); else dikast_put("null"); }
 static void dikast_refuse(void) { dikast_kind = ${REPLY.uncallable}; }
 const char* ${RETURNED_STRING};
+long long ${RETURNED_NUMBER};
 static int dikast_reply(void) {
   const unsigned char header[] = {${MARK}, (unsigned char)dikast_kind};
+  if (${RETURNED_NUMBER}) { dikast_size = 0; dikast_put_signed(${RETURNED_NUMBER}); }
   if (${RETURNED_STRING}) { dikast_size = 0; dikast_put_string(${RETURNED_STRING}); }
   if (dikast_kind != ${REPLY.described}) dikast_size = 0;
   fflush(stdout);

@@ -52,7 +52,7 @@ export function functionTaskOf(text: string, allowed: readonly Language[] = FUNC
   }
   const usable = able.filter((language) => !isReserved(language));
   return {
-    version: 2,
+    version: 3,
     signature,
     obstacles,
     code: Object.fromEntries(usable.map((language) => [language, codeOf(signature, language)])),

@@ -30,8 +30,11 @@ class Uses:
         for key, names in other.__dict__.items():
             self.__dict__[key] |= names
 
-def uses_of(statement, names):
-    """The compiler has listed the names that are not local."""
+def uses_of(statement, names, name):
+    """The compiler has listed the names that are not local. A method with the function's name is noted with a dot."""
+    def called(function):
+        return "." + name if type(function) is Attribute and function.attr == name else last_name(function)
+
     uses, pending = Uses(), [(statement, True)]
     for node, is_global in pending:
         kind = type(node)
@@ -50,9 +53,9 @@ def uses_of(statement, names):
         elif kind is AugAssign:
             uses.reads.add(root_of(node.target))
         elif kind is Call:
-            uses.calls.add(last_name(node.func))
+            uses.calls.add(called(node.func))
         elif kind is Expr and type(node.value) is Call and last_name(node.value.func) not in ("print", "write"):
-            uses.commands.add(last_name(node.value.func))
+            uses.commands.add(called(node.value.func))
             if type(node.value.func) is Attribute:
                 uses.receivers.add(root_of(node.value))
         elif kind is alias and is_global:
@@ -80,7 +83,7 @@ def is_placeholder(value):
 
 def trial_statements(names_of, guarded, name):
     """names_of has each statement in order, with its names. Those in guarded run only in the main program."""
-    direct = {statement: uses_of(statement, names) for statement, names in names_of.items()}
+    direct = {statement: uses_of(statement, names, name) for statement, names in names_of.items()}
     helpers, own, owners, running = {}, Uses(), {name}, []
     for statement, uses in direct.items():
         defined = defined_name(statement)
@@ -107,6 +110,20 @@ def trial_statements(names_of, guarded, name):
 
     own = with_helpers(own)
     effects = {statement: with_helpers(direct[statement]) for statement in running}
+    # LETTERS.reverse() calls a function named reverse only if LETTERS can be an object of the submission's class.
+    holders, method = owners - {name}, "." + name
+    for statement, uses in effects.items():
+        is_held = uses.reads & holders
+        if is_held:
+            holders |= uses.assigns
+        for each in (uses, direct[statement]):
+            if not is_held and name in each.attributes:
+                each.attributes = each.attributes - {name} | {method}
+            for names in (each.calls, each.commands):
+                if is_held and method in names:
+                    names.remove(method)
+                    names.add(name)
+    mutators = {method if each == name else each for each in MUTATORS}
     data = {each for uses in effects.values() for each in uses.assigns}
     trial, tainted, prepared, constants = set(), OUTSIDE_WORLD | {name}, set(), set()
     for statement, uses in effects.items():
@@ -140,9 +157,9 @@ def trial_statements(names_of, guarded, name):
         # A loop that shows a counter after each call is only trying the function.
         memos = state - (direct[statement].reads & own.assigns - own.stores - own.receivers)
         fills_memo = isinstance(statement, (For, While)) and name in uses.commands and memos
-        mutates = uses.stores or uses.calls & MUTATORS or uses.commands - helpers.keys() - OUTSIDE_WORLD - {name}
+        mutates = uses.stores or uses.calls & mutators or uses.commands - helpers.keys() - OUTSIDE_WORLD - {name}
         changed = uses.stores | uses.receivers
-        if changed and changed <= prepared - needed - uses.assigns and uses.commands <= MUTATORS & uses.attributes:
+        if changed and changed <= prepared - needed - uses.assigns and uses.commands <= mutators & uses.attributes:
             mutates = uses.calls & helpers.keys()
         is_alias = isinstance(statement, Assign) and isinstance(statement.value, (Name, Attribute, Subscript))
         return fills_memo or (mutates or is_alias) and uses.reads & needed & data

@@ -4,32 +4,18 @@ import { join } from "node:path";
 import { constantsInFile } from "../../../protocol/model/constants.ts";
 import { LANGUAGE_NAMES } from "../../../protocol/model/language-table.ts";
 import { markedToUtf8 } from "../../../protocol/model/text.ts";
-import type { Warning } from "../errors.ts";
 import type { ProblemPackage } from "../model.ts";
+import { type CompileFinding, firstError, NO_RUN } from "./compiling.ts";
+import { compileGraders } from "./graders.ts";
 import { folderOf, nameOf } from "./programs.ts";
 import type { GenerationOptions } from "./runs.ts";
 
-const LOG_CHARACTERS_MAX = 1_000;
-/** Only the compiler's result matters, so the run is stopped at once. */
-const NO_RUN = {
-  args: [],
-  files: {},
-  writesFiles: true,
-  stdin: new Uint8Array(0),
-  timeLimitMs: 1,
-  memoryLimitMiB: 256,
-  outputLimitMiB: 1,
-} as const;
-
-export interface CompileFinding extends Warning {
-  /** It is a warning if this machine could not try. */
-  readonly severity: "error" | "warning";
-}
-
 export async function compileJudgingPrograms(
-  { problem, directory }: ProblemPackage,
-  { sandbox: open, signal, onProgress }: GenerationOptions,
+  read: ProblemPackage,
+  options: GenerationOptions,
 ): Promise<CompileFinding[]> {
+  const { problem, directory } = read;
+  const { sandbox: open, signal, onProgress } = options;
   const { validator, communication, grader, constants } = problem;
   const programs = [
     [
@@ -61,10 +47,5 @@ export async function compileJudgingPrograms(
     if (verdict === "CE") report("error", `does not compile: ${firstError(compileLog)}`);
     if (verdict === "JE") report("warning", `could not be compiled on this machine: ${firstError(compileLog)}`);
   }
-  return findings;
-}
-
-function firstError(log: string): string {
-  const line = log.split("\n").find((each) => each.includes("error: "));
-  return (line ?? log).slice(0, LOG_CHARACTERS_MAX).trim().toWellFormed();
+  return [...findings, ...(await compileGraders(read, options))];
 }

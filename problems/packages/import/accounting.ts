@@ -9,8 +9,10 @@ import type { YamlMap } from "../yaml.ts";
 import { type Content, type Draft, SOURCE } from "./draft.ts";
 
 export interface KeyTable {
-  /** Keys that the importer uses, or that have no effect on judging. */
+  /** Keys that the importer uses. */
   readonly known: readonly string[];
+  /** Keys that have no counterpart here and no effect on judging. One warning names those that are present. */
+  readonly dropped?: readonly string[];
   /** Keys that are not carried over but change no test's verdict, each with the advice to give. */
   readonly reported?: Readonly<Record<string, string>>;
   /** Keys whose presence stops the import, each with the reason. */
@@ -23,14 +25,20 @@ const DESCRIPTIVE =
 const JUDGING_WORD =
   /checker|interactor|grader|chk\.|(?:^|[^a-z])(?:check|chk|[stu]pj|interact|manager|controller|scorer|comparator|correttore|corrector|evaluator|verif(?:ier|icator)?)(?:[^a-z]|$)/i;
 
-export function checkKeys(draft: Draft, map: YamlMap, { known, reported = {}, refused = {} }: KeyTable): void {
+export function checkKeys(
+  draft: Draft,
+  map: YamlMap,
+  { known, dropped = [], reported = {}, refused = {} }: KeyTable,
+): void {
   for (const [key, reason] of Object.entries(refused)) {
     const value = map.get(key);
     if (value !== undefined) throw new PackageError("DIKAST_IMPORT_UNSUPPORTED", reason, value.position);
   }
   for (const [key, advice] of Object.entries(reported))
     if (map.get(key) !== undefined) draft.warn(`"${key}" is not carried over; ${advice}`);
-  const all = [...known, ...Object.keys(reported), ...Object.keys(refused)];
+  const present = dropped.filter((key) => map.get(key) !== undefined).map((key) => `"${key}"`);
+  if (present.length > 0) draft.warn(`${present.join(", ")} ${present.length === 1 ? "is" : "are"} not carried over`);
+  const all = [...known, ...dropped, ...Object.keys(reported), ...Object.keys(refused)];
   for (const { name, message, position } of map.unknown(all)) {
     if (DESCRIPTIVE.test(name) || draft.ignored.includes(name))
       draft.warn(`${position.file}: "${name}" is not carried over`);

@@ -6,6 +6,7 @@ import { posix } from "node:path";
 import { INSTANCES_MAX } from "../../../protocol/model/problem.ts";
 import { TESTS_MAX } from "../bounds.ts";
 import { generatorNamed } from "../generate/programs.ts";
+import { readScorePrecision } from "../judging-settings.ts";
 import { secondsToMs } from "../limits.ts";
 import { words } from "../scoring.ts";
 import type { PackageTree } from "../tree.ts";
@@ -40,7 +41,8 @@ const CHECKER = /^(?:check|cor)\/(?:checker|correttore)(?:\.|$)/;
 
 /** TPS passes these settings to CMS too. */
 export const CMS_CONTEST_KEYS = {
-  known: ["feedback_level", "score_precision", "max_user_test_number", "min_user_test_interval"],
+  known: ["score_precision"],
+  dropped: ["feedback_level", "max_user_test_number", "min_user_test_interval"],
   reported: Object.fromEntries(
     ["max_submission_number", "min_submission_interval", "score_mode"].map((key) => [
       key,
@@ -56,11 +58,15 @@ const KEYS: KeyTable = {
     ...CMS_CONTEST_KEYS.known,
     ...words(`
     name nome_breve title nome time_limit timeout memory_limit memlimit infile outfile n_input score_type
-    score_type_parameters total_value primary_language version output_only output_only_testcases
-    output_optional_testcases public_testcases risultati token_mode token_max_number token_min_interval
-    token_initial token_max token_total token_gen_initial token_gen_number token_gen_interval token_gen_max
-    token_gen_time difficulty diff syllabuslevel viz_testcases num_processes user_io interactive_concurrent controller_time_limit
-    controller_wall_time_limit controller_memory_limit controller_process_limit`),
+    score_type_parameters total_value primary_language output_only output_only_testcases
+    output_optional_testcases token_mode num_processes user_io interactive_concurrent controller_process_limit`),
+  ],
+  dropped: [
+    ...CMS_CONTEST_KEYS.dropped,
+    ...words(`
+    version public_testcases risultati token_max_number token_min_interval token_initial token_max token_total
+    token_gen_initial token_gen_number token_gen_interval token_gen_max token_gen_time difficulty diff syllabuslevel
+    viz_testcases controller_time_limit controller_wall_time_limit controller_memory_limit`),
   ],
 };
 
@@ -78,6 +84,7 @@ export async function readCms(draft: Draft, tree: PackageTree, _work: string, pl
   const manager = managerOf(tree);
   if (manager === undefined) await readChecker(draft, tree);
   checkKeys(draft, map, KEYS);
+  draft.scorePrecision = readScorePrecision(map);
   draft.name = map.get("title", "nome")?.name();
   const seconds = map.get("time_limit", "timeout")?.amount("seconds", { above: 0 });
   draft.timeMs = seconds && secondsToMs(seconds);
@@ -279,7 +286,8 @@ function statedSubtasks(draft: Draft, type: YamlValue, parameters: YamlValue, te
     return tests.slice(next, (next += chosen.integer({ min: 0, max: tests.length - next })));
   };
   return parameters.list().map((item, index) => {
-    if (item.isMap) checkKeys(draft, item.map(), { known: ["max_score", "testcases", "always_show_testcases"] });
+    if (item.isMap)
+      checkKeys(draft, item.map(), { known: ["max_score", "testcases"], dropped: ["always_show_testcases"] });
     const [points, chosen] = item.isMap ? [item.map().get("max_score"), item.map().get("testcases")] : item.list();
     if (points === undefined || chosen === undefined) return item.expected("[points, tests]");
     return { name: String(index + 1), points: points.number({ min: 0 }), scoring: "min", tests: testsOf(chosen) };

@@ -18,7 +18,8 @@ import { matchEach } from "./patterns.ts";
 export const DMOJ_FILE = "init.yml";
 
 const TEST_KEYS: KeyTable = {
-  known: ["in", "out", "points", "checker", "output_prefix_length", "wall_time_factor"],
+  known: ["in", "out", "points", "checker"],
+  dropped: ["output_prefix_length", "wall_time_factor"],
   reported: { output_limit_length: "one output limit applies to all tests" },
 };
 const GENERATOR_KEYS = ["generator", "generator_args", "generator_in"];

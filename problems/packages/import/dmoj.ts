@@ -21,7 +21,8 @@ import { bytesOf } from "./write.ts";
 const KEYS: KeyTable = {
   known: words(`
     archive test_cases pretest_test_cases points in out checker interactive custom_judge file_io signature_grader
-    generator binary_data unbuffered output_limit_length output_prefix_length wall_time_factor short_circuit test_size_limit`),
+    generator binary_data unbuffered output_limit_length`),
+  dropped: ["output_prefix_length", "wall_time_factor", "short_circuit", "test_size_limit"],
   reported: {
     hints: "all languages have their usual libraries here",
     validator: "input validators are not imported",
@@ -36,8 +37,8 @@ const KEYS: KeyTable = {
 };
 const BRIDGE_KEYS: KeyTable = {
   known: words(`
-    files type flags args_format_string treat_checker_points_as_percentage lang feedback time_limit memory_limit
-    compiler_time_limit preprocessing_time unbuffered cached`),
+    files type flags args_format_string treat_checker_points_as_percentage lang feedback time_limit memory_limit unbuffered`),
+  dropped: ["compiler_time_limit", "preprocessing_time", "cached"],
 };
 const BRIDGES: Readonly<Record<string, CheckerConvention>> = {
   default: "dmoj",

@@ -70,6 +70,7 @@ export class Draft {
   hasBinaryTests = false;
   /** Where to get the version of testlib.h that the source's judge provides. */
   testlibOrigin = "github.com/MikeMirzayanov/testlib";
+  scorePrecision: number | undefined;
   timeFactors: Partial<Record<Language, number>> = {};
   submissionNames: Partial<Record<Language, string>> = {};
   /** Arguments of the default validator, which is used if there is no checker. */

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { exists, ifMissing } from "../../../system/files/index.ts";
 import { FORMAT_NAMES } from "../../../protocol/model/problem-summary.ts";
 import { pairFiles } from "../../../protocol/model/test-file-names.ts";
+import { INI } from "../domjudge-ini.ts";
 import { testFilesIn } from "./test-folders.ts";
 
 export type Format =
@@ -46,6 +47,7 @@ async function markedFormatOf(folder: string): Promise<Format | undefined> {
   const names = new Set(await readdir(folder).catch(ifMissing([])));
   const has = (...wanted: readonly string[]): boolean => wanted.every((name) => names.has(name));
   if (has("problem.yaml")) return { type: has("testdata") && !has("data") ? "hydro" : "package" };
+  if (has(INI, "data")) return { type: "package" };
   if (has("problem.xml") && !(await isFps(join(folder, "problem.xml")))) return { type: "polygon" };
   const foreign = UNSUPPORTED.find(([, ...files]) => has(...files));
   if (foreign !== undefined) return { type: "unsupported", name: foreign[0] };

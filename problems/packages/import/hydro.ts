@@ -22,7 +22,8 @@ import { bytesOf } from "./write.ts";
 const CONFIG_KEYS: KeyTable = {
   known: words(`
     type time memory filename cases subtasks checker_type checker interactor user_extra_files judge_extra_files
-    time_limit_rate multi_pass detail subType target answers manager num_processes`),
+    time_limit_rate multi_pass manager num_processes`),
+  dropped: ["detail", "subType", "target", "answers"],
   reported: {
     langs: 'set "languages" in problem.yaml',
     memory_limit_rate: "one memory limit applies to all languages",

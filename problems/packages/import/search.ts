@@ -1,10 +1,11 @@
 /** Finds the problems in a folder, zip or FPS file, in any mixture, and converts those that are in another format. */
-import { cp, mkdtemp, readdir, readFile, realpath } from "node:fs/promises";
+import { cp, mkdtemp, readdir, readFile, realpath, writeFile } from "node:fs/promises";
 import { basename, dirname, join, parse } from "node:path";
 import { exists, ifMissing, statOf } from "../../../system/files/index.ts";
 import type { FileAccount, ImportSummary } from "../../../protocol/model/problem-summary.ts";
 import { isZipFile, unpackPackageZip, ZipError } from "../archive/index.ts";
 import { formatWarning, PackageError } from "../errors.ts";
+import { INI, problemYamlOf, readIni, unusedKeysIn } from "../domjudge-ini.ts";
 import { compileJudgingPrograms, generateTests, Generation, type GenerationOptions } from "../generate/index.ts";
 import type { ProblemPackage } from "../model.ts";
 import { readPackage } from "../package.ts";
@@ -245,16 +246,28 @@ class Search implements Found {
     const errors: string[] = [];
     const warnings =
       problem.id === name ? [] : [`"${name}" was renamed, because short names contain only letters, digits, - _ and .`];
-    if (this.#generation !== undefined && (await exists(join(found.directory, "generators", "generators.yaml")))) {
-      // The source is not changed, so the tests are generated in a copy.
+    const generates = await exists(join(found.directory, "generators", "generators.yaml"));
+    const generation = generates ? this.#generation : undefined;
+    const lacksYaml = !(await exists(join(found.directory, "problem.yaml")));
+    if (generation !== undefined || lacksYaml) {
+      // The source is not changed, so files are added to a copy.
       problem = { ...found, directory: join(await this.#newFolder(), found.id) };
       await cp(found.directory, problem.directory, { recursive: true, verbatimSymlinks: true });
-      await generateTests(problem.directory, this.#generation, (warning) =>
-        warnings.push(formatWarning(warning)),
-      ).catch((error: unknown) => {
-        if (!(error instanceof PackageError)) throw error;
-        errors.push(`the tests could not be generated: ${error.message}`);
-      });
+    }
+    if (await exists(join(found.directory, INI))) {
+      const tree = await scanPackage(found.directory);
+      warnings.push(...unusedKeysIn(await readIni(tree)).map((key) => `${INI}: "${key}" is not carried over`));
+      // The problem editor keeps its settings there.
+      if (lacksYaml)
+        await writeFile(join(problem.directory, "problem.yaml"), await problemYamlOf(tree), { flag: "wx" });
+    }
+    if (generation !== undefined) {
+      await generateTests(problem.directory, generation, (warning) => warnings.push(formatWarning(warning))).catch(
+        (error: unknown) => {
+          if (!(error instanceof PackageError)) throw error;
+          errors.push(`the tests could not be generated: ${error.message}`);
+        },
+      );
     }
     const read = await readPackage(problem.directory).catch((error: unknown) => {
       if (!(error instanceof PackageError)) throw error;
@@ -262,6 +275,7 @@ class Search implements Found {
     });
     warnings.push(...(read?.warnings.map(formatWarning) ?? []));
     const hidden = read ? [] : await readdir(join(problem.directory, "data", "secret")).catch(ifMissing([]));
+    if (lacksYaml && read?.problem.validator.type === "missing") errors.push("its checker is missing");
     if (!read && hidden.length === 0) errors.push(NO_HIDDEN_TESTS);
     await this.#finish({ ...problem, warnings, errors }, read ?? undefined, undefined);
   }

@@ -12,6 +12,7 @@ import { words } from "../scoring.ts";
 import { type PackageTree, scanPackage } from "../tree.ts";
 import { parseYamlValue, type YamlMap, type YamlValue } from "../yaml.ts";
 import type { FileRules } from "../leftovers.ts";
+import { readScorePrecision } from "../judging-settings.ts";
 import { checkKeys, isJudgingProgram, type KeyTable } from "./accounting.ts";
 import { checkGroupType, CMS_CONTEST_KEYS } from "./cms.ts";
 import {
@@ -70,13 +71,17 @@ const KEYS: KeyTable = {
   known: [
     ...CMS_CONTEST_KEYS.known,
     ...words(`
-    name title code type task_type time_limit memory_limit score_type grader_name has_grader has_checker
-    has_manager ignore_checker task_type_params task_type_parameters type_params description tps_web_url
-    protocol_version contest_name problem_label num_processes user_io cpp_enabled java_enabled pascal_enabled
+    name title code type task_type time_limit memory_limit score_type grader_name has_grader has_checker has_manager
+    ignore_checker task_type_params task_type_parameters type_params num_processes user_io`),
+  ],
+  dropped: [
+    ...CMS_CONTEST_KEYS.dropped,
+    ...words(`
+    description tps_web_url protocol_version contest_name problem_label cpp_enabled java_enabled pascal_enabled
     python_enabled go_enabled`),
   ],
 };
-const SUBTASK_KEYS = { known: ["index", "score", "testcases", "validators", "text"] };
+const SUBTASK_KEYS = { known: ["index", "score", "testcases"], dropped: ["validators", "text"] };
 const PARAMETER = "task_type_parameters_Batch_";
 
 export const TPS_FILES: FileRules = {
@@ -99,6 +104,7 @@ export async function readTps(draft: Draft, tree: PackageTree, work: string, pla
   if (!isManaged && map.get("has_manager")?.boolean() === true)
     unsupported("only Communication tasks can have a manager", FILE);
   checkKeys(draft, map, KEYS);
+  draft.scorePrecision = readScorePrecision(map);
   const isExport = !tree.has("subtasks.json");
   draft.name = map.get("title", "name")?.name();
   // An output-only task may state limits of 0.
@@ -279,7 +285,7 @@ async function listedSubtasks(draft: Draft, tree: PackageTree, planned: PlannedT
       )
     : await mappedTests(draft, tree);
   const map = await draft.readSettings(tree, "subtasks.json");
-  checkKeys(draft, map, { known: ["subtasks", "global_validators", "subtask_sensitive_validators"] });
+  checkKeys(draft, map, { known: ["subtasks"], dropped: ["global_validators", "subtask_sensitive_validators"] });
   const listed = map.get("subtasks")?.map().entries() ?? [];
   const stray = [...mapping.keys()].find((name) => !listed.some((entry) => entry.name === name));
   if (stray !== undefined)

@@ -128,6 +128,7 @@ class Writer {
         validation_output: checker && (output ?? OUTPUT_MIB_DEFAULT) + 1,
       },
       languages: graderLanguages.size === 0 ? undefined : [...graderLanguages],
+      score_precision: this.#draft.scorePrecision,
       input_file: fileIo.input,
       output_file: fileIo.output,
       time_factors: Object.keys(timeFactors).length === 0 ? undefined : timeFactors,

@@ -12,6 +12,14 @@ export function standingsJson({ contestName, board, confirmations }: ExportedSta
       board.rules === "icpc"
         ? { num_solved: row.solved, total_time: row.penaltyMinutes }
         : { score: row.pointsMicros / 1_000_000 },
+    ...(row.penaltySeconds !== undefined && { penalty_seconds: row.penaltySeconds }),
+    ...(row.adjustment && {
+      adjustment: {
+        points: row.adjustment.pointsMicros / 1_000_000,
+        penalty_time: row.adjustment.penaltyMinutes,
+        reason: oneLine(row.adjustment.reason),
+      },
+    }),
     ...measuredField(board, row),
     problems: row.cells.map((cell) => ({
       problem_id: cell.problem,

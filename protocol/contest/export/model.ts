@@ -1,4 +1,5 @@
 /** The input of the exports, and figures that several of them show. */
+import type { Medals } from "../awards.ts";
 import type { Board, BoardCell, BoardRow } from "../board.ts";
 import type { ConfirmationCounts } from "../../model/confirmation-counts.ts";
 import { EXACT_COST_PER_MS } from "../../model/format.ts";
@@ -7,6 +8,8 @@ import type { ResultsAge } from "../../model/results-age.ts";
 export interface ExportedStandings {
   readonly contestName: string;
   readonly board: Board;
+  /** Only the ICPC's results file has medals. */
+  readonly medals?: Medals | null;
   /** Left out of a frozen scoreboard. */
   readonly confirmations?: ConfirmationCounts | undefined;
   /** Only the page shows it, because the other formats are read by programs. */

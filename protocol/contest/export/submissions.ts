@@ -6,7 +6,7 @@ import { pathPartOf } from "./names.ts";
 import type { TeamDetails } from "../team-details.ts";
 import { teamColumns } from "./team-columns.ts";
 
-export interface ExportedSubmission extends TeamDetails {
+export interface ExportedSubmission extends Omit<TeamDetails, "label"> {
   readonly id: Hash;
   readonly submitter: NodeId;
   readonly displayName: string;
@@ -41,7 +41,7 @@ export function submissionPlaces(submissions: readonly ExportedSubmission[]): re
 /** The archive's `submissions.csv`. */
 export function submissionsCsv(places: readonly SubmissionPlace[]): string {
   const head = ["path", "id", "team", "team id", "problem", "language", "minute", "verdict"];
-  const extra = teamColumns(places.map(({ submission }) => submission));
+  const extra = teamColumns(places.map(({ submission }) => teamOf(submission)));
   const hasPoints = places.some(({ submission }) => submission.pointsMicros !== undefined);
   const rows = places.map(({ path, submission }) => {
     const { id, displayName, submitter, problem, language, minutes, verdict, pointsMicros } = submission;
@@ -54,11 +54,16 @@ export function submissionsCsv(places: readonly SubmissionPlace[]): string {
       language,
       minutes,
       verdict ?? "pending",
-      ...extra.map((column) => column.of(submission)),
+      ...extra.map((column) => column.of(teamOf(submission))),
       ...(hasPoints ? [pointsMicros === undefined ? "" : formatExactPoints(pointsMicros)] : []),
     ];
   });
   return csvFile([[...head, ...extra.map(({ heading }) => heading), ...(hasPoints ? ["points"] : [])], ...rows]);
+}
+
+/** A submission's label is its problem's. */
+function teamOf({ label: _label, ...team }: ExportedSubmission): TeamDetails {
+  return team;
 }
 
 function pathOf({ id, submitter, displayName, label, minutes, verdict, filename }: ExportedSubmission): string {

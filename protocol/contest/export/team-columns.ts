@@ -1,9 +1,13 @@
 /** The extra columns of an export: only those that some team uses, so a contest without them keeps its layout. */
+import { formatAdjustment } from "../../model/format.ts";
+import type { BoardRow } from "../board.ts";
 import type { TeamDetails } from "../team-details.ts";
+
+type DescribedTeam = TeamDetails & Pick<BoardRow, "adjustment" | "penaltySeconds">;
 
 export interface TeamColumn {
   readonly heading: string;
-  readonly of: (team: TeamDetails) => string;
+  readonly of: (team: DescribedTeam) => string;
 }
 
 const COLUMNS: readonly TeamColumn[] = [
@@ -12,8 +16,16 @@ const COLUMNS: readonly TeamColumn[] = [
   { heading: "country", of: ({ country = "" }) => country },
   { heading: "members", of: ({ members = [] }) => members.join("; ") },
   { heading: "unofficial", of: ({ unofficial }) => (unofficial ? "yes" : "") },
+  { heading: "division", of: ({ division = "" }) => division },
+  { heading: "label", of: ({ label = "" }) => label },
+  { heading: "external id", of: ({ externalId = "" }) => externalId },
+  { heading: "penalty in seconds", of: ({ penaltySeconds }) => `${penaltySeconds ?? ""}` },
+  {
+    heading: "adjustment",
+    of: ({ adjustment }) => (adjustment ? `${adjustment.reason} (${formatAdjustment(adjustment)})` : ""),
+  },
 ];
 
-export function teamColumns(teams: readonly TeamDetails[]): readonly TeamColumn[] {
+export function teamColumns(teams: readonly DescribedTeam[]): readonly TeamColumn[] {
   return COLUMNS.filter((column) => teams.some((team) => column.of(team) !== ""));
 }

@@ -1,7 +1,7 @@
 /**
  * `scoreboard.tsv` as the ICPC's tools read it (CLICS "Contest Control System requirements", "scoreboard.tsv"): a head
- * line, and for each team institution, id, rank, problems solved, penalty, and for each problem the tries and the
- * minute of the accepted one or −1.
+ * line, and for each team institution, external id, rank, problems solved, penalty, and for each problem the tries
+ * and the minute of the accepted one or −1.
  */
 import { formatExactPoints } from "../../model/format.ts";
 import { type ExportedStandings, oneLine, triesOf } from "./model.ts";
@@ -19,7 +19,7 @@ export function standingsTsv({ board }: ExportedStandings): string {
       const cells = row.cells.flatMap((cell) => [triesOf(cell), cell.solved ? (cell.minutes ?? 0) : -1]);
       return [
         oneLine(row.organization ?? row.displayName),
-        row.team,
+        oneLine(row.externalId ?? row.team),
         row.rank,
         score,
         row.penaltyMinutes,

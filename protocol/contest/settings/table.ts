@@ -355,7 +355,8 @@ export const CONTEST_SETTINGS = {
     kind: { type: "integer", min: 0, max: SCORE_PRECISION_MAX },
     label: "Decimal places",
     help: "Total points are rounded to this many decimal places, and contestants with the same total share a rank.",
-    default: SCORE_PRECISION_DEFAULT,
+    ifOmitted: `${SCORE_PRECISION_DEFAULT}, or more if a problem has more`,
+    example: "1",
   },
   rankBy: {
     keys: ["rank_by"],
@@ -416,6 +417,15 @@ export const CONTEST_SETTINGS = {
     label: "Rounding of penalty time",
     help: "Where penalty time is rounded down to minutes.",
     default: "solve",
+  },
+  sharedRanks: {
+    keys: ["shared_ranks"],
+    section: "scoring",
+    storedIn: { manifest: "rules.sharedRanks", optional: true },
+    kind: { type: "boolean" },
+    label: "Equal penalties share a rank",
+    help: "Teams with equal problems and penalty time share a rank. Otherwise the earlier last solve wins, as at the ICPC.",
+    default: false,
   },
   compilePenalty: {
     keys: ["compile_penalty"],

@@ -47,6 +47,8 @@ export const BINDING = "@BINDING@";
 export const SPREAD = "@SPREAD@";
 /** In C and C++, the judge makes a `bool` function store a string that it returns in this variable of the grader. */
 export const RETURNED_STRING = "dikast_returned_string";
+/** The same for a number such as -1. Since version 3. */
+export const RETURNED_NUMBER = "dikast_returned_number";
 /** A JavaScript submission passes its function to this global, so that it need not export it. */
 export const OFFER = "dikastOffer";
 
@@ -62,8 +64,11 @@ export interface FunctionCode {
 }
 
 export interface FunctionTask {
-  /** Absent in problems that 0.5.0 packed. It decides how a submission is joined to its grader. */
-  readonly version?: 2;
+  /**
+   * Absent in problems that 0.5.0 packed. It decides how a submission is joined to its grader. Since version 3, a
+   * method of the same name is not taken for the function, and `return -1` is not taken for `true`.
+   */
+  readonly version?: 2 | 3;
   readonly signature: Signature;
   /** Why some of the languages that the package allows have no code. */
   readonly obstacles?: readonly string[];

@@ -156,10 +156,12 @@ export const contestRules = struct({
   tieBreak: optional(oneOf(MEASURES)),
   /** What a result tells about the hidden tests. Absent: the first one that fails. */
   feedback: optional(oneOf(["verdict", "samples"])),
-  /** The decimal places of a team's total points. Absent: {@link SCORE_PRECISION_DEFAULT}, or all before protocol 7. */
+  /** The decimal places of a team's total points. See {@link scorePrecisionOf}. */
   scorePrecision: optional(integer(0, SCORE_PRECISION_MAX)),
   /** Absent: the time of each solve is rounded down to minutes. */
   penaltyRounding: optional(oneOf(PENALTY_ROUNDINGS)),
+  /** ICPC: true if the time of the last solve breaks no tie. */
+  sharedRanks: optional(boolean),
 });
 
 export const manifest = struct({
@@ -297,8 +299,11 @@ function validateOfficialRules(value: Manifest): string | undefined {
   const { feedback, scoreMode } = value.rules;
   const { exam, oneDevice, loginAddresses } = value.registration;
   const rounds = [value.rules, ...value.problems].some(({ scorePrecision }) => scorePrecision !== undefined);
-  if ((rounds || value.rules.penaltyRounding !== undefined) && !supports(value, "precision"))
-    return "score_precision and penalty_rounding need version 7 of the protocol";
+  if (
+    (rounds || (value.rules.penaltyRounding ?? value.rules.sharedRanks) !== undefined) &&
+    !supports(value, "precision")
+  )
+    return "score_precision, penalty_rounding and shared_ranks need version 7 of the protocol";
   if (exam !== undefined && !supports(value, "exams")) return "an exam needs version 6 of the protocol";
   if (
     ((feedback ?? oneDevice ?? loginAddresses) !== undefined || scoreMode === "last") &&
@@ -348,9 +353,10 @@ export function measureOf({
 }
 
 /** The decimal places of the totals, or undefined if the contest does not round them. */
-export function scorePrecisionOf(value: Pick<Manifest, "protocol" | "rules">): number | undefined {
+export function scorePrecisionOf(value: Pick<Manifest, "protocol" | "rules" | "problems">): number | undefined {
   if (value.rules.type !== "ioi" || !supports(value, "precision")) return undefined;
-  return value.rules.scorePrecision ?? SCORE_PRECISION_DEFAULT;
+  const ofProblems = value.problems.map(({ scorePrecision = 0 }) => scorePrecision);
+  return value.rules.scorePrecision ?? Math.max(SCORE_PRECISION_DEFAULT, ...ofProblems);
 }
 
 /** Whether a problem's verdicts may carry `testValues`. */

@@ -1,5 +1,18 @@
 /** Registration with a sage (protocol.md §2). */
-import { bytes, hash, integer, list, nodeId, nullable, oneOf, optional, type ShapeOf, struct, text } from "../codec.ts";
+import {
+  bytes,
+  hash,
+  integer,
+  list,
+  literal,
+  nodeId,
+  nullable,
+  oneOf,
+  optional,
+  type ShapeOf,
+  struct,
+  text,
+} from "../codec.ts";
 import { LANGUAGES } from "../language.ts";
 import { signedMessage } from "../signing.ts";
 import { INSTANT_MAX, MULTIADDR_CHARACTERS_MAX } from "./manifest.ts";
@@ -65,6 +78,8 @@ export const register = struct({
   token: nullable(text(200)),
   /** Since protocol 4: the node registers for this team of the roster, which replaces the token and the name. */
   team: optional(teamProof),
+  /** Since protocol 7: the contestant enters out of competition. */
+  unofficial: optional(literal(true)),
 });
 export type Register = ShapeOf<typeof register>;
 
@@ -78,6 +93,8 @@ export const admission = struct({
   region: text(32),
   /** The team whose mandate the node gets on the member list. */
   team: optional(nodeId),
+  /** As in the registration. A sage logs it with the `teams` command. */
+  unofficial: optional(literal(true)),
 });
 export type Admission = ShapeOf<typeof admission>;
 

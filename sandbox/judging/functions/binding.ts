@@ -10,6 +10,8 @@ import { type Edit, fileOf, has, Source } from "./source.ts";
 export interface Submission {
   readonly signature: Signature;
   readonly code: FunctionCode;
+  /** `FunctionTask.version` */
+  readonly version: number;
   /** The file with the function. */
   readonly source: Source;
   readonly others: readonly SourceFile[];

@@ -50,6 +50,7 @@ export async function compileFunction(
   const source = new Source(first, language);
   const bound = await bindWithoutAbsent(bind, {
     signature,
+    version: task.version,
     code,
     source,
     others,

@@ -1,4 +1,5 @@
 /** What training needs to know of an archived contest. */
+import type { NodeId } from "../../../protocol/model/ids.ts";
 import { teamDetailsOf } from "../../../protocol/contest/index.ts";
 import { pointsOf } from "../handlers/node-info.ts";
 import type { ArchivedContest, UnpackedProblems } from "./archived-contest.ts";
@@ -42,16 +43,19 @@ export function recordOfProblems(contest: UnpackedProblems): Pick<ContestRecord,
 export function recordOf(contest: ArchivedContest): ContestRecord {
   const { standings, administration, submissions } = contest.ledger;
   const { finalized, unfinished, head } = contest.log;
+  const isShown = (team: NodeId): boolean => administration.teams.get(team)?.hidden !== true;
   return {
     ...recordOfProblems(contest),
     contest: contest.contest,
     rules: withTitles(standings.rules, titlesIn(contest)),
-    teams: [...standings.teams.values()].map((team) => ({
-      id: team.id,
-      displayName: team.displayName,
-      ...teamDetailsOf(team),
-    })),
-    submissions: contest.counted,
+    teams: [...standings.teams.values()]
+      .filter(({ id }) => isShown(id))
+      .map((team) => ({
+        id: team.id,
+        displayName: team.displayName,
+        ...teamDetailsOf(team),
+      })),
+    submissions: contest.counted.filter(({ submitter }) => isShown(submitter)),
     hiddenFrom: null,
     notices: administration.notices,
     questions: [...administration.questions.values()].flatMap(({ id, problem, answers: logged }) => {

@@ -5,7 +5,7 @@ import type { NodeId } from "../../../protocol/model/index.ts";
 import { BALLOON_COLOUR } from "../../../protocol/model/messages/manifest.ts";
 import type { BalloonView } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
-import { placeOf } from "./machines.ts";
+import { identifiersOf, placeOf } from "./machines.ts";
 
 const BROUGHT = "brought";
 
@@ -25,6 +25,7 @@ export async function balloonViews(node: ServiceNode): Promise<readonly BalloonV
       team,
       displayName: teams.get(team)?.displayName ?? "",
       place: placeOf(node, team),
+      ...identifiersOf(node, team),
       problem,
       label: labels.get(problem) ?? problem,
       colour: colourOf(desk.get(colourKey(problem))?.value ?? problems[problem]?.rgb ?? problems[problem]?.color),

@@ -2,7 +2,7 @@
 import type { RegistrationView } from "../../../sage/index.ts";
 import { membersOf, peersOf } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
-import type { MachineView, OrganizerView } from "../views/index.ts";
+import type { MachineView, OrganizerView, TeamIdentifiers } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
 
@@ -76,10 +76,19 @@ export function placeKeyOf(team: NodeId): string {
 }
 
 /** The team's location in the hall, or an empty string. */
-export function placeOf(node: Pick<ServiceNode, "organizing">, team: NodeId): string {
-  return node.organizing.desk.get(placeKeyOf(team))?.value ?? "";
+export function placeOf(node: Pick<ServiceNode, "organizing" | "state">, team: NodeId): string {
+  const typed = node.organizing.desk.get(placeKeyOf(team))?.value ?? "";
+  if (typed !== "") return typed;
+  const { room, seat } = node.state.live?.ledger.administration.teams.get(team) ?? {};
+  return [room, seat].filter(Boolean).join(", ");
 }
 
 export function nameOf(node: Pick<ServiceNode, "organizing">, id: NodeId): string {
   return node.organizing.desk.get(`name/${id}`)?.value ?? "";
+}
+
+/** The roster's label and external id, which balloons and printouts carry. */
+export function identifiersOf({ state }: Pick<ServiceNode, "state">, team: NodeId): TeamIdentifiers {
+  const { label, externalId } = state.live?.ledger.administration.teams.get(team) ?? {};
+  return { ...(label !== undefined && { teamLabel: label }), ...(externalId !== undefined && { externalId }) };
 }

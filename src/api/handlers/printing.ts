@@ -3,10 +3,11 @@ import { readableQuestionsOf } from "../../../sessions/index.ts";
 import { decodePrintRequest, encodePrintRequest, PRINTED_CHARACTERS_MAX } from "../../../protocol/contest/index.ts";
 import type { Hash } from "../../../protocol/model/index.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
+import { sourceText } from "../../../protocol/model/text.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import type { PrintView } from "../views/index.ts";
 import { sendToLog } from "./machine.ts";
-import { placeOf } from "./machines.ts";
+import { identifiersOf, placeOf } from "./machines.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { sourceFiles, submitterOf } from "./source.ts";
 
@@ -14,7 +15,18 @@ export function printsOf(node: ServiceNode): readonly PrintView[] {
   return readableQuestionsOf(node.state).flatMap(({ id, asker: team, displayName, at, text, answers }) => {
     const title = text === null ? undefined : decodePrintRequest(text)?.title;
     if (title === undefined) return [];
-    return [{ id, team, displayName, place: placeOf(node, team), at, title, isPrinted: answers.length > 0 }];
+    return [
+      {
+        id,
+        team,
+        displayName,
+        ...identifiersOf(node, team),
+        place: placeOf(node, team),
+        at,
+        title,
+        isPrinted: answers.length > 0,
+      },
+    ];
   });
 }
 
@@ -48,7 +60,7 @@ export async function pagesOf(
   if (submitterOf(node, request.submission) !== question.asker)
     throw new ApiError("DIKAST_NOT_YOURS", "this team asked to print another team's submission");
   const files = await sourceFiles(node, request.submission);
-  return files.map(({ filename, source }) => ({ filename, text: new TextDecoder().decode(source) }));
+  return files.map(({ filename, source }) => ({ filename, text: sourceText(source) }));
 }
 
 export async function markPrinted(node: ServiceNode, id: Hash, by: string): Promise<void> {

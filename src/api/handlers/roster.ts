@@ -1,5 +1,5 @@
 /** Reads uploaded rosters, and describes teams. */
-import type { RosterRow } from "../../classroom/rules/roster/index.ts";
+import { officialOf, type RosterRow } from "../../classroom/rules/roster/index.ts";
 import type { ReadRoster, RosterFile, RosterOptions } from "../../classroom/lists/index.ts";
 import {
   type ImportPlan,
@@ -58,7 +58,7 @@ export function previewOf(read: ReadRoster, plan: ImportPlan = planImport([], re
 export function teamViews(teams: readonly TeamRecord[]): readonly RosterTeam[] {
   const alike = lookAlikesAmong(teams.map(({ name }) => name));
   const present = teams.filter(({ login, isErased }) => login?.issue !== RETIRED && isErased !== true);
-  return present.map(({ id, name, login, members, category, organization, country, unofficial, listed }) => ({
+  return present.map(({ id, name, login, members, category, organization, country, unofficial, listed, ...rest }) => ({
     id,
     name,
     username: login?.username ?? null,
@@ -68,6 +68,7 @@ export function teamViews(teams: readonly TeamRecord[]): readonly RosterTeam[] {
     organization,
     country,
     unofficial,
+    ...officialOf(rest),
     lookAlike: alike.get(name) ?? null,
     listed: listed ?? null,
   }));

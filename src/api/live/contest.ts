@@ -91,7 +91,11 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
     return { type: "board-part", part: board && partOf(board, guest, filter, from, count) };
   },
   "board-filters": ({ state }) => ({ type: "board-filters", choices: filterChoicesOf(boardOf(state)?.rows ?? []) }),
-  medals: ({ node }) => ({ type: "medals", medals: node.organized?.medals ?? null }),
+  // The appearance follows later edits of contest.yaml, as the feed's awards do.
+  medals: async ({ node }) => {
+    const appearance = await node.archived?.appearance?.();
+    return { type: "medals", medals: (appearance ?? node.organized)?.medals ?? null };
+  },
   peers: ({ node, state, guest }) => ({
     type: "peers",
     // The host has no connection to itself, but a guest is connected to it.

@@ -53,7 +53,7 @@ export const NODE_HANDLERS: Handlers<typeof NODE_OPERATIONS, Context> = {
   },
   "export-feed": async ({ node }, request) => {
     const { exportFeed } = await import("../../archive/index.ts");
-    const written = await exportFeed(archivedBy(node), request.file, request.version);
+    const written = await exportFeed(archivedBy(node), request.file, request.version, request.division);
     return { type: "exported-feed", file: request.file, ...written };
   },
   "export-contest-package": async ({ node, version: programVersion }, request) => {

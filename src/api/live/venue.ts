@@ -2,6 +2,7 @@
 import { balloonViews, setBalloonColour, setDelivered } from "../handlers/balloons.ts";
 import { problemId } from "../handlers/machine.ts";
 import { nameOf, placeKeyOf } from "../handlers/machines.ts";
+import { sendMessage } from "../handlers/messages.ts";
 import { markPrinted, pagesOf, printsOf } from "../handlers/printing.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { VENUE_OPERATIONS } from "../operations/venue.ts";
@@ -18,6 +19,7 @@ export const VENUE_HANDLERS: Handlers<typeof VENUE_OPERATIONS, Context> = {
   "place-team": async ({ node }, { team, place }) => {
     await node.organizing.desk.write(placeKeyOf(team), place.trim(), nameOf(node, node.id));
   },
+  "send-message": async ({ node }, request) => ({ type: "message-sent", teams: await sendMessage(node, request) }),
   balloons: async ({ node }) => ({ type: "balloons", balloons: await balloonViews(node) }),
   "tick-balloon": async ({ node }, request) => {
     const balloon = { ...request, problem: problemId(node, request.problem) };

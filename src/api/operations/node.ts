@@ -83,7 +83,7 @@ export const NODE_OPERATIONS = {
   },
   /** Writes the Contest API's event feed. */
   "export-feed": {
-    request: v.object({ file: absolutePath, version }),
+    request: v.object({ file: absolutePath, version, division: v.optional(v.pipe(v.string(), v.maxLength(200))) }),
     reply: typed<{ type: "exported-feed"; file: string } & ExportedFeed>(),
     allow: ["socket"],
     when: "complete",

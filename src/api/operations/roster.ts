@@ -42,6 +42,12 @@ const details = {
     v.pipe(v.string(), v.toUpperCase(), v.regex(/^(?:[A-Z]{3})?$/, "must be three letters, such as DEU")),
   ),
   unofficial: v.optional(v.boolean()),
+  hidden: v.optional(v.boolean()),
+  division: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
+  externalId: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
+  label: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
+  room: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
+  seat: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
 };
 
 export const teamChange = v.object({

@@ -1,12 +1,14 @@
-/** Operations for an on-site contest: locations, devices, balloons and printing. */
+/** Operations for an on-site contest: locations, devices, messages, balloons and printing. */
 import * as v from "valibot";
 import { BALLOON_COLOUR, LOGIN_ADDRESSES_CHARACTERS_MAX } from "../../../protocol/model/messages/manifest.ts";
 import type { BalloonView, DevicesView, PrintView } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
-import { flag, hash, name, nodeId, problem, text } from "./schemas.ts";
+import { anyText, flag, hash, name, nodeId, problem, text } from "./schemas.ts";
 
 /** The helper who did it. The helpers' server fills this in from the link. */
 const by = v.optional(text(60));
+const group = v.optional(v.pipe(text(200), v.trim(), v.minLength(1)));
+const NAMED_TEAMS_MAX = 1_000;
 
 export const VENUE_OPERATIONS = {
   /** Sets the name under which the other organizers see this machine. */
@@ -14,6 +16,20 @@ export const VENUE_OPERATIONS = {
   /** Records where a team sits. */
   "place-team": {
     request: v.object({ team: nodeId, place: v.nullish(text(60), "") }),
+    allow: ["organizer"],
+    when: "online",
+  },
+  /** Posts an announcement that only the named teams, and those of a division, a category or a room, can read. */
+  "send-message": {
+    request: v.object({
+      teams: v.optional(v.pipe(v.array(nodeId), v.maxLength(NAMED_TEAMS_MAX)), []),
+      division: group,
+      category: group,
+      room: group,
+      problem: v.nullish(problem, null),
+      text: anyText,
+    }),
+    reply: typed<{ type: "message-sent"; teams: readonly string[] }>(),
     allow: ["organizer"],
     when: "online",
   },

@@ -36,7 +36,7 @@ export interface OrganizerView {
   readonly connected: boolean;
 }
 
-export interface BalloonView {
+export interface BalloonView extends TeamIdentifiers {
   readonly team: NodeId;
   readonly displayName: string;
   readonly place: string;
@@ -52,7 +52,7 @@ export interface BalloonView {
   readonly brought: { readonly by: string; readonly at: number } | null;
 }
 
-export interface PrintView {
+export interface PrintView extends TeamIdentifiers {
   readonly id: Hash;
   readonly team: NodeId;
   readonly displayName: string;
@@ -72,3 +72,9 @@ export type DownloadKind = (typeof DOWNLOAD_KINDS)[number];
 
 /** When contestants may see the first test that they fail. */
 export const FAILED_TESTS = ["never", "after-end", "at-once"] as const;
+
+/** From the roster, if it has them. */
+export interface TeamIdentifiers {
+  readonly teamLabel?: string;
+  readonly externalId?: string;
+}

@@ -1,8 +1,14 @@
 /** The organizer's roster. */
-import type { ImportQuestion, ListedRows, RosterColumn, RosterRow } from "../../classroom/rules/roster/index.ts";
+import type {
+  ImportQuestion,
+  ListedRows,
+  OfficialDetails,
+  RosterColumn,
+  RosterRow,
+} from "../../classroom/rules/roster/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 
-export interface RosterTeam {
+export interface RosterTeam extends OfficialDetails {
   readonly id: NodeId;
   readonly name: string;
   /** Null for a team that registered itself. */

@@ -4,7 +4,7 @@
  */
 import { parse as parseYaml } from "yaml";
 import { yamlExcess } from "../../../system/yaml/index.ts";
-import type { RosterRow } from "../rules/roster/index.ts";
+import { officialOf, type RosterRow } from "../rules/roster/index.ts";
 import { counted } from "../../../protocol/model/index.ts";
 import { type Account, addAccounts } from "./accounts.ts";
 import { delimitedLines } from "./delimited.ts";
@@ -27,15 +27,22 @@ const TSV_FIELDS: Readonly<Partial<Record<Kind, readonly string[]>>> = {
   accounts: ["type", "name", "username", "password"],
   groups: ["id", "name"],
 };
-/** The fields that are read, and those that mean nothing here. Any other gets a note. */
-const KNOWN_FIELDS: Readonly<Record<Kind, string>> = {
+/** The fields that are read. Any other that has a value gets a note. */
+const READ_FIELDS: Readonly<Record<Kind, string>> = {
   teams: `id icpc_id label name display_name group_id group_ids organization organization_short organization_id affiliation
-    country nationality members hidden location room photo video backup key_log tool_data desktop webcam audio`,
-  accounts: "id type name username password team_id person_id ip email",
-  groups: "id icpc_id name hidden visible type sortorder color location allow_self_registration",
-  organizations: "id icpc_id name shortname formal_name country country_flag url twitter_hashtag location logo",
-  persons: "id icpc_id name role team_id team_ids title email sex photo",
+    country nationality members hidden visible location room`,
+  accounts: "id type name username password team_id",
+  groups: "id name hidden visible sortorder",
+  organizations: "id name formal_name country",
+  persons: "id name role team_id team_ids",
 };
+/** If the first of these fields has a value, the second is not used. */
+const ALTERNATIVES = [
+  ["display_name", "name"],
+  ["formal_name", "name"],
+  ["organization", "organization_short"],
+] as const;
+const FIELDS_NAMED_MAX = 30;
 const VERSION_LINE = /^\s*"?(file_version|teams|accounts|groups)"?[\t ,;]+"?\d"?[\s,;]*$/i;
 const VERSION_WITHIN = 10;
 
@@ -128,11 +135,46 @@ function membersOf(team: Item, persons: readonly Item[] | undefined): readonly s
   );
 }
 
-function noteUnknownFields({ name, kind, items }: DomjudgeFile, notes: string[]): void {
-  const known = new Set(KNOWN_FIELDS[kind].split(/\s+/));
-  const unknown = new Set(items.flatMap((item) => Object.keys(item).filter((field) => !known.has(field))));
-  if (unknown.size > 0)
-    notes.push(`${name}: these fields are not used: ${[...unknown].slice(0, 12).map(quoted).join(", ")}.`);
+function noteDroppedFields({ name, kind, items }: DomjudgeFile, notes: string[]): void {
+  const read = new Set(READ_FIELDS[kind].split(/\s+/));
+  const dropped = new Set<string>();
+  for (const item of items) {
+    for (const [field, value] of Object.entries(item))
+      if (!read.has(field) && value !== null && value !== "") dropped.add(field);
+    if (kind === "teams" && locationOf(item)?.["x"] !== undefined) dropped.add("location.x, location.y");
+    for (const [preferred, other] of ALTERNATIVES)
+      if (
+        read.has(other) &&
+        textIn(item, preferred) !== "" &&
+        ![textIn(item, preferred), ""].includes(textIn(item, other))
+      )
+        dropped.add(other);
+  }
+  const more = dropped.size > FIELDS_NAMED_MAX ? ` and ${dropped.size - FIELDS_NAMED_MAX} more` : "";
+  const named = [...dropped].slice(0, FIELDS_NAMED_MAX).map(quoted).join(", ");
+  if (dropped.size > 0) notes.push(`${name}: these fields are not used: ${named}${more}.`);
+}
+
+function locationOf({ location }: Item): Item | undefined {
+  return typeof location === "object" && location !== null ? (location as Item) : undefined;
+}
+
+/**
+ * DOMjudge ranks the groups that have the same `sortorder` together. The lowest is its main scoreboard, whose teams get
+ * no division here. Returns the division of each other group, by id.
+ */
+function divisionsOf(groups: readonly Item[], notes: string[]): ReadonlyMap<string, string> {
+  const byOrder = Map.groupBy(
+    groups.filter((group) => !isHidden(group)),
+    (group) => Number(textIn(group, "sortorder")) || 0,
+  );
+  const divisions = new Map<string, string>();
+  for (const [order, together] of [...byOrder].sort(([a], [b]) => a - b).slice(1)) {
+    const name = together.map((group) => textIn(group, "name", "id")).join(", ");
+    for (const group of together) divisions.set(textIn(group, "id"), name);
+    notes.push(`${quoted(name)} has the sort order ${order}, so it is a division with its own ranks.`);
+  }
+  return divisions;
 }
 
 function idsIn(item: Item, list: string, single: string): readonly string[] {
@@ -144,7 +186,12 @@ export function domjudgeRows(files: readonly DomjudgeFile[], notes: string[]): r
   const all = (kind: Kind): readonly Item[] => files.flatMap((file) => (file.kind === kind ? file.items : []));
   const byId = (kind: Kind): ReadonlyMap<string, Item> => new Map(all(kind).map((item) => [textIn(item, "id"), item]));
   const [groups, organizations] = [byId("groups"), byId("organizations")];
-  for (const file of files) noteUnknownFields(file, notes);
+  for (const file of files) noteDroppedFields(file, notes);
+  const used = new Set(all("teams").flatMap((team) => idsIn(team, "group_ids", "group_id")));
+  const divisions = divisionsOf(
+    all("groups").filter((group) => used.has(textIn(group, "id"))),
+    notes,
+  );
   const people = Map.groupBy(all("persons"), (person) =>
     /^(?:contestant)?$/i.test(textIn(person, "role")) ? idsIn(person, "team_ids", "team_id")[0] : undefined,
   );
@@ -159,6 +206,7 @@ export function domjudgeRows(files: readonly DomjudgeFile[], notes: string[]): r
     const ownOrganization = textIn(team, "organization", "organization_short", "affiliation");
     if (groupId !== "" && group === undefined) unnamed.add("groups");
     if (organization === undefined && ownOrganization === "" && team["organization_id"]) unnamed.add("organizations");
+    const hidden = [team, ...groupIds.map((each) => groups.get(each))].some(isHidden);
     const row: RosterRow = {
       name: textIn(team, "display_name", "name"),
       // DOMjudge's own convention, so that accounts.tsv finds its teams when it is imported later.
@@ -168,7 +216,16 @@ export function domjudgeRows(files: readonly DomjudgeFile[], notes: string[]): r
       category: textIn(group, "name") || groupId,
       organization: textIn(organization, "formal_name", "name") || ownOrganization || textIn(team, "organization_id"),
       country: textIn(organization, "country") || textIn(team, "country", "nationality"),
-      unofficial: [team, ...groupIds.map((each) => groups.get(each))].some(isHidden) ? true : null,
+      // A class, or a contest of an earlier release, can only leave a hidden team unranked.
+      unofficial: hidden ? true : null,
+      ...officialOf({
+        hidden,
+        division: groupIds.map((each) => divisions.get(each)).find(Boolean),
+        externalId: textIn(team, "icpc_id"),
+        label: textIn(team, "label") || (/^\d{1,9}$/.test(textIn(team, "id")) ? id : ""),
+        room: textIn(team, "room"),
+        seat: textIn(locationOf(team), "description") || textIn(team, "location"),
+      }),
     };
     return { id, names: [row.name, textIn(team, "name")], row, hasAccount: false };
   });

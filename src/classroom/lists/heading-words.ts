@@ -42,7 +42,7 @@ export const HEADING_WORDS: Readonly<Record<Heading, string>> = {
     eposta`,
   password: `password pass pwd pin passwort kennwort contrasena clave motdepasse senha wachtwoord haslo heslo sifre
     parola mậtkhẩu пароль 密码 密碼 パスワード 비밀번호`,
-  category: `category class classroom homeroom group groups division section form year klasse gruppe gruppen kategorie
+  category: `category class classroom homeroom group groups section form year klasse gruppe gruppen kategorie
     kurs categoria clase grupo grupos curso seccion classe groupe groupes categorie turma gruppo gruppi klas groep groepen
     klass klasa grupa grupy trida osztaly luokka kelas sınıf sınıfı sube lớp τμήμα класс клас группа группы
     כיתה الصف کلاس 班级 班級 クラス 반`,
@@ -52,9 +52,15 @@ export const HEADING_WORDS: Readonly<Record<Heading, string>> = {
     学校 學校 학교`,
   country: "country countrycode land pais pays paese kraj ulke страна 国家",
   unofficial: "unofficial outofcompetition inoffiziell außerkonkurrenz nooficial fueradeconcurso horsconcours",
+  hidden: "hidden",
+  division: "division",
+  "external-id": "externalid icpcid icpcteamid",
+  label: "label teamlabel",
+  room: "room roomnumber roomno raum sala salle",
+  seat: "seat seatnumber seatno sitzplatz asiento",
   role: "role roles rolle rollen rol papel ruolo роль",
   other: `id no nr number numero nummer code sis stt idnumber timestamp date birthday birth dateofbirth geburtsdatum age
-    gender sex geschlecht notes note comment comments remarks bemerkung phone mobile address city town ort room seat size
+    gender sex geschlecht notes note comment comments remarks bemerkung phone mobile address city town ort size
     shirt status grade score points language nickname coach teacher lehrer lehrkraft profesor professor tutor mentor
     advisor instructor supervisor parent guardian mother father contact ngàysinh giớitính номер 学号 序号`,
 };

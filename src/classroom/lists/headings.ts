@@ -6,6 +6,10 @@ const HEADING_CHARACTERS_MAX = 100;
 /** In a heading of several words, the first of these decides: "Team member's email" is an address. */
 const BY_PRIORITY: readonly Heading[] = [
   "other",
+  "external-id",
+  "label",
+  "seat",
+  "room",
   "email",
   "role",
   "password",
@@ -17,6 +21,7 @@ const BY_PRIORITY: readonly Heading[] = [
   "country",
   "organization",
   "category",
+  "division",
   "members",
   "person",
   "team",

@@ -1,5 +1,5 @@
 /** Reads one row of a class list: its people, their team and its details. */
-import type { RosterColumn, RosterRow } from "../rules/roster/index.ts";
+import { officialOf, type RosterColumn, type RosterRow } from "../rules/roster/index.ts";
 import { RosterError } from "./errors.ts";
 import { FAMILY_NAME_FIRST } from "./heading-words.ts";
 import { cleaned, membersIn, quoted } from "./rows.ts";
@@ -46,18 +46,28 @@ export function rowReaderOf(
     // The only name in a row is never a placeholder.
     const people = names.filter((name) => name !== "" && (names.length === 1 || !isPlaceholder(name)));
     const team = given(raw("team"), columns.some((each) => each === "person") || isSplit ? /^(?:[-–—]+|n\/a)$/i : /^$/);
-    const unofficial = cleaned(raw("unofficial"));
-    if (!YES.test(unofficial) && !NO.test(unofficial))
-      throw new RosterError(`${place}: ${quoted(unofficial)} in the column for unofficial teams must be yes or no`);
+    const flag = (column: "unofficial" | "hidden"): boolean => {
+      const cell = cleaned(raw(column));
+      if (YES.test(cell) || NO.test(cell)) return YES.test(cell);
+      throw new RosterError(`${place}: ${quoted(cell)} in the column for ${column} teams must be yes or no`);
+    };
     const row = {
       name: team === "" ? people.join(", ") : team,
       username: raw("username"),
       password: raw("password"),
       members: [...(team === "" && people.length < 2 ? [] : people), ...all("members").flatMap(membersIn)],
-      category: given(raw("category")),
+      category: given(raw(columns.includes("category") ? "category" : "division")),
       organization: given(raw("organization")),
       country: given(raw("country")),
-      unofficial: columns.includes("unofficial") ? YES.test(unofficial) : null,
+      unofficial: columns.includes("unofficial") ? flag("unofficial") : null,
+      ...(columns.includes("hidden") && { hidden: flag("hidden") }),
+      ...officialOf({
+        division: given(raw("division")),
+        externalId: given(raw("external-id")),
+        label: given(raw("label")),
+        room: given(raw("room")),
+        seat: given(raw("seat")),
+      }),
     };
     return {
       row,

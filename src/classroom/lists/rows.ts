@@ -1,11 +1,12 @@
 /** Turns what a file says into rows that the log accepts. Every change that matters gets a note. */
-import { PASSWORD_CHARACTERS_MAX, type RosterRow, USERNAME_CHARACTERS_MAX } from "../rules/roster/index.ts";
+import { officialOf, PASSWORD_CHARACTERS_MAX, type RosterRow, USERNAME_CHARACTERS_MAX } from "../rules/roster/index.ts";
 import {
   DISPLAY_NAME_CHARACTERS_MAX,
   TEAM_LABEL_CHARACTERS_MAX,
   TEAM_MEMBERS_MAX,
   withoutJoiners,
 } from "../../../protocol/model/index.ts";
+import { OFFICIAL_TEXTS } from "../../../protocol/model/messages/teams.ts";
 import { RosterError } from "./errors.ts";
 
 export const EMPTY_ROW: RosterRow = {
@@ -84,5 +85,11 @@ export function checkedRow(row: RosterRow, place: string, notes: string[]): Rost
     organization: shortened(row.organization, TEAM_LABEL_CHARACTERS_MAX),
     country: isCountry ? country : "",
     unofficial: row.unofficial,
+    ...(row.hidden !== undefined && { hidden: row.hidden }),
+    ...officialOf(
+      Object.fromEntries(
+        OFFICIAL_TEXTS.map((field) => [field, shortened(row[field] ?? "", TEAM_LABEL_CHARACTERS_MAX)]),
+      ),
+    ),
   };
 }

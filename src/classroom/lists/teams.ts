@@ -1,5 +1,5 @@
 /** Makes teams of the rows of a class list. A list of people names their team once for each member. */
-import type { RosterRow } from "../rules/roster/index.ts";
+import { officialOf, type RosterRow } from "../rules/roster/index.ts";
 import { nameKey } from "../../../protocol/model/index.ts";
 import type { Line } from "./delimited.ts";
 import type { ListRow } from "./people.ts";
@@ -91,6 +91,7 @@ function join(team: ListedTeam, entry: Entry, notes: string[]): void {
   (known.members as string[]).push(...entry.people);
   team.entries.push(entry);
   team.row = {
+    ...officialOf(row),
     ...known,
     username: login.username,
     password: login.password,

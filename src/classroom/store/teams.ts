@@ -19,6 +19,7 @@ import {
   type Registry,
   type Tombstone,
 } from "./records.ts";
+import { officialOf } from "../rules/roster/index.ts";
 import { pseudonymOf } from "./pseudonyms.ts";
 
 export interface Situation {
@@ -70,6 +71,8 @@ export function teamsFor(
         organization,
         country,
         unofficial,
+        // These belong to the contest, and not to the person.
+        ...officialOf(own.find(({ id }) => id === team.id) ?? main ?? {}),
         login: team.login,
         listed: { headings: [], rows: [], ...listed, position: places[classId]?.position ?? 0 },
         person: person.id,

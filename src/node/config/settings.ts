@@ -21,6 +21,7 @@ export interface Settings {
   readonly stun: readonly HostAndPort[];
   readonly name: string;
   readonly region: string;
+  readonly unofficial: "on" | "off";
   readonly logLevel: LogLevel;
   readonly cacheMib: number;
   readonly slots: number;
@@ -263,6 +264,13 @@ export const SETTINGS: Table = {
     read: (text) => (text.length <= 32 ? text.trim() : undefined),
     expected: "at most 32 characters",
     fallback: "",
+  },
+  unofficial: {
+    variable: "DIKAST_UNOFFICIAL",
+    help: "whether you register out of competition, with a row on the scoreboard but no rank",
+    read: oneOf(["on", "off"]),
+    expected: "on or off",
+    fallback: "off",
   },
   logLevel: {
     variable: "DIKAST_LOG_LEVEL",

@@ -96,6 +96,7 @@ export async function packContestProblem(
     sealedBundle: packed.sealedBundle,
     package: packed.contentHash,
     ...pointsOf(problem),
+    ...(problem.scorePrecision !== undefined && { scorePrecision: problem.scorePrecision }),
     ...(languages === undefined ? {} : { languages: LANGUAGES.filter((language) => languages.includes(language)) }),
     submissionsMax: problem.submissionsMax ?? null,
     sourceBytesMax: Math.min(limits.codeKiB * 1024, SOURCE_BYTES_MAX - overhead),

@@ -77,6 +77,9 @@ export function planImport(
       known,
     });
   const alike = lookAlikesAmong(all);
+  const divisions = new Set(rows.map(({ division = "" }) => division));
+  if (divisions.size > 1)
+    notes.push(`The list has ${divisions.size} divisions, and each has its own ranks and medals.`);
   for (const { row } of planned) if (alike.has(row.name)) notes.push(`${row.name} looks like ${alike.get(row.name)}.`);
   const more = notes.length > NOTES_MAX ? [`There are ${notes.length - NOTES_MAX} more notes.`] : [];
   return { rows: planned, notes: [...notes.slice(0, NOTES_MAX), ...more], questions };

@@ -31,7 +31,7 @@ export interface RosterNode {
 /** Signing this many admissions does not stall the node noticeably. */
 const ENROLLED_AT_ONCE = 200;
 const ENTRIES_BYTES_MAX = ORDER_BYTES_MAX - 1024;
-/** The revision of details that come from contest.yaml. Every edit has a higher one. */
+/** The revision of details that come from contest.yaml or a registration. Every edit has a higher one. */
 const DEFAULTS_REVISION = 1;
 
 /** Empty on a node that is not a sage. */
@@ -68,16 +68,19 @@ export async function publishToLog(node: RosterNode, store: TeamStore): Promise<
   if (isFinal && !supports(ledger.basis.manifest, "finalLogins")) return;
   const appearance = await node.appearance();
   const teams = new Map<string, StoredTeam>(store.all());
-  for (const { id, displayName: name } of appearance === null ? [] : rankedOf(ledger.maps)) {
-    const details = teams.has(id) ? undefined : defaultDetails(name, appearance);
-    if (details !== undefined && details.category + details.organization !== "")
+  const registrations = await registrationsAt(node);
+  const outOfCompetition = new Set(registrations.flatMap((each) => (each.unofficial ? [each.node] : [])));
+  for (const { id, displayName: name } of rankedOf(ledger.maps)) {
+    if (teams.has(id)) continue;
+    const details = { ...defaultDetails(name, appearance), unofficial: outOfCompetition.has(id) };
+    if (details.unofficial || details.category + details.organization !== "")
       teams.set(id, { record: { id, name, ...details, login: null }, revision: DEFAULTS_REVISION });
   }
   const due = [...teams.values()].filter(
     ({ record, revision }) => record !== null && revision > (ledger.administration.teams.get(record.id)?.revision ?? 0),
   );
   if (due.length === 0) return;
-  const banned = new Set((await registrationsAt(node)).flatMap((each) => (each.removed ? [each.node] : [])));
+  const banned = new Set(registrations.flatMap((each) => (each.removed ? [each.node] : [])));
   let entries: TeamEntry[] = [];
   let bytes = 0;
   for (const { record, revision } of due) {

@@ -1,7 +1,7 @@
 /** What organizers' machines store about a team, and what of it goes into the log. */
 import { pbkdf2Sync, randomBytes } from "node:crypto";
 import { type Appearance, isAmongTeams } from "../../../protocol/contest/index.ts";
-import type { ListedRows } from "../../classroom/rules/roster/index.ts";
+import { type ListedRows, type OfficialDetails, officialOf } from "../../classroom/rules/roster/index.ts";
 import {
   type ContestId,
   DISPLAY_NAME,
@@ -37,7 +37,7 @@ export interface Login {
 /** The login of someone who was merged or erased. No password opens it. */
 export const RETIRED = "retired";
 
-export interface Details {
+export interface Details extends OfficialDetails {
   readonly members: readonly string[];
   readonly category: string;
   readonly organization: string;
@@ -114,6 +114,8 @@ export function entryOf(record: TeamRecord, revision: number): TeamEntry {
     ...(organization === "" ? {} : { organization }),
     ...(country === "" ? {} : { country }),
     ...(unofficial ? { unofficial } : {}),
+    // An id from another system would give away who is behind a pseudonym.
+    ...officialOf(pseudonym === undefined ? record : { ...record, externalId: "" }),
     ...(login === null ? {} : { enrolled: true }),
     ...(login?.loginKey == null ? {} : { login: idOfKey(login.loginKey) }),
   };

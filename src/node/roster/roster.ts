@@ -2,7 +2,15 @@
 import { setTimeout as delay } from "node:timers/promises";
 import Mutex from "p-mutex";
 import { type Team, teamDetailsOf } from "../../../protocol/contest/index.ts";
-import { rosterCsv, type ImportAnswers, type RosterRow } from "../../classroom/rules/roster/index.ts";
+import {
+  droppedOfficialNotes,
+  officialFieldsIn,
+  officialOf,
+  withoutOfficial,
+  rosterCsv,
+  type ImportAnswers,
+  type RosterRow,
+} from "../../classroom/rules/roster/index.ts";
 import { describedTeamsOf } from "../../../protocol/ledger/administration/teams.ts";
 import { lookAlikeKeys, type NodeId, supports, withoutJoiners } from "../../../protocol/model/index.ts";
 import { usernameKey } from "../../../protocol/model/login.ts";
@@ -92,8 +100,10 @@ export class Roster {
     const ledger = machine.participant.live?.ledger;
     const competing: readonly Team[] =
       ledger === undefined
-        ? registrations.flatMap(({ node: id, displayName, role, removed, team }) =>
-            role === "juror" || removed || team !== undefined ? [] : [{ id, displayName }],
+        ? registrations.flatMap(({ node: id, displayName, role, removed, team, unofficial }) =>
+            role === "juror" || removed || team !== undefined
+              ? []
+              : [{ id, displayName, ...(unofficial && { unofficial }) }],
           )
         : describedTeamsOf(ledger);
     const teams = new Map<NodeId, TeamRecord>();
@@ -183,6 +193,11 @@ export class Roster {
   async change(ids: readonly NodeId[], change: TeamChange): Promise<void> {
     await this.#edit(async (teams) => {
       const byId = new Map(teams.map((team) => [team.id, team]));
+      if (!this.#hasOfficialFields() && officialFieldsIn([change]).length > 0)
+        throw new TeamError(
+          "DIKAST_NEEDS_PROTOCOL_7",
+          "divisions, ids, labels, seats and hidden teams need a contest that dikast 0.7.0 or later has created",
+        );
       const { username, ...fields } = this.#storable(change);
       const given = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
       if (ids.length > 1 && (change.name ?? username) !== undefined)
@@ -243,10 +258,16 @@ export class Roster {
 
   #plan(teams: readonly TeamRecord[], rows: readonly RosterRow[], answers?: ImportAnswers): ImportPlan {
     const storable = rows.map((row) => this.#storable(row));
-    const plan = planImport(teams, storable, answers);
-    if (storable.every((row, index) => row === rows[index])) return plan;
-    const note = "This contest was created by an earlier version, so names lose their zero-width joiners.";
-    return { ...plan, notes: [note, ...plan.notes] };
+    const isOfficial = this.#hasOfficialFields();
+    const plan = planImport(teams, isOfficial ? storable : storable.map(withoutOfficial), answers);
+    const notes = isOfficial ? [] : [...droppedOfficialNotes(rows, "This contest was created by an earlier version.")];
+    if (storable.some((row, index) => row !== rows[index]))
+      notes.push("This contest was created by an earlier version, so names lose their zero-width joiners.");
+    return { ...plan, notes: [...notes, ...plan.notes] };
+  }
+
+  #hasOfficialFields(): boolean {
+    return supports(this.#options.machine.manifest() ?? {}, "divisions");
   }
 
   /** Returns the same object if this contest's log can hold its texts. */
@@ -277,6 +298,8 @@ export class Roster {
         organization: row.organization || team.organization,
         country: row.country || team.country,
         unofficial: row.unofficial ?? team.unofficial,
+        ...officialOf(row),
+        ...(row.hidden === false && team.hidden === true && { hidden: false }),
         login: { ...loginOf(team), username },
       };
     });

@@ -90,6 +90,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     isNameChosen: settings.name !== "",
     token: options.token,
     region: settings.region,
+    isUnofficial: settings.unofficial === "on",
     addresses: settings.announce.length > 0 ? settings.announce : [],
     capabilities,
     sandbox: sandbox.profile.sandbox,

@@ -1,7 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fc } from "../../support/properties.ts";
-import { decodeText, markedToUtf8, plainText, toUtf8, withPlainLineEnds } from "../../../protocol/model/text.ts";
+import {
+  decodeText,
+  markedToUtf8,
+  plainText,
+  toUtf8,
+  withPlainLineEnds,
+  sourceText,
+} from "../../../protocol/model/text.ts";
 
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 const units = (text: string, big: boolean): Uint8Array => {
@@ -101,4 +108,10 @@ test("text: data of tests: only what a mark declares is converted", () => {
 test("text: ends of lines of Windows and old Macs", () => {
   assert.equal(withPlainLineEnds("a\r\nb\rc\n"), "a\nb\nc\n");
   assert.equal(plainText("Scho\u0308n\r\n"), "Schön\n");
+});
+
+test("text: a source with comments in a code page or in UTF-16 is shown readably", () => {
+  const gbk = Buffer.from("2f2f20bcc6cbe3c1bdb8f6cafdb5c4bacda3acc8bbbaf3cae4b3f6bde1b9fb0d0a", "hex");
+  assert.equal(sourceText(gbk), "// 计算两个数的和，然后输出结果\n");
+  assert.equal(sourceText(Buffer.from("\uFEFF// größer\n", "utf16le")), "// größer\n");
 });

@@ -117,6 +117,22 @@ export const HABITS = [
     ],
   },
   {
+    signature: "reverse(n: int): int",
+    tests: [["0", "3"]],
+    attempts: [
+      ...returning("a list's method of the same name", "AC", /^$/, {
+        python3: "DIGITS = [1, 2, 3]\nDIGITS.reverse()\ndef reverse(n): return DIGITS[n]",
+        javascript: "const DIGITS = [1, 2, 3];\nDIGITS.reverse();\nfunction reverse(n) { return DIGITS[n]; }",
+      }),
+      ...returning("that method beside a trial of its own", "AC", /^/, {
+        python3:
+          "DIGITS = [1, 2, 3]\nDIGITS.reverse()\nclass Solution:\n def reverse(self, n):\n  while n: pass\n  return DIGITS[n]\ns = Solution()\ns.reverse(1)",
+        javascript:
+          "const DIGITS = [1, 2, 3];\nDIGITS.reverse();\nclass Solution { reverse(n) { while (n); return DIGITS[n]; } }\nconst s = new Solution();\ns.reverse(1);",
+      }),
+    ],
+  },
+  {
     signature: "odd(n: int): bool",
     tests: [["1", "true"]],
     attempts: [
@@ -124,6 +140,11 @@ export const HABITS = [
         c: 'bool odd(int n) { if (n) { return"false"; } return false; }',
         cpp: 'struct Solution { bool odd(int n); };\nbool Solution::odd(int n) { return (n == 0 ? "true" : "false"); }',
       }),
+      ...returning("-1", "WA", /returned -1.*\n.*type bool/, {
+        c: "bool odd(int n) { if (n) return -1; return 0; }",
+        cpp: "bool odd(int n) { return n == 0 ? 1 : (-1); }",
+      }),
+      ["a computed number", "c", "bool odd(int n) { if (n < 0) return -1; return n * 4; }", "AC"],
       ["a string from a template", "cpp", 'bool odd(auto n) { return "true"; }', "WA", /returned "true"/],
       ...returning("strings that are not its result", "AC", /^$/, {
         c: 'bool odd(int n) { if (n < 0) return "error"; return n ? strchr("135", \'0\' + n) : NULL; }',

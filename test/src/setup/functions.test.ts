@@ -112,7 +112,7 @@ test("function problem: a replacement in a contest of 0.5.0 keeps that release's
   const files = new BundleFiles(path.join(sage, "bundles"));
   const { wish } = await replacementOf(contest, label, "", files, sage);
   const replaced = await readSealedProblem(files.chunks(wish.sealedBundle), Buffer.from(wish.key, "hex"), sage);
-  assert.deepEqual([read.problem.function.version, read.problem.endsWithInput], [2, true]);
+  assert.deepEqual([read.problem.function.version, read.problem.endsWithInput], [3, true]);
   assert.deepEqual([replaced.function.version, replaced.endsWithInput], [undefined, undefined]);
   assert.match(replaced.function.code.python3.grader, /is_test_code/);
   await writeTree(read.directory, {

@@ -1,4 +1,5 @@
 /** The audit log: every admin command and its author. */
+import { formatAdjustment } from "../../../protocol/model/format.ts";
 import type { AdminCommandView } from "../../../sessions/index.ts";
 import { points } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";
@@ -44,7 +45,7 @@ export function AuditLogTab() {
   );
 }
 
-export function wordsOf({ order, flag, byMs, override, commentOn }: AdminCommandView): string {
+export function wordsOf({ order, flag, byMs, override, commentOn, adjustment }: AdminCommandView): string {
   const words = dashboardTexts().auditLog;
   if (commentOn !== undefined) return classTexts().comment;
   if (order === "withdraw" && !flag) return words.withdrawBack;
@@ -52,6 +53,7 @@ export function wordsOf({ order, flag, byMs, override, commentOn }: AdminCommand
   if (order === "judge" && !flag) return words.judgeRemoved;
   if (order === "extend") return dashboardTexts().clock.minutes(Math.round((byMs ?? 0) / MINUTE_MS));
   if (order === "extra-time") return `${words.orders[order]}: ${duration(byMs ?? 0, true)}`;
+  if (adjustment !== undefined) return `${words.orders[order]}: ${formatAdjustment(adjustment)}`;
   if (override?.verdict === null) return juryTexts().overrideRemoved;
   if (override?.verdict === undefined) return words.orders[order];
   const awarded = override.pointsMicros == null ? "" : ` · ${points(override.pointsMicros)}`;

@@ -83,7 +83,7 @@ function Row({ balloon, carried }: { readonly balloon: BalloonView; readonly car
       <Balloon balloon={balloon} />
       <span class="balloon-team">
         <strong>
-          {displayName}
+          {[balloon.teamLabel, displayName].filter(Boolean).join(" · ")}
           {place !== "" && ` · ${place}`}
         </strong>
         <span class="muted small">

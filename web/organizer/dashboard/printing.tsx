@@ -68,7 +68,7 @@ function Requests({
         <li key={request.id} class="card balloon">
           <span class="balloon-team">
             <strong>
-              {request.displayName}
+              {teamOf(request)}
               {request.place !== "" && ` · ${request.place}`}
             </strong>
             <span class="muted small">
@@ -94,6 +94,10 @@ function Requests({
   );
 }
 
+function teamOf({ teamLabel, displayName }: PrintView): string {
+  return [teamLabel, displayName].filter(Boolean).join(" · ");
+}
+
 /** Visible only in print. */
 function Paper({ request, files }: { readonly request: PrintView; readonly files: Files }) {
   return (
@@ -101,7 +105,7 @@ function Paper({ request, files }: { readonly request: PrintView; readonly files
       {files.map(({ filename, text }) => (
         <article key={filename}>
           <header>
-            <strong>{request.displayName}</strong> {request.place} {filename} {wallTime(request.at)}
+            <strong>{teamOf(request)}</strong> {request.externalId} {request.place} {filename} {wallTime(request.at)}
           </header>
           <ol>
             {text.split("\n").map((line, index) => (

@@ -1,5 +1,6 @@
 /** The organizers' view of clarifications and announcements. */
 import { useState } from "preact/hooks";
+import { call } from "../../node.ts";
 import { Icon } from "../../parts/icon.tsx";
 import { MessageText } from "../../parts/message-text.tsx";
 import { Ago } from "../../parts/time.tsx";
@@ -8,6 +9,7 @@ import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
+import { type Audience, AudienceField } from "./audience-field.tsx";
 import { OpenQuestions, QuestionCard } from "./question-card.tsx";
 import { openQuestions, organizerName, questions } from "./state.ts";
 
@@ -37,10 +39,11 @@ export function ClarificationsTab() {
       <aside>
         {!isJuryLink.value && <NoticeForm />}
         <ol class="entries">
-          {clarifications.value?.notices.toReversed().map(({ id, at, by, problem, text }) => (
+          {clarifications.value?.notices.toReversed().map(({ id, at, by, problem, text, audience }) => (
             <li key={id} class="card entry notice">
               <p class="entry-head">
                 <strong>{organizerName(by)}</strong>
+                {audience !== undefined && <span>→ {audience}</span>}
                 {problem !== null && <span>{t().questions.problem(labelOf(problem))}</span>}
                 <Ago at={at} />
               </p>
@@ -57,9 +60,11 @@ function NoticeForm() {
   const words = dashboardTexts().notice;
   const [text, setText] = useState("");
   const [problem, setProblem] = useState("");
+  const [audience, setAudience] = useState<Audience | null>(null);
   return (
     <div class="card padded dashboard-form">
       <h2>{words.title}</h2>
+      <AudienceField onChange={setAudience} />
       <label class="field">
         {t().questions.about}
         <select class="input" value={problem} onChange={(event) => setProblem(event.currentTarget.value)}>
@@ -88,13 +93,18 @@ function NoticeForm() {
           text: (
             <>
               <MessageText text={text.trim()} />
-              <p class="muted">{words.more}</p>
+              <p class="muted">{audience === null ? words.more : words.onlyFor(audience.name)}</p>
             </>
           ),
           yes: words.send,
         }}
         onAction={async () => {
-          const given = await order({ type: "notice", problem: problem === "" ? null : problem, text: text.trim() });
+          const message = { problem: problem === "" ? null : problem, text: text.trim() };
+          if (audience !== null) {
+            await call("send-message", { ...audience.recipients, ...message });
+            return setText("");
+          }
+          const given = await order({ type: "notice", ...message });
           setText("");
           return given;
         }}

@@ -1,14 +1,16 @@
 /** One team's row in the ceremony. */
 import { type Board, type BoardCell, type BoardRow, rankText } from "../../../protocol/contest/index.ts";
+import { formatPenalty } from "../../../protocol/model/format.ts";
 import { clockOf } from "../../board/row.tsx";
 import { memo } from "../../parts/memo.ts";
-import { points } from "../../parts/quantity.ts";
+import { points, totalPoints } from "../../parts/quantity.ts";
 import { affiliationOf } from "../../board/affiliation.ts";
 
 interface RowProps {
   readonly row: BoardRow;
   readonly type: Board["rules"];
   readonly problems: Board["problems"];
+  readonly precision: number | undefined;
   readonly rank: number;
   /** The problem whose result comes next. */
   readonly next: number | null;
@@ -16,15 +18,15 @@ interface RowProps {
   readonly revealed: number | null;
 }
 
-export const CeremonyRow = memo(({ row, type, problems, rank, next, revealed }: RowProps) => (
+export const CeremonyRow = memo(({ row, type, problems, precision, rank, next, revealed }: RowProps) => (
   <>
     <span class="rank">{row.solved > 0 || row.pointsMicros > 0 ? rankText({ rank }) : ""}</span>
     <span class="team">
       {row.displayName} <small>{affiliationOf(row)}</small>
     </span>
     <Cells cells={row.cells} type={type} problems={problems} next={next} revealed={revealed} />
-    <strong class="score">{type === "icpc" ? row.solved : points(row.pointsMicros)}</strong>
-    <span class="penalty">{type === "icpc" ? row.penaltyMinutes : ""}</span>
+    <strong class="score">{type === "icpc" ? row.solved : totalPoints(row.pointsMicros, precision)}</strong>
+    <span class="penalty">{type === "icpc" ? formatPenalty(row) : ""}</span>
   </>
 ));
 

@@ -127,6 +127,7 @@ function Rows({ stage, stages: { ceremony } }: StageProps) {
                 row={row}
                 type={ceremony.type}
                 problems={ceremony.frozen.problems}
+                precision={ceremony.frozen.scorePrecision}
                 rank={isFinal ? (ceremony.ranks.get(row.team) ?? row.rank) : row.rank}
                 next={at === place ? next : null}
                 revealed={isRisen && happened.type === "revealed" ? happened.problem : null}

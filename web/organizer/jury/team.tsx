@@ -1,4 +1,5 @@
 /** One team for the jury: its results, its time and its submissions. */
+import { formatAdjustment } from "../../../protocol/model/format.ts";
 import { rankText } from "../../../protocol/contest/index.ts";
 import type { ReplyOf } from "../../node.ts";
 import { points } from "../../parts/quantity.ts";
@@ -7,6 +8,7 @@ import { duration, wallTime } from "../../parts/time.tsx";
 import { problems, isJuryLink } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
+import { AdjustButton } from "./adjustment.tsx";
 import { ExtraTimeButton } from "./extra-time.tsx";
 import { SubmissionList } from "./list.tsx";
 import { Facts, JuryPage } from "./parts.tsx";
@@ -28,6 +30,7 @@ export function TeamPage({ team }: { readonly team: string }) {
             <h1>{value.displayName}</h1>
             {isClass.value && !isJuryLink.value && <PupilActions pupil={value.team} />}
             {!isJuryLink.value && <ExtraTimeButton of={value} />}
+            {!isJuryLink.value && !isClass.value && <AdjustButton of={value} />}
           </div>
           {value.disqualified !== null && (
             <p class="message tone-bad">
@@ -52,6 +55,7 @@ function TeamFacts({ team: { row, rules, startedAt, endsAt, extraMs } }: { reado
         [juryTexts().rank, row && rankText(row)],
         [isScored ? juryTexts().points : juryTexts().solved, row && (isScored ? points(row.pointsMicros) : row.solved)],
         [juryTexts().penalty, isScored ? null : row?.penaltyMinutes],
+        [juryTexts().adjustment, row?.adjustment && `${formatAdjustment(row.adjustment)} (${row.adjustment.reason})`],
         [juryTexts().started, startedAt === null ? juryTexts().notStarted : wallTime(startedAt)],
         [juryTexts().ends, endsAt && wallTime(endsAt)],
         [juryTexts().extraTime, extraMs === 0 ? null : duration(extraMs, true)],

@@ -242,7 +242,19 @@ function Option<Value extends string>({ label, value, values, onChoose }: Option
   );
 }
 
-const OPTIONAL_FIELDS = ["members", "category", "organization", "country", "unofficial"] as const;
+const OPTIONAL_FIELDS = [
+  "members",
+  "category",
+  "organization",
+  "country",
+  "unofficial",
+  "hidden",
+  "division",
+  "externalId",
+  "label",
+  "room",
+  "seat",
+] as const;
 
 function Result({ preview }: { readonly preview: RosterPreview }) {
   const { rows, notes, added, updated } = preview;
@@ -253,8 +265,9 @@ function Result({ preview }: { readonly preview: RosterPreview }) {
     ...row,
     members: row.members.join(", "),
     unofficial: row.unofficial === true ? "✓" : "",
+    hidden: row.hidden === true ? "✓" : "",
   });
-  const fields = OPTIONAL_FIELDS.filter((field) => rows.some((row) => cellsOf(row)[field] !== ""));
+  const fields = OPTIONAL_FIELDS.filter((field) => rows.some((row) => Boolean(cellsOf(row)[field])));
   return (
     <section class="roster-result">
       {notes.length > 0 && (

@@ -12,7 +12,19 @@ import { PrintCards } from "./cards.tsx";
 import { labelsOf, messageOf, rosterReply } from "./state.ts";
 import { listTexts } from "./texts.ts";
 
-const LENGTHS_MAX = { name: 60, username: 100, password: 100, category: 120, organization: 120, country: 3 };
+const LENGTHS_MAX = {
+  name: 60,
+  username: 100,
+  password: 100,
+  category: 120,
+  organization: 120,
+  country: 3,
+  division: 120,
+  externalId: 120,
+  label: 120,
+  room: 120,
+  seat: 120,
+};
 
 interface FieldProps {
   readonly name: keyof typeof LENGTHS_MAX;
@@ -52,14 +64,26 @@ function Field({ name, value, hint }: FieldProps) {
 function SharedFields({ of }: { readonly of: readonly RosterTeam[] }) {
   const text = listTexts();
   const unofficial = commonOf(of, "unofficial");
+  const official = (name: "division" | "room"): string | undefined =>
+    of.every((team) => !team[name]) ? "" : commonOf(of, name);
   return (
     <>
       <Field name="category" value={of.length === 0 ? "" : commonOf(of, "category")} />
       <Field name="organization" value={of.length === 0 ? "" : commonOf(of, "organization")} />
       <Field name="country" value={of.length === 0 ? "" : commonOf(of, "country")} hint={text.countryMore} />
+      <Field name="division" value={official("division")} hint={text.divisionMore} />
+      <Field name="room" value={official("room")} />
+      {of.length <= 1 &&
+        (["seat", "label", "externalId"] as const).map((name) => (
+          <Field key={name} name={name} value={of[0]?.[name] ?? ""} />
+        ))}
       <label class="roster-check">
         <input type="checkbox" name="unofficial" defaultChecked={unofficial === true} />
         {text.unofficialMore}
+      </label>
+      <label class="roster-check">
+        <input type="checkbox" name="hidden" defaultChecked={commonOf(of, "hidden") === true} />
+        {text.hiddenMore}
       </label>
     </>
   );

@@ -7,6 +7,8 @@ export const printing: Translation<typeof printingTexts> = {
   what: "Was gedruckt wird",
   text: "Text zum Drucken",
   submission: (problem, time) => `Einsendung zu ${problem}, ${time}`,
+  tooLong: (count, limit) =>
+    `Der Text hat ${count} Zeichen, erlaubt sind ${limit}. Drucke ihn in Teilen oder drucke eine Einsendung.`,
   send: "Ausdruck anfordern",
   sent: "Druckauftrag gesendet.",
   waiting: "Ausstehend",

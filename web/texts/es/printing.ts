@@ -7,6 +7,8 @@ export const printing: Translation<typeof printingTexts> = {
   what: "Qué imprimir",
   text: "Texto para imprimir",
   submission: (problem, time) => `Envío a ${problem}, ${time}`,
+  tooLong: (count, limit) =>
+    `El texto tiene ${count} caracteres y el límite es ${limit}. Imprímelo por partes o imprime un envío.`,
   send: "Solicitar impresión",
   sent: "Solicitud de impresión enviada.",
   waiting: "Pendiente",

@@ -7,6 +7,8 @@ export const printing: Translation<typeof printingTexts> = {
   what: "O que imprimir",
   text: "Texto a imprimir",
   submission: (problem, time) => `Submissão a ${problem}, ${time}`,
+  tooLong: (count, limit) =>
+    `O texto tem ${count} caracteres, e o limite é ${limit}. Imprima-o em partes ou imprima uma submissão.`,
   send: "Pedir impressão",
   sent: "Pedido de impressão enviado.",
   waiting: "Pendente",

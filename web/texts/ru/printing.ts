@@ -7,6 +7,8 @@ export const printing: Translation<typeof printingTexts> = {
   what: "Что печатать",
   text: "Текст для печати",
   submission: (problem, time) => `Посылка по ${problem}, ${time}`,
+  tooLong: (count, limit) =>
+    `Символов в тексте: ${count}, а допустимо ${limit}. Напечатайте его по частям или напечатайте посылку.`,
   send: "Заказать распечатку",
   sent: "Запрос на печать отправлен.",
   waiting: "Ожидает",

@@ -3,7 +3,7 @@
  * the function repeats its parameters' types, where the same macros and aliases apply. The grader does not compile
  * without that declaration, so it never calls a library's function of the same name.
  */
-import { GRADER_NAME, RETURNED_STRING } from "../../../../protocol/model/functions/grader-contract.ts";
+import { GRADER_NAME, RETURNED_NUMBER, RETURNED_STRING } from "../../../../protocol/model/functions/grader-contract.ts";
 import { isNode, NODE_TYPES, type Signature } from "../../../../protocol/model/functions/signature.ts";
 import type { CompileOutcome } from "../../../engine.ts";
 import {
@@ -138,7 +138,9 @@ function attemptWith(submission: Submission, edits: readonly Edit[], grader: str
   const macros = source.directives.flatMap((directive) => /^define\s+(\w+)/.exec(directive)?.[1] ?? []);
   const undefs = macros.filter((macro) => macro !== signature.name).map((macro) => `#undef ${macro}\n`);
   const appended = grader === "" ? "" : `\n\n#line 1 "${GRADER_NAME}"\n${undefs.join("")}${grader}`;
-  const noted = source.mentions(RETURNED_STRING) ? `extern const char* ${RETURNED_STRING}; ` : "";
+  const noted =
+    (source.mentions(RETURNED_STRING) ? `extern const char* ${RETURNED_STRING}; ` : "") +
+    (source.mentions(RETURNED_NUMBER) ? `extern long long ${RETURNED_NUMBER}; ` : "");
   const [first] = source.topLevel;
   return async ({ headers = "", opening = "", closing = "" }) => {
     const supplied = nodes.join("") + noted + opening;

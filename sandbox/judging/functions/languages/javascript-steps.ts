@@ -34,6 +34,7 @@ const DEFINITIONS = [...FUNCTIONS, "ClassDeclaration", "ClassExpression"];
 const SCOPES = [...DEFINITIONS, "Block", "ForStatement", "CatchClause", "Property", "SwitchBody"];
 const LOOPS = ["ForStatement", "WhileStatement", "DoStatement"];
 const OUTSIDE_WORLD = ["console", "process", "prompt", "alert", "confirm", "require", "readline", "document", "assert"];
+const GLOBAL_OBJECTS = ["module", "exports", "globalThis", "global", "window"];
 const EXTENDERS = ["Object.assign", "Object.defineProperty", "Object.defineProperties"];
 const MUTATORS = ["push", "pop", "shift", "unshift", "splice", "sort", "reverse", "fill", "set", "add", "delete"];
 
@@ -171,6 +172,7 @@ export function trialSteps(
   owners: readonly Step[],
   name: string,
   text: string,
+  version: number,
 ): ReadonlySet<Step> {
   if (steps.length > STEPS_MAX) return new Set();
   const bindingsOf = (step: Step): string[] =>
@@ -189,7 +191,12 @@ export function trialSteps(
     return all;
   };
   const effects = new Map(running.map((step) => [step, withHelpers(step)]));
-  const calls = ({ reads, properties }: Uses): boolean => reads.has(name) || properties.has(name);
+  // `LETTERS.reverse()` calls a function named `reverse` only if `LETTERS` can be an object that has it.
+  const holders = new Set([...GLOBAL_OBJECTS, ...owners.flatMap(bindingsOf)]);
+  for (const step of running)
+    if (meets(effects.get(step)?.reads ?? [], holders)) for (const each of bindingsOf(step)) holders.add(each);
+  const calls = ({ reads, properties }: Uses): boolean =>
+    reads.has(name) || (properties.has(name) && (version < 3 || meets(reads, holders)));
 
   const trial = new Set<Step>();
   const tainted = new Set(OUTSIDE_WORLD.filter((each) => !declared.has(each)));

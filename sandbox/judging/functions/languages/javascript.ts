@@ -181,7 +181,7 @@ function lineCounter(text: string): (position: number) => number {
   };
 }
 
-export const bindJavaScript: Binder = async ({ signature: { name }, code, source, others, compile }) => {
+export const bindJavaScript: Binder = async ({ signature: { name }, version, code, source, others, compile }) => {
   const original = fileOf(source.name, source.text);
   const parser = (await parserOf(source.language))!;
   const written = new TextDecoder().decode(original.bytes);
@@ -213,6 +213,7 @@ export const bindJavaScript: Binder = async ({ signature: { name }, code, source
     owners.map(({ step }) => step),
     name,
     text,
+    version,
   );
   const broken = new Set(isUnderstood ? [] : [...new Set(steps.map(({ statement }) => statement))].filter(hasErrors));
   const isAlone = others.every(isLibraryFile);

@@ -35,6 +35,8 @@ export interface TeamGrade {
   readonly submissions: number;
   readonly pending: number;
   readonly penalty: number;
+  /** What the jury has added to the total, if anything. */
+  readonly adjustedMicros?: number;
   /** The end of the team's own time. Null during a pause. */
   readonly dueAt?: number | null;
 }
@@ -59,7 +61,7 @@ export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
   const onTimeBy = Map.groupBy(submissions, ({ submitter }) => submitter);
   const lateBy = Map.groupBy(late, ({ submitter }) => submitter);
   const lateRows = new Map(late.length === 0 ? [] : boardWithLateWork(results).rows.map((row) => [row.team, row]));
-  return board.rows.map(({ team, cells, penaltyMinutes }) => {
+  return board.rows.map(({ team, cells, penaltyMinutes, adjustment }) => {
     const ownLate = lateBy.get(team) ?? [];
     const own = [...(onTimeBy.get(team) ?? []), ...ownLate];
     const gradeOf = (cell: BoardCell, index: number): ProblemGrade => {
@@ -102,6 +104,7 @@ export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
       submissions: count,
       pending,
       penalty: penaltyMinutes,
+      ...(adjustment !== undefined && adjustment.pointsMicros !== 0 && { adjustedMicros: adjustment.pointsMicros }),
       dueAt: endOf(ownTimeline(rules, team)),
     };
   });
@@ -123,8 +126,8 @@ export function lateWorkWarnings(results: ContestResults): readonly string[] {
   ];
 }
 
-function boardWithLateWork({ rules, board, submissions, late = [] }: ContestResults): Board {
-  const teams = board.rows.map((row) => ({ ...row, id: row.team }));
+function boardWithLateWork({ rules, board, gradedBoard = board, submissions, late = [] }: ContestResults): Board {
+  const teams = gradedBoard.rows.map((row) => ({ ...row, id: row.team }));
   const standings = newStandings(rules, teams);
   for (const each of submissions) record(standings, each);
   for (const each of late) record(standings, { ...each, afterEnd: true });
@@ -145,6 +148,7 @@ export function mergedGrade<Grade extends TeamGrade>(first: Grade, second: TeamG
     submissions: first.submissions + second.submissions,
     pending: first.pending + second.pending,
     penalty: first.penalty + second.penalty,
+    ...(second.adjustedMicros !== undefined && { adjustedMicros: (first.adjustedMicros ?? 0) + second.adjustedMicros }),
   };
 }
 

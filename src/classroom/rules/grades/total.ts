@@ -36,10 +36,11 @@ export function weightedTotal(grade: TeamGrade, problems: readonly WeightedProbl
     return weight === 0 ? [] : [{ ...cell, micros: Math.round(cell.micros * weight), worth: worthOf(problem) }];
   });
   const counted = isDue(grade, now) ? weighted : weighted.filter(({ awaits }) => awaits !== "work");
-  const total = totalOf(
+  const sum = totalOf(
     weighted,
     weighted.map(({ worth }) => worth),
   );
+  const total = { ...sum, micros: Math.max(0, sum.micros + (grade.adjustedMicros ?? 0)) };
   if (weighted.length === 0) return { ...total, isExcused: false };
   if (counted.some(({ awaits }) => awaits === "tests")) return { ...total, open: "pending" };
   if (counted.length === weighted.length) return total;

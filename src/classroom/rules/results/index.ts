@@ -21,11 +21,14 @@ export function resultsIn(ledger: Ledger, entrants?: ReadonlyMap<NodeId, Entrant
   const { onTime = [], late = [] } = Object.groupBy(all, (each) => (isOnTime(ledger, each) ? "onTime" : "late"));
   const untested = basis.manifest.rules.feedback === "samples" ? problemsWithPretests(ledger) : [];
   const awaiting = all.filter((each) => untested.includes(each.problem) && mayPassHiddenTests(ledger, each));
+  const hasHiddenTeams = [...standings.teams.values()].some(({ hidden }) => hidden);
   return {
     name: basis.manifest.name,
     rules: standings.rules,
     board: boardOf(standings, null),
-    ...(onTime.some(({ practice }) => practice) && { gradedBoard: boardFrom(ledger, onTime.map(judged)) }),
+    ...((hasHiddenTeams || onTime.some(({ practice }) => practice)) && {
+      gradedBoard: boardFrom(ledger, onTime.map(judged)),
+    }),
     awaitingTests: new Set(awaiting.map(({ id }) => id)),
     submissions: onTime.map(judged),
     late: late.map(judged),

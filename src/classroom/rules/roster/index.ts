@@ -1,6 +1,7 @@
 /** One team of an organizer's roster, as files, the API and the page share it. An empty string means "none". */
 import { csvFile } from "../../../../protocol/contest/export/index.ts";
 import { listColumnsOf, type ListedRows, ROSTER_HEADINGS } from "./listed.ts";
+import { OFFICIAL_HEADINGS, type OfficialDetails, officialFieldsIn } from "./official.ts";
 
 export {
   cellsOfKind,
@@ -33,7 +34,16 @@ export {
 } from "./identity.ts";
 export { boundedLists, type ListedRows, ownListOf } from "./listed.ts";
 
-export interface RosterRow {
+export {
+  droppedOfficialNotes,
+  OFFICIAL_HEADINGS,
+  type OfficialDetails,
+  officialFieldsIn,
+  officialOf,
+  withoutOfficial,
+} from "./official.ts";
+
+export interface RosterRow extends OfficialDetails {
   readonly name: string;
   /** Generated from the name if it is empty. */
   readonly username: string;
@@ -63,6 +73,12 @@ export const ROSTER_COLUMNS = [
   "organization",
   "country",
   "unofficial",
+  "hidden",
+  "division",
+  "external-id",
+  "label",
+  "room",
+  "seat",
 ] as const;
 export type RosterColumn = (typeof ROSTER_COLUMNS)[number];
 
@@ -93,13 +109,21 @@ export const PASSWORD_CHARACTERS_MAX = 100;
 
 /** A file that imports as the same rows. */
 export function rosterCsv(rows: readonly RosterRow[]): string {
-  const lines = rows.map(({ name, username, password, members, category, organization, country, unofficial }) => {
+  const official = officialFieldsIn(rows);
+  const lines = rows.map((row) => {
+    const { name, username, password, members, category, organization, country, unofficial } = row;
+    const more = official.map((field) => (row[field] === true ? "yes" : row[field] || ""));
     // Without a semicolon, a comma would separate two members.
     const list = members.join("; ") + (members.length === 1 && members[0]?.includes(",") === true ? ";" : "");
-    return [name, username, password, list, category, organization, country, unofficial === true ? "yes" : ""];
+    return [name, username, password, list, category, organization, country, unofficial === true ? "yes" : "", ...more];
   });
   const further = listColumnsOf(rows);
-  return csvFile([ROSTER_HEADINGS, ...lines].map((cells, index) => [...cells, ...(further[index] ?? [])]));
+  return csvFile(
+    [[...ROSTER_HEADINGS, ...official.map((field) => OFFICIAL_HEADINGS[field])], ...lines].map((cells, index) => [
+      ...cells,
+      ...(further[index] ?? []),
+    ]),
+  );
 }
 
 /** DOMjudge gives the account `team007` to team 7. */

@@ -1,4 +1,5 @@
 /** A team's own rows of its class list. They are kept so that grades can be returned in the teacher's columns. */
+import { OFFICIAL_HEADINGS } from "./official.ts";
 
 export interface ListedRows {
   /** Without passwords. Empty where a column has no heading. */
@@ -72,11 +73,14 @@ export function listColumnsOf(teams: readonly Row[]): readonly (readonly string[
 export function ownListOf(
   headings: readonly string[],
 ): ((cells: readonly string[]) => Pick<Row, "listed">) | undefined {
-  const further = headings.slice(ROSTER_HEADINGS.length);
+  const official = new Set(Object.values(OFFICIAL_HEADINGS));
+  let ownCount = ROSTER_HEADINGS.length;
+  while (official.has(headings[ownCount] ?? "")) ownCount += 1;
+  const further = headings.slice(ownCount);
   const isOwn = ROSTER_HEADINGS.every((heading, index) => headings[index] === heading);
   if (!isOwn || !further.every((heading) => heading.startsWith(PREFIX))) return undefined;
   return (cells) => {
-    const columns = further.map((_, index) => (cells[ROSTER_HEADINGS.length + index] ?? "").split(BETWEEN_ROWS.trim()));
+    const columns = further.map((_, index) => (cells[ownCount + index] ?? "").split(BETWEEN_ROWS.trim()));
     if (columns.flat().join("").trim() === "") return {};
     const length = Math.max(...columns.map((parts) => parts.length));
     const rows = Array.from({ length }, (_, row) => columns.map((parts) => parts[row]?.trim() ?? ""));

@@ -1,5 +1,5 @@
 /** The roster's operations in a contest that belongs to a class. They change the class, and so all of its contests. */
-import type { RosterRow } from "../../rules/roster/index.ts";
+import { OFFICIAL_HEADINGS, officialOf, type RosterRow, withoutOfficial } from "../../rules/roster/index.ts";
 import type { NodeId } from "../../../../protocol/model/index.ts";
 import { type ImportPlan, RETIRED, type Roster, type TeamChange } from "../../../node/roster/index.ts";
 import { editRegistry, readRegistry } from "../file.ts";
@@ -39,19 +39,28 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
       await planOf(rows, () => importList(readRegistry(link.root), record, rows, "add", answers)),
     import: async (rows, answers) =>
       await planOf(rows, async () => await edit((registry) => importUndoably(registry, record, rows, "add", answers))),
-    add: async (row) => await teamOf(await edit((registry) => addPerson(registry, record.id, row))),
+    add: async (row) => {
+      const id = await teamOf(await edit((registry) => addPerson(registry, record.id, withoutOfficial(row))));
+      if (Object.keys(officialOf(row)).length > 0) await roster.change([id], officialOf(row));
+      return id;
+    },
     change: async (ids, change: TeamChange) => {
       if (ids.length > 1 && (change.name ?? change.username) !== undefined)
         throw refuse("DIKAST_NAME_TAKEN", "several teams cannot have the same name or username");
       const teams = new Map((await roster.teams()).map((team) => [team.id, team]));
       const unlisted = ids.filter((id) => teams.get(id)?.person === undefined);
       if (unlisted.length > 0) await roster.change(unlisted, change);
+      // Seats, divisions and the like belong to this contest alone.
+      const official = Object.entries(change).filter(
+        ([field, value]) => Object.hasOwn(OFFICIAL_HEADINGS, field) && value !== undefined,
+      );
+      if (official.length > 0) await roster.change(ids, Object.fromEntries(official));
       await edit((registry) => {
         for (const team of ids.map((id) => teams.get(id))) {
           if (team?.person === undefined) continue;
           // The "(2)" of a namesake belongs to this contest alone.
           const name = change.name === team.name ? undefined : change.name;
-          changePerson(registry, personNamed(registry, team.person), { ...change, name });
+          changePerson(registry, personNamed(registry, team.person), { ...withoutOfficial(change), name });
         }
       });
     },

@@ -1,4 +1,5 @@
 /** Brings a class up to date with a list. A preview does the same to a copy of the registry. */
+import { droppedOfficialNotes } from "../../rules/roster/index.ts";
 import type { ListChange } from "../../../api/views/index.ts";
 import {
   fingerprintOf,
@@ -138,7 +139,15 @@ export function importList(
   const owners = people.filter(({ username }, index) => username === rows[index]?.username);
   for (const { name, username } of mode === "past" ? [] : freeUsernames(registry, target.id, owners))
     notes.add(`${name} gets the username ${username}, because the list gives theirs to someone else.`);
-  return { people, changes, notes: [...notes], questions };
+  return {
+    people,
+    changes,
+    notes: [
+      ...droppedOfficialNotes(rows, "A class does not keep them; set them in a contest with `dikast team edit`."),
+      ...notes,
+    ],
+    questions,
+  };
 }
 
 /** An import that is to be saved. @throws TeamError while a row is undecided */

@@ -8,6 +8,7 @@ import {
   type ContestEndpoints,
   type ContestView,
   endpointsOf,
+  scoreboardOf,
   hashIdOf,
   informationOf,
   SOURCES_FILE,
@@ -132,7 +133,7 @@ function objectsAt(
   const found = endpoints[endpoint as keyof ContestEndpoints];
   if (!isCollection(found)) {
     if (id !== undefined) throw notFound();
-    return endpoint === "scoreboard" ? ofGroup(found, endpoints, query.get("group_id")) : found;
+    return endpoint === "scoreboard" ? ofGroup(view, endpoints, query.get("group_id")) : found;
   }
   if (id === undefined) return found.filter((object) => isWanted(object, query));
   const object = found.find((each) => each["id"] === id);
@@ -155,15 +156,11 @@ function isWanted(object: ApiObject, query: URLSearchParams): boolean {
 }
 
 /** The teams of one group, ranked among themselves. */
-function ofGroup(scoreboard: ApiObject, { teams, groups }: ContestEndpoints, group: string | null): ApiObject {
+function ofGroup(view: ContestView, { scoreboard, teams, groups }: ContestEndpoints, group: string | null): ApiObject {
   if (group === null) return scoreboard;
   if (!groups.some(({ id }) => id === group)) throw notFound(`there is no group "${group}"`);
   const members = new Set(
     teams.flatMap(({ id, group_ids }) => (((group_ids ?? []) as readonly string[]).includes(group) ? [id] : [])),
   );
-  const rows = (scoreboard["rows"] as readonly { readonly rank: number; readonly team_id: string }[]).filter((row) =>
-    members.has(row.team_id),
-  );
-  const rankOf = (rank: number): number => rows.findIndex((row) => row.rank === rank) + 1;
-  return { ...scoreboard, rows: rows.map((row) => ({ ...row, rank: rankOf(row.rank) })) };
+  return scoreboardOf(view, members);
 }

@@ -6,7 +6,7 @@ import { nodeId, nothing } from "../../../api/operations/schemas.ts";
 import { OPERATIONS } from "../../../api/operations/table.ts";
 import { notFound } from "../../http/responses.ts";
 import { type Route, route } from "./route.ts";
-import { bool, count, described, list, object, text } from "./schemas.ts";
+import { bool, count, described, list, object, officialDetails, text } from "./schemas.ts";
 
 const details = { members: list(text), category: text, organization: text, country: text, unofficial: bool };
 
@@ -16,6 +16,8 @@ const Team = object({
   username: described(v.nullable(text), "Null if the team registered itself."),
   password: v.nullable(text),
   ...details,
+  ...officialDetails,
+  hidden: v.optional(bool),
   looks_like: described(v.nullable(text), "Another team's name that looks the same."),
 });
 

@@ -57,6 +57,15 @@ export const Problem = object({
 /** Present if the contest ranks by it or breaks ties with it, and a problem is solved. */
 const measured = { run_time_ms: v.optional(v.number()), memory_bytes: v.optional(count) };
 
+/** The fields that a team of an official contest may have. */
+export const officialDetails = {
+  division: v.optional(text),
+  externalId: v.optional(text),
+  label: v.optional(text),
+  room: v.optional(text),
+  seat: v.optional(text),
+};
+
 export const Board = object({
   rules: v.picklist(["icpc", "ioi"]),
   frozen: bool,
@@ -71,6 +80,7 @@ export const Board = object({
       organization: v.optional(text),
       country: v.optional(text),
       unofficial: v.optional(bool),
+      ...officialDetails,
       solved: count,
       penalty: described(count, "In minutes."),
       points: v.number(),

@@ -1,7 +1,7 @@
 /** Class lists as programs save them, and DOMjudge's files. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { rosterCsv } from "../../../../src/classroom/rules/roster/index.ts";
+import { officialOf, rosterCsv } from "../../../../src/classroom/rules/roster/index.ts";
 import { planImport } from "../../../../src/node/roster/index.ts";
 import { readRoster } from "../../../../src/classroom/lists/index.ts";
 import { zipOf } from "../../../support/zips.ts";
@@ -151,7 +151,7 @@ test("DOMjudge: teams, accounts and groups in TSV are joined", async () => {
   assert.deepEqual(logins(await read(ACCOUNTS_TSV.replaceAll("\t", ";"))), logins(await read(ACCOUNTS_TSV)));
 });
 
-test("DOMjudge: JSON and YAML files are joined by id, and a hidden group is unofficial", async () => {
+test("DOMjudge: JSON and YAML files are joined by id, and a hidden group is hidden", async () => {
   const { rows } = await readAll({
     "teams.json": JSON.stringify([
       { id: "t", name: "x", display_name: "Red", group_ids: ["9"], organization_id: "o", members: "Ann, Bo" },
@@ -169,6 +169,7 @@ test("DOMjudge: JSON and YAML files are joined by id, and a hidden group is unof
       category: "Companies",
       organization: "Northfield",
       country: "USA",
+      hidden: true,
       unofficial: true,
     },
   ]);
@@ -193,4 +194,34 @@ test("import: usernames are generated, twins stay apart, and accounts find the t
       ["Off By One", "Off By One"],
     ],
   );
+});
+
+test("official fields: they survive DOMjudge's files and roster.csv, and dropped ones are named", async () => {
+  const team = {
+    id: "42",
+    icpc_id: "900042",
+    name: "One",
+    group_ids: ["c"],
+    room: "Lab",
+    location: { description: "17" },
+    photo: [{}],
+  };
+  const { rows, notes } = await readAll({
+    "teams.json": JSON.stringify([team, { id: "x", name: "Two", group_ids: ["s"], hidden: true }]),
+    "groups.json": JSON.stringify([
+      { id: "s", name: "Students", sortorder: 0, color: "red" },
+      { id: "c", name: "Companies", sortorder: 1 },
+    ]),
+  });
+  const official = [
+    { division: "Companies", externalId: "900042", label: "42", room: "Lab", seat: "17" },
+    { hidden: true },
+  ];
+  assert.deepEqual(rows.map(officialOf), official);
+  assert.match(
+    notes.join("\n"),
+    /teams.json: .*"photo".*\n.*groups.json: .*"color".*\n"Companies" has the sort order 1/,
+  );
+  const again = await read(rosterCsv(rows));
+  assert.deepEqual([again.rows.map(officialOf), again.notes], [official, []]);
 });

@@ -108,6 +108,10 @@ export const dashboardTexts = translated("organizer/dashboard", {
     text: "Text",
     more: "Everyone will see it immediately. This cannot be undone.",
     send: "Post",
+    to: "Recipients",
+    everyone: "Everyone",
+    audiences: { division: "Division", category: "Category", room: "Room", team: "Team" },
+    onlyFor: (name: string) => `Only ${name} and the organizers can read it. This cannot be undone.`,
   },
   warnings: {
     leaderless: "There is no leader. Submissions are not received or judged until one is elected.",

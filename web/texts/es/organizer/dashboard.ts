@@ -107,6 +107,10 @@ export const dashboard: Translation<typeof dashboardTexts> = {
     text: "Texto",
     more: "Todos los equipos lo verán al instante. No se puede deshacer.",
     send: "Publicar",
+    to: "Destinatarios",
+    everyone: "Todos",
+    audiences: { division: "División", category: "Categoría", room: "Sala", team: "Equipo" },
+    onlyFor: (name) => `Solo ${name} y la organización pueden leerlo. No se puede deshacer.`,
   },
   warnings: {
     leaderless: "No hay líder. No se reciben ni se evalúan envíos hasta que se elija uno.",

@@ -37,6 +37,10 @@ export const jury: Translation<typeof juryTexts> = {
   extraTimeMore:
     "El tiempo de este equipo termina más tarde, aunque sea después del final del concurso. Los resultados se pueden revelar cuando termine.",
   extraMinutes: "Minutos extra en total",
+  adjust: "Ajustar resultado",
+  adjustment: "Ajuste",
+  adjustMore: "Se suma al total del equipo y sustituye al ajuste anterior. Un número negativo resta.",
+  penaltyMinutes: "Penalización en minutos",
   publicReason: "Motivo (opcional; el registro es público)",
   similar: "Soluciones parecidas",
   findSimilar: "Buscar soluciones parecidas",
