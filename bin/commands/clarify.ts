@@ -5,7 +5,8 @@ import type { ApiClient } from "../../src/api/client/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver, textFrom } from "../support/admin-commands.ts";
-import { print, printable, printJson, styled } from "../support/output.ts";
+import { forTerminal, print, printable, printJson, styled } from "../support/output.ts";
+import { type NamedProblem, titleAmong } from "../support/problem-names.ts";
 import { noteIfSlow } from "../support/slow.ts";
 import { orderOf } from "../../protocol/model/order-request.ts";
 
@@ -84,7 +85,7 @@ function registerList(clarify: Command): void {
         const questions = all.questions.filter(({ answers }) => options.unanswered !== true || answers.length === 0);
         const notices = options.unanswered === true ? [] : all.notices;
         if (options.json === true) printJson({ type: "clarifications", notices, questions });
-        else show(notices, questions);
+        else show(notices, questions, (await api.call("outline", {})).problems);
       });
     });
 }
@@ -93,7 +94,12 @@ async function clarificationsOf(api: ApiClient): Promise<Clarifications> {
   return checked(await api.request({ type: "clarifications" }));
 }
 
-function show(notices: Clarifications["notices"], questions: readonly QuestionView[]): void {
+function show(
+  notices: Clarifications["notices"],
+  questions: readonly QuestionView[],
+  problems: readonly NamedProblem[],
+): void {
+  const about = (id: string | null): string => (id === null ? "" : ` about ${titleAmong(problems, id)}`);
   if (notices.length + questions.length === 0) print("there are no announcements or questions");
   for (const { at, problem, text, audience } of notices) {
     const title = audience === undefined ? "announcement" : `message to ${printable(audience)}`;
@@ -115,17 +121,10 @@ function show(notices: Clarifications["notices"], questions: readonly QuestionVi
   }
 }
 
-function about(problem: string | null): string {
-  return problem === null ? "" : ` about ${problem}`;
-}
-
 function clock(at: number): string {
   return new Date(at).toLocaleTimeString();
 }
 
 function indented(text: string): string {
-  return printable(text)
-    .split("\n")
-    .map((line) => `    ${line}`)
-    .join("\n");
+  return forTerminal(printable(text).replaceAll(/^/gm, "    "));
 }

@@ -16,6 +16,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     web: ["create, join and open contests in your browser", async () => (await import("./web.ts")).registerWeb],
     demo: ["run a demo contest on this machine", async () => (await import("./demo.ts")).registerDemo],
     join: ["join a contest with an invite", async () => (await import("./join.ts")).registerJoin],
+    tui: ["compete on one screen of your terminal", async () => (await import("./tui.ts")).registerTui],
     problems: ["list the problems", async () => (await import("./problems.ts")).registerProblems],
     test: ["run a solution on a problem's samples", async () => (await import("./test.ts")).registerTest],
     submit: ["submit a solution", async () => (await import("./submit.ts")).registerSubmit],

@@ -1,20 +1,43 @@
 /** `dikast problems` and `dikast statement`: list and show the problems. */
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
 import { exists } from "../../system/files/index.ts";
 import { keepingReplaced } from "../../system/files/replaced/index.ts";
-import { folderOf, writeSamples, writeStatement } from "../support/sample-files.ts";
-import type { ProblemText, ProblemView } from "../../src/node/runtime/index.ts";
-import type { Sample } from "../../src/api/operations/index.ts";
-import { starterLanguageOf } from "../../protocol/model/starter-code.ts";
-import { statementFiles } from "../../protocol/model/statement-files.ts";
+import { formatDuration } from "../../protocol/model/format.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
+import type { ProblemView } from "../../src/node/runtime/index.ts";
 import { ask, checked, withApi } from "../support/api.ts";
-import { assertFolderIsFor, markProblemFolder } from "../support/problem-folder.ts";
+import { type Downloaded, downloadProblem, TEMPLATE_OPTION, templateOf } from "../support/download.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, counted, print, printable, printJson, printNote, styled, table } from "../support/output.ts";
-import { printTurns, INTERACTION_LEGEND } from "./judging/tried.ts";
-import { plainStatement } from "../support/statement-text.ts";
+import {
+  CommandError,
+  counted,
+  EXIT_USAGE,
+  print,
+  printable,
+  printJson,
+  printNote,
+  Progress,
+  styled,
+  table,
+} from "../support/output.ts";
+import { limitsText, printStatement, type SerializedStatement, stateText } from "../support/print-statement.ts";
+import { assertFolderIsFor, withFolderOptions } from "../support/problem-folder.ts";
+import { folderOf } from "../support/sample-files.ts";
+
+const ALL_TESTS_FOLDER = "all-tests";
+const WAIT_POLL_MS = 500;
+/** How long `--wait` waits for the remaining problems once the first is open. */
+const OTHER_PROBLEMS_MS = 20_000;
+
+interface ProblemsOptions extends SharedOptions {
+  readonly download?: string;
+  readonly template?: string;
+  readonly wait?: true;
+  readonly allTests?: true;
+}
 
 export function registerProblems(program: Command): void {
   withSharedOptions(program.command("problems"))
@@ -23,6 +46,12 @@ export function registerProblems(program: Command): void {
       "--download <directory>",
       "save every problem as DIRECTORY/A/statement/ and DIRECTORY/A/test/sample-1.in and .out",
     )
+    .option(...TEMPLATE_OPTION)
+    .option("--wait", "with --download: wait for the start")
+    .option(
+      "--all-tests",
+      `with --download: also save every test in A/${ALL_TESTS_FOLDER}/, once the tests are released`,
+    )
     .addHelpText(
       "after",
       `
@@ -30,12 +59,17 @@ export function registerProblems(program: Command): void {
 the statements and samples, and keeps your other files and any starter code that you have edited.
 
 Examples:
-  dikast problems --download contest
+  dikast problems --download contest --wait --template ~/template.cpp
+  dikast problems --download contest --all-tests
   dikast problems --json | jq -r .problems[].label
 `,
     )
-    .action(async (options: SharedOptions & { readonly download?: string }) => {
-      if (options.download !== undefined) return await download(options.download, options);
+    .action(async (options: ProblemsOptions) => {
+      const { download: directory, template, wait, allTests } = options;
+      if (directory !== undefined)
+        return await keepingReplaced(rootDirectory(options), directory, () => download(directory, options));
+      if ((template ?? wait ?? allTests) !== undefined)
+        throw new CommandError("DIKAST_USAGE", "--template, --wait and --all-tests need --download DIR", EXIT_USAGE);
       const { problems } = await ask(options, { type: "problems" });
       if (options.json === true) return printJson({ type: "problems", problems });
       const limits = await limitsOf(problems, options);
@@ -64,89 +98,83 @@ async function limitsOf(problems: readonly ProblemView[], options: SharedOptions
   });
 }
 
-function limitsText({ limits, timeFactors = {}, fileIo, answers, function: task }: Omit<ProblemText, "files">): string {
-  if (answers !== undefined) return `output-only, ${answers.length} inputs in attachments/inputs`;
-  const seconds = (factor: number): string => `${Math.round(limits.timeMs * factor) / 1000} s`;
-  const others = Object.entries(timeFactors).flatMap(([language, factor]) =>
-    factor === 1 ? [] : [`${language}: ${seconds(factor)}`],
-  );
-  return [
-    `time limit ${seconds(1)}${others.length === 0 ? "" : ` (${others.join(", ")})`}`,
-    `memory limit ${limits.memoryMiB} MiB`,
-    ...(task === undefined ? [] : [`write the function ${printable(task.signature)}`]),
-    ...(fileIo?.input === undefined ? [] : [`input from ${printable(fileIo.input)}`]),
-    ...(fileIo?.output === undefined ? [] : [`output to ${printable(fileIo.output)}`]),
-  ].join(", ");
-}
-
-async function download(directory: string, options: SharedOptions): Promise<void> {
-  await keepingReplaced(rootDirectory(options), directory, async () => await downloadSamples(directory, options));
-}
-
-async function downloadSamples(directory: string, options: SharedOptions): Promise<void> {
+async function download(directory: string, options: ProblemsOptions): Promise<void> {
+  const template = await templateOf(options);
   await withApi(options, async (api) => {
+    if (options.wait === true) await waitForProblems(api);
     const { problems } = checked(await api.request({ type: "problems" }));
     const { contest } = await api.request({ type: "node" });
     if (!problems.some(({ state }) => state === "open"))
-      throw new CommandError("DIKAST_NOT_STARTED", "no problem is open yet; `dikast problems` shows their status");
+      throw new CommandError("DIKAST_NOT_STARTED", "no problem is open yet; add --wait to download them at the start");
+    if (options.allTests === true && !(await api.call("practice", {})).testsReleased)
+      throw new CommandError("DIKAST_TESTS_HIDDEN", "the tests are hidden until the organizer releases them");
     for (const { label } of problems) assertFolderIsFor(folderOf(directory, label), contest, options);
-    let hasStarters = false;
+    const target = { directory, dataDir: rootDirectory(options), contest, template };
+    let needsStarter = false;
     for (const problem of problems) {
-      const { id, label, state } = problem;
-      let [samples, skipped] = [0, state === "open" ? null : stateText(problem)];
-      if (skipped === null) {
-        const { statement } = checked(await api.request({ type: "statement", problem: id }));
-        for (const file of await writeStatement(directory, label, statement.files))
-          printNote(
-            `note: kept your ${printable(file)}; the contest's version is beside it, with the extension .new\n`,
-          );
-        hasStarters ||= statement.files.some((file) => starterLanguageOf(file.path) !== undefined);
-        await markProblemFolder(folderOf(directory, label), { dataDir: rootDirectory(options), contest, problem: id });
-        // An interactive problem's input and answer files are meant for the interactor, not for the solution.
-        if ((await api.call("problem-page", { problem: id })).page.interactive) skipped = "interactive";
-        else samples = await writeSamples(directory, label, statement.files);
-      }
-      if (options.json === true)
-        printJson({ type: "samples-written", problem: id, label, directory, samples, skipped });
-      else
-        print(
-          `${printable(label)}  ${skipped === null ? `statement and ${counted(samples, "sample")}` : skipped === "interactive" ? "statement only: the problem is interactive" : `skipped: ${skipped}`}`,
-        );
+      const done = problem.state === "open" ? await downloadProblem(api, problem, target) : undefined;
+      const tests = done && options.allTests && (await downloadTests(api, problem, directory));
+      reportDownload(problem, done && { ...done, tests }, directory, options);
+      needsStarter ||= done?.hasStarters === true && template === undefined;
     }
-    if (hasStarters && options.json !== true)
+    if (needsStarter && options.json !== true)
       print("Starter code is in a problem's attachments/ folder. Copy it into the problem's folder to work on it.");
   });
 }
 
-function stateText({ state, chunksDone, chunksTotal, fault }: ProblemView): string {
-  switch (state) {
-    case "open":
-      return "open";
-    case "sealed":
-      return "downloaded, locked until the start";
-    case "fetching":
-      return `downloading, ${Math.floor((100 * chunksDone) / Math.max(1, chunksTotal))} %`;
-    case "wanted":
-      return "not downloaded yet";
-    case "failed":
-      return `unavailable: ${printable(fault ?? "")}`;
+async function downloadTests(api: ApiClient, { id, label }: ProblemView, directory: string): Promise<number> {
+  const folder = path.resolve(folderOf(directory, label), ALL_TESTS_FOLDER);
+  return checked(await api.request({ type: "export-tests", problem: id, directory: folder })).tests;
+}
+
+function reportDownload(
+  problem: ProblemView,
+  done: (Downloaded & { readonly tests: number | undefined }) | undefined,
+  directory: string,
+  { json }: SharedOptions,
+): void {
+  const { id, label } = problem;
+  const { samples, solution, tests, notes = [] } = done ?? {};
+  for (const note of notes) printNote(`note: ${printable(note)}\n`);
+  const skipped = done === undefined ? stateText(problem) : samples === null ? "interactive" : null;
+  const written = { problem: id, label, directory, samples: samples ?? 0, skipped, solution, tests };
+  if (json === true) return printJson({ type: "samples-written", ...written });
+  if (done === undefined) return print(`${printable(label)}  skipped: ${skipped}`);
+  const parts = [
+    samples == null ? "statement only: the problem is interactive" : `statement and ${counted(samples, "sample")}`,
+    ...(solution === undefined ? [] : [`created ${solution}`]),
+    ...(tests === undefined ? [] : [`${counted(tests, "test")} in ${ALL_TESTS_FOLDER}/`]),
+  ];
+  print(`${printable(label)}  ${parts.join("; ")}`);
+}
+
+/** Returns when every problem is open, or when some are and the others cannot be expected soon. */
+async function waitForProblems(api: ApiClient): Promise<void> {
+  const progress = new Progress();
+  let firstOpenedAtMs: number | undefined;
+  for (; ; await delay(WAIT_POLL_MS)) {
+    const { problems } = checked(await api.request({ type: "problems" }));
+    const open = problems.filter(({ state }) => state === "open").length;
+    if (open > 0) firstOpenedAtMs ??= performance.now();
+    const isOverdue = performance.now() - (firstOpenedAtMs ?? Infinity) > OTHER_PROBLEMS_MS;
+    if ((open > 0 && open === problems.length) || isOverdue) return progress.clear();
+    const { startsAt, clock, window } = (await api.call("status", {})).status;
+    const leftMs = (startsAt ?? 0) - Date.now() - clock.offsetMs;
+    if (window?.mayStart === true) progress.show("waiting until you start your time with `dikast begin` …");
+    else progress.show(leftMs > 0 ? `the contest starts in ${formatDuration(leftMs)}` : "waiting for the problems …");
   }
 }
 
 interface StatementOptions extends SharedOptions {
+  readonly problem?: string;
   readonly out?: string;
   readonly language?: string;
 }
 
-/** The API writes bytes as base64. */
-type SerializedStatement = Omit<ProblemText, "files"> & {
-  readonly files: readonly { readonly path: string; readonly bytes: string }[];
-};
-
 export function registerStatement(program: Command): void {
   withSharedOptions(program.command("statement"))
     .description("show a problem's statement, limits and samples")
-    .argument("<problem>", "the problem's letter or short name")
+    .argument("[problem]", "the problem's letter or short name (default: that of this folder)")
     .option("-l, --language <code>", "the statement's language, such as en or sv (default: en, or the first available)")
     .option("-o, --out <directory>", "save the statement, samples and attachments to a new folder")
     .addHelpText(
@@ -159,14 +187,18 @@ Examples:
   dikast statement A --out A          # also saves PDFs, images and attachments
 `,
     )
-    .action(async (problem: string, options: StatementOptions) => {
+    .action(async (named: string | undefined, given: StatementOptions) => {
+      const options = named === undefined ? withFolderOptions(given, "statement") : { ...given, problem: named };
+      const { problem } = options;
+      if (problem === undefined)
+        throw new CommandError("DIKAST_USAGE", "name the problem, as in `dikast statement A`", EXIT_USAGE);
       const { statement, samples } = await withApi(options, async (api) => ({
         ...checked(await api.request({ type: "statement", problem })),
         samples: options.json === true ? [] : (await api.call("problem-page", { problem })).page.samples,
       }));
       if (options.out !== undefined) return await writeOut(statement, options.out, options.json === true);
       if (options.json === true) return printJson({ type: "statement", ...statement });
-      show(statement, samples, options.language);
+      printStatement(statement, samples, options.language);
     });
 }
 
@@ -187,42 +219,4 @@ async function writeOut({ label, files }: SerializedStatement, out: string, json
       files: files.map(({ path: name }) => name),
     });
   else print(`problem ${label}: saved ${counted(files.length, "file")} to ${out}`);
-}
-
-function show(statement: SerializedStatement, samples: readonly Sample[], language: string | undefined): void {
-  const { label, name, files } = statement;
-  print(styled("bold", `${label}  ${printable(name)}`));
-  print(`${limitsText(statement)}\n`);
-  print(textOf(statement, language));
-  for (const sample of samples) {
-    print(styled("bold", `\nSample ${sample.name}`));
-    if (sample.type === "interaction") {
-      print(`${INTERACTION_LEGEND}:`);
-      printTurns(sample.turns);
-    } else print(`input:\n${printable(sample.input).trimEnd()}\noutput:\n${printable(sample.answer).trimEnd()}`);
-  }
-  const attachments = files.filter(({ path: file }) => file.startsWith("attachments/"));
-  if (attachments.length > 0)
-    print(`\n${counted(attachments.length, "attachment")}: dikast statement ${label} --out DIR`);
-}
-
-function textOf({ label, files }: SerializedStatement, language: string | undefined): string {
-  const found = statementFiles(files.map((file) => file.path));
-  const languages = [...new Set(found.map((each) => each.language))];
-  const wanted = language ?? (languages.includes("en") ? "en" : languages[0]);
-  const inLanguage = found.filter((each) => each.language === wanted);
-  if (language !== undefined && inLanguage.length === 0)
-    throw new CommandError(
-      "DIKAST_NO_STATEMENT",
-      `there is no statement in "${language}"; available languages: ${languages.join(", ")}`,
-    );
-  const readable = inLanguage.find(({ type }) => type !== "pdf");
-  if (readable !== undefined)
-    return plainStatement(decoded(files.find((file) => file.path === readable.path)?.bytes ?? ""), readable.type);
-  if (inLanguage.length > 0) return `The statement is a PDF: dikast statement ${label} --out DIR`;
-  return "The package has no statement.";
-}
-
-function decoded(base64: string): string {
-  return printable(Buffer.from(base64, "base64").toString("utf8"));
 }

@@ -1,6 +1,6 @@
 /** `dikast stress FILE --brute FILE --generator FILE`: searches for an input on which a solution is wrong. */
 import { existsSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
 import type { Command } from "commander";
@@ -17,15 +17,16 @@ import {
   printNote,
   Progress,
 } from "../support/output.ts";
-import { withRunningFolderOptions } from "../support/problem-folder.ts";
+import { helperBeside, solutionHere } from "../support/folder-programs.ts";
+import { markerIn, TEST_FOLDER, withRunningFolderOptions } from "../support/problem-folder.ts";
 import { CHECKS_ARE_OFF, explanationText } from "./judging/explanation.ts";
 import { languageOption, positiveNumber, readProgramOf, withInterrupt } from "./judging/sandbox-choice.ts";
 import { findCause, type Program, type Tester, withTester } from "./judging/test-run.ts";
 import { beginning, printFailed } from "./judging/tried.ts";
 
 interface StressOptions extends SharedOptions {
-  readonly brute: string;
-  readonly generator: string;
+  readonly brute?: string;
+  readonly generator?: string;
   readonly problem?: string;
   readonly cases: number;
   readonly seed: number;
@@ -41,12 +42,12 @@ export function registerStress(program: Command): void {
     .description(
       `Search for an input on which a solution is wrong.
 
-The generator gets a seed as its first argument and prints an input. The brute force gives the right answer for it. The first failure is followed by a short search for a smaller one, which is saved next to the solution. The exit code is 0 if all cases pass, and 3 if not.`,
+The generator gets a seed as its first argument and prints an input. The brute force gives the right answer for it. The first failure is followed by a short search for a smaller one, which is saved next to the solution, or in test/ in a problem's folder. The exit code is 0 if all cases pass, and 3 if not.`,
     )
-    .argument("<file>", "the solution's main source file")
+    .argument("[file]", "the solution's main source file (default: the solution in this folder)")
     .argument("[more...]", "additional headers and modules")
-    .requiredOption("--brute <file>", "a slow solution that is right")
-    .requiredOption("--generator <file>", "a program that prints a small random input")
+    .option("--brute <file>", "a slow solution that is right (default: brute.*, slow.* or naive.* beside the solution)")
+    .option("--generator <file>", "a program that prints a small random input (default: gen.* beside the solution)")
     .option(
       "-p, --problem <problem>",
       "use this problem's checker and limits: its letter or short name, or a package's folder (default: that of a downloaded folder)",
@@ -62,11 +63,13 @@ Clocks and random numbers are the same in every run, so the generator must use i
   mt19937 rng(atoi(argv[1]));      // C++
 
 Examples:
+  dikast stress                    # in a problem's folder with main.cpp, brute.py and gen.py
   dikast stress solution.cpp --brute slow.py --generator gen.py
   dikast stress solution.cpp --brute slow.py --generator gen.py --problem A
 `,
     )
-    .action(async (file: string, more: string[], given: StressOptions) => {
+    .action(async (named: string | undefined, others: string[], given: StressOptions) => {
+      const [file, ...more] = named === undefined ? solutionHere("stress") : ([named, ...others] as const);
       const filled = withRunningFolderOptions(given, file);
       if (filled === undefined && given.problem === undefined)
         printNote(
@@ -75,8 +78,8 @@ Examples:
       const options = filled ?? given;
       const programs = {
         solution: await readProgramOf([file, ...more], options.language),
-        brute: await readProgramOf([options.brute], undefined),
-        generator: await readProgramOf([options.generator], undefined),
+        brute: await readProgramOf([options.brute ?? helperBeside(file, "brute")], undefined),
+        generator: await readProgramOf([options.generator ?? helperBeside(file, "generator")], undefined),
       };
       const place = { ...options, sandbox: "wasm", mayUseNode: options.problem !== undefined } as const;
       await withInterrupt((signal) =>
@@ -139,11 +142,13 @@ async function report(
   print(`\nSaved as ${printable(saved.inputFile)} and ${printable(saved.answerFile)}.`);
 }
 
-/** Never overwrites the case of an earlier search. */
+/** In a problem's folder the case becomes a test that `dikast test` runs. It never overwrites an earlier case. */
 async function save(file: string, input: string, answer: string): Promise<{ inputFile: string; answerFile: string }> {
   const { dir, name } = path.parse(file);
+  const folder = markerIn(path.resolve(dir)) === undefined ? dir : path.join(dir, TEST_FOLDER);
+  await mkdir(path.resolve(folder), { recursive: true });
   for (let number = 1; ; number++) {
-    const base = path.join(dir, `${name}-stress-${number}`);
+    const base = path.join(folder, `${name}-stress-${number}`);
     const [inputFile, answerFile] = [`${base}.in`, `${base}.ans`];
     if (existsSync(inputFile) || existsSync(answerFile)) continue;
     await writeFile(inputFile, input, { flag: "wx" });

@@ -20,6 +20,7 @@ import {
 } from "../support/output.ts";
 import { noteIfSlow, SLOW_MS } from "../support/slow.ts";
 import { withFolderOptions } from "../support/problem-folder.ts";
+import { titleAmong } from "../support/problem-names.ts";
 import { readProgramFiles } from "../support/program-files.ts";
 import { phaseText, verdictLines, withDetail } from "../support/submissions.ts";
 import { SOURCE_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
@@ -40,8 +41,8 @@ export function registerSubmit(program: Command): void {
   withSharedOptions(program.command("submit"))
     .description("submit a solution")
     .argument(
-      "<file...>",
-      "the source files, the main one first; for an output-only problem, answer files, a folder or a zip",
+      "[file...]",
+      "the source files, the main one first (default: the solution in this folder); for an output-only problem, answer files, a folder or a zip",
     )
     .option(
       "-p, --problem <problem>",
@@ -57,13 +58,15 @@ not wait for that. With --watch it waits for the verdict, and exits with 0 if th
 \`dikast submissions\` shows your verdicts at any time.
 
 Examples:
+  dikast submit --watch                      # in a problem's folder
   dikast submit sum.cpp --problem A --watch
   dikast submit main.py --problem lanterns
   dikast submit main.cpp graph.h --problem B
   dikast submit 01.out 02.out --problem C
 `,
     )
-    .action(async (files: readonly string[], flags: SubmitOptions, command: Command) => {
+    .action(async (named: readonly string[], flags: SubmitOptions, command: Command) => {
+      const files = named.length > 0 ? named : await solutionToSubmit(flags);
       const options = withFolderOptions(flags, files[0] ?? "");
       const problem =
         options.problem ?? command.error("error: required option '-p, --problem <problem>' not specified");
@@ -85,10 +88,22 @@ Examples:
         const note = "no answer yet; still trying, so do not submit it again";
         const { submission } = checked(await noteIfSlow(note, api.request(submit)));
         if (options.json === true) printJson({ type: "submitted", submission, contest, contestName, problem: to?.id });
-        else print(`submitted ${submission}\n${printable(`to ${contestName}, problem ${to?.label}: ${to?.name}`)}`);
+        else
+          print(
+            `submitted ${submission}\nto ${printable(`${contestName}`)}, problem ${titleAmong(problems, to?.id ?? problem)}`,
+          );
         if (options.watch === true) await watch(api, submission, options.json === true);
       });
     });
+}
+
+async function solutionToSubmit({ json }: SubmitOptions): Promise<readonly string[]> {
+  const { isUnchangedTemplate, solutionHere } = await import("../support/folder-programs.ts");
+  const files = solutionHere("submit");
+  if (isUnchangedTemplate(files[0]))
+    throw new CommandError("DIKAST_USAGE", `${files[0]} is still your template; save your solution first`, EXIT_USAGE);
+  if (json !== true) printNote(`submitting ${printable(files.join(", "))}\n`);
+  return files;
 }
 
 interface Submitted {

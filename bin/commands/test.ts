@@ -1,13 +1,15 @@
 /** `dikast test FILE --problem P`: runs a solution on the samples, or against an interactor played by the user. */
+import path from "node:path";
 import process from "node:process";
 import { type Command, Option } from "commander";
 import { expandPatterns } from "../../system/platform/index.ts";
 import { runOnEverySave } from "./judging/watch.ts";
-import type { TestRunResult } from "../../src/api/views/index.ts";
 import type { Language } from "../../protocol/model/language.ts";
-import { withFolderOptions } from "../support/problem-folder.ts";
+import { solutionHere } from "../support/folder-programs.ts";
+import { NO_OWN_TESTS, ownTestsIn } from "../support/own-tests.ts";
+import { markerIn, problemFolderOf, TEST_FOLDER, withFolderOptions } from "../support/problem-folder.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, EXIT_NOT_ACCEPTED, print, printJson, Progress, EXIT_USAGE } from "../support/output.ts";
+import { CommandError, EXIT_NOT_ACCEPTED, Progress, EXIT_USAGE } from "../support/output.ts";
 import {
   languageOption,
   readInput,
@@ -18,9 +20,9 @@ import {
   withWarmSandbox,
 } from "./judging/sandbox-choice.ts";
 import { interactByHand, interactFromFile } from "./judging/talk.ts";
-import { idOf, printTestRun, printTestRunJson } from "./judging/tried.ts";
-import { findCause, type Program, type Tester, withTester } from "./judging/test-run.ts";
-import { CHECKS_ARE_OFF, explanationText } from "./judging/explanation.ts";
+import { runSamples } from "./judging/samples.ts";
+import type { ShownResult } from "./judging/tried.ts";
+import { type Program, withTester } from "./judging/test-run.ts";
 
 interface TestOptions extends SharedOptions {
   readonly problem?: string;
@@ -36,9 +38,11 @@ export function registerTest(program: Command): void {
     .description(
       `Compile a solution and judge it on a problem's samples, without submitting it.
 
+In a folder from \`problems --download\`, it needs no arguments, and also runs the tests that you add: test/NAME.in, with or without an answer in NAME.out.
+
 For a wrong answer, the start of your output is shown with the expected output. For an interactive problem, both sides of the interaction are shown. The first failed sample is explained: with its line for a crash, and with a profile for a time limit. The exit code is 0 if all samples pass, and 3 if not.`,
     )
-    .argument("<file>", "the main source file")
+    .argument("[file]", "the main source file (default: the solution in this folder)")
     .argument("[more...]", "additional headers and modules")
     .option(
       "-p, --problem <problem>",
@@ -54,7 +58,7 @@ For a wrong answer, the start of your output is shown with the expected output. 
         "run a custom test instead of the samples; for a function, give its arguments",
       ).conflicts("jury"),
     )
-    .option("-w, --watch", "run the samples again whenever you save the source")
+    .option("-w, --watch", "run the samples again whenever you save the source or a test")
     .addOption(languageOption())
     .addOption(sandboxOption())
     .addHelpText(
@@ -63,6 +67,7 @@ For a wrong answer, the start of your output is shown with the expected output. 
 If your node is running, the test uses its sandbox, which is the one that judges the contest.
 
 Examples:
+  dikast test                                # in a problem's folder
   dikast test sum.cpp --problem A
   dikast test sum.cpp --problem A --watch
   dikast test sum.cpp --problem packages/sum
@@ -71,9 +76,10 @@ Examples:
   dikast test guess.py --jury talk.txt
 `,
     )
-    .action(async (file: string, more: string[], given: TestOptions, command: Command) => {
-      const options = given.jury === undefined ? withFolderOptions(given, file) : given;
-      const files = [file, ...more];
+    .action(async (named: string | undefined, more: string[], given: TestOptions, command: Command) => {
+      const files = named === undefined ? solutionHere("test") : ([named, ...more] as const);
+      const options = given.jury === undefined ? withFolderOptions(given, files[0]) : given;
+      const folder = ownFolderOf(files[0], options.problem);
       const { problem, jury, watch } = options;
       if (problem === undefined && jury === undefined)
         throw new CommandError("DIKAST_USAGE", "name the problem with --problem A or --problem DIR", EXIT_USAGE);
@@ -87,14 +93,15 @@ Examples:
       const run = async (signal: AbortSignal): Promise<void> => {
         const program = await readProgramOf(files, options.language);
         if (jury !== undefined) await playInteractor(program, options, signal);
-        else await testSamples(program, { ...options, problem: problem ?? "", mayUseNode }, signal);
+        else await testSamples(program, { ...options, problem: problem ?? "", mayUseNode, folder }, signal);
       };
       await withInterrupt(async (signal) => {
         if (watch !== true) return await run(signal);
         // A mistyped file name is reported at once instead of being watched.
         for (const each of expandPatterns(files)) await readInput(each, Infinity);
+        const tests = folder === undefined ? [] : [path.join(folder, TEST_FOLDER)];
         const watched = [...expandPatterns(files), ...(typeof jury === "string" ? [jury] : [])];
-        await runOnEverySave(watched, { json: options.json === true, signal }, run);
+        await runOnEverySave(watched, { json: options.json === true, signal, folders: tests }, run);
       });
     });
 }
@@ -102,47 +109,40 @@ Examples:
 interface SampleOptions extends TestOptions {
   readonly problem: string;
   readonly mayUseNode: boolean;
+  /** The problem's folder, which may have the contestant's own tests. */
+  readonly folder: string | undefined;
 }
 
 async function testSamples(program: Program, options: SampleOptions, signal: AbortSignal): Promise<void> {
-  const status = new Progress();
+  const { problem, folder } = options;
+  const progress = new Progress();
+  const input = options.input === undefined ? null : `${options.input}\n`;
+  const own = folder === undefined || input !== null ? NO_OWN_TESTS : ownTestsIn(folder);
   try {
-    await withTester(program, options, signal, async (tester) => {
-      const input = options.input === undefined ? null : `${options.input}\n`;
-      const tried = await tester.run({ input }, (text) => status.show(text));
-      status.clear();
-      await report(tried, options, tester);
-      const failed = tried.runs.find((run) => run.verdict !== "AC");
-      if (failed === undefined) return;
-      if (options.json !== true) status.show("looking for the cause …");
-      const { verdict, sample } = failed;
-      const more = await findCause(tester, input, { verdict, sample: sample ?? "" });
-      status.clear();
-      const explanation = more.explanation ?? failed.explanation;
-      if (options.json === true) {
-        if (explanation?.cause != null) printJson({ type: "explanation", id: idOf(sample), ...explanation });
-        return;
-      }
-      if (explanation?.cause != null) print(`\n${explanationText(explanation, program.sources).trimEnd()}`);
-      if (more.checksAreOff === true) print(`\n${CHECKS_ARE_OFF}`);
-      if (failed.turns?.every(({ instance }) => instance === undefined) === true)
-        print("\nTo try other replies, play the interactor yourself: dikast test FILE --jury");
-    });
+    await withTester(program, options, signal, (tester) =>
+      runSamples(tester, program, {
+        problem,
+        input,
+        own,
+        json: options.json === true,
+        progress,
+        onResult: setExitCode,
+      }),
+    );
   } finally {
-    status.clear();
+    progress.clear();
   }
 }
 
-async function report(tried: TestRunResult, options: TestOptions, tester: Tester): Promise<void> {
-  if (tried.runs.length === 0 && tried.verdict !== "CE" && tried.verdict !== "JE") {
-    const way = (await tester.isInteractive())
-      ? "; it is interactive, so play the interactor yourself with --jury"
-      : "";
-    throw new CommandError("DIKAST_NO_SAMPLES", `"${options.problem ?? ""}" has no samples to run${way}`);
-  }
-  if (options.json === true) printTestRunJson(tried, await tester.costPerVirtualMs());
-  else printTestRun(tried);
-  if (tried.verdict !== "AC") process.exitCode = EXIT_NOT_ACCEPTED;
+function setExitCode({ verdict }: ShownResult): void {
+  if (verdict !== "AC") process.exitCode = EXIT_NOT_ACCEPTED;
+}
+
+/** The folder of the file, if it is that of the problem being tested. */
+function ownFolderOf(file: string, problem: string | undefined): string | undefined {
+  const folder = problemFolderOf(file);
+  const names = [markerIn(folder)?.problem, path.basename(folder)].map((name) => name?.toLowerCase());
+  return names[0] !== undefined && names.includes(problem?.toLowerCase() ?? "") ? folder : undefined;
 }
 
 async function playInteractor(

@@ -10,10 +10,13 @@ const EXTERNAL = [
   "@yowasp/clang",
   "classic-level",
   "dockerode",
+  "ink",
   "level",
   "node-datachannel",
   "pino",
   "pyodide",
+  // Ink and our code must share one copy.
+  "react",
   "saxes",
   "secp256k1",
   "ws",

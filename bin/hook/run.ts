@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
+import { isAsDownloaded, markerIn } from "../support/problem-folder.ts";
 import { type Language, languageOfFile } from "../../protocol/model/index.ts";
 import { SOURCE_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { contestsIn, type KnownContest } from "../../src/node/config/index.ts";
@@ -173,16 +174,26 @@ async function keepSolutions(run: Run, queued: Queued, problems?: readonly HookP
         (each) => isProgram(each) && (isDownloaded || byPath(each) === problem),
       );
       const changed = files.flatMap((each) => (each.problem?.id === problem.id ? [each.path] : []));
-      objection = objectionTo(
-        file,
-        [...new Set([...beside, ...changed])].filter((each) => each !== file),
-        problem,
-      );
+      const rivals: string[] = [];
+      for (const each of new Set([...beside, ...changed]))
+        if (each !== file && !(await isTemplate(run, queued.commit, each))) rivals.push(each);
+      objection = (await isTemplate(run, queued.commit, file))
+        ? "it is still your template"
+        : objectionTo(file, rivals, problem);
     }
     if (objection === undefined) kept.push({ path: file, problem });
     else skip(run, file, objection);
   }
   queued.files = kept;
+}
+
+async function isTemplate({ repository }: Run, commit: string, file: string): Promise<boolean> {
+  const name = path.posix.basename(file);
+  const marker = markerIn(path.join(repository.top, path.posix.dirname(file)));
+  if (marker?.downloaded?.[name] === undefined) return false;
+  // A file that is too large is no template, and is refused when it is sent.
+  const content = await repository.content(commit, file, SOURCE_BYTES_MAX).catch(() => undefined);
+  return content !== undefined && isAsDownloaded(marker, name, content);
 }
 
 /** Keeps the order of the commits, so it stops at the first that has to wait. `latest` was made just now. */

@@ -2,9 +2,9 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import process from "node:process";
 import { stripVTControlCharacters, styleText } from "node:util";
-import { eastAsianWidth } from "get-east-asian-width";
 import { realCause } from "../../protocol/model/errors.ts";
 import { jsonable } from "../../system/platform/index.ts";
+import { fitted, widthOf, wrapText } from "./text-width.ts";
 
 export const EXIT_FAILURE = 1;
 export const EXIT_USAGE = 2;
@@ -31,7 +31,7 @@ export function reportError(thrown: unknown, json: boolean): void {
   const message = full ? DISK_FULL : error instanceof Error ? error.message : String(error);
   if (error instanceof CommandError) process.exitCode = error.exitCode;
   if (json) printJson({ type: "error", code, message });
-  process.stderr.write(`dikast: ${message}\n`);
+  process.stderr.write(`${forTerminal(`dikast: ${message}`, undefined, "stderr")}\n`);
   // An error without a code is our own bug, so its stack trace is printed.
   if (code === "DIKAST_FAILURE" && error instanceof Error) process.stderr.write(`${error.stack ?? ""}\n`);
 }
@@ -81,6 +81,8 @@ export { counted } from "../../protocol/model/words.ts";
 
 export interface Terminal {
   readonly isTerminal: boolean;
+  /** It breaks lines itself, because it shows them in a pane. */
+  readonly wrapsItself?: true;
   readonly write: (stream: "stdout" | "stderr", text: string) => void;
 }
 
@@ -155,23 +157,12 @@ export function table(
     .join("\n");
 }
 
-/** Columns on a terminal: wide characters take two, escape sequences none. */
-export function widthOf(text: string): number {
-  let width = 0;
-  for (const { segment } of new Intl.Segmenter().segment(stripVTControlCharacters(text)))
-    width += /^\p{RGI_Emoji}$/v.test(segment) ? 2 : eastAsianWidth(segment.codePointAt(0) ?? 0);
-  return width;
-}
+export { fitted, widthOf };
 
-/** Truncates to the given width, with an ellipsis. */
-export function fitted(text: string, columns: number): string {
-  if (widthOf(text) <= columns) return text;
-  let kept = "";
-  for (const { segment } of new Intl.Segmenter().segment(text)) {
-    if (widthOf(kept + segment) > columns - 1) break;
-    kept += segment;
-  }
-  return `${kept}…`;
+/** Breaks a message at its spaces if it goes to a terminal, which would otherwise break it in the middle of a word. */
+export function forTerminal(text: string, indent?: number, stream: "stdout" | "stderr" = "stdout"): string {
+  if (!isTerminal(stream) || otherTerminal.getStore()?.wrapsItself === true) return text;
+  return wrapText(text, process[stream].columns || 80, indent === undefined ? {} : { indent }).join("\n");
 }
 
 /** The terminal's width, or 80 if there is no terminal. */

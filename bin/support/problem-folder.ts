@@ -1,4 +1,5 @@
 /** A folder from `problems --download` remembers its contest and problem, so that commands in it need no options. */
+import { createHash } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
@@ -8,7 +9,15 @@ import { contestNamed, titleOf } from "./contests.ts";
 import { rootDirectory, type SharedOptions } from "./options.ts";
 import { CommandError, EXIT_USAGE } from "./output.ts";
 
-const saved = v.object({ dataDir: v.string(), contest: v.string(), problem: v.string() });
+export const TEST_FOLDER = "test";
+
+const saved = v.object({
+  dataDir: v.string(),
+  contest: v.string(),
+  problem: v.string(),
+  /** The fingerprints of the samples and the template, which tell them from the contestant's own work. */
+  downloaded: v.optional(v.record(v.string(), v.string())),
+});
 type Marker = v.InferOutput<typeof saved>;
 const FILE = stateFile(".dikast-problem.json", saved, { hasSpare: false });
 
@@ -19,6 +28,17 @@ export async function markProblemFolder(folder: string, marker: Marker): Promise
 
 export function markerIn(folder: string): Marker | undefined {
   return FILE.read(folder);
+}
+
+/** Git may convert line ends, so they do not count. */
+export function fingerprintOf(content: Uint8Array): string {
+  return createHash("sha256").update(Buffer.from(content).toString("latin1").replaceAll("\r", "")).digest("hex");
+}
+
+/** `name` is relative to the problem's folder, with `/` on every system. */
+export function isAsDownloaded(marker: Marker | undefined, name: string, content: Uint8Array): boolean {
+  const recorded = marker?.downloaded?.[name];
+  return recorded !== undefined && recorded === fingerprintOf(content);
 }
 
 /** Otherwise the solutions in it would go to the wrong contest. @throws CommandError if another one still uses it */
@@ -32,13 +52,18 @@ export function assertFolderIsFor(folder: string, contest: string, options: Shar
   );
 }
 
+/** The folder whose marker applies to a file. */
+export function problemFolderOf(file: string): string {
+  const folder = path.dirname(path.resolve(file));
+  return path.basename(folder) === "attachments" ? path.dirname(folder) : folder;
+}
+
 /** Fills in what the folder of `file` knows. Given options win. @throws CommandError if they name another contest */
 export function withFolderOptions<Options extends SharedOptions & { readonly problem?: string }>(
   options: Options,
   file: string,
 ): Options {
-  const folder = path.dirname(path.resolve(file));
-  const marker = markerIn(path.basename(folder) === "attachments" ? path.dirname(folder) : folder);
+  const marker = markerIn(problemFolderOf(file));
   if (marker === undefined) return options;
   // The data directory may have moved, or the folder may come from a teammate.
   const isHere = contestsIn(rootDirectory(options)).some(({ contest }) => contest === marker.contest);

@@ -1,6 +1,6 @@
 /** Prints the readiness checks. */
 import type { Check, Readiness } from "../../src/node/readiness/index.ts";
-import { print, printable, styled } from "./output.ts";
+import { forTerminal, print, printable, styled } from "./output.ts";
 
 const MARKS = {
   ok: ["green", "ok  "],
@@ -9,8 +9,10 @@ const MARKS = {
   wait: ["cyan", "wait"],
 } as const;
 
+const TEXT_COLUMN = 20;
+
 export function printReadiness({ ready, healthy, checks }: Readiness): void {
-  for (const check of checks) print(checkLine(check));
+  for (const check of checks) print(forTerminal(checkLine(check), TEXT_COLUMN));
   if (ready) print(styled(["green", "bold"], "Ready."));
   else if (healthy)
     print(styled("cyan", "Not ready yet: wait for the items marked wait, then run dikast doctor again."));
@@ -20,5 +22,5 @@ export function printReadiness({ ready, healthy, checks }: Readiness): void {
 function checkLine({ id, state, text, fix }: Check): string {
   const [style, mark] = MARKS[state];
   const line = `  ${styled(style, mark)}  ${id.padEnd(10)}  ${printable(text)}`;
-  return fix === "" || state === "ok" ? line : `${line}\n                    → ${printable(fix)}`;
+  return fix === "" || state === "ok" ? line : `${line}\n${" ".repeat(TEXT_COLUMN)}→ ${printable(fix)}`;
 }

@@ -15,6 +15,23 @@ export function plainStatement(text: string, type: StatementType): string {
   return lines.replaceAll(/\n{3,}/g, "\n\n").trim();
 }
 
+/**
+ * Joins the lines of a paragraph, so that it can be wrapped to another width than its author's. Only long lines of
+ * prose are joined, which leaves code, lists and input formats as they are.
+ */
+export function withLongLines(text: string): string {
+  const lines = text.split("\n");
+  let isCode = false;
+  return lines
+    .map((line, index) => {
+      if (line.startsWith("```")) isCode = !isCode;
+      const isProse = !isCode && line.length >= 50 && /^[^\s#|]/.test(line) && /\p{L}{2} \p{L}{2}/u.test(line);
+      return isProse && /^(?![-*+#|>`]|\d+[.)] )\S/.test(lines[index + 1] ?? "") ? `${line.trimEnd()} ` : `${line}\n`;
+    })
+    .join("")
+    .trimEnd();
+}
+
 const RULES: readonly (readonly [RegExp, string])[] = [
   [/\\problemname\{[^{}]*\}\s*/g, ""],
   [/\\(?:section|subsection|paragraph)\*?\{([^{}]*)\}/g, "\n$1\n"],

@@ -99,7 +99,7 @@ export async function openTerminal(client: TerminalClient): Promise<Terminal> {
     );
   }
 
-  const app = render(null, { alternateScreen: true, incrementalRendering: true, interactive: true });
+  const app = render(null, { alternateScreen: true, incrementalRendering: true, interactive: true, maxFps: 60 });
   let shown = "";
   let isClosed = false;
   const draw = (): void => {

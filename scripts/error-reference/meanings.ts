@@ -35,6 +35,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   BAD_LIBRARY: "A library that the contest or problem offers is missing or invalid.",
   BAD_POINTS: "The points are outside the problem's range, or the contest is not ranked by points.",
   BAD_SOURCE: "A source file is empty, binary or in an unknown language.",
+  BAD_TEST: "One of your own tests cannot be run: it is too large, is not text, or has two answers.",
   BEING_JUDGED: "The submission is being judged, so it cannot be disputed now.",
   CANCELLED: "The user cancelled the command.",
   CANNOT_SETTLE:

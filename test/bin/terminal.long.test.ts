@@ -82,7 +82,7 @@ async function solves(team) {
   await writeTree(team.folder, { "A/sol.py": SOURCES.AC });
   const file = path.join(team.folder, "A/sol.py");
   assert.match(await team.run("test", file), /AC/);
-  assert.match(await team.run("submit", file, "--problem", "a", "--watch"), /problem A: Sum[^]*^AC/m);
+  assert.match(await team.run("submit", file, "--problem", "a", "--watch"), /problem A \(Sum\)[^]*^AC/m);
   const [, id] = await team.sees(/A \(Sum\): AC {2}\(dikast submissions (\w+)/);
   // Bo's node hears of his submissions from a host, and a quick verdict can be the first event.
   if (team.name !== "Bo") await team.sees(/A \(Sum\): in queue[^]*A \(Sum\): AC/);

@@ -133,6 +133,7 @@ function onReady(
     print("this is the judges' invite: this machine judges and does not compete");
   print("your node is running; leave it open, and press Ctrl-C to stop it");
   if (page !== null) print(`open the contest in your browser: ${styled("bold", page)}`);
+  if (node.status().role === "participant") print(`or compete from another terminal: ${styled("bold", "dikast tui")}`);
   if (api !== null) print(`HTTP API: ${api}`);
   printGuests(guests, node.addresses());
   const output: NodeConsole = new NodeConsole({

@@ -21,6 +21,8 @@ export interface Program {
 export interface TestRequest {
   /** Null runs all samples. */
   readonly input: string | null;
+  /** The right output for `input`. */
+  readonly answer?: string;
   readonly explain?: ExplainRequest;
   readonly stress?: TestRunRequest["stress"];
 }

@@ -1,44 +1,57 @@
 /** Prints the result of a test run, as text or as JSON Lines. */
-import process from "node:process";
 import { formatBytes, formatExactPoints, formatMs } from "../../../protocol/model/format.ts";
 import type { TestRun } from "../../../src/api/operations/index.ts";
 import type { TestRunResult } from "../../../src/api/views/index.ts";
 import { type Column, formatHeader, formatRow } from "../../support/figures.ts";
-import { print, printable, printJson, styled } from "../../support/output.ts";
+import { print, printable, printJson, printNote, styled } from "../../support/output.ts";
+import type { OwnTest } from "../../support/own-tests.ts";
 import { type CallReport, describeCall } from "../../../protocol/model/functions/call-report.ts";
 
 const LINES_SHOWN_MAX = 20;
 const TURNS_SHOWN_MAX = 40;
 
-export function printTestRunJson({ verdict, compileLog, runs }: TestRunResult, costPerVirtualMs: number): void {
-  for (const { sample, verdict: found, virtualMs, memoryBytes, valueMicros, call } of runs) {
+export type ShownRun = TestRun & { readonly own?: OwnTest };
+export type ShownResult = Pick<TestRunResult, "verdict" | "compileLog"> & { readonly runs: readonly ShownRun[] };
+
+export function printTestRunJson({ verdict, compileLog, runs }: ShownResult, costPerVirtualMs: number): void {
+  for (const run of runs) {
+    const { verdict: found, virtualMs, memoryBytes, valueMicros, call } = run;
     const cost = Math.round(virtualMs * costPerVirtualMs);
-    printJson({ type: "test", id: idOf(sample), verdict: found, cost, virtualMs, memoryBytes, valueMicros, call });
+    printJson({ type: "test", id: idOfRun(run), verdict: found, cost, virtualMs, memoryBytes, valueMicros, call });
   }
   const right = runs.filter((run) => run.verdict === "AC").length;
   printJson({ type: "summary", verdict, tests: runs.length, right, compileLog });
 }
 
-export function printTestRun({ verdict, compileLog, runs }: TestRunResult): void {
-  if (compileLog !== "") process.stderr.write(`${printable(compileLog).trimEnd()}\n`);
+export function printTestRun({ verdict, compileLog, runs }: ShownResult): void {
+  if (compileLog !== "") printNote(`${printable(compileLog).trimEnd()}\n`);
   if (runs.length === 0) return print(verdict);
   const columns: readonly Column[] = [
-    { title: "sample", width: Math.max(6, ...runs.map(({ sample }) => idOf(sample).length)) },
+    { title: "sample", width: Math.max(6, ...runs.map((run) => idOfRun(run).length)) },
     { title: "verdict", width: 7 },
     { title: "time", width: 9, align: "right" },
     { title: "memory", width: 10, align: "right" },
   ];
   print(formatHeader(columns));
-  for (const { sample, verdict: found, virtualMs, memoryBytes } of runs)
-    print(formatRow(columns, [idOf(sample), found, formatMs(virtualMs), formatBytes(memoryBytes)]));
-  for (const { sample, valueMicros } of runs)
-    if (valueMicros !== undefined) print(`${idOf(sample)}: value ${formatExactPoints(valueMicros)}`);
+  for (const run of runs) {
+    const outcome = isUnchecked(run) ? "ran" : run.verdict;
+    print(formatRow(columns, [idOfRun(run), outcome, formatMs(run.virtualMs), formatBytes(run.memoryBytes)]));
+  }
+  for (const run of runs)
+    if (run.valueMicros !== undefined) print(`${idOfRun(run)}: value ${formatExactPoints(run.valueMicros)}`);
   const failed = runs.find((run) => run.verdict !== "AC");
   if (failed !== undefined) printFailed(failed);
-  // A custom test is always shown, and so is what a right function printed.
-  else
-    for (const run of runs)
-      if (run.sample === null || (run.call !== undefined && run.call.printed + run.errors !== "")) printFailed(run);
+  else for (const run of runs.filter(isWorthShowing)) printFailed(run);
+}
+
+/** One of the contestant's own tests, which ended well and has nothing to be judged against. */
+export function isUnchecked({ own, verdict, turns }: ShownRun): boolean {
+  return own !== undefined && own.answer === undefined && turns === null && verdict === "AC";
+}
+
+/** The output for a test without an answer is always shown, and so is what a right function printed. */
+function isWorthShowing({ sample, own, call, errors }: ShownRun): boolean {
+  return (sample === null && own?.answer === undefined) || (call !== undefined && call.printed + errors !== "");
 }
 
 function printCall({ errors, remark, isWithoutChecker }: TestRun, call: CallReport, label: string): void {
@@ -49,7 +62,7 @@ function printCall({ errors, remark, isWithoutChecker }: TestRun, call: CallRepo
 }
 
 /** The explanation follows separately, because finding it takes a moment. */
-export function printFailed(run: TestRun, label = `${idOf(run.sample)}: `): void {
+export function printFailed(run: ShownRun, label = `${idOfRun(run)}: `): void {
   if (run.call !== undefined) return printCall(run, run.call, label);
   const { output, errors, expected, turns, remark, explanation } = run;
   if (turns !== null) {
@@ -83,8 +96,12 @@ export function idOf(sample: string | null): string {
   return sample === null ? "custom input" : `sample/${sample}`;
 }
 
+export function idOfRun({ sample, own }: ShownRun): string {
+  return own === undefined ? idOf(sample) : printable(own.id);
+}
+
 export function beginning(text: string): string {
-  const lines = printable(text).slice(0, 8_192).split("\n").slice(0, LINES_SHOWN_MAX);
+  const lines = printable(text.slice(0, 8_192).replaceAll("\r\n", "\n")).split("\n").slice(0, LINES_SHOWN_MAX);
   return `${lines
     .map((line) => `  ${line.slice(0, 200)}`)
     .join("\n")

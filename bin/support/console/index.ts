@@ -7,7 +7,7 @@ import { forumText } from "../forum-text.ts";
 import { concealmentOf } from "../hidden-board.ts";
 import { dependentsWarning } from "../network.ts";
 import { noticeLine } from "../notices.ts";
-import { otherTerminal, print, printable, Progress, styled } from "../output.ts";
+import { forTerminal, otherTerminal, print, printable, Progress, styled } from "../output.ts";
 import { type ClockReading, milestones } from "./milestones.ts";
 import { NodeNames, type ConsoleNode } from "./names.ts";
 import { personalLine } from "./people.ts";
@@ -68,7 +68,7 @@ export class NodeConsole {
 
   say(text: string): void {
     this.progress.clear();
-    print(this.#named(text));
+    print(forTerminal(this.#named(text)));
   }
 
   #named(text: string): string {

@@ -3,6 +3,7 @@ import type { PeerView } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { NodeNotice, RunningNode } from "../../../src/node/runtime/index.ts";
 import { type NoticeNames, plainNames } from "../notices.ts";
+import { titleAmong } from "../problem-names.ts";
 
 export type ConsoleNode = Pick<RunningNode, "id" | "command" | "manifest" | "problems" | "status">;
 
@@ -43,8 +44,7 @@ export class NodeNames implements NoticeNames {
   }
 
   problem(id: string): string {
-    const problem = this.#node.problems().find((each) => each.id === id);
-    return problem === undefined ? id : `${problem.label} (${problem.name})`;
+    return titleAmong(this.#node.problems(), id);
   }
 
   /** The tests that a verdict on this problem is based on, as long as the final tests have not decided. */

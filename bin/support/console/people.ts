@@ -107,6 +107,8 @@ async function questionLines(
   if (question === undefined) return undefined;
   if (notice.type === "question-answered") return answerLine(question, question.answers.at(-1), names, node.id);
   if (question.asker === node.id) return sentLine(question, names);
+  // Only the organizers can read an open question. A node that joins late also hears of those that were answered.
+  if (question.text === null || question.answers.length > 0) return undefined;
   return `${questionText(question, names, node.id)}\n  dikast clarify answer ${question.id.slice(0, 8)} "…"`;
 }
 

@@ -3,6 +3,7 @@ import { disputesOf, submissionOf, submissionsOf } from "../../../sessions/index
 import { validateChallenge } from "../../../protocol/ledger/disputes/challenges.ts";
 import { refused } from "../client/errors.ts";
 import { sendToEditors } from "../handlers/editor.ts";
+import { exportTests } from "../handlers/export-tests.ts";
 import { askMachine, assertOnline, problemId, startedContest } from "../handlers/machine.ts";
 import { testRunAt } from "../handlers/node-info.ts";
 import { requestPrint } from "../handlers/printing.ts";
@@ -92,6 +93,10 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
       await ownTestDetail(node, submission, test, signal, explain, guest);
     return await (queueRun?.(run) ?? run());
   },
+  "export-tests": async ({ node, signal }, { problem, directory }) => ({
+    type: "exported-tests",
+    tests: await exportTests(node, problemId(node, problem), directory, signal),
+  }),
   "open-in-editor": async ({ node }, { problem: name, url }) => {
     const page = await renderPage(await node.statement(problemId(node, name)), []);
     const request = { page, contest: node.manifest()?.name ?? "", url };

@@ -48,6 +48,8 @@ export const testRunRequest = v.pipe(
     ...program,
     /** Null runs all samples. An interactor receives custom input as the test's input. */
     input: v.nullish(v.string(), null),
+    /** With `input`: the answer that the output is judged against. Without it, any output is accepted. */
+    answer: v.optional(v.string()),
     /** Repeats one run to explain it, and returns no runs. */
     explain: v.optional(
       v.object({

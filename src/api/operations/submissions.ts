@@ -7,7 +7,7 @@ import type { TestDetailReply } from "../handlers/test-detail.ts";
 import type { Proof, Trace, TestRunProgress, TestRunResult, VirtualParticipation } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { submissionsRequest, submitRequest, testDetailRequest, testRunRequest } from "./requests.ts";
-import { anyText, hash, ofSubmission, problem, text } from "./schemas.ts";
+import { absolutePath, anyText, hash, ofSubmission, problem, text } from "./schemas.ts";
 
 export interface PracticeReply {
   readonly type: "practice";
@@ -92,6 +92,12 @@ export const SUBMISSION_OPERATIONS = {
   },
   /** Runs one of the caller's submissions again on one test, once the tests are released. */
   "test-detail": { request: testDetailRequest, reply: typed<TestDetailReply>(), allow: ["owner", "guest"] },
+  /** Writes all tests of a problem into a folder, once they are released. */
+  "export-tests": {
+    request: v.object({ problem, directory: absolutePath }),
+    reply: typed<{ type: "exported-tests"; tests: number }>(),
+    allow: ["socket"],
+  },
   /** Sends the problem and its samples to editors on this machine, as Competitive Companion does. */
   "open-in-editor": {
     request: v.object({ problem, url: text(2_000) }),

@@ -50,6 +50,7 @@ export interface Settings {
   readonly standbySecretFile: string;
   readonly keepAwake: "on" | "off";
   readonly lowBattery: number;
+  readonly template: string;
   readonly directoryUrl: string;
   readonly editorPorts: readonly number[];
   readonly nearby: "auto" | "on" | "off";
@@ -429,6 +430,13 @@ export const SETTINGS: Table = {
     read: (text) => (/^\d{1,3}$/.test(text) && Number(text) <= 100 ? Number(text) : undefined),
     expected: "a number from 0 to 100",
     fallback: 20,
+  },
+  template: {
+    variable: "DIKAST_TEMPLATE",
+    help: "the program that your solutions start from, in the folders of `dikast problems --download` and `dikast tui`",
+    read: (text) => expandHome(text),
+    expected: "a path",
+    fallback: "",
   },
   directoryUrl: {
     variable: "DIKAST_DIRECTORY_URL",

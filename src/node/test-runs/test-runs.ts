@@ -16,6 +16,8 @@ export interface TestRunRequest {
   readonly sources: readonly SourceFile[];
   /** Null runs every sample. */
   readonly input: Uint8Array | null;
+  /** With `input`: the answer that the output is judged against. */
+  readonly answer?: string | undefined;
   readonly explain?: ExplainRequest | undefined;
   readonly stress?: Omit<StressTask, "judged"> | undefined;
 }
@@ -59,6 +61,8 @@ export async function testRun<Reference>(
     if (request.stress !== undefined) return await stressTest(sandbox, opened, request, request.stress, hooks);
     const usable = opened === undefined || needsSecretValidator(opened.problem) ? undefined : opened;
     if (usable !== opened && request.input === null) throw secretInteractorError();
+    if (usable === undefined && request.answer !== undefined)
+      throw new StatementError("DIKAST_BAD_TEST", "an answer cannot be checked without the problem's checker");
     const signature = usable?.problem.function?.signature;
     const mistake = signature && request.input && mistakeInArguments(request.input, signature);
     if (mistake) throw new StatementError("DIKAST_BAD_FUNCTION", mistake);
@@ -80,7 +84,7 @@ function freeTask({ language, sources, input }: TestRunRequest): RunTask {
   return { ...LIMITS, language, sources, stdin: input ?? new Uint8Array(0) };
 }
 
-function samplesTask({ problem, directory }: Opened, { language, sources, input }: TestRunRequest): JudgeTask {
+function samplesTask({ problem, directory }: Opened, { language, sources, input, answer }: TestRunRequest): JudgeTask {
   return {
     language,
     sources,
@@ -88,6 +92,7 @@ function samplesTask({ problem, directory }: Opened, { language, sources, input 
     packageDirectory: directory,
     tests: "samples",
     ...(input && { ownInput: input }),
+    ...(input && answer !== undefined && { ownAnswer: new TextEncoder().encode(answer) }),
   };
 }
 
@@ -156,7 +161,12 @@ async function runOn(
     onTest: (report) => {
       const valueMicros = opened.problem.optimization && report.scoreMicros;
       const value = valueMicros === undefined ? {} : { valueMicros };
-      const run = withCheckerNote({ ...testRunOf(report, sandbox, isSample, expected), ...value }, opened.problem);
+      const given = !isSample &&
+        request.answer !== undefined && { expected: request.answer.slice(0, EXPECTED_BYTES_MAX) };
+      const run = withCheckerNote(
+        { ...testRunOf(report, sandbox, isSample, expected), ...value, ...given },
+        opened.problem,
+      );
       runs.push(run);
       onProgress({ type: "try-run", run });
     },

@@ -9,7 +9,7 @@ import { GitRepository } from "../../../bin/hook/git.ts";
 import { objectionTo, solutionOf } from "../../../bin/hook/mapping.ts";
 import { forgetWaiting, setContest, submitCommit, submitWaiting } from "../../../bin/hook/run.ts";
 import { REPOSITORIES_FILE } from "../../../bin/hook/state.ts";
-import { markProblemFolder } from "../../../bin/support/problem-folder.ts";
+import { fingerprintOf, markProblemFolder } from "../../../bin/support/problem-folder.ts";
 import { contestsIn, saveMembership } from "../../../src/node/config/index.ts";
 import { dikast } from "../../support/dikast.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
@@ -127,8 +127,13 @@ async function worldOf(t, ...names) {
     run,
     commit: async (...args) => await run(await repository.commit(...args)),
     flush: async (name) => await submitWaiting(git, known(name), node),
-    download: async (folder, name) =>
-      await markProblemFolder(path.join(git.top, folder), { dataDir: root, contest: IDS[name], problem: "hello" }),
+    download: async (folder, name, more = {}) =>
+      await markProblemFolder(path.join(git.top, folder), {
+        dataDir: root,
+        contest: IDS[name],
+        problem: "hello",
+        ...more,
+      }),
   };
 }
 
@@ -175,6 +180,14 @@ for (const isDownloaded of [false, true])
     assert.match((await commit({ "b.py": "4" })).skipped.join(), /b.cpp could also be the solution/);
     assert.deepEqual(node.sent, ["One hello A/x.py 1", "One lanterns b.cpp 2"]);
   });
+
+test("hook: an unchanged template: it is not submitted, and does not hide the solution beside it", async (t) => {
+  const { node, commit, download } = await worldOf(t, "One");
+  await download("A", "One", { downloaded: { "main.py": fingerprintOf(Buffer.from("template")) } });
+  assert.match((await commit({ "A/main.py": "template", "A/x.py": "1" })).skipped.join(), /still your template/);
+  await commit({ "A/main.py": "2" });
+  assert.deepEqual(node.sent, ["One hello A/x.py 1", "One hello A/main.py 2"]);
+});
 
 test("hook: two contests: a commit goes to its own, and waits for it while only the other runs", async (t) => {
   const { git, node, commit, download, join, known, flush } = await worldOf(t, "One");

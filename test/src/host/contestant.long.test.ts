@@ -61,7 +61,7 @@ test("a contestant's season", { skip: NO_BROWSER }, async (t) => {
     await writeFile(at("a.py"), SOURCES.WA);
     const submitting = ["submit", at("a.py"), "--problem", "A"];
     await assert.rejects(command(dee, ...submitting), /choose one with --contest:\s+S/);
-    assert.match((await dee.ok(...submitting, "--contest", "Summer")).stdout, /to Summer, problem A: Sum/);
+    assert.match((await dee.ok(...submitting, "--contest", "Summer")).stdout, /to Summer, problem A \(Sum\)/);
     await page.goto(dee.pageOf(null));
     await page.getByRole("link", { name: "Your submissions" }).click();
     await page.getByText("Problems solved: 0. Submissions: 1.").waitFor();

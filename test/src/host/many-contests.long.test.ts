@@ -89,7 +89,7 @@ test("a term on one laptop", async (t) => {
     await student.ok("problems", "--download", at("work"), "--contest", "Round");
     await rename(at("a.py"), at("work/A/a.py"));
     const submitted = await student.command(["submit", at("work/A/a.py"), "--watch"]);
-    assert.match(submitted.stdout, /to Round, problem A: Sum.*WA/s, submitted.stderr);
+    assert.match(submitted.stdout, /to Round, problem A \(Sum\).*WA/s, submitted.stderr);
   });
 
   await t.test("after login and begin, the command line gets the problems", async () => {

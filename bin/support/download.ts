@@ -1,0 +1,92 @@
+/** Makes a problem's folder: the statement, the samples and the contestant's template. */
+import { readFile, writeFile } from "node:fs/promises";
+import path from "node:path";
+import { type Language, languageOfFile } from "../../protocol/model/index.ts";
+import { SOURCE_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
+import { starterLanguageOf } from "../../protocol/model/starter-code.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
+import type { ProblemPage, ProblemView } from "../../src/api/views/index.ts";
+import { checked } from "./api.ts";
+import { candidatesIn } from "./folder-programs.ts";
+import { settingsOf, type SharedOptions } from "./options.ts";
+import { CommandError, EXIT_USAGE } from "./output.ts";
+import { fingerprintOf, markerIn, markProblemFolder, TEST_FOLDER } from "./problem-folder.ts";
+import { readInput } from "./program-files.ts";
+import { folderOf, writeSamples, writeStatement } from "./sample-files.ts";
+
+export interface Template {
+  readonly language: Language;
+  /** The solution's name in each folder. */
+  readonly name: string;
+  readonly content: Uint8Array;
+}
+
+export const TEMPLATE_OPTION = [
+  "--template <file>",
+  "the program that each solution starts from (default: the setting template)",
+] as const;
+
+/** Undefined if the user has none. @throws CommandError if it is missing or not a program */
+export async function templateOf(
+  options: SharedOptions & { readonly template?: string },
+): Promise<Template | undefined> {
+  const { dataDir } = options;
+  const file = options.template ?? (await settingsOf(dataDir === undefined ? {} : { dataDir })).template;
+  if (file === "") return undefined;
+  const language = languageOfFile(file) ?? "text";
+  if (language === "text")
+    throw new CommandError("DIKAST_USAGE", `the template "${file}" needs a language's file extension`, EXIT_USAGE);
+  const name = `${language === "java" ? "Main" : "main"}${path.extname(file)}`;
+  return { language, name, content: await readInput(file, SOURCE_BYTES_MAX) };
+}
+
+export interface DownloadTarget {
+  readonly directory: string;
+  readonly dataDir: string;
+  readonly contest: string;
+  readonly template: Template | undefined;
+}
+
+export interface Downloaded {
+  /** Null for an interactive problem, whose input and answer files are meant for the interactor. */
+  readonly samples: number | null;
+  /** The solution that was created from the template. */
+  readonly solution: string | undefined;
+  readonly hasStarters: boolean;
+  readonly notes: readonly string[];
+}
+
+/** Call it inside `keepingReplaced`. It never overwrites a solution. */
+export async function downloadProblem(
+  api: ApiClient,
+  { id, label }: Pick<ProblemView, "id" | "label">,
+  { directory, dataDir, contest, template }: DownloadTarget,
+): Promise<Downloaded> {
+  const { files } = checked(await api.request({ type: "statement", problem: id })).statement;
+  const { page } = await api.call("problem-page", { problem: id });
+  const folder = folderOf(directory, label);
+  const notes = (await writeStatement(directory, label, files)).map(
+    (file) => `kept your ${file}; the contest's version is beside it, with the extension .new`,
+  );
+  const samples = page.interactive ? null : await writeSamples(directory, label, files);
+  const downloaded = { ...markerIn(folder)?.downloaded };
+  for (let number = 1; number <= (samples ?? 0); number++)
+    for (const name of [`${TEST_FOLDER}/sample-${number}.in`, `${TEST_FOLDER}/sample-${number}.out`])
+      downloaded[name] = fingerprintOf(await readFile(path.join(folder, name)));
+  const wantsSolution = template !== undefined && page.answers === undefined && candidatesIn(folder).length === 0;
+  const isAllowed = template !== undefined && page.languages.includes(template.language);
+  if (wantsSolution && !isAllowed) notes.push(`problem ${label} does not allow the language of your template`);
+  const solution = wantsSolution && isAllowed ? { name: template.name, content: startOf(page, template) } : undefined;
+  if (solution !== undefined) downloaded[solution.name] = fingerprintOf(solution.content);
+  // The marker comes first, so that a template is never taken for a solution.
+  await markProblemFolder(folder, { dataDir, contest, problem: id, downloaded });
+  if (solution !== undefined) await writeFile(path.join(folder, solution.name), solution.content, { flag: "wx" });
+  const hasStarters = files.some((file) => starterLanguageOf(file.path) !== undefined);
+  return { samples, solution: solution?.name, hasStarters, notes };
+}
+
+/** A problem that has starter code needs it, for example to declare the function that it asks for. */
+function startOf({ starters }: ProblemPage, { language, content }: Template): Uint8Array {
+  const starter = starters?.[language];
+  return starter === undefined ? content : Buffer.from(starter);
+}

@@ -1,0 +1,65 @@
+/** Notices when an editor saves a file, however it does that. */
+import { type FSWatcher, statSync, watch } from "node:fs";
+import path from "node:path";
+import { filesIn } from "./folder-programs.ts";
+
+/** Editors save in several steps: truncate and write, or write a copy and rename it. */
+const DEBOUNCE_MS = 40;
+/** Network drives and folders shared with a virtual machine send no change events. */
+const POLL_INTERVAL_MS = 1_000;
+
+export interface Watched {
+  readonly files: readonly string[];
+  /** Folders in which any file counts, including new ones. */
+  readonly folders: readonly string[];
+}
+
+/** Calls `onSave` with the files that have changed, appeared or gone. Returns a function that stops it. */
+export function watchSaves(
+  watched: Watched,
+  onSave: (changed: readonly string[]) => void,
+  { debounceMs = DEBOUNCE_MS, pollMs = POLL_INTERVAL_MS } = {},
+): () => void {
+  let state = stateOf(watched);
+  let debounce: NodeJS.Timeout | undefined;
+  const check = (): void => {
+    debounce = undefined;
+    const before = state;
+    state = stateOf(watched);
+    const all = new Set([...before.keys(), ...state.keys()]);
+    const changed = [...all].filter((file) => before.get(file) !== state.get(file));
+    if (changed.length > 0) onSave(changed);
+  };
+  // A log file that grows beside the solution must not postpone the check for ever, so the timer is not restarted.
+  const checkSoon = (): void => {
+    debounce ??= setTimeout(check, debounceMs);
+  };
+  const poll = setInterval(checkSoon, pollMs);
+  // A watch on a file itself is lost when an editor replaces the file.
+  const folders = new Set([...watched.folders, ...watched.files.map((file) => path.dirname(file))]);
+  const watchers = Array.from(folders, (folder) => watchFolder(folder, checkSoon));
+  return () => {
+    clearInterval(poll);
+    clearTimeout(debounce);
+    for (const watcher of watchers) watcher?.close();
+  };
+}
+
+function stateOf({ files, folders }: Watched): ReadonlyMap<string, string> {
+  const inFolders = folders.flatMap((folder) => filesIn(folder).map((name) => path.join(folder, name)));
+  return new Map(
+    [...files, ...inFolders].map((file) => {
+      const found = statSync(file, { throwIfNoEntry: false });
+      return [file, `${found?.ino}:${found?.size}:${found?.mtimeMs}`];
+    }),
+  );
+}
+
+function watchFolder(folder: string, onChange: () => void): FSWatcher | undefined {
+  try {
+    return watch(folder, onChange).on("error", () => undefined);
+  } catch {
+    // Polling still notices the change.
+    return undefined;
+  }
+}

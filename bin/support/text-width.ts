@@ -1,0 +1,87 @@
+/** Measures, truncates and wraps text by its width on a terminal. */
+import { stripVTControlCharacters } from "node:util";
+import { eastAsianWidth } from "get-east-asian-width";
+
+const PLAIN_ASCII = /^[ -~]*$/;
+// eslint-disable-next-line no-control-regex -- it finds our own colours
+const COLOUR = /(\u001b\[[\d;]*m)/;
+
+let segmenter: Intl.Segmenter | undefined;
+
+/** Yields each character as a reader sees it, and each colour code, with its width. */
+function* cellsOf(text: string): Generator<readonly [cell: string, width: number]> {
+  for (const [index, part] of text.split(COLOUR).entries()) {
+    if (index % 2 === 1) yield [part, 0];
+    else if (PLAIN_ASCII.test(part)) for (const character of part) yield [character, 1];
+    else
+      for (const { segment } of (segmenter ??= new Intl.Segmenter()).segment(part)) yield [segment, cellWidth(segment)];
+  }
+}
+
+function cellWidth(segment: string): number {
+  if (/^[\p{Cf}\p{Mn}\p{Me}]+$/u.test(segment)) return 0;
+  return /^\p{RGI_Emoji}$/v.test(segment) ? 2 : eastAsianWidth(segment.codePointAt(0) ?? 0);
+}
+
+/** Columns on a terminal: wide characters take two, escape sequences none. */
+export function widthOf(text: string): number {
+  const plain = stripVTControlCharacters(text);
+  if (PLAIN_ASCII.test(plain)) return plain.length;
+  let width = 0;
+  for (const [, each] of cellsOf(plain)) width += each;
+  return width;
+}
+
+/** Truncates to the given width, with an ellipsis. */
+export function fitted(text: string, columns: number): string {
+  if (widthOf(text) <= columns) return text;
+  let kept = "";
+  let used = 0;
+  for (const [cell, width] of cellsOf(text)) {
+    // The codes that end a colour are kept even after the cut.
+    if ((used += width) < columns || COLOUR.test(cell)) kept += cell;
+  }
+  return `${kept}…`;
+}
+
+/** Truncates or pads to exactly this width. */
+export function padded(text: string, columns: number): string {
+  const shown = fitted(text, columns);
+  return shown + " ".repeat(Math.max(0, columns - widthOf(shown)));
+}
+
+export interface WrapOptions {
+  /** For the lines that continue another. By default they keep its indentation. */
+  readonly indent?: number;
+  /** Splits words that are longer than a line. Otherwise they stay whole, so that an address can be copied. */
+  readonly splitsWords?: boolean;
+}
+
+/** Breaks the lines of a text at their spaces. */
+export function wrapText(text: string, columns: number, options: WrapOptions = {}): string[] {
+  return text.split("\n").flatMap((line) => (widthOf(line) <= columns ? [line] : wrapLine(line, columns, options)));
+}
+
+function wrapLine(line: string, columns: number, { indent, splitsWords }: WrapOptions): string[] {
+  const margin = Math.min(indent ?? line.search(/[^ ]|$/), Math.floor(columns / 2));
+  const lines: string[] = [];
+  let current = "";
+  let used = 0;
+  const breakLine = (): void => {
+    lines.push(current.trimEnd());
+    current = " ".repeat(margin);
+    used = margin;
+  };
+  for (const word of line.split(/( +)/)) {
+    const width = widthOf(word);
+    const isSpace = word.startsWith(" ");
+    const mustSplit = splitsWords === true && !isSpace && margin + width > columns;
+    if (!isSpace && !mustSplit && used > margin && used + width > columns) breakLine();
+    for (const [cell, cellColumns] of mustSplit ? cellsOf(word) : [[word, width] as const]) {
+      if (mustSplit && used + cellColumns > columns) breakLine();
+      current += cell;
+      used += cellColumns;
+    }
+  }
+  return [...lines, current.trimEnd()];
+}

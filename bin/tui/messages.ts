@@ -1,0 +1,33 @@
+/** Announcements, questions and answers as one list. */
+import { titleAmong } from "../support/problem-names.ts";
+import type { ContestData } from "./contest-feed.ts";
+
+export interface Message {
+  readonly at: number;
+  readonly heading: string;
+  readonly text: string;
+  /** The question that an answer belongs to. */
+  readonly quote?: string;
+  readonly isFromJury: boolean;
+}
+
+/** Newest first, without what the user cannot decrypt. */
+export function messagesOf({ messages, problems, info }: ContestData): readonly Message[] {
+  const about = (problem: string | null): string => (problem === null ? "" : ` about ${titleAmong(problems, problem)}`);
+  const all: Message[] = messages.notices.map(({ at, problem, text, audience }) => {
+    const heading = `${audience === undefined ? "Announcement" : `Message to ${audience}`}${about(problem)}`;
+    return { at, heading, text, isFromJury: true };
+  });
+  for (const { at, asker, problem, text: asked, answers, isComment } of messages.questions) {
+    if (asker === info.node && asked !== null && answers.length === 0)
+      all.push({ at, heading: `Your question${about(problem)}, not answered yet`, text: asked, isFromJury: false });
+    for (const answer of answers) {
+      if (answer.text === null) continue;
+      const kind = isComment === true ? "Comment on your submission" : answer.toAll ? "Answer to all" : "Answer";
+      const quote = asked ?? answer.asked;
+      const heading = `${kind}${about(problem)}`;
+      all.push({ at: answer.at, heading, text: answer.text, isFromJury: true, ...(quote !== null && { quote }) });
+    }
+  }
+  return all.sort((a, b) => b.at - a.at);
+}
