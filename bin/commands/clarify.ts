@@ -85,7 +85,7 @@ function registerList(clarify: Command): void {
         const questions = all.questions.filter(({ answers }) => options.unanswered !== true || answers.length === 0);
         const notices = options.unanswered === true ? [] : all.notices;
         if (options.json === true) printJson({ type: "clarifications", notices, questions });
-        else show(notices, questions, (await api.call("outline", {})).problems);
+        else show(notices, questions, (await api.request({ type: "problems" })).problems);
       });
     });
 }
