@@ -28,7 +28,7 @@ export interface ScreenOptions {
 }
 
 const NOTE_MS = 8_000;
-/** The node refuses much shorter questions than this, and says so. */
+/** This only bounds a paste. The node has a lower limit, and names it when it refuses a question. */
 const QUESTION_CHARACTERS_MAX = 20_000;
 
 const refusal = (message: string): CommandError => new CommandError("DIKAST_USAGE", message);
