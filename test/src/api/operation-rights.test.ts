@@ -1,0 +1,227 @@
+/**
+ * Who may call what: every operation against every kind of caller, and every operation of guests during an exam and a
+ * freeze. A new operation needs a row in each table that applies to it.
+ */
+import assert from "node:assert/strict";
+import { globSync } from "node:fs";
+import path from "node:path";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { codec, encodeMessage, GUEST_ENTRY_KIND, guestEntry, signMessage } from "../../../protocol/model/index.ts";
+import { statusOf } from "../../../sessions/index.ts";
+import { GUEST_OPERATIONS } from "../../../src/api/operations/guests.ts";
+import { route } from "../../../src/api/operations/router.ts";
+import { OPERATIONS } from "../../../src/api/operations/table.ts";
+import { GuestService } from "../../../src/api/service/guest-service.ts";
+import { NodeService } from "../../../src/api/service/index.ts";
+import { LwwMap } from "../../../src/node/desk/index.ts";
+import { AdministeredContest } from "../../sessions/administration/network.ts";
+import { manifestOf, STARTS_AT } from "../../sessions/support/contest.ts";
+import { MemoryStore } from "../../support/memory-store.ts";
+import { serviceNode } from "../../support/service-node.ts";
+import { signerNamed } from "../../support/signers.ts";
+
+const words = (text) => text.split(/\s+/).filter((word) => word !== "");
+
+const ROLES = words("visitor guest helper:balloons helper:printing helper:jury owner organizer socket");
+
+/** The operations, under the roles that may call them. An organizer is also an owner, and so is the socket. */
+const RIGHTS = {
+  visitor: `enter helper invitation login sealed-call`,
+  guest: `board-filters board-part compare-copies deliver give-back hosts log own-drafts present register run-kit
+    save-drafts sealed-grades sealed-source sealed-try verdict-proof`,
+  "guest helper:jury owner": `clarifications life node problems rules status`,
+  "guest owner": `board classroom disputable disputes failed-test network peers practice problem-page proof standings
+    submission submissions test-detail`,
+  "guest socket": `file statement`,
+  "helper:balloons organizer": `balloons tick-balloon`,
+  "helper:printing organizer": `print-done print-pages prints`,
+  "helper:jury owner": `source`,
+  "helper:jury organizer": `jury-answer jury-problem jury-similar jury-submission jury-submissions jury-team
+    jury-test jury-tests`,
+  owner: `accept-loss add-language add-person ask back-to-draft backup backup-folder backup-generations backup-piece
+    change-problem class-people classes confirm-original contest-losses contests continue continue-restored
+    copy-contest create-class delete-class delete-contest demo demo-control demo-create demo-restart directory
+    directory-entry dispute download draft-roster draft-roster-preview draft-roster-remove drafts edit-class
+    edit-person end-virtual erase-person finish-erasing grade-book grade-book-sheet group-contests guests history
+    import-class invite join keep-backup kept-backup leave-contest library limit-resources make making medals mend
+    merge-people move-person open-in-editor open-registration order outline page-storage preview preview-library
+    print recover refresh-backup rehearse rejoin-contest rejudging rejudgings reset-person resources restore
+    restore-generation save-draft-roster serve-guests set-setting solution solutions start-virtual start-window
+    stop-contest store-for-page submit take-back take-from-library team-sign-in team-sign-out trace try
+    undo-class-change upload-end`,
+  "owner socket": `connect connections in-charge is-last-judge unofficial-board`,
+  organizer: `answer-outage blockers caveats collected-draft collected-drafts colour-balloon combine-standings
+    contest-folder copy-hosted decide-held devices dismiss-helper doubts exchange-tests forum function-starter
+    generate-answers generate-input grade-caveats grades hand-over held-commands helpers import-roster import-work
+    invitation invite-helper judge-draft judges late-work machines mark marks move-team name-desk orders place-team
+    plan-tests plan-website post-to-forum presence preview-form problem-basics problem-form recovery-key
+    rejudge-and-apply rejudgeable remove-standby reopen-time replace-recovery-key replace-tests roster roster-add
+    roster-edit roster-file roster-preview roster-remove roster-reset roster-undo run-final-tests save-basics
+    save-problem send-message set-login-addresses settle show-failed-tests standby-invite standbys start-conditions
+    successors team-times trust-clock upload-begin upload-pieces weight write-website`,
+  "organizer socket": `ban confirmations open-contest`,
+  socket: `backup export export-contest-package export-feed invite-until page readiness registrations root-keys run
+    stop transfer-authority verify-problems wake watch withdraw`,
+};
+
+const folder = path.resolve(import.meta.dirname, "../../../src/api/operations");
+const modules = await Promise.all(
+  globSync("*.ts", { cwd: folder }).map(async (file) => await import(pathToFileURL(path.join(folder, file)).href)),
+);
+const contracts = modules
+  .flatMap((each) => Object.entries(each))
+  .flatMap(([table, rows]) => (table.endsWith("OPERATIONS") ? Object.entries(rows) : []));
+
+/** No operation takes `null`, so a call that passes every check of its caller fails as malformed and runs nothing. */
+const isLetThrough = ({ code, message }) => code === "DIKAST_API_MALFORMED" && !message.includes("no operation");
+
+test("rights: every operation, called in every role: exactly the listed roles get through", async () => {
+  const found = new Set();
+  for (const [name, contract] of contracts) {
+    const allowed = [];
+    for (const role of ROLES)
+      if (await route({ [name]: contract }, name, null, { roles: [role], target: {} }).catch(isLetThrough))
+        allowed.push(role);
+    found.add(`${name}: ${allowed.join(" ")}`);
+  }
+  const listed = Object.entries(RIGHTS).flatMap(([roles, names]) => words(names).map((name) => `${name}: ${roles}`));
+  const unlisted = [...found].filter((row) => !listed.includes(row));
+  assert.deepEqual({ unlisted, outdated: listed.filter((row) => !found.has(row)) }, { unlisted: [], outdated: [] });
+});
+
+const FOR_GUESTS = Object.entries({ ...OPERATIONS, ...GUEST_OPERATIONS })
+  .filter(([, { allow }]) => allow.includes("guest") || allow.includes("visitor"))
+  .map(([name]) => name);
+
+/** The guests' address of a node with this state. `enter` opens a session, and returns a way to call with it. */
+function hostOf(t, state, given = {}) {
+  const organizing = {
+    isOrganizer: true,
+    desk: new LwwMap(new MemoryStore(), () => {}),
+    roster: { recordOf: () => null },
+    logins: { newerKeyOf: () => undefined },
+  };
+  const node = serviceNode({
+    state,
+    manifest: () => state.manifest,
+    status: () => statusOf(state),
+    organizing,
+    ...given,
+  });
+  const service = new GuestService({ node, dataDirectory: "unused", version: "1" }, { isAnnounced: false });
+  service.open(["http://127.0.0.1:1"]);
+  t.after(() => service.close());
+  const { signal } = new AbortController();
+  const callerWith = (session, address) => (name, request) => service.call(name, request, { signal, session, address });
+  const visitor = callerWith(null, ROOM);
+  async function enter(signer, device = "desk", address = ROOM) {
+    const body = codec.encode(guestEntry, { host: node.id, at: state.now });
+    const entry = Buffer.from(encodeMessage(signMessage(signer, node.contest, GUEST_ENTRY_KIND, body)));
+    const { session } = await callerWith(null, address)("enter", { entry: entry.toString("base64"), device });
+    return callerWith(session, address);
+  }
+  return { visitor, enter };
+}
+
+const ROOM = "192.0.2.1";
+const [ADA, BEN, STRANGER] = ["ada", "ben", "stranger"].map(signerNamed);
+
+/** A contest whose member list has Ada and Ben as guests. They have real keys, because a host verifies their entries. */
+function classOf(overrides) {
+  const network = new AdministeredContest(3, overrides);
+  for (const { state } of network.machines)
+    for (const { id } of [ADA, BEN]) state.live.ledger.maps.guests.set(id, { id, displayName: id });
+  return network;
+}
+
+/** The operations of guests, by who may call them during an exam. */
+const IN_AN_EXAM = {
+  // These sign in.
+  anyone: "invitation enter login",
+  // These show nothing of the problems, or apply the limits to the author of the work that they bring.
+  "any session": "register hosts deliver save-drafts",
+  // These show times and the caller's own results.
+  "any session in the room": `board board-filters board-part classroom compare-copies disputable give-back life node
+    own-drafts peers practice problems rules sealed-grades sealed-source standings status submissions`,
+  // These give the problems away, or work on them.
+  "a pupil in the room": `clarifications disputes failed-test file log network present problem-page proof run-kit
+    sealed-try statement submission test-detail verdict-proof`,
+};
+
+test("rights: an exam: every operation of guests, for every kind of guest", async (t) => {
+  const registration = { ...manifestOf().registration, exam: true, oneDevice: true, loginAddresses: "192.0.2.0/24" };
+  const network = classOf();
+  const state = { ...network.state(network.sage) };
+  const { visitor, enter } = hostOf(t, state, { manifest: () => ({ ...state.manifest, registration }) });
+  const rows = Object.entries(IN_AN_EXAM).flatMap(([group, names]) => words(names).map((name) => [name, group]));
+  assert.deepEqual(rows.map(([name]) => name).toSorted(), FOR_GUESTS.toSorted());
+
+  async function expectAccess(who, call, groups) {
+    for (const [name, group] of rows)
+      assert.equal(await call(name, null).catch(isLetThrough), groups.includes(group), `${who}: ${name}`);
+  }
+  const [anyone, session, inRoom, pupil] = Object.keys(IN_AN_EXAM);
+  await expectAccess("a visitor", visitor, [anyone]);
+  await expectAccess("a key that is not on the list", await enter(STRANGER), [anyone, session, inRoom]);
+  await expectAccess("a pupil", await enter(ADA), [anyone, session, inRoom, pupil]);
+  await expectAccess("her second device", await enter(ADA, "phone"), [anyone, session]);
+  await expectAccess("a pupil at home", await enter(BEN, "desk", "198.51.100.1"), [anyone, session]);
+
+  state.now += state.manifest.durationMs;
+  await expectAccess("afterwards, the key", await enter(STRANGER), [anyone, session, inRoom]);
+  await expectAccess("afterwards, the pupil", await enter(ADA, "phone", "198.51.100.1"), Object.keys(IN_AN_EXAM));
+  await expectAccess("afterwards, the absent pupil", await enter(BEN), [anyone, session, inRoom]);
+});
+
+/** The operations of guests that read the contest's state, each with a request that asks for as much as it can. */
+const readsDuringFreeze = (submission, team) => ({
+  board: { full: true },
+  "board-filters": {},
+  "board-part": { from: 0, count: 10 },
+  clarifications: {},
+  disputable: { submission },
+  disputes: {},
+  life: {},
+  peers: {},
+  proof: { submission },
+  standings: { of: team },
+  status: {},
+  submission: { submission },
+  submissions: { of: team },
+});
+/**
+ * The others concern the problems, the host or the caller's own work. The exception is `log`: without secret tests,
+ * a freeze restricts only what nodes show, and the log has every verdict.
+ */
+const UNAFFECTED_BY_FREEZE = `classroom compare-copies deliver enter failed-test file give-back hosts invitation log login
+  network node own-drafts practice present problem-page problems register rules run-kit save-drafts sealed-grades
+  sealed-source sealed-try statement test-detail verdict-proof`;
+
+test("rights: a freeze: a rival's verdict changes no reply to a guest or to a contestant's own node", async (t) => {
+  async function repliesAfter(verdict, freezeMs) {
+    const network = classOf({ rules: { ...manifestOf().rules, freezeMs } });
+    network.judge = () => verdict;
+    const submission = network.submit(0, "int main() {}");
+    network.run(STARTS_AT + 3000);
+    const reads = readsDuringFreeze(submission, network.machines[0].signer.id);
+    assert.deepEqual([...Object.keys(reads), ...words(UNAFFECTED_BY_FREEZE)].toSorted(), FOR_GUESTS.toSorted());
+
+    const state = network.state(1);
+    const node = serviceNode({ state, status: () => statusOf(state) });
+    const own = new NodeService({ node, dataDirectory: "unused", version: "1" });
+    const guest = await hostOf(t, network.state(network.sage)).enter(ADA);
+    const replies = {};
+    for (const [name, request] of Object.entries(reads)) {
+      // Without a freeze, the proof would be read from a store, which these nodes lack.
+      if (name === "proof" && freezeMs === null) continue;
+      replies[`guest ${name}`] = await guest(name, request);
+      if (OPERATIONS[name].allow.includes("owner")) replies[`owner ${name}`] = await own.call(name, request);
+    }
+    // The logs differ, and so do their hashes.
+    return JSON.parse(JSON.stringify(replies, (key, value) => (key === "head" ? undefined : value)));
+  }
+  const wholeContest = 600_000;
+  assert.deepEqual(await repliesAfter("AC", wholeContest), await repliesAfter("WA", wholeContest));
+  assert.notDeepEqual(await repliesAfter("AC", null), await repliesAfter("WA", null));
+});
