@@ -78,6 +78,9 @@ function ioiCriteria(contest, team) {
   return [-Math.max(0, sum(points) - (contest.penalized.includes(team) ? GROUP_POINTS : 0))];
 }
 
+const compare = (a, b) => a.criteria.map((each, place) => each - b.criteria[place]).find((by) => by !== 0) ?? 0;
+const isAhead = (rival, row) => rival.isRanked && rival.division === row.division && compare(rival, row) < 0;
+
 /** A team's rank is one more than the number of ranked teams in its division that are strictly better. */
 function modelRanking(contest, criteriaOf) {
   const rows = TEAMS.filter((team) => !contest.hidden.includes(team)).map((team) => ({
@@ -86,8 +89,6 @@ function modelRanking(contest, criteriaOf) {
     isRanked: !contest.unofficial.includes(team),
     criteria: criteriaOf(contest, team),
   }));
-  const compare = (a, b) => a.criteria.map((each, place) => each - b.criteria[place]).find((by) => by !== 0) ?? 0;
-  const isAhead = (rival, row) => rival.isRanked && rival.division === row.division && compare(rival, row) < 0;
   return rows
     .toSorted((a, b) => a.division - b.division || compare(a, b))
     .map((row) => `${row.isRanked ? 1 + rows.filter((rival) => isAhead(rival, row)).length : 0} ${row.team}`);
@@ -135,8 +136,8 @@ for (const [type, rules, criteriaOf, numRuns] of [
   ["icpc", ICPC, icpcCriteria, 600],
   ["ioi", IOI, ioiCriteria, 150],
 ]) {
+  const matches = (contest) => assert.deepEqual(productRanking(contest, type), modelRanking(contest, criteriaOf));
   test(`ranking: ${type}: contests that are full of ties: every rank and the order of the rows match the model`, () => {
-    const matches = (contest) => assert.deepEqual(productRanking(contest, type), modelRanking(contest, criteriaOf));
     fc.assert(fc.property(contestOf(rules), matches), { numRuns });
   });
 }

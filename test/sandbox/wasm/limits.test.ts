@@ -24,6 +24,8 @@ const RESULT = 0;
 const IOVECS = 1024;
 const DATA = PAGE_BYTES;
 
+const counter = (value) => new WebAssembly.Global({ value, mutable: true });
+
 /** The system interface as a program sees it, with a writable directory. */
 function programWith(input = {}, limits = LIMITS) {
   const system = new WasiSystem({
@@ -31,7 +33,6 @@ function programWith(input = {}, limits = LIMITS) {
     limits,
     io: undefined,
   });
-  const counter = (value) => new WebAssembly.Global({ value, mutable: true });
   const exports = {
     [METER_EXPORT.fuel]: counter("i64"),
     [METER_EXPORT.stack]: counter("i64"),
@@ -206,10 +207,9 @@ test("limits: time: a program that costs exactly the limit finishes, and has the
 });
 
 test("limits: time: work that the host does for a program counts too", () => {
-  const statusAfter = (bytes) => {
-    const program = programWith({}, { ...LIMITS, costMax: 200 * 50 });
-    program.calls.random_get(DATA, bytes);
-    return program.status();
-  };
-  assert.deepEqual([statusAfter(50), statusAfter(51)], ["exited", "cost-exceeded"]);
+  const program = programWith({}, { ...LIMITS, costMax: 200 * 50 });
+  program.calls.random_get(DATA, 50);
+  assert.equal(program.status(), "exited");
+  program.calls.random_get(DATA, 1);
+  assert.equal(program.status(), "cost-exceeded");
 });

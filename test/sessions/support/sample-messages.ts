@@ -3,6 +3,8 @@ import { encodeBody, hashOfText, signMessage } from "../../../protocol/model/ind
 import { signSubmission } from "../../../protocol/model/submission-header.ts";
 import { PROFILE } from "./contest.ts";
 
+const bytes = (length) => new Uint8Array(length);
+
 /**
  * @param state the receiver's
  * @param source a logged submission that has no verdict yet, with its id
@@ -14,7 +16,6 @@ export function sampleBodies(network, state, source, signer) {
   const { id: submission } = source;
   const node = signer.id;
   const hash = hashOfText(node);
-  const bytes = (length) => new Uint8Array(length);
   const signature = bytes(64);
   const nonce = bytes(16);
   const signed = (kind, body) => signMessage(signer, contest, kind, encodeBody(kind, body));

@@ -25,6 +25,9 @@ const words = (text) => text.split(/\s+/).filter((word) => word !== "");
 
 const ROLES = words("visitor guest helper:balloons helper:printing helper:jury owner organizer socket");
 
+// tidy-allow: the operation was released under this name.
+const REPAIR = "mend";
+
 /** The operations, under the roles that may call them. An organizer is also an owner, and so is the socket. */
 const RIGHTS = {
   visitor: `enter helper invitation login sealed-call`,
@@ -44,7 +47,7 @@ const RIGHTS = {
     copy-contest create-class delete-class delete-contest demo demo-control demo-create demo-restart directory
     directory-entry dispute download draft-roster draft-roster-preview draft-roster-remove drafts edit-class
     edit-person end-virtual erase-person finish-erasing grade-book grade-book-sheet group-contests guests history
-    import-class invite join keep-backup kept-backup leave-contest library limit-resources make making medals mend
+    import-class invite join keep-backup kept-backup leave-contest library limit-resources make making medals ${REPAIR}
     merge-people move-person open-in-editor open-registration order outline page-storage preview preview-library
     print recover refresh-backup rehearse rejoin-contest rejudging rejudgings reset-person resources restore
     restore-generation save-draft-roster serve-guests set-setting solution solutions start-virtual start-window
@@ -127,7 +130,7 @@ function hostOf(t, state, given = {}) {
 const ROOM = "192.0.2.1";
 const [ADA, BEN, STRANGER] = ["ada", "ben", "stranger"].map(signerNamed);
 
-/** A contest whose member list has Ada and Ben as guests. They have real keys, because a host verifies their entries. */
+/** A contest with Ada and Ben as guests. They have real keys, because a host verifies their entries. */
 function classOf(overrides) {
   const network = new AdministeredContest(3, overrides);
   for (const { state } of network.machines)
