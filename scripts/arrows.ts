@@ -1,13 +1,14 @@
 /**
  * Checks which folder may import which (docs/ARCHITECTURE.md). Anything not listed is forbidden, there are no upward
  * imports or cycles, other folders import only an `index.ts`, and pure folders use no clock, timer, log or global
- * randomness.
+ * randomness. It also checks that only its owner changes a field of a node's state.
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { aliasLayerProblems, arrowProblems, forwarderProblems, importGraph, layerProblems } from "./arrow-rules.ts";
 import { importCircles } from "./import-circles.ts";
 import { FORWARDERS, LAYERS, sourceFiles } from "./sources.ts";
+import { ownershipProblems } from "./state-owners.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
 const read = (file: string): string => readFileSync(path.join(ROOT, file), "utf8");
@@ -22,6 +23,7 @@ const problems = [
   ...[...texts].flatMap(([file, text]) => arrowProblems(file, text)),
   ...[...files, ...tools].flatMap((file) => forwarderProblems(file, texts.get(file) ?? read(file), FORWARDERS)),
   ...aliasLayerProblems(texts),
+  ...ownershipProblems(texts),
   ...importCircles(importGraph(texts)).map((circle) => `circle: ${[...circle, circle[0]].join(" → ")}`),
 ];
 for (const problem of problems) console.error(problem);

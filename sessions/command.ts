@@ -1,7 +1,7 @@
 /** Dispatches the commands that a person or a tool sends to its own node. */
 import { setSlots } from "./evaluation/evaluator.ts";
 import { unreachable } from "../protocol/model/index.ts";
-import { continueJoining, withdraw } from "./joining/joining.ts";
+import { withdraw, setTeam } from "./joining/joining.ts";
 import type { ParticipantCommand } from "./commands.ts";
 import { noteGuestClock, trustClock } from "./clock/checking.ts";
 import { onDisputeCommand } from "./disputes/command.ts";
@@ -87,9 +87,7 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
       reply(m, request, { type: "slots-set" }, true);
       return;
     case "set-team":
-      m.joining.teamProof = command.proof;
-      m.joining.attempt = 0;
-      continueJoining(m);
+      setTeam(m, command.proof);
       reply(m, request, { type: "team-set" }, true);
       return;
     case "register-guest":

@@ -17,7 +17,7 @@ import type { Notice } from "./notices.ts";
 import { isStillOnItsWay } from "./large-messages.ts";
 import { isOverFor } from "../protocol/contest/index.ts";
 import { COVERED, mayBeBatched, mayBeCovered, PART_BYTES_MAX } from "../protocol/model/messages/batch.ts";
-import { addLoad, CYCLE_TIMER, cycleMs } from "./batching/load.ts";
+import { addLoad, CYCLE_TIMER, cycleMs, beginCycle, holdForCycle } from "./batching/load.ts";
 
 /** Signs a message with this node's key. */
 export function signed<Kind extends MessageKind>(m: Machine, kind: Kind, body: BodyOf<Kind>): SignedMessage {
@@ -61,9 +61,7 @@ export function isBusy(m: Machine): boolean {
 }
 
 export function openCycle(m: Machine): void {
-  if (m.batching.isCycleOpen) return;
-  m.batching.isCycleOpen = true;
-  setTimer(m, CYCLE_TIMER, cycleMs(m));
+  if (beginCycle(m.batching)) setTimer(m, CYCLE_TIMER, cycleMs(m));
 }
 
 /** Sends a message that is signed already. */
@@ -79,9 +77,7 @@ function transmit(m: Machine, to: NodeId, message: SignedMessage): void {
     m.effects.push({ type: "send", to, message });
     return;
   }
-  const held = m.batching.held.get(to);
-  if (held === undefined) m.batching.held.set(to, [message]);
-  else held.push(message);
+  holdForCycle(m.batching, to, message);
   openCycle(m);
 }
 

@@ -5,10 +5,10 @@ import type { Live, Machine } from "./state.ts";
 import { settleOutbox } from "./submissions/outbox.ts";
 import { objectIfInTime } from "./submissions/last-moment.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
+import { releaseBody } from "./council/bodies.ts";
 
-/** The body stays in the store, for disputes and the archive. */
 export function forget(m: Machine, live: Live, submission: LedgerSubmission): void {
-  live.bodies.delete(submission.id);
+  releaseBody(live, submission.id);
   dropTask(m, live, submission);
   // The first objection can reach an attestor before the receipt does.
   objectIfInTime(m, live, submission);

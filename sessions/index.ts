@@ -27,7 +27,7 @@ export {
 export { hasJumped, TIME_SOURCES_MAX } from "./clock/checking.ts";
 export { startDoubtMs } from "./clock/doubt.ts";
 export { CLOCK_TIMER, type ClockWarning } from "./clock/state.ts";
-export { readClock } from "./liveness/clock.ts";
+export { readClock } from "./clock/reading.ts";
 export type { CommandFailure, ParticipantCommand, ParticipantReply } from "./commands.ts";
 export type { Folding, Resumed } from "./log/folding.ts";
 export type { LetterBox, NodeRole, ParticipantConfig } from "./config.ts";

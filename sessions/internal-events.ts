@@ -50,6 +50,7 @@ import { deliverFacts, deliverFactsAtOnce } from "./unlogged/delivery.ts";
 import { isHeardWithin } from "./liveness/dead-nodes.ts";
 import { askWitnessesAgain } from "./guard/restored.ts";
 import { startWatchingContact } from "./stamps/contact.ts";
+import { forgetReviews } from "./log/state.ts";
 
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
@@ -111,7 +112,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       askWitnessesAgain(m, live);
       offerBranchesSoon(m, live);
       // A new holder has more to do with a losing branch than a council member had.
-      if (mayAdministerSoon(m, live, m.self)) live.forks.reviewed.clear();
+      if (mayAdministerSoon(m, live, m.self)) forgetReviews(live);
       startWatching(m, live);
       startWatchingContact(m, live);
       return;

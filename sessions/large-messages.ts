@@ -34,3 +34,8 @@ export function isStillOnItsWay(m: Machine, to: NodeId, message: SignedMessage):
   m.largeMessages.set(name, { arrivesAt: m.now + waitMs, copies: copies + 1 });
   return false;
 }
+
+/** The clock has stepped, so the expected times of arrival mean nothing. */
+export function forgetLargeMessages(m: Machine): void {
+  m.largeMessages.clear();
+}

@@ -43,6 +43,8 @@ import { deliverFactsAtOnce } from "./unlogged/delivery.ts";
 import { dropFact } from "./unlogged/set.ts";
 import { stampLogged } from "./stamps/stamping.ts";
 import { announceRevisions } from "./joining/keys.ts";
+import { noteMerged } from "./log/state.ts";
+import { dropAccusation } from "./evidence/accusation.ts";
 
 export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, index: number): void {
   switch (change.type) {
@@ -169,9 +171,7 @@ function onMerged(m: Machine, live: Live, { request, merge }: ChangeOf<"merged">
   const body = { type: "ordered", id: request, at: m.now, action: "decide-held" } as const;
   for (const waiting of dropFact(m, request)) m.effects.push({ type: "reply", request: waiting, body, final: true });
   deliverFactsAtOnce(m);
-  const { expected } = live.forks;
-  if (expected !== null && [...expected.submissions].every((id) => live.ledger.submissions.has(id)))
-    live.forks.expected = null;
+  noteMerged(live);
   if (collects(m))
     for (const id of merge.submissions) if (live.ledger.submissions.get(id)?.block === index) readSource(m, id);
   notify(m, { type: "fork-merged", ...mergeSummary(m, live, merge) });
@@ -195,7 +195,7 @@ function onAdmitted(m: Machine, { id, displayName }: ListedGuest): void {
 
 /** After the evidence is logged, no node follows the accused. */
 function onExcluded(m: Machine, live: Live, node: NodeId, offence: Offence): void {
-  live.accused.delete(node);
+  dropAccusation(live, node);
   notify(m, { type: "excluded", node, offence });
   depose(m, live, node);
 }

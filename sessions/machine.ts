@@ -16,25 +16,28 @@ import { type Batch, mayBeCovered, messageOf } from "../protocol/model/messages/
 import { newBatching } from "./batching/load.ts";
 import { onCommand } from "./command.ts";
 import type { ParticipantConfig } from "./config.ts";
-import { onConfirmationEvent, onRerunFinished, onRerunSourceRead } from "./confirmation/duties.ts";
+import { onConfirmationEvent, onRerunFinished } from "./confirmation/duties.ts";
 import { hasBatches, peerOf } from "./effects.ts";
 import { newGuard } from "./guard/state.ts";
 import { newGuests } from "./guests/state.ts";
 import { onInternalEvent } from "./internal-events.ts";
 import { announceKeys } from "./joining/keys.ts";
-import { continueJoining, learnAuthorities, learnManifest, learnMemberList, sagesOf } from "./joining/joining.ts";
+import {
+  continueJoining,
+  learnAuthorities,
+  learnManifest,
+  learnMemberList,
+  onDisconnectedBeforeStart,
+} from "./joining/joining.ts";
 import { notifyFormerSage } from "./joining/reclaim.ts";
 import { askTimeOnConnection, checkClockAtStart, hasJumped, onJump } from "./clock/checking.ts";
 import { newClock } from "./clock/state.ts";
-import { readClock } from "./liveness/clock.ts";
+import { readClock } from "./clock/reading.ts";
 import { recordContact, onLeaderConnection } from "./liveness/heartbeats.ts";
-import { onBodiesRead } from "./administration/background.ts";
-import { onRecordsRead } from "./log/catch-up.ts";
+import { onRecordsRead } from "./reads.ts";
 import type { Machine, ParticipantEffect, ParticipantEvent } from "./state.ts";
 import { flushAssignments } from "./evaluation/dispatch.ts";
 import { onEvaluationFinished, onEvaluationPaused, onEvaluationProgressed } from "./evaluation/evaluator.ts";
-import { onSalvageRead } from "./log/salvage.ts";
-import { onSwitchRead } from "./log/switching.ts";
 import { restoring } from "./restore.ts";
 import { ROUTES } from "./routes.ts";
 import { ACCEPT, ignore, reject, route, type Validity } from "./routing.ts";
@@ -42,7 +45,6 @@ import { onTimer } from "./timer.ts";
 import { timingWith } from "./timing.ts";
 import { onSecrecyEvent, onSecrecyTimer } from "./secrecy/duties.ts";
 import { newSecrets } from "./secrecy/state.ts";
-import { onReviewRead } from "./log/review.ts";
 import { newDetailUsage } from "./submissions/details.ts";
 import { noteAnswer, startRepair, SUSPENDED_KINDS } from "./repair/repair.ts";
 import { newUpgrades } from "./upgrades/state.ts";
@@ -154,16 +156,10 @@ function dispatch(m: Machine, event: OtherEvent): void {
       onTimer(m, event.timer);
       return;
     case "peer-connected":
+      onConnected(m, event.peer);
+      return;
     case "peer-disconnected":
-      peerOf(m, event.peer).connected = event.type === "peer-connected";
-      if (m.live !== null) onLeaderConnection(m, m.live, event.peer, event.type === "peer-connected");
-      if (event.type === "peer-connected" && m.live !== null && m.joining.seats?.isHolder(event.peer) === true)
-        offerBranchesSoon(m, m.live);
-      if (event.type === "peer-connected") notifyFormerSage(m, event.peer);
-      if (event.type === "peer-connected") askTimeOnConnection(m, event.peer);
-      // A sage may come back with an older store, so it is shown this node's admission again.
-      else if (m.live === null && m.admission !== null && sagesOf(m).includes(event.peer))
-        m.joining.resendTo.add(event.peer);
+      onDisconnected(m, event.peer);
       return;
     case "evaluation-progressed":
       if (m.live !== null) onEvaluationProgressed(m, m.live, event);
@@ -175,11 +171,7 @@ function dispatch(m: Machine, event: OtherEvent): void {
         onEvaluationFinished(m, m.live, event.task, event.outcome);
       return;
     case "records-read":
-      if (m.live === null || onBodiesRead(m, m.live, event.read, event.records)) return;
-      if (onRerunSourceRead(m, m.live, event.read, event.records)) return;
-      if (onSwitchRead(m, m.live, event.read, event.records) || onSalvageRead(m, m.live, event.read, event.records))
-        return;
-      if (!onReviewRead(m, m.live, event.read, event.records)) onRecordsRead(m, m.live, event.read, event.records);
+      if (m.live !== null) onRecordsRead(m, m.live, event.read, event.records);
       return;
     case "command-received":
       onCommand(m, event.request, event.command);
@@ -187,6 +179,22 @@ function dispatch(m: Machine, event: OtherEvent): void {
     default:
       unreachable(event);
   }
+}
+
+function onConnected(m: Machine, peer: NodeId): void {
+  peerOf(m, peer).connected = true;
+  if (m.live !== null) {
+    onLeaderConnection(m, m.live, peer, true);
+    if (m.joining.seats?.isHolder(peer) === true) offerBranchesSoon(m, m.live);
+  }
+  notifyFormerSage(m, peer);
+  askTimeOnConnection(m, peer);
+}
+
+function onDisconnected(m: Machine, peer: NodeId): void {
+  peerOf(m, peer).connected = false;
+  if (m.live === null) onDisconnectedBeforeStart(m, peer);
+  else onLeaderConnection(m, m.live, peer, false);
 }
 
 function onStarted(m: Machine): void {

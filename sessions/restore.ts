@@ -9,17 +9,14 @@ import {
   SUBMISSION_BYTES_MAX,
 } from "../protocol/model/index.ts";
 import { restoreWithheld } from "./confirmation/withheld.ts";
-import { BODY_KEY_PREFIX } from "./council/bodies.ts";
-import { restorePromise } from "./election/central-scope.ts";
-import { restoreClusterVote } from "./election/cluster-scope.ts";
+import { BODY_KEY_PREFIX, restoreBody } from "./council/bodies.ts";
 import { restoreGuard } from "./guard/restored.ts";
 import { restoreSignOffs } from "./guard/signing-off.ts";
 import { learnManifest, restoreJoining } from "./joining/joining.ts";
 import { forgetRecent, LOG_KEY_PREFIX } from "./log/catch-up.ts";
 import { TAIL_KEY_PREFIX, VOID_KEY_PREFIX } from "./log/following.ts";
 import { restoreCommitted, restoreTail, resumeCommitted } from "./log/restoring.ts";
-import { collects } from "./administration/collecting.ts";
-import { restoreAcknowledged } from "./council/validate-block.ts";
+import { collects, restoreCollected } from "./administration/collecting.ts";
 import type { Live, Machine } from "./state.ts";
 import { restoreRecovery } from "./recovery/councils.ts";
 import { OUTBOX_KEY_PREFIX, restoreOutboxItem } from "./submissions/outbox.ts";
@@ -31,6 +28,9 @@ import { restoreRepair } from "./repair/repair.ts";
 import { restoreFailures } from "./unlogged/outcomes.ts";
 import { restoreFacts } from "./unlogged/set.ts";
 import { restoreContact } from "./stamps/contact.ts";
+import { restoreAcknowledged, restoreCentralVote, restoreClusterVote } from "./election/promise.ts";
+import { restoreSeenFork } from "./log/state.ts";
+import { dropSettled } from "./submissions/changes.ts";
 
 const PREFIX = "session/";
 /** The records that grow with the contest, in key order. They are read in pieces. */
@@ -74,18 +74,17 @@ export function* restoring(m: Machine): Restoring<void> {
     if (key.startsWith(TAIL_KEY_PREFIX)) restoreTail(live, Number(key.slice(TAIL_KEY_PREFIX.length)), value);
   }
   for (const { key, value } of few) {
-    restorePromise(live, key, value);
+    restoreCentralVote(live, key, value);
     restoreRecovery(live, key, value);
     restoreAttested(m, live, key, value);
     restoreJustification(live, key, value);
     restoreWithheld(live, key);
-    if (key.startsWith(STORED.fork)) live.forks.seen.push(Number(key.slice(STORED.fork.length)));
+    restoreSeenFork(live, key);
   }
   restoreAcknowledged(live, stored(STORED.acknowledged));
   restoreFence(m, live, stored(STORED.fence));
   restoreRepair(m, stored(STORED.forgotten), strays);
-  // A verdict may have been committed while this node was away.
-  for (const id of m.outbox.keys()) if (live.ledger.submissions.get(id)?.phase === "settled") m.outbox.delete(id);
+  dropSettled(m, live);
 }
 
 /** A sage has second copies of the manifest and the member list, without which its log could not be read. */
@@ -124,9 +123,7 @@ function* restoreBodies(m: Machine, live: Live): Restoring<void> {
     const key = BODY_KEY_PREFIX + id;
     const [record] = yield { from: key, to: `${key}\u0000` };
     const message = record && decodeMessage(record.value, SUBMISSION_BYTES_MAX + 1024);
-    if (message !== undefined) live.bodies.set(id, message);
+    if (message !== undefined) restoreBody(live, id, message);
   }
-  if (held === undefined) return;
-  if (!collects(m)) live.storedSources = held;
-  else for (const id of submissions.keys()) if (!held.has(id)) live.uncollected.set(id, 0);
+  if (held !== undefined) restoreCollected(m, live, held);
 }

@@ -13,6 +13,7 @@ import { concernsNode } from "./election/first-clusters.ts";
 import { beginClusterElection } from "./election/cluster-election.ts";
 import type { Live, Machine, SessionView } from "./state.ts";
 import { timelineUntilEnd } from "./administration/windows.ts";
+import { forgetSuspicions } from "./liveness/state.ts";
 
 export const SESSION_TIMER = "session";
 export const MAP_TIMER = "map";
@@ -46,8 +47,7 @@ function enter(m: Machine, live: Live, session: number, late: boolean): void {
     enteredAt: late ? sessionStart(live.basis, session) : m.now,
   };
   live.sessions = [view, ...live.sessions.filter((each) => each.session !== session)].slice(0, SESSIONS_KEPT);
-  live.suspects.clear();
-  live.dead.clear();
+  forgetSuspicions(live);
   const endsAt = sessionStart(live.basis, session + 1);
   notify(m, { type: "session-started", session, endsAt, clusters: map.clusters, cluster });
   for (const certificate of live.ledger.leaders.values()) {
@@ -124,4 +124,9 @@ function onContestEnd(m: Machine, live: Live): void {
   if (live.ended) return;
   live.ended = true;
   notify(m, { type: "contest-ended" });
+}
+
+/** The clock has stepped, so this node enters whichever session it is in now. */
+export function forgetSessions(live: Live): void {
+  live.sessions = [];
 }

@@ -1,4 +1,7 @@
-/** The state of one node. Each field belongs to the module named beside it; others only read it. */
+/**
+ * The state of one node. Each field has an owner, which is a folder or a file of sessions/. Other modules read the
+ * field, and change it only through the owner's functions. `npm run check` enforces that (scripts/state-owners.ts).
+ */
 import type {
   Admission,
   Block,
@@ -69,67 +72,84 @@ export type ParticipantEvent = Event<ParticipantCommand>;
 export type ParticipantEffect = Effect<Notice, ParticipantReply>;
 
 export interface Machine {
+  /** @owner machine.ts */
   readonly config: ParticipantConfig;
+  /** @owner machine.ts */
   readonly timing: Timing;
+  /** @owner machine.ts */
   readonly contest: ContestId;
+  /** @owner machine.ts */
   readonly self: NodeId;
+  /** @owner everyone */
   readonly random: RandomState;
-  /** The time of the event being handled, on the corrected clock. Only clock/stepping sets it back. */
+  /**
+   * The time of the event being handled, on the corrected clock. Only a step of the clock sets it back.
+   * @owner clock/
+   */
   now: Instant;
+  /** @owner clock/ */
   readonly clock: ClockState;
+  /** @owner everyone */
   effects: ParticipantEffect[];
-  /** Messages to oneself, handled before the step ends. */
+  /** Messages to oneself, handled before the step ends. @owner everyone */
   readonly local: SignedMessage[];
-  /** Events between submodules, handled before the step ends. */
+  /** Events between submodules, handled before the step ends. @owner everyone */
   readonly pending: InternalEvent[];
-  /** batching/ */
+  /** @owner batching/ */
   readonly batching: Batching;
-  /** joining/ */
+  /** @owner joining/ */
   readonly joining: Joining;
+  /** @owner joining/ */
   manifest: Manifest | null;
+  /** @owner joining/ */
   manifestMessage: SignedMessage | null;
+  /** @owner joining/ */
   admission: Admission | null;
+  /** @owner joining/ */
   registered: number;
+  /** @owner joining/ */
   rosterCertificate: MemberListCertificate | null;
+  /** @owner joining/ */
   problemKeys: SignedMessage | null;
-  /** liveness/: the peers that this node has heard from recently. */
+  /** The peers that this node has heard from recently. @owner effects.ts */
   readonly peers: Map<NodeId, Peer>;
-  /** submissions/outbox */
+  /** @owner submissions/ */
   readonly outbox: Outbox;
-  /** unlogged/ */
+  /** @owner unlogged/ */
   readonly requests: UnloggedFacts;
-  /** submissions/watches: requests by submission. */
+  /** Requests by submission. @owner submissions/ */
   readonly watches: Map<Hash, Set<string>>;
-  /** See `large-messages.ts`. */
+  /** @owner large-messages.ts */
   readonly largeMessages: Map<string, { readonly arrivesAt: number; readonly copies: number }>;
-  /** Details of this node's submissions that are not in the log. */
+  /** Details of this node's submissions that are not in the log. @owner submissions/ */
   readonly details: Map<Hash, SubmissionDetail>;
+  /** @owner submissions/ */
   readonly detailUsage: DetailUsage;
-  /** election/cluster-scope: the last vote in this node's own cluster. */
+  /** The last vote in this node's own cluster. @owner election/promise.ts */
   castVote: Vote | null;
-  /** repair/: set while this node catches up after losing data. */
+  /** Set while this node catches up after losing data. @owner repair/ */
   repair: Repair | null;
-  /** repair/fence: −1 if it has never lost any. */
+  /** The highest term in which it may have signed something that it forgot, or −1. @owner repair/ */
   fence: number;
-  /** repair/passing: the session in which this node last began a new term for each council member. */
+  /** The session in which this node last began a new term for each council member. @owner repair/ */
   readonly fencesPassed: Map<NodeId, number>;
-  /** repair/passing, at a sage: the fence that each council member last reported. */
+  /** At a sage: the fence that each council member last reported. @owner repair/ */
   readonly fencesSeen: Map<NodeId, number>;
-  /** guard/ */
+  /** @owner guard/ */
   readonly guard: Guard;
-  /** stopping/: set once this node has been asked to stop. */
+  /** Set once this node has been asked to stop. @owner stopping/ */
   stopping: Stopping | null;
-  /** guests/ */
+  /** @owner guests/ */
   readonly guests: Guests;
-  /** evaluation/: the registered number of slots, unless the owner has changed it since. */
+  /** The registered number of slots, unless the owner has changed it since. @owner evaluation/ */
   slots: number;
-  /** secrecy/ */
+  /** @owner secrecy/ */
   readonly secrets: Secrets;
-  /** stamps/ */
+  /** @owner stamps/ */
   readonly stamping: Stamping;
-  /** upgrades/ */
+  /** @owner upgrades/ */
   readonly upgrades: Upgrades;
-  /** Null until the member list is known. */
+  /** Null until the member list is known. @owner joining/ */
   live: Live | null;
 }
 
@@ -165,23 +185,29 @@ export interface Peer {
 
 /** The state of a contest whose member list is known. */
 export interface Live {
+  /** @owner joining/ */
   readonly basis: LedgerBasis;
+  /** @owner joining/ */
   readonly roster: MemberList;
-  /** The meaning of the committed log. Each fold replaces it (log/folding). */
+  /** The meaning of the committed log. Each fold replaces it. @owner log/ */
   ledger: Ledger;
+  /** @owner log/ */
   readonly chain: Chain;
-  /** Indexes of the uncommitted blocks in the store. */
+  /** Indexes of the uncommitted blocks in the store. @owner log/ */
   readonly storedTail: Set<number>;
+  /** @owner log/ */
   readonly rules: LogRules;
+  /** @owner log/ */
   readonly folding: Folding;
+  /** @owner log/ */
   readonly forks: Forks;
-  /** council/validate-block: the highest block that this node may have acknowledged. Null before protocol 3. */
+  /** The highest block that this node may have acknowledged. Null before protocol 3. @owner election/promise.ts */
   acknowledged: LogHead | null;
-  /** evidence/justification */
+  /** @owner evidence/ */
   justification: Evidence | null;
-  /** submissions/attesting */
+  /** @owner submissions/ */
   readonly attested: Backlog<Attested>;
-  /** council/ignored */
+  /** @owner council/ */
   readonly watched: Map<
     Hash,
     {
@@ -192,67 +218,86 @@ export interface Live {
       expiresAt?: number | undefined;
     }
   >;
-  /** liveness/attendance */
+  /** @owner liveness/ */
   readonly attendance: {
     /** At a council member: the suspects that it is contacting. */
     roll: { readonly term: number; readonly nodes: readonly NodeId[]; readonly since: Instant } | null;
     falseReports: { readonly term: number; readonly count: number };
     presenceTries: number;
   };
+  /** @owner recovery/ */
   readonly recovery: RecoveryState;
-  /** The current session and the ones whose tasks may still be at work, newest first. */
+  /** The current session and the ones whose tasks may still be at work, newest first. @owner session.ts */
   sessions: SessionView[];
-  /** clusters' elections: null while this node belongs to no cluster. */
+  /** Null while this node belongs to no cluster. @owner election/ */
   clusterElection: Election | null;
-  readonly centralElection: Election;
-  /** The newest central leader whose certificate was checked; its term block may not be committed yet. */
+  /** @owner election/ */
+  centralElection: Election;
+  /**
+   * The newest central leader whose certificate was checked; its term block may not be committed yet.
+   * @owner election/
+   */
   leader: LeaderCertificate | null;
-  /** council/: the highest term this node promised to. */
+  /** The highest term this node promised to. @owner election/promise.ts */
   promised: number;
-  /** The last central vote: one for each term. */
+  /** The last central vote: one for each term. @owner election/promise.ts */
   castVote: Vote | null;
+  /** @owner council/ */
   leading: Leading | null;
-  /** Submissions that arrived after this node stopped leading, to be forwarded to the next leader. */
+  /** Submissions that arrived after this node stopped leading, to be forwarded to the next leader. @owner council/ */
   readonly forNextLeader: SignedMessage[];
-  /** Bodies of pending submissions. Council members have all of them, and other nodes only those that they work on. */
+  /**
+   * Bodies of pending submissions. Council members have all of them, and other nodes only those that they work on.
+   * @owner council/
+   */
   readonly bodies: Map<Hash, SignedMessage>;
-  /** evaluation/coordinator: tasks this node leads. */
+  /** Tasks this node leads. @owner evaluation/ */
   readonly tasks: Map<string, CoordinatedTask>;
-  /** evaluation/deputy: the tasks for which this node is a deputy. */
+  /** The tasks for which this node is a deputy. @owner evaluation/ */
   readonly deputyTasks: Map<string, DeputyTask>;
+  /** @owner evaluation/ */
   readonly evaluator: Evaluator;
-  /** confirmation/ */
+  /** @owner confirmation/ */
   confirming: Confirming;
+  /** @owner log/ */
   readonly catchUp: CatchUp;
-  /** The last committed messages, for those who ask. */
+  /** The last committed messages, for those who ask. @owner log/ */
   readonly recent: RecentLog;
-  /** The silent members of this node's scope. */
+  /** The silent members of this node's scope. @owner liveness/ */
   readonly suspects: Set<NodeId>;
-  /** The members that were silent for so long that their work is reassigned. */
+  /** The members that were silent for so long that their work is reassigned. @owner liveness/ */
   readonly dead: Set<NodeId>;
-  /** When this node last heard from any of its leaders. */
+  /** When this node last heard from any of its leaders. @owner election/ */
   heardLeaderAt: Instant;
-  /** election/cluster-election: when this node last told the central leader that it leads its cluster. */
+  /** When this node last told the central leader that it leads its cluster. @owner election/ */
   reportedAt: Instant;
-  /** On the central leader: the nodes that cluster leaders reported dead, and when. */
+  /** On the central leader: the nodes that cluster leaders reported dead, and when. @owner liveness/ */
   readonly reportedDead: Map<NodeId, Instant>;
-  /** When each cluster leader last reported its silent members. */
+  /** When each cluster leader last reported its silent members. @owner liveness/ */
   readonly clusterNotified: Map<NodeId, Instant>;
-  /** Reveals of sessions to come, as gossiped by the sages. */
+  /** Reveals of sessions to come, as gossiped by the sages. @owner joining/ */
   readonly reveals: Map<string, Reveal>;
-  /** For each submitter, one submission that it presented to this council member because the leader did not answer. */
+  /**
+   * For each submitter, one submission that it presented to this council member because the leader did not answer.
+   * @owner council/
+   */
   readonly presented: Map<NodeId, Presented>;
-  /** The term of a leader that this node no longer follows, or −1. */
+  /** The term of a leader that this node no longer follows, or −1. @owner council/ */
   distrustedTerm: number;
+  /** @owner council/ */
   readonly distrust: Distrust;
-  /** Evidence against nodes that is not logged yet. */
+  /** Evidence against nodes that is not logged yet. @owner evidence/ */
   readonly accused: Map<NodeId, Evidence>;
+  /** @owner session.ts */
   ended: boolean;
-  /** administration/collecting, at sages: the missing sources, each with the number of requests so far. */
+  /** At sages: the missing sources, each with the number of requests so far. @owner administration/ */
   readonly uncollected: Map<Hash, number>;
-  /** At a new sage that the log does not name yet: the sources in its store, such as those from a backup. */
+  /**
+   * At a new sage that the log does not name yet: the sources in its store, such as those from a backup.
+   * @owner administration/
+   */
   storedSources?: Set<string>;
-  /** How many of the most recently requested sources have not arrived. */
+  /** How many of the most recently requested sources have not arrived. @owner administration/ */
   awaitedSources: number;
 }
 

@@ -10,6 +10,8 @@ import {
   type StoredRecord,
   SUBMISSION_BYTES_MAX,
   SUBMISSIONS_ASKED_MAX,
+  later,
+  type SignedMessage,
 } from "../../protocol/model/index.ts";
 import { setTimer } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";
@@ -19,12 +21,13 @@ import { fetchBody, OWN_BODY_PREFIX } from "./sources.ts";
 import { sendAssignment } from "../evaluation/dispatch.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Leading, Live, Machine } from "../state.ts";
+import { stopAwaitingBody } from "../council/state.ts";
 
 export const BACKGROUND_TIMER = "background";
 /** Background tasks per cluster: enough to keep its members busy while a block is in flight. */
 const IN_WORK_PER_CLUSTER = 3;
 const SOURCE_ATTEMPTS = 4;
-const ASKED_BODY_PREFIX = "body/for/";
+export const ASKED_BODY_PREFIX = "body/for/";
 
 /** Called when a block is committed or a source arrives. */
 export function pumpBackground(m: Machine, live: Live): void {
@@ -55,7 +58,7 @@ export function pumpBackground(m: Machine, live: Live): void {
 function fetchMissing(m: Machine, live: Live, leading: Leading): void {
   for (const id of leading.missingBodies) {
     const submission = live.ledger.pending.get(id);
-    if (submission === undefined || live.bodies.has(id)) leading.missingBodies.delete(id);
+    if (submission === undefined || live.bodies.has(id)) stopAwaitingBody(leading, id);
     else fetchBody(m, live, submission);
   }
 }
@@ -71,8 +74,12 @@ function prepare(m: Machine, live: Live, submission: LedgerSubmission): void {
   // If it still waits after the whole queue was logged, no cluster could take it.
   const isUnderWay = leading.queue.length > 0 || leading.inFlight !== null;
   if (queuedAt !== undefined && (isUnderWay || m.now - queuedAt < m.timing.suspectMs)) return;
-  leading.backgroundQueued.set(submission.id, m.now);
-  enqueue(m, live, { type: "assign", id: submission.id });
+  assignInBackground(m, live, leading, submission.id);
+}
+
+export function assignInBackground(m: Machine, live: Live, leading: Leading, id: Hash): void {
+  leading.backgroundQueued.set(id, m.now);
+  enqueue(m, live, { type: "assign", id });
 }
 
 /** A source has arrived, so the tasks that waited for it continue. */
@@ -104,26 +111,25 @@ export function answerBodies(m: Machine, live: Live, to: NodeId, ids: readonly H
   }
 }
 
-/** @returns whether this module requested the read. */
-export function onBodiesRead(m: Machine, live: Live, read: string, records: readonly StoredRecord[]): boolean {
-  const [record] = records;
-  const message = record && decodeMessage(record.value, SUBMISSION_BYTES_MAX + 1024);
-  if (read.startsWith(OWN_BODY_PREFIX)) {
-    const id = read.slice(OWN_BODY_PREFIX.length) as Hash;
-    if (message !== undefined) keepBodies(m, live, [message]);
-    else {
-      const submission = live.ledger.pending.get(id) ?? live.ledger.disputes.open.get(id)?.submission;
-      const asked = live.leading?.bodiesAsked.get(id);
-      if (asked !== undefined)
-        live.leading?.bodiesAsked.set(id, {
-          at: (asked.at - m.timing.suspectMs) as typeof asked.at,
-          attempt: asked.attempt,
-        });
-      if (submission !== undefined) fetchBody(m, live, submission);
-    }
-    return true;
+function bodyIn([record]: readonly StoredRecord[]): SignedMessage | undefined {
+  return record && decodeMessage(record.value, SUBMISSION_BYTES_MAX + 1024);
+}
+
+/** The leader has looked for a source in its own store. If it is not there, the next node is asked at once. */
+export function onOwnBodyRead(m: Machine, live: Live, read: string, records: readonly StoredRecord[]): void {
+  const id = read.slice(OWN_BODY_PREFIX.length) as Hash;
+  const message = bodyIn(records);
+  if (message !== undefined) {
+    keepBodies(m, live, [message]);
+    return;
   }
-  if (!read.startsWith(ASKED_BODY_PREFIX)) return false;
+  const submission = live.ledger.pending.get(id) ?? live.ledger.disputes.open.get(id)?.submission;
+  const asked = live.leading?.bodiesAsked.get(id);
+  if (asked !== undefined) live.leading?.bodiesAsked.set(id, { ...asked, at: later(asked.at, -m.timing.suspectMs) });
+  if (submission !== undefined) fetchBody(m, live, submission);
+}
+
+export function onAskedBodyRead(m: Machine, _live: Live, read: string, records: readonly StoredRecord[]): void {
+  const message = bodyIn(records);
   if (message !== undefined) sendMessages(m, read.slice(ASKED_BODY_PREFIX.length) as NodeId, [message]);
-  return true;
 }

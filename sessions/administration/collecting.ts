@@ -102,3 +102,14 @@ export function keepOwnCopy(m: Machine, id: Hash): boolean {
   if (message !== undefined) store(m, { key: BODY_KEY_PREFIX + id, value: encodeMessage(message) });
   return message !== undefined;
 }
+
+/** `held` has the ids of the sources in this node's store. */
+export function restoreCollected(m: Machine, live: Live, held: Set<string>): void {
+  if (!collects(m)) live.storedSources = held;
+  else for (const id of live.ledger.submissions.keys()) if (!held.has(id)) live.uncollected.set(id, 0);
+}
+
+/** Call this once the new branch of a fork is folded. A source that was missing before is still missing. */
+export function carryUncollected(old: Live, fresh: Live): void {
+  for (const id of old.uncollected.keys()) if (fresh.ledger.submissions.has(id)) fresh.uncollected.set(id, 0);
+}

@@ -12,7 +12,7 @@ import {
   supports,
 } from "../../protocol/model/index.ts";
 import { forward, signed } from "../effects.ts";
-import { enqueue } from "../council/leading.ts";
+import { enqueue, enqueueOnce } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { openOrder, validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
@@ -88,9 +88,8 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
     if (hasFact(ledger.facts, id)) return ignore("known");
     if (!isWorthLogging(m, live, ledger.facts, message, from)) return ignore("not-entitled");
     logTransfers(m, live);
-    leading.queued.add(id);
     const entry = { type: message.kind === ORDER_KIND ? "order" : "fact", message } as const;
-    enqueue(m, live, { type: "entry", entry, expiresAt: expiryOf(m, message) });
+    enqueueOnce(m, live, id, { type: "entry", entry, expiresAt: expiryOf(m, message) });
     return ACCEPT;
   }
   if (message.kind === ORDER_KIND) {
@@ -101,16 +100,14 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
     logTransfers(m, live);
     // A void command is logged too, so that its sender learns why. Commands that anyone could repeat forever are not.
     if (validateAdminCommand(ledger, body.action, m.now) === "too-many") return ignore("too-many");
-    leading.queued.add(id);
-    enqueue(m, live, { type: "entry", entry: { type: "order", message }, expiresAt: expiryOf(m, message) });
+    enqueueOnce(m, live, id, { type: "entry", entry: { type: "order", message }, expiresAt: expiryOf(m, message) });
     return ACCEPT;
   }
   if (message.kind === MERGE_KIND) {
     if (ledger.facts !== null || !supports(live.basis.manifest, "merge") || !mayMerge(m, live, signer))
       return ignore("not-entitled");
     logTransfers(m, live);
-    leading.queued.add(id);
-    enqueue(m, live, { type: "entry", entry: { type: "merge", message } });
+    enqueueOnce(m, live, id, { type: "entry", entry: { type: "merge", message } });
     return ACCEPT;
   }
   if (message.kind === START_KIND) return onStart(m, live, message);
@@ -119,8 +116,7 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
   const fault = validateQuestion(ledger, signer, body);
   if (fault !== undefined) return ignore(fault);
   if (!isCountersigned(m.config.verifier, ledger, message)) return ignore("forged");
-  leading.queued.add(id);
-  enqueue(m, live, { type: "entry", entry: { type: "question", message } });
+  enqueueOnce(m, live, id, { type: "entry", entry: { type: "question", message } });
   return ACCEPT;
 }
 

@@ -1,6 +1,6 @@
 /** Gets seat transfers into the log (protocol.md §2). */
 import { requestIdOf, type NodeId } from "../../protocol/model/index.ts";
-import { enqueue } from "../council/leading.ts";
+import { enqueueOnce } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { keepsVouching } from "../../protocol/ledger/administration/authority.ts";
 import { signed } from "../effects.ts";
@@ -21,8 +21,7 @@ export function logTransfers(m: Machine, live: Live): void {
   for (const message of m.joining.seats?.chain ?? []) {
     const id = requestIdOf(message);
     if (!ledger.administration.seats.awaits(message) || leading.queued.has(id)) continue;
-    leading.queued.add(id);
-    enqueue(m, live, { type: "entry", entry: { type: "authority", message } });
+    enqueueOnce(m, live, id, { type: "entry", entry: { type: "authority", message } });
   }
 }
 

@@ -17,6 +17,7 @@ import type { WindowView } from "../views.ts";
 import { readsAsOrganizer } from "./reading.ts";
 import { dropFact } from "../unlogged/set.ts";
 import { withholdsStatements } from "../../protocol/model/messages/manifest.ts";
+import { countStatementRequest } from "../secrecy/state.ts";
 
 export const STATEMENTS_TIMER = "statements";
 /** A contestant's clock is running, so the first requests follow each other quickly. */
@@ -78,8 +79,7 @@ export function requestStatements(m: Machine, live: Live): void {
     if (next !== null) setTimerAt(m, STATEMENTS_TIMER, Math.max(next, m.now + RETRY_FIRST_MS) as Instant);
     return;
   }
-  const turn = m.secrets.statementRequests;
-  m.secrets.statementRequests += 1;
+  const turn = countStatementRequest(m.secrets);
   const started = (Object.keys(timeline.starts ?? {}) as NodeId[]).filter((team) => ledger.maps.members.has(team));
   for (const holders of [trustedJudges(ledger), turn === 0 ? [] : [...ledger.administration.seats.seats, ...started]]) {
     const others = holders.filter((node) => node !== m.self);

@@ -60,3 +60,17 @@ export function cycleMs(m: Loaded): number {
   if (load >= BACKLOG_LOAD_MIN && hasBacklog(m)) return BACKLOG_CYCLE_FACTOR * roundMaxMs;
   return load <= busyLoad ? 0 : Math.ceil(roundMaxMs * Math.min(1, load / (FULL_CYCLE_FACTOR * busyLoad)));
 }
+
+/** Returns false if a cycle is open already. */
+export function beginCycle(batching: Batching): boolean {
+  if (batching.isCycleOpen) return false;
+  batching.isCycleOpen = true;
+  return true;
+}
+
+/** The message is sent when the cycle ends. */
+export function holdForCycle({ held }: Batching, to: NodeId, message: SignedMessage): void {
+  const earlier = held.get(to);
+  if (earlier === undefined) held.set(to, [message]);
+  else earlier.push(message);
+}

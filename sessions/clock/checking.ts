@@ -2,7 +2,7 @@
 import { lotOrder } from "../../protocol/ledger/clusters/history.ts";
 import { type BodyOf, type Instant, type NodeId, sessionOfTerm } from "../../protocol/model/index.ts";
 import { notify, send, setTimer } from "../effects.ts";
-import { askTime, medianOffsetMs, readClock, recordSample, sampleOf } from "../liveness/clock.ts";
+import { askTime, medianOffsetMs, recordSample, sampleOf } from "../liveness/clock.ts";
 import { sourcesOf } from "../log/catch-up.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
@@ -10,6 +10,7 @@ import { type ClockDecision, decideTime, isBeforeLog, otherSages } from "./decis
 import { clockWarningOf, disputingMachinesMs } from "./doubt.ts";
 import { agree, CLOCK_TIMER, type ClockCheck, keepSample, STEP_MS } from "./state.ts";
 import { setOffset } from "./stepping.ts";
+import { readClock } from "./reading.ts";
 
 /** As many as the largest council. */
 export const TIME_SOURCES_MAX = 15;

@@ -27,6 +27,7 @@ import { noteRuling, settleWithheld } from "./rulings.ts";
 import { acceptSource, requestSource, SOURCE_READ_PREFIX } from "./sources.ts";
 import { newConfirming } from "./state.ts";
 import { isHidden } from "../submissions/view.ts";
+import { endIdleRun } from "../evaluation/changes.ts";
 
 export const CONFIRMATION_TIMER = "confirmation";
 const TICK_MS = 500;
@@ -168,10 +169,9 @@ export function onConfirmed(m: Machine, live: Live, change: Extract<LedgerChange
 
 /** Returns whether the run was one of this module. */
 export function onRerunFinished(m: Machine, live: Live, task: TaskId, outcome: EvaluationOutcome): boolean {
-  const { evaluator, confirming } = live;
-  const startedAt = evaluator.idle.get(task);
+  const { confirming } = live;
+  const startedAt = endIdleRun(live, task);
   if (startedAt === undefined) return false;
-  evaluator.idle.delete(task);
   const tookMs = Math.max(0, m.now - startedAt);
   if (outcome.type === "judged")
     confirming.runMs = RUN_WEIGHT * tookMs + (1 - RUN_WEIGHT) * (confirming.runMs ?? tookMs);
@@ -180,13 +180,10 @@ export function onRerunFinished(m: Machine, live: Live, task: TaskId, outcome: E
   return true;
 }
 
-/** Returns whether the read was one of this module. */
-export function onRerunSourceRead(m: Machine, live: Live, read: string, [record]: readonly StoredRecord[]): boolean {
-  if (!read.startsWith(SOURCE_READ_PREFIX)) return false;
+export function onRerunSourceRead(m: Machine, live: Live, read: string, [record]: readonly StoredRecord[]): void {
   const message = record && decodeMessage(record.value, SUBMISSION_BYTES_MAX + 1024);
   if (message === undefined) requestSource(m, live, read.slice(SOURCE_READ_PREFIX.length) as Hash);
   else onRerunSources(m, live, [message]);
-  return true;
 }
 
 export function onRerunSources(m: Machine, live: Live, messages: readonly SignedMessage[]): void {

@@ -20,7 +20,7 @@ import {
 } from "../../protocol/model/messages/confirmation.ts";
 import { ATTEMPTS_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { watchRequest } from "../council/ignored.ts";
-import { enqueue } from "../council/leading.ts";
+import { enqueueOnce } from "../council/leading.ts";
 import { backOff, forward, signed } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
@@ -140,7 +140,6 @@ export function onConfirmation(m: Machine, live: Live, message: SignedMessage): 
   }
   const id = requestIdOf(message);
   if (leading.queued.has(id)) return ignore("known");
-  leading.queued.add(id);
-  enqueue(m, live, { type: "entry", entry: { type: "confirmation", message } });
+  enqueueOnce(m, live, id, { type: "entry", entry: { type: "confirmation", message } });
   return ACCEPT;
 }

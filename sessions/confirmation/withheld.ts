@@ -56,3 +56,7 @@ export function noteCollected(m: Machine, { confirming }: Live, id: Hash): void 
 export function restoreWithheld({ confirming }: Live, key: string): void {
   if (key.startsWith(STORED.withheld)) confirming.withheld.add(key.slice(STORED.withheld.length) as Hash);
 }
+
+export function carryWithheld(old: Live, fresh: Live): void {
+  for (const id of old.confirming.withheld) fresh.confirming.withheld.add(id);
+}

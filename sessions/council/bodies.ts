@@ -126,3 +126,13 @@ export function sendMessages(m: Machine, to: NodeId, messages: readonly SignedMe
   }
   flush();
 }
+
+/** The body is in this node's store already. */
+export function restoreBody(live: Live, id: Hash, message: SignedMessage): void {
+  live.bodies.set(id, message);
+}
+
+/** The body stays in the store, for disputes and the archive. */
+export function releaseBody(live: Live, id: Hash): void {
+  live.bodies.delete(id);
+}

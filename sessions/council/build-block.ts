@@ -29,6 +29,7 @@ import { attestedEntry, hasStamp } from "../submissions/attesting.ts";
 import { isSealedAsRequired } from "../../protocol/ledger/secrecy/freeze.ts";
 import { RESULT_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { nextBlockTime } from "./block-time.ts";
+import { abandonVerdict } from "../evaluation/changes.ts";
 
 /** The maximum size of the bodies that are sent with one block. */
 const BODIES_BYTES_MAX = 1024 * 1024;
@@ -128,7 +129,7 @@ function add(m: Machine, live: Live, draft: Draft, proposal: Proposal): void {
     case "verdict":
       if (!isAwaited(live, proposal.certificate.statement)) {
         // A rejudging was cancelled or a freeze was merged meanwhile; the submission may be judged again later.
-        live.leading?.settling.delete(proposal.certificate.statement.submission);
+        if (live.leading !== null) abandonVerdict(live.leading, proposal.certificate.statement.submission);
         return;
       }
       draft.entries.push({ type: "verdict", certificate: proposal.certificate });

@@ -25,6 +25,7 @@ import {
   submissionIdOf,
   termOfCertificate,
   supports,
+  invariant,
 } from "../../protocol/model/index.ts";
 import { addLoad, cycleMs } from "../batching/load.ts";
 import { buggify, clearTimer, emit, forward, notify, setTimer, signed } from "../effects.ts";
@@ -49,6 +50,8 @@ import { acknowledge } from "./member.ts";
 import { hasRecovery } from "../../protocol/ledger/forks.ts";
 import { dropExpiredSteps } from "../guard/expiry.ts";
 import { nextBlockTime } from "./block-time.ts";
+import { promiseAtLeast } from "../election/promise.ts";
+import { advanceCentralRound } from "../election/changes.ts";
 
 export const APPEND_TIMER = "leading/append";
 export const PREPARE_TIMER = "leading/prepare";
@@ -83,7 +86,8 @@ export function startLeading(m: Machine, live: Live, certificate: LeaderCertific
     pendingAnnouncements: { blocks: [], acks: [], bytes: 0, end: 0 },
     leadersQueued: new Map(),
     evidenceQueued: new Set(),
-    roll: { lookedAt: m.now, invitedAt: 0 as Instant, greeted: new Map(), reports: new Map() },
+    upkeep: { lookedAt: m.now, invitedAt: 0 as Instant },
+    roll: { greeted: new Map(), reports: new Map() },
     departures: new Map(),
     offlineJudges: new Map(),
     stillJudged: new Set(),
@@ -182,6 +186,15 @@ export function enqueue(m: Machine, live: Live, proposal: Proposal): void {
   live.leading.queue.push(proposal);
   if (proposal.type === "receipt" || proposal.type === "verdict") addLoad(m);
   pump(m, live);
+}
+
+/** For a request that its author repeats until it is logged. The caller has checked that it is not queued yet. */
+export function enqueueOnce(m: Machine, live: Live, id: Hash, proposal: Proposal): void {
+  const { leading } = live;
+  invariant(leading !== null, "only the central leader queues requests");
+  invariant(!leading.queued.has(id), "a request is queued once");
+  leading.queued.add(id);
+  enqueue(m, live, proposal);
 }
 
 /** Cuts the next block if none is in flight. */
@@ -350,7 +363,7 @@ export function onAppendRefused(
 function yieldToPromises(m: Machine, live: Live): boolean {
   const { leading } = live;
   if (leading === null || leading.refusals.size === 0) return false;
-  live.promised = Math.max(live.promised, ...leading.refusals.values());
+  promiseAtLeast(live, Math.max(...leading.refusals.values()));
   standDown(m, live);
   nextRound(m, live, "timeout");
   return true;
@@ -390,7 +403,7 @@ export function passTerm(m: Machine, live: Live, term: number): void {
   const { leading, centralElection } = live;
   if (leading === null || term < leading.term || sessionOfTerm(term) !== centralElection.session) return;
   if (roundOfTerm(term) > roundBound(m, live, centralElection.session)) return;
-  centralElection.round = Math.max(centralElection.round, roundOfTerm(term));
+  advanceCentralRound(live, roundOfTerm(term));
   standDown(m, live);
   nextRound(m, live, "timeout");
 }

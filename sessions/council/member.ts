@@ -18,7 +18,8 @@ import { checkHead } from "../log/forks.ts";
 import { keepBodies, requestBodies, withoutBody } from "./bodies.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
-import { CLOCK_SKEW_MAX_MS, contradictsAcknowledged, noteAcknowledged, objectionTo } from "./validate-block.ts";
+import { CLOCK_SKEW_MAX_MS, contradictsAcknowledged, objectionTo } from "./validate-block.ts";
+import { followTerm, noteAcknowledged } from "../election/promise.ts";
 
 export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof append>, signer: NodeId): Validity {
   // The leader of the promised term is accepted on its certificate, even if this node voted for another candidate.
@@ -64,7 +65,7 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
     const objection = isBackdated ? "backdated" : objectionTo(m, live, tail, body.bodies);
     if (objection !== undefined) return ignore(objection);
     keepTail(m, live, tail, keepBodies(m, live, body.bodies));
-    live.promised = body.term;
+    followTerm(live, body.term);
     learnLeader(m, live, end);
   } else if (endOf(live.chain).head.hash !== end.hash) return ignore("stale");
   if (!end.view.councils.some((council) => council.includes(m.self))) return ACCEPT;

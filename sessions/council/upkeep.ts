@@ -21,8 +21,8 @@ export function keepUp(m: Machine, live: Live): void {
   followLot(m, live, leading);
   // A queue that does not move must not grow.
   const isStuck = leading.inFlight !== null && m.now - leading.inFlight.since > m.timing.suspectMs;
-  if (isStuck || m.now - leading.roll.lookedAt < m.timing.deadMs / 2) return;
-  leading.roll.lookedAt = m.now;
+  if (isStuck || m.now - leading.upkeep.lookedAt < m.timing.deadMs / 2) return;
+  leading.upkeep.lookedAt = m.now;
   logReveals(m, live);
   reportSilentMembers(m, live, leading);
   updateJudgeRoll(m, live, leading);
@@ -34,13 +34,13 @@ export function keepUp(m: Machine, live: Live): void {
 /** Proposes the council that the lot gives, once a majority of it has answered: a dead council would stop the log. */
 function followLot(m: Machine, live: Live, leading: Leading): void {
   const { ledger } = live;
-  const { roll } = leading;
+  const { upkeep } = leading;
   const council = councilByLot(ledger);
   if (council.join() === ledger.council.join() || leading.inFlight?.end.view.councils.length === 2) return;
   if (leading.queue.some(({ type }) => type === "council")) return;
   const unheard = council.filter((member) => !isHeardWithin(m, member, m.timing.deadMs));
-  if (unheard.length > 0 && m.now - roll.invitedAt >= m.timing.suspectMs) {
-    roll.invitedAt = m.now;
+  if (unheard.length > 0 && m.now - upkeep.invitedAt >= m.timing.suspectMs) {
+    upkeep.invitedAt = m.now;
     greet(m, live, unheard);
   }
   if (council.length - unheard.length < majorityOf(council.length)) return;

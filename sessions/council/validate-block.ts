@@ -3,22 +3,18 @@ import { isOverFor } from "../../protocol/contest/index.ts";
 import { compareHeads, type LinkedBlock } from "../../protocol/ledger/linked-block.ts";
 import { endOf } from "../../protocol/ledger/chain.ts";
 import {
-  codec,
   countersignatureHolds,
   decodeBody,
   type EntryOf,
   type LogHead,
   type NodeId,
   type SignedMessage,
-  STORED,
   submission,
   submissionIdOf,
   verifyMessage,
   supports,
 } from "../../protocol/model/index.ts";
 import { Seats } from "../../protocol/model/messages/authority.ts";
-import { logHead } from "../../protocol/model/messages/election.ts";
-import { store } from "../effects.ts";
 import { cachingVerifierOf } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { CLOCK_SKEW_MAX_MS } from "./block-time.ts";
@@ -104,24 +100,4 @@ export function contradictsAcknowledged({ acknowledged }: Live, head: LogHead): 
 /** Whether this node's log ends below a block that it acknowledged. Its votes must then say so. */
 export function isBehindAcknowledged({ acknowledged, chain }: Live): boolean {
   return acknowledged !== null && compareHeads(endOf(chain).head, acknowledged) < 0;
-}
-
-export function noteAcknowledged(live: Live, head: LogHead): void {
-  if (!supports(live.basis.manifest, "forkRepair")) return;
-  if (live.acknowledged === null || compareHeads(head, live.acknowledged) > 0) live.acknowledged = head;
-}
-
-/** Normally the stored log shows what was acknowledged. Call this before blocks are removed from it. */
-export function storeAcknowledged(m: Machine, live: Live): void {
-  if (live.acknowledged !== null)
-    store(m, { key: STORED.acknowledged, value: codec.encode(logHead, live.acknowledged) });
-}
-
-/** Call after the log and its tail are restored. */
-export function restoreAcknowledged(live: Live, value: Uint8Array | undefined): void {
-  const stored = value && codec.decode(logHead, value, 256);
-  noteAcknowledged(live, endOf(live.chain).head);
-  if (stored === undefined) return;
-  noteAcknowledged(live, stored);
-  live.promised = Math.max(live.promised, stored.term);
 }

@@ -11,7 +11,7 @@ import {
 } from "../../protocol/model/index.ts";
 import { signed } from "../effects.ts";
 import { isCountersigned } from "../../protocol/ledger/administration/teams.ts";
-import { enqueue } from "../council/leading.ts";
+import { enqueueOnce } from "../council/leading.ts";
 import { submitRequest } from "../administration/requests.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
@@ -54,7 +54,6 @@ export function onChallenge(m: Machine, live: Live, message: SignedMessage): Val
   const fault = validateChallenge(ledger, challenge);
   if (fault !== undefined) return ignore(fault);
   if (!isCountersigned(m.config.verifier, ledger, message)) return ignore("forged");
-  leading.queued.add(challenge.id);
-  enqueue(m, live, { type: "entry", entry: { type: "dispute", message } });
+  enqueueOnce(m, live, challenge.id, { type: "entry", entry: { type: "dispute", message } });
   return ACCEPT;
 }

@@ -10,7 +10,7 @@ import {
   type Trial,
 } from "../../protocol/model/index.ts";
 import { send, signed } from "../effects.ts";
-import { enqueue } from "../council/leading.ts";
+import { enqueueOnce } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { validateTrial } from "../../protocol/ledger/disputes/quarantine.ts";
@@ -32,7 +32,6 @@ export function onTrial(m: Machine, live: Live, body: Trial): Validity {
   if (leading.queued.has(id)) return ignore("known");
   const fault = validateTrial(ledger, body);
   if (fault !== undefined) return ignore(fault);
-  leading.queued.add(id);
-  enqueue(m, live, { type: "entry", entry: { type: "trial", ...body } });
+  enqueueOnce(m, live, id, { type: "entry", entry: { type: "trial", ...body } });
   return ACCEPT;
 }

@@ -46,6 +46,7 @@ import { firstLeaders, isReserve, standsFirst } from "./first-clusters.ts";
 import { validateCentralCertificate } from "../../protocol/ledger/certificates/leader.ts";
 import { candidacyWait, electionTimeout, requestRetry, reserveWait, roundBound } from "./intervals.ts";
 import { centralTimeoutMs, missedIn, noteHeartbeat, noteNewLeader, waitOn } from "./timeouts.ts";
+import { beginTenure } from "../council/watches.ts";
 
 /** Each session elects a new central leader. The current one continues until a majority of the council has voted. */
 export function beginCentralElection(m: Machine, live: Live, session: number): void {
@@ -319,8 +320,7 @@ export function learnCentralLeader(
 export function onCentralLed(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): boolean {
   if (!supersedesLeader(live, certificate)) return false;
   const isReelected = live.leader?.leader === certificate.leader && live.leader.session === certificate.session;
-  if (!isReelected || !supports(live.basis.manifest, "leaderChecks"))
-    live.distrust.tenure = termOfCertificate(certificate);
+  if (!isReelected || !supports(live.basis.manifest, "leaderChecks")) beginTenure(live, certificate);
   live.leader = certificate;
   notify(m, {
     type: "leader-elected",

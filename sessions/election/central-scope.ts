@@ -1,20 +1,15 @@
 /** What candidates and voters of the central election share (protocol.md §4, central scope; §5 `Sealed`). */
 import { isBehindFence } from "../repair/fence.ts";
 import {
-  codec,
-  ELECTION_BYTES_MAX,
   type LeaderCertificate,
   type NodeId,
   roundOfTerm,
   sessionOfTerm,
-  STORED,
-  termOf,
   termOfCertificate,
   supports,
   type Vote,
-  vote,
 } from "../../protocol/model/index.ts";
-import { emit, notify, store } from "../effects.ts";
+import { emit, notify } from "../effects.ts";
 import { isDistrusted } from "../evidence/accusation.ts";
 import { endOf } from "../../protocol/ledger/chain.ts";
 import { isBehindAcknowledged } from "../council/validate-block.ts";
@@ -22,9 +17,9 @@ import type { Election, Live, Machine, SessionView } from "../state.ts";
 import { councilsInForce, isInForce, pendingRecovery } from "../recovery/councils.ts";
 import type { Ballot } from "./intervals.ts";
 import { hearsLeader } from "./timeouts.ts";
+import { castCentralVote } from "./promise.ts";
 
 export const CENTRAL_ELECTION_TIMER = "election/central";
-const PROMISE_KEY = STORED.promise;
 
 /** Whether this node is stopping and the log has it as absent. It still votes, but no longer stands. */
 export function hasRetired(m: Machine, { ledger }: Live): boolean {
@@ -95,21 +90,11 @@ export function castFor(m: Machine, live: Live, term: number, candidate: NodeId)
     head: endOf(live.chain).head,
     ...(hasDropped(m, live) ? { dropped: true } : {}),
   };
-  live.promised = term;
-  live.castVote = ballot;
-  store(m, { key: PROMISE_KEY, value: codec.encode(vote, ballot) });
+  castCentralVote(m, live, ballot);
   const { session, round } = ballot;
   notify(m, { type: "vote-cast", scope: "central", session, round, candidate });
   emit(m, { type: "promised", term });
   return ballot;
-}
-
-export function restorePromise(live: Live, key: string, value: Uint8Array): void {
-  if (key !== PROMISE_KEY) return;
-  const ballot = codec.decode(vote, value, ELECTION_BYTES_MAX);
-  if (ballot === undefined) return;
-  live.promised = Math.max(live.promised, termOf(ballot.session, ballot.round));
-  live.castVote = ballot;
 }
 
 /** True if there is no evidence against the leader, and this node has no reason of its own to abandon it. */

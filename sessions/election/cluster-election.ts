@@ -19,6 +19,7 @@ import { validateClusterCertificate } from "../../protocol/ledger/certificates/l
 import { ballotOf, castFor, CLUSTER_ELECTION_TIMER, mayVote } from "./cluster-scope.ts";
 import { candidacyWait, electionTimeout, requestRetry } from "./intervals.ts";
 import { missedIn, noteHeartbeat, noteNewLeader, leaderTimeoutMs, waitOn } from "./timeouts.ts";
+import { forgetSuspicions } from "../liveness/state.ts";
 
 /**
  * A node that was present when the session began requests votes soon. One that arrived later first listens for a
@@ -257,8 +258,7 @@ function settle(
   noteNewLeader(m, election);
   election.settledAt = m.now;
   live.heardLeaderAt = m.now;
-  live.suspects.clear();
-  live.dead.clear();
+  forgetSuspicions(live);
   watchClusterLeader(m, live, election);
   emit(m, { type: "own-cluster-led", certificate });
 }

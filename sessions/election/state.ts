@@ -48,3 +48,18 @@ export interface CastVote {
   readonly dropped?: true;
   readonly signature: Uint8Array;
 }
+
+export function newElection(): Election {
+  return {
+    session: -1,
+    round: 0,
+    role: { type: "idle" },
+    failures: 0,
+    heardAt: 0 as Instant,
+    longestSilenceMs: 0,
+    disconnectedAt: null,
+    missedAt: 0 as Instant,
+    settledAt: 0 as Instant,
+    rests: false,
+  };
+}

@@ -34,6 +34,7 @@ import { ASSIGNMENTS_FULL_BYTES } from "../../protocol/model/messages/evaluation
 import { fitsProblem } from "../../protocol/ledger/disputes/finding.ts";
 import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
 import { hasAllowedProfile } from "../../protocol/ledger/profiles.ts";
+import { awaitBody, forgetRequest, queueReassignment } from "../council/state.ts";
 
 export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
 /** The most bytes that an assignment adds to its submission. */
@@ -45,7 +46,7 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
   if (leading === null) return;
   switch (change.type) {
     case "received":
-      leading.queued.delete(change.submission.id);
+      forgetRequest(leading, change.submission.id);
       // With too few machines it is never assigned.
       watchMachines(m, live);
       return;
@@ -70,28 +71,28 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
       onClusterLeaderLogged(m, live, change.certificate.cluster as number);
       return;
     case "ordered":
-      leading.queued.delete(change.order.id);
+      forgetRequest(leading, change.order.id);
       return;
     case "contradicted":
-      leading.queued.delete(change.challenge);
+      forgetRequest(leading, change.challenge);
       return;
     case "disputed":
-      if (change.challenge !== null) leading.queued.delete(change.challenge);
+      if (change.challenge !== null) forgetRequest(leading, change.challenge);
       return;
     case "asked":
-      leading.queued.delete(change.question.id);
+      forgetRequest(leading, change.question.id);
       return;
     case "resealed":
     case "confirmed":
-      leading.queued.delete(change.request);
+      forgetRequest(leading, change.request);
       return;
     case "authority":
-      leading.queued.delete(requestIdOf(change.message));
+      forgetRequest(leading, requestIdOf(change.message));
       return;
     case "merged":
-      leading.queued.delete(change.request);
+      forgetRequest(leading, change.request);
       for (const id of live.ledger.pending.keys())
-        if (!live.bodies.has(id) && !live.ledger.administration.waiting.has(id)) leading.missingBodies.add(id);
+        if (!live.bodies.has(id) && !live.ledger.administration.waiting.has(id)) awaitBody(leading, id);
       return;
     case "void":
       // A signer was banned or removed as a trusted judge while the verdict waited. Others must be able to settle it.
@@ -209,7 +210,7 @@ export function moveStrandedTasks(m: Machine, live: Live, leading: Leading): voi
     if (submission === undefined || leading.settling.has(id) || !isShort(m, live, submission, cluster)) continue;
     const next = clusterFor(m, live, submission, m.now);
     if (next === TRUSTED || (next !== undefined && !isShort(m, live, submission, next))) {
-      leading.queue.push({ type: "assign", id, after: submission.assignments.length });
+      queueReassignment(leading, id, submission.assignments.length);
     }
   }
 }
@@ -233,7 +234,7 @@ export function assignUnassigned(m: Machine, live: Live): void {
   if (leading?.status !== "active") return;
   for (const submission of ledger.pending.values()) {
     const isForNow = submission.phase === "accepted" && !ledger.administration.waiting.has(submission.id);
-    if (isForNow) leading.queue.push({ type: "assign", id: submission.id, after: submission.assignments.length });
+    if (isForNow) queueReassignment(leading, submission.id, submission.assignments.length);
   }
   pump(m, live);
 }

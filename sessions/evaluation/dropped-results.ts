@@ -6,6 +6,7 @@ import { sameFinding } from "../../protocol/ledger/disputes/finding.ts";
 import { type Block, type Statement, supports } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { taskId } from "./task.ts";
+import { keepDroppedResult } from "../log/state.ts";
 
 /** The newest ones are kept. A fork's tasks are assigned again within minutes. */
 const DROPPED_RESULTS_MAX = 20_000;
@@ -18,7 +19,7 @@ export function rememberDroppedResults(m: Machine, old: Live, fresh: Live, dropp
     .filter(({ votes }) => votes.some(({ evaluator }) => evaluator === m.self));
   const signed = [...logged, ...old.evaluator.done.values()].map(({ statement }) => statement);
   for (const statement of [...old.forks.results.values(), ...signed].slice(-DROPPED_RESULTS_MAX))
-    fresh.forks.results.set(nameOf(statement), statement);
+    keepDroppedResult(fresh, nameOf(statement), statement);
 }
 
 export function contradictsDroppedResult({ forks }: Live, statement: Statement): boolean {

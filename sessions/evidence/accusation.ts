@@ -80,3 +80,14 @@ export function voteMessage(certificate: LeaderCertificate, cast: LeaderCertific
   const body = codec.encode(vote, voteIn(certificate, cast));
   return { kind: VOTE_KIND, signer: cast.voter, body, signature: cast.signature };
 }
+
+/** The log has excluded that node. */
+export function dropAccusation(live: Live, node: NodeId): void {
+  live.accused.delete(node);
+}
+
+/** Evidence is valid on every branch of a fork. */
+export function carryEvidence(old: Live, fresh: Live): void {
+  fresh.justification = old.justification;
+  for (const [node, evidence] of old.accused) fresh.accused.set(node, evidence);
+}

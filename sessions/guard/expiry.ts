@@ -6,6 +6,7 @@ import { openOrder } from "../../protocol/ledger/administration/orders.ts";
 import { type GuardedStep, isGuarded } from "../../protocol/model/doubts.ts";
 import { requestIdOf, type SignedMessage } from "../../protocol/model/index.ts";
 import type { Leading, Machine } from "../state.ts";
+import { withdrawRequest } from "../council/state.ts";
 
 export const OFFER_INTERVAL_MAX_MS = 5000;
 /** Two offers in a row may be lost. */
@@ -25,12 +26,12 @@ export function expiryOf(m: Machine, message: SignedMessage): number | undefined
 }
 
 /** A leader that has lost its council keeps its queue until the council is back, however long that takes. */
-export function dropExpiredSteps(m: Machine, { queue, queued }: Leading): void {
+export function dropExpiredSteps(m: Machine, leading: Leading): void {
+  const { queue } = leading;
   for (let place = queue.length - 1; place >= 0; place -= 1) {
     const proposal = queue[place];
     if (proposal?.type !== "entry" || proposal.entry.type !== "order") continue;
     if (proposal.expiresAt === undefined || m.now <= proposal.expiresAt) continue;
-    queue.splice(place, 1);
-    queued.delete(requestIdOf(proposal.entry.message));
+    withdrawRequest(leading, place, requestIdOf(proposal.entry.message));
   }
 }

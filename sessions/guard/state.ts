@@ -39,3 +39,8 @@ export function newGuard(): Guard {
     withholdsFinalTests: false,
   };
 }
+
+/** No final tests are due now. If they have to wait later, the organizer is told again. */
+export function stopWithholdingFinalTests(guard: Guard): void {
+  guard.withholdsFinalTests = false;
+}

@@ -86,3 +86,8 @@ export function hostsOf(m: Machine): readonly { readonly node: NodeId; readonly 
   forgetSilent(m);
   return [...m.guests.hosts].map(([node, { pages }]) => ({ node, pages }));
 }
+
+/** The clock has stepped, which must not make the other hosts look silent. */
+export function retimeHosts({ guests, now }: Machine): void {
+  for (const [node, host] of guests.hosts) guests.hosts.set(node, { ...host, heardAt: now });
+}

@@ -55,6 +55,7 @@ import {
 import { dropPlannedApprovals } from "../secrecy/lock-out.ts";
 import { isClosed } from "../administration/windows.ts";
 import { withholdsStatements } from "../../protocol/model/messages/manifest.ts";
+import type { TeamProof } from "../../protocol/model/messages/mandates.ts";
 
 export const JOIN_TIMER = "join";
 const MANIFEST_KEY = STORED.manifest;
@@ -447,3 +448,15 @@ export const JOINING_ROUTES = {
     },
   }),
 } satisfies Partial<Record<MessageKind, Route>>;
+
+/** The owner has signed in as a team, or out. */
+export function setTeam(m: Machine, proof: TeamProof | null): void {
+  m.joining.teamProof = proof;
+  m.joining.attempt = 0;
+  continueJoining(m);
+}
+
+/** A sage may come back with an older store, so it is shown this node's admission again. */
+export function onDisconnectedBeforeStart(m: Machine, peer: NodeId): void {
+  if (m.admission !== null && sagesOf(m).includes(peer)) m.joining.resendTo.add(peer);
+}

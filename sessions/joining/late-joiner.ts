@@ -5,7 +5,7 @@
 import { isOver } from "../../protocol/contest/index.ts";
 import { type Admission, requestIdOf, type SignedMessage, type NodeId, supports } from "../../protocol/model/index.ts";
 import { send } from "../effects.ts";
-import { enqueue } from "../council/leading.ts";
+import { enqueueOnce } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { validateAdmission, openAdmission } from "../../protocol/ledger/administration/late-admission.ts";
@@ -61,7 +61,6 @@ export function onLateAdmission(
   if (leading.queued.has(id)) return ignore("known");
   const fault = validateAdmission(ledger, message.signer, body, m.now);
   if (fault !== undefined) return ignore(fault);
-  leading.queued.add(id);
-  enqueue(m, live, { type: "entry", entry: { type: "admission", message } });
+  enqueueOnce(m, live, id, { type: "entry", entry: { type: "admission", message } });
   return ACCEPT;
 }

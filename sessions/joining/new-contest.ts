@@ -7,6 +7,11 @@ import { OWN_LEDGER } from "../log/folding.ts";
 import type { Live, Machine } from "../state.ts";
 import { Backlog } from "../submissions/backlog.ts";
 import { newConfirming } from "../confirmation/state.ts";
+import { newElection } from "../election/state.ts";
+import { newRecovery } from "../recovery/state.ts";
+import { newAttendance } from "../liveness/state.ts";
+import { newDistrust } from "../council/watches.ts";
+import { newCatchUp, newForks } from "../log/state.ts";
 
 /** The contest's state at one node before its first block. */
 export function newLive(
@@ -24,18 +29,6 @@ export function newLive(
     startsAt: value.startsAt as Instant,
     ...(m.config.placementRule && { placementRule: m.config.placementRule }),
   };
-  const idle = {
-    session: -1,
-    round: 0,
-    role: { type: "idle" },
-    failures: 0,
-    heardAt: 0 as Instant,
-    longestSilenceMs: 0,
-    disconnectedAt: null,
-    missedAt: 0 as Instant,
-    settledAt: 0 as Instant,
-    rests: false,
-  } as const;
   const ledger = folding.begin(basis);
   return {
     basis,
@@ -49,41 +42,16 @@ export function newLive(
     ),
     storedTail: new Set(),
     folding,
-    forks: {
-      probe: null,
-      pausedUntil: new Map(),
-      replay: null,
-      review: null,
-      toReview: [],
-      fetches: new Map(),
-      reviewed: new Set(),
-      expected: null,
-      droppedCouncils: null,
-      results: new Map(),
-      seen: [],
-    },
+    forks: newForks(),
     acknowledged: null,
     justification: null,
     attested: new Backlog(({ submission }) => submission),
     watched: new Map(),
-    attendance: { roll: null, falseReports: { term: -1, count: 0 }, presenceTries: 0 },
-    recovery: {
-      known: null,
-      signed: null,
-      votes: new Map(),
-      memberVotes: new Map(),
-      silentPolls: 0,
-      watchedSince: 0 as Instant,
-      councilHeardAt: 0 as Instant,
-      lookedAt: 0 as Instant,
-      unreachableAt: 0 as Instant,
-      lotFollowedAt: 0 as Instant,
-      greetedAt: 0 as Instant,
-      rollCall: null,
-    },
+    attendance: newAttendance(),
+    recovery: newRecovery(),
     sessions: [],
     clusterElection: null,
-    centralElection: { ...idle },
+    centralElection: newElection(),
     leader: null,
     promised: -1,
     castVote: null,
@@ -109,16 +77,7 @@ export function newLive(
       taskStartedAt: 0,
     },
     confirming: newConfirming(),
-    catchUp: {
-      asked: null,
-      askedAt: 0 as Instant,
-      target: -1,
-      awaited: -1,
-      early: new Map(),
-      startedFrom: -1,
-      claimant: null,
-      attempts: 0,
-    },
+    catchUp: newCatchUp(),
     recent: { groups: [], bytes: 0 },
     suspects: new Set(),
     dead: new Set(),
@@ -129,18 +88,21 @@ export function newLive(
     reveals: new Map(),
     presented: new Map(),
     distrustedTerm: -1,
-    distrust: {
-      by: new Map(),
-      abandonedTerm: -1,
-      tenure: -1,
-      givenUpAt: 0,
-      lot: { tenure: -1, followedAt: 0 as Instant },
-      verdicts: { tenure: -1, lookAt: 0, blamed: null, blamedAt: 0, objections: 0 },
-      stuck: null,
-    },
+    distrust: newDistrust(),
     accused: new Map(),
     ended: false,
     uncollected: new Map(),
     awaitedSources: 0,
   };
+}
+
+/** After a fork, `fresh` becomes this node's contest. The sages' reveals are valid on every branch. */
+export function replaceLive(m: Machine, old: Live, fresh: Live): void {
+  for (const [key, reveal] of old.reveals) fresh.reveals.set(key, reveal);
+  m.live = fresh;
+}
+
+/** Call this once the log of the old member list has been put aside. The caller stores the new one. */
+export function replaceMemberList(m: Machine, certificate: MemberListCertificate): void {
+  m.rosterCertificate = certificate;
 }

@@ -25,6 +25,7 @@ import { FINAL_WEIGHT, showOwnList, weightOf } from "./own-list.ts";
 import { mayAdministerSoon } from "../administration/transfers.ts";
 import { mayExamine } from "../log/forks.ts";
 import { reviewOtherLog } from "../log/review.ts";
+import { beginListSwitch, forgetReportedWeight, noteReportedWeight } from "../log/state.ts";
 
 /** A member list other than this node's, with a valid certificate. */
 interface RivalList {
@@ -51,7 +52,7 @@ export function onRivalList(m: Machine, live: Live, body: BodyOf<"rival-list">, 
   if (typeof rival === "string") return ignore(rival);
   if (body.hasLeft) {
     // The sender has joined this side, and cannot vote until the log passes the term that it acknowledged there.
-    live.forks.reportedWeights?.delete(signer);
+    forgetReportedWeight(live, signer);
     if (isTrusted(m, signer) || roundOfTerm(body.head.term) <= OPEN_ROUNDS_MAX) passTerm(m, live, body.head.term);
     return ACCEPT;
   }
@@ -114,10 +115,7 @@ function isTrusted({ joining: { seats } }: Machine, node: NodeId): boolean {
 }
 
 function recordReport(m: Machine, live: Live, rival: RivalList, signer: NodeId, weight: number): Report {
-  if (rival.list.members.some(({ id }) => id === signer)) {
-    live.forks.reportedWeights ??= new Map();
-    live.forks.reportedWeights.set(signer, { list: rival.hash, weight });
-  }
+  if (rival.list.members.some(({ id }) => id === signer)) noteReportedWeight(live, signer, rival.hash, weight);
   return {
     claimed: weight,
     confirmed: isTrusted(m, signer) ? weight : weightByMajority(live, rival),
@@ -154,13 +152,9 @@ export function mustGiveWay(own: OwnList, rivalHash: Hash, report: Report): bool
 }
 
 function switchLists(m: Machine, live: Live, { certificate, list }: RivalList, { confirmed }: Report): void {
-  invariant(live.forks.replay === null, "a node makes one switch at a time");
   const fresh = newLive(m, live.basis.manifest, certificate, list, OWN_LEDGER);
-  // The new log is empty until this node has caught up, and must not give way to the old one meanwhile.
-  fresh.forks.listWeight = confirmed;
   const rival = { index: 0, chain: fresh.chain, history: newLogHistory(), groups: [], bytes: 0 };
   standDown(m, live);
-  live.forks.review = null;
-  live.forks.replay = { ...beginReplay(m, live, "switch", rival, 0), fresh, certificate };
+  beginListSwitch(live, { ...beginReplay(m, live, "switch", rival, 0), fresh, certificate }, confirmed);
   notify(m, { type: "fork", index: 0, switched: true, cause: "partition" });
 }

@@ -20,7 +20,7 @@ import {
 } from "../../protocol/model/index.ts";
 import { giveUpLeader } from "../council/distrust.ts";
 import { watchRequest } from "../council/ignored.ts";
-import { enqueue } from "../council/leading.ts";
+import { enqueue, enqueueOnce } from "../council/leading.ts";
 import { backOff, forward, lastHeardAt, send, sendAll, setTimer, signed } from "../effects.ts";
 import { hasDropped } from "../election/central-scope.ts";
 import { justificationOf } from "../evidence/justification.ts";
@@ -136,8 +136,7 @@ export function onPresence(m: Machine, live: Live, message: SignedMessage): Vali
   const id = requestIdOf(message);
   if (leading === null) watchRequest(m, live, message);
   else if (!leading.queued.has(id)) {
-    leading.queued.add(id);
-    enqueue(m, live, { type: "entry", entry: { type: "presence", message } });
+    enqueueOnce(m, live, id, { type: "entry", entry: { type: "presence", message } });
   }
   return ACCEPT;
 }

@@ -3,11 +3,12 @@
  * clocks by half of its round trip; the median of many is right as long as most of them are honest and right. The
  * correction is gradual once the contest runs: no node is suspected because a clock jumped.
  */
-import { type BodyOf, type Instant, instant, nextInteger, type NodeId } from "../../protocol/model/index.ts";
+import { type BodyOf, nextInteger, type NodeId } from "../../protocol/model/index.ts";
 import { type ClockSample, freshOf, keepSample } from "../clock/state.ts";
 import { peerOf, sendAll } from "../effects.ts";
 import { sourcesOf } from "../log/catch-up.ts";
 import type { Live, Machine } from "../state.ts";
+import { noteAgreement } from "../clock/reading.ts";
 
 /**
  * Longer round trips are smoothed as in TCP (RFC 6298). A shorter one applies at once, because a busy process can
@@ -16,20 +17,6 @@ import type { Live, Machine } from "../state.ts";
 const RTT_WEIGHT = 1 / 8;
 /** Differences that are not worth a correction, beside the error of their measurement. */
 const TOLERATED_MS = 5;
-/** How much slower or faster than the driver's clock the corrected one may run. */
-const SLOW_DOWN = 1 / 20;
-const SPEED_UP = 1 / 4;
-
-/** Updates the corrected clock, which runs backwards only in a step (`sessions/clock/`). Called on every event. */
-export function readClock(m: Machine, at: Instant): void {
-  const { clock } = m;
-  const elapsedMs = clock.localMs === 0 ? 0 : Math.max(0, at - clock.localMs);
-  const missing = clock.targetMs - clock.offsetMs;
-  if (m.live === null || m.now < m.live.basis.startsAt) clock.offsetMs = clock.targetMs;
-  else clock.offsetMs += Math.min(elapsedMs * SPEED_UP, Math.max(-elapsedMs * SLOW_DOWN, missing));
-  clock.localMs = Math.max(clock.localMs, at);
-  m.now = instant(Math.max(m.now, Math.floor(clock.localMs + clock.offsetMs)));
-}
 
 /** Sends clock and round-trip probes to these nodes. */
 export function askTime(m: Machine, nodes: Iterable<NodeId>): void {
@@ -77,7 +64,7 @@ export function recordSample(m: Machine, node: NodeId, sample: ClockSample, rttM
   noteRoundTrip(m, node, rttMs);
   keepSample(clock.samples, node, sample);
   const isAgreed = Math.abs(sample.offsetMs - clock.targetMs) <= sample.errorMs + TOLERATED_MS;
-  clock.agreed = isAgreed ? clock.agreed + 1 : 0;
+  noteAgreement(m, isAgreed);
 }
 
 export function noteRoundTrip(m: Machine, node: NodeId, rttMs: number): void {

@@ -7,7 +7,6 @@ import {
   type Heartbeat,
   hello,
   type Instant,
-  later,
   type LeaderCertificate,
   nextInteger,
   type NodeId,
@@ -41,6 +40,8 @@ import { answerRecovery } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { greet } from "./greeting.ts";
 import { showFence } from "../repair/passing.ts";
+import { noteLeaderHeard, setResting } from "../election/changes.ts";
+import { noteGreeting } from "../recovery/state.ts";
 
 export const HEARTBEAT_TIMER = "heartbeat";
 export const DISCOVERY_TIMER = "roam";
@@ -72,17 +73,9 @@ export function followWork(m: Machine, live: Live): void {
   if (election?.role.type !== "settled") return;
   const rests = isResting(m, live);
   if (rests === election.rests) return;
-  election.rests = rests;
-  if (election.role.certificate.leader !== m.self) {
-    // Until now it used the idle heartbeat rate.
-    if (!rests)
-      election.heardAt = later(m.now, -Math.min(m.now - election.heardAt, clusterTiming(m, live).heartbeatMs));
-    watchClusterLeader(m, live, election);
-  } else if (!rests) {
-    // Its members' last echoes are as old as its last heartbeat.
-    election.settledAt = m.now;
-    startBeating(m);
-  }
+  setResting(m, live, election, rests);
+  if (election.role.certificate.leader !== m.self) watchClusterLeader(m, live, election);
+  else if (!rests) startBeating(m);
 }
 
 export function leadsCluster(m: Machine, live: Live): boolean {
@@ -317,7 +310,7 @@ export function onStatusReply(m: Machine, live: Live, body: BodyOf<"bearings">, 
   if (body.central !== null) learnCentralLeader(m, live, body.central, signer, null);
   if (body.cluster !== null) learnClusterLeader(m, live, body.cluster, null);
   const isHeard = signer === live.leader?.leader || (live.leader !== null && !mayBeDrawn(m, live));
-  if (isHeard && hasNoCluster(m, live)) live.heardLeaderAt = m.now;
+  if (isHeard && hasNoCluster(m, live)) noteLeaderHeard(m, live);
   return ACCEPT;
 }
 
@@ -342,7 +335,7 @@ export function sayHello(m: Machine, live: Live, peer: NodeId): void {
 
 export function onHello(m: Machine, live: Live, body: codec.ShapeOf<typeof hello>, signer: NodeId): Validity {
   live.reportedDead.delete(signer);
-  live.recovery.greetedAt = m.now;
+  noteGreeting(m, live);
   if (!checkHead(m, live, signer, body.head)) expectHead(m, live, signer, body.head.index);
   const view = live.sessions[0];
   const cluster = view?.drawn.map.clusterOf.get(signer);

@@ -26,7 +26,7 @@ import { ACCEPT, type Validity } from "../routing.ts";
 export const CATCH_UP_TIMER = "catch-up";
 /** Log records: committed messages by the index of their last block, ten digits. */
 export const LOG_KEY_PREFIX = STORED.log;
-const READ_PREFIX = "log/";
+export const LOG_READ_PREFIX = "log/";
 /** The most records in one reply. The requester asks again for more. */
 const RANGE_RECORDS_MAX = 512;
 const RANGE_BYTES_MAX = 1024 * 1024;
@@ -183,7 +183,7 @@ export function onLogRequest(m: Machine, live: Live, body: codec.ShapeOf<typeof 
   }
   m.effects.push({
     type: "read",
-    read: `${READ_PREFIX}${signer}/${body.from}/${body.tail ? "tail" : "committed"}`,
+    read: `${LOG_READ_PREFIX}${signer}/${body.from}/${body.tail ? "tail" : "committed"}`,
     from: logKey(body.from),
     to: `${LOG_KEY_PREFIX}~`,
     countMax: RANGE_RECORDS_MAX,
@@ -192,9 +192,8 @@ export function onLogRequest(m: Machine, live: Live, body: codec.ShapeOf<typeof 
   return ACCEPT;
 }
 
-export function onRecordsRead(m: Machine, live: Live, read: string, records: readonly StoredRecord[]): void {
-  if (!read.startsWith(READ_PREFIX)) return;
-  const [peer, from, tail] = read.slice(READ_PREFIX.length).split("/");
+export function onLogRead(m: Machine, live: Live, read: string, records: readonly StoredRecord[]): void {
+  const [peer, from, tail] = read.slice(LOG_READ_PREFIX.length).split("/");
   const bodies = records.map((record) => record.value);
   answer(m, live, peer as NodeId, Number(from), bodies, tail === "tail");
 }

@@ -24,8 +24,10 @@ import { awaitBlocks, encodingOf, logKey, noteHead, onProgress, remember } from 
 import { commit, linkCommitted, linkTail, moveCommitted, supersedes } from "../../protocol/ledger/chain.ts";
 import type { LedgerChange } from "../../protocol/ledger/state.ts";
 import { type LinkedBlock, type LogView, parseBlocks } from "../../protocol/ledger/linked-block.ts";
-import { isBehindAcknowledged, objectionTo, storeAcknowledged } from "../council/validate-block.ts";
+import { isBehindAcknowledged, objectionTo } from "../council/validate-block.ts";
 import { checkHead, onProbeAnswer, suspectFork } from "./forks.ts";
+import { storeAcknowledged } from "../election/promise.ts";
+import { forgetStray } from "../repair/state.ts";
 
 /** Names the groups of blocks that hold void entries. */
 export const VOID_KEY_PREFIX = STORED.void;
@@ -220,7 +222,7 @@ function settle(
   if (end === undefined || first === undefined) return;
   const reports = blocks.map((block, position) => reportOf(block, changes[from + position] ?? []));
   const writes: StoreWrite[] = [{ key: (reports.at(-1) as BlockReport).key, value: encoded }];
-  m.repair?.strays.delete(logKey(end.block.index));
+  forgetStray(m.repair, logKey(end.block.index));
   for (const index of live.storedTail) {
     if (index <= end.block.index) {
       writes.push({ key: tailKey(index), value: undefined });

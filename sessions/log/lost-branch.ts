@@ -14,7 +14,7 @@ import type { Live, Machine } from "../state.ts";
 import { hold } from "../submissions/attesting.ts";
 import { keepSubmission } from "../submissions/outbox.ts";
 
-const BODY_READ = "salvage/";
+export const LOST_SOURCE_PREFIX = "salvage/";
 
 export interface LostBranch {
   /** The first block in which the branches differ. */
@@ -33,7 +33,7 @@ export function readSource(m: Machine, submission: Hash): void {
   const key = STORED.body + submission;
   m.effects.push({
     type: "read",
-    read: BODY_READ + submission,
+    read: LOST_SOURCE_PREFIX + submission,
     from: key,
     to: `${key}~`,
     countMax: 1,
@@ -41,15 +41,12 @@ export function readSource(m: Machine, submission: Hash): void {
   });
 }
 
-/** Returns whether the read was one of this module. */
-export function onSalvageRead(m: Machine, live: Live, read: string, [record]: readonly StoredRecord[]): boolean {
-  if (!read.startsWith(BODY_READ)) return false;
-  const id = read.slice(BODY_READ.length) as Hash;
+export function onSalvageRead(m: Machine, live: Live, read: string, [record]: readonly StoredRecord[]): void {
+  const id = read.slice(LOST_SOURCE_PREFIX.length) as Hash;
   const message = record && decodeMessage(record.value, SUBMISSION_BYTES_MAX + 1024);
   const body = message && decodeBody("submission", message.body);
-  if (message === undefined || body === undefined) return true;
+  if (message === undefined || body === undefined) return;
   if (live.ledger.submissions.has(id)) collect(m, live, [message]);
   else if (message.signer !== m.self) hold(m, live, id, [message]);
   else if (!m.outbox.has(id)) keepSubmission(m, id, message, body);
-  return true;
 }

@@ -7,6 +7,7 @@ import type { Live, Machine } from "../state.ts";
 import { remember } from "./catch-up.ts";
 
 import { storedMessage } from "./following.ts";
+import { promiseAtLeast } from "../election/promise.ts";
 
 /** Stored blocks were verified when they were first received. */
 const TRUSTING: Verifier = { verify: () => true };
@@ -62,5 +63,5 @@ export function restoreTail(live: Live, index: number, value: Uint8Array): void 
   const end = live.chain.tail.at(-1)?.view ?? live.chain.committed;
   if (parsed.block.index !== end.head.index + 1 || parsed.block.previous !== end.head.hash) return;
   live.chain.tail = [...live.chain.tail, linked(end, parsed)];
-  live.promised = Math.max(live.promised, parsed.block.term);
+  promiseAtLeast(live, parsed.block.term);
 }

@@ -62,16 +62,14 @@ export function markReviewed({ forks: { reviewed } }: Live, { previous }: LogHis
   for (const hash of [...earlier.slice(-REVIEWED_MAX / 10), head]) reviewed.add(hash);
 }
 
-/** Returns whether the read was one of this module. */
-export function onReviewRead(m: Machine, live: Live, read: string, records: readonly StoredRecord[]): boolean {
+export function onReviewRead(m: Machine, live: Live, read: string, records: readonly StoredRecord[]): void {
   const { forks } = live;
   const { review } = forks;
   const progress = continueReplay(m, review, read, records);
-  if (review === null || progress !== "done") return progress !== undefined;
+  if (review === null || progress !== "done") return;
   forks.review = null;
   finishReview(m, live, review);
   for (const rival of forks.toReview.splice(0)) reviewBranch(m, live, rival);
-  return true;
 }
 
 function finishReview(m: Machine, live: Live, review: Replay): void {

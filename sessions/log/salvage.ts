@@ -30,7 +30,7 @@ import { believeCouncils, expectMerge, signMerge } from "./merging.ts";
 import { resendCommands } from "./resending.ts";
 import { keepFact } from "../unlogged/set.ts";
 
-export { type LostBranch, onSalvageRead, readSource } from "./lost-branch.ts";
+export { type LostBranch, readSource } from "./lost-branch.ts";
 
 /**
  * - merging-sage: it signs a merge, which gives each fact its original time.

@@ -6,7 +6,6 @@ import { STORED, type StoredRecord } from "../../protocol/model/index.ts";
 import { mayMerge } from "../administration/transfers.ts";
 import { dropFuturePromise } from "../clock/stepping.ts";
 import { standDown } from "../council/leading.ts";
-import { storeAcknowledged } from "../council/validate-block.ts";
 import { emit, notify } from "../effects.ts";
 import { rememberDroppedResults } from "../evaluation/dropped-results.ts";
 import { accuseForkers } from "../evidence/forkers.ts";
@@ -21,6 +20,14 @@ import { keepDropped, keepDroppedLog } from "./dropped.ts";
 import { reopenOutage } from "../stamps/outages.ts";
 import { bookToStamp } from "../stamps/stamping.ts";
 import { outageOf } from "./exchange.ts";
+import { carryPromise, storeAcknowledged } from "../election/promise.ts";
+import { replaceLive, replaceMemberList } from "../joining/new-contest.ts";
+import { carryUncollected } from "../administration/collecting.ts";
+import { carryWithheld } from "../confirmation/withheld.ts";
+import { carryEvidence } from "../evidence/accusation.ts";
+import { carryRecovery } from "../recovery/state.ts";
+import { carryAttested } from "../submissions/changes.ts";
+import { restoreBody } from "../council/bodies.ts";
 
 export function beginSwitch(m: Machine, live: Live, rival: Rival): void {
   standDown(m, live);
@@ -28,12 +35,10 @@ export function beginSwitch(m: Machine, live: Live, rival: Rival): void {
   live.forks.replay = beginReplay(m, live, "switch", rival, rival.index);
 }
 
-/** Returns whether the read was one of this module. */
-export function onSwitchRead(m: Machine, live: Live, read: string, records: readonly StoredRecord[]): boolean {
+export function onSwitchRead(m: Machine, live: Live, read: string, records: readonly StoredRecord[]): void {
   const { replay } = live.forks;
   const progress = continueReplay(m, replay, read, records);
   if (replay !== null && progress === "done") finishSwitch(m, live, replay);
-  return progress !== undefined;
 }
 
 function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certificate }: Replay): void {
@@ -53,7 +58,7 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
   dropFuturePromise(m, fresh);
   markReviewed(fresh, old.ledger.history, old.chain.committed.head.hash);
   rememberDroppedResults(m, old, fresh, blocks);
-  m.live = fresh;
+  replaceLive(m, old, fresh);
   storeAcknowledged(m, fresh);
   // What matters in the dropped blocks is stored before they are deleted.
   const facts = salvage(m, fresh, { index, ledger: old.ledger, blocks, isBelieved, isOwn: true });
@@ -64,29 +69,24 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
   else keepDroppedLog(m, left);
   const keys = [...ownKeys, ...[...old.storedTail].map(tailKey)];
   const list = certificate === undefined ? [] : [{ key: STORED.roster, value: encodeCertificate(certificate) }];
-  m.rosterCertificate = certificate ?? m.rosterCertificate;
+  if (certificate !== undefined) replaceMemberList(m, certificate);
   m.effects.push({ type: "store", writes: [...keys.map((key) => ({ key, value: undefined })), ...list] });
   emit(m, { type: "roster-known" });
   for (const group of [...(rival.common ?? []), ...rival.groups]) onCommitted(m, fresh, group, m.self, null);
-  for (const id of old.uncollected.keys()) if (fresh.ledger.submissions.has(id)) fresh.uncollected.set(id, 0);
-  for (const id of old.confirming.withheld) fresh.confirming.withheld.add(id);
+  carryUncollected(old, fresh);
+  carryWithheld(old, fresh);
   accuseForkers(m, fresh, [own, rival.groups], old.chain.tail);
   notify(m, { type: "log-replaced", from: index });
   notify(m, { type: "board-changed", index: fresh.chain.committed.head.index });
   continueJoining(m);
 }
 
-/** What this node has signed binds it on every branch. */
+/** Each module says what it keeps from the old branch. */
 function carryOver(old: Live, fresh: Live): void {
-  fresh.promised = old.promised;
-  fresh.castVote = old.castVote;
-  fresh.acknowledged = old.acknowledged;
-  fresh.justification = old.justification;
-  fresh.recovery.signed = old.recovery.signed;
-  fresh.recovery.known = old.recovery.known;
+  carryPromise(old, fresh);
+  carryEvidence(old, fresh);
+  carryRecovery(old, fresh);
+  carryAttested(old, fresh);
   fresh.forks.seen.push(...old.forks.seen);
-  for (const [id, held] of old.attested) fresh.attested.set(id, held);
-  for (const [id, body] of old.bodies) fresh.bodies.set(id, body);
-  for (const [key, reveal] of old.reveals) fresh.reveals.set(key, reveal);
-  for (const [node, evidence] of old.accused) fresh.accused.set(node, evidence);
+  for (const [id, body] of old.bodies) restoreBody(fresh, id, body);
 }

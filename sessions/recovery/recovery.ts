@@ -19,7 +19,6 @@ import {
   type RecoveryStatement,
   recoveryStatement,
   supports,
-  termOfCertificate,
 } from "../../protocol/model/index.ts";
 import { bySortition } from "../../protocol/ledger/clusters/cluster-map.ts";
 import { lastHeardAt, notify, publish, sendAll, setTimer, signed, store } from "../effects.ts";
@@ -43,6 +42,7 @@ import {
   SIGNED_KEY,
 } from "./councils.ts";
 import { checkForTakeover, checkIntervalMs, takeoverCauseOf } from "./takeover.ts";
+import { stopFollowing } from "../council/watches.ts";
 
 /** The number of liveness checks per timeout. */
 const CHECKS_PER_TIMEOUT = 8;
@@ -250,7 +250,7 @@ function accept(m: Machine, live: Live, found: Recovery): boolean {
   // A leader that has outlived its council still sends heartbeats, but only a new term can log the recovery.
   if (isInForce(live, found) && found.statement.council.includes(m.self)) {
     standDown(m, live);
-    if (live.leader !== null && live.leader.leader !== m.self) live.distrustedTerm = termOfCertificate(live.leader);
+    if (live.leader !== null && live.leader.leader !== m.self) stopFollowing(live, live.leader);
     deposeCentralLeader(m, live);
   }
   // The set of voters has changed.

@@ -4,10 +4,11 @@
  */
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { endOf } from "../../protocol/ledger/chain.ts";
-import { codec, roundOfTerm, ROUNDS_MAX, sessionOfTerm, STORED, termOf } from "../../protocol/model/index.ts";
+import { codec, ROUNDS_MAX, STORED } from "../../protocol/model/index.ts";
 import { sendAll, store } from "../effects.ts";
 import { councilsInForce } from "../recovery/councils.ts";
 import type { Live, Machine } from "../state.ts";
+import { assumeVotedIn } from "../election/promise.ts";
 
 /** Only in a session of more than 50 minutes could the fence pass this round, and leave too few for later elections. */
 export const FENCE_ROUND_MAX = Math.floor(ROUNDS_MAX / 2);
@@ -26,19 +27,7 @@ export function restoreFence(m: Machine, live: Live, value: Uint8Array | undefin
 
 function applyFence(m: Machine, live: Live, term: number): void {
   m.fence = term;
-  live.promised = Math.max(live.promised, term);
-  if (lastClusterVote(m) < term)
-    m.castVote = {
-      cluster: null,
-      session: sessionOfTerm(term),
-      round: roundOfTerm(term),
-      candidate: m.self,
-      head: null,
-    };
-}
-
-export function lastClusterVote({ castVote }: Machine): number {
-  return castVote === null ? -1 : termOf(castVote.session, castVote.round);
+  assumeVotedIn(m, live, term);
 }
 
 /**

@@ -10,7 +10,7 @@ import {
 } from "../../protocol/model/index.ts";
 import { emit } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
-import { lastClusterVote } from "./fence.ts";
+import { lastClusterVote } from "../election/promise.ts";
 
 /** Call this before the blocks are applied. A block is always stored before it is acknowledged. */
 export function noticeOwnAck(m: Machine, live: Live, { acks, blocks }: Committed): void {

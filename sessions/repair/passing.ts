@@ -12,6 +12,7 @@ import { RECOVERY_TIMER } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { FENCE_ROUND_MAX, isBehindFence, isCouncilFenced } from "./fence.ts";
+import { skipCentralRound } from "../election/changes.ts";
 
 /** Called at each heartbeat of the central leader. */
 export function showFence(m: Machine, live: Live, leader: NodeId): void {
@@ -40,7 +41,5 @@ function noteFence(m: Machine, live: Live, member: NodeId, term: number): void {
   // The sage's term must be above every fence, or the members could not take the council back.
   const highest = Math.max(...m.fencesSeen.values());
   if (sessionOfTerm(highest) !== election.session) return;
-  const { role } = election;
-  if (role.type === "candidate") role.refusedBelow = Math.max(role.refusedBelow, roundOfTerm(highest));
-  else election.round = Math.max(election.round, roundOfTerm(highest) + 1);
+  skipCentralRound(live, roundOfTerm(highest));
 }

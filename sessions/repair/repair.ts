@@ -30,6 +30,7 @@ import type { Live, Machine } from "../state.ts";
 import { FENCE_ROUND_MAX, raiseFence } from "./fence.ts";
 import { newRepair, type Repair } from "./state.ts";
 import { blocksOf, LISTENING_CHECKS, repairView } from "./view.ts";
+import { leaveCentralElection } from "../election/changes.ts";
 
 export const REPAIR_TIMER = "repair";
 
@@ -92,7 +93,7 @@ export function onOwnSignatureFound(m: Machine, live: Live): void {
   }
   m.repair = newRepair({ isAccepted: true, isCopy: false, blocks: null }, blocksOf(m));
   standDown(m, live);
-  live.centralElection.role = { type: "idle" };
+  leaveCentralElection(live);
   notify(m, { type: "repair", stage: "outdated" });
   startRepair(m);
 }

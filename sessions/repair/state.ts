@@ -42,3 +42,8 @@ export function newRepair(forgotten: Forgotten, blocks: number, strays: readonly
     strays: new Set(strays),
   };
 }
+
+/** A stored block that did not fit the log has been written again. */
+export function forgetStray(repair: Repair | null, key: string): void {
+  repair?.strays.delete(key);
+}

@@ -14,6 +14,7 @@ import { channelFor, testsKeyFor } from "./keyring.ts";
 import { awaitsMerge } from "../log/merging.ts";
 import { unheardResume } from "../administration/unheard-resume.ts";
 import { mayPublishKeys, mayStartFinalTests } from "../guard/waiting.ts";
+import { stopWithholdingFinalTests } from "../guard/state.ts";
 
 /** Final tests rule out an extension, so the organizer gets this long after the end to order one. */
 const FINAL_TESTS_DELAY_MS = 60_000;
@@ -32,7 +33,7 @@ export function sendAutomaticCommand(m: Machine, live: Live): void {
     return;
   const action = dueActions(m, live).find((each) => validateAdminCommand(live.ledger, each, m.now) === undefined);
   m.secrets.orderDueSince = action === undefined ? null : (m.secrets.orderDueSince ?? m.now);
-  if (action?.type !== "final-tests") m.guard.withholdsFinalTests = false;
+  if (action?.type !== "final-tests") stopWithholdingFinalTests(m.guard);
   const turnAt = (m.secrets.orderDueSince ?? m.now) + rank * STAGGER * m.timing.deadMs;
   if (action === undefined || m.now < turnAt) return;
   // The other commands only carry out what the log has decided, such as a finalization that publishes the keys.

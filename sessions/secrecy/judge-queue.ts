@@ -27,6 +27,7 @@ import type { Live, Machine } from "../state.ts";
 import { canJudge, type Judge, onlineJudges } from "./online-judges.ts";
 import type { JudgeQueue, QueuedTask } from "./state.ts";
 import { WaitingLine } from "./waiting-line.ts";
+import { markHung, noteJudgeAbstained } from "../evaluation/changes.ts";
 
 /** The most submitters that are told at a time why they wait. */
 const WARNED_MAX = 256;
@@ -87,7 +88,7 @@ function reofferOverdueTasks(m: Machine, live: Live, queue: JudgeQueue): void {
     const submission = live.ledger.submissions.get(submissionIn(id));
     if (held.judge === null || submission === undefined) continue;
     if (m.now - held.askedAt < judgingTimeoutMs(m, live, submission)) continue;
-    live.evaluator.hung.add(held.judge);
+    markHung(live, held.judge);
     held.overdue.set(held.judge, held.askedAt);
     held.judge = null;
   }
@@ -273,9 +274,7 @@ export function onJudgeAbstained(m: Machine, live: Live, body: BodyOf<"abstentio
   if (held === undefined || (held.judge !== signer && !held.overdue.delete(signer))) return false;
   if (held.judge === signer) held.judge = null;
   held.declined.add(signer);
-  live.leading?.noVerdictReasons.set(body.submission, body.reason);
-  if (body.busy === true) live.leading?.stillJudged.add(body.submission);
-  else live.leading?.stillJudged.delete(body.submission);
+  if (live.leading !== null) noteJudgeAbstained(live.leading, body.submission, body.reason, body.busy === true);
   feedJudges(m, live);
   return true;
 }

@@ -5,11 +5,11 @@
 import { PANEL } from "../../protocol/model/index.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
-import { enqueue } from "../council/leading.ts";
 import { coordinateMembers } from "../evaluation/coordinator.ts";
 import { isStalled } from "../evaluation/hung-judges.ts";
 import { taskId } from "../evaluation/task.ts";
 import type { CoordinatedTask, Live, Machine } from "../state.ts";
+import { assignInBackground } from "../administration/background.ts";
 
 /** Starts the submission's panel, unless it is at work already. Returns its task, if the source is here. */
 export function coordinatePanel(m: Machine, live: Live, submission: LedgerSubmission): CoordinatedTask | undefined {
@@ -41,8 +41,7 @@ export function watchPanels(m: Machine, live: Live): boolean {
     if (!isOutvoted && !isStalled(m, live, held) && !(isStuck && waitedMs > m.timing.assignmentMs)) continue;
     const queuedAt = leading.backgroundQueued.get(submission.id);
     if (queuedAt !== undefined && m.now - queuedAt < m.timing.evaluationSilentMs) continue;
-    leading.backgroundQueued.set(submission.id, m.now);
-    enqueue(m, live, { type: "assign", id: submission.id });
+    assignInBackground(m, live, leading, submission.id);
   }
   return judged.length > 0;
 }

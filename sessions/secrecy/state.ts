@@ -93,3 +93,17 @@ export function newSecrets(): Secrets {
     readable: null,
   };
 }
+
+/** The clock has stepped. Trusted judges report again, and automatic commands wait for their turn again. */
+export function restartSecrecy(secrets: Secrets): void {
+  secrets.orderDueSince = null;
+  secrets.queue = null;
+  secrets.finalTestsOrderedAt.clear();
+  secrets.judges.clear();
+}
+
+/** Returns how many requests for the statement keys came before this one. */
+export function countStatementRequest(secrets: Secrets): number {
+  secrets.statementRequests += 1;
+  return secrets.statementRequests - 1;
+}

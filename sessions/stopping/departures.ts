@@ -18,6 +18,7 @@ import { councilsInForce } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Leading, Live, Machine } from "../state.ts";
 import type { Departure } from "./state.ts";
+import { requestUpkeep } from "../council/state.ts";
 
 /** Nodes that get their signal within this time leave together, and do not hand over to each other first. */
 const GATHER_MS = 100;
@@ -129,6 +130,5 @@ export function onDeparturesLogged(m: Machine, live: Live, absent: readonly Node
   if (departed.length === 0) return;
   for (const node of departed) replaceClusterLeader(m, live, node);
   if (live.uncollected.size > 0) onCollectTimer(m, live);
-  // The leader looks at the clusters and their tasks with its next heartbeat.
-  if (live.leading !== null) live.leading.roll.lookedAt = live.basis.startsAt;
+  if (live.leading !== null) requestUpkeep(live.leading, live.basis.startsAt);
 }

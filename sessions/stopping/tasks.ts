@@ -4,6 +4,7 @@ import { DISPUTE_PANEL, type Task } from "../../protocol/model/index.ts";
 import { send } from "../effects.ts";
 import { hasRetired } from "../election/central-scope.ts";
 import type { Live, Machine } from "../state.ts";
+import { dropWaitingTask } from "../evaluation/changes.ts";
 
 /** Until the log has a member as absent, its cluster keeps getting tasks that count on it. */
 function mayDecline(m: Machine, live: Live, { cluster }: Task): boolean {
@@ -13,7 +14,7 @@ function mayDecline(m: Machine, live: Live, { cluster }: Task): boolean {
 export function returnWaitingTasks(m: Machine, live: Live): void {
   for (const [id, { task, leader, run }] of live.evaluator.queue) {
     if (run !== undefined || !mayDecline(m, live, task)) continue;
-    live.evaluator.queue.delete(id);
+    dropWaitingTask(live, id);
     // A trusted judge's next report lacks the task, which tells the leader enough.
     if (!isDecidedAlone(live.ledger, task.cluster))
       send(m, leader, "abstention", { ...task, reason: "this machine is stopping", busy: true });

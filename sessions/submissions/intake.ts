@@ -11,7 +11,7 @@ import { nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
 import { forward, send, store } from "../effects.ts";
 import { keepBodies } from "../council/bodies.ts";
 import { watchPresented } from "../council/censorship.ts";
-import { enqueue } from "../council/leading.ts";
+import { enqueue, enqueueOnce } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, type Validity } from "../routing.ts";
 import { hasRoomOverall, takeToken } from "./rate.ts";
@@ -78,8 +78,7 @@ export function onSubmission(
     return ACCEPT;
   }
   leading.overall.tokens -= 1;
-  leading.queued.add(id);
-  enqueue(m, live, { type: "receipt", id, message, submission: body, at: m.now });
+  enqueueOnce(m, live, id, { type: "receipt", id, message, submission: body, at: m.now });
   return ACCEPT;
 }
 

@@ -98,3 +98,8 @@ export function restoreFacts(m: Machine, records: readonly StoredRecord[]): void
   for (const each of factsIn(records))
     m.requests.set(requestIdOf(each.message), { ...each, waitingCommands: [], retryAt: 0 as Instant, attempts: 0 });
 }
+
+/** The clock has stepped, so every fact is offered again at once. */
+export function retimeFacts({ requests, now }: Machine): void {
+  for (const request of requests.values()) request.retryAt = now;
+}

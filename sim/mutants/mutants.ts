@@ -39,6 +39,13 @@ const BUILD_BLOCK = "sessions/council/build-block.ts";
 const CLUSTER_ELECTION = "sessions/election/cluster-election.ts";
 const CENTRAL_ELECTION = "sessions/election/central-election.ts";
 const CENTRAL_SCOPE = "sessions/election/central-scope.ts";
+const PROMISE = "sessions/election/promise.ts";
+
+/** Also turns off the assertion that would stop the node first, so that it is still the checkers that must notice. */
+function unasserted(condition: string, mutant: Mutant): Mutant {
+  const edit = { file: PROMISE, find: `invariant(${condition}`, replace: `invariant(true || ${condition}` };
+  return { ...mutant, edits: [...mutant.edits, edit] };
+}
 
 export const MUTANTS: readonly Mutant[] = [
   ...CONFIRMATION_MUTANTS.map((mutant) => one(...mutant)),
@@ -243,37 +250,46 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "cluster-vote-not-stored",
     "a vote is forgotten in a crash",
-    "sessions/election/cluster-scope.ts",
-    "store(m, { key: VOTE_KEY, value: codec.encode(vote, ballot) });",
+    PROMISE,
+    "store(m, { key: STORED.clusterVote, value: codec.encode(vote, ballot) });",
     "",
   ),
-  one(
-    "cluster-votes-twice",
-    "every candidate that asks gets a vote, though it was given away",
-    "sessions/election/cluster-voter.ts",
-    'if (!mayVote(m, body.session, body.round)) return ignore("voted");',
-    "",
+  unasserted(
+    "termOf(",
+    one(
+      "cluster-votes-twice",
+      "every candidate that asks gets a vote, though it was given away",
+      "sessions/election/cluster-voter.ts",
+      'if (!mayVote(m, body.session, body.round)) return ignore("voted");',
+      "",
+    ),
   ),
   one(
     "promise-not-stored",
     "a central vote is forgotten in a crash",
-    CENTRAL_SCOPE,
-    "store(m, { key: PROMISE_KEY, value: codec.encode(vote, ballot) });",
+    PROMISE,
+    "store(m, { key: STORED.promise, value: codec.encode(vote, ballot) });",
     "",
   ),
-  one(
-    "central-votes-twice",
-    "two candidates of one term get the same vote",
-    "sessions/election/central-voter.ts",
-    "if (term <= live.promised) return voteAgain(m, live, term, signer);",
-    "if (term < live.promised) return voteAgain(m, live, term, signer);",
+  unasserted(
+    "term > live.promised",
+    one(
+      "central-votes-twice",
+      "two candidates of one term get the same vote",
+      "sessions/election/central-voter.ts",
+      "if (term <= live.promised) return voteAgain(m, live, term, signer);",
+      "if (term < live.promised) return voteAgain(m, live, term, signer);",
+    ),
   ),
-  one(
-    "promise-not-kept",
-    "blocks of a lower term than promised are acknowledged",
-    "sessions/council/member.ts",
-    "if (body.term < live.promised) {",
-    "if (body.term < 0) {",
+  unasserted(
+    "term >= live.promised",
+    one(
+      "promise-not-kept",
+      "blocks of a lower term than promised are acknowledged",
+      "sessions/council/member.ts",
+      "if (body.term < live.promised) {",
+      "if (body.term < 0) {",
+    ),
   ),
   one(
     "tail-not-stored",

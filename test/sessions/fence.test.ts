@@ -1,9 +1,10 @@
 /** A node that has lost data signs nothing more in the terms that it may have forgotten. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isBehindFence, lastClusterVote, raiseFence, restoreFence } from "../../sessions/repair/fence.ts";
+import { isBehindFence, raiseFence, restoreFence } from "../../sessions/repair/fence.ts";
 import { STORED, termOf } from "../../protocol/model/index.ts";
 import { loneNode, MEMBERS, SAGES } from "./support/lone-node.ts";
+import { lastClusterVote } from "../../sessions/election/promise.ts";
 
 const bounds = ({ m, live }) => [m.fence, live.promised, lastClusterVote(m)];
 

@@ -1,0 +1,27 @@
+/** Creates and resets what a node has observed of the others' silence. */
+import type { Live, Machine } from "../state.ts";
+
+export function newAttendance(): Live["attendance"] {
+  return { roll: null, falseReports: { term: -1, count: 0 }, presenceTries: 0 };
+}
+
+/** A new session or leader gives every member a new chance. */
+export function forgetSuspicions(live: Live): void {
+  live.suspects.clear();
+  live.dead.clear();
+}
+
+/** The clock has stepped back, and no peer can have been heard in the future. */
+export function retimePeers({ peers, now }: Machine): void {
+  for (const peer of peers.values()) {
+    if (peer.heardAt > now) peer.heardAt = now;
+    if (peer.echoedAt > now) peer.echoedAt = now;
+  }
+}
+
+/** The clock has stepped, so the reports of this session no longer apply. */
+export function forgetReports(live: Live): void {
+  Object.assign(live.attendance, newAttendance());
+  live.reportedDead.clear();
+  live.clusterNotified.clear();
+}
