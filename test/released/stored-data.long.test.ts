@@ -84,7 +84,7 @@ for (const release of RELEASED_COMMITS.slice(2)) {
       assert.equal(grades.code, 0, grades.stderr);
       // Later releases may add columns.
       const rowsOf = (name: string) => parse(read(name), { bom: true, columns: true });
-      assert.partialDeepStrictEqual(rowsOf("today.csv").map(onceDue), rowsOf("grades.csv"));
+      assert.partialDeepStrictEqual(rowsOf("today.csv").map(onceDue), rowsOf("grades.csv").map(onceDue));
 
       const roster = await run("roster", "list", "--json", ...at("sage"));
       for (const { Username } of rowsOf("sage/roster.csv")) assert.ok(roster.stdout.includes(Username), roster.stderr);
@@ -114,7 +114,7 @@ for (const release of RELEASED_COMMITS.slice(3)) {
         const out = `${directory}-${contest}.csv`;
         const grades = await run("grades", "--contest", contest, "--out", file(out), "--data-dir", file(directory));
         assert.equal(grades.code, 0, grades.stderr);
-        assert.partialDeepStrictEqual(rowsOf(out).map(onceDue), rowsOf(`${contest}.grades.csv`));
+        assert.partialDeepStrictEqual(rowsOf(out).map(onceDue), rowsOf(`${contest}.grades.csv`).map(onceDue));
       }
     }
   });
