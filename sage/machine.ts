@@ -34,6 +34,7 @@ import {
   BALLOT_TIMER,
   followMemberList,
   propose,
+  reopenRegistration,
   restoreAgreement,
   MEMBER_LIST_KEY,
 } from "./member-list-agreement.ts";
@@ -54,6 +55,7 @@ import {
   KEYS_TIMER,
   OPEN_TIMER,
   isOpeningDue,
+  isPostponed,
   releaseKeys,
   RESCHEDULE_TIMER,
   REVEAL_TIMER,
@@ -130,6 +132,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     stopped: new Set(),
     carriers: new Map(),
     closed: false,
+    plannedStart: manifest.startsAt,
     openInMs: null,
     listenUntil: 0 as Instant,
     proposingSince: null,
@@ -243,6 +246,7 @@ function askForAdmissions(s: Sage): void {
 function onTimer(s: Sage, timer: string): void {
   switch (timer) {
     case OPEN_TIMER:
+      if (s.plannedStart === null) return;
       // A scheduled start waits for the first participant.
       if (!hasParticipants(s) || isListening(s) || !isOpeningDue(s)) setTimer(s, OPEN_TIMER, s.timing.syncMs);
       else open(s, null);
@@ -260,6 +264,7 @@ function onTimer(s: Sage, timer: string): void {
       setTimer(s, SYNC_TIMER, s.timing.syncMs * SYNC_INTERVALS);
       return;
     case RESCHEDULE_TIMER:
+      if (isPostponed(s)) reopenRegistration(s);
       scheduleOpening(s);
       scheduleContest(s);
       return;
@@ -281,6 +286,7 @@ function openIfFull(s: Sage): void {
   const wanted = s.config.openAtRegistered;
   if (
     wanted !== null &&
+    !isPostponed(s) &&
     isSage(s) &&
     !s.closed &&
     !isListening(s) &&

@@ -47,6 +47,7 @@ import {
   signed,
   store,
 } from "./state.ts";
+import { isPostponed } from "./schedule.ts";
 import { absentAtStart } from "./stopped.ts";
 
 export const BALLOT_TIMER = "sage/ballot";
@@ -105,7 +106,8 @@ export function onPrepare(s: Sage, body: codec.ShapeOf<typeof memberListPrepare>
     send(s, proposer, "roster", s.certificate);
     return;
   }
-  if (body.ballot <= s.ballots.promised) return;
+  // The proposer has missed the postponement, and learns of it from this node.
+  if (body.ballot <= s.ballots.promised || (isPostponed(s) && s.ballots.accepted === null)) return;
   s.ballots.promised = body.ballot;
   storeBallots(s);
   close(s);
@@ -131,6 +133,18 @@ function close(s: Sage): void {
   s.closed = true;
   store(s, { key: CLOSED_KEY, value: new Uint8Array([1]) });
   s.effects.push({ type: "notify", notice: { type: "registration-closed", registered: presentOf(s) } });
+}
+
+/**
+ * A sage that was offline during a postponement closes registration at the old time, and then hears of the new one. Its
+ * promises stay binding. It can go back only if it has not accepted a member list, which others may already follow.
+ */
+export function reopenRegistration(s: Sage): void {
+  if (!s.closed || s.certificate !== null || s.ballots.accepted !== null) return;
+  s.closed = false;
+  s.ballots.proposing = null;
+  s.proposingSince = null;
+  store(s, { key: CLOSED_KEY, value: undefined });
 }
 
 function ownReveal(s: Sage): Reveal | null {
@@ -223,7 +237,7 @@ function ownMemberList(s: Sage, proposing: Proposing): MemberList {
 
 function startOf(s: Sage): Instant {
   const soonest = s.now + (s.openInMs ?? s.config.leadMs);
-  return (s.manifest.startsAt ?? soonest) as Instant;
+  return (s.plannedStart ?? soonest) as Instant;
 }
 
 /** Accepts unless it has promised a higher ballot. The acceptance is its signature on the member list. */

@@ -25,13 +25,19 @@ export function setSageClock(s: Sage, now: Instant, doubtMs: number): void {
   s.doubtMs = doubtMs;
 }
 
-export function isOpeningDue({ manifest, timing, now, doubtMs }: Sage): boolean {
-  return now - doubtMs >= (manifest.startsAt ?? 0) - timing.closeLeadMs;
+export function isOpeningDue({ plannedStart, timing, now, doubtMs }: Sage): boolean {
+  return now - doubtMs >= (plannedStart ?? 0) - timing.closeLeadMs;
+}
+
+/** Whether the organizer has moved the start, and it is still too early to close registration for it. */
+export function isPostponed({ plannedStart, manifest, timing, now }: Sage): boolean {
+  // Twice the lead allows for the clock of another sage that is a little ahead.
+  return plannedStart !== null && plannedStart !== manifest.startsAt && now < plannedStart - 2 * timing.closeLeadMs;
 }
 
 export function scheduleOpening(s: Sage): void {
-  if (s.certificate !== null || s.manifest.startsAt === null || !isSage(s)) return;
-  setTimer(s, OPEN_TIMER, s.manifest.startsAt - s.timing.closeLeadMs - s.now);
+  if (s.certificate !== null || s.plannedStart === null || !isSage(s)) return;
+  setTimer(s, OPEN_TIMER, s.plannedStart - s.timing.closeLeadMs - s.now);
 }
 
 function leadMsOf({ manifest, timing }: Sage): number {

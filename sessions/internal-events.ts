@@ -23,6 +23,8 @@ import { onMemberDied } from "./evaluation/coordinator.ts";
 import { resumePending } from "./evaluation/dispatch.ts";
 import { passBy } from "./log/notifications.ts";
 import { checkClockWithMembers, onSeatsChanged } from "./clock/checking.ts";
+import { beginCarrying, carryLobby } from "./lobby/carrying.ts";
+import { onLobbyAuthorityChanged } from "./lobby/exchange.ts";
 import { askTime } from "./liveness/clock.ts";
 import { greetNextCluster, DISCOVERY_TIMER, followWork, startBeating } from "./liveness/heartbeats.ts";
 import { onBackgroundBody, pumpBackground } from "./administration/background.ts";
@@ -55,6 +57,7 @@ import { forgetReviews } from "./log/state.ts";
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
   if (event.type === "seat-passed") onSeatsChanged(m);
+  if (event.type === "seat-passed" || event.type === "manifest-known") onLobbyAuthorityChanged(m);
   if (event.type === "judge-room-changed") return;
   if (event.type === "manifest-known" || event.type === "panel-work-started" || live === null) return;
   switch (event.type) {
@@ -100,6 +103,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       logKnownLeaders(m, live);
       logHeldEvidence(m, live);
       logTransfers(m, live);
+      carryLobby(m, live);
       pumpBackground(m, live);
       if (isMapDue(m, live)) onMapTimer(m, live);
       return;
@@ -171,6 +175,7 @@ function onMemberListKnown(m: Machine, live: Live): void {
     greet(m, live, live.ledger.administration.seats.holders());
   deliver(m);
   keepTransfers(m, live);
+  beginCarrying(m, live);
   deliverFacts(m);
   deliverAttested(m, live, true);
   reportPresence(m, live);

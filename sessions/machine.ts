@@ -51,6 +51,8 @@ import { newUpgrades } from "./upgrades/state.ts";
 import { Outbox } from "./submissions/state.ts";
 import { offerBranchesSoon } from "./unlogged/branches.ts";
 import { UnloggedFacts } from "./unlogged/state.ts";
+import { offerLobby, repeatLobby } from "./lobby/exchange.ts";
+import { newLobby } from "./lobby/state.ts";
 import { newStamping } from "./stamps/state.ts";
 
 export type { ParticipantEffect, ParticipantEvent } from "./state.ts";
@@ -105,6 +107,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     guests: newGuests(),
     slots: config.capabilities.slots,
     secrets: newSecrets(),
+    lobby: newLobby(),
     stamping: newStamping(),
     upgrades: newUpgrades(),
     live: null,
@@ -188,6 +191,7 @@ function onConnected(m: Machine, peer: NodeId): void {
     if (m.joining.seats?.isHolder(peer) === true) offerBranchesSoon(m, m.live);
   }
   notifyFormerSage(m, peer);
+  offerLobby(m, peer);
   askTimeOnConnection(m, peer);
 }
 
@@ -208,6 +212,7 @@ function onStarted(m: Machine): void {
   announceKeys(m);
   continueJoining(m);
   if (m.live === null) onSecrecyTimer(m);
+  if (m.live === null) repeatLobby(m);
 }
 
 function onMessageReceived(

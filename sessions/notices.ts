@@ -180,6 +180,8 @@ export type Notice =
   | { readonly type: "keys-received" }
   /** At a sage: a trusted judge was approved before the start, or has begun or ceased to report. */
   | { readonly type: "judges-changed" }
+  /** The decisions or questions from before the start have changed, or have moved into the log. */
+  | { readonly type: "lobby-changed" }
   /** Null if the last warning no longer applies. */
   | { readonly type: "clock-changed"; readonly warning: ClockWarning | null }
   | { readonly type: "notice-posted"; readonly id: Hash; readonly problem: string | null; readonly text: string }
@@ -192,6 +194,8 @@ export type Notice =
   /** Test data to fetch and open. It is announced again after a restart. */
   | {
       readonly type: "problem-replaced";
+      /** It was replaced before the start, so no one has seen the old one. */
+      readonly isEarly?: true;
       readonly problem: string;
       readonly revision: number;
       readonly sealedBundle: Hash;

@@ -26,6 +26,7 @@ import { restoreAttested } from "./submissions/attesting.ts";
 import { restoreFence } from "./repair/fence.ts";
 import { restoreRepair } from "./repair/repair.ts";
 import { restoreFailures } from "./unlogged/outcomes.ts";
+import { restoreLobby } from "./lobby/facts.ts";
 import { restoreFacts } from "./unlogged/set.ts";
 import { restoreContact } from "./stamps/contact.ts";
 import { restoreAcknowledged, restoreCentralVote, restoreClusterVote } from "./election/promise.ts";
@@ -50,6 +51,7 @@ export function* restoring(m: Machine): Restoring<void> {
     if (key.startsWith(OUTBOX_KEY_PREFIX)) restoreOutboxItem(m, value);
   }
   restoreFacts(m, few);
+  restoreLobby(m, few);
   restoreContact(m, stored(STORED.contact));
   restoreFailures(m, stored(STORED.failedCommands));
   const { live } = m;

@@ -44,6 +44,7 @@ import { onCheckpoint, onCheckpointRequest } from "./guests/checkpoints.ts";
 import { onHosting } from "./guests/hosts.ts";
 import { onGuestAdmitted, onGuestRejected } from "./guests/registering.ts";
 import { isSage, JOINING_ROUTES, wasRemoved } from "./joining/joining.ts";
+import { LOBBY_ROUTES } from "./lobby/exchange.ts";
 import { onLateAdmission } from "./joining/late-joiner.ts";
 import { onMandateClaim, relayToTeammates } from "./joining/mandate.ts";
 import { onClockReport, onTimeAnswer, onTimeRequest } from "./clock/checking.ts";
@@ -201,6 +202,7 @@ type SessionKind = Exclude<
 
 const ALL: Readonly<Record<SessionKind, Route>> = {
   ...JOINING_ROUTES,
+  ...LOBBY_ROUTES,
   welcome: orOwn(
     route("welcome", {
       handle: (m, body, signer) => (isSage(m, signer) && onGuestAdmitted(m, body.admission) ? ACCEPT : NOT_FOR_GUESTS),

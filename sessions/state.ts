@@ -44,6 +44,7 @@ import type { LinkedBlock, LogRules } from "../protocol/ledger/linked-block.ts";
 import type { Stopping } from "./stopping/state.ts";
 import type { Ledger, LedgerBasis, LedgerChange } from "../protocol/ledger/state.ts";
 import type { Guard } from "./guard/state.ts";
+import type { Lobby } from "./lobby/state.ts";
 import type { Guests } from "./guests/state.ts";
 import type { Folding } from "./log/folding.ts";
 import type { ElectionScope, Notice } from "./notices.ts";
@@ -145,6 +146,8 @@ export interface Machine {
   slots: number;
   /** @owner secrecy/ */
   readonly secrets: Secrets;
+  /** @owner lobby/ */
+  readonly lobby: Lobby;
   /** @owner stamps/ */
   readonly stamping: Stamping;
   /** @owner upgrades/ */

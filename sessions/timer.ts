@@ -30,6 +30,8 @@ import { onShortageTimer, SHORTAGE_TIMER } from "./evaluation/shortage.ts";
 import { onDeputyTimer, DEPUTY_TIMER_PREFIX } from "./evaluation/deputy.ts";
 import { onRollTimer, PRESENCE_TIMER, reportPresence, ROLL_TIMER } from "./liveness/attendance.ts";
 import { endProbe, FORK_TIMER } from "./log/forks.ts";
+import { onLobbyTimer } from "./lobby/carrying.ts";
+import { LOBBY_TIMER } from "./lobby/state.ts";
 import type { Live, Machine } from "./state.ts";
 import { MEMBER_RECOVERY_TIMER, onMemberPoll } from "./recovery/by-members.ts";
 import { RECOVERY_TIMER } from "./recovery/councils.ts";
@@ -114,6 +116,7 @@ export function onTimer(m: Machine, timer: string): void {
     onSecrecyTimer(m);
     return;
   }
+  if (timer === LOBBY_TIMER) return onLobbyTimer(m);
   if (timer === HAND_OVER_TIMER) return continueHandOver(m);
   if (timer === REPAIR_TIMER) return onRepairTimer(m);
   if (m.repair !== null && SUSPENDED_TIMERS.has(timer)) return;

@@ -7,12 +7,14 @@ import {
   isPaused,
   ownTimeline,
 } from "../protocol/contest/index.ts";
+import { earlyDurationOf, plannedStartOf } from "./lobby/ledger.ts";
 import { lastHeardAt } from "./effects.ts";
 import {
   type Hash,
   type Instant,
   type LogHead,
   type NodeId,
+  supports,
   termOfCertificate,
   type TestResult,
 } from "../protocol/model/index.ts";
@@ -47,7 +49,6 @@ export function statusOf(m: Machine): Status {
   const waits = waitingReason(m);
   const outbox = ownOutbox(m);
   const secrecy = secrecyStatus(m);
-  const own = live && ownTimeline(live.ledger.administration.timeline, m.self);
   const upgrade = upgradeStatus(m);
   const window = windowView(m);
   const withdrawn = live?.ledger.standings.rules.withdrawn;
@@ -57,9 +58,8 @@ export function statusOf(m: Machine): Status {
     phase: phaseOf(m),
     contest: m.contest,
     name: m.manifest?.name ?? null,
-    startsAt: own?.startsAt ?? (m.manifest?.startsAt as Instant | null | undefined) ?? null,
-    endsAt: own === null ? plannedEnd(m) : endOf(own),
-    durationMs: own?.durationMs ?? m.manifest?.durationMs ?? null,
+    ...scheduleOf(m),
+    ...(live === null && m.manifest !== null && supports(m.manifest, "facts") && { hasLobby: true as const }),
     ...(window === undefined ? {} : { window }),
     paused: live !== null && isPaused(live.ledger.administration.timeline, m.now),
     frozen: live !== null && hiddenFrom(live.ledger, m.now) !== null,
@@ -103,9 +103,15 @@ export function statusOf(m: Machine): Status {
   };
 }
 
-function plannedEnd({ manifest }: Machine): Instant | null {
-  const { startsAt = null, durationMs = 0 } = manifest ?? {};
-  return startsAt === null ? null : ((startsAt + durationMs) as Instant);
+function scheduleOf(m: Machine): Pick<Status, "startsAt" | "endsAt" | "durationMs"> {
+  const earlyMs = earlyDurationOf(m);
+  if (m.live !== null) {
+    const { timeline } = m.live.ledger.administration;
+    const own = ownTimeline(earlyMs === undefined ? timeline : { ...timeline, durationMs: earlyMs }, m.self);
+    return { startsAt: own.startsAt, endsAt: endOf(own), durationMs: own.durationMs };
+  }
+  const [startsAt, durationMs] = [plannedStartOf(m), earlyMs ?? m.manifest?.durationMs ?? null];
+  return { startsAt, endsAt: startsAt === null ? null : ((startsAt + (durationMs ?? 0)) as Instant), durationMs };
 }
 
 /** Whether its cluster has no leader that this node knows of. */

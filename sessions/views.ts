@@ -35,6 +35,8 @@ export interface Status {
   readonly durationMs: number | null;
   /** Present if the contest has individual windows. Once a contestant has started, the times above are its own. */
   readonly window?: WindowView;
+  /** Present while registration is open in a contest that already takes announcements, questions and a new start. */
+  readonly hasLobby?: true;
   readonly paused: boolean;
   /** The public board hides the last submissions. */
   readonly frozen: boolean;

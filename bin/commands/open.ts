@@ -1,9 +1,10 @@
-/** `dikast contest start`, or `dikast open`: an organizer starts a contest that has no start time. */
+/** `dikast contest start`, or `dikast open`: an organizer starts the contest, now or after a delay. */
 import type { Command } from "commander";
 import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import { ask } from "../support/api.ts";
 import { secondsOrDuration } from "../support/durations.ts";
 import { registrationsOf } from "../support/nodes.ts";
+import { scheduledText } from "./contest/before-start.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, print, printJson, styled } from "../support/output.ts";
 
@@ -16,12 +17,13 @@ export function registerOpen(program: Command): void {
 
 export function defineStart(command: Command): void {
   withSharedOptions(command)
-    .description("close registration and start the contest (organizers)")
+    .description("start the contest, now or after a delay, whatever its start time was (organizers)")
     .option("--in <time>", "start after a delay, such as 60 or 2m30s", secondsOrDuration)
     .addHelpText("after", "\nExample:\n  dikast contest start --in 60 --data-dir sage\n")
     .action(async (options: SharedOptions & { readonly in?: number }) => {
       const reply = await ask(options, { type: "open-contest", inMs: options.in ?? null });
       if (options.json === true) return printJson(reply);
+      if (reply.startsAt !== undefined) return print(scheduledText(reply.startsAt));
       print("the contest is starting");
       // Trusted judges do not need the contestants' machines.
       const { status } = await ask(options, { type: "status" });

@@ -205,6 +205,7 @@ export function noticeLine(
     case "notice-posted":
       return styled("bold", `announcement: ${printable(notice.text)}`);
     case "problem-replaced":
+      if (notice.isEarly === true) return undefined;
       return styled("bold", `new test data for ${names.problem(notice.problem)} (revision ${notice.revision})`);
     case "question-asked":
       return `${does(notice.asker, "asks", "ask")}${notice.problem === null ? "" : ` about ${names.problem(notice.problem)}`} (${notice.question.slice(0, 8)})`;
@@ -252,6 +253,7 @@ export function noticeLine(
     case "dead-letter-retried":
     case "judges-changed":
     case "keys-received":
+    case "lobby-changed":
     case "log-replaced":
     case "repair":
     case "resume-unheard":

@@ -55,14 +55,17 @@ export function statementKeyOf(root: Uint8Array, problem: { readonly rootKeyHash
 
 /**
  * Opens a replaced statement. The order that replaces it carries a key for all to read. With individual windows that is
- * only half of the key, and the problem's first statement key is the other half.
+ * only half of the key, and the problem's first statement key is the other half. The same holds for a replacement
+ * from before the start (`isEarly`).
  */
 export function revisedKeyOf(
   manifest: Partial<Manifest>,
   logged: Uint8Array,
   statementKey: Uint8Array | undefined,
+  isEarly = false,
 ): Uint8Array | undefined {
-  return withholdsStatements(manifest) ? statementKey && deriveKey(statementKey, "revision", toHex(logged)) : logged;
+  if (!isEarly && !withholdsStatements(manifest)) return logged;
+  return statementKey && deriveKey(statementKey, "revision", toHex(logged));
 }
 
 /** Opens a locked bundle. Each content has its own key, so replaced tests get a new one. */

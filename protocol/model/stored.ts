@@ -31,6 +31,8 @@ export const STORED = {
   /** This node's submissions, and the other signed facts that it holds, until they are in the log. */
   outbox: "session/outbox/",
   letter: "session/letter/",
+  /** Decisions, questions and admissions from before the start, until the log has them. */
+  lobby: "session/lobby/",
   /** Queued commands that failed, until their author has had time to see that. */
   failedCommands: "session/failed-commands",
   /** This node's promise and vote, which stay binding after a restart. */

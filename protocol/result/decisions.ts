@@ -67,6 +67,7 @@ export function subjectOf(action: Action): string | undefined {
   switch (action.type) {
     case "extend":
     case "finalize":
+    case "schedule":
       return action.type;
     case "pause":
     case "resume":

@@ -2,11 +2,15 @@
 import { isOverForAll, printFlagOf, signedBoardOf } from "../../protocol/contest/index.ts";
 import { answerable } from "../../protocol/ledger/administration/comments.ts";
 import { type Action, fromHex, LETTER_CHARACTERS_MAX, type NodeId, unreachable } from "../../protocol/model/index.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import { askEarly, decideEarly } from "../lobby/commands.ts";
+import { EARLY_ACTIONS, isOrganizer } from "../lobby/facts.ts";
+import { clarificationLedger, lobbyLedger } from "../lobby/ledger.ts";
 import type { Live, Machine } from "../state.ts";
 import { readersOf } from "../../protocol/ledger/administration/authority.ts";
 import { displayNameOf, takesPart } from "../../protocol/ledger/clusters/history.ts";
 import type { AdministrationCommand, AdministrationFailure, AdministrationReply, AdminCommand } from "./commands.ts";
-import { type Failed, failed, faulty } from "./faults.ts";
+import { type Failed, failed, faulty, START_IS_FIXED } from "./faults.ts";
 import { letterFor, submitRequest, signAdminCommand, signQuestion, textOf } from "./requests.ts";
 import {
   boardHashOf,
@@ -53,8 +57,7 @@ export function onAdministrationCommand(
     const isJudge = command.type === "order" && command.wish.type === "judge";
     const planned = isJudge ? planJudge(m, command.wish) : undefined;
     if (planned !== undefined) return reply({ type: "ordered", id: planned, at: m.now, action: "judge" }, true);
-    reply(failed("not-joined", notStartedMessage(m)), true);
-    return;
+    return beforeStart(m, request, command, reply);
   }
   switch (command.type) {
     case "ask":
@@ -74,8 +77,7 @@ export function onAdministrationCommand(
       return reply({ type: "sent", id: submitRequest(m, decision, request) }, false);
     }
     case "clarifications":
-      reply({ type: "clarifications", notices: announcementsFor(m, live), questions: questionsOf(m, live) }, true);
-      return;
+      return reply(clarificationsIn(m, clarificationLedger(m) ?? live.ledger), true);
     case "rejudgings":
       reply(
         {
@@ -97,6 +99,27 @@ export function onAdministrationCommand(
     default:
       unreachable(command);
   }
+}
+
+function clarificationsIn(m: Machine, ledger: Ledger): AdministrationReply {
+  return { type: "clarifications", notices: announcementsFor(m, { ledger }), questions: questionsOf(m, { ledger }) };
+}
+
+function beforeStart(m: Machine, request: string, command: AdministrationCommand, reply: Reply): void {
+  const ledger = lobbyLedger(m);
+  const tooEarly = failed("not-joined", notStartedMessage(m));
+  if (ledger === undefined) return reply(tooEarly, true);
+  if (command.type === "clarifications") return reply(clarificationsIn(m, ledger), true);
+  if (command.type === "ask") {
+    const wrong = textFailure(command.text);
+    return wrong === undefined ? askEarly(m, request, command.problem, command.text, reply) : reply(wrong, true);
+  }
+  if (command.type !== "order" || !EARLY_ACTIONS.has(command.wish.type)) return reply(tooEarly, true);
+  if (!isOrganizer(m)) return reply(notOrganizer(m), true);
+  const wrong = "text" in command.wish ? textFailure(command.wish.text) : undefined;
+  if (wrong !== undefined) return reply(wrong, true);
+  const action = plainActionOf(m, ledger, command.wish);
+  reply(typeof action === "string" ? faulty(ledger, action, m.now) : decideEarly(m, ledger, action), true);
 }
 
 function ask(
@@ -164,6 +187,7 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
     reply(notOrganizer(m), true);
     return;
   }
+  if (command.type === "schedule") return reply(START_IS_FIXED, true);
   const text = "text" in command ? textFailure(command.text) : undefined;
   if (text !== undefined) {
     reply(text, true);
@@ -230,12 +254,17 @@ function actionOf(m: Machine, live: Live, command: AdminCommand): Action | Admin
   }
   if (command.type === "end") return { type: "extend", byMs: shiftToEndNow(m, live) };
   if (command.type === "publish-keys") return publication(m, live);
-  if (command.type === "replace") return { ...command, key: fromHex(command.key) };
   if (command.type === "message") return messageActionOf(m, live, command);
-  if (command.type !== "answer") return command;
-  const question = answerable(live.ledger, command.question, command.toAll);
+  return plainActionOf(m, live.ledger, command);
+}
+
+/** For the commands that need no log. The others must have been dealt with. */
+function plainActionOf(m: Machine, ledger: Ledger, command: AdminCommand): Action | AdministrationFailure {
+  if (command.type === "replace") return { ...command, key: fromHex(command.key) };
+  if (command.type !== "answer") return command as Action;
+  const question = answerable(ledger, command.question, command.toAll);
   if (question === undefined) return "unknown-question";
-  const readers = [question.asker, ...readersOf(live.ledger)];
+  const readers = [question.asker, ...readersOf(ledger)];
   return {
     type: "answer",
     question: command.question,

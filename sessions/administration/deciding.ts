@@ -1,7 +1,6 @@
 /** From protocol 7 on, a command is a decision: it is absolute, and has a place among those that its signer knows. */
 import { isOverForAll } from "../../protocol/contest/index.ts";
-import { UNKNOWN_START } from "../../protocol/ledger/planned.ts";
-import { type Action, type Hash, type Instant, ORDER_KIND, type Order, supports } from "../../protocol/model/index.ts";
+import { type Action, type Hash, ORDER_KIND, type Order } from "../../protocol/model/index.ts";
 import { ACCEPTED_MAX } from "../../protocol/model/messages/authority.ts";
 import { REPLACED_MAX } from "../../protocol/model/messages/orders.ts";
 import { type Authority, hasAuthority, lastFacts, setDepartures } from "../../protocol/result/authority.ts";
@@ -9,15 +8,14 @@ import { decide, type Decided, subjectOf } from "../../protocol/result/decisions
 import type { ChainLink, Decision } from "../../protocol/result/facts.ts";
 import { withWindows } from "../../protocol/result/outcomes.ts";
 import { decisionIn, isDecision, stampIn } from "../../protocol/result/reading.ts";
-import { type Result, resultOf } from "../../protocol/result/result.ts";
+import type { Result } from "../../protocol/result/result.ts";
 import { departuresOf } from "../../protocol/ledger/facts/decisions.ts";
+import { lobbyLedger } from "../lobby/ledger.ts";
 import type { Machine } from "../state.ts";
 
-/** The result of the logged facts. Before the start there are none. Undefined before protocol 7. */
-export function loggedResult({ live, manifest }: Machine): Result | undefined {
-  if (live !== null) return live.ledger.facts?.result;
-  if (manifest === null || !supports(manifest, "facts")) return undefined;
-  return resultOf({ manifest, startsAt: (manifest.startsAt as Instant | null) ?? UNKNOWN_START }, []);
+/** The result of the logged facts, or of the lobby's while there is no log. Undefined before protocol 7. */
+export function loggedResult(m: Machine): Result | undefined {
+  return (m.live?.ledger ?? lobbyLedger(m))?.facts?.result;
 }
 
 function unloggedDecisions({ requests }: Machine, { decisions }: Result): readonly Decision[] {
@@ -57,7 +55,11 @@ export function knownDecisions(m: Machine, result: Result): Decided {
 function knownLastFacts(m: Machine, result: Result): readonly ChainLink[] {
   const stamps = [...m.requests.values()].flatMap(({ message }) => stampIn(message) ?? []);
   const unlogged = [...unloggedDecisions(m, result), ...stamps];
-  return lastFacts(knownAuthority(m, result, unlogged), unlogged);
+  const last = lastFacts(knownAuthority(m, result, unlogged), unlogged);
+  if (m.live !== null) return last;
+  // Only this machine has its planned approvals of judges, so the lobby's chain must not run through them.
+  const shared = lastFacts(result.authority);
+  return [...shared, ...last.filter(({ id }) => !shared.some((each) => each.id === id))];
 }
 
 /** For a message that ends a machine's authority. Undefined before protocol 7. */

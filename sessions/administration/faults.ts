@@ -18,6 +18,11 @@ export function failed(code: AdministrationFailure, reason: string): Failed {
   return { type: "failed", code, reason };
 }
 
+export const START_IS_FIXED = failed(
+  "over",
+  "the contest is starting or has started, so its start can no longer move; pause or extend it instead",
+);
+
 const SENTENCES: Readonly<Record<AdministrationFailure, string>> = {
   "not-joined": "the contest has not started, or this node has not heard that it has",
   "not-an-organizer": "only the organizer and the sages may do this",

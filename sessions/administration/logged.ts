@@ -3,6 +3,7 @@ import { AUTHORITY_BYTES_MAX, authority, codec, type SignedMessage } from "../..
 import { settleDetail } from "../submissions/details.ts";
 import { notify } from "../effects.ts";
 import { assignUnassigned } from "../evaluation/dispatch.ts";
+import type { LoggedQuestion } from "../../protocol/ledger/administration/state.ts";
 import type { LedgerChange } from "../../protocol/ledger/state.ts";
 import type { Live, Machine } from "../state.ts";
 import { followEnd } from "../session.ts";
@@ -31,6 +32,12 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
   if (fault !== null) {
     notify(m, { type: "order-void", order: id, by, action: action.type, fault });
     return;
+  }
+  if (m.lobby.facts.has(id)) {
+    // This node's users have been told before the start.
+    notify(m, { type: "lobby-changed" });
+    if (action.type === "replace") announceRevisions(m, live, action.problem);
+    if (action.type !== "extend") return;
   }
   if (action.type === "notice") {
     notify(m, { type: "notice-posted", id, problem: action.problem, text: action.text });
@@ -79,7 +86,11 @@ function onDisputesClosed(m: Machine, live: Live, at: number): void {
 export function onQuestionLogged(m: Machine, { question }: Extract<LedgerChange, { readonly type: "asked" }>): void {
   const { id, asker, at, problem } = question;
   concludeWith(m, id, { type: "asked", id, at });
-  notify(m, { type: "question-asked", question: id, asker, problem });
+  notify(
+    m,
+    m.lobby.facts.has(id) ? { type: "lobby-changed" } : { type: "question-asked", question: id, asker, problem },
+  );
+  if (m.live !== null) sealAgainIfNeeded(m, m.live, question);
 }
 
 /** After a transfer is logged, the new holder collects sources and needs to read the unanswered questions. */
@@ -89,11 +100,14 @@ export function onTransferLogged(m: Machine, live: Live, message: SignedMessage)
     startCollecting(m, live);
     requestStatements(m, live);
   } else if (!collects(m)) live.uncollected.clear();
-  for (const { id, asker, problem, content, answers, resealed } of live.ledger.administration.questions.values()) {
-    if (asker !== m.self || answers.length > 0 || resealed >= live.ledger.administration.seats.chain.length) continue;
-    const text = textOf(m, content);
-    if (text !== null) submitRequest(m, signQuestion(m, problem, letterFor(m, readersOf(live.ledger), text), id));
-  }
+  for (const question of live.ledger.administration.questions.values()) sealAgainIfNeeded(m, live, question);
+}
+
+function sealAgainIfNeeded(m: Machine, { ledger }: Live, question: LoggedQuestion): void {
+  const { id, asker, problem, content, answers, resealed } = question;
+  if (asker !== m.self || answers.length > 0 || resealed >= ledger.administration.seats.chain.length) return;
+  const text = textOf(m, content);
+  if (text !== null) submitRequest(m, signQuestion(m, problem, letterFor(m, readersOf(ledger), text), id));
 }
 
 const REQUEUE: ReadonlySet<LedgerChange["type"]> = new Set(["ordered", "merged", "rederived"]);

@@ -19,7 +19,7 @@ export function messageActionOf(m: Machine, live: Live, { text, ...command }: Me
 }
 
 /** The public announcements and the messages that this viewer can read, oldest first. */
-export function announcementsFor(m: Machine, live: Live): readonly NoticeView[] {
+export function announcementsFor(m: Machine, live: Pick<Live, "ledger">): readonly NoticeView[] {
   const readsAll = readsAsOrganizer(m, live.ledger);
   const messages = new Map<Hash, NoticeView>();
   for (const { at, by, action } of live.ledger.administration.orders) {

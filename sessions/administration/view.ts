@@ -101,18 +101,18 @@ function organizerParts(m: Machine, live: Live): Partial<AdministrationView> {
   };
 }
 
-export function noticesOf(live: Live): readonly NoticeView[] {
+export function noticesOf(live: Pick<Live, "ledger">): readonly NoticeView[] {
   return live.ledger.administration.notices;
 }
 
 /** The questions that this node can read at least part of: its own and those answered publicly. A sage can read all. */
-export function questionsOf(m: Machine, live: Live): readonly QuestionView[] {
+export function questionsOf(m: Machine, live: Pick<Live, "ledger">): readonly QuestionView[] {
   return [...live.ledger.administration.questions.values()]
     .map((question) => questionView(m, live, question))
     .filter(({ text, answers }) => text !== null || answers.some((answer) => answer.toAll));
 }
 
-function questionView(m: Machine, { ledger }: Live, question: LoggedQuestion): QuestionView {
+function questionView(m: Machine, { ledger }: Pick<Live, "ledger">, question: LoggedQuestion): QuestionView {
   const { id, asker, at, problem, content } = question;
   const isComment = ledger.submissions.has(id);
   const subject = asker === m.self || readsAsOrganizer(m, ledger) ? `Comment on submission ${id.slice(0, 8)}` : null;

@@ -29,6 +29,8 @@ const UNDATED_KINDS: ReadonlySet<string> = new Set([
   "roster",
   "problem-keys",
   "hosting",
+  "lobby-ids",
+  "lobby-facts",
   "hello",
   "bearings",
   "log-request",

@@ -45,6 +45,7 @@ import {
   type StoredRecord,
   supports,
 } from "../../protocol/model/index.ts";
+import { withPlannedStart } from "./planned-start.ts";
 import { holdBackSage } from "./repairing-sage.ts";
 import { stepSageOnClock, withClockGuard } from "./clock-guard.ts";
 
@@ -143,7 +144,7 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
       () => sage,
       (event) => {
         if (event.type === "command-received") countRegistered();
-        if (sage !== null) return stepBoth(participant, sage, event);
+        if (sage !== null) return withPlannedStart(participant, sage, event, stepBoth);
         if (event.type === "command-received" && SAGE_COMMANDS.has(event.command.type))
           return answered([{ type: "reply", request: event.request, body: NO_SAGE, final: true }]);
         return handleEvent(participant, event as ParticipantEvent);

@@ -21,6 +21,8 @@ import { faulty } from "../administration/faults.ts";
 import { submitRequest } from "../administration/requests.ts";
 import type { CommandFailure, ParticipantReply } from "../commands.ts";
 import { disputeFailed } from "../disputes/faults.ts";
+import { presentEarly } from "../lobby/commands.ts";
+import { lobbyLedger } from "../lobby/ledger.ts";
 import type { Live, Machine } from "../state.ts";
 import { validateNewSubmission, keepSubmission, notStartedMessage } from "../submissions/outbox.ts";
 import { reply } from "../submissions/watches.ts";
@@ -46,6 +48,10 @@ function failed(code: CommandFailure, reason: string): Failed {
 export function presentForGuest(m: Machine, request: string, message: SignedMessage): void {
   const respond = (body: ParticipantReply, final: boolean): void => reply(m, request, body, final);
   const { live } = m;
+  if (live === null && message.kind === QUESTION_KIND && lobbyLedger(m) !== undefined) {
+    if (verifyMessage(m.config.verifier, m.contest, message)) return presentEarly(m, request, message, respond);
+    return respond(failed("not-a-guest", "this message was not signed by the guest it names"), true);
+  }
   if (live === null) return respond(failed("not-joined", notStartedMessage(m)), true);
   if (!live.ledger.maps.guests.has(message.signer))
     return respond(failed("not-registered", "this key does not belong to a guest of this contest"), true);

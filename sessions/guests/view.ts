@@ -6,6 +6,7 @@ import { administrationView, questionsOf } from "../administration/view.ts";
 import { announcementsFor } from "../administration/messages.ts";
 import { disputesOf } from "../disputes/command.ts";
 import type { DisputeView } from "../disputes/commands.ts";
+import { clarificationLedger } from "../lobby/ledger.ts";
 import type { Machine } from "../state.ts";
 import { guestNameOf } from "./registering.ts";
 
@@ -37,13 +38,13 @@ export interface GuestClarifications {
 
 /** Others' encrypted texts are omitted. */
 export function clarificationsFor(m: Machine, guest: NodeId): GuestClarifications {
-  if (m.live === null) return { notices: [], questions: [], unread: [], readers: [] };
-  const { ledger } = m.live;
+  const ledger = clarificationLedger(m);
+  if (ledger === undefined) return { notices: [], questions: [], unread: [], readers: [] };
   const { seats, questions: logged } = ledger.administration;
   const unread = [...logged.values()].filter(
     ({ asker, answers, resealed }) => asker === guest && answers.length === 0 && resealed < seats.chain.length,
   );
-  const questions = questionsOf(seenBy(m, guest), m.live)
+  const questions = questionsOf(seenBy(m, guest), { ledger })
     .map((question) =>
       question.asker === guest
         ? question
@@ -54,7 +55,7 @@ export function clarificationsFor(m: Machine, guest: NodeId): GuestClarification
           },
     )
     .filter(({ text, answers }) => text !== null || answers.some(({ toAll }) => toAll));
-  const notices = announcementsFor(seenBy(m, guest), m.live);
+  const notices = announcementsFor(seenBy(m, guest), { ledger });
   return { notices, questions, unread: unread.map(({ id }) => id), readers: readersOf(ledger) };
 }
 

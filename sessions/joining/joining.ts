@@ -428,7 +428,8 @@ export const JOINING_ROUTES = {
       m.problemKeys = message;
       store(m, { key: PROBLEM_KEYS_KEY, value: codec.encode(signedKeys, message) });
       notifyKeys(m, body);
-      if (m.live !== null && withholdsStatements(m.manifest)) announceRevisions(m, m.live);
+      if (m.live !== null && (withholdsStatements(m.manifest) || m.live.ledger.facts !== null))
+        announceRevisions(m, m.live);
       return ACCEPT;
     },
   }),

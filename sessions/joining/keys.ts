@@ -21,11 +21,19 @@ export function announceRevisions(m: Machine, live: Live, only?: string): void {
     if (only !== undefined && only !== problem) continue;
     const released = m.problemKeys && codec.decode(problemKeys, m.problemKeys.body, 32 * 1024);
     const statementKey = released?.keys.find((each) => each.problem === problem)?.key;
-    for (const [index, { sealedBundle, package: content, key: logged }] of revisions.entries()) {
-      const key = logged === null ? statementKey : revisedKeyOf(live.basis.manifest, logged, statementKey);
+    for (const [index, { sealedBundle, package: content, key: logged, isEarly }] of revisions.entries()) {
+      const key = logged === null ? statementKey : revisedKeyOf(live.basis.manifest, logged, statementKey, isEarly);
       if (sealedBundle === null || key === undefined) continue;
       const revision = index + 1;
-      notify(m, { type: "problem-replaced", problem, revision, sealedBundle, package: content, key: toHex(key) });
+      notify(m, {
+        type: "problem-replaced",
+        problem,
+        revision,
+        sealedBundle,
+        package: content,
+        key: toHex(key),
+        ...(isEarly && { isEarly }),
+      });
     }
   }
 }

@@ -31,6 +31,7 @@ import { mustStartFirst } from "../../protocol/ledger/administration/windows.ts"
 import type { CommandFailure, ParticipantCommand } from "../commands.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
 import { backOff, forward, notify, store } from "../effects.ts";
+import { plannedStartOf } from "../lobby/ledger.ts";
 import type { Live, Machine } from "../state.ts";
 import { OUTBOX_TIMER, type OutboxItem } from "./state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -96,9 +97,10 @@ export function keepSubmission(m: Machine, id: Hash, message: SignedMessage, sub
 }
 
 /** The error for a command that needs the member list, with the time when it will work. */
-export function notStartedMessage({ manifest, now }: Pick<Machine, "manifest" | "now">): string {
+export function notStartedMessage(m: Machine): string {
+  const { manifest, now } = m;
   if (manifest === null) return "this node has not heard of the contest yet: `dikast doctor` says why";
-  const { startsAt } = manifest;
+  const startsAt = plannedStartOf(m);
   if (startsAt === null) return "the contest has not started: the organizer will start it";
   return startsAt > now
     ? `the contest has not started: it starts at ${utcText(startsAt)}`

@@ -343,6 +343,7 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
     case "reject-outage":
     case "correct-clock":
     case "discard":
+    case "schedule":
       return true;
     default:
       return unreachable(action);

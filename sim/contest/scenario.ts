@@ -67,7 +67,7 @@ export interface PlannedTeamNode {
 export type OrganizerStep =
   | Exclude<
       Action["type"],
-      "final-tests" | "open-verdicts" | "switch-sandbox" | "reject-outage" | "correct-clock" | "discard"
+      "final-tests" | "open-verdicts" | "switch-sandbox" | "reject-outage" | "correct-clock" | "discard" | "schedule"
     >
   | "end-early"
   | "rejudge-missed"

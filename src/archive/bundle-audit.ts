@@ -99,7 +99,8 @@ export class BundleAudit {
   async #open({ problem, revision, file, locked, isStatementOnly }: OpenBundle): Promise<void> {
     const replaced = this.#options.contents.revisions.get(problem)?.[revision - 1];
     const first = this.#options.keys.get(problem);
-    const statementKey = replaced?.key == null ? first : revisedKeyOf(this.#options.manifest, replaced.key, first);
+    const statementKey =
+      replaced?.key == null ? first : revisedKeyOf(this.#options.manifest, replaced.key, first, replaced.isEarly);
     const key = locked === undefined ? statementKey : this.#options.secrets.testsKey(problem, locked);
     if (key === undefined && locked !== undefined) return;
     if (key === undefined || key === null) {

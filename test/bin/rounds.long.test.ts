@@ -106,8 +106,21 @@ test("rounds: two on one port, with a forum, a postponement and a transfer", { s
   await page.goto(dashboard);
   await page.getByRole("link", { name: "Dashboard" }).first().click();
   await page.getByText("To go offline, first hand the contest over").waitFor();
+  await page.getByRole("button", { name: "Change start or length" }).click();
+  await page.getByRole("button", { name: "10 minutes later" }).click();
+  await shown(ada, /Round 2 starts at .*06:10/);
+  await on("Olga", 2, "notice", "We start ten minutes late");
+  assert.match(await on("Olga", 2, "contest", "extend", "30m"), /now lasts 2 h 30 min/);
+  await writeTree(at("round-2"), { "hello/data/sample/1.in": "replaced\n" });
+  await on("Olga", 2, "contest", "replace", "A", at("round-2"));
+  await on("Ada", 2, "clarify", "ask", "May I use my own library?");
+  await page.getByText("May I use my own library?").waitFor();
+  const [, question] = /clarify answer (\w+)/.exec(await shown(second, /clarify answer \w+/));
+  await on("Olga", 2, "clarify", "answer", question, "--all", "Yes, you may");
+  assert.match(await on("Olga", 2, "contest", "state"), /1 of 2 machines[^]*Ada +ready/);
   const bob = node("Bob", "join");
-  await shown(bob, /Round 2 starts at/);
+  for (const news of [/starts at .*06:10/, /ten minutes late/, /now lasts 2 h 30 min/, /Yes, you may/])
+    await shown(bob, news);
 
   assert.match(await on("Olga", 2, "status"), /this is the last sage.*dikast sage transfer Ada/);
   const [invite] = /dikast:\/\/\S+/.exec(await on("Olga", 2, "sage", "transfer", "Ada"));
@@ -117,6 +130,7 @@ test("rounds: two on one port, with a forum, a postponement and a transfer", { s
   await eventually("the forum leads to Ada", async () => (await listed(2)).invite.includes(successor), WAIT_MS);
   const carl = join("Carl", 2);
   await shown(carl, /registered for Round 2/);
+  await shown(carl, /ten minutes late/);
 
   const phone = await browser.newPage({
     viewport: { width: 360, height: 740 },
@@ -126,7 +140,7 @@ test("rounds: two on one port, with a forum, a postponement and a transfer", { s
   await eventually("the forum counts three", async () => /<dd>3</.test(await (await fetch(url)).text()), WAIT_MS);
   await phone.goto(url);
   const upcoming = await phone.locator("#upcoming").innerText();
-  for (const text of ["Round 2", "Easier <b>this</b> time", "Olga's club", "Mar 15"])
+  for (const text of ["Round 2", "Easier <b>this</b> time", "Olga's club", "Mar 15", "3:10", "2 h 30 min"])
     assert.ok(upcoming.includes(text), upcoming);
   for (const summary of await phone.locator("summary").all()) await summary.click();
   await phone.locator("#past").getByRole("cell", { name: "Ada" }).waitFor();
@@ -134,6 +148,13 @@ test("rounds: two on one port, with a forum, a postponement and a transfer", { s
   await ok("forum", "site", at("forum"), at("public"));
   assert.equal(await readFile(at("public/index.html"), "utf8"), await (await fetch(url)).text());
 
+  await on("Ada", 2, "contest", "start", "--in", "3");
+  for (const each of [ada, bob, carl]) await shown(each, /Round 2 has started.*2 h 30 min left/);
+  const showsReplacement = async () =>
+    (await run("statement", "A", "--data-dir", at("Carl"))).stdout.includes("replaced");
+  await eventually("Carl has the replaced problem", showsReplacement, WAIT_MS);
+  assert.match(await on("Bob", 2, "clarify", "list"), /ten minutes late[^]*Yes, you may/);
+  assert.equal(outputOf(bob).split("ten minutes late").length, 2);
   assert.match(await on("Ada", 1, "status"), /results final[^]*network +1 direct/);
   for (const each of all) assert.doesNotMatch(outputOf(each), FALSE_WARNINGS);
 });

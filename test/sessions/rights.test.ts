@@ -39,6 +39,9 @@ const RIGHTS = [
   ["problem-keys", "follower", ["sage"], "ok"],
   ["reveal", "follower", ["sage"], "bad-reveal"],
   ["team-seat", "leader", ANYONE, "unknown-team"],
+  // Each fact is checked by its own signature, and only before the start (administration/lobby.test.ts).
+  ["lobby-ids", "follower", ANYONE, "not-now"],
+  ["lobby-facts", "follower", ANYONE, "not-now"],
   ["hosting", "follower", JUDGING, "ok"],
   ["checkpoint-request", "organizer", ANYONE, "ok"],
   ["checkpoint", "follower", ["sage"], "other-branch"],

@@ -1,6 +1,6 @@
 /** Formats times and durations. */
 import type { NodeId } from "../../protocol/model/index.ts";
-import { isArchived } from "../state/contest.ts";
+import { isArchived, status } from "../state/contest.ts";
 import { contestTimeOf, now, timeline } from "../state/time.ts";
 import { humanLanguage, locale } from "../texts/index.ts";
 
@@ -52,7 +52,12 @@ export function ContestTime({ at, team }: { readonly at: number; readonly team?:
   const elapsed = contestTimeOf(at, team);
   return (
     <time dateTime={new Date(at).toISOString()} title={wallTime(at)}>
-      {isLong ? calendarTime(at) : elapsed === null ? wallTime(at) : duration(elapsed, true)}
+      {isLong
+        ? calendarTime(at)
+        : elapsed === null ||
+            (at < (status.value?.startsAt ?? 0) && status.value?.window === undefined && team === undefined)
+          ? wallTime(at)
+          : duration(elapsed, true)}
     </time>
   );
 }

@@ -61,7 +61,11 @@ const hasBegun = computed(() => status.value?.phase === "running" || status.valu
 export const life = computed(() => (hasBegun.value ? (lifeReply.value?.life ?? null) : null));
 /** True while the contest runs and the user's individual window has not opened. */
 export const isClosed = computed(() => hasBegun.value && status.value?.window?.isClosed === true);
-export const clarifications = computed(() => (hasBegun.value ? clarificationsReply.value : null));
+/** True while the contest has not started, but already takes announcements, questions and changes. */
+export const hasLobby = computed(() => status.value?.hasLobby === true);
+export const clarifications = computed(() =>
+  hasBegun.value || status.value?.phase === "waiting" ? clarificationsReply.value : null,
+);
 
 onEvent((event) => {
   if (event.type === "hello") {

@@ -9,6 +9,8 @@ import { byPrefix, FORCE_HELP, sendAdminCommand, sendIrreversibleCommand } from 
 import { CommandError, counted, print, printable, printJson, shortId, styled, table } from "../../support/output.ts";
 import { registerExtraTime, registerRestartWindow } from "../homework.ts";
 import { registerDisqualify } from "../team/disqualify.ts";
+import { formatDuration } from "../../../protocol/model/format.ts";
+import { printEarlyState, registerSchedule } from "./before-start.ts";
 import { registerClock } from "./clock.ts";
 import { registerHeld } from "./held.ts";
 import { mergeText } from "./merges.ts";
@@ -21,8 +23,11 @@ const END_DELAY_MS = 5_000;
 
 export function registerAdministration(contest: Command): void {
   withSharedOptions(contest.command("state"))
-    .description("show the contest's state, and what prevents finalizing it")
+    .description("show the contest's state: who is ready for its start, or what prevents finalizing it")
     .action(async (options: SharedOptions) => {
+      const { status } = await ask(options, { type: "status" });
+      if ((status.phase === "waiting" || status.phase === "joining") && status.council.length === 0)
+        return await withApi(options, async (api) => await printEarlyState(api, status, options));
       const { life } = await ask(options, { type: "life" });
       if (options.json === true) printJson({ type: "life", life });
       else
@@ -41,6 +46,8 @@ export function registerAdministration(contest: Command): void {
     .allowUnknownOption()
     .action(async (text: string, options: SharedOptions) => {
       const done = async (): Promise<string> => {
+        const { hasLobby, durationMs } = (await ask(options, { type: "status" })).status;
+        if (hasLobby === true) return `the contest now lasts ${formatDuration(durationMs ?? 0)}`;
         const { endsAt } = (await ask(options, { type: "life" })).life;
         return endsAt === null ? "the contest's length has changed" : `the contest now ends at ${clock(endsAt)}`;
       };
@@ -49,6 +56,7 @@ export function registerAdministration(contest: Command): void {
   withSharedOptions(contest.command("end"))
     .description("end the contest in five seconds; `extend` can reopen it")
     .action(endNow);
+  registerSchedule(contest);
   registerClock(contest);
   registerExtraTime(contest);
   registerRestartWindow(contest);

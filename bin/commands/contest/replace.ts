@@ -1,7 +1,8 @@
-/** `dikast contest replace`: replaces a problem's tests during the contest. */
+/** `dikast contest replace`: replaces a problem's tests, before or during the contest. */
 import path from "node:path";
 import type { Command } from "commander";
 import { dataDirectory, type SharedOptions, withSharedOptions } from "../../support/options.ts";
+import { ask } from "../../support/api.ts";
 import { sendAdminCommand } from "../../support/admin-commands.ts";
 import { CommandError, EXIT_USAGE } from "../../support/output.ts";
 
@@ -26,6 +27,7 @@ Example:
         import("../../../src/node/bundles/index.ts"),
         import("../../../src/node/organizer/index.ts"),
       ]);
+      const isBeforeStart = (await ask(options, { type: "status" }).catch(() => undefined))?.status.phase === "waiting";
       const files = new BundleFiles(path.join(dataDirectory(options), "bundles"));
       const { wish: command, label } = await replacementOf(
         directory,
@@ -33,11 +35,14 @@ Example:
         options.reason,
         files,
         dataDirectory(options),
+        isBeforeStart,
       ).catch((error: unknown) => {
         if (!(error instanceof OrganizerError)) throw error;
         throw new CommandError(error.code, error.message, MISTAKES.has(error.code) ? EXIT_USAGE : undefined);
       });
-      const done = `${label} is judged with the new tests from now on; to rejudge earlier submissions, run dikast rejudge --problem ${label}`;
+      const done = isBeforeStart
+        ? `${label} is replaced; contestants download it now, and can open it at the start`
+        : `${label} is judged with the new tests from now on; to rejudge earlier submissions, run dikast rejudge --problem ${label}`;
       await sendAdminCommand(options, command, done);
     });
 }

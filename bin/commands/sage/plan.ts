@@ -300,7 +300,7 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Ser
   follow((notice) => output.onNotice(notice));
   // A standby or a replacement learns only from the other machines whether the contest has begun.
   const when = node.organized?.authorities === undefined ? "When everyone has joined" : "Unless it has already begun";
-  if (manifest?.startsAt === null && node.status().phase !== "running" && node.status().phase !== "ended")
+  if (node.status().startsAt === null && node.status().phase !== "running" && node.status().phase !== "ended")
     output.say(`${when}, start the contest with: dikast contest start (or dikast open)\n`);
 }
 

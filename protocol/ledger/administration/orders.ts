@@ -64,8 +64,9 @@ function belongsToLog({ facts }: Ledger, { action, decision }: Order): boolean {
   if (decision !== undefined) return false;
   if (facts !== null) return !isDecision(action);
   return (
-    !["durationMs", "from", "until", "isOver", "parts", "cleared"].some((field) => field in action) &&
-    action.type !== "discard"
+    !["durationMs", "from", "until", "isOver", "parts", "cleared", "startsAt", "isEarly"].some(
+      (field) => field in action,
+    ) && action.type !== "discard"
   );
 }
 
@@ -199,7 +200,7 @@ export function validateAction(ledger: Ledger, action: Action, at: number): Admi
       return maySettle(ledger, at) ? undefined : "cannot-settle";
     case "replace":
       if (!isProblem(ledger, action.problem)) return "unknown-problem";
-      if (at < ledger.basis.startsAt) return "not-started";
+      if (at < ledger.basis.startsAt && action.isEarly !== true) return "not-started";
       return (administration.revisions.get(action.problem)?.length ?? 0) >= REVISIONS_MAX ? "too-many" : undefined;
     case "teams":
       return validateTeams(ledger, action.teams);
@@ -215,6 +216,7 @@ export function validateAction(ledger: Ledger, action: Action, at: number): Admi
       if (ledger.facts === null) return "needs-protocol-7";
       return administration.seats.wasSage(action.machine) ? undefined : "unknown-node";
     case "discard":
+    case "schedule":
       return ledger.facts === null ? "needs-protocol-7" : undefined;
     case "finalize":
       return validateFinalize(ledger, action, at);
@@ -350,6 +352,9 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
     case "discard":
     case "reject-outage":
       // Only the result reads these.
+      return;
+    case "schedule":
+      // The member list has the start.
       return;
     case "message":
       // Views read messages from the list of commands.

@@ -2,6 +2,7 @@
 import {
   type Block,
   codec,
+  decodeBody,
   type EntryOf,
   type Hash,
   type Instant,
@@ -87,6 +88,12 @@ export function applyQuestion(
   return recordQuestion(ledger, message, body, isCarried ? body.at : block.at);
 }
 
+/** A question from before the start is logged after every transfer of that time, including those that came after it. */
+function transfersKnownTo({ facts, basis, administration: { seats } }: Ledger, { at }: Question): number {
+  if (facts === null || at >= basis.startsAt) return seats.chain.length;
+  return seats.chain.filter(({ body }) => (decodeBody("authority", body)?.at ?? 0) <= at).length;
+}
+
 export function recordQuestion(ledger: Ledger, message: SignedMessage, body: Question, at: number): LedgerChange {
   const id = requestIdOf(message);
   const { problem, content, again } = body;
@@ -104,7 +111,7 @@ export function recordQuestion(ledger: Ledger, message: SignedMessage, body: Que
     problem,
     ...(body.print && { print: true }),
     content,
-    resealed: ledger.administration.seats.chain.length,
+    resealed: transfersKnownTo(ledger, body),
     answers: [],
   };
   ledger.administration.questions.set(id, question);

@@ -81,6 +81,8 @@ export interface Revision {
   readonly sealedBundle: Hash | null;
   readonly package: Hash | null;
   readonly key: Uint8Array | null;
+  /** @see revisedKeyOf */
+  readonly isEarly?: true | undefined;
   readonly at: Instant;
   readonly secretTests?: LockedBundle;
   readonly finalTests?: LockedBundle;

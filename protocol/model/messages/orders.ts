@@ -97,6 +97,8 @@ export const action = union(
     byMs: integer(-DURATION_MS_MAX, DURATION_MS_MAX),
     durationMs: optional(integer(0, INSTANT_MAX)),
   }),
+  /** Since protocol 7: the sages put this start into the member list. Once that is signed, this has no effect. */
+  struct({ type: literal("schedule"), startsAt: integer(0, INSTANT_MAX) }),
   struct({ type: literal("pause"), reason }),
   /** Since protocol 7 it says when the pause began, and also when it ended if that was not just now. */
   struct({
@@ -131,6 +133,8 @@ export const action = union(
     sealedBundle: hash,
     package: nullable(hash),
     key: bytes(32, 32),
+    /** Since protocol 7: it was prepared before the start, so `key` works only with the problem's first key. */
+    isEarly: optional(literal(true)),
     /** As in the manifest. `key` does not open these. */
     secretTests: optional(lockedBundle),
     finalTests: optional(lockedBundle),

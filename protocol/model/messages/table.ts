@@ -66,6 +66,7 @@ import {
   logRequest,
 } from "./log.ts";
 import { MANIFEST_BYTES_MAX, manifest } from "./manifest.ts";
+import { LOBBY_FACTS_BYTES_MAX, LOBBY_IDS_BYTES_MAX, lobbyFacts, lobbyIds } from "./lobby.ts";
 import { ORDER_BYTES_MAX, order, question } from "./orders.ts";
 import { RECOVERY_BYTES_MAX, recovery, recoveryStatement } from "./recovery.ts";
 import {
@@ -161,6 +162,22 @@ export const MESSAGES = {
     "manifest, transfers of seats and the node's admission",
   ),
   rejected: row(rejected, 2048, "normal", "sage", "newcomer", "why a registration was refused"),
+  "lobby-ids": row(
+    lobbyIds,
+    LOBBY_IDS_BYTES_MAX + 64,
+    "bulk",
+    "any node",
+    "any node",
+    "its facts from before the start",
+  ),
+  "lobby-facts": row(
+    lobbyFacts,
+    LOBBY_FACTS_BYTES_MAX,
+    "normal",
+    "any node",
+    "any node",
+    "those that the receiver lacks",
+  ),
   "contest-request": row(
     contestRequest,
     64,

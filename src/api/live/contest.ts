@@ -2,6 +2,7 @@
 import {
   administrationView,
   boardOf,
+  clarificationLedger,
   clarificationsFor,
   isClosed,
   announcementsFor,
@@ -33,7 +34,7 @@ function asSealed<View extends { readonly state: string }>(view: View): View {
 }
 
 function ownClarifications(state: Context["state"]): Omit<MachineReply<"clarifications">, "type"> {
-  const live = startedContest(state);
+  const live = { ledger: clarificationLedger(state) ?? startedContest(state).ledger };
   return { notices: announcementsFor(state, live), questions: questionsOf(state, live) };
 }
 

@@ -28,6 +28,7 @@ import {
   despiteStoppedJudge,
   waitForWarmUp,
 } from "../handlers/finalizing.ts";
+import { startContest } from "../handlers/starting.ts";
 import { waitForOldTests } from "../handlers/rejudging.ts";
 
 function withProblemIds(node: ServiceNode, command: AdminCommand): AdminCommand {
@@ -62,7 +63,7 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     organizers: organizersOf(node),
     diskWarning: node.diskWarning(),
   }),
-  "open-contest": async (context, { inMs }) => await askMachine<"opening">(context, { type: "open-contest", inMs }),
+  "open-contest": async (context, { inMs }) => await startContest(context, inMs),
   "trust-clock": async (context, { clock }) => await askMachine<"clock-noted">(context, { type: "trust-clock", clock }),
   ban: async (context, { node, reason }) =>
     await askMachine<"done">(context, {
@@ -110,6 +111,7 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
       request.reason,
       files,
       dataDirectory,
+      node.status().phase === "waiting",
     );
     await sendToLog(node, orderOf(command));
   },

@@ -161,6 +161,7 @@ export const CONTEST_OPERATIONS = {
     allow: ["owner", "guest", "helper:jury"],
     // After `authority-passed`, open questions are encrypted again for the new organizer.
     invalidatedBy: [
+      "lobby-changed",
       "caught-up",
       "contest-changed",
       "notice-posted",

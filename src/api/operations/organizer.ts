@@ -89,10 +89,10 @@ export const ORGANIZER_OPERATIONS = {
     when: "online",
     invalidatedBy: ["roster", "latecomer", "contest-changed", "disk-changed", "desk-changed", "admitted", "removed"],
   },
-  /** Starts the contest in `inMs`, or after the sage's default lead time. */
+  /** Starts the contest in `inMs`, or after the sage's default lead time. `startsAt` says that it was scheduled. */
   "open-contest": {
     request: v.object({ inMs: v.nullish(integer(0), null) }),
-    reply: typed<MachineReply<"opening">>(),
+    reply: typed<MachineReply<"opening"> & { readonly startsAt?: number }>(),
     allow: ["organizer", "socket"],
     when: "online",
   },

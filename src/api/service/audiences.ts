@@ -1,6 +1,6 @@
 /** How the events of the node's owner differ from those of guests. */
 import { later } from "../../../protocol/model/index.ts";
-import { type Notice, seenBy, type Status } from "../../../sessions/index.ts";
+import { clarificationLedger, type Notice, seenBy, type Status } from "../../../sessions/index.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
 import { guestStatus } from "../live/contest.ts";
 import type { Role, Trigger } from "../operations/operation.ts";
@@ -85,7 +85,9 @@ export function guestAudience({ node, version }: ServiceOptions): Audience {
       if (notice.type === "verdict-overridden")
         return node.state.live?.ledger.submissions.get(notice.submission)?.submitter;
       if (notice.type !== "question-answered") return undefined;
-      return notice.toAll ? ANYONE : node.state.live?.ledger.administration.questions.get(notice.question)?.asker;
+      return notice.toAll
+        ? ANYONE
+        : clarificationLedger(node.state)?.administration.questions.get(notice.question)?.asker;
     },
     staleDelayMs: (trigger) => (THROTTLED.has(trigger) ? 5_000 : 150),
   };

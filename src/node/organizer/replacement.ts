@@ -26,6 +26,7 @@ export interface Replacement {
     readonly sealedBundle: Hash;
     readonly package: Hash | null;
     readonly key: string;
+    readonly isEarly?: true;
     readonly secretTests?: LockedBundle;
     readonly finalTests?: LockedBundle;
     readonly reason: string;
@@ -40,6 +41,8 @@ export async function replacementOf(
   files: BundleFiles,
   /** The sage's data directory. A contest with secret tests needs the root keys that are stored there. */
   dataDirectory?: string,
+  /** True before the start, when the command must not give the problem away. */
+  isBeforeStart = false,
 ): Promise<Replacement> {
   const key = toHex(new Uint8Array(randomBytes(32)));
   const organized = dataDirectory === undefined ? undefined : await loadOrganized(dataDirectory);
@@ -52,7 +55,9 @@ export async function replacementOf(
   );
   const entry = running?.problems.find(({ id }) => id === problem.id) ?? { rootKeyHash: undefined };
   const hasSecrets = entry.rootKeyHash !== undefined;
-  const root = hasSecrets ? organized?.problemKeys.find((each) => each.problem === problem.id)?.key : undefined;
+  const firstKey = organized?.problemKeys.find((each) => each.problem === problem.id)?.key;
+  const root = hasSecrets ? firstKey : undefined;
+  const isEarly = isBeforeStart && supports(running ?? {}, "facts");
   if (root === undefined && problem.finalTests !== undefined)
     throw new OrganizerError(
       "DIKAST_CONTEST_INVALID",
@@ -66,10 +71,10 @@ export async function replacementOf(
       : undefined;
   const kept = withKeptGraders(problem, original, running === undefined || supports(running, "declaredFunctions"));
   // The running contest's level applies, even if the folder now has another.
-  const statementKey = revisedKeyOf(running ?? {}, fromHex(key), root && statementKeyOf(root, entry));
+  const statementKey = revisedKeyOf(running ?? {}, fromHex(key), firstKey && statementKeyOf(firstKey, entry), isEarly);
   if (statementKey === undefined) throw new OrganizerError("DIKAST_FAILURE", "this machine lacks the problem's key");
   const options = { evaluators: running?.evaluators, statementKey };
-  const packed = await packContestProblem(kept, root ?? fromHex(key), files, options);
+  const packed = await packContestProblem(kept, root ?? statementKey, files, options);
   const { id, sealedBundle, package: content, secretTests, finalTests } = packed;
   if (before !== undefined && kindOf(before) !== kindOf(packed))
     throw new OrganizerError(
@@ -84,6 +89,7 @@ export async function replacementOf(
     package: content,
     key,
     reason,
+    ...(isEarly && { isEarly }),
     ...(secretTests && { secretTests }),
     ...(finalTests && { finalTests }),
   } as const;

@@ -1,6 +1,6 @@
 /** Applies the manifest's and the organizers' decisions about problems to this node's library. */
 import type { Sandbox } from "../../../sandbox/index.ts";
-import { lockedBundlesOf, type Notice } from "../../../sessions/index.ts";
+import { earlyBundlesOf, lockedBundlesOf, type Notice } from "../../../sessions/index.ts";
 import { fromHex } from "../../../protocol/model/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { Store } from "../store/index.ts";
@@ -106,6 +106,8 @@ export class ContestProblems {
       ),
     );
     this.unlock();
+    // A problem that was replaced before the start is downloaded early too, and opened with the others.
+    void this.#options.library.keep(earlyBundlesOf(this.#options.machine.participant), 0);
   }
 
   /** Fetches the locked bundles, and opens those whose key this node has by now. */
@@ -130,8 +132,9 @@ export class ContestProblems {
 
   async hasBundles(): Promise<boolean> {
     const locked = lockedBundlesOf(this.#options.machine.participant).map(({ bundle }) => bundle);
+    const early = earlyBundlesOf(this.#options.machine.participant);
     const packs = this.#options.machine.manifest()?.packs?.map(({ bundle }) => bundle) ?? [];
-    for (const bundle of [...this.#entries().flatMap(bundlesOfProblem), ...locked, ...packs])
+    for (const bundle of [...this.#entries().flatMap(bundlesOfProblem), ...locked, ...packs, ...early])
       if (!(await this.#options.files.isComplete(bundle))) return false;
     return true;
   }

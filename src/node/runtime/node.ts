@@ -607,6 +607,8 @@ export class RunningNode {
       this.#problems.release(notice.keys as readonly ReleasedKey[]);
     }
     if (notice.type === "keys-received" || notice.type === "contest-changed") this.#problems.unlock();
+    if (notice.type === "lobby-changed" || notice.type === "authority-passed")
+      setImmediate(() => this.#problems.expect());
     if (notice.type === "problem-replaced") this.#problems.replace(notice as ReplacedNotice);
     const explained = notice.type === "submission-waits" ? this.explain(notice) : notice;
     this.#notices.fromMachine(notice, this.#machine.mayRead(notice) ? explained : undefined);

@@ -190,7 +190,7 @@ function resultOf(verdict: Verdict): JudgeResult {
 }
 
 /** A fake encryption that lists its readers in plain text. */
-function readableBy(self: NodeId): LetterBox {
+export function readableBy(self: NodeId): LetterBox {
   return {
     seal: (readers, plain) => new TextEncoder().encode(JSON.stringify([readers, new TextDecoder().decode(plain)])),
     open(box) {

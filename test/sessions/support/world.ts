@@ -25,7 +25,8 @@ import { STARTS_AT } from "./contest.ts";
 export interface TestNode {
   /** Asked at every start. */
   readonly config: () => ParticipantConfig;
-  readonly sage?: SageConfig;
+  /** Read at every start. */
+  readonly sage?: SageConfig | undefined;
 }
 
 interface TestMachine extends Machine {
@@ -39,13 +40,14 @@ export interface TestWorldOptions {
   readonly judgingMs?: number;
 }
 
-function blueprintOf({ config, sage }: TestNode): Blueprint {
+function blueprintOf(node: TestNode): Blueprint {
+  const { config } = node;
   return {
     id: config().signer.id,
     boot({ records }): TestMachine {
       const machine = nodeMachine(
         config(),
-        sage ?? null,
+        node.sage ?? null,
         records.map(([key, value]) => ({ key, value })),
       );
       return {

@@ -3,7 +3,7 @@ import type { TargetedKeyboardEvent } from "preact";
 import { useState } from "preact/hooks";
 import { Dialog } from "../../parts/dialog.tsx";
 import { isClass } from "../../state/classroom.ts";
-import { life, status } from "../../state/contest.ts";
+import { hasLobby, life, status } from "../../state/contest.ts";
 import { isHiddenBoard } from "../../state/rules.ts";
 import { clock } from "../../state/time.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
@@ -11,6 +11,7 @@ import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { revealingPublishes } from "../end/publishing.ts";
+import { Reschedule } from "./reschedule.tsx";
 import { StartContest } from "./start.tsx";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { localOf } from "../local-time.ts";
@@ -20,7 +21,13 @@ const MINUTE_MS = 60_000;
 export function ClockControls() {
   const phase = status.value?.phase;
   if (phase === undefined || status.value?.final === true) return null;
-  if (phase === "waiting" || phase === "joining") return <StartContest />;
+  if (phase === "waiting" || phase === "joining")
+    return (
+      <div class="dashboard-clock">
+        {hasLobby.value && !isClass.value && <Reschedule />}
+        <StartContest />
+      </div>
+    );
   return (
     <div class="dashboard-clock">
       {phase === "running" && <Pause />}

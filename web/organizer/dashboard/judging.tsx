@@ -6,8 +6,9 @@ import { toast } from "../../parts/announce.tsx";
 import { lazy } from "../../parts/lazy.tsx";
 import { ContestTime } from "../../parts/time.tsx";
 import { isClass } from "../../state/classroom.ts";
-import { labelOf, life, problems, status } from "../../state/contest.ts";
+import { hasLobby, labelOf, life, problems, status } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
+import { roundTexts } from "../../texts/en/organizer/round.ts";
 import { t } from "../../texts/index.ts";
 import { CaveatList, decisions } from "../end/caveats.tsx";
 import { form } from "../setup/editor/form.ts";
@@ -100,7 +101,8 @@ function Replace() {
   const replacements = ordersReply.value?.orders.filter((each) => each.order === "replace") ?? [];
   const replace = async (): Promise<void> => {
     await call("exchange-tests", { problem, folder: folder.trim(), reason: reason.trim() });
-    toast(words.done(labelOf(problem)), { tone: "good", href: "/rejudging" });
+    if (hasLobby.peek()) toast(roundTexts().replaced, { tone: "good" });
+    else toast(words.done(labelOf(problem)), { tone: "good", href: "/rejudging" });
     setReason("");
     await ordersReply.reload();
   };

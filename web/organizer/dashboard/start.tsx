@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { call } from "../../node.ts";
 import { resource } from "../../resource.ts";
-import { life, status } from "../../state/contest.ts";
+import { hasLobby, life, status } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { ActionButton } from "../action-button.tsx";
 import { startTexts } from "../../texts/en/organizer/start.ts";
@@ -42,7 +42,7 @@ export function StartContest() {
   const text = startTexts();
   const [minutes, setMinutes] = useState(0);
   // The roster is signed, so the contest will start automatically.
-  if (life.value !== null || status.value?.startsAt != null) return null;
+  if (life.value !== null || (status.value?.startsAt != null && !hasLobby.value)) return null;
   const { registered, judging, obstacle } = attendance();
   const start = isClass.value ? teachingTexts().start : words.open;
   const staysOpen = status.value?.isExam === true ? text.examStaysOpen : text.staysOpen;

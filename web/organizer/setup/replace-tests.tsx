@@ -8,6 +8,7 @@ import { rejudgeAfterChange } from "../end/caveats.tsx";
 import { DropZone, ErrorMessage } from "./drop-zone.tsx";
 import { RejudgeChoice } from "./rejudge-choice.tsx";
 import { messageOf } from "./state.ts";
+import { hasLobby } from "../../state/contest.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { type Dropped, upload } from "./upload.ts";
 
@@ -47,8 +48,9 @@ export function ReplaceTests({ problem, title, isRunning, onClose }: ReplaceTest
   };
   const replace = async (id: string): Promise<void> => {
     await call("replace-tests", { problem, upload: id, deletesOthers, reason: reason.trim() });
-    if (isRunning && rejudges) await rejudgeAfterChange(problem);
-    if (isRunning) toast(rejudges ? text.rejudged : text.rejudge, { tone: "good", href: "/results" });
+    const hasStarted = isRunning && !hasLobby.peek();
+    if (hasStarted && rejudges) await rejudgeAfterChange(problem);
+    if (hasStarted) toast(rejudges ? text.rejudged : text.rejudge, { tone: "good", href: "/results" });
     else toast(text.done, { tone: "good" });
     onClose();
   };

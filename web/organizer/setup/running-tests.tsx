@@ -1,8 +1,9 @@
 /** The dashboard's card for editing a running contest's problems and replacing their tests. */
 import { useState } from "preact/hooks";
 import { call } from "../../node.ts";
-import { life, problems, status } from "../../state/contest.ts";
+import { hasLobby, life, problems, status } from "../../state/contest.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
+import { roundTexts } from "../../texts/en/organizer/round.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { BasicsDialog } from "./editor/basics.tsx";
 import { openSaved } from "./editor/form.ts";
@@ -24,7 +25,7 @@ const button = (action: string, title: string, onClick: () => void) => (
     type="button"
     class="button compact"
     aria-label={`${action}: ${title}`}
-    disabled={life.value === null}
+    disabled={life.value === null && !hasLobby.value}
     onClick={onClick}
   >
     {action}
@@ -43,7 +44,9 @@ export function RunningTests() {
   return (
     <section class="card padded dashboard-form" aria-label={text.running}>
       <h2>{text.running}</h2>
-      <p class="muted small">{life.value === null ? text.beforeStart : text.runningMore}</p>
+      <p class="muted small">
+        {hasLobby.value ? roundTexts().editEarly : life.value === null ? text.beforeStart : text.runningMore}
+      </p>
       {problems.value?.map(({ id: problem, label, name }) => {
         const title = `${label}. ${name}`;
         return (

@@ -267,6 +267,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
       "restart-window": "Window restarted",
       replace: "Tests replaced",
       judge: "Trusted judge added",
+      schedule: "Moved the start",
       "switch-sandbox": "Judging moved to another version of dikast",
       "open-verdicts": "Frozen verdicts decrypted",
       "final-tests": "Final tests started",

@@ -1,0 +1,104 @@
+/** `dikast contest postpone` and `schedule`, and `dikast contest state` before the start. */
+import { setTimeout as delay } from "node:timers/promises";
+import type { Command } from "commander";
+import { formatDuration } from "../../../protocol/model/format.ts";
+import type { Status } from "../../../sessions/index.ts";
+import type { ApiClient } from "../../../src/api/client/index.ts";
+import type { MachineView } from "../../../src/api/operations/index.ts";
+import { sendAdminCommand } from "../../support/admin-commands.ts";
+import { ask } from "../../support/api.ts";
+import { signedDuration } from "../../support/durations.ts";
+import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson, styled, table } from "../../support/output.ts";
+
+/** The sage asks the machines only when someone looks, and they answer within moments. */
+const REPORTS_MS_MAX = 3_000;
+const POLL_MS = 100;
+
+export function registerSchedule(contest: Command): void {
+  withSharedOptions(contest.command("postpone"))
+    .description("move the start: 10m later, -5m sooner; the invite and the registrations stay valid")
+    .argument("<duration>", "10m, 1h30m, -5m")
+    // `-5m` is a duration, not an option.
+    .allowUnknownOption()
+    .action(async (text: string, options: SharedOptions) => {
+      const byMs = signedDuration(text);
+      const { startsAt } = (await ask(options, { type: "status" })).status;
+      if (startsAt === null)
+        throw new CommandError(
+          "DIKAST_USAGE",
+          "this contest has no start time; set one with `dikast contest schedule`",
+          EXIT_USAGE,
+        );
+      await schedule(options, startsAt + byMs);
+    });
+  withSharedOptions(contest.command("schedule"))
+    .description("set the start to a date and time")
+    .argument("<time>", "as start_time in contest.yaml, such as 2027-03-14T18:00:00+01:00")
+    .action(async (text: string, options: SharedOptions) => {
+      const { parseInstantMs } = await import("../../../problems/packages/index.ts");
+      const startsAt = parseInstantMs(text);
+      if (startsAt === undefined)
+        throw new CommandError("DIKAST_USAGE", `"${text}" is not a time such as 2027-03-14T18:00:00+01:00`, EXIT_USAGE);
+      await schedule(options, startsAt);
+    });
+}
+
+async function schedule(options: SharedOptions, startsAt: number): Promise<void> {
+  if (startsAt < Date.now()) throw new CommandError("DIKAST_USAGE", `${clock(startsAt)} is in the past`, EXIT_USAGE);
+  await sendAdminCommand(options, { type: "schedule", startsAt }, scheduledText(startsAt));
+}
+
+export function scheduledText(startsAt: number): string {
+  return `the contest now starts at ${clock(startsAt)}, in ${formatDuration(startsAt - Date.now())}`;
+}
+
+export async function printEarlyState(api: ApiClient, status: Status, { json }: SharedOptions): Promise<void> {
+  const machines = (await reportedMachines(api))?.filter(({ removed }) => removed === null);
+  if (json === true) return printJson({ type: "waiting", status, machines });
+  const { startsAt, durationMs } = status;
+  const { notices = [], questions = [] } = (await api.call("clarifications", {}).catch(() => undefined)) ?? {};
+  const rows = [
+    ["contest", "not started"],
+    ["start", startsAt === null ? "when the organizer starts it" : clock(startsAt)],
+    ["length", durationMs === null ? "not known yet" : formatDuration(durationMs)],
+    [
+      "questions",
+      `${questions.filter(({ answers }) => answers.length === 0).length} of ${questions.length} unanswered`,
+    ],
+    ["notices", `${notices.length}`],
+  ];
+  if (machines === undefined) return print(table(rows));
+  const nodes = machines.filter(({ role }) => role !== "guest");
+  const guests = machines.length === nodes.length ? "" : `; ${machines.length - nodes.length} more use a browser`;
+  rows.push([
+    "ready",
+    `${nodes.filter((each) => obstaclesOf(each).length === 0).length} of ${nodes.length} machines${guests}`,
+  ]);
+  print(table(rows));
+  const lines = nodes.map((each) => [
+    printable(each.displayName),
+    obstaclesOf(each).join(", ") || styled("green", "ready"),
+  ]);
+  if (lines.length > 0) print(`\n${table(lines)}`);
+}
+
+/** Undefined unless this is an organizer's machine. */
+async function reportedMachines(api: ApiClient): Promise<readonly MachineView[] | undefined> {
+  for (const endMs = Date.now() + REPORTS_MS_MAX; ; await delay(POLL_MS)) {
+    const { machines } = (await api.call("machines", {}).catch(() => undefined)) ?? {};
+    if (Date.now() > endMs || !machines?.some(({ connected, problems }) => connected && problems === null))
+      return machines;
+  }
+}
+
+function obstaclesOf({ connected, problems, disk }: MachineView): readonly string[] {
+  if (!connected) return ["not connected"];
+  if (problems === null) return ["has not reported yet"];
+  const obstacles = problems < 1 ? [`has ${Math.floor(100 * problems)} % of the problems`] : [];
+  return disk === "nearly-full" ? [...obstacles, "its disk is nearly full"] : obstacles;
+}
+
+function clock(at: number): string {
+  return new Date(at).toLocaleString();
+}

@@ -1,0 +1,75 @@
+/** What the lobby's facts mean. They go through the log's own fold, so the start changes nothing. */
+import { applyFact } from "../../protocol/ledger/facts/fold.ts";
+import { plannedLedger } from "../../protocol/ledger/planned.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import {
+  type Block,
+  decodeBody,
+  type Hash,
+  type Instant,
+  type ListedMember,
+  type LogEntry,
+  ORDER_KIND,
+  supports,
+} from "../../protocol/model/index.ts";
+import type { Machine } from "../state.ts";
+
+/** A fact is verified before it enters the lobby. */
+const VERIFIED = { verify: () => true };
+
+/** Undefined until the manifest is known, and before protocol 7. Its own start is always the unknown one. */
+export function lobbyLedger({ lobby, manifest, contest, joining }: Machine): Ledger | undefined {
+  if (manifest === null || !supports(manifest, "facts")) return undefined;
+  const transfers = joining.seats?.chain ?? [];
+  if (lobby.folded?.facts === lobby.facts.size && lobby.folded.transfers === transfers.length)
+    return lobby.folded.ledger;
+  const askers = [...lobby.admissions.values()].flatMap(({ body }): ListedMember[] => {
+    const admission = decodeBody("admission", body);
+    if (admission === undefined) return [];
+    const { node: id, displayName, capabilities, region } = admission;
+    return [{ id, displayName, role: "participant", capabilities, region }];
+  });
+  const ledger = plannedLedger(
+    contest,
+    { ...manifest, startsAt: null },
+    askers.sort((a, b) => (a.id < b.id ? -1 : 1)),
+  );
+  const apply = (entry: LogEntry, at: number): void => {
+    if (ledger.facts !== null) applyFact(ledger, ledger.facts, entry, { at, index: 0 } as Block, VERIFIED);
+  };
+  for (const message of transfers) apply({ type: "authority", message }, 0);
+  for (const { message, at } of [...lobby.facts.values()].sort((a, b) => a.at - b.at))
+    apply({ type: message.kind === ORDER_KIND ? "order" : "question", message }, at);
+  lobby.folded = { facts: lobby.facts.size, transfers: transfers.length, ledger };
+  return ledger;
+}
+
+/** The ledger that has the announcements and questions: the lobby's, until the log has its first block. */
+export function clarificationLedger(m: Machine): Ledger | undefined {
+  if (m.live === null) return lobbyLedger(m);
+  return m.lobby.facts.size > 0 && m.live.chain.committed.head.index < 0 ? lobbyLedger(m) : m.live.ledger;
+}
+
+/** The start as it is planned now. Null if the organizer will start the contest by hand. */
+export function plannedStartOf(m: Machine): Instant | null {
+  const decided = m.lobby.facts.size === 0 ? undefined : lobbyLedger(m)?.facts?.result.decided;
+  const action = decided?.inForce.get("schedule")?.action;
+  return (action?.type === "schedule" ? action.startsAt : (m.manifest?.startsAt ?? null)) as Instant | null;
+}
+
+/** The length that was decided before the start. Undefined if there is none, or if the log has caught up with it. */
+export function earlyDurationOf(m: Machine): number | undefined {
+  if (m.lobby.facts.size === 0 || m.live?.ledger.facts?.result.decided.inForce.has("extend") === true) return undefined;
+  const action = lobbyLedger(m)?.facts?.result.decided.inForce.get("extend")?.action;
+  return action?.type === "extend" ? action.durationMs : undefined;
+}
+
+/** The bundles of problems that were replaced before the start. Only the organizer's machines need the locked ones. */
+export function earlyBundlesOf(m: Machine): readonly Hash[] {
+  const revisions =
+    m.lobby.facts.size === 0 ? [] : [...(lobbyLedger(m)?.administration.revisions.values() ?? [])].flat();
+  const isSage = m.joining.seats?.isHolder(m.self) === true;
+  return revisions.flatMap(({ sealedBundle, secretTests, finalTests }) =>
+    [sealedBundle, ...(isSage ? [secretTests?.bundle, finalTests?.bundle] : [])].filter((bundle) => bundle != null),
+  );
+}

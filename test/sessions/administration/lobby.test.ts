@@ -1,0 +1,214 @@
+/** The time before the start, with real sages. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { contestIdOf, type Hash, hashOf, type Manifest, signManifest, toHex } from "../../../protocol/model/index.ts";
+import { revisedKeyOf } from "../../../protocol/model/secrecy.ts";
+import type { SageCommand } from "../../../sage/index.ts";
+import { type AdminCommand, type Notice, type ParticipantCommand, statusOf } from "../../../sessions/index.ts";
+import { idealKeys } from "../../../sim/index.ts";
+import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
+import { manifestOf, PROFILE, STARTS_AT } from "../support/contest.ts";
+import { TestWorld } from "../support/world.ts";
+import { readableBy } from "./network.ts";
+
+const MINUTE_MS = 60_000;
+const LATER = STARTS_AT + 2 * MINUTE_MS;
+const [ADA, BOB, CYD, SAGE, PARTNER] = [0, 1, 2, 3, 4];
+const FIRST_KEY = new Uint8Array(32).fill(1);
+const BUNDLE = hashOf(new Uint8Array(1));
+
+/** Three registered contestants and the sages, a minute before the start. `heirs` start as sages from now on. */
+class Round extends TestWorld {
+  readonly notices: Notice[][];
+
+  constructor(sages = 1, overrides: Partial<Manifest> = {}, heirs = new Set<number>()) {
+    const keys = idealKeys(1);
+    const signers = Array.from({ length: SAGE + sages }, (_, index) => keys.signer(index));
+    const ids = signers.slice(SAGE).map(({ id }) => id);
+    const planned = manifestOf({
+      startsAt: STARTS_AT,
+      organizer: keys.signer(SAGE).id,
+      sages: ids.map((id) => ({ id, addresses: [] })),
+      problems: [plainProblem("hello", { sealedBundle: hashOf(FIRST_KEY) })],
+      ...overrides,
+    });
+    const manifest = signManifest(keys.signer(SAGE), planned);
+    let nonces = 0;
+    super(
+      signers.map((signer, index) => {
+        const common = { signer, verifier: keys.verifier, seed: BigInt(index + 7), addresses: [] };
+        const problemKeys = [{ problem: "hello", key: FIRST_KEY }];
+        const sage = { ...common, manifest, chain: [], openAtRegistered: null, leadMs: 5000, problemKeys };
+        return {
+          config: () => ({
+            ...common,
+            contest: contestIdOf(manifest),
+            secretBytes: (length) => new TextEncoder().encode(`${(nonces += 1)}`.padStart(length, "0")),
+            letterBox: readableBy(signer.id),
+            role: index < SAGE ? "participant" : "sage",
+            displayName: `team ${index}`,
+            token: null,
+            region: "",
+            capabilities: { languages: ["cpp"], judgeProfile: PROFILE, slots: 1 },
+            sages: ids,
+            ...(index >= SAGE && { manifest }),
+          }),
+          get sage() {
+            return index >= SAGE || heirs.has(index) ? sage : undefined;
+          },
+        };
+      }),
+      { beginsAt: STARTS_AT - MINUTE_MS },
+    );
+    this.notices = signers.map(() => []);
+    this.onNotice((node, notice) => this.notices[node]?.push(notice));
+    this.startAll();
+    this.wait(8000);
+  }
+
+  ask(node: number, command: ParticipantCommand | SageCommand) {
+    const replies = this.command(node, command as ParticipantCommand);
+    this.wait(500);
+    return replies;
+  }
+
+  decide(wish: AdminCommand, node = SAGE): string {
+    const reply = this.ask(node, { type: "order", wish }).at(-1);
+    return reply?.type === "failed" ? reply.reason : `${reply?.type}`;
+  }
+
+  question(node: number, text: string): Hash {
+    const reply = this.ask(node, { type: "ask", problem: null, text }).at(-1);
+    return reply?.type === "asked" ? reply.id : assert.fail(JSON.stringify(reply));
+  }
+
+  /** The announcements, and each question with its answers. */
+  texts(node: number): readonly (string | null)[] {
+    const [reply] = this.ask(node, { type: "clarifications" });
+    if (reply?.type !== "clarifications") return assert.fail(JSON.stringify(reply));
+    const talk = reply.questions.flatMap(({ text, answers }) => [text, ...answers.map((each) => each.text)]);
+    return [...reply.notices.map(({ text }) => text), ...talk].filter((text) => text !== null);
+  }
+
+  schedule(node: number) {
+    const { phase, startsAt, durationMs } = statusOf(this.state(node));
+    return [phase, startsAt, durationMs];
+  }
+}
+
+function notice(text: string): AdminCommand {
+  return { type: "notice", problem: null, text };
+}
+
+function answer(question: Hash, toAll: boolean, text: string): AdminCommand {
+  return { type: "answer", question, toAll, quote: false, text };
+}
+
+test("before the start: a contestant who returns gets every change from another contestant, and so does the log", () => {
+  const round = new Round();
+  round.world.crash(BOB);
+  const wishes = [{ type: "schedule", startsAt: LATER }, notice("late"), { type: "extend", byMs: MINUTE_MS }] as const;
+  for (const wish of wishes) assert.equal(round.decide(wish), "ordered");
+  round.decide(answer(round.question(ADA, "library?"), true, "yes"));
+  round.decide(answer(round.question(CYD, "my name?"), false, "fixed"));
+  round.world.crash(SAGE);
+  round.world.start(BOB);
+  round.wait(3000);
+  assert.deepEqual(round.texts(BOB), ["late", "yes"]);
+  assert.deepEqual(round.texts(CYD), ["late", "yes", "my name?", "fixed"]);
+  assert.deepEqual(round.schedule(BOB), ["waiting", LATER, 61 * MINUTE_MS]);
+
+  round.world.start(SAGE);
+  round.run(LATER - 10_000);
+  assert.equal(round.state(SAGE).live, null);
+  round.run(LATER + 40_000);
+  for (const node of [ADA, BOB, CYD, SAGE]) {
+    assert.deepEqual(round.schedule(node), ["running", LATER, 61 * MINUTE_MS]);
+    assert.equal(round.state(node).lobby.facts.size, 0);
+    assert.equal(round.notices[node]?.filter(({ type }) => type === "notice-posted").length, 1);
+  }
+  assert.deepEqual(round.texts(SAGE), ["late", "library?", "yes", "my name?", "fixed"]);
+  assert.match(round.decide({ type: "schedule", startsAt: LATER + 5 * MINUTE_MS }), /can no longer move/);
+  assert.equal(round.decide({ type: "extend", byMs: MINUTE_MS }), "ordered");
+  assert.deepEqual(round.schedule(ADA), ["running", LATER, 62 * MINUTE_MS]);
+});
+
+test("before the start: a question waits for a sage that is offline", () => {
+  const round = new Round();
+  round.world.crash(SAGE);
+  const replies = round.ask(ADA, { type: "ask", problem: null, text: "anyone?" });
+  assert.equal(replies.at(-1)?.type, "sent");
+  round.world.start(SAGE);
+  round.wait(6000);
+  assert.equal(replies.at(-1)?.type, "asked");
+  assert.deepEqual(round.texts(SAGE), ["anyone?"]);
+});
+
+test("before the start: after a transfer, earlier decisions hold and the new sage reads the open questions", () => {
+  const heirs = new Set<number>();
+  const round = new Round(1, {}, heirs);
+  round.decide({ type: "schedule", startsAt: LATER });
+  round.decide(notice("old"));
+  const question = round.question(ADA, "who?");
+  round.world.crash(BOB);
+  round.ask(SAGE, { type: "transfer", to: round.state(CYD).self, addresses: [] });
+  assert.notEqual(round.decide(notice("not mine")), "ordered");
+  round.world.crash(SAGE);
+  heirs.add(CYD);
+  round.world.crash(CYD);
+  round.world.start(CYD);
+  round.wait(6000);
+  assert.deepEqual(round.texts(CYD), ["old", "who?"]);
+  round.decide(notice("new"), CYD);
+  round.decide(answer(question, true, "me"), CYD);
+  round.world.start(BOB);
+  round.wait(8000);
+  assert.deepEqual(round.texts(BOB), ["old", "new", "me"]);
+  round.run(LATER + 40_000);
+  assert.deepEqual(round.schedule(BOB), ["running", LATER, 60 * MINUTE_MS]);
+  assert.deepEqual(round.texts(BOB), ["old", "new", "me"]);
+});
+
+test("before the start: a sage that returns after the old start follows the postponement", () => {
+  const round = new Round(3);
+  round.world.crash(PARTNER);
+  round.decide({ type: "schedule", startsAt: LATER });
+  round.run(STARTS_AT + 10_000);
+  round.world.start(PARTNER);
+  round.run(LATER - 15_000);
+  assert.deepEqual(round.schedule(PARTNER), ["waiting", LATER, 60 * MINUTE_MS]);
+  round.run(LATER + 5000);
+  for (const node of [ADA, SAGE, PARTNER]) assert.deepEqual(round.schedule(node), ["running", LATER, 60 * MINUTE_MS]);
+});
+
+test("before the start: the start can move forward, but not into the past, and only an organizer moves it", () => {
+  const round = new Round();
+  const startsAt = round.now + 20_000;
+  assert.match(round.decide({ type: "schedule", startsAt: round.now - 1 }), /in the past/);
+  assert.notEqual(round.decide({ type: "schedule", startsAt }, ADA), "ordered");
+  assert.match(round.decide({ type: "pause", reason: "" }), /starts/);
+  round.decide({ type: "schedule", startsAt });
+  round.run(startsAt + 1000);
+  assert.deepEqual(round.schedule(ADA), ["running", startsAt, 60 * MINUTE_MS]);
+});
+
+test("before the start: a replacement's key is known only from the start on", () => {
+  const round = new Round();
+  const logged = new Uint8Array(32).fill(2);
+  const replacement = { problem: "hello", sealedBundle: BUNDLE, package: null, key: toHex(logged), reason: "typo" };
+  assert.notEqual(round.decide({ type: "replace", ...replacement }), "ordered");
+  assert.equal(round.decide({ type: "replace", ...replacement, isEarly: true }), "ordered");
+  const keys = () => round.notices[ADA]?.flatMap((each) => (each.type === "problem-replaced" ? [each.key] : []));
+  assert.deepEqual(keys(), []);
+  round.run(STARTS_AT + 3000);
+  const derived = revisedKeyOf(manifestOf(), logged, FIRST_KEY, true) ?? assert.fail();
+  assert.notDeepEqual(derived, logged);
+  assert.deepEqual([...new Set(keys())], [toHex(derived)]);
+});
+
+test("before the start: a contest of protocol 6 takes no decisions", () => {
+  const round = new Round(1, { protocol: 6 });
+  assert.match(round.decide(notice("hello")), /starts/);
+  round.run(STARTS_AT + 1000);
+  assert.deepEqual(round.schedule(ADA), ["running", STARTS_AT, 60 * MINUTE_MS]);
+});
