@@ -9,7 +9,7 @@ import { eventually } from "../support/eventually.ts";
 import { PACKAGE, writeTree } from "../support/trees.ts";
 import { NO_BROWSER, startBrowser } from "../web/browser.ts";
 
-const WAIT_MS = 90_000;
+const WAIT_MS = 40_000;
 const ENVIRONMENT = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0", DIKAST_WEB: "off", TZ: "UTC" };
 const YEAR = new Date().getUTCFullYear() + 1;
 const FALSE_WARNINGS = /another copy|no answer from|not answered yet|keeps trying|has stopped:|warning:/;
@@ -119,7 +119,7 @@ test("rounds: two on one port, with a forum, a postponement and a transfer", { s
   await on("Olga", 2, "clarify", "answer", question, "--all", "Yes, you may");
   assert.match(await on("Olga", 2, "contest", "state"), /1 of 2 machines[^]*Ada +ready/);
   const bob = node("Bob", "join");
-  for (const news of [/starts at .*06:10/, /ten minutes late/, /now lasts 2 h 30 min/, /Yes, you may/])
+  for (const news of [/starts at .*06:10/, /ten minutes late/, /lasts 2 h 30 min/, /Yes, you may/])
     await shown(bob, news);
 
   assert.match(await on("Olga", 2, "status"), /this is the last sage.*dikast sage transfer Ada/);

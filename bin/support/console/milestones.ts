@@ -6,7 +6,7 @@ import { styled } from "../output.ts";
 
 export type ClockStatus = Pick<
   Status,
-  "name" | "phase" | "startsAt" | "endsAt" | "durationMs" | "paused" | "frozen" | "final" | "registered"
+  "name" | "phase" | "startsAt" | "endsAt" | "durationMs" | "hasLobby" | "paused" | "frozen" | "final" | "registered"
 >;
 
 /** One reading of the contest clock. */
@@ -30,14 +30,10 @@ export function milestones(
   const name = now.name ?? "the contest";
   if (now.phase === "waiting" && now.startsAt !== null && now.startsAt !== before?.startsAt && atMs < now.startsAt)
     lines.push(`${name} starts at ${clock(now.startsAt, atMs)}, in ${formatDuration(now.startsAt - atMs)}`);
-  if (
-    now.phase === "waiting" &&
-    before?.phase === "waiting" &&
-    before.durationMs != null &&
-    now.durationMs != null &&
-    now.durationMs !== before.durationMs
-  )
-    lines.push(`${name} now lasts ${formatDuration(now.durationMs)}`);
+  // A returning contestant's first reading may already have a new length.
+  const knownMs = before?.hasLobby === true ? before.durationMs : null;
+  if (now.hasLobby === true && now.durationMs !== null && now.durationMs !== knownMs)
+    lines.push(`${name} ${knownMs === null ? "lasts" : "now lasts"} ${formatDuration(now.durationMs)}`);
   const begins = now.phase === "running" && before?.phase !== "running";
   const change = before?.phase === "ended" ? "has been extended" : "has started";
   if (begins) lines.push(styled("bold", `${name} ${before === undefined ? "is running" : change}${until(now, atMs)}`));
