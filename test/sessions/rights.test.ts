@@ -206,7 +206,7 @@ function deliver(receiver, message) {
 const forged = (message) => ({ ...message, signature: new Uint8Array(64).fill(1) });
 /** These carry their own proofs, or are ignored before their signature is checked. */
 const UNSIGNED = new Set(["leader", "leader-known", "committed", "verdict", "evidence", "recovery", "authorities"]);
-const SCREENED = new Set(["manifest", "roster", "ack"]);
+const SCREENED = new Set(["manifest", "roster", "ack", "lobby-facts"]);
 
 test("rights: every kind of message has exactly one row", () => {
   const kinds = [...[...RIGHTS, ...SAGES_RIGHTS].map(([kind]) => kind), ...NESTED];

@@ -1,7 +1,17 @@
 /** The time before the start, with real sages. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { contestIdOf, type Hash, hashOf, type Manifest, signManifest, toHex } from "../../../protocol/model/index.ts";
+import {
+  contestIdOf,
+  encodeBody,
+  type Hash,
+  hashOf,
+  type Manifest,
+  type SignedMessage,
+  signManifest,
+  signMessage,
+  toHex,
+} from "../../../protocol/model/index.ts";
 import { revisedKeyOf } from "../../../protocol/model/secrecy.ts";
 import type { SageCommand } from "../../../sage/index.ts";
 import { type AdminCommand, type Notice, type ParticipantCommand, statusOf } from "../../../sessions/index.ts";
@@ -190,6 +200,25 @@ test("before the start: the start can move forward, but not into the past, and o
   round.decide({ type: "schedule", startsAt });
   round.run(startsAt + 1000);
   assert.deepEqual(round.schedule(ADA), ["running", startsAt, 60 * MINUTE_MS]);
+});
+
+test("before the start: a decision that no sage has signed is not kept", () => {
+  const round = new Round();
+  round.world.crash(BOB);
+  round.decide(notice("true"));
+  const { message: genuine } = [...round.state(SAGE).lobby.facts.values()][0] ?? assert.fail();
+  for (const node of [ADA, CYD, SAGE]) round.world.crash(node);
+  round.world.start(BOB);
+  const { config, contest } = round.state(BOB);
+  const stranger = idealKeys(1).signer(ADA);
+  const offer = (fact: SignedMessage) => {
+    const message = signMessage(stranger, contest, "lobby-facts", encodeBody("lobby-facts", { messages: [fact] }));
+    round.feed(BOB, { type: "message-received", at: round.now, from: stranger.id, via: "direct", message });
+    return round.texts(BOB);
+  };
+  assert.deepEqual(offer({ ...genuine, signature: new Uint8Array(64).fill(1) }), []);
+  assert.deepEqual(offer(signMessage(config.signer, contest, genuine.kind, genuine.body)), []);
+  assert.deepEqual(offer(genuine), ["true"]);
 });
 
 test("before the start: a replacement's key is known only from the start on", () => {
