@@ -46,6 +46,8 @@ export function applyReceipt(ledger: Ledger, entry: EntryOf<"receipt">, block: B
 
 /** `submitter` and `problem` are the member list's and the manifest's strings, because decoding allocates new ones. */
 type Receipt = Omit<EntryOf<"receipt">, "sourceBytes"> & {
+  /** The time from which the team has to wait for its next submission, if that is not `at`. */
+  readonly pacedAt?: number;
   readonly practice: boolean;
   readonly council: readonly NodeId[];
 };
@@ -53,7 +55,7 @@ type Receipt = Omit<EntryOf<"receipt">, "sourceBytes"> & {
 export function recordReceipt(ledger: Ledger, entry: Receipt, block: Block): LedgerSubmission {
   const { administration } = ledger;
   const { submitter, problem, practice, council } = entry;
-  if (!practice) countReceipt(ledger.limits, entry);
+  if (!practice) countReceipt(ledger.limits, { submitter, problem, at: entry.pacedAt ?? entry.at });
   const measure = measureOf(ledger.basis.manifest.rules);
   const submission: LedgerSubmission = {
     id: entry.submission,

@@ -43,6 +43,7 @@ import { sealOwnSubmission } from "../secrecy/judging.ts";
 import { isBeingMerged } from "../log/merging.ts";
 import { LANGUAGE_NAMES } from "../../protocol/model/language-table.ts";
 import { transferMs } from "../large-messages.ts";
+import { RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
 import { holdBack, ORDER_GAP_MS, queueOf } from "./ordering.ts";
 import { isStampPromised, provenTime, stampers } from "./attesting.ts";
 import { hasReminders, isRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
@@ -385,5 +386,14 @@ export function onRefusal(m: Machine, live: Live, body: codec.ShapeOf<typeof ref
   // Even a permanent refusal only slows the retries, because an honest leader may accept the submission later.
   item.retryAt = later(m.now, body.retryMs ?? m.timing.retryMaxMs);
   item.attempts = Math.max(1, item.attempts);
+  if (live.ledger.facts !== null && !isStampPromised(m, live, body.submission)) doubtRefusal(m, live, item);
   return ACCEPT;
+}
+
+/** A dishonest leader could say "wait for an hour". The submitter waits only while its own ledger gives a reason. */
+function doubtRefusal(m: Machine, live: Live, item: OutboxItem): void {
+  const own = validateSubmission(m, live, item.submission, item.message.signer);
+  if (own?.retryMs !== null)
+    item.retryAt = later(m.now, Math.min(item.retryAt - m.now, own?.retryMs ?? RETRY_OVERLOADED_MS));
+  if (item.refusal === "too-fast" && own === undefined) item.refusal = null;
 }

@@ -22,6 +22,7 @@ import { isOpenFor } from "../../result/outcomes.ts";
 import { findingsIn, stampIn, startIn, submissionIn } from "../../result/reading.ts";
 import { addFact, type Changed } from "../../result/result.ts";
 import { keepsVouching } from "../administration/authority.ts";
+import { COUNCIL_LEAD_MS } from "../../result/times.ts";
 import { hiddenFrom } from "../administration/hidden-from.ts";
 import { isCountersigned } from "../administration/teams.ts";
 import { isContestant } from "../administration/windows.ts";
@@ -78,7 +79,9 @@ export function addReceipt(
   // Unless it is certain that the submission came before the freeze, its verdict is encrypted.
   const latestAt = Math.max(entry.at, fact.signedAt, at);
   const receipt = { ...entry, submitter: team, problem: problem.id, at: latestAt, practice, council: ledger.council };
-  const submission = recordReceipt(ledger, receipt, block);
+  // A leader that dates a rival's receipt ten minutes late must not make that team wait for ten minutes.
+  const pacedAt = Math.min(entry.at, fact.signedAt + COUNCIL_LEAD_MS);
+  const submission = recordReceipt(ledger, { ...receipt, pacedAt }, block);
   protectReceipt(ledger, submission, hiddenFrom(ledger, Math.max(block.at, latestAt)));
   showOutcome(ledger, book, submission);
   addEarlyAnswers(ledger, book, fact.id);
