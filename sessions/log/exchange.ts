@@ -182,7 +182,7 @@ export function outageOf(
     );
   const hadOtherList = ledger.basis.rosterHash !== live.basis.rosterHash;
   if (isBelieved && (hadOtherList || isSplit(ledger.history) || isSplit(rival ?? live.ledger.history)))
-    return outageSince(m, [live.ledger, ledger], forkedAt);
+    return outageSince(m, [live.ledger, ledger], forkedAt, (ledger.history.times[index] ?? m.now) + COUNCIL_LEAD_MS);
   return outageAround(m, forkedAt + COUNCIL_LEAD_MS);
 }
 

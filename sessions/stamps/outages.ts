@@ -19,8 +19,9 @@ export function outageAround({ stamping, now }: Machine, at: number): Outage | u
 /**
  * This machine finds that it has been out of touch with some other council, whose last known block is from `since`. If
  * it noticed an outage at the time, this is the same one, and has only lasted longer.
+ * @param splitBy the two were apart by then, so an outage that began later is another one
  */
-export function outageSince(m: Machine, ledgers: readonly Ledger[], since: number): Outage {
+export function outageSince(m: Machine, ledgers: readonly Ledger[], since: number, splitBy: number = m.now): Outage {
   const stamps = [
     ...ledgers.flatMap(({ facts }) => [...(facts?.result.outages.values() ?? [])]),
     ...unloggedOf(m, "stamp", m.self).flatMap(({ message }) => stampIn(message) ?? []),
@@ -28,7 +29,7 @@ export function outageSince(m: Machine, ledgers: readonly Ledger[], since: numbe
   const noticed = stamps.flatMap(({ by, outage }) => (by === m.self && outage !== undefined ? [outage] : []));
   const current = m.stamping.contact.outage;
   if (current !== null) noticed.push({ from: current.from, until: current.until ?? m.now });
-  const beginnings = noticed.filter(({ until }) => until >= since).map(({ from }) => from);
+  const beginnings = noticed.filter(({ from, until }) => until >= since && from <= splitBy).map(({ from }) => from);
   const from = beginnings.length === 0 ? Math.max(0, since - IN_FLIGHT_MS) : Math.min(...beginnings);
   return { from, until: m.now };
 }
