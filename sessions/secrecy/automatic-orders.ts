@@ -1,11 +1,11 @@
 /** Orders that a sage gives without being asked: final tests after the end, and keys when they are no longer secret. */
 import { endOf, withOvertime } from "../../protocol/contest/index.ts";
-import { type Action, ORDER_KIND } from "../../protocol/model/index.ts";
+import { type Action, type Hash, ORDER_KIND } from "../../protocol/model/index.ts";
 import { OPENED_VERDICTS_MAX } from "../../protocol/model/messages/secrecy.ts";
 import { resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
 import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import { hiddenFrom, validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
-import { finalRunsOf, problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
+import { finalRunsOf, pretested, problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
 import { testsAt } from "../../protocol/ledger/secrecy/tests.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import { certainNow } from "../clock/doubt.ts";
@@ -47,7 +47,7 @@ export function sendAutomaticCommand(m: Machine, live: Live): void {
 
 function dueActions(m: Machine, live: Live): readonly Action[] {
   const { administration, secrecy } = live.ledger;
-  const judged = [...secrecy.finalRuns].filter((id) => administration.rejudgings.get(id)?.status === "judged");
+  const judged = [...secrecy.finalRuns].filter((id) => isAsFarAsItGets(m, live, id));
   const { finalized } = administration;
   return [
     ...opening(m, live),
@@ -55,6 +55,15 @@ function dueActions(m: Machine, live: Live): readonly Action[] {
     ...finalTests(m, live),
     ...(finalized === null || finalized.withholdKeys === true ? [] : [publication(m, live)]),
   ];
+}
+
+/** A team that shows its source to no one must not keep the others from getting their final verdicts. */
+function isAsFarAsItGets({ now }: Machine, { ledger, uncollected }: Live, run: Hash): boolean {
+  const rejudging = ledger.administration.rejudgings.get(run);
+  if (rejudging?.status !== "judging" || ledger.facts === null) return rejudging?.status === "judged";
+  if (now < rejudging.at + FINAL_TESTS_DELAY_MS) return false;
+  const { submissions, results } = rejudging;
+  return submissions.every(({ id, phase }) => results.has(id) || (phase === "accepted" && uncollected.has(id)));
 }
 
 function opening(m: Machine, { ledger }: Live): readonly Action[] {
@@ -84,8 +93,14 @@ function finalTests(m: Machine, live: Live): readonly Action[] {
   const isRecent = (problem: string): boolean =>
     m.now - (m.secrets.finalTestsOrderedAt.get(problem) ?? Number.NEGATIVE_INFINITY) < waitMs(problem);
   return problemsWithPretests(ledger)
-    .filter((problem) => !isRecent(problem))
+    .filter((problem) => !isRecent(problem) && !lacksOnlyHiddenSources(live, problem))
     .map((problem) => finalTestsOrder(m, live, problem));
+}
+
+/** Another run would get no further, and would keep the organizer from finalizing. */
+function lacksOnlyHiddenSources({ ledger, uncollected }: Live, problem: string): boolean {
+  if (ledger.facts === null || testsAt(ledger, problem).finalTests !== undefined) return false;
+  return pretested(ledger, problem).every(({ id }) => uncollected.has(id));
 }
 
 export function finalTestsOrder(

@@ -49,7 +49,7 @@ import { applyLogins, applyTeams, isFinalReset, describedTeamsOf, validateTeams 
 import { applyOverride, validateOverride } from "./overrides.ts";
 import { applyExtraTime, applyRestart, setTimeline, validateExtraTime, validateRestart } from "./windows.ts";
 import { afterExtension, afterUnfreeze, hiddenFrom, isScheduled } from "./hidden-from.ts";
-import { awaitedDisputes, closeDisputes, dismiss, dismissible, maySettle } from "./settling.ts";
+import { awaitedDisputes, closeDisputes, dismiss, dismissible, mayApply, maySettle } from "./settling.ts";
 import { profilesAt, UPGRADES_MAX } from "../profiles.ts";
 import { applyAdjustment, validateAdjustment } from "./adjustments.ts";
 import { applyWithdrawal, validateWithdrawal } from "./withdrawals.ts";
@@ -256,7 +256,7 @@ function validateRejudging(
   if (rejudging.status === "applied" || rejudging.status === "cancelled") return "rejudging-ended";
   // Final tests that no machine can finish must not cost the results that are there.
   if (supports(ledger.basis.manifest, "settling") && ledger.secrecy.finalRuns.has(id)) return undefined;
-  return type === "rejudge-apply" && rejudging.status === "judging" ? "still-judging" : undefined;
+  return type === "rejudge-apply" && !mayApply(ledger, rejudging) ? "still-judging" : undefined;
 }
 
 /** The work that prevents finalizing the contest. */

@@ -157,7 +157,7 @@ export function applyRejudging(ledger: Ledger, id: Hash): void {
     ledger.verdicts.push(verdict);
     rescore(ledger.standings, submission);
   }
-  // Only final tests can be applied before they have finished.
+  // Final tests can be applied before they have finished, and so can a rejudging that only lacks a hidden source.
   if (rejudging.status === "judging") cancelRejudging(ledger, id);
   rejudging.status = "applied";
   dropOutdatedResults(ledger);

@@ -7,6 +7,7 @@ import { giveBack } from "../scheduling/limits.ts";
 import type { Ledger } from "../state.ts";
 import { judged, type LedgerSubmission } from "../submission.ts";
 import { stopJudging } from "./rejudging.ts";
+import type { Rejudging } from "./state.ts";
 
 export function maySettle({ basis, administration }: Ledger, at: number): boolean {
   return supports(basis.manifest, "settling") && isOverForAll(administration.timeline, at);
@@ -53,4 +54,10 @@ export function closeDisputes({ disputes }: Ledger, at: Instant): void {
     disputes.decided.set(before, heard);
   }
   disputes.open.clear();
+}
+
+/** Since protocol 7, a rejudging need not wait for a team that hides its source, once that submission is ruled on. */
+export function mayApply(ledger: Ledger, { status, submissions, results }: Rejudging): boolean {
+  if (status !== "judging" || ledger.facts === null) return status === "judged";
+  return submissions.every((each) => results.has(each.id) || (each.phase === "accepted" && isRuledOn(ledger, each)));
 }

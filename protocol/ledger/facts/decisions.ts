@@ -22,6 +22,7 @@ import type { AdminCommandError, LoggedAdminCommand } from "../administration/co
 import { answerable } from "../administration/comments.ts";
 import { carryOut, validateAction } from "../administration/orders.ts";
 import { applyRejudging, cancelRejudging } from "../administration/rejudging.ts";
+import { mayApply } from "../administration/settling.ts";
 import { validateAgainstSecrecy } from "../secrecy/orders.ts";
 import { rotateSourceKey } from "../secrecy/source-keys.ts";
 import { problemOf } from "../secrecy/tests.ts";
@@ -179,7 +180,7 @@ function endRejudging(ledger: Ledger, { action }: LoggedAdminCommand): void {
   if (rejudging?.status !== "judging" && rejudging?.status !== "judged") return;
   if (action.type === "rejudge-cancel") cancelRejudging(ledger, rejudging.id);
   // Final tests that no machine can finish may be applied as they are.
-  else if (rejudging.status === "judged" || ledger.secrecy.finalRuns.has(rejudging.id))
+  else if (mayApply(ledger, rejudging) || ledger.secrecy.finalRuns.has(rejudging.id))
     applyRejudging(ledger, rejudging.id);
   else rejudging.isApproved = true;
 }

@@ -13,7 +13,7 @@ import { isRuledOn } from "../administration/settling.ts";
 type FinalTests = Extract<Action, { readonly type: "final-tests" }>;
 
 /** Submissions that have a verdict from pretests only, and could still score. */
-function pretested(ledger: Ledger, problem: string): readonly LedgerSubmission[] {
+export function pretested(ledger: Ledger, problem: string): readonly LedgerSubmission[] {
   const mayScore = (submission: LedgerSubmission): boolean => {
     const verdict = submission.verdict?.statement.verdict;
     if (isSealed(submission)) return true;
