@@ -69,7 +69,10 @@ class Cartel {
   play(): void {
     const { world, scenario } = this.#contest;
     for (const host of this.#members.values()) {
-      const deaf = readingBatches({ name: "cartel", inbound: (event) => (this.#ignores(event) ? undefined : event) });
+      const deaf = readingBatches({
+        name: "cartel",
+        inbound: (event) => (this.#ignores(event) ? this.#fobOff(host, event) : event),
+      });
       host.interceptors = [
         ...host.interceptors,
         deaf,
@@ -117,6 +120,15 @@ class Cartel {
     const { kind } = event.message;
     const isCensoring = this.#contest.world.now < this.#censorsUntilMs * 1000;
     return (isCensoring && CENSORED.has(kind)) || (this.#ignoresRemovals && tellsOfAuthority(event));
+  }
+
+  /** In half of the worlds, a censoring leader tells the submitter to wait for an hour. */
+  #fobOff(host: Host, event: Event): undefined {
+    const { scenario, world } = this.#contest;
+    if (event.type !== "message-received" || event.message.kind !== "submission" || scenario.seed % 2 === 0) return;
+    if (this.#contest.stateOf(host)?.live?.leading == null) return;
+    const body = { submission: submissionIdOf(event.message), code: "too-fast", retryMs: 3_600_000 } as const;
+    world.after(0, () => this.#send(host, event.message.signer, this.#sign(host.id, "refusal", body)));
   }
 
   /** The leader keeps a message from its own machine, and logs it with a false time. */

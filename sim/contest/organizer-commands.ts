@@ -6,16 +6,10 @@ import { missedByRejudgings } from "../../protocol/ledger/administration/rejudgi
 import { unansweredOf } from "../../protocol/ledger/administration/state.ts";
 import { rankedOf } from "../../protocol/ledger/clusters/history.ts";
 import { awaitsConfirmation } from "../../protocol/ledger/confirmation/status.ts";
+import { mayApply } from "../../protocol/ledger/administration/settling.ts";
+import type { Rejudging } from "../../protocol/ledger/administration/state.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import {
-  type Hash,
-  hashOf,
-  hashOfText,
-  type NodeId,
-  type Signer,
-  toHex,
-  type TeamEntry,
-} from "../../protocol/model/index.ts";
+import { hashOf, hashOfText, type NodeId, type Signer, toHex, type TeamEntry } from "../../protocol/model/index.ts";
 import { isSecretLevel, testsKeyOf } from "../../protocol/model/secrecy.ts";
 import type { RandomStream } from "../engine/random.ts";
 import { hasFacts, type OrganizerStep, type Scenario } from "./scenario.ts";
@@ -47,10 +41,7 @@ function withAny<T, R>(random: RandomStream, items: Iterable<T>, make: (item: T)
   return all.length === 0 ? undefined : make(random.pick(all));
 }
 
-function openRejudgings(
-  { administration, secrecy }: Ledger,
-  statuses: readonly string[],
-): readonly { readonly id: Hash }[] {
+function openRejudgings({ administration, secrecy }: Ledger, statuses: readonly string[]): readonly Rejudging[] {
   return [...administration.rejudgings.values()].filter(
     ({ id, status }) => statuses.includes(status) && !secrecy.finalRuns.has(id),
   );
@@ -103,7 +94,11 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
       reason,
     })),
   "rejudge-apply": ({ ledger, random }) =>
-    withAny(random, openRejudgings(ledger, ["judged"]), ({ id }) => ({ type: "rejudge-apply", rejudging: id })),
+    withAny(
+      random,
+      openRejudgings(ledger, ["judging", "judged"]).filter((each) => mayApply(ledger, each)),
+      ({ id }) => ({ type: "rejudge-apply", rejudging: id }),
+    ),
   "rejudge-cancel": ({ ledger, random }) =>
     withAny(random, openRejudgings(ledger, ["judging", "judged"]), ({ id }) => ({
       type: "rejudge-cancel",

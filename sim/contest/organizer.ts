@@ -35,7 +35,7 @@ import {
   type Scenario,
 } from "./scenario.ts";
 import { recoveryKeyOf } from "./standbys.ts";
-import { problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
+import { failedFinalTests, problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
 
 interface OrganizedWorld {
   readonly scenario: Scenario;
@@ -201,6 +201,7 @@ export class Organizer {
       if (reply.type === "failed" && reply.code === "cut-off" && this.#overrulesGuard())
         return this.#at.world.after(0, () => this.#issue(desk, command, onRefused, true));
       if (reply.type === "failed" && reply.code === "clock-disputed") this.#settleClock(desk);
+      if (reply.type === "failed" && reply.code === "final-tests-due") this.#rejectHiddenSource(desk);
       if (reply.type === "failed") onRefused?.();
       if (reply.type === "ordered" && command.type === "restart-window") this.#at.startAgain(command.node);
       if (reply.type !== "ordered" || command.type !== "teams") return;
@@ -211,6 +212,17 @@ export class Organizer {
         this.#resets.set(id, { login: signer.id, revision });
       }
     });
+  }
+
+  /** `finalize` asks for a ruling on a program that missed the final tests because a cartel shows it to no one. */
+  #rejectHiddenSource(desk: Desk): void {
+    const { ledger, state } = desk;
+    const hidden = problemsWithPretests(ledger)
+      .flatMap((problem) => failedFinalTests(ledger, problem))
+      .find(({ id }) => state.live?.uncollected.has(id));
+    if (hidden === undefined || this.#at.scenario.cartel === undefined) return;
+    const ruling = { type: "override", submission: hidden.id, verdict: "WA", reason: "no source" } as const;
+    this.#at.world.after(0, () => this.#issue(desk, ruling));
   }
 
   /** The roster's teams that the organizer has imported by now. */

@@ -125,7 +125,8 @@ function drawMixedWorld(seed: number, wanted: number | undefined): Scenario {
   // Before protocol 6, a removal does not end authority.
   if (protocol === 5) return { ...drawWorld(seed, kind === "removal" ? "basic" : kind), protocol };
   const drawn = { ...(protocol < PROTOCOL && { protocol }), ...drawWorld(seed, kind) };
-  const world = withDrawnSteps(withDrawnSteps(drawn, "withdraw", "withdrawals"), "adjust", "adjustments");
+  const ruled = withDrawnSteps(withDrawnSteps(drawn, "withdraw", "withdrawals"), "adjust", "adjustments");
+  const world = withDrawnSteps(ruled, "message", "messages");
   return world.agenda !== undefined && random.chance(RARE_PATHS_SHARE) ? { ...world, maybe: 0.3 } : world;
 }
 
@@ -144,7 +145,7 @@ function withDrawnTurns(scenario: Scenario): Scenario {
 
 const JURY_STEPS_SHARE = 0.2;
 
-function withDrawnSteps(scenario: Scenario, type: "withdraw" | "adjust", stream: string): Scenario {
+function withDrawnSteps(scenario: Scenario, type: "withdraw" | "adjust" | "message", stream: string): Scenario {
   const { agenda, seed, sages } = scenario;
   const random = new Randomness(seed).stream(-1, `draw/${stream}`);
   if (agenda?.closesMs == null || !random.chance(JURY_STEPS_SHARE)) return scenario;

@@ -105,7 +105,12 @@ function* denied(evidence: Evidence, truth: TrueSubmission, ofTeam: readonly Tru
   const startsMs = Math.max(...history.announcedStartsMs);
   const latestMs = Math.max(due.ms, startsMs) + TOLERANCE_MS + rivals.length * rules.submissionIntervalMs;
   const atMs = found.at - EPOCH_MS;
-  if (atMs > latestMs) yield { promise: due.promise, what: `${nameOf(truth)} counts only from ${atMs} ms` };
+  // The wait that the interval imposes may end in a pause, during which the contest's clock stands.
+  const waitedInPause =
+    rules.submissionIntervalMs > 0 &&
+    schedule.clocks.some((clock) => clock.elapsedMs(atMs) <= clock.elapsedMs(due.ms) + latestMs - due.ms);
+  if (atMs > latestMs && !waitedInPause)
+    yield { promise: due.promise, what: `${nameOf(truth)} counts only from ${atMs} ms` };
   if (!found.practice || mayExceedLimit || mayBeRefused(evidence, truth)) return;
   if (schedule.isSurelyOpen(truth.team, truth.madeMs, latestMs))
     yield { promise: due.promise, what: `${nameOf(truth)} was in time, and does not count` };

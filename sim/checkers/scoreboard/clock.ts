@@ -35,7 +35,8 @@ export class ContestClock {
 
   /** The time that has run between `since` and `at`. */
   elapsedMs(at: number, since = this.#startsAt): number {
-    const pauses = this.#pauses.filter(({ from }) => from >= since && from < at);
+    // After a fork at the first block, a pause may have begun before the start that prevails.
+    const pauses = this.#pauses.filter(({ from }) => (from >= since || since === this.#startsAt) && from < at);
     return at - since - sum(pauses.map(({ from, until }) => Math.min(at, until) - from));
   }
 

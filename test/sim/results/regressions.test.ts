@@ -1,8 +1,10 @@
 /** Faults of the product that the first campaigns of protocol 7 found. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { validateAdminCommand } from "../../../protocol/ledger/administration/orders.ts";
+import { requeue } from "../../../protocol/ledger/administration/rejudging.ts";
 import { campaignScenario, runScenario } from "../../../sim/index.ts";
-import { agendaOf, contest, everyone } from "./attacks.ts";
+import { agendaOf, contest, everyone, plotOf } from "./attacks.ts";
 
 const STANDBY = { sages: 2, appointed: { 1: "standby" } };
 const apart = (side, atMs, forMs) => ({ type: "partition", side, oneWay: false, atMs, forMs });
@@ -11,6 +13,18 @@ const WORLDS = {
   "a sage that cannot reach the leader records an outage": campaignScenario(65, "mixed", 7),
   "a sage that has handed over promises no times": campaignScenario(56, "hardest", 7),
   "an old refusal does not hide that the leader censors": campaignScenario(95, "hardest", 7),
+  "a later outage does not hide an earlier split": campaignScenario(93_000_098, "hardest", 7),
+  "final tests do not wait for a hidden source": campaignScenario(93_000_120, "hardest", 7),
+  "a receipt from the future does not make its team wait": contest({
+    durationMs: 3_600_000,
+    plot: plotOf({ type: "postdate", atMs: 5000, byMs: 600_000 }),
+    workload: [...everyone(8000), ...everyone(20_000)],
+  }),
+  "a leader cannot make a rival wait for an hour": contest({
+    seed: 1,
+    plot: plotOf({ type: "censor", atMs: 5000, forMs: 20_000 }),
+    workload: everyone(8000),
+  }),
   "a removal takes back the tests that the removed machine has replaced": contest({
     ...STANDBY,
     durationMs: 600_000,
@@ -30,3 +44,19 @@ const WORLDS = {
 
 for (const [name, world] of Object.entries(WORLDS))
   test(`protocol 7: ${name}`, () => assert.equal(runScenario(world).failure, undefined));
+
+test("protocol 7: a rejudging can be applied once the submission that it waits for is ruled on", () => {
+  let played;
+  const spy = (context) => {
+    played = context.contest;
+    return { name: "spy", kinds: [] };
+  };
+  runScenario(contest({ workload: everyone(8000).slice(0, 1) }), { checkers: [spy] });
+  const { ledger } = played.stateOf(played.world.hosts[0]).live;
+  const [submission] = ledger.submissions.values();
+  requeue(ledger, { id: "order", at: ledger.blockAt }, [submission]);
+  const objection = () => validateAdminCommand(ledger, { type: "rejudge-apply", rejudging: "order" }, ledger.blockAt);
+  assert.equal(objection(), "still-judging");
+  submission.override = { verdict: "WA" };
+  assert.equal(objection(), undefined);
+});
