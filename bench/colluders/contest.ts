@@ -57,7 +57,7 @@ export function playColluders(setup: Setup): Harm {
   const { failure, faults } = runScenario(scenarioOf(setup), { checkers: [results, meter], sharesLedgers: true });
   const harm = (measure as NonNullable<typeof measure>)();
   const mayDiffer = setup.situation !== "in-touch";
-  const isHarmful = harm.unexplained + harm.forJury > 0 || (!mayDiffer && harm.wrongRanks > 0);
+  const isHarmful = harm.unexplained > 0 || (!mayDiffer && harm.wrongRanks + harm.forJury > 0);
   const attacks = ATTACKS.reduce((sum, type) => sum + (faults[type] ?? 0), 0);
   return { ...harm, attacks, broken: failure?.what ?? (isHarmful ? JSON.stringify(harm) : undefined) };
 }

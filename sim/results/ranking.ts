@@ -16,7 +16,9 @@ export function wronglyRanked(history: History, shown: Ledger): readonly NodeId[
   const startsMs = Math.min(...history.announcedStartsMs);
   for (const { id, submitter } of shown.submissions.values()) history.submission(id, submitter);
   const attempts = [...history.submissions.values()]
-    .map(({ id, team, problem, verdict, madeMs }): Attempt => {
+    .map(({ id, team, problem, verdict: deserved, madeMs, isHonest }): Attempt => {
+      // A cheater that hides its own source has chosen a wrong answer.
+      const verdict = !isHonest && shown.submissions.get(id)?.override?.verdict === "WA" ? "WA" : deserved;
       // An honest network also takes a moment, in which the next minute can begin.
       const shownMs = (shown.submissions.get(id)?.at ?? Infinity) - EPOCH_MS;
       const at = Math.abs(shownMs - madeMs) <= TOLERANCE_MS ? shownMs : madeMs;
