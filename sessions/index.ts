@@ -125,6 +125,8 @@ export { disputesOf } from "./disputes/command.ts";
 export { notStartedMessage } from "./submissions/outbox.ts";
 export { forgetDetail, restoreDetail } from "./submissions/details.ts";
 export { REPAIRING } from "./repair/repair.ts";
+export { isCallingRoll } from "./review/roll-call.ts";
+export { type Listed, type ResultsReview, type ReviewedSubmission, reviewOf } from "./review/view.ts";
 export type { RepairView } from "./repair/state.ts";
 export { HAND_OVER_MS_MAX, type HandOverOutcome } from "./stopping/state.ts";
 export { OTHER_SANDBOX } from "./upgrades/own-sandbox.ts";

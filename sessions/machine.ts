@@ -16,6 +16,8 @@ import { type Batch, mayBeCovered, messageOf } from "../protocol/model/messages/
 import { newBatching } from "./batching/load.ts";
 import { onCommand } from "./command.ts";
 import type { ParticipantConfig } from "./config.ts";
+import { onReviewEvent } from "./review/alerts.ts";
+import { newReview } from "./review/state.ts";
 import { onConfirmationEvent, onRerunFinished } from "./confirmation/duties.ts";
 import { hasBatches, peerOf } from "./effects.ts";
 import { newGuard } from "./guard/state.ts";
@@ -108,6 +110,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     slots: config.capabilities.slots,
     secrets: newSecrets(),
     lobby: newLobby(),
+    review: newReview(),
     stamping: newStamping(),
     upgrades: newUpgrades(),
     live: null,
@@ -260,6 +263,7 @@ function drainInternalQueue(m: Machine): void {
       onInternalEvent(m, event);
       onSecrecyEvent(m, event);
       onConfirmationEvent(m, event);
+      onReviewEvent(m, event);
       continue;
     }
     if (m.local.length === 0) flushAssignments(m);

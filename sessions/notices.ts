@@ -6,6 +6,7 @@ import type { ClockWarning } from "./clock/state.ts";
 import type { Choice } from "../protocol/ledger/submission.ts";
 import type { Doubt } from "../protocol/model/doubts.ts";
 import type { FactType, FailedCommand } from "./unlogged/state.ts";
+import type { ReviewReason } from "./review/state.ts";
 
 export type Notice =
   /** A participant joined the running contest. */
@@ -153,6 +154,8 @@ export type Notice =
   | { readonly type: "fork"; readonly index: number; readonly switched: boolean; readonly cause: "partition" | "lie" }
   /** Facts from the losing branch are in the log. `decisions` counts what an organizer should look at. */
   | ({ readonly type: "fork-merged" } & MergeSummary)
+  /** At an organizer, from protocol 7 on: facts have arrived that a person should look at. */
+  | { readonly type: "review-needed"; readonly reason: ReviewReason }
   /** The blocks from this index on were replaced. Anything derived from the log must be built again. */
   | { readonly type: "log-replaced"; readonly from: number }
   /** One of this node's submissions has no receipt yet, but its time is safe. */

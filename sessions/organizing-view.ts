@@ -13,6 +13,7 @@ import { openRuling } from "../protocol/model/sealed-ruling.ts";
 import { resultKeyFor } from "./secrecy/readable.ts";
 import { textOf } from "./administration/requests.ts";
 import { heldCommandsIn } from "./administration/held.ts";
+import type { Decision } from "../protocol/result/facts.ts";
 
 export interface AdminCommandView {
   readonly id: Hash;
@@ -29,7 +30,7 @@ export interface AdminCommandView {
   /** Overrides: the submission, and the ruling if this node can read it. A null verdict removes the override. */
   readonly override?: { readonly submission: Hash } & Partial<Pick<Ruling, "verdict" | "pointsMicros">>;
   readonly adjustment?: { readonly pointsMicros: number; readonly penaltyMinutes: number };
-  /** By how much an extension moves the end, or a team's total extra time. */
+  /** By how much an extension moves the end or a correction moves a clock, or a team's total extra time. */
   readonly byMs: number | null;
   /** For a disqualification, false reinstates the team. For an answer, true makes it public. */
   readonly flag: boolean;
@@ -77,6 +78,10 @@ export function heldCommandsOf(m: Machine): readonly AdminCommandView[] {
     .map((order) => readableView(m, ledger, order));
 }
 
+export function decisionView(m: Machine, ledger: Ledger, { id, by, at, action }: Decision): AdminCommandView {
+  return readableView(m, ledger, { id, by, at: at as Instant, action });
+}
+
 function readableView(m: Machine, ledger: Ledger, order: LoggedAdminCommand): AdminCommandView {
   return {
     ...adminCommandView(ledger, order),
@@ -116,7 +121,7 @@ function adminCommandView(ledger: Ledger, { id, by, at, action }: LoggedAdminCom
     team: teamOf(ledger, action),
     problem: "problem" in action ? action.problem : action.type === "rejudge" ? action.selection.problem : null,
     text: "reason" in action ? action.reason : "text" in action ? action.text : "",
-    byMs: action.type === "extend" ? action.byMs : action.type === "extra-time" ? action.extraMs : null,
+    byMs: "byMs" in action ? action.byMs : action.type === "extra-time" ? action.extraMs : null,
     ...(action.type === "adjust" && {
       adjustment: { pointsMicros: action.pointsMicros, penaltyMinutes: action.penaltyMinutes },
     }),

@@ -25,6 +25,7 @@ import { restoreJustification } from "./evidence/justification.ts";
 import { restoreAttested } from "./submissions/attesting.ts";
 import { restoreFence } from "./repair/fence.ts";
 import { restoreRepair } from "./repair/repair.ts";
+import { restoreRoll } from "./review/roll-call.ts";
 import { restoreFailures } from "./unlogged/outcomes.ts";
 import { restoreLobby } from "./lobby/facts.ts";
 import { restoreFacts } from "./unlogged/set.ts";
@@ -43,6 +44,7 @@ export function* restoring(m: Machine): Restoring<void> {
   if (stored(STORED.forgotten) !== undefined) yield* restoreFromSage(m, stored);
   restoreGuard(m, stored);
   restoreSignOffs(m, few);
+  restoreRoll(m, stored(STORED.roll));
   // The manifest comes before the member list, and both before everything else.
   for (const { key, value } of few) restoreJoining(m, key, value);
   for (const { key, value } of few) {

@@ -68,6 +68,7 @@ import type { Backlog } from "./submissions/backlog.ts";
 import type { Stamping } from "./stamps/state.ts";
 import type { Upgrades } from "./upgrades/state.ts";
 import type { UnloggedFacts } from "./unlogged/state.ts";
+import type { Review } from "./review/state.ts";
 
 export type ParticipantEvent = Event<ParticipantCommand>;
 export type ParticipantEffect = Effect<Notice, ParticipantReply>;
@@ -146,6 +147,8 @@ export interface Machine {
   slots: number;
   /** @owner secrecy/ */
   readonly secrets: Secrets;
+  /** @owner review/ */
+  readonly review: Review;
   /** @owner lobby/ */
   readonly lobby: Lobby;
   /** @owner stamps/ */

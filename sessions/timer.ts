@@ -45,6 +45,7 @@ import { onRepairTimer, REPAIR_TIMER, SUSPENDED_TIMERS } from "./repair/repair.t
 import { onUpgradeTimer, UPGRADE_TIMER } from "./upgrades/switching.ts";
 import { deliverFacts } from "./unlogged/delivery.ts";
 import { UNLOGGED_TIMER } from "./unlogged/set.ts";
+import { callRoll } from "./review/roll-call.ts";
 import { onContactTimer } from "./stamps/contact.ts";
 import { signItems } from "./stamps/signing.ts";
 import { CONTACT_TIMER, STAMP_TIMER } from "./stamps/state.ts";
@@ -84,7 +85,10 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [PRESENCE_TIMER]: reportPresence,
   [IGNORED_TIMER]: onIgnoredTimer,
   [ATTESTED_TIMER]: (m, live) => deliverAttested(m, live),
-  [CONTACT_TIMER]: onContactTimer,
+  [CONTACT_TIMER]: (m, live) => {
+    onContactTimer(m, live);
+    callRoll(m, live);
+  },
   [STAMP_TIMER]: signItems,
   [UPGRADE_TIMER]: onUpgradeTimer,
   [FORK_TIMER]: endProbe,

@@ -40,6 +40,7 @@ import { isClosed, timelineUntilEnd, windowView } from "./administration/windows
 import { repairView } from "./repair/view.ts";
 import { upgradeStatus } from "./upgrades/switching.ts";
 import { submissionsBy } from "../protocol/ledger/submission-index.ts";
+import { mayHaveNotes } from "../protocol/ledger/facts/notes.ts";
 
 const SUBMISSIONS_SHOWN_MAX = 10_000;
 
@@ -64,6 +65,7 @@ export function statusOf(m: Machine): Status {
     paused: live !== null && isPaused(live.ledger.administration.timeline, m.now),
     frozen: live !== null && hiddenFrom(live.ledger, m.now) !== null,
     ...(live === null || live.chain.committed.head.index < 0 ? { final: false } : resultsAgeOf(live.ledger)),
+    ...(live !== null && mayHaveNotes(live.ledger, m.now) && { mayHaveNotes: true as const }),
     registered: live?.ledger.maps.members.size ?? m.registered,
     ...((live?.ledger.maps.guests.size ?? 0) === 0 ? {} : { guests: live?.ledger.maps.guests.size ?? 0 }),
     ...(m.manifest?.registration.exam === true && { isExam: true as const }),

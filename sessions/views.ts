@@ -44,6 +44,8 @@ export interface Status {
   readonly final: boolean;
   /** The time of the finalization, or else of the last change that this node has heard of. Absent before the start. */
   readonly asOf?: Instant;
+  /** Present if the scoreboard may have notes about its times or its revisions. */
+  readonly mayHaveNotes?: true;
   /** The number of nodes. Before the start it is only as many as this node knows of. */
   readonly registered: number;
   /** The number of participants in browsers. Absent if there are none or it is not known yet. */
@@ -121,6 +123,8 @@ export interface SubmissionView {
   readonly settledAt: Instant | null;
   /** True if it was received after the end. It is judged but not scored. */
   readonly practice: boolean;
+  /** Why it is practice although it was made in time. */
+  readonly heldOut?: "not-started" | "too-many" | "old-login" | "not-finalized";
   /** Present if it is practice, but the deadline has been extended since. It then counts in the grades. */
   readonly isPunctual?: true;
   /** Present if this machine judged it alone, after the contest. It is not in the log and has no certificate. */

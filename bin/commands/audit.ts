@@ -38,6 +38,8 @@ import { keysIn } from "../support/key-file.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
 import { confirmationCounts } from "../../protocol/ledger/confirmation/status.ts";
 import { confirmationsText } from "../../protocol/model/confirmation-counts.ts";
+import { secondText } from "../../protocol/model/time.ts";
+import { factLines, factsJson, finalizationLines } from "./audit-facts.ts";
 
 interface AuditCommandOptions {
   readonly contest?: Hash;
@@ -160,6 +162,7 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
       overrides: overridesIn(log),
       extraTime: log.timeline.extraMs ?? {},
       restarts: log.timeline.restarts ?? {},
+      ...factsJson(audited.ledger),
       remarks,
       judge: { ...(judge && profileOfRecord(judge)), profile: manifest.judgeProfile, build: buildOf(audited) },
       packs: (manifest.packs ?? []).map((pack) => ({
@@ -207,11 +210,16 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
   }
   for (const node of log.excluded)
     print(`  ${styled("yellow", `proved to have lied: ${printable(log.names.get(node) ?? "")} ${shortId(node)}`)}`);
+  for (const line of factLines(audited.ledger)) print(line);
   print(`\n${boardText(log.board)}\n`);
+  for (const line of finalizationLines(audited.ledger)) print(line);
   print(
     final
       ? `final: signed by ${shortId(log.finalized?.by ?? "")}, board ${log.boardHash}`
-      : styled("yellow", "not finalized: these are the standings at the end of the log"),
+      : styled(
+          "yellow",
+          `not finalized: these are the standings at the end of the log, ${secondText(audited.ledger.blockAt)}`,
+        ),
   );
   print(`${styled(["green", "bold"], "the archive is valid")} (${(tookMs / 1000).toFixed(1)} s)`);
 }

@@ -24,7 +24,7 @@ import { dataDirectory, type SharedOptions, withSharedOptions } from "../support
 import { version } from "../../src/host/version.ts";
 import { CommandError, counted, print, printable, printJson, printNote, styled } from "../support/output.ts";
 import { REPLACE_OPTION } from "../support/replacing.ts";
-import { ageLine } from "../support/results-age.ts";
+import { ageLine, noteLines, notesAt } from "../support/results-age.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
 
 const FORMATS = {
@@ -366,7 +366,9 @@ async function standings(options: ExportOptions): Promise<ExportedStandings> {
     const { status } = checked(await api.request({ type: "status" }));
     noteAge(status);
     const medals = options.format === "icpc" ? (await api.call("medals", {})).medals : null;
-    const standings = { contestName: status.name ?? "Contest", board, medals, age: ageIn(status) };
+    const notes = await notesAt(api, status);
+    for (const line of noteLines(notes)) printNote(`${line}\n`);
+    const standings = { contestName: status.name ?? "Contest", board, medals, age: ageIn(status), notes };
     // A node of an earlier release does not know the operation.
     const counts = board.frozen ? undefined : await api.call("confirmations", {}).catch(() => undefined);
     if (counts === undefined) return standings;

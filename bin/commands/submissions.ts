@@ -31,6 +31,13 @@ interface SubmissionsOptions extends SharedOptions {
 
 const SHOWN_MAX = 10_000;
 
+const HELD_OUT = {
+  "not-finalized": "arrived after the finalization",
+  "not-started": "does not count: before your start",
+  "too-many": "does not count: over the limit",
+  "old-login": "does not count: old login",
+} as const;
+
 export function registerSubmissions(program: Command): void {
   withSharedOptions(program.command("submissions"))
     .description("list your submissions and their verdicts")
@@ -122,7 +129,8 @@ function rowOf(view: SubmissionView, labels: Labels, info: NodeInfo, status: Sta
 function outcomeOf(view: SubmissionView): string {
   if (isWaiting(view)) return "waiting";
   const outcome = view.verdict === null ? phaseText(view) : verdictText(view.verdict);
-  const notes = [view.practice && view.verdict !== null ? "practice" : "", view.rejudging ? "being rejudged" : ""];
+  const practice = view.heldOut === undefined ? "practice" : HELD_OUT[view.heldOut];
+  const notes = [view.practice && view.verdict !== null ? practice : "", view.rejudging ? "being rejudged" : ""];
   const noted = notes.filter((note) => note !== "").join(", ");
   return noted === "" ? outcome : `${outcome} (${noted})`;
 }

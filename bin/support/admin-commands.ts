@@ -104,7 +104,7 @@ export async function deliver(
     stopShowing?.();
   }
   if (last === undefined) throw new CommandError("DIKAST_FAILURE", "the node did not answer");
-  if (last.warning !== undefined) printNote(`warning: ${printable(last.warning)}\n`);
+  for (const line of last.warning?.split("\n") ?? []) printNote(`warning: ${printable(line)}\n`);
   if (options.json === true) printJson({ ...last, type: last.type });
   else if (last.type !== "sent") print(typeof done === "string" ? done : await done());
   return last.id;

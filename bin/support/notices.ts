@@ -9,6 +9,12 @@ import { refusalText } from "./refusal-text.ts";
 import { choiceText } from "./choice-text.ts";
 import { doubtLines } from "./doubts.ts";
 
+const REVIEW_TEXTS = {
+  late: "work has arrived that the final results do not include\n  see it with `dikast contest state`, and include it with `dikast contest finalize`",
+  conflict: "two of your machines made decisions without knowing of each other\n  see both with `dikast contest held`",
+  ignored: "a removed machine has made decisions, which are ignored\n  review them with `dikast contest held`",
+} as const;
+
 export interface NoticeNames {
   /** A node's display name. */
   node(id: NodeId): string;
@@ -153,6 +159,8 @@ export function noticeLine(
             : "this node is on the branch that counts",
         ].join("\n  "),
       );
+    case "review-needed":
+      return styled("yellow", REVIEW_TEXTS[notice.reason]);
     case "fork-merged": {
       const { submissions, commands, decisions } = notice;
       const review =

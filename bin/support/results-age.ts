@@ -1,7 +1,10 @@
-/** The line that says whether the results are final, and how old they are. */
+/** The lines that say whether the results are final, how old they are, and what their times rest on. */
 import type { Status } from "../../sessions/index.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
 import { resultsAgeText } from "../../protocol/model/results-age.ts";
+import { type ResultNotes, resultNoteLines } from "../../protocol/contest/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
+import { printable } from "./output.ts";
 
 /** Results that are younger than this are current for all practical purposes. */
 const OLD_MS = 60_000;
@@ -12,4 +15,13 @@ export function ageLine({ final, asOf }: Pick<Status, "final" | "asOf">, now = D
   const ageMs = Math.floor((now - asOf) / OLD_MS) * OLD_MS;
   const ago = final || ageMs < OLD_MS ? "" : ` (${formatDuration(ageMs)} ago)`;
   return `these results are ${resultsAgeText({ final, asOf })}${ago}`;
+}
+
+/** A node of an earlier release never says that it may have notes. */
+export async function notesAt(api: ApiClient, { mayHaveNotes }: Status): Promise<ResultNotes | null> {
+  return mayHaveNotes === true ? (await api.call("result-notes", {})).notes : null;
+}
+
+export function noteLines(notes: ResultNotes | null): readonly string[] {
+  return notes === null ? [] : resultNoteLines(notes).map(printable);
 }

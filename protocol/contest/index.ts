@@ -75,3 +75,11 @@ export {
   type RowFilter,
 } from "./board-part.ts";
 export { countsLast } from "./cell.ts";
+export {
+  changesText,
+  type FinalizationSummary,
+  notedTeamsText,
+  resultNoteLines,
+  type ResultNotes,
+  resultNotes,
+} from "./result-notes.ts";

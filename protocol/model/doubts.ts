@@ -1,6 +1,6 @@
 /** The steps that no merge can undo, and the reasons not to take one yet (protocol.md §10, "The guard"). */
 import { counted } from "./words.ts";
-import { utcText } from "./time.ts";
+import { minuteText } from "./time.ts";
 import type { NodeId } from "./ids.ts";
 
 /** What each step puts at risk if this machine's log is incomplete. */
@@ -78,11 +78,6 @@ export function doubtText(doubt: Doubt): string {
     case "merging":
       return "this machine is still merging the two parts of the contest after an outage";
   }
-}
-
-/** Such as "2026-11-21 08:25 UTC". The core does not know the reader's time zone. */
-function minuteText(at: number): string {
-  return `${utcText(at).slice(0, 16).replace("T", " ")} UTC`;
 }
 
 export function refusalText(step: GuardedStep, doubts: readonly Doubt[]): string {

@@ -1,5 +1,5 @@
 /** Whether a scoreboard is final, and how old it is. Every scoreboard and export states this. */
-import { type Instant, utcText } from "./time.ts";
+import { type Instant, secondText } from "./time.ts";
 
 export interface ResultsAge {
   readonly final: boolean;
@@ -9,6 +9,5 @@ export interface ResultsAge {
 
 /** For example "not final, as of 2026-03-05 14:07:31 UTC". */
 export function resultsAgeText({ final, asOf }: ResultsAge): string {
-  const time = utcText(asOf).replace(/T(.{8}).*/, " $1 UTC");
-  return `${final ? "final" : "not final"}, as of ${time}`;
+  return `${final ? "final" : "not final"}, as of ${secondText(asOf)}`;
 }

@@ -62,6 +62,8 @@ export const STORED = {
   attested: "session/attested/",
   /** When this organizer's machine was last running, and when it was last in touch with the council. */
   contact: "session/contact",
+  /** The contestants' nodes that this organizer's machine has not heard since before the end. */
+  roll: "session/roll",
   /** The parts of each judge profile that this node has run with, by the profile's hash. */
   judge: "judge/",
   /** The sage's records. */

@@ -42,6 +42,16 @@ export function utcText(epochMs: number): string {
   return `${digits(year, 4)}-${digits(month, 2)}-${digits(day, 2)}T${hours}:${minutes}:${seconds}.${digits(ofDay % 1000, 3)}Z`;
 }
 
+/** Such as "2026-11-21 08:25 UTC". The core does not know the reader's time zone. */
+export function minuteText(at: number): string {
+  return `${utcText(at).slice(0, 16).replace("T", " ")} UTC`;
+}
+
+/** Such as "2026-11-21 08:25:07 UTC". */
+export function secondText(at: number): string {
+  return `${utcText(at).slice(0, 19).replace("T", " ")} UTC`;
+}
+
 function digits(value: number, count: number): string {
   return String(Math.floor(value)).padStart(count, "0");
 }

@@ -22,7 +22,8 @@ export function signFindings(
 ): Finalize {
   const parts = nextFindings(ledger, book).map((part) => keepFact(m, signed(m, FINDINGS_KIND, part)));
   const standings = nextStandings(ledger, book, (submission) => resultKeyFor(m, submission));
-  const { withholdKeys } = command;
+  // Including late work must not publish the keys that the first finalization withheld.
+  const withholdKeys = command.withholdKeys ?? ledger.administration.finalized?.withholdKeys;
   return {
     type: "finalize",
     board: boardHashOf(signedBoardOf(standings)),

@@ -9,6 +9,7 @@ import { ignoredDecisions } from "../../protocol/ledger/facts/reports.ts";
 import { signAdminCommand } from "./requests.ts";
 import type { LoggedAdminCommand } from "../../protocol/ledger/administration/state.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
+import { canBeRepeated, openConflicts } from "../review/conflicts.ts";
 
 /** A decision merges the command once more, on this machine's authority. Undefined if no such command is held. */
 export function signDecision(m: Machine, live: Live, command: Hash, decision: Decision): SignedMessage | undefined {
@@ -25,7 +26,7 @@ export function signDecision(m: Machine, live: Live, command: Hash, decision: De
 function decideIgnored(m: Machine, { ledger }: Live, command: Hash, decision: Decision): SignedMessage | undefined {
   const ignored = ignoredDecisions(ledger);
   const named = ignored.find(({ id }) => id === command);
-  if (named === undefined) return undefined;
+  if (named === undefined) return decideOverruled(m, ledger, command, decision);
   const { action, at } = named;
   // A pause takes its `resume` along, which has both ends of it.
   const resume =
@@ -40,6 +41,16 @@ function decideIgnored(m: Machine, { ledger }: Live, command: Hash, decision: De
 function datedAction(action: Action, at: number): Action {
   if (action.type === "resume") return { until: at, ...action };
   return action.type === "restart-window" ? { from: at, ...action } : action;
+}
+
+/** The organizer may prefer a decision that lost against one whose signer did not know of it. */
+function decideOverruled(m: Machine, ledger: Ledger, command: Hash, decision: Decision): SignedMessage | undefined {
+  const named = openConflicts(ledger)
+    .flatMap(({ overruled }) => overruled)
+    .find(({ id }) => id === command);
+  if (named === undefined) return undefined;
+  if (decision === "discard") return signAdminCommand(m, { type: "discard" }, [command]);
+  return canBeRepeated(named.action) ? signAdminCommand(m, named.action) : undefined;
 }
 
 /**

@@ -3,6 +3,7 @@ import { boardOf } from "../../protocol/contest/index.ts";
 import { isRuledOn } from "../../protocol/ledger/administration/settling.ts";
 import { teamOf } from "../../protocol/ledger/clusters/history.ts";
 import { awaitsConfirmation, createRelevanceTest, mayScore } from "../../protocol/ledger/confirmation/status.ts";
+import { mayCount } from "../../protocol/ledger/facts/finalizing.ts";
 import { trustedJudges } from "../../protocol/ledger/secrecy/judges.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
@@ -63,8 +64,8 @@ export function awaitedAmong(live: Live, due: readonly LedgerSubmission[]): read
  * Late submissions can count in a grade, but may never stop coming. Finalizing therefore waits only for those that were
  * there when the organizer began.
  */
-function isNewerLateWork({ confirming }: Live, { practice, index }: LedgerSubmission): boolean {
-  return practice && index >= (confirming.lateWork?.receipts ?? 0);
+function isNewerLateWork({ confirming }: Live, submission: LedgerSubmission): boolean {
+  return !mayCount(submission) && submission.index >= (confirming.lateWork?.receipts ?? 0);
 }
 
 /** A caller that waits repeats its command every few seconds, so a long gap means that it has given up. */

@@ -7,6 +7,7 @@ import {
   hasConfirmations,
   isConfirmed,
 } from "../../protocol/ledger/confirmation/status.ts";
+import { mayCount } from "../../protocol/ledger/facts/finalizing.ts";
 import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
 import { costOf } from "../../protocol/ledger/state.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
@@ -104,7 +105,7 @@ export function isConfirming(m: Machine, live: Live): boolean {
   const { ledger } = live;
   // A machine that has just taken over begins to confirm when the log names it.
   if (!isTrustedJudge(ledger, m.self)) {
-    const due = [...ledger.submissions.values()].filter((each) => !each.practice && awaitsConfirmation(ledger, each));
+    const due = [...ledger.submissions.values()].filter((each) => mayCount(each) && awaitsConfirmation(ledger, each));
     return awaitedAmong(live, due).length > 0;
   }
   return awaitedSubmissions(m, live).some((each) => obstacleTo(m, live, each) === undefined);
@@ -188,7 +189,7 @@ function confirmedSoFar({ ledger }: Live): Confirmed {
 function isSuspicious(m: Machine, live: Live, submission: LedgerSubmission, { latest, languages }: Confirmed): boolean {
   const { ledger, confirming } = live;
   const waiting = confirming.backlog.get(submission.id);
-  if (waiting === undefined || submission.practice || isConfirmed(submission) || isRuledOn(ledger, submission))
+  if (waiting === undefined || !mayCount(submission) || isConfirmed(submission) || isRuledOn(ledger, submission))
     return false;
   const obstacle = obstacleTo(m, live, submission);
   if (obstacle === FALSE_RECEIPT) return true;

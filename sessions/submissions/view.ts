@@ -150,6 +150,7 @@ function viewOfLogged(
     receivedAt: logged.at,
     settledAt: verdict?.at ?? null,
     practice: logged.practice,
+    ...(logged.heldOut && { heldOut: logged.heldOut }),
     rejudging: logged.rejudging !== null,
     cluster: logged.assignments.findLast(({ cluster }) => cluster < DISPUTE_PANEL)?.cluster ?? null,
     attempt: logged.assignments.length,

@@ -1,6 +1,6 @@
 /** The audit of an archive, with a result that hides the ledger. */
 import { createReadStream } from "node:fs";
-import { auditArchive, auditDirectory } from "../archive/index.ts";
+import { auditArchive, auditDirectory, noteLinesOf } from "../archive/index.ts";
 import type { Board } from "../../protocol/contest/index.ts";
 import { parseHash } from "../../protocol/model/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
@@ -33,8 +33,17 @@ export async function audit(file: string, options: { readonly contest?: string }
     const result = await auditArchive(createReadStream(file), { verifier: fastVerifier, contest: expected, directory });
     if (!result.ok) return { ok: false, code: result.fault.code, reason: result.fault.reason };
     const { contest, manifest, log, remarks } = result.audited;
+    const notes = noteLinesOf(result.audited);
     const [submissions, final] = [log.submissions.length, log.finalized !== null];
-    return { ok: true, contest, name: manifest.name, submissions, board: log.board, final, remarks };
+    return {
+      ok: true,
+      contest,
+      name: manifest.name,
+      submissions,
+      board: log.board,
+      final,
+      remarks: [...remarks, ...notes],
+    };
   } finally {
     await cleanUp();
   }

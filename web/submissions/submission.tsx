@@ -99,7 +99,11 @@ export function Submission({ submission, others }: SubmissionProps) {
       <Outcome submission={submission} showsSample={practice.value?.testsReleased !== true} />
       <Subtasks submission={submission} />
       <TestValues submission={submission} />
-      {isAfterEnd(submission) && <p class="message tone-quiet">{t().editor[afterEnd.value]}</p>}
+      {submission.heldOut !== undefined ? (
+        <p class="message tone-slow">{outageTexts().heldOut[submission.heldOut]}</p>
+      ) : (
+        isAfterEnd(submission) && <p class="message tone-quiet">{t().editor[afterEnd.value]}</p>
+      )}
       {submission.rejudging && <p class="message tone-pending">{words.rejudging}</p>}
       {compileLog !== null && compileLog !== "" && (verdict !== "CE" || submission.language === "text") && (
         <Output title={words.compiler} text={compileLog} />

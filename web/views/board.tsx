@@ -4,6 +4,7 @@ import type { Board, BoardPart, BoardRow } from "../../protocol/contest/index.ts
 import { Freeze } from "../board/freeze.tsx";
 import { HiddenBoard, isHiddenFromViewer } from "../board/hidden.tsx";
 import { List } from "../board/list.tsx";
+import { ResultNotes } from "../board/result-notes.tsx";
 import { ResultsAge } from "../board/results-age.tsx";
 import { TimeSlider } from "../board/time-slider.tsx";
 import { hasPainted, isOnlyFavourites, isWhole, moment, search, useRows } from "../board/state.ts";
@@ -89,6 +90,7 @@ export function BoardView() {
         </p>
       )}
       {moment.value === null && <ResultsAge />}
+      {moment.value === null && <ResultNotes />}
       <Standing part={part} onOpen={setOpened} isOnWall={isOnWall} />
       <Legend board={shown} />
       {opened !== null && <Team row={opened} board={shown} onClose={() => setOpened(null)} />}

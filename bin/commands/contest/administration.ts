@@ -14,6 +14,8 @@ import { printEarlyState, registerSchedule } from "./before-start.ts";
 import { registerClock } from "./clock.ts";
 import { registerHeld } from "./held.ts";
 import { mergeText } from "./merges.ts";
+import { reviewAt, reviewParagraphs } from "./review.ts";
+import { registerTimes } from "./times.ts";
 import { blockerLines, registerSettle } from "./settle.ts";
 import { confirmationLines, registerFinalize } from "./finalize.ts";
 import { queuedCommandLines } from "../../support/queued-commands.ts";
@@ -29,13 +31,16 @@ export function registerAdministration(contest: Command): void {
       if ((status.phase === "waiting" || status.phase === "joining") && status.council.length === 0)
         return await withApi(options, async (api) => await printEarlyState(api, status, options));
       const { life } = await ask(options, { type: "life" });
-      if (options.json === true) printJson({ type: "life", life });
+      // A node of an earlier release does not know the operation.
+      const reviewed = life.mayOrder ? await reviewAt(options).catch(() => undefined) : undefined;
+      if (options.json === true) printJson({ type: "life", life, ...(reviewed && { review: reviewed.review }) });
       else
         print(
           [
             stateText(life, await withApi(options, async (api) => await concealmentAt(api, life.frozenFrom !== null))),
             ...(life.mayOrder ? await confirmationLines(options) : []),
             ...(life.mayOrder && life.over ? await caveatLines(options, life) : []),
+            ...(reviewed === undefined ? [] : reviewParagraphs(reviewed).map((text) => `\n${text}`)),
           ].join("\n"),
         );
     });
@@ -62,6 +67,7 @@ export function registerAdministration(contest: Command): void {
   registerRestartWindow(contest);
   registerSettle(contest);
   registerHeld(contest);
+  registerTimes(contest);
   withSharedOptions(contest.command("pause"))
     .description("stop the contest's clock: no submissions until you resume; the end moves by the length of the pause")
     .option("--reason <text>", "shown to all participants", "")
@@ -123,9 +129,10 @@ async function caveatLines(options: SharedOptions, life: AdministrationView): Pr
     const { caveatText } = await import("../../../src/archive/index.ts");
     const { problems } = await api.call("problems", {});
     const { caveats } = await api.call("caveats", {});
+    const { blockers } = await api.call("blockers", {});
     return [
       ...caveats.map((caveat) => `the results may still change: ${caveatText(caveat, problems)}`),
-      ...(life.finalized === null ? await blockerLines(api, (await api.call("blockers", {})).blockers) : []),
+      ...(blockers.length === 0 && life.finalized !== null ? [] : await blockerLines(api, blockers)),
     ];
   });
 }

@@ -24,7 +24,9 @@ const CLEAR_LINE = "\r\u001B[K";
 
 export function registerFinalize(contest: Command): void {
   withSharedOptions(contest.command("finalize"))
-    .description("declare the results final and sign the scoreboard; everything must be judged and answered")
+    .description(
+      "declare the results final and sign the scoreboard; everything must be judged and answered. Repeat it to include work that arrived later",
+    )
     .option("--withhold-keys", "keep hidden tests and sources secret, for instance to reuse the problems")
     .option("--skip-confirmations", "do not wait until your machines have confirmed the contestants' verdicts")
     .option("--force", FORCE_HELP)

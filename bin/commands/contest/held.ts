@@ -1,11 +1,11 @@
 /** `dikast contest held`: the commands of removed machines, which take effect only if the organizer confirms them. */
 import { type Command, Option } from "commander";
 import type { AdminCommandView } from "../../../sessions/index.ts";
-import { formatDuration } from "../../../protocol/model/format.ts";
 import { byPrefix } from "../../support/admin-commands.ts";
 import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
-import { counted, print, printable, printJson, shortId, table } from "../../support/output.ts";
+import { CommandError, counted, EXIT_USAGE, print, printJson, table } from "../../support/output.ts";
+import { commandRow, conflictLines, type Reviewed, reviewAt } from "./review.ts";
 
 interface HeldOptions extends SharedOptions {
   readonly confirm?: string;
@@ -14,7 +14,7 @@ interface HeldOptions extends SharedOptions {
 
 export function registerHeld(contest: Command): void {
   withSharedOptions(contest.command("held"))
-    .description("list, confirm or discard the commands of a removed machine")
+    .description("list, confirm or discard the commands of a removed machine, and those that another machine overruled")
     .addOption(
       new Option("--confirm <id>", "apply this command as of its original time, or `all`").conflicts("discard"),
     )
@@ -26,9 +26,17 @@ async function run(options: HeldOptions): Promise<void> {
   await withApi(options, async (api) => {
     const { commands } = await api.call("held-commands", {});
     const named = options.confirm ?? options.discard;
-    if (named === undefined) return list(commands, options);
+    // A node of an earlier release does not know the operation.
+    const reviewed = await reviewAt(options).catch(() => undefined);
+    if (named === undefined) return list(commands, reviewed, options);
     const decision = options.confirm === undefined ? "discard" : "confirm";
-    const chosen = named === "all" ? commands : [byPrefix(commands, ({ id }) => id, named, "held command")];
+    const overruled = reviewed?.review.conflicts.flatMap((each) => each.overruled) ?? [];
+    const known = [...commands, ...overruled];
+    const chosen = named === "all" ? commands : [byPrefix(known, ({ id }) => id, named, "held command")];
+    const loser = overruled.find(({ id }) => id === chosen[0]?.id);
+    if (loser?.canConfirm === false && decision === "confirm")
+      throw new CommandError("DIKAST_USAGE", `to repeat that now, run: dikast contest ${loser.order}`, EXIT_USAGE);
+    if (loser !== undefined) await api.call("decide-held", { command: loser.id, decision });
     // A decision about a pause covers its `resume` too.
     let held = commands;
     const isHeld = (id: string): boolean => held.some((each) => each.id === id);
@@ -37,28 +45,19 @@ async function run(options: HeldOptions): Promise<void> {
       await api.call("decide-held", { command: id, decision });
       held = (await api.call("held-commands", {})).commands;
     }
-    const decided = commands.map(({ id }) => id).filter((id) => !isHeld(id));
+    const decided = loser === undefined ? commands.map(({ id }) => id).filter((id) => !isHeld(id)) : [loser.id];
     if (options.json === true) printJson({ type: "decided", decision, commands: decided });
     else print(`${counted(decided.length, "command")} ${decision}ed`);
   });
 }
 
-function list(commands: readonly AdminCommandView[], { json }: SharedOptions): void {
-  if (json === true) return printJson({ type: "held-commands", commands });
-  if (commands.length === 0) return print("no command is held");
-  print(table(commands.map(rowOf)));
-  print("decide with: dikast contest held --confirm ID, or --discard ID");
-}
-
-function rowOf({ id, at, by, order, flag, team, problem, byMs, override, text }: AdminCommandView): string[] {
-  const isReversal = !flag && ["disqualify", "judge", "withdraw"].includes(order);
-  const time = byMs === null ? null : `${byMs < 0 ? "-" : "+"}${formatDuration(Math.abs(byMs))}`;
-  const about = [team, problem, time, override?.verdict, text].filter(Boolean).join(", ");
-  return [
-    id.slice(0, 8),
-    new Date(at).toLocaleTimeString(),
-    shortId(by),
-    isReversal ? `undo ${order}` : order,
-    printable(about),
-  ];
+function list(commands: readonly AdminCommandView[], reviewed: Reviewed | undefined, { json }: SharedOptions): void {
+  const conflicts = reviewed?.review.conflicts ?? [];
+  if (json === true) return printJson({ type: "held-commands", commands, ...(conflicts.length > 0 && { conflicts }) });
+  if (commands.length + conflicts.length === 0) return print("no command is held");
+  if (commands.length > 0) {
+    print(table(commands.map((each) => commandRow(each, reviewed?.nameOf))));
+    print("decide with: dikast contest held --confirm ID, or --discard ID");
+  }
+  for (const line of reviewed === undefined ? [] : conflictLines(reviewed)) print(line);
 }

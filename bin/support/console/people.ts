@@ -25,6 +25,7 @@ const PLAIN: ReadonlySet<string> = new Set([
   "authority-passed",
   "fork",
   "fork-merged",
+  "review-needed",
 ]);
 
 type NoticeOf<Type extends Notice["type"]> = Extract<Notice, { readonly type: Type }>;

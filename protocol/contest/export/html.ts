@@ -7,6 +7,7 @@ import { teamColumns } from "./team-columns.ts";
 import { rankText } from "../team-details.ts";
 import { confirmationsText } from "../../model/confirmation-counts.ts";
 import { resultsAgeText } from "../../model/results-age.ts";
+import { resultNoteLines } from "../result-notes.ts";
 
 const ESCAPES: Readonly<Record<string, string>> = {
   "&": "&amp;",
@@ -35,7 +36,7 @@ th[scope=row], .name { text-align: left; white-space: normal; overflow-wrap: any
 .pending { background: #9a670033; }
 @media print { body { margin: 0; max-width: none; } }`;
 
-export function standingsHtml({ contestName, board, confirmations, age }: ExportedStandings): string {
+export function standingsHtml({ contestName, board, confirmations, age, notes }: ExportedStandings): string {
   const icpc = board.rules === "icpc";
   const problems = board.problems.map(
     ({ label, name }) => `<th scope="col"><abbr title="${escapeHtml(name)}">${escapeHtml(label)}</abbr></th>`,
@@ -63,6 +64,9 @@ export function standingsHtml({ contestName, board, confirmations, age }: Export
   const state = board.frozen
     ? "The scoreboard is frozen: the latest results are not shown."
     : counted(board.rows.length, "team");
+  const footnotes = (notes == null ? [] : resultNoteLines(notes)).map(
+    (line) => `\n<p>${escapeHtml(line.charAt(0).toUpperCase() + line.slice(1))}.</p>`,
+  );
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -81,7 +85,7 @@ export function standingsHtml({ contestName, board, confirmations, age }: Export
 <tbody>
 ${rows.join("\n")}
 </tbody>
-</table>${confirmations === undefined ? "" : `\n<p>${confirmationsText(confirmations)}.</p>`}
+</table>${confirmations === undefined ? "" : `\n<p>${confirmationsText(confirmations)}.</p>`}${footnotes.join("")}
 </body>
 </html>
 `;

@@ -4,6 +4,7 @@ import type { Board, BoardCell, BoardRow } from "../board.ts";
 import type { ConfirmationCounts } from "../../model/confirmation-counts.ts";
 import { EXACT_COST_PER_MS } from "../../model/format.ts";
 import type { ResultsAge } from "../../model/results-age.ts";
+import type { ResultNotes } from "../result-notes.ts";
 
 export interface ExportedStandings {
   readonly contestName: string;
@@ -12,8 +13,9 @@ export interface ExportedStandings {
   readonly medals?: Medals | null;
   /** Left out of a frozen scoreboard. */
   readonly confirmations?: ConfirmationCounts | undefined;
-  /** Only the page shows it, because the other formats are read by programs. */
+  /** Only the page shows these two, because the other formats are read by programs. */
   readonly age?: ResultsAge | undefined;
+  readonly notes?: ResultNotes | null | undefined;
 }
 
 /** The number of counted and pending submissions in a cell. */

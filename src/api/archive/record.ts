@@ -7,6 +7,8 @@ import { editorialOf, openedIn, pageOf, titlesIn } from "./problem-pages.ts";
 import { filesOf, solutionsOf } from "./solutions.ts";
 import type { ContestRecord, PublishedContest } from "./training/index.ts";
 import { withTitles } from "../../../protocol/model/hidden-titles.ts";
+import { councilTimed, summaryOf } from "../../../protocol/ledger/facts/notes.ts";
+import { finalizationsOf } from "../../../protocol/ledger/facts/reports.ts";
 
 export function publishedOf(contest: ArchivedContest): PublishedContest {
   return {
@@ -70,5 +72,9 @@ export function recordOf(contest: ArchivedContest): ContestRecord {
     judged: contest.kept.length,
     blocks: contest.blocks,
     head: head.hash,
+    ...(contest.ledger.facts !== null && {
+      councilTimed: councilTimed(contest.ledger, Number.POSITIVE_INFINITY).map(({ id }) => id),
+      finalizations: finalizationsOf(contest.ledger).map(summaryOf),
+    }),
   };
 }

@@ -18,6 +18,7 @@ import { askMachine } from "./machine.ts";
 import { namedAt, archivedBy, type ServiceNode, type ServiceOptions } from "./node-info.ts";
 import { confirmationCounts } from "../../../protocol/ledger/confirmation/status.ts";
 import { resultsAgeOf } from "../../../protocol/ledger/results-age.ts";
+import { notesFor } from "./results-review.ts";
 
 const FOLDER = "downloads";
 const STANDINGS = { html: standingsHtml, csv: standingsCsv, json: standingsJson, tsv: standingsTsv } as const;
@@ -98,7 +99,8 @@ async function write(
     const { live } = node.state;
     const confirmations = board.frozen || live === null ? undefined : confirmationCounts(live.ledger);
     const age = live === null ? undefined : resultsAgeOf(live.ledger);
-    const text = STANDINGS[what]({ contestName, board: namedAt(node, board), confirmations, age });
+    const notes = namedAt(node, notesFor(node.state, node.organizing.isOrganizer));
+    const text = STANDINGS[what]({ contestName, board: namedAt(node, board), confirmations, age, notes });
     await writeAtomic(target, text, { mode: 0o600 });
     return { bytes: Buffer.byteLength(text), missing: [], isFrozen: board.frozen };
   }

@@ -15,6 +15,7 @@ import {
 import { filterChoicesOf, packed, partOf } from "../../../protocol/contest/index.ts";
 import { askMachine, type MachineReply, problemId, startedContest } from "../handlers/machine.ts";
 import { guestFolderOf, renderPage } from "../handlers/problem-page.ts";
+import { notesFor } from "../handlers/results-review.ts";
 import { rulesOf } from "../handlers/rules.ts";
 import type { CONTEST_OPERATIONS } from "../operations/contest.ts";
 import type { Handlers } from "../operations/router.ts";
@@ -82,6 +83,10 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
       board: board && top !== undefined ? { ...board, rows: board.rows.slice(0, top) } : board,
     };
   },
+  "result-notes": ({ node, state, guest }) => ({
+    type: "result-notes",
+    notes: notesFor(state, guest === null && node.organizing.isOrganizer),
+  }),
   standings: ({ state }, request) => {
     const standings = standingsView(state, request.of);
     if (!request.packed) return { type: "standings", standings };

@@ -6,6 +6,7 @@ import {
   heldCommandsOf,
   judgesView,
   logOf,
+  reviewOf,
   standingDoubts,
 } from "../../../sessions/index.ts";
 import { rejudgeable } from "../../../protocol/ledger/administration/rejudging.ts";
@@ -21,6 +22,7 @@ import { type ORGANIZER_OPERATIONS, REASON_LENGTH_MAX } from "../operations/orga
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 import { auditLogOf } from "../handlers/authors.ts";
+import { finalizationWarnings } from "../handlers/results-review.ts";
 import { namedDoubts, withMachineNames } from "../handlers/guarded.ts";
 import {
   afterConfirmations,
@@ -81,7 +83,10 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
       const send = async () => await askMachine<"ordered">(context, order);
       return await afterMissedRejudgings(node, attempt, async () => await afterConfirmations(context, send));
     });
-    return await withMachineNames(node, ordered);
+    const reply: Awaited<typeof ordered> & { warning?: string } = await withMachineNames(node, ordered);
+    const warnings = command.type === "finalize" ? await finalizationWarnings(node) : [];
+    if (warnings.length === 0) return reply;
+    return { ...reply, warning: [reply.warning ?? [], warnings].flat().join("\n") };
   },
   doubts: ({ node, state }) => {
     const isOpen = state.live?.ledger.administration.finalized === null && node.isReadOnly !== true;
@@ -89,6 +94,15 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     return { type: "doubts", doubts, withholdsFinalTests: state.guard.withholdsFinalTests };
   },
   "held-commands": ({ state }) => ({ type: "held-commands", commands: heldCommandsOf(state) }),
+  "results-review": ({ node, state }) => {
+    const { seats } = state.joining;
+    const machines = [...(seats?.holders() ?? []), ...(seats?.formerHolders() ?? [])];
+    return {
+      type: "results-review",
+      review: reviewOf(state),
+      machines: machines.map((id) => ({ node: id, name: nameOf(node, id) })),
+    };
+  },
   "decide-held": async ({ node, signal }, request) => {
     await askMachine({ node, signal }, { type: "decide-held", ...request });
     const failure = failureOf(node.state, request.command);

@@ -16,6 +16,7 @@ import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { ContestRulesView, ProblemPage, ProblemView, Standings } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { anyText, flag, integer, nodeId, problem, text } from "./schemas.ts";
+import type { ResultNotes } from "../../../protocol/contest/index.ts";
 
 type Outlined = Pick<ProblemView, "id" | "label" | "name"> & { readonly isOutputOnly?: boolean };
 type EncodedFile = { readonly path: string; readonly bytes: string };
@@ -116,6 +117,12 @@ export const CONTEST_OPERATIONS = {
     reply: typed<MachineReply<"board">>(),
     allow: ["owner", "guest"],
     invalidatedBy: ["freeze-changed", "access-changed"],
+  },
+  /** Null if the caller may not see the scoreboard. Ask only if the status has `mayHaveNotes`. */
+  "result-notes": {
+    reply: typed<{ type: "result-notes"; notes: ResultNotes | null }>(),
+    allow: ["owner", "guest"],
+    invalidatedBy: ["contest-changed", "freeze-changed", "access-changed"],
   },
   /** With `packed`, the reply carries the same data in a third of the bytes. `of` limits it to one team. */
   standings: {

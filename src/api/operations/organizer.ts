@@ -1,8 +1,8 @@
 /** Operations for running the contest: registration, admin commands, rejudging, authority and trusted judges. */
 import * as v from "valibot";
-import type { AdminCommand, AdminCommandView, JudgesView } from "../../../sessions/index.ts";
+import type { AdminCommand, AdminCommandView, JudgesView, ResultsReview } from "../../../sessions/index.ts";
 import type { rejudgeable } from "../../../protocol/ledger/administration/rejudging.ts";
-import { action, fromHex } from "../../../protocol/model/index.ts";
+import { action, fromHex, type NodeId } from "../../../protocol/model/index.ts";
 import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../../protocol/model/messages/jury.ts";
 import type { Check } from "../../node/readiness/index.ts";
 import type { AuthorityReply } from "../../node/runtime/index.ts";
@@ -132,7 +132,17 @@ export const ORGANIZER_OPERATIONS = {
   "held-commands": {
     reply: typed<{ type: "held-commands"; commands: readonly AdminCommandView[] }>(),
     allow: ["organizer"],
-    invalidatedBy: ["fork-merged"],
+    invalidatedBy: ["fork-merged", "review-needed", "contest-changed"],
+  },
+  /** `review` is null before the start and before protocol 7. `machines` are the organizer's, including former ones. */
+  "results-review": {
+    reply: typed<{
+      type: "results-review";
+      review: ResultsReview | null;
+      machines: readonly { readonly node: NodeId; readonly name: string }[];
+    }>(),
+    allow: ["organizer"],
+    invalidatedBy: ["review-needed", "contest-changed", "contest-ended"],
   },
   /** Fails if a confirmed command can no longer be applied. */
   "decide-held": {

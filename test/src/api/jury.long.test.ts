@@ -189,6 +189,9 @@ describe("jury", () => {
     assert.partialDeepStrictEqual(await ask(`submissions/${ids[2]}/overrides`, { points: 5, reason: "x" }), {
       code: 400,
     });
+    assert.partialDeepStrictEqual(await ask("results"), { unheard: [], late_submissions: { total: 0 }, outages: [] });
+    for (const unknown of ["outages/00000000/rejections", "clocks/00000000/corrections"])
+      assert.partialDeepStrictEqual(await ask(unknown, {}), { code: 404 });
     await ask("teams/p2/extra-time", { seconds: 600 });
     assert.partialDeepStrictEqual(await ask("teams/p2"), { extra_time: 600, problems: [{ solved: false }] });
     assert.equal((await ask("teams")).length, 3);

@@ -34,8 +34,8 @@ const RIGHTS = {
   guest: `board-filters board-part compare-copies deliver give-back hosts log own-drafts present register run-kit
     save-drafts sealed-grades sealed-source sealed-try verdict-proof`,
   "guest helper:jury owner": `clarifications life node problems rules status`,
-  "guest owner": `board classroom disputable disputes failed-test network peers practice problem-page proof standings
-    submission submissions test-detail`,
+  "guest owner": `board classroom disputable disputes failed-test network peers practice problem-page proof result-notes
+    standings submission submissions test-detail`,
   "guest socket": `file statement`,
   "helper:balloons organizer": `balloons tick-balloon`,
   "helper:printing organizer": `print-done print-pages prints`,
@@ -62,7 +62,7 @@ const RIGHTS = {
     rejudge-and-apply rejudgeable remove-standby reopen-time replace-recovery-key replace-tests roster roster-add
     roster-edit roster-file roster-preview roster-remove roster-reset roster-undo run-final-tests save-basics
     save-problem send-message set-login-addresses settle show-failed-tests standby-invite standbys start-conditions
-    successors team-times trust-clock upload-begin upload-pieces weight write-website`,
+    results-review successors team-times trust-clock upload-begin upload-pieces weight write-website`,
   "organizer socket": `ban confirmations open-contest`,
   socket: `backup export export-contest-package export-feed invite-until page readiness registrations root-keys run
     stop transfer-authority verify-problems wake watch withdraw`,
@@ -146,7 +146,7 @@ const IN_AN_EXAM = {
   "any session": "register hosts deliver save-drafts",
   // These show times and the caller's own results.
   "any session in the room": `board board-filters board-part classroom compare-copies disputable give-back life node
-    own-drafts peers practice problems rules sealed-grades sealed-source standings status submissions`,
+    own-drafts peers practice problems result-notes rules sealed-grades sealed-source standings status submissions`,
   // These give the problems away, or work on them.
   "a pupil in the room": `clarifications disputes failed-test file log network present problem-page proof run-kit
     sealed-try statement submission test-detail verdict-proof`,
@@ -158,7 +158,7 @@ test("rights: an exam: every operation of guests, for every kind of guest", asyn
   const state = { ...network.state(network.sage) };
   const { visitor, enter } = hostOf(t, state, { manifest: () => ({ ...state.manifest, registration }) });
   const rows = Object.entries(IN_AN_EXAM).flatMap(([group, names]) => words(names).map((name) => [name, group]));
-  assert.deepEqual(rows.map(([name]) => name).toSorted(), FOR_GUESTS.toSorted());
+  assert.deepEqual(rows.map(([name]) => String(name)).toSorted(), FOR_GUESTS.toSorted());
 
   async function expectAccess(who, call, groups) {
     for (const [name, group] of rows)
@@ -188,6 +188,7 @@ const readsDuringFreeze = (submission, team) => ({
   life: {},
   peers: {},
   proof: { submission },
+  "result-notes": {},
   standings: { of: team },
   status: {},
   submission: { submission },
@@ -208,7 +209,10 @@ test("rights: a freeze: a rival's verdict changes no reply to a guest or to a co
     const submission = network.submit(0, "int main() {}");
     network.run(STARTS_AT + 3000);
     const reads = readsDuringFreeze(submission, network.machines[0].signer.id);
-    assert.deepEqual([...Object.keys(reads), ...words(UNAFFECTED_BY_FREEZE)].toSorted(), FOR_GUESTS.toSorted());
+    assert.deepEqual(
+      [...Object.keys(reads), ...words(UNAFFECTED_BY_FREEZE)].map(String).toSorted(),
+      FOR_GUESTS.toSorted(),
+    );
 
     const state = network.state(1);
     const node = serviceNode({ state, status: () => statusOf(state) });

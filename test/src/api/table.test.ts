@@ -25,8 +25,8 @@ test("table: guests and helpers: they get exactly these operations, and none tha
   assert.deepEqual(
     namesFor("guest"),
     words(`board board-filters board-part clarifications classroom disputable disputes failed-test file life network
-      node peers practice problem-page problems proof rules standings statement status submission submissions
-      test-detail`),
+      node peers practice problem-page problems proof result-notes rules standings statement status submission
+      submissions test-detail`),
   );
   assert.deepEqual(namesFor("visitor"), []);
   assert.deepEqual(namesFor("helper:balloons"), ["balloons", "tick-balloon"]);

@@ -117,7 +117,6 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     const key = await page.locator(".recovery-key").innerText();
     await checkView(page, "guard-new-key");
     await page.keyboard.press("Escape");
-    await page.getByText("The removed machine “Spare” may have submissions").waitFor();
 
     await spare.start(["sage"]);
     const held = (text) => page.locator(".caveats li").filter({ hasText: text });
@@ -182,7 +181,7 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     await until("the solve counts", async () => await w.solved(spare));
   });
 
-  test("browsers only: the standby's room is unheard: finalizing names it, and then counts it", {
+  test("browsers only: the standby's room is unheard: finalizing names it, and a second one counts it", {
     skip: NO_BROWSER,
   }, async (t) => {
     const browser = await startBrowser();
@@ -203,7 +202,6 @@ describe("partial knowledge", { concurrency: 3 }, () => {
 
     await laptop.start(["sage"]);
     await w.end(laptop);
-    await assert.rejects(command(laptop, "contest", "finalize"), /"Spare" does not answer.*would not count.*--force/);
     await page.goto(laptop.pageOf(w.contest));
     await page.getByRole("link", { name: "Results", exact: true }).click();
     const dialog = page.getByRole("dialog");
@@ -220,8 +218,13 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     await dialog.getByRole("button", { name: "Continue anyway" }).click();
     await w.waitFor(laptop, "life", ({ life }) => life.frozenFrom === null);
 
+    const [{ warning }] = await command(laptop, "contest", "finalize");
+    assert.match(warning, /"Spare" does not answer.*can finalize again/s);
+    assert.equal((await w.read(laptop, "status")).status.secrecy.keys === "published", false);
+
     await spare.start(["sage"]);
-    await until("it is final", async () => await command(laptop, "contest", "finalize"), LONG_MS);
+    await w.waitFor(laptop, "results-review", ({ review }) => review.late.submissions.total === 1);
+    await until("it is final again", async () => await command(laptop, "contest", "finalize"), LONG_MS);
     assert.equal(await w.solved(laptop), 1);
   });
 

@@ -50,6 +50,7 @@ export function wordsOf({ order, flag, byMs, override, commentOn, adjustment }: 
   if (commentOn !== undefined) return classTexts().comment;
   if (order === "withdraw" && !flag) return words.withdrawBack;
   if (order === "disqualify" && !flag) return words.disqualifyBack;
+  if (order === "reject-outage" && !flag) return words.rejectionUndone;
   if (order === "judge" && !flag) return words.judgeRemoved;
   if (order === "extend") return dashboardTexts().clock.minutes(Math.round((byMs ?? 0) / MINUTE_MS));
   if (order === "extra-time") return `${words.orders[order]}: ${duration(byMs ?? 0, true)}`;

@@ -36,6 +36,7 @@ import { usePolled } from "../../parts/polled.ts";
 import { resource } from "../../resource.ts";
 import { GuardWarning, hasGuardWarning } from "./guard.tsx";
 import { confirmations } from "../end/confirmations.tsx";
+import { hasReviewWarning, ReviewWarnings } from "../end/review.tsx";
 import { confirmationTexts } from "../../texts/en/organizer/confirmations.ts";
 import { FailedCommands } from "./failed-commands.tsx";
 import { isClass } from "../../state/classroom.ts";
@@ -71,12 +72,14 @@ export function OverviewTab() {
         <UnheardResume />
         <FailedCommands />
         <GuardWarning />
+        <ReviewWarnings />
         <Warnings />
         {warnings.value.length + decisions.value.length === 0 &&
           gradeCaveats.value?.outage == null &&
           life.value?.unheardResume === undefined &&
           life.value?.failedCommands === undefined &&
           !hasGuardWarning() &&
+          !hasReviewWarning() &&
           backupReply.value?.kept?.fault == null && (
             <p class="message tone-good">
               <Icon name="check" />

@@ -28,6 +28,8 @@ import { websiteTexts } from "../../texts/en/organizer/website.ts";
 import { UnheardResume } from "../dashboard/unheard-resume.tsx";
 import { ConfirmationProgress, confirmations } from "./confirmations.tsx";
 import { confirmationTexts } from "../../texts/en/organizer/confirmations.ts";
+import { reviewTexts } from "../../texts/en/organizer/review.ts";
+import { hasLateWork, hasReviewWarning, Review, reviewReply, unheardText } from "./review.tsx";
 
 export function ResultsView() {
   return (
@@ -36,7 +38,7 @@ export function ResultsView() {
       <GuardWarning />
       <div class="setup setup-after">{life.value !== null && <Grades />}</div>
       {isClass.value ? (
-        <details class="class-folded">
+        <details class="class-folded" {...(hasReviewWarning() && { open: true })}>
           <summary>{gradeTexts().other}</summary>
           <Steps />
         </details>
@@ -56,8 +58,9 @@ function Steps() {
   const isShown = isFinal && life.value?.frozenFrom === null;
   return (
     <ol class="end-steps">
-      <Step title={words.steps.finalize} isDone={isFinal}>
+      <Step title={words.steps.finalize} isDone={isFinal && !hasLateWork()}>
         <ConfirmationProgress />
+        <Review />
         <Finalize />
       </Step>
       <Step title={words.steps.reveal} isDone={isShown}>
@@ -99,7 +102,11 @@ function Step({ title, isDone = false, children }: StepProps) {
 
 function Finalize() {
   const words = endTexts().finalize;
-  if (status.value?.final === true) return <p>{words.done}</p>;
+  const isAgain = status.value?.final === true;
+  if (isAgain && !hasLateWork()) return <p>{words.done}</p>;
+  const button = isAgain ? reviewTexts().finalizeAgain : words.button;
+  // From protocol 7 on, work that is missing can be included later.
+  const canRevise = reviewReply.value?.review != null;
   const [withholdKeys, setWithholdKeys] = useState(false);
   const [skipConfirmations, setSkipConfirmations] = useState(false);
   const request = useRef<AbortController | null>(null);
@@ -108,8 +115,8 @@ function Finalize() {
   if (left === null || life.value === null) return null;
   const doubts = doubtsReply.value?.doubts ?? [];
   const warning = doubts.length > 0 && (
-    <p class="message tone-bad end-warning" role="alert">
-      {doubtsText(doubts)} {mergeTexts().losses.finalize}
+    <p class={`message ${canRevise ? "tone-slow" : "tone-bad"} end-warning`} role="alert">
+      {doubtsText(doubts)} {canRevise ? reviewTexts().canRevise : mergeTexts().losses.finalize}
     </p>
   );
   const finalize = async (decision: Overruling): Promise<unknown> => {
@@ -119,7 +126,8 @@ function Finalize() {
       return await order(
         { type: "finalize", withholdKeys, skipConfirmations },
         undefined,
-        decision.force === true ? decision : overruling(doubts),
+        // Overruling the guard would also release the keys, which a later finalization cannot take back.
+        decision.force === true || canRevise ? decision : overruling(doubts),
         signal,
       );
     } catch (error) {
@@ -130,23 +138,24 @@ function Finalize() {
   const { waiting = 0, stuck = [] } = confirmations.value ?? {};
   const staysOutdated = caveats.value?.some(({ type }) => type === "replaced-tests" || type === "delayed") === true;
   const consequences = [
-    words.more,
+    isAgain ? reviewTexts().finalizeAgainMore : canRevise ? reviewTexts().finalizeMore : words.more,
+    unheardText(),
     staysOutdated ? gradeTexts().finalizeAnyway : "",
     status.value?.isExam === true ? gradeTexts().noLaterSitting : "",
-    finalizingPublishes(withholdKeys),
+    isAgain ? "" : finalizingPublishes(withholdKeys),
   ];
   return (
     <>
       <UnheardResume />
       {left.length === 0 ? (
-        <p>{staysOutdated ? gradeTexts().finalizeAnyway : words.nothing}</p>
+        !isAgain && <p>{staysOutdated ? gradeTexts().finalizeAnyway : words.nothing}</p>
       ) : (
         <>
           <p>{words.open}</p>
           <BlockerList />
         </>
       )}
-      {(level === "solvers" || level === "organizers") && (
+      {!isAgain && (level === "solvers" || level === "organizers") && (
         <label>
           <input
             type="checkbox"
@@ -170,7 +179,7 @@ function Finalize() {
         class="primary"
         disabled={left.length > 0}
         confirm={{
-          title: words.button,
+          title: button,
           text: (
             <>
               {warning}
@@ -178,11 +187,11 @@ function Finalize() {
               {!skipConfirmations && <WaitForConfirmations onLeave={() => request.current?.abort()} />}
             </>
           ),
-          yes: doubts.length === 0 ? words.button : mergeTexts().finalizeAnyway,
+          yes: doubts.length === 0 ? button : mergeTexts().finalizeAnyway,
         }}
         onAction={finalize}
       >
-        {words.button}
+        {button}
       </ActionButton>
     </>
   );

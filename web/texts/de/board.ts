@@ -27,6 +27,9 @@ export const board: Translation<typeof boardTexts> = {
   legendNoPoints: "Versucht, keine Punkte",
   legendPending: "Ausstehend oder eingefroren",
   frozen: "Die Rangliste ist eingefroren. Spätere Ergebnisse bleiben verborgen, bis die Leitung sie freigibt.",
+  revised: (times: string) => `Die Veranstalter haben die endgültigen Ergebnisse überarbeitet: ${times}.`,
+  councilTimed: (teams: string) =>
+    `Zeit von Rechnern der Teilnehmenden erfasst, während die Veranstalter nicht erreichbar waren: ${teams}.`,
   notFinal: "Nicht endgültig. Letzte Aktualisierung:",
   final: "Diese Ergebnisse sind endgültig. Danke für die Teilnahme!",
   check: "So lassen sie sich prüfen",

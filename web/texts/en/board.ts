@@ -25,6 +25,8 @@ export const boardTexts = translated("board", {
   legendNoPoints: "Attempted, no points",
   legendPending: "Pending or hidden",
   frozen: "The scoreboard is frozen. Later results stay hidden until the organizers reveal them.",
+  revised: (times: string) => `The organizers have revised the final results: ${times}.`,
+  councilTimed: (teams: string) => `Timed by contestants' machines while the organizers were out of reach: ${teams}.`,
   notFinal: "Not final. Last update:",
   final: "These results are final. Thank you for taking part!",
   check: "How to verify them",

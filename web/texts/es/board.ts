@@ -26,6 +26,9 @@ export const board: Translation<typeof boardTexts> = {
   legendPending: "Pendiente u oculto por la congelación",
   frozen:
     "La clasificación está congelada. Los resultados posteriores quedan ocultos hasta que la organización los revele.",
+  revised: (times: string) => `La organización ha revisado los resultados definitivos: ${times}.`,
+  councilTimed: (teams: string) =>
+    `Hora registrada por máquinas de concursantes mientras la organización no estaba disponible: ${teams}.`,
   notFinal: "No son definitivos. Última actualización:",
   final: "Estos resultados son definitivos. ¡Gracias por participar!",
   check: "Cómo verificarlos",

@@ -28,6 +28,9 @@ export const board: Translation<typeof boardTexts> = {
   legendPending: "En attente, ou masqué par le gel",
   frozen:
     "Le classement est gelé. Les résultats suivants restent masqués jusqu’à ce que les organisateurs les dévoilent.",
+  revised: (times: string) => `Les organisateurs ont révisé les résultats définitifs : ${times}.`,
+  councilTimed: (teams: string) =>
+    `Heure relevée par les machines des participants pendant que les organisateurs étaient injoignables : ${teams}.`,
   notFinal: "Résultats non définitifs. Dernière mise à jour :",
   final: "Ces résultats sont définitifs. Merci d’avoir participé !",
   check: "Comment les vérifier",

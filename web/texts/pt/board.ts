@@ -27,6 +27,9 @@ export const board: Translation<typeof boardTexts> = {
   legendNoPoints: "Tentado, sem pontos",
   legendPending: "Pendente, ou oculto pelo congelamento",
   frozen: "O placar está congelado. Os resultados seguintes ficam ocultos até a organização revelá-los.",
+  revised: (times: string) => `A organização revisou os resultados finais: ${times}.`,
+  councilTimed: (teams: string) =>
+    `Horário registrado por máquinas de competidores enquanto a organização estava inacessível: ${teams}.`,
   notFinal: "Não são finais. Última atualização:",
   final: "Estes resultados são finais. Obrigado por participar!",
   check: "Como verificá-los",

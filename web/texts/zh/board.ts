@@ -24,6 +24,8 @@ export const board: Translation<typeof boardTexts> = {
   legendNoPoints: "已尝试，未得分",
   legendPending: "待评测或因封榜隐藏",
   frozen: "已封榜。之后的结果在主办方公布前不会显示。",
+  revised: (times: string) => `主办方已修订最终结果：${times}。`,
+  councilTimed: (teams: string) => `主办方无法连接期间，由选手的机器记录时间的提交：${teams}。`,
   notFinal: "非最终结果。最后更新：",
   final: "这是最终结果。感谢参赛！",
   check: "如何验证",

@@ -13,7 +13,7 @@ import type { ProblemPage } from "../../operations/index.ts";
 import { type Handlers, implement, type Routes } from "../../operations/router.ts";
 import { OPERATIONS } from "../../operations/table.ts";
 import { TRAINEE, type TrainingSession } from "./session.ts";
-import { clarificationsOf, contestStateOf, problemsOf, statusOf } from "./views.ts";
+import { clarificationsOf, contestStateOf, notesOf, problemsOf, statusOf } from "./views.ts";
 
 export interface TrainingOptions {
   readonly training: TrainingSession;
@@ -51,6 +51,7 @@ const SHARED_HANDLERS: Partial<LiveHandlers> = {
     };
   },
   status: ({ training }) => ({ type: "status", status: statusOf(training) }),
+  "result-notes": ({ training }) => ({ type: "result-notes", notes: notesOf(training) }),
   life: ({ training }) => ({ type: "life", life: contestStateOf(training) }),
   clarifications: ({ training }) => ({ type: "clarifications", ...clarificationsOf(training) }),
   problems: ({ training }) => ({ type: "problems", problems: problemsOf(training) }),

@@ -2,10 +2,12 @@
 import type { AdministrationView, NoticeView, QuestionView, Status } from "../../../../sessions/index.ts";
 import type { ProblemView } from "../../views/index.ts";
 import { TRAINEE, type TrainingSession } from "./session.ts";
+import { type ResultNotes, resultNotes } from "../../../../protocol/contest/index.ts";
 
 export function statusOf(training: TrainingSession): Status {
   const { record, isCompeting } = training;
   const unjudged = training.submissions.all().filter(({ result }) => result === null).length;
+  const hasNotes = (record.councilTimed?.length ?? 0) > 0 || (record.finalizations?.length ?? 0) > 1;
   return {
     node: TRAINEE,
     role: "participant",
@@ -16,6 +18,7 @@ export function statusOf(training: TrainingSession): Status {
     paused: false,
     frozen: training.frozenFrom() !== null,
     final: !isCompeting && record.finalized !== null,
+    ...(!isCompeting && hasNotes && { mayHaveNotes: true as const }),
     registered: record.teams.length,
     session: null,
     sessionEndsAt: null,
@@ -99,4 +102,13 @@ export function problemsOf({ record }: TrainingSession): readonly ProblemView[] 
       fault,
     };
   });
+}
+
+/** A virtual contest has none, because they would say who is going to submit what. */
+export function notesOf({ record, isCompeting }: TrainingSession): ResultNotes | null {
+  if (isCompeting) return null;
+  const timed = new Set(record.councilTimed);
+  const teams = new Map(record.teams.map((team) => [team.id, team]));
+  const submissions = record.submissions.filter(({ id }) => timed.has(id));
+  return resultNotes(record.rules.problems, teams, submissions, record.finalizations ?? []);
 }

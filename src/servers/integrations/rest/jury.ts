@@ -4,6 +4,7 @@ import { ofSubmission, text as shortText } from "../../../api/operations/schemas
 import { OPERATIONS } from "../../../api/operations/table.ts";
 import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../../../protocol/model/messages/jury.ts";
 import { orderOf } from "../../../../protocol/model/order-request.ts";
+import { JURY_RESULT_ROUTES } from "./jury-results.ts";
 import { JURY_TEAM_ROUTES } from "./jury-teams.ts";
 import { type Route, route } from "./route.ts";
 import { bool, count, described, list, Made, object, Submission, text } from "./schemas.ts";
@@ -159,4 +160,5 @@ export const JURY_ROUTES: readonly Route[] = [
     },
   }),
   ...JURY_TEAM_ROUTES,
+  ...JURY_RESULT_ROUTES,
 ];

@@ -10,7 +10,7 @@ import { type Route, route } from "./route.ts";
 import * as schemas from "./schemas.ts";
 import { fileOf, streamSubmission, submissionObject, submit, timeOf } from "./submissions.ts";
 import { ROSTER_ROUTES } from "./roster.ts";
-import { teamDetailsOf } from "../../../../protocol/contest/index.ts";
+import { resultNoteLines, teamDetailsOf } from "../../../../protocol/contest/index.ts";
 import { measuredField } from "../../../../protocol/contest/export/index.ts";
 
 export const ROUTES: readonly Route[] = [
@@ -84,7 +84,7 @@ export const ROUTES: readonly Route[] = [
     reply: schemas.Board,
     errors: [404],
     answer: async ({ ask }) => {
-      const { final, asOf } = (await ask("status", {})).status;
+      const { final, asOf, mayHaveNotes } = (await ask("status", {})).status;
       const { board } = await ask("board", {});
       if (board === null) throw notFound("the contest has no scoreboard yet");
       const rows = board.rows.map(({ rank, displayName, solved, penaltyMinutes, pointsMicros, cells, ...team }) => ({
@@ -106,8 +106,15 @@ export const ROUTES: readonly Route[] = [
           ...measuredField(board, cell),
         })),
       }));
-      const age = asOf === undefined ? {} : { final, asOf: timeOf(asOf) };
-      return { rules: board.rules, frozen: board.frozen, ...age, rows };
+      const age = asOf === undefined ? {} : { final, as_of: timeOf(asOf) };
+      const { notes = null } = mayHaveNotes === true ? await ask("result-notes", {}) : {};
+      return {
+        rules: board.rules,
+        frozen: board.frozen,
+        ...age,
+        ...(notes && { notes: [...resultNoteLines(notes)] }),
+        rows,
+      };
     },
   }),
   route({

@@ -55,10 +55,9 @@ test("real processes: a contest outlives all its contestants, and the organizer 
 
   await atSage("contest", "end");
   await eventually("the contest is over", async () => (await status()).phase === "ended", 60_000);
-  const unconfirmed = await run("contest", "finalize", "--data-dir", network.at("sage"));
-  assert.match(unconfirmed.stderr, /can reach only 0 of the contest's 4 machines.*--force/s);
-  assert.equal((await status()).final, false);
-  await atSage("contest", "finalize", "--force");
+  const finalized = await run("contest", "finalize", "--data-dir", network.at("sage"));
+  assert.equal(finalized.code, 0, finalized.stderr);
+  assert.match(finalized.stderr, /not heard since before the end: .*Ada/);
   await atSage("export", "--archive", network.at("contest.dikast"));
   assert.ok((await status()).final && existsSync(network.at("contest.dikast")));
   assert.equal((await run("audit", network.at("contest.dikast"))).code, 0);

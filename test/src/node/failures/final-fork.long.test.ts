@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { until } from "../../../internet/contest.ts";
 import { CANNOT_SPLIT, NODES, openSplitContest, RIGHT } from "./split-contest.ts";
 
-test("real processes: the organizer finalizes early while cut off: it needs a confirmation, and stays final", {
+test("real processes: the organizer finalizes early while cut off: the other room is named, and included later", {
   skip: CANNOT_SPLIT,
 }, async (t) => {
   const contest = await openSplitContest(t);
@@ -17,10 +17,8 @@ test("real processes: the organizer finalizes early while cut off: it needs a co
   const leftSeconds = Math.floor((((await life("sage")).endsAt as number) - Date.now()) / 1000);
   await order("contest", "extend", "--", `-${leftSeconds - 15}s`);
   await until("the contest is over", async () => (await life("sage")).over);
-  const unconfirmed = await contest.command("contest", "finalize");
-  assert.notEqual(unconfirmed.code, 0);
-  assert.match(unconfirmed.stderr, /can reach only 1 of the contest's 4 machines/);
-  await order("contest", "finalize", "--force");
+  const { stderr } = await order("contest", "finalize");
+  assert.match(stderr, /not heard since before the end: (Bob|Cyd|Dan), (Bob|Cyd|Dan), (Bob|Cyd|Dan)\n/);
   const { finalized } = await life("sage");
   const board = await network.board("sage");
 
@@ -30,7 +28,12 @@ test("real processes: the organizer finalizes early while cut off: it needs a co
   await until("all scoreboards agree", contest.boardsAgree);
   assert.deepEqual((await life("Bob")).finalized, finalized);
   assert.deepEqual(await network.board("Bob"), board);
-  await until("the organizer is told", async () => (await life("sage")).merges !== undefined);
-  assert.match((await order("contest", "state")).stdout, /Far: arrived after the finalization; kept as practice/);
+  await until("the organizer is told", () => network.lines("sage").some(({ reason }) => reason === "late"));
+  assert.match((await order("contest", "state")).stdout, /do not include this yet:\n.* Far +hello +added/);
   await far.sees("Practice");
+
+  await until("it is finalized again", async () => (await contest.command("contest", "finalize")).code === 0);
+  const solved = async () => (await network.board("Bob")).board.rows.filter((row) => row.solved > 0).length;
+  await until("both rooms count", async () => (await solved()) === 2);
+  await until("all scoreboards agree again", contest.boardsAgree);
 });

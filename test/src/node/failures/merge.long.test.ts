@@ -24,17 +24,19 @@ test("real processes: the link between two rooms fails: a pause, an override and
   assert.ok((endsAt as number) > planned);
 
   contest.heal();
-  await until("the fork is merged", async () => (await life("sage")).merges?.[0]?.waiting === 0);
+  for (const name of NODES) {
+    const accepted = async () => (await contest.submissions(name)).filter(({ verdict }) => verdict === "AC");
+    await until(`${name} has both rooms' work`, async () => (await accepted()).length === 2);
+    await until(`${name} has the pause`, async () => (await life(name)).endsAt === endsAt);
+  }
   await until("all scoreboards agree", contest.boardsAgree);
   for (const name of NODES) {
-    assert.equal((await life(name)).endsAt, endsAt, `the end at ${name}`);
     const merged = (await contest.submissions(name)).find(({ submission }) => submission === wrong.submission);
     assert.deepEqual([merged?.verdict, merged?.receivedAt], ["AC", wrong.receivedAt], `the override at ${name}`);
-    assert.ok(network.lines(name).some(({ type }) => type === "fork-merged"));
   }
-  const { stdout } = await order("contest", "state");
-  assert.match(stdout, /kept: 1 submission, 3 commands \(override, pause, resume\)/);
-  assert.match(stdout, /Far: submitted during a pause; it counts/);
+  assert.ok(NODES.some((name) => network.lines(name).some(({ type }) => type === "fork")));
+  const isNamed = async () => /vouches for these times:\n.* Far /.test((await order("contest", "state")).stdout);
+  await until("the organizer sees whose time the other room's submission has", isNamed);
 
   await near.sees("Accepted");
   await near.submit(RIGHT);

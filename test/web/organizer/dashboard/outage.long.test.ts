@@ -41,9 +41,9 @@ test("a fork is shown to all, and the organizer accepts a delayed submission", {
   await organizer.getByRole("heading", { name: "Warnings" }).waitFor();
 
   await organizer.getByRole("link", { name: "Results", exact: true }).click();
-  await organizer.getByText("They may have submissions that this machine lacks.").waitFor();
+  await organizer.getByText(/Not heard since before the end: p\d, p\d, p\d, p\d/).waitFor();
   await organizer.getByRole("button", { name: "Finalize results" }).click();
-  await organizer.getByRole("dialog").getByText("This machine can reach none").waitFor();
+  await organizer.getByRole("dialog").getByText("Not heard since before the end").waitFor();
   await checkView(organizer, "cut-off");
   await organizer.keyboard.press("Escape");
   await organizer.getByRole("link", { name: /^Dashboard/ }).click();
@@ -63,8 +63,8 @@ test("a fork is shown to all, and the organizer accepts a delayed submission", {
   await team.goto(new URL(`/submissions/${late}`, team.url()).href);
   await team.getByText("no one could confirm that time").waitFor();
   await organizer.getByText("submission was delayed").click();
-  await organizer.getByRole("heading", { name: "Merged after a network outage" }).waitFor();
-  await checkView(organizer, "merged");
+  await organizer.getByRole("button", { name: "Accept claimed time" }).waitFor();
+  await checkView(organizer, "delayed");
   await organizer.getByRole("button", { name: "Accept claimed time" }).click();
   await organizer.getByRole("dialog").getByRole("button", { name: "Accept claimed time" }).click();
   await team.getByText("no one could confirm that time").waitFor({ state: "detached" });

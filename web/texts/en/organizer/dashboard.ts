@@ -242,6 +242,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
     order: "Action",
     about: "Details",
     judgeRemoved: "Trusted judge removed",
+    rejectionUndone: "Times of an outage restored",
     withdrawBack: "Problem restored",
     disqualifyBack: "Reinstated",
     orders: {
@@ -275,6 +276,9 @@ export const dashboardTexts = translated("organizer/dashboard", {
       teams: "Roster updated",
       disqualify: "Disqualified",
       finalize: "Finalized",
+      "reject-outage": "Times of an outage rejected",
+      "correct-clock": "Clock corrected",
+      discard: "Decision discarded",
     },
   },
   helpers: {

@@ -1,0 +1,123 @@
+/** The organizer's review of the results as text, for `dikast contest state`, `times` and `held`. */
+import type { AdminCommandView, Listed, ResultsReview, ReviewedSubmission } from "../../../sessions/index.ts";
+import { changesText } from "../../../protocol/contest/index.ts";
+import { formatDuration } from "../../../protocol/model/format.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import { INSTANT_MAX } from "../../../protocol/model/messages/manifest.ts";
+import { withApi } from "../../support/api.ts";
+import type { SharedOptions } from "../../support/options.ts";
+import { counted, printable, shortId, styled, table } from "../../support/output.ts";
+
+/** `--json` has more. */
+const LINES_MAX = 20;
+
+export interface Reviewed {
+  readonly review: ResultsReview;
+  /** The organizer's present and former machines. */
+  readonly machines: readonly NodeId[];
+  readonly nameOf: (machine: NodeId) => string;
+}
+
+/** Undefined before the start and before protocol 7. */
+export async function reviewAt(options: SharedOptions): Promise<Reviewed | undefined> {
+  const { review, machines } = await withApi(options, async (api) => await api.call("results-review", {}));
+  const nameOf = (machine: NodeId): string => machines.find(({ node }) => node === machine)?.name || shortId(machine);
+  return review === null ? undefined : { review, machines: machines.map(({ node }) => node), nameOf };
+}
+
+const time = (at: number): string => new Date(at).toLocaleTimeString();
+
+export function offsetText(ms: number): string {
+  return `${ms < 0 ? "-" : "+"}${formatDuration(Math.abs(ms))}`;
+}
+
+function indented(rows: readonly (readonly string[])[]): readonly string[] {
+  if (rows.length === 0) return [];
+  return table(rows)
+    .split("\n")
+    .map((line) => `  ${line}`);
+}
+
+function submissionLines({ total, items }: Listed<ReviewedSubmission & { change?: string }>): readonly string[] {
+  const rows = items
+    .slice(0, LINES_MAX)
+    .map(({ submission, at, displayName, problem, change = "" }) =>
+      [submission.slice(0, 8), time(at), displayName, problem, change].map(printable),
+    );
+  return [...indented(rows), ...(total > rows.length ? [`  and ${total - rows.length} more`] : [])];
+}
+
+export function commandRow(command: AdminCommandView, nameOf: Reviewed["nameOf"] = shortId): readonly string[] {
+  const { id, at, by, order, flag, team, problem, byMs, override, text } = command;
+  const isReversal = !flag && ["disqualify", "judge", "withdraw", "reject-outage"].includes(order);
+  const about = [team, problem, byMs === null ? null : offsetText(byMs), override?.verdict, text].filter(Boolean);
+  const action = isReversal ? `undo ${order}` : order;
+  return [id.slice(0, 8), time(at), printable(nameOf(by)), action, printable(about.join(", "))];
+}
+
+export function timeLines({ review: { outages, disagreements, corrections }, nameOf }: Reviewed): readonly string[] {
+  const lines: string[] = [];
+  for (const { id, machine, from, until, isRejected, submissions } of outages) {
+    const outage = `${id}  ${printable(nameOf(machine))} was out of touch from ${time(from)} to ${time(until)}`;
+    if (isRejected) lines.push(`${outage}. The council's times from then are rejected.`);
+    else
+      lines.push(
+        `${outage}. Only the council vouches for these times:`,
+        ...submissionLines(submissions),
+        `  If you doubt them: dikast contest times --reject ${id}`,
+      );
+  }
+  for (const { id, machine, byMs, submissions } of disagreements)
+    lines.push(
+      `${id}  The council's times differ from those of ${printable(nameOf(machine))} by ${offsetText(byMs)}. Yours count:`,
+      ...submissionLines(submissions),
+      `  The council may have lied. If that machine's clock was wrong: dikast contest times --correct ${id}`,
+    );
+  for (const { id, machine, from, until, byMs } of corrections) {
+    const period = (from === 0 ? "" : ` from ${time(from)}`) + (until === INSTANT_MAX ? "" : ` until ${time(until)}`);
+    lines.push(`${id}  The times of ${printable(nameOf(machine))}${period} are moved by ${offsetText(byMs)}.`);
+  }
+  return lines;
+}
+
+export function conflictLines({ review: { conflicts }, nameOf }: Reviewed): readonly string[] {
+  if (conflicts.length === 0) return [];
+  const rows = conflicts.flatMap(({ inForce, overruled }) => [
+    ["in force", ...commandRow(inForce, nameOf)],
+    ...overruled.map((each) => [each.canConfirm ? "overruled" : "also given", ...commandRow(each, nameOf)]),
+  ]);
+  return [
+    styled("yellow", "These decisions were made without knowing of each other:"),
+    ...indented(rows),
+    "  Put an overruled one in force with: dikast contest held --confirm ID",
+    "  Or keep things as they are with: dikast contest held --discard ID",
+  ];
+}
+
+/** The paragraphs for `dikast contest state`. */
+export function reviewParagraphs(reviewed: Reviewed): readonly string[] {
+  const { late, unheard, held, finalizations } = reviewed.review;
+  const names = unheard.items.slice(0, LINES_MAX).map(({ displayName }) => printable(displayName));
+  const more = unheard.total > names.length ? ` and ${unheard.total - names.length} more` : "";
+  const lateLines = [
+    ...submissionLines(late.submissions),
+    ...indented(late.decisions.map((each) => commandRow(each, reviewed.nameOf))),
+  ];
+  const paragraphs = [
+    names.length === 0 ? [] : [`Not heard since before the end: ${names.join(", ")}${more}`],
+    timeLines(reviewed),
+    conflictLines(reviewed),
+    held.length === 0
+      ? []
+      : [`${counted(held.length, "decision")} of a removed machine can be reviewed with: dikast contest held`],
+    finalizations.length < 2 ? [] : finalizations.map((each) => `Finalized at ${time(each.at)}: ${changesText(each)}`),
+    lateLines.length === 0
+      ? []
+      : [
+          styled("yellow", "The final results do not include this yet:"),
+          ...lateLines,
+          "  Include it with: dikast contest finalize",
+        ],
+  ];
+  return paragraphs.filter((lines) => lines.length > 0).map((lines) => lines.join("\n"));
+}

@@ -1,0 +1,67 @@
+/** What a scoreboard has to say about itself from protocol 7 on: whose word its times rest on, and its revisions. */
+import { counted, type NodeId } from "../model/index.ts";
+import { minuteText } from "../model/time.ts";
+import type { JudgedSubmission, ScoredProblem, Team } from "./rules.ts";
+
+export interface FinalizationSummary {
+  readonly at: number;
+  /** The numbers of submissions, compared with the finalization before it. The first one adds all. */
+  readonly added: number;
+  readonly removed: number;
+  readonly changed: number;
+  /** The number of decisions about the ranking that it adds. */
+  readonly decisions: number;
+}
+
+export interface ResultNotes {
+  /** How many submissions count at a time that only the contestants' machines vouch for. */
+  readonly councilTimed: number;
+  /** The first teams that have such submissions, each with the labels of the problems. */
+  readonly teams: readonly { readonly team: NodeId; readonly displayName: string; readonly labels: string[] }[];
+  readonly moreTeams: number;
+  /** The one in force is last. */
+  readonly finalizations: readonly FinalizationSummary[];
+}
+
+const TEAMS_NAMED_MAX = 50;
+
+/** Teams that are not in `teams`, and hidden ones, are left out. */
+export function resultNotes(
+  problems: readonly Pick<ScoredProblem, "id" | "label">[],
+  teams: ReadonlyMap<NodeId, Team>,
+  councilTimed: readonly Pick<JudgedSubmission, "submitter" | "problem">[],
+  finalizations: readonly FinalizationSummary[],
+): ResultNotes {
+  const shown = councilTimed.filter(({ submitter }) => teams.has(submitter) && teams.get(submitter)?.hidden !== true);
+  const byTeam = [...Map.groupBy(shown, ({ submitter }) => submitter)];
+  const named = byTeam.slice(0, TEAMS_NAMED_MAX).map(([team, own]) => ({
+    team,
+    displayName: teams.get(team)?.displayName ?? "",
+    labels: problems.filter(({ id }) => own.some(({ problem }) => problem === id)).map(({ label }) => label),
+  }));
+  return { councilTimed: shown.length, teams: named, moreTeams: byTeam.length - named.length, finalizations };
+}
+
+/** For example "Ada (A, C), Bob (A)". */
+export function notedTeamsText({ teams, moreTeams }: ResultNotes): string {
+  const names = teams.map(({ displayName, labels }) => `${displayName} (${labels.join(", ")})`);
+  return [...names, ...(moreTeams > 0 ? [`+${moreTeams}`] : [])].join(", ");
+}
+
+/** The lines contain names, which the caller must escape. */
+export function resultNoteLines(notes: ResultNotes): readonly string[] {
+  const revisions = notes.finalizations.slice(1).map((each) => `revised ${minuteText(each.at)}: ${changesText(each)}`);
+  if (notes.councilTimed === 0) return revisions;
+  const subject = counted(notes.councilTimed, "submission was", "submissions were");
+  return [`${subject} timed by contestants' machines alone: ${notedTeamsText(notes)}`, ...revisions];
+}
+
+export function changesText({ added, removed, changed, decisions }: FinalizationSummary): string {
+  const parts = [
+    added > 0 && `${counted(added, "submission")} added`,
+    removed > 0 && `${counted(removed, "submission")} removed`,
+    changed > 0 && `${counted(changed, "submission")} changed`,
+    decisions > 0 && `${counted(decisions, "decision")} added`,
+  ].filter((part) => part !== false);
+  return parts.length === 0 ? "nothing changed" : parts.join(", ");
+}

@@ -1,0 +1,44 @@
+/** The public notes of a ledger's scoreboard. */
+import { type FinalizationSummary, type ResultNotes, resultNotes } from "../../contest/index.ts";
+import type { Ledger } from "../state.ts";
+import type { LedgerSubmission } from "../submission.ts";
+import { type FinalizationRecord, finalizationsOf, restingOnCouncil } from "./reports.ts";
+
+/** Every submission rests on the council until the organizer's stamp is logged, which normally takes a moment. */
+const STAMPED_WITHIN_MS = 15_000;
+
+/** The submissions on the scoreboard whose times rest on a council's stamp alone. */
+export function councilTimed(ledger: Ledger, now: number): readonly LedgerSubmission[] {
+  const isFinal = ledger.administration.finalized !== null;
+  return restingOnCouncil(ledger).flatMap(({ fact, time }) => {
+    const submission = ledger.submissions.get(fact.id);
+    if (submission === undefined || submission.practice) return [];
+    return time.source === "council" && !isFinal && now - submission.loggedAt < STAMPED_WITHIN_MS ? [] : [submission];
+  });
+}
+
+/** A test in constant time. If it is false, the notes are empty. */
+export function mayHaveNotes({ facts, submissions }: Ledger, now: number): boolean {
+  if (facts === null) return false;
+  const { outages, unstamped, decided } = facts.result;
+  if (outages.size > 0 || decided.finalizations.length > 1) return true;
+  const [oldest] = unstamped;
+  if (oldest === undefined) return false;
+  return facts.final !== null || now - (submissions.get(oldest)?.loggedAt ?? 0) >= STAMPED_WITHIN_MS;
+}
+
+export function summaryOf({
+  finalization,
+  added,
+  removed,
+  changed,
+  decisions,
+}: FinalizationRecord): FinalizationSummary {
+  const counts = { added: added.length, removed: removed.length, changed: changed.length };
+  return { at: finalization.at, ...counts, decisions: decisions.length };
+}
+
+export function resultNotesOf(ledger: Ledger, now: number): ResultNotes {
+  const { rules, teams } = ledger.standings;
+  return resultNotes(rules.problems, teams, councilTimed(ledger, now), finalizationsOf(ledger).map(summaryOf));
+}

@@ -1,0 +1,150 @@
+/** Real processes: a finalization names what it may lack, and another one can follow it. */
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import path from "node:path";
+import { describe, test } from "node:test";
+import { run } from "../../support/command.ts";
+import { temporaryDirectory } from "../../support/directories.ts";
+import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
+import { newPage } from "../../web/guests/actions.ts";
+import { checkView } from "../../web/pictures.ts";
+import { command, contestFolder, freePort, Machine, programOf, until, WAIT_MS } from "./machine.ts";
+
+/** A takeover takes two minutes. */
+const LONG_MS = 4 * WAIT_MS;
+
+async function begin(t, names, duration) {
+  let machines = [];
+  t.after(async () => await Promise.all(machines.map(async (each) => await each.kill())));
+  const directory = await temporaryDirectory(t);
+  machines = ["laptop", ...names].map((name) => new Machine(path.join(directory, name)));
+  const yaml = `name: Final\nproblems: [sum]\nduration: ${duration}\nlanguages: [python3]\nlate_registration: true\n`;
+  const folder = await contestFolder(path.join(directory, "c"), "Final", "", { "contest.yaml": yaml });
+  const { contest, invite } = await machines[0].start(["sage", "--contest", folder, "--lead", "0"]);
+  const status = async (machine) => (await machine.call(contest, "status")).status;
+  const archive = path.join(directory, "final.dikast-archive");
+  return {
+    machines,
+    directory,
+    contest,
+    archive,
+    status,
+    join: async (machine) => {
+      await machine.start(["join", invite, "--name", path.basename(machine.root)]);
+      await until("it is registered", async () => (await status(machine)).phase !== "joining");
+    },
+    async solve(machine, verdicts) {
+      await until("it is sent", async () => await machine.call(contest, "submit", programOf("AC")));
+      await until("it is judged", async () => (await status(machine)).judged === verdicts);
+    },
+    async solvers(machine) {
+      const { board } = await machine.call(contest, "board", { full: true });
+      return board.rows.flatMap(({ solved, displayName }) => (solved > 0 ? [displayName] : []));
+    },
+    /** The log may still be on its way to this machine. */
+    finalize: async (machine) =>
+      await until("it is final", async () => await machine.ok("contest", "finalize"), LONG_MS),
+    async audit(machine) {
+      await machine.ok("export", "--archive", archive);
+      const { code, stdout, stderr } = await run("audit", archive);
+      assert.equal(code, 0, stdout + stderr);
+      return stdout;
+    },
+  };
+}
+
+async function resultsPage(t, machine, contest) {
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const page = await newPage(browser);
+  page.setDefaultTimeout(LONG_MS);
+  await page.goto(machine.pageOf(contest));
+  await page.getByRole("link", { name: "Results", exact: true }).click();
+  return page;
+}
+
+describe("revised results", { concurrency: 2, skip: NO_BROWSER }, () => {
+  test("a restored backup is finalized, a contestant returns, and the second finalization has the solve", async (t) => {
+    const { machines, contest, ...w } = await begin(t, ["spare", "Ada", "Late"], "5h");
+    const [laptop, spare, ada, late] = machines;
+    await w.join(ada);
+    await laptop.open(contest);
+    await w.solve(ada, 1);
+    const backup = path.join(w.directory, "backup");
+    await command(laptop, "backup", backup);
+    await ada.kill();
+    await w.join(late);
+    await w.solve(late, 2);
+    await Promise.all([late.kill(), laptop.kill()]);
+
+    await command(spare, "restore", backup, "--continue");
+    const port = await freePort();
+    const { running } = await spare.start(["sage", "--listen", `/ip4/127.0.0.1/tcp/${port}`]);
+    await spare.call(contest, "order", { wish: { type: "notice", problem: null, text: "Time is up." } });
+    await spare.end(contest);
+    const { stderr } = await w.finalize(spare);
+    assert.match(stderr, /took the contest over.*not heard since before the end: Ada\n.*can finalize again/s);
+    assert.deepEqual(await w.solvers(spare), ["Ada"]);
+
+    await late.start(["join"]);
+    await command(late, "peers", "--connect", `127.0.0.1:${port}`);
+    await until("the organizer is told", async () => /"review-needed","reason":"late"/.test(running.stdout()), LONG_MS);
+    assert.match((await spare.ok("contest", "state")).stdout, /do not include this yet:\n.* Late +sum +added/);
+    assert.deepEqual(await w.solvers(spare), ["Ada"]);
+
+    const page = await resultsPage(t, spare, contest);
+    await page.getByRole("link", { name: "Late · Problem A" }).first().waitFor();
+    await checkView(page, "review-late");
+    await page.getByRole("button", { name: "Finalize again" }).click();
+    await page
+      .getByRole("dialog")
+      .getByRole("button", { name: /^Finalize/ })
+      .click();
+    for (const machine of [spare, late])
+      await until("the solve counts", async () => (await w.solvers(machine)).length === 2, LONG_MS);
+    assert.match((await late.ok("board")).stdout, /revised .*: 1 submission added\nthese results are final/);
+    assert.match(await w.audit(spare), /finalization 1 .*\nfinalization 2 .*1 submission added\n +added: \w+ Late sum/);
+  });
+
+  test("the organizer is offline from the start until after the end: the results say whose times they have", async (t) => {
+    const { machines, contest, ...w } = await begin(t, ["Ada", "Bob", "Cyd"], "45s");
+    const [laptop, ...nodes] = machines;
+    const [ada] = nodes;
+    await Promise.all(nodes.map(w.join));
+    await laptop.open(contest);
+    for (const node of nodes)
+      await until("the problem is open", async () => (await node.call(contest, "node")).problemsOpen === 1);
+    await laptop.kill();
+    await w.solve(ada, 1);
+    assert.match((await laptop.ok("export")).stderr, /these results are not final/);
+    await until("the contest is over", async () => (await w.status(ada)).phase === "ended");
+
+    await laptop.start(["sage"]);
+    const outages = async () => (await command(laptop, "contest", "times"))[0].outages;
+    const [{ id }] = await until("the outage is logged", async () => (await outages()).length > 0 && (await outages()));
+    const named = /1 submission was timed by contestants' machines alone: Ada \(A\)/;
+    const { stderr } = await w.finalize(laptop);
+    assert.match(stderr, named);
+    assert.doesNotMatch(stderr, /not heard/);
+    assert.deepEqual(await w.solvers(laptop), ["Ada"]);
+    assert.match((await ada.ok("board")).stdout, named);
+    assert.match(await w.audit(laptop), /timed by the council alone: \w+ Ada sum/);
+    const html = path.join(w.directory, "standings.html");
+    await laptop.ok("export", "--out", html);
+    assert.match(await readFile(html, "utf8"), /These results are final.*machines alone: Ada \(A\)/s);
+
+    const page = await resultsPage(t, laptop, contest);
+    await page.getByRole("button", { name: "Reject these times" }).waitFor();
+    await checkView(page, "review-outage");
+    await page.getByRole("link", { name: "Scoreboard" }).first().click();
+    await page.getByText("while the organizers were out of reach: Ada (A)").waitFor();
+    await checkView(page, "board-notes");
+
+    await command(laptop, "contest", "times", "--reject", id);
+    assert.deepEqual(await w.solvers(laptop), ["Ada"]);
+    await w.finalize(laptop);
+    assert.deepEqual(await w.solvers(laptop), []);
+    await page.getByText("The organizers have revised the final results").waitFor();
+    assert.match(await w.audit(laptop), /rejected by the organizer.*1 submission removed, 1 decision added/s);
+  });
+});

@@ -1,0 +1,67 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ask, withApi } from "../../../../bin/support/api.ts";
+import { run } from "../../../support/command.ts";
+import { ContestNetwork } from "../../../support/contest-network.ts";
+import { hostsMissing, TestHosts } from "../../../support/test-hosts.ts";
+import { until } from "../../../internet/contest.ts";
+
+const NODES = ["sage", "Ada", "spare", "Bob", "Cyd", "Dan"];
+const MINUTE_MS = 60_000;
+
+test("real processes: two rooms are split, and the organizers decide in both: all work counts, and both decisions are shown", {
+  skip: hostsMissing(),
+}, async (t) => {
+  const hosts = new TestHosts(t, NODES);
+  const network = await ContestNetwork.open(t, {
+    participants: ["Ada", "Bob", "Cyd", "Dan"],
+    place: (name) => ({ through: hosts.through(name), listen: `/ip4/${hosts.address(name)}/tcp/9000` }),
+  });
+  const at = (name) => ({ dataDir: network.at(name) });
+  const life = async (name) => (await ask(at(name), { type: "life" })).life;
+  const command = async (name, ...args) => {
+    const done = await run(...args, "--data-dir", network.at(name));
+    assert.equal(done.code, 0, done.stderr);
+    return done;
+  };
+  const [{ invite }] = (await command("sage", "standby", "invite", "--json")).lines;
+  network.start("spare", "join", invite, "--name", "Spare");
+  await until("the standby is ready", async () => {
+    const { machines } = await withApi(at("sage"), async (api) => await api.call("standbys", {}));
+    return machines.some(({ name, state }) => name === "Spare" && state === "ready");
+  });
+  const planned = (await life("sage")).endsAt;
+
+  // The second room has most of the council. The first one keeps its decisions until the link is back.
+  hosts.part(["sage", "Ada"]);
+  const cutAt = Date.now();
+  await Promise.all([
+    command("sage", "contest", "extend", "10m"),
+    command("sage", "notice", "Room 1 has no network."),
+    network.submit("Ada", "AC"),
+    network.submit("Bob", "AC"),
+  ]);
+  await command("spare", "contest", "extend", "5m");
+  await until("the second room has its extension", async () => (await life("Bob")).endsAt === planned + 5 * MINUTE_MS);
+  const healedAt = Date.now();
+  hosts.join();
+
+  await until("the organizer is told", () => network.lines("sage").some(({ reason }) => reason === "conflict"));
+  for (const name of NODES) await network.settled(name, 2);
+  const { submissions } = await ask(at("Bob"), { type: "submissions", countMax: 10 });
+  for (const { receivedAt } of submissions) assert.ok(receivedAt >= cutAt && receivedAt < healedAt - 5000);
+  const { stdout } = await command("spare", "contest", "held");
+  assert.match(stdout, /in force +\w+ .* Spare +extend +\+5 min/);
+  const [, overruled] = /overruled +(\w+) .* extend +\+10 min/.exec(stdout);
+
+  await command("sage", "contest", "held", "--confirm", overruled);
+  for (const name of NODES)
+    await until(`${name} has both decisions of the first room`, async () => {
+      const { endsAt, notices } = await life(name);
+      return endsAt === planned + 10 * MINUTE_MS && notices === 1;
+    });
+  assert.match((await command("spare", "contest", "held")).stdout, /no command is held/);
+  await command("sage", "export", "--archive", network.at("contest.dikast"));
+  const audit = await run("audit", network.at("contest.dikast"));
+  assert.equal(audit.code, 0, audit.stdout + audit.stderr);
+});

@@ -1,0 +1,34 @@
+/** Says which times on the scoreboard rest on contestants' machines alone, and whether the results were revised. */
+import { useEffect } from "preact/hooks";
+import { notedTeamsText } from "../../protocol/contest/index.ts";
+import { calendarTime } from "../parts/time.tsx";
+import { resource } from "../resource.ts";
+import { status } from "../state/contest.ts";
+import { boardTexts } from "../texts/en/board.ts";
+
+const reply = resource("result-notes", {});
+/** Thousands of pages may show the notes, and they change slowly. */
+const RELOAD_MS = 60_000;
+
+/** Most contests have no notes, and their pages never ask for any. */
+export function ResultNotes() {
+  return status.value?.mayHaveNotes === true ? <Notes /> : null;
+}
+
+function Notes() {
+  const words = boardTexts();
+  useEffect(() => {
+    if (reply.isKnown) void reply.reload();
+    const timer = setInterval(() => void reply.reload(), RELOAD_MS);
+    return () => clearInterval(timer);
+  }, []);
+  const notes = reply.value?.notes;
+  if (notes == null) return null;
+  const revisions = notes.finalizations.slice(1).map(({ at }) => calendarTime(at));
+  return (
+    <>
+      {revisions.length > 0 && <p class="muted small results-age">{words.revised(revisions.join("; "))}</p>}
+      {notes.councilTimed > 0 && <p class="muted small results-age">{words.councilTimed(notedTeamsText(notes))}</p>}
+    </>
+  );
+}
