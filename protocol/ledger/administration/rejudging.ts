@@ -75,14 +75,20 @@ export function missedByRejudgings(ledger: Ledger): readonly LedgerSubmission[] 
   for (const rejudging of rejudgings.values()) {
     // Final tests skip submissions on purpose, and are repeated for those that they miss.
     if (rejudging.status !== "applied" || ledger.secrecy.finalRuns.has(rejudging.id)) continue;
-    const candidates = rejudging.selection.submission === null ? ledger.submissions.values() : rejudging.submissions;
-    for (const submission of candidates) {
+    for (const submission of candidatesOf(ledger, rejudging)) {
       const nextTests = revisions.get(submission.problem)?.[judgedRevision(submission) ?? 0];
       const hasOldTests = nextTests !== undefined && nextTests.at <= rejudging.at;
       if (hasOldTests && hasEscaped(ledger, rejudging, submission)) missed.add(submission);
     }
   }
   return [...missed];
+}
+
+function candidatesOf(ledger: Ledger, { selection, submissions }: Rejudging): Iterable<LedgerSubmission> {
+  if (selection.submission === null) return ledger.submissions.values();
+  // After a fork in protocol 7, the command may have been logged again before its submission had a verdict.
+  const named = ledger.facts === null ? undefined : ledger.submissions.get(selection.submission);
+  return named === undefined ? submissions : [named];
 }
 
 function hasEscaped(ledger: Ledger, { selection, at, results }: Rejudging, submission: LedgerSubmission): boolean {

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { boardOf } from "../../../protocol/contest/index.ts";
 import { submissionIdOf } from "../../../protocol/model/index.ts";
 import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
+import { missedByRejudgings } from "../../../protocol/ledger/administration/rejudging.ts";
 import { begin, type Script } from "./script.ts";
 
 const findingsOf = (s: Script) => s.merges().flatMap(({ findings }) => findings.map(({ type }) => type));
@@ -72,7 +73,7 @@ for (const protocol of [3, 4]) {
 }
 
 test("forks: the contest is ended early and finalized: that branch wins, and the other side's work is kept", () => {
-  const s = begin({ evaluators: "organizers" });
+  const s = begin({ protocol: 6, evaluators: "organizers" });
   s.cutUntil(260);
   s.until(200);
   s.order({ type: "extend", byMs: -3_390_000 });
@@ -96,7 +97,7 @@ for (const [type, isFrozen] of [
   ["unfreeze", true],
 ]) {
   test(`forks: ${type} from a sage that did not know of the finalization leaves the final results public`, () => {
-    const s = begin({ sages: 3, participants: 6 });
+    const s = begin({ protocol: 6, sages: 3, participants: 6 });
     if (isFrozen) s.order({ type: "freeze" });
     s.cutUntil(260, [0, 1]);
     s.until(30);
@@ -115,7 +116,7 @@ for (const [type, isFrozen] of [
 }
 
 test("forks: the contest is ended early on the losing side: it stays over, and the other side's solution counts", () => {
-  const s = begin();
+  const s = begin({ protocol: 6 });
   s.cutUntil(260);
   s.until(200);
   s.order({ type: "extend", byMs: -3_390_000 });
@@ -163,7 +164,7 @@ test("forks: a freeze on the losing side: both sides' verdicts are encrypted unt
 });
 
 test("forks: tests are replaced on the losing side: a verdict from the old tests changes only by the rejudging", () => {
-  const s = begin();
+  const s = begin({ protocol: 6 });
   s.cutUntil(260);
   s.until(200);
   const [rejudged, kept] = [s.submit(s.near[0]), s.submit(s.near[1])];
@@ -184,7 +185,7 @@ test("forks: tests are replaced on the losing side: a verdict from the old tests
 });
 
 test("forks: the losing branch needs several parts: every command arrives, in order", () => {
-  const s = begin();
+  const s = begin({ protocol: 6 });
   s.cutUntil(300);
   s.until(200);
   s.submit(s.far[0]);
@@ -200,7 +201,7 @@ test("forks: the losing branch needs several parts: every command arrives, in or
 });
 
 test("forks: the report counts a pause that both branches have", () => {
-  const s = begin();
+  const s = begin({ protocol: 6 });
   s.cutUntil(260);
   s.until(200);
   s.submit(s.near[0]);
@@ -212,4 +213,23 @@ test("forks: the report counts a pause that both branches have", () => {
     s.merges().map(({ commands, merged }) => [commands, merged[0]?.command]),
     [[1, "pause"]],
   );
+});
+
+test("forks: protocol 7: a rejudging on the losing side either holds, or is reported as missed", () => {
+  const s = begin();
+  s.cutUntil(260);
+  s.until(200);
+  const id = s.submit(s.near[0]);
+  s.submit(s.far[0]);
+  s.until(210);
+  const bundle = "a".repeat(64);
+  s.order({ type: "replace", problem: "p0", sealedBundle: bundle, package: null, key: bundle, reason: "" });
+  const selection = { submission: id, problem: null, language: null, verdict: null };
+  const rejudging = s.order({ type: "rejudge", selection, reason: "" });
+  s.until(230);
+  s.order({ type: "rejudge-apply", rejudging });
+  s.until(340);
+  const submission = s.ledger().submissions.get(id);
+  const isOnOldTests = submission.assignments.at(-1).revision === 0;
+  assert.deepEqual(missedByRejudgings(s.ledger()), isOnOldTests ? [submission] : []);
 });

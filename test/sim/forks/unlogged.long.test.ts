@@ -26,7 +26,13 @@ simulate("a majority's solutions count after 35 minutes without the organizer", 
 });
 
 simulate("one onlooker keeps a dead laptop's commands for half an hour, and through a restart", () => {
-  const s = begin({ sages: 2, appointed: { 1: "successor" }, lateJoiners: { 1: 2_300_000 }, timing: SLOW });
+  const s = begin({
+    protocol: 6,
+    sages: 2,
+    appointed: { 1: "successor" },
+    lateJoiners: { 1: 2_300_000 },
+    timing: SLOW,
+  });
   const witness = s.near.findLast((node) => node !== s.leader());
   s.cutUntil(400, [0, witness]);
   s.until(250);
@@ -46,6 +52,7 @@ simulate("one onlooker keeps a dead laptop's commands for half an hour, and thro
 
 simulate("a branch of several messages is merged to its end, although a part is lost", () => {
   const s = begin({
+    protocol: 6,
     sages: 2,
     participants: 6,
     councilSize: 3,
@@ -145,7 +152,7 @@ simulate("a draft from an unheard pause stays before the solution", () => {
 
 for (const restarts of [false, true]) {
   simulate(`an early end that was queued ${restarts ? "across a restart " : ""}ends the contest`, () => {
-    const s = begin();
+    const s = begin({ protocol: 6 });
     s.cutUntil(50, [0]);
     s.until(21);
     const replies = s.command(0, { type: "order", wish: { type: "extend", byMs: (26 - s.end()) * 1000 } });
@@ -164,7 +171,7 @@ for (const restarts of [false, true]) {
 }
 
 simulate("a queued command that fails is shown to its author, until it is given again", () => {
-  const s = begin({ ...STANDBY, durationMs: 3_600_000 });
+  const s = begin({ protocol: 6, ...STANDBY, durationMs: 3_600_000 });
   const shorter = { type: "extend", byMs: -2_000_000 };
   s.cutUntil(50, [0]);
   s.until(21);

@@ -84,7 +84,7 @@ for (const [checker, isJudging] of [
 }
 
 test("upgrades: a result of another profile is no evidence, and a cluster cannot hide a lie behind one", () => {
-  const s = contest({ participants: 3 });
+  const s = contest({ participants: 3, protocol: 6 });
   const id = s.submit(1);
   wait(s, 2);
   const slow = s.submit(1, "WA", 60_000);
