@@ -10,6 +10,8 @@ export function caveatText(
   switch (caveat.type) {
     case "running":
       return "the contest has not ended yet";
+    case "late-facts":
+      return "work has arrived that the final results do not include";
     case "unjudged":
       return `${counted(caveat.count, "submission has", "submissions have")} no verdict yet`;
     case "judge-errors":

@@ -3,6 +3,7 @@ import { isOverForAll } from "../../contest/index.ts";
 import type { Hash } from "../../model/index.ts";
 import { STATEMENT_ONLY } from "../../model/statement-only.ts";
 import { unattestedClaim } from "../attestation.ts";
+import { hasLateFacts } from "../facts/finalizing.ts";
 import { problemsWithPretests } from "../secrecy/final-tests.ts";
 import { isPretested, judgedRevision, testsAt } from "../secrecy/tests.ts";
 import type { Ledger } from "../state.ts";
@@ -12,6 +13,8 @@ import { hasBecomePunctual } from "../grading.ts";
 
 export type Caveat =
   | { readonly type: "running" }
+  /** Work has arrived that only another finalization can include. */
+  | { readonly type: "late-facts" }
   | { readonly type: "unjudged" | "judge-errors" | "delayed" | "disputes"; readonly count: number }
   /** `problem` is null if the rejudging covers several. */
   | {
@@ -27,7 +30,8 @@ export type Caveat =
 
 export function caveatsOf(ledger: Ledger, at: number): readonly Caveat[] {
   const { administration } = ledger;
-  if (administration.finalized !== null) return outdatedVerdicts(ledger, new Set());
+  const late = hasLateFacts(ledger) ? [{ type: "late-facts" } as const] : [];
+  if (administration.finalized !== null) return [...late, ...outdatedVerdicts(ledger, new Set())];
   const { deadLetters, disputes } = unfinished(ledger, at);
   const open = [...administration.rejudgings.values()].filter(
     ({ status }) => status === "judging" || status === "judged",

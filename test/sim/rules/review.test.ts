@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { reviewOf, statusOf } from "../../../sessions/index.ts";
 import { resultNoteLines } from "../../../protocol/contest/index.ts";
+import { caveatsOf } from "../../../protocol/ledger/administration/caveats.ts";
 import { resultNotesOf } from "../../../protocol/ledger/facts/notes.ts";
 import { begin } from "../forks/script.ts";
 import { finalize, wait } from "./liars.ts";
@@ -58,6 +59,7 @@ test("review: the sage was away: the scoreboard names the result, and rejecting 
 
   s.order({ type: "reject-outage", machine, from, out: true, reason: "" });
   assert.deepEqual([review(s).late.submissions.items[0].change, alerts(s).at(-1).reason], ["removed", "late"]);
+  assert.deepEqual(caveatsOf(s.ledger(), s.state().now), [{ type: "late-facts" }]);
   assert.equal(finalize(s), "ordered");
   assert.match(notes(s).join("\n"), /^revised .*: 1 submission removed, 1 decision added$/);
 });

@@ -9,6 +9,7 @@ import { resource } from "../../resource.ts";
 import { labelOf, life, status } from "../../state/contest.ts";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
+import { reviewTexts } from "../../texts/en/organizer/review.ts";
 import type { Overruling } from "../../../protocol/model/doubts.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
@@ -128,6 +129,8 @@ function describe(caveat: Caveat): readonly [text: string, action?: ComponentChi
     case "running":
       if (life.value?.refuses?.extensions === true) return [words.sitting, review("/dashboard")];
       return [words.running, status.value?.phase === "running" ? <EndNow class="compact" /> : review("/dashboard")];
+    case "late-facts":
+      return [reviewTexts().lateArrived];
     case "unjudged":
       return [
         words.unjudged(caveat.count),
