@@ -2,6 +2,7 @@
 import type { Command } from "commander";
 import type { AdministrationReply, QuestionView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
+import { decodePrintRequest } from "../../protocol/contest/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver, textFrom } from "../support/admin-commands.ts";
@@ -82,7 +83,7 @@ function registerList(clarify: Command): void {
     .action(async (options: SharedOptions & { readonly unanswered?: true }) => {
       await withApi(options, async (api) => {
         const all = await clarificationsOf(api);
-        const questions = all.questions.filter(({ answers }) => options.unanswered !== true || answers.length === 0);
+        const questions = all.questions.filter((question) => options.unanswered !== true || isUnanswered(question));
         const notices = options.unanswered === true ? [] : all.notices;
         if (options.json === true) printJson({ type: "clarifications", notices, questions });
         else show(notices, questions, (await api.request({ type: "problems" })).problems);
@@ -92,6 +93,11 @@ function registerList(clarify: Command): void {
 
 async function clarificationsOf(api: ApiClient): Promise<Clarifications> {
   return checked(await api.request({ type: "clarifications" }));
+}
+
+/** A print request waits for the printer, and not for the jury. */
+function isUnanswered({ text, answers }: QuestionView): boolean {
+  return answers.length === 0 && decodePrintRequest(text ?? "") === undefined;
 }
 
 function show(
@@ -107,7 +113,7 @@ function show(
     print(indented(text));
   }
   for (const question of questions) {
-    const state = question.answers.length === 0 ? styled("yellow", "  unanswered") : "";
+    const state = isUnanswered(question) ? styled("yellow", "  unanswered") : "";
     print(
       `${clock(question.at)}  ${question.id.slice(0, 8)}  ${printable(question.displayName)} asks${about(question.problem)}${state}`,
     );

@@ -1,6 +1,13 @@
 /** The scoreboard as text. On a narrow terminal, the least important details are dropped first. */
-import { formatAdjustment, formatMeasured, formatPenalty, formatPoints } from "../../protocol/model/format.ts";
-import { type Board, type BoardCell, type BoardRow, rankText } from "../../protocol/contest/index.ts";
+import { formatMeasured, formatPoints } from "../../protocol/model/format.ts";
+import {
+  type Board,
+  type BoardCell,
+  type BoardRow,
+  rankText,
+  formatAdjustment,
+  formatPenalty,
+} from "../../protocol/contest/index.ts";
 import type { Concealment } from "./hidden-board.ts";
 import { columns, fitted, printable, styled, table, widthOf } from "./output.ts";
 

@@ -18,6 +18,7 @@ export { type Award, awardsOf, type Medal, type MedalCounts, type Medals, medals
 export { type Balloon, balloonsIn } from "./balloons.ts";
 export { countedSubmissions } from "./counted.ts";
 export { boardOfDivision, divisionNamed, divisionsOf, rankedTogether, unknownDivisionText } from "./divisions.ts";
+export { formatAdjustment, formatPenalty } from "./row-text.ts";
 export { roundedPoints } from "./precision.ts";
 export type { Board, BoardCell, BoardRow } from "./board.ts";
 export { cellOf, hasMaximum, isFull, isPending, measuredIn, pointsOf, runningPointsOf, scoreFor } from "./cell.ts";

@@ -1,4 +1,5 @@
 /** Grades and combined standings as spreadsheets, from a running contest or from archives. */
+import { roundedPoints } from "../../protocol/contest/index.ts";
 import { createReadStream } from "node:fs";
 import path from "node:path";
 import { isFile } from "../../system/files/index.ts";
@@ -185,7 +186,9 @@ function standingsOf(
     return {
       ...row,
       displayName: grade.name,
-      ...(board.rules === "ioi" ? { pointsMicros: micros } : { solved: pointsFrom(micros) }),
+      ...(board.rules === "ioi"
+        ? { pointsMicros: roundedPoints(micros, board.scorePrecision, grade.cells.length) }
+        : { solved: pointsFrom(micros) }),
     };
   });
   const cluesOf: CombinedContest["cluesOf"] = ({ team, displayName }) => {

@@ -112,7 +112,11 @@ async function withResults(
   const record = publicRecordOf(contest, frozenFrom);
   const frozen = record.submissions.filter(({ at }) => at >= frozenFrom).length;
   if (frozen > 0) remarks.push({ type: "frozen", count: frozen });
-  const wanted = contest.kept.filter((each) => each.submission.at < frozenFrom && isWanted(contest, each, choices));
+  const isHidden = ({ submission }: StoredSubmission): boolean =>
+    contest.ledger.administration.teams.get(submission.submitter)?.hidden === true;
+  const wanted = contest.kept.filter(
+    (each) => !isHidden(each) && each.submission.at < frozenFrom && isWanted(contest, each, choices),
+  );
   const kept: StoredSubmission[] = [];
   for (const each of wanted) if (!(pseudonyms && (await mentions(each, pseudonyms.finder)))) kept.push(each);
   if (kept.length < wanted.length) remarks.push({ type: "named-sources", count: wanted.length - kept.length });

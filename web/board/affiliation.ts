@@ -1,6 +1,5 @@
 /** A team's division, category and organization, and the jury's adjustment, in words. */
-import type { BoardRow, TeamDetails } from "../../protocol/contest/index.ts";
-import { formatAdjustment } from "../../protocol/model/format.ts";
+import { type BoardRow, type TeamDetails, formatAdjustment } from "../../protocol/contest/index.ts";
 import { boardTexts } from "../texts/en/board.ts";
 
 /** For example `Unofficial · Northfield University · Year 9`. Empty if the team has no details. */

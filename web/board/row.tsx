@@ -1,7 +1,6 @@
 /** One team's row, and its cells. */
 import { memo } from "../parts/memo.ts";
-import { type Board, type BoardCell, type BoardRow, rankText } from "../../protocol/contest/index.ts";
-import { formatPenalty } from "../../protocol/model/format.ts";
+import { type Board, type BoardCell, type BoardRow, rankText, formatPenalty } from "../../protocol/contest/index.ts";
 import { Icon } from "../parts/icon.tsx";
 import { measured, points, totalPoints } from "../parts/quantity.ts";
 import { boardTexts } from "../texts/en/board.ts";

@@ -5,7 +5,6 @@
 import { effect, signal } from "@preact/signals";
 import type { Notice, SubmissionView } from "../../sessions/index.ts";
 import { isListeningTab, onEvent } from "../events.ts";
-import { call } from "../node.ts";
 import { toast } from "../parts/announce.tsx";
 import type { Tone } from "../parts/verdict.tsx";
 import { go, route } from "../router.ts";
@@ -122,27 +121,15 @@ async function onNotice(notice: Notice): Promise<void> {
   } else if (notice.type === "question-answered") {
     const title = notice.toAll ? words.answerToAll : words.answer;
     notify({ ...about, id: `${notice.question}/answer`, title });
-  } else if (notice.type === "contest-changed" && notice.change === "message") void announceMessages(notice.at);
-  else if (notice.type === "contest-changed" && notice.change === "replace") {
+  } else if (notice.type === "contest-changed" && notice.change === "message") {
+    const { alertsForMessages } = await import("./messages.ts");
+    for (const alert of await alertsForMessages(notice.at)) notify({ ...about, ...alert });
+  } else if (notice.type === "contest-changed" && notice.change === "replace") {
     const label = notice.problem === undefined ? null : labelOf(notice.problem);
     const title = label === null ? words.replaced : words.replacedOf(label);
     const href = label === null ? "/problems" : `/problems/${encodeURIComponent(label)}`;
     notify({ ...about, id: `replaced/${notice.at}`, title, text: words.replacedMore, href });
   }
-}
-
-/** Everyone hears that the jury has written, but only the recipients find a message of that time. */
-async function announceMessages(sentAt: number): Promise<void> {
-  const reply = await call("clarifications", {}).catch(() => undefined);
-  for (const { id, at, text, audience } of reply?.notices ?? [])
-    if (audience !== undefined && at === sentAt)
-      notify({
-        id,
-        title: `${t().alerts.notice} · ${audience}`,
-        text: await plainTextOf(text),
-        href: "/questions",
-        tone: "pending",
-      });
 }
 
 /** Call once at startup. */

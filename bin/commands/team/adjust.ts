@@ -1,6 +1,6 @@
 /** `dikast team adjust`: adds or deducts points or penalty time. */
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { formatAdjustment } from "../../../protocol/model/format.ts";
+import { formatAdjustment } from "../../../protocol/contest/index.ts";
 import { ADJUSTED_MINUTES_MAX } from "../../../protocol/model/messages/jury.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
 import { deliver } from "../../support/admin-commands.ts";

@@ -1,5 +1,5 @@
 /** The extra columns of an export: only those that some team uses, so a contest without them keeps its layout. */
-import { formatAdjustment } from "../../model/format.ts";
+import { formatAdjustment } from "../row-text.ts";
 import type { BoardRow } from "../board.ts";
 import type { TeamDetails } from "../team-details.ts";
 

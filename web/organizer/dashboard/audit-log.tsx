@@ -1,5 +1,5 @@
 /** The audit log: every admin command and its author. */
-import { formatAdjustment } from "../../../protocol/model/format.ts";
+import { formatAdjustment } from "../../../protocol/contest/index.ts";
 import type { AdminCommandView } from "../../../sessions/index.ts";
 import { points } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";

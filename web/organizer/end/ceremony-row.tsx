@@ -1,6 +1,5 @@
 /** One team's row in the ceremony. */
-import { type Board, type BoardCell, type BoardRow, rankText } from "../../../protocol/contest/index.ts";
-import { formatPenalty } from "../../../protocol/model/format.ts";
+import { type Board, type BoardCell, type BoardRow, rankText, formatPenalty } from "../../../protocol/contest/index.ts";
 import { clockOf } from "../../board/row.tsx";
 import { memo } from "../../parts/memo.ts";
 import { points, totalPoints } from "../../parts/quantity.ts";

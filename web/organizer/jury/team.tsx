@@ -1,6 +1,5 @@
 /** One team for the jury: its results, its time and its submissions. */
-import { formatAdjustment } from "../../../protocol/model/format.ts";
-import { rankText } from "../../../protocol/contest/index.ts";
+import { rankText, formatAdjustment } from "../../../protocol/contest/index.ts";
 import type { ReplyOf } from "../../node.ts";
 import { points } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";

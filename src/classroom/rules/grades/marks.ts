@@ -37,6 +37,8 @@ export interface TeamGrade {
   readonly penalty: number;
   /** What the jury has added to the total, if anything. */
   readonly adjustedMicros?: number;
+  /** The total is rounded to this many decimal places, as on the scoreboard. */
+  readonly scorePrecision?: number;
   /** The end of the team's own time. Null during a pause. */
   readonly dueAt?: number | null;
 }
@@ -104,6 +106,7 @@ export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
       submissions: count,
       pending,
       penalty: penaltyMinutes,
+      ...(board.scorePrecision !== undefined && { scorePrecision: board.scorePrecision }),
       ...(adjustment !== undefined && adjustment.pointsMicros !== 0 && { adjustedMicros: adjustment.pointsMicros }),
       dueAt: endOf(ownTimeline(rules, team)),
     };

@@ -1,4 +1,5 @@
 /** One person's total in one contest, with the problems' weights. */
+import { roundedPoints } from "../../../../protocol/contest/index.ts";
 import { type ProblemGrade, sumOfMaxima, type TeamGrade, type Total, totalOf } from "./marks.ts";
 
 export interface WeightedProblem {
@@ -40,7 +41,8 @@ export function weightedTotal(grade: TeamGrade, problems: readonly WeightedProbl
     weighted,
     weighted.map(({ worth }) => worth),
   );
-  const total = { ...sum, micros: Math.max(0, sum.micros + (grade.adjustedMicros ?? 0)) };
+  const adjusted = Math.max(0, sum.micros + (grade.adjustedMicros ?? 0));
+  const total = { ...sum, micros: roundedPoints(adjusted, grade.scorePrecision, weighted.length) };
   if (weighted.length === 0) return { ...total, isExcused: false };
   if (counted.some(({ awaits }) => awaits === "tests")) return { ...total, open: "pending" };
   if (counted.length === weighted.length) return total;
