@@ -1,7 +1,8 @@
 /**
  * Checks which folder may import which (docs/ARCHITECTURE.md). Anything not listed is forbidden, there are no upward
  * imports or cycles, other folders import only an `index.ts`, and pure folders use no clock, timer, log or global
- * randomness. It also checks that only its owner changes a field of a node's state.
+ * randomness. It also checks that only its owner changes a field of a node's state, and the boundary around legacy
+ * code.
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -9,6 +10,7 @@ import { aliasLayerProblems, arrowProblems, forwarderProblems, importGraph, laye
 import { importCircles } from "./import-circles.ts";
 import { FORWARDERS, LAYERS, sourceFiles } from "./sources.ts";
 import { ownershipProblems } from "./state-owners.ts";
+import { legacyProblems } from "./legacy-boundary.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
 const read = (file: string): string => readFileSync(path.join(ROOT, file), "utf8");
@@ -18,13 +20,15 @@ const texts = new Map(files.map((file) => [file, read(file)]));
 const tools = sourceFiles("{bench,scripts,test}/**/*.{ts,tsx,mjs}").filter(
   (file) => !file.startsWith("test/released/"),
 );
+const imports = importGraph(texts);
 const problems = [
   ...layerProblems(),
   ...[...texts].flatMap(([file, text]) => arrowProblems(file, text)),
   ...[...files, ...tools].flatMap((file) => forwarderProblems(file, texts.get(file) ?? read(file), FORWARDERS)),
   ...aliasLayerProblems(texts),
   ...ownershipProblems(texts),
-  ...importCircles(importGraph(texts)).map((circle) => `circle: ${[...circle, circle[0]].join(" → ")}`),
+  ...legacyProblems(imports),
+  ...importCircles(imports).map((circle) => `circle: ${[...circle, circle[0]].join(" → ")}`),
 ];
 for (const problem of problems) console.error(problem);
 console.log(`arrows: ${files.length} files, ${problems.length} problems`);

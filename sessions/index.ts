@@ -60,8 +60,9 @@ export {
 } from "./confirmation/progress.ts";
 export { askingOrder } from "./evaluation/task.ts";
 export { blockersAt, settlingCommands } from "./administration/finishing.ts";
-export { failureOf } from "./administration/held.ts";
-export { cutOffOf, standingDoubts } from "./guard/doubts.ts";
+export { failureOf } from "./administration/legacy/held.ts";
+export { standingDoubts } from "./guard/doubts.ts";
+export { cutOffOf } from "./guard/reach.ts";
 export { isClosed } from "./administration/windows.ts";
 export { checkInvariants } from "./invariants.ts";
 export type {

@@ -30,7 +30,6 @@ import type { Live, Machine } from "./state.ts";
 import { followEnd, onMapLogged } from "./session.ts";
 import { onGuestLogged } from "./guests/registering.ts";
 import { reportPresence } from "./liveness/attendance.ts";
-import { readSource } from "./log/salvage.ts";
 import { deliver, releaseAfterReceipt } from "./submissions/outbox.ts";
 import { beginDetail, settleDetail } from "./submissions/details.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
@@ -38,13 +37,14 @@ import { readableVerdict } from "./secrecy/readable.ts";
 import { provenTime } from "./submissions/attesting.ts";
 import { objectIfInTime } from "./submissions/last-moment.ts";
 import { onStartLogged, requestStatements } from "./administration/windows.ts";
-import { mergeSummary } from "./administration/merge-view.ts";
+import { mergeSummary } from "./administration/legacy/merge-view.ts";
 import { deliverFactsAtOnce } from "./unlogged/delivery.ts";
 import { dropFact } from "./unlogged/set.ts";
 import { stampLogged } from "./stamps/stamping.ts";
 import { announceRevisions } from "./joining/keys.ts";
 import { noteMerged } from "./log/state.ts";
 import { dropAccusation } from "./evidence/accusation.ts";
+import { readSource } from "./log/lost-branch.ts";
 
 export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, index: number): void {
   switch (change.type) {

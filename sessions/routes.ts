@@ -80,9 +80,10 @@ import { onAttestation } from "./submissions/attesting.ts";
 import { onInTime } from "./submissions/last-moment.ts";
 import { onStatementRequest } from "./administration/windows.ts";
 import { onSandboxReport } from "./upgrades/switching.ts";
-import { noteOlderReport, onSyncReport, onSyncRequest } from "./guard/reports.ts";
+import { onSyncReport, onSyncRequest } from "./guard/reports.ts";
 import { onSignOff } from "./guard/signing-off.ts";
 import { onFence } from "./repair/passing.ts";
+import { noteOlderReport } from "./guard/legacy/reports.ts";
 
 interface LiveRoute<T> {
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;

@@ -1,13 +1,12 @@
 /** Entering sessions by the clock (protocol.md §3): the cluster map, the elections, the inputs of the next map. */
-import { DEAD_MAX, type Instant, type NodeId, supports } from "../protocol/model/index.ts";
+import type { Instant } from "../protocol/model/index.ts";
 import { endOf } from "../protocol/contest/index.ts";
 import { sessionAt, sessionStart } from "../protocol/ledger/clusters/session-clock.ts";
 import { mapOf } from "../protocol/ledger/clusters/history.ts";
 import { clearTimer, emit, notify, setTimerAt } from "./effects.ts";
 import { isRevealDue } from "./council/ignored.ts";
 import { enqueue } from "./council/leading.ts";
-import { leftOut } from "./evaluation/stand-ins.ts";
-import { deadNodes } from "./liveness/dead-nodes.ts";
+import { namedDead } from "./evaluation/legacy/stand-ins.ts";
 import { beginCentralElection } from "./election/central-election.ts";
 import { concernsNode } from "./election/first-clusters.ts";
 import { beginClusterElection } from "./election/cluster-election.ts";
@@ -96,16 +95,8 @@ function proposeMap(m: Machine, live: Live, session: number): void {
   const reveals = [...live.reveals.values()]
     .filter((shown) => shown.session === session)
     .sort((a, b) => (a.sage < b.sage ? -1 : 1));
-  // From protocol 3 on the log itself says who is absent.
-  const dead = supports(live.basis.manifest, "councilByLot")
-    ? []
-    : leftOut(live.ledger, session, deadMembers(m, live)).slice(0, DEAD_MAX);
+  const dead = namedDead(m, live, session);
   enqueue(m, live, { type: "entry", entry: { type: "map", session, epoch: live.roster.epoch, reveals, dead } });
-}
-
-function deadMembers(m: Machine, live: Live): readonly NodeId[] {
-  const { members } = live.ledger.maps;
-  return [...deadNodes(m, live)].filter((id) => members.has(id));
 }
 
 /** The end can move, and is unknown during a pause. */

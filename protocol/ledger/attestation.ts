@@ -1,22 +1,11 @@
 /** A submission counts at the time when a sage or a council first attested it (protocol.md §6.2). */
 import { isOverFor, isPaused } from "../contest/index.ts";
-import {
-  type Block,
-  decodeBody,
-  type EntryOf,
-  type Hash,
-  type Instant,
-  type NodeId,
-  type SignedMessage,
-  supports,
-  type Verifier,
-  verifyMessage,
-} from "../model/index.ts";
+import { decodeBody, type Hash, type Instant, type NodeId, type SignedMessage, supports } from "../model/index.ts";
 import { keepsVouching } from "./administration/authority.ts";
 import { majorityOf } from "./certificates/quorum.ts";
 import { councilByLot } from "./clusters/attendance.ts";
 import { countReceipt, limitFault } from "./scheduling/limits.ts";
-import { type Ledger, type LedgerChange, voided } from "./state.ts";
+import type { Ledger } from "./state.ts";
 import { type LedgerSubmission, rescore } from "./submission.ts";
 import { isBeforeWindow } from "./administration/windows.ts";
 
@@ -94,25 +83,6 @@ export function retime(ledger: Ledger, submission: LedgerSubmission, at: Instant
     countReceipt(ledger.limits, submission);
   }
   rescore(ledger.standings, submission);
-}
-
-export function applyAttested(
-  ledger: Ledger,
-  { messages }: EntryOf<"attested">,
-  block: Block,
-  verifier: Verifier,
-): LedgerChange {
-  const id = decodeBody("attestation", (messages[0] as SignedMessage).body)?.submission;
-  const submission = id === undefined ? undefined : ledger.submissions.get(id);
-  if (submission === undefined) return voided("attested", "unknown-submission");
-  const at = attestedTime(ledger, submission.id, messages, block.at);
-  if (at === undefined) return voided("attested", "not-attested");
-  const fault = validateTime(ledger, submission, at, "attested");
-  if (fault !== undefined) return voided("attested", fault);
-  if (!messages.every((message) => verifyMessage(verifier, ledger.basis.contest, message)))
-    return voided("attested", "forged");
-  retime(ledger, submission, at as Instant);
-  return { type: "retimed", submission, at: at as Instant };
 }
 
 /** A smaller difference between the submitter's time and the receipt's is just the network and the clocks. */

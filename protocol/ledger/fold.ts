@@ -4,7 +4,6 @@
  */
 import {
   type Block,
-  type Capability,
   decodeBody,
   type EntryOf,
   type Instant,
@@ -16,6 +15,7 @@ import {
   TRUSTED,
   type Verifier,
   supports,
+  InvariantError,
 } from "../model/index.ts";
 import { acquitAtFinalization } from "./disputes/convictions.ts";
 import { applyDispute, applyDisputeVerdict, reopenAfter } from "./disputes/fold.ts";
@@ -29,20 +29,16 @@ import { applyAuthority } from "./administration/authority.ts";
 import { applyAdminCommand } from "./administration/orders.ts";
 import { applyQuestion } from "./administration/questions.ts";
 import { recordRejudged } from "./administration/rejudging.ts";
-import { applyStart } from "./administration/windows.ts";
 import { isOutOfAttempts, mayAssignAgain } from "./attempts.ts";
-import { applyAttested } from "./attestation.ts";
 import { applyAbsence, applyPresence, councilByLot } from "./clusters/attendance.ts";
 import { applyMandateClaim } from "./clusters/mandates.ts";
 import { closeInputs } from "./clusters/next-draw.ts";
 import { followFinalization } from "./facts/decisions.ts";
 import { applyFact } from "./facts/fold.ts";
 import { namesItsBlock, recordBlock } from "./forks.ts";
-import { runDeferred } from "./merge/commands.ts";
+import { runDeferred } from "./legacy/merge/commands.ts";
 import { applyDepartures } from "./clusters/departures.ts";
 import { applyJudgeRoll } from "./secrecy/judges.ts";
-import { applyMerge } from "./merge/fold.ts";
-import { applyReceipt } from "./receipts.ts";
 import { type Choice, type LedgerSubmission, rescore, verdictOf } from "./submission.ts";
 
 import { recordElectors } from "./clusters/electors.ts";
@@ -61,6 +57,7 @@ import { hasAllowedProfile } from "./profiles.ts";
 import { revisionFor } from "./secrecy/tests.ts";
 import { applyConfirmation } from "./confirmation/fold.ts";
 import { sessionStart } from "./clusters/session-clock.ts";
+import { applyOlderEntry } from "./legacy/fold.ts";
 
 /**
  * Folds one committed block. `verifier` checks its signatures; blocks from this node's own store were checked before.
@@ -152,33 +149,20 @@ const AFFECT_FITNESS: ReadonlySet<LedgerChange["type"]> = new Set([
   "rederived",
 ]);
 
-/** Entries that are void in contests of older versions. */
-const ENTRY_CAPABILITIES: Partial<Record<LogEntry["type"], Capability>> = {
-  absence: "councilByLot",
-  departure: "departures",
-  "judge-roll": "judgeRoll",
-  attested: "attestations",
-  start: "overrides",
-  "team-seat": "mandates",
-  merge: "merge",
-  confirmation: "confirmations",
-};
-
 function applyEntry(
   ledger: Ledger,
   entry: Exclude<LogEntry, EntryOf<"assignment">>,
   block: Block,
   verifier: Verifier,
 ): readonly LedgerChange[] {
-  const needed = ENTRY_CAPABILITIES[entry.type];
-  if (needed !== undefined && !supports(ledger.basis.manifest, needed)) return [voided(entry.type, "old-protocol")];
-  const carried = ledger.facts === null ? undefined : applyFact(ledger, ledger.facts, entry, block, verifier);
+  const carried =
+    ledger.facts === null
+      ? applyOlderEntry(ledger, entry, block, verifier)
+      : applyFact(ledger, ledger.facts, entry, block, verifier);
   if (carried !== undefined) return carried;
   if (entry.type === "recovery") return applyRecovery(ledger, entry, block);
   if (entry.type === "dispute") return applyDispute(ledger, entry, block, verifier);
-  if (entry.type === "merge") return applyMerge(ledger, entry, block, verifier);
   if (entry.type === "confirmation") return applyConfirmation(ledger, entry, block, verifier);
-  if (entry.type === "fact") return [voided("fact", "old-protocol")];
   if (entry.type === "trial") return applyTrial(ledger, entry, block, verifier);
   if (entry.type === "verdict" && entry.certificate.statement.cluster === DISPUTE_PANEL) {
     return applyDisputeVerdict(ledger, entry, block, verifier);
@@ -189,10 +173,7 @@ function applyEntry(
 
 function applyPlainEntry(
   ledger: Ledger,
-  entry: Exclude<
-    LogEntry,
-    { readonly type: "assignment" | "dispute" | "trial" | "recovery" | "merge" | "confirmation" | "fact" }
-  >,
+  entry: Exclude<LogEntry, { readonly type: "assignment" | "dispute" | "trial" | "recovery" | "confirmation" }>,
   block: Block,
   verifier: Verifier,
 ): LedgerChange | undefined {
@@ -209,8 +190,6 @@ function applyPlainEntry(
       return applyClusterLeader(ledger, entry.certificate, verifier);
     case "map":
       return applyMap(ledger, entry, block);
-    case "receipt":
-      return applyReceipt(ledger, entry, block);
     case "verdict":
       return applyVerdict(ledger, entry, block, verifier);
     case "dead-letter":
@@ -223,22 +202,24 @@ function applyPlainEntry(
       return applyJudgeRoll(ledger, entry);
     case "presence":
       return applyPresence(ledger, entry, block, verifier);
-    case "attested":
-      return applyAttested(ledger, entry, block, verifier);
     case "evidence":
       return applyEvidence(ledger, entry, block, verifier);
     case "order":
       return applyAdminCommand(ledger, entry, block, verifier);
     case "question":
       return applyQuestion(ledger, entry, block, verifier);
-    case "start":
-      return applyStart(ledger, entry, block, verifier);
     case "authority":
       return applyAuthority(ledger, entry, verifier);
     case "team-seat":
       return applyMandateClaim(ledger, entry, block.index, verifier);
     case "admission":
       return applyAdmission(ledger, entry, block, verifier);
+    case "attested":
+    case "fact":
+    case "merge":
+    case "receipt":
+    case "start":
+      throw new InvariantError("the fold of the contest's version has taken this entry");
   }
 }
 

@@ -34,15 +34,15 @@ import { signed } from "../effects.ts";
 import { announcementsFor, messageActionOf } from "./messages.ts";
 import { overrideActionOf } from "./overriding.ts";
 import { blockersAt, isDelivering, shiftToEndNow } from "./finishing.ts";
-import { freezeBeforeShortening } from "./older-freezes.ts";
+import { freezeBeforeShortening } from "./legacy/freezes.ts";
 import { isGuarded, type Overruling } from "../../protocol/model/doubts.ts";
 import { holdForReports, releaseCommands } from "../guard/waiting.ts";
 import { objectionToFinalizing } from "../confirmation/progress.ts";
 import { QUOTAS, unloggedOf } from "../unlogged/set.ts";
-import { signDecision } from "./held.ts";
 import { markOverruled } from "../guard/queued.ts";
 import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
 import { signFindings } from "./finalizing.ts";
+import { signDecision } from "./held.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
 

@@ -4,7 +4,6 @@ import { type Blocker, blockersOf } from "../../protocol/ledger/administration/b
 import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
 import { judged, type LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
-import { nextMergePart } from "../log/merging.ts";
 import { finalTestsOrder } from "../secrecy/automatic-orders.ts";
 import { readableSubmission } from "../secrecy/readable.ts";
 import type { Live, Machine } from "../state.ts";
@@ -14,6 +13,7 @@ import type { AdminCommand } from "./commands.ts";
 import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
 import { holdsDecisiveStamps } from "../stamps/stamping.ts";
 import { knownDecisions } from "./deciding.ts";
+import { nextMergePart } from "../log/legacy/merging.ts";
 
 /** An end cannot be moved into the past, so the command needs some time to reach the log. */
 export const END_DELAY_MS = 5_000;

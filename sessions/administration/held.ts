@@ -1,28 +1,21 @@
 /** The organizer confirms or discards the commands that a removed machine gave on a losing branch. */
-import { type HeldCommand, undecidedIn } from "../../protocol/ledger/merge/state.ts";
+import { undecidedIn } from "../../protocol/ledger/legacy/merge/state.ts";
 import type { Action, Hash, Instant, SignedMessage } from "../../protocol/model/index.ts";
-import { type Decision, MERGE_KIND } from "../../protocol/model/messages/merge.ts";
-import { signed } from "../effects.ts";
+import type { Decision } from "../../protocol/model/messages/merge.ts";
 import type { Live, Machine } from "../state.ts";
-import { type Failed, faulty } from "./faults.ts";
 import { ignoredDecisions } from "../../protocol/ledger/facts/reports.ts";
 import { signAdminCommand } from "./requests.ts";
 import type { LoggedAdminCommand } from "../../protocol/ledger/administration/state.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { canBeRepeated, openConflicts } from "../review/conflicts.ts";
+import { mergeDecided } from "./legacy/held.ts";
 
-/** A decision merges the command once more, on this machine's authority. Undefined if no such command is held. */
+/** Undefined if no such command is held. */
 export function signDecision(m: Machine, live: Live, command: Hash, decision: Decision): SignedMessage | undefined {
-  if (live.ledger.facts !== null) return decideIgnored(m, live, command, decision);
-  for (const merge of live.ledger.administration.merges) {
-    const facts = decidedTogether(undecidedIn(merge), command).map(({ fact }) => fact);
-    if (facts.length > 0)
-      return signed(m, MERGE_KIND, { fork: merge.fork, at: m.now, part: 0, frozenFrom: null, facts, decision });
-  }
-  return undefined;
+  return (live.ledger.facts === null ? mergeDecided : decideIgnored)(m, live, command, decision);
 }
 
-/** From protocol 7 on, this machine signs the same decision as its own, or says that it has seen it. */
+/** This machine signs the same decision as its own, or says that it has seen it. */
 function decideIgnored(m: Machine, { ledger }: Live, command: Hash, decision: Decision): SignedMessage | undefined {
   const ignored = ignoredDecisions(ledger);
   const named = ignored.find(({ id }) => id === command);
@@ -51,27 +44,6 @@ function decideOverruled(m: Machine, ledger: Ledger, command: Hash, decision: De
   if (named === undefined) return undefined;
   if (decision === "discard") return signAdminCommand(m, { type: "discard" }, [command]);
   return canBeRepeated(named.action) ? signAdminCommand(m, named.action) : undefined;
-}
-
-/**
- * A pause takes its `resume` along. Confirmed alone, it would reopen a contest that has ended, and the practice
- * submissions since then would count for good.
- */
-function decidedTogether(held: readonly HeldCommand[], command: Hash): readonly HeldCommand[] {
-  const named = held.find(({ order }) => order.id === command);
-  if (named === undefined) return [];
-  if (named.order.action.type !== "pause") return [named];
-  const resume = held.find(({ order }) => order.action.type === "resume" && order.at >= named.order.at);
-  return resume === undefined ? [named] : [named, resume];
-}
-
-/** Why a merged command could not be applied, if so. */
-export function failureOf({ live, now }: Machine, command: Hash): Failed | undefined {
-  if (live === null) return undefined;
-  const found = live.ledger.administration.merges
-    .flatMap(({ failed }) => failed)
-    .find(({ order }) => order.id === command);
-  return found && faulty(live.ledger, found.fault, now, found.order.action.type);
 }
 
 /** The commands of removed machines that the organizer has neither confirmed nor discarded, oldest first. */

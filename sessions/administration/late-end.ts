@@ -4,7 +4,7 @@ import type { Hash } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { dropFact, keepFact } from "../unlogged/set.ts";
 import { shiftToEndNow } from "./finishing.ts";
-import { freezeBeforeShortening } from "./older-freezes.ts";
+import { freezeBeforeShortening } from "./legacy/freezes.ts";
 import { signAdminCommand } from "./requests.ts";
 
 /**

@@ -8,12 +8,12 @@ import type { LoggedAdminCommand } from "../../protocol/ledger/administration/st
 import { councilBackAt } from "../../protocol/ledger/forks.ts";
 import type { Instant } from "../../protocol/model/index.ts";
 import { notify } from "../effects.ts";
-import { nextMergePart } from "../log/merging.ts";
 import { cachingVerifierOf } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import type { UnheardResume } from "./commands.ts";
 import { isCommandWaiting, signAdminCommand, submitRequest } from "./requests.ts";
 import { CLAIM_MIN_MS } from "../../protocol/ledger/attestation.ts";
+import { nextMergePart } from "../log/legacy/merging.ts";
 
 /** After this long the sage is only catching up, and the organizer may have decided otherwise. */
 const NEWS_MS = 60_000;

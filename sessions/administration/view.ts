@@ -31,13 +31,13 @@ import { changedBy } from "../../protocol/ledger/administration/rejudging.ts";
 import type { LoggedQuestion, Rejudging } from "../../protocol/ledger/administration/state.ts";
 import { timeToAccept } from "../../protocol/ledger/attestation.ts";
 import { readableLedger, readableRejudging } from "../secrecy/readable.ts";
-import { cutOffOf } from "../guard/doubts.ts";
-import { mergeViews } from "./merge-view.ts";
+import { mergeViews } from "./legacy/merge-view.ts";
 import { isScheduled } from "../../protocol/ledger/administration/hidden-from.ts";
 import { unheardResume } from "./unheard-resume.ts";
 import { allowsExtraTime } from "../../protocol/ledger/administration/windows.ts";
 import { supports } from "../../protocol/model/protocol-versions.ts";
 import { commandOutcomesOf } from "../unlogged/outcomes.ts";
+import { cutOffOf } from "../guard/reach.ts";
 
 export function administrationView(m: Machine, live: Live): AdministrationView {
   const { ledger } = live;

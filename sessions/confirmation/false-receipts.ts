@@ -1,5 +1,4 @@
 /** What an organizer's machine reports about a verdict whose source does not match its receipt. */
-import { mayAmend } from "../../protocol/ledger/confirmation/amendment.ts";
 import { keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { NodeId, Submission } from "../../protocol/model/index.ts";
@@ -8,6 +7,7 @@ import { FALSE_RECEIPT, hasLoginOf } from "../evaluation/false-receipt.ts";
 import type { Live, Machine } from "../state.ts";
 import { findingOf } from "./comparing.ts";
 import type { Finding } from "./state.ts";
+import { mayAmend } from "../../protocol/ledger/legacy/amendment.ts";
 
 /**
  * Returns the reason if the jury has to decide.

@@ -1,6 +1,5 @@
 /** Gets the findings of an organizer's machine into the log. The leader's side is here too. */
 import { isOverForAll } from "../../protocol/contest/index.ts";
-import { mayAmend } from "../../protocol/ledger/confirmation/amendment.ts";
 import { effectiveParts, isEffective } from "../../protocol/ledger/confirmation/fold.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import {
@@ -28,6 +27,7 @@ import { profileField } from "../upgrades/own-sandbox.ts";
 import { recordFailure } from "./backlog.ts";
 import { stillDue } from "./reruns.ts";
 import type { Finding } from "./state.ts";
+import { mayAmend } from "../../protocol/ledger/legacy/amendment.ts";
 
 /** Results that change nothing are gathered for this long, because every message may cost a block. */
 const GATHER_MS = 2000;

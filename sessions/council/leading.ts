@@ -42,7 +42,7 @@ import { councilsInForce, pendingRecovery } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { overallBucket } from "../submissions/rate.ts";
 import { announce, announceMs, announcePending } from "./announcing.ts";
-import { composeCouncil } from "./composition.ts";
+import { composeCouncil } from "./legacy/composition.ts";
 import { buildBlock } from "./build-block.ts";
 import { BODY_KEY_PREFIX, receiptsIn, requestBodies, sendBodies } from "./bodies.ts";
 import { CLOCK_SKEW_MAX_MS } from "./validate-block.ts";
@@ -159,27 +159,6 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
 
 /** The others follow in later blocks. */
 const VOTES_PER_BLOCK_MAX = 3000;
-
-/** Replaces dead council members, so that the council also survives the next failure (§5). */
-export function replaceDeadMembers(m: Machine, live: Live): void {
-  const { leading } = live;
-  const [view] = live.sessions;
-  if (leading?.status !== "active" || view === undefined || leading.inFlight !== null) return;
-  const council = live.chain.committed.councils.at(-1) ?? [];
-  const since = (member: NodeId): number => Math.max(m.peers.get(member)?.heardAt ?? 0, leading.openedAt);
-  const silent = council.filter(
-    (member) => member !== m.self && (m.now - since(member) > m.timing.deadMs || leading.refusals.has(member)),
-  );
-  if (silent.length === 0) return;
-  const next = composeCouncil(m, live, view, new Set([...deadNodes(m, live), ...silent]));
-  if (next.join() === council.join() || next.length < council.length - silent.length) return;
-  for (const member of next) {
-    if (!council.includes(member)) sendBodies(m, live, member, live.ledger.pending.keys());
-  }
-  leading.openedAt = m.now;
-  leading.refusals.clear();
-  enqueue(m, live, { type: "entry", entry: { type: "council", council: next } });
-}
 
 export function enqueue(m: Machine, live: Live, proposal: Proposal): void {
   if (live.leading === null) return;

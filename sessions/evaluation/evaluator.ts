@@ -47,7 +47,7 @@ import {
 import type { UnsignedResult } from "./state.ts";
 import { keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
 import { hashIn } from "../../protocol/ledger/forks.ts";
-import { contradictsDroppedResult } from "./dropped-results.ts";
+import { contradictsDroppedResult } from "./legacy/dropped-results.ts";
 import { timeLeftMs } from "./hung-judges.ts";
 import { signResults } from "./signing.ts";
 import { statementOf } from "./statement.ts";

@@ -14,7 +14,7 @@ import type { Live, Machine } from "../state.ts";
 import type { Shortage } from "../submissions/state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { mayFallBack } from "./fallback.ts";
-import { refillCluster } from "./refill.ts";
+import { refillCluster } from "./legacy/refill.ts";
 import { canJudge } from "./task.ts";
 
 export const SHORTAGE_TIMER = "shortage";

@@ -4,13 +4,13 @@ import { type BodyOf, type LogHead, type NodeId, ORDER_KIND, supports } from "..
 import { send, sendAll } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";
 import { isFetchingBranch } from "../log/branch-parts.ts";
-import { awaitsMerge } from "../log/merging.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { awaitingReceipt, holdsEarlierTime } from "../submissions/attesting.ts";
 import { holdsDroppedFacts } from "../unlogged/branches.ts";
-import { lastTakeover, mayHaveLostMostMembers, openArrival, openGaps } from "./gaps.ts";
+import { mayHaveLostMostMembers, openArrival, openGaps } from "./gaps.ts";
 import { unloggedOf } from "../unlogged/set.ts";
+import { awaitsMerge } from "../log/legacy/merging.ts";
 
 type Report = BodyOf<"sync-report">;
 
@@ -63,15 +63,6 @@ export function onSyncReport(m: Machine, live: Live, report: Report, signer: Nod
 
 function isAskingMembers(m: Machine, { ledger }: Live): boolean {
   return m.joining.seats?.isHolder(m.self) === true && mayHaveLostMostMembers(ledger);
-}
-
-/** A contest from before protocol 6 may have nodes that send no reports, so the answer to a greeting stands for one. */
-export function noteOlderReport(m: Machine, live: Live, head: LogHead, signer: NodeId): void {
-  if (supports(live.basis.manifest, "syncReports")) return;
-  // The answer does not say whether an organizer's machine is in doubt. After a takeover, any of them may be.
-  const mayBeBehind = m.joining.seats?.isHolder(signer) === true && lastTakeover(m) !== undefined;
-  const since = mayBeBehind ? null : (live.ledger.maps.joinedAt.get(signer) ?? live.basis.startsAt);
-  onSyncReport(m, live, { askedAt: m.now, head, unlogged: "nothing", followsSince: since }, signer);
 }
 
 export function isInOwnLog({ ledger, chain }: Live, { index, hash }: LogHead): boolean {

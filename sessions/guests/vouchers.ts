@@ -3,7 +3,6 @@
  * submissions, and the sage merges those as it would the losing branch of a fork (guests.md, "Guests").
  */
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
-import { receiptOf } from "../../protocol/ledger/merge/facts.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import {
   codec,
@@ -18,6 +17,7 @@ import { lacksSource } from "../administration/collecting.ts";
 import { mayAdministerSoon } from "../administration/transfers.ts";
 import type { Live, Machine } from "../state.ts";
 import { earliestStamp } from "../../protocol/ledger/facts/state.ts";
+import { receiptOf } from "../../protocol/ledger/receipts.ts";
 
 /** Bounds the signatures that one request costs. The browser asks again for the rest. */
 const SIGNED_MAX = 16;

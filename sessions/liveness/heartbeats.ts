@@ -17,7 +17,6 @@ import {
 import { mapOf } from "../../protocol/ledger/clusters/history.ts";
 import { emit, notify, peerOf, randomWait, send, sendAll, setTimer } from "../effects.ts";
 import { watchProgress } from "../council/distrust.ts";
-import { replaceDeadMembers } from "../council/leading.ts";
 import { keepUp } from "../council/upkeep.ts";
 import { learnCentralLeader, onCentralLeaderHeard, watchOrStand } from "../election/central-election.ts";
 import { decidesCentral, isAbandoned } from "../election/central-scope.ts";
@@ -42,6 +41,7 @@ import { greet } from "./greeting.ts";
 import { showFence } from "../repair/passing.ts";
 import { noteLeaderHeard, setResting } from "../election/changes.ts";
 import { noteGreeting } from "../recovery/state.ts";
+import { replaceDeadMembers } from "../council/legacy/upkeep.ts";
 
 export const HEARTBEAT_TIMER = "heartbeat";
 export const DISCOVERY_TIMER = "roam";

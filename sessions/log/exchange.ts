@@ -6,7 +6,6 @@ import { openAdmission } from "../../protocol/ledger/administration/late-admissi
 import { takesPart } from "../../protocol/ledger/clusters/history.ts";
 import { earliestStamp, type FactBook, hasFact } from "../../protocol/ledger/facts/state.ts";
 import { hasCouncilOf, type LogHistory } from "../../protocol/ledger/forks.ts";
-import { receiptOf } from "../../protocol/ledger/merge/facts.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import {
   ADMISSION_KIND,
@@ -39,6 +38,7 @@ import { keepFact } from "../unlogged/set.ts";
 import { believeCouncils } from "./merging.ts";
 import { type LostBranch, readSource } from "./lost-branch.ts";
 import { recentCouncils } from "../../protocol/ledger/attestation.ts";
+import { receiptOf } from "../../protocol/ledger/receipts.ts";
 
 /** Returns the facts that the log lacks. */
 export function takeFacts(m: Machine, live: Live, branch: LostBranch, lost: FactBook): readonly Fact[] {

@@ -7,7 +7,7 @@ import { mayMerge } from "../administration/transfers.ts";
 import { dropFuturePromise } from "../clock/stepping.ts";
 import { standDown } from "../council/leading.ts";
 import { emit, notify } from "../effects.ts";
-import { rememberDroppedResults } from "../evaluation/dropped-results.ts";
+import { rememberDroppedResults } from "../evaluation/legacy/dropped-results.ts";
 import { accuseForkers } from "../evidence/forkers.ts";
 import { continueJoining } from "../joining/joining.ts";
 import type { Live, Machine, Replay, Rival } from "../state.ts";

@@ -1,9 +1,9 @@
 /**
  * Recovery after a majority of a council is lost (protocol.md §5), when no node can win a term or commit a block.
  *
- * Each sage watches the council. If it hears from less than a majority for `recoveryMs`, it proposes a new council of
- * the remaining members and other live nodes, starting from the highest committed head that it has seen. Once a
- * majority of the sages has signed, that council elects a leader, whose first block records the signatures.
+ * Each sage watches the council (`takeover.ts`). If that is silent or failing, the sage proposes that the sages replace
+ * it, starting from the highest committed head that it has seen. Once a majority of the seats has signed, the new
+ * council elects a leader, whose first block records the signatures.
  *
  * A sage signs one statement per head, and another only after four times the timeout. The log would fork if the earlier
  * council had only been unreachable for the sages all that time.
@@ -11,7 +11,6 @@
 import {
   codec,
   later,
-  nextInteger,
   type NodeId,
   type Recovery,
   recovery as recoveryShape,
@@ -20,38 +19,23 @@ import {
   recoveryStatement,
   supports,
 } from "../../protocol/model/index.ts";
-import { bySortition } from "../../protocol/ledger/clusters/cluster-map.ts";
-import { lastHeardAt, notify, publish, sendAll, setTimer, signed, store } from "../effects.ts";
+import { notify, publish, sendAll, setTimer, signed, store } from "../effects.ts";
 import { standDown } from "../council/leading.ts";
 import { deposeCentralLeader, watchOrStand } from "../election/central-election.ts";
 import { isSage, sagesOf } from "../joining/joining.ts";
 import { sayHello } from "../liveness/heartbeats.ts";
 import { noteHead } from "../log/catch-up.ts";
 import type { Live, Machine } from "../state.ts";
-import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { isByFormerSages } from "../../protocol/ledger/certificates/recovery.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { checkReplacement, countMemberVote, hearsCouncil, scheduleMemberPoll } from "./by-members.ts";
-import {
-  councilsInForce,
-  isInForce,
-  isNewRecovery,
-  RECOVERY_KEY,
-  RECOVERY_TIMER,
-  sameStatement,
-  SIGNED_KEY,
-} from "./councils.ts";
+import { isInForce, isNewRecovery, RECOVERY_KEY, RECOVERY_TIMER, sameStatement, SIGNED_KEY } from "./councils.ts";
 import { checkForTakeover, checkIntervalMs, takeoverCauseOf } from "./takeover.ts";
 import { stopFollowing } from "../council/watches.ts";
+import { isCouncilLost, olderCheckIntervalMs, replaceLostCouncil } from "./legacy/sages.ts";
 
-/** The number of liveness checks per timeout. */
-const CHECKS_PER_TIMEOUT = 8;
-/** The number of nodes besides the council that each check probes. */
-const ASKED_MAX = 16;
 /** A sage signs another statement for the same head after this many timeouts. */
 const SIGN_AGAIN = 4;
-/** A smaller council would not survive a single failure. */
-const COUNCIL_MIN = 3;
 
 export function startWatching(m: Machine, live: Live): void {
   scheduleMemberPoll(m, live);
@@ -61,7 +45,7 @@ export function startWatching(m: Machine, live: Live): void {
 }
 
 function intervalMs(m: Machine, live: Live): number {
-  return supports(live.basis.manifest, "fallback") ? checkIntervalMs(m) : m.timing.recoveryMs / CHECKS_PER_TIMEOUT;
+  return supports(live.basis.manifest, "fallback") ? checkIntervalMs(m) : olderCheckIntervalMs(m);
 }
 
 export function onRecoveryTimer(m: Machine, live: Live): void {
@@ -75,46 +59,12 @@ export function onRecoveryTimer(m: Machine, live: Live): void {
   if (known !== null && isInForce(live, known)) {
     sendAll(m, known.statement.council, "recovery", known);
   }
-  if (supports(live.basis.manifest, "fallback")) {
-    checkReplacement(m, live);
-    const proposal = checkForTakeover(m, live, m.joining.seats?.holders() ?? []);
-    if (proposal !== undefined) propose(m, live, proposal);
-    return;
-  }
-  checkLiveness(m, live);
-  if (!isCouncilLost(m, live) || live.catchUp.target > live.chain.committed.head.index) return;
-  const turn = sagesOf(m).indexOf(m.self);
-  const lostMs = m.now - Math.max(live.recovery.watchedSince, live.recovery.councilHeardAt);
-  if (lostMs < m.timing.recoveryMs * (1 + turn / CHECKS_PER_TIMEOUT)) return;
-  const council = compose(m, live);
-  if (council.length >= Math.min(COUNCIL_MIN, live.roster.members.length)) propose(m, live, { council });
-}
-
-/** Live members answer with their log heads. */
-function checkLiveness(m: Machine, live: Live): void {
-  const { members } = live.roster;
-  const asked = new Set<NodeId>(live.chain.committed.councils.flat());
-  for (let count = 0; count < ASKED_MAX && members.length > 0; count += 1) {
-    const member = members[nextInteger(m.random, members.length)];
-    if (member !== undefined) asked.add(member.id);
-  }
-  for (const node of asked) if (node !== m.self) sayHello(m, live, node);
-}
-
-function isHeard(m: Machine, node: NodeId): boolean {
-  if (node === m.self) return true;
-  const heardAt = lastHeardAt(m, node);
-  return heardAt !== null && m.now - heardAt < m.timing.recoveryMs;
-}
-
-/** True if less than a majority of a council in force has answered for a whole timeout. */
-function isCouncilLost(m: Machine, live: Live): boolean {
-  const councils = councilsInForce(live);
-  const isLost = councils.some(
-    (council) => council.filter((node) => isHeard(m, node)).length < majorityOf(council.length),
-  );
-  if (!isLost) live.recovery.councilHeardAt = m.now;
-  return isLost && m.now - live.recovery.watchedSince >= m.timing.recoveryMs;
+  const hasTakeovers = supports(live.basis.manifest, "fallback");
+  if (hasTakeovers) checkReplacement(m, live);
+  const proposal = hasTakeovers
+    ? checkForTakeover(m, live, m.joining.seats?.holders() ?? [])
+    : replaceLostCouncil(m, live);
+  if (proposal !== undefined) propose(m, live, proposal);
 }
 
 function propose(m: Machine, live: Live, proposal: Omit<RecoveryStatement, "attempt" | "base">): void {
@@ -133,16 +83,6 @@ function propose(m: Machine, live: Live, proposal: Omit<RecoveryStatement, "atte
   const logged = live.ledger.history.recoveries.at(-1)?.attempt ?? 0;
   const attempt = Math.max(before?.statement.attempt ?? 0, known?.statement.attempt ?? 0, logged) + 1;
   sign(m, live, { attempt, base: head, ...proposal });
-}
-
-/** The live members of the old council, then other live nodes by lot. */
-function compose(m: Machine, live: Live): readonly NodeId[] {
-  const { manifest, roster: memberList } = live.basis;
-  const size = Math.max(COUNCIL_MIN, manifest.councilSize);
-  const isFit = (node: NodeId): boolean => isHeard(m, node) && !live.ledger.excluded.has(node);
-  const left = live.chain.committed.councils.flat().filter(isFit);
-  const rest = bySortition(live.chain.committed.head.hash, memberList.members.map((member) => member.id).filter(isFit));
-  return [...new Set([...left, ...rest])].slice(0, size).sort();
 }
 
 function others(m: Machine): readonly NodeId[] {

@@ -11,10 +11,10 @@ import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import { certainNow } from "../clock/doubt.ts";
 import type { Live, Machine } from "../state.ts";
 import { channelFor, testsKeyFor } from "./keyring.ts";
-import { awaitsMerge } from "../log/merging.ts";
 import { unheardResume } from "../administration/unheard-resume.ts";
 import { mayPublishKeys, mayStartFinalTests } from "../guard/waiting.ts";
 import { stopWithholdingFinalTests } from "../guard/state.ts";
+import { awaitsMerge } from "../log/legacy/merging.ts";
 
 /** Final tests rule out an extension, so the organizer gets this long after the end to order one. */
 const FINAL_TESTS_DELAY_MS = 60_000;

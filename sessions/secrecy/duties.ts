@@ -5,7 +5,7 @@ import { nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
 import { isTrustedJudge, keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
 import { isReservedCluster } from "../../protocol/ledger/secrecy/route.ts";
 import type { LedgerChange } from "../../protocol/ledger/state.ts";
-import { freezeOnSchedule } from "../administration/older-freezes.ts";
+import { freezeOnSchedule } from "../administration/legacy/freezes.ts";
 import { hasWorkInHand } from "../confirmation/state.ts";
 import { sendAll, setTimer } from "../effects.ts";
 import type { InternalEvent, Live, Machine } from "../state.ts";

@@ -27,10 +27,10 @@ import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { ignore, type Validity } from "../routing.ts";
 import type { EvaluationJob, Live, Machine } from "../state.ts";
 import { channelFor, entryOf, sourceKeyFor, testsKeyFor } from "./keyring.ts";
-import { awaitsMerge } from "../log/merging.ts";
 import { isFull } from "../../protocol/contest/index.ts";
 import { hasTestValues } from "../../protocol/model/messages/manifest.ts";
 import { verdictAlone } from "../../protocol/model/feedback.ts";
+import { awaitsMerge } from "../log/legacy/merging.ts";
 
 /** This node's own submission as it travels: encrypted for the problem's judges, if it has any. */
 export function sealOwnSubmission(m: Machine, plain: Submission): Submission {

@@ -3,7 +3,7 @@
  * alone can save what is in them (protocol.md §5, "Unlogged facts").
  */
 import { loggedStart } from "../../protocol/ledger/administration/windows.ts";
-import { missingFacts } from "../../protocol/ledger/merge/facts.ts";
+import { missingFacts } from "../../protocol/ledger/legacy/merge/facts.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { type Instant, later, type NodeId, requestIdOf, supports } from "../../protocol/model/index.ts";
 import { START_KIND } from "../../protocol/model/messages/jury.ts";

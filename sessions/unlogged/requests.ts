@@ -15,7 +15,6 @@ import { sendTransfers } from "../log/catch-up.ts";
 import { validateStartMessage } from "../../protocol/ledger/administration/windows.ts";
 import { START_KIND } from "../../protocol/model/messages/jury.ts";
 import { MERGE_KIND } from "../../protocol/model/messages/merge.ts";
-import { nextMergePart } from "../log/merging.ts";
 import type { DeliveryRule, FactStatus } from "./rule.ts";
 import type { UnloggedFact } from "./state.ts";
 import { guardedStepIn, OFFER_INTERVAL_MAX_MS } from "../guard/expiry.ts";
@@ -25,6 +24,7 @@ import { FINDINGS_KIND, STAMP_KIND } from "../../protocol/model/messages/facts.t
 import { isOrganizersFact } from "../../protocol/result/reading.ts";
 import { isBeingStamped } from "../stamps/state.ts";
 import { factStatus } from "./stamps.ts";
+import { nextMergePart } from "../log/legacy/merging.ts";
 
 /** After this many unanswered tries an order also goes to the council, since the leader may be ignoring it. */
 const TRIES_ALONE = 3;

@@ -1,10 +1,9 @@
 /** A sage merges the vouchers that guests' browsers have returned (protocol.md §5, "Unlogged facts"). */
-import { missingFacts } from "../../protocol/ledger/merge/facts.ts";
+import { missingFacts } from "../../protocol/ledger/legacy/merge/facts.ts";
 import { ADMISSION_KIND, later, requestIdOf } from "../../protocol/model/index.ts";
 import type { Fact } from "../../protocol/model/messages/merge.ts";
 import { signed } from "../effects.ts";
 import { lacks } from "../guests/vouchers.ts";
-import { nextMergePart, signMerge } from "../log/merging.ts";
 import type { Live, Machine } from "../state.ts";
 import type { DeliveryRule } from "./rule.ts";
 import { dropFact, keepFact, unloggedOf } from "./set.ts";
@@ -14,6 +13,7 @@ import { startIn } from "../../protocol/result/reading.ts";
 import { readSource } from "../log/lost-branch.ts";
 import { signItems } from "../stamps/signing.ts";
 import { stamp } from "../stamps/stamping.ts";
+import { nextMergePart, signMerge } from "../log/legacy/merging.ts";
 
 /** A whole class reconnects at once, and what it returns within this time shares one merge. */
 export const GATHER_MS = 1000;

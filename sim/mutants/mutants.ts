@@ -204,7 +204,7 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "fork-loses-times",
     "the receipts of a dropped branch are not attested",
-    "sessions/log/salvage.ts",
+    "sessions/log/legacy/salvage.ts",
     'if (isBelieved && isAttestor(live, m.self)) hold(m, live, submission, [signed(m, "attestation", { submission, at })]);',
     "",
   ),
@@ -383,7 +383,7 @@ export const MUTANTS: readonly Mutant[] = [
     what: "a submission that comes again gets another receipt, and the later one counts",
     edits: [
       {
-        file: "protocol/ledger/receipts.ts",
+        file: "protocol/ledger/legacy/fold.ts",
         find: 'if (ledger.submissions.has(entry.submission)) return voided("receipt", "duplicate");',
         replace: "",
       },

@@ -1,5 +1,5 @@
 /** Mutants that only organized contests expose: the merge after a fork, and teams' mandates. */
-const MERGE = "protocol/ledger/merge/fold.ts";
+const MERGE = "protocol/ledger/legacy/merge/fold.ts";
 const MANDATES = "protocol/ledger/clusters/mandates.ts";
 
 export const ORGANIZED_MUTANTS: readonly (readonly [
@@ -21,7 +21,7 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
   [
     "merge-drops-overrides",
     "merged commands that wait for verdicts are forgotten",
-    "protocol/ledger/merge/commands.ts",
+    "protocol/ledger/legacy/merge/commands.ts",
     "administration.deferred = [...deferred, { fork: draft.fork, order }];",
     "",
   ],
@@ -43,14 +43,14 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
   [
     "merge-wipes-scoreboard",
     "a merge takes every judged submission off the scoreboard",
-    "protocol/ledger/merge/consequences.ts",
+    "protocol/ledger/legacy/merge/consequences.ts",
     "const { at, submitter, practice } = submission;",
     "const { at, submitter, practice } = submission; if (submission.verdict) forget(standings, judged(submission));",
   ],
   [
     "merge-invents-reason",
     "a merge refuses commands, and claims that the final tests have begun",
-    "protocol/ledger/merge/commands.ts",
+    "protocol/ledger/legacy/merge/commands.ts",
     "const fault = isTooLate ?",
     'const fault = ["extend", "override", "disqualify"].includes(action.type) ? "final-tests-begun" : isTooLate ?',
   ],

@@ -8,6 +8,7 @@ import {
   layerProblems,
 } from "../../scripts/arrow-rules.ts";
 import { importCircles } from "../../scripts/import-circles.ts";
+import { legacyProblems } from "../../scripts/legacy-boundary.ts";
 
 const table: readonly { id: string; file: string; text: string; problem: RegExp | undefined }[] = [
   { id: "own folder", file: "sessions/a.ts", text: `import { b } from "./b.ts";`, problem: undefined },
@@ -146,4 +147,16 @@ test("arrows: an alias that points at a higher layer is reported, and so is a cy
     "compat/model.ts: protocol/model uses it, and may not import src/node/b.ts",
   ]);
   assert.equal(importCircles(importGraph(texts))[0]?.length, 3);
+});
+
+test("legacy boundary: only listed files import legacy code, and the list has no others", () => {
+  const imports = new Map([
+    ["sessions/log/salvage.ts", ["sessions/log/legacy/salvage.ts"]],
+    ["sessions/log/legacy/salvage.ts", ["protocol/ledger/legacy/fold.ts", "sessions/state.ts"]],
+    ["sessions/log/exchange.ts", ["sessions/state.ts"]],
+  ]);
+  assert.deepEqual(legacyProblems(imports, ["sessions/log/salvage.ts"]), []);
+  assert.match(legacyProblems(imports, []).join(), /^sessions\/log\/salvage\.ts: imports from a legacy/);
+  const stale = legacyProblems(imports, ["sessions/log/salvage.ts", "sessions/log/exchange.ts"]);
+  assert.match(stale.join(), /^sessions\/log\/exchange\.ts: no longer imports/);
 });

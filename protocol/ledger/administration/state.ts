@@ -14,7 +14,7 @@ import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 import type { Freeze } from "../../result/freeze.ts";
 import type { LoggedAdminCommand } from "./commands.ts";
 import type { LockedBundle } from "../../model/messages/manifest.ts";
-import type { DeferredCommand, Merge } from "../merge/state.ts";
+import type { DeferredCommand, Merge } from "../legacy/merge/state.ts";
 import type { SandboxProfiles } from "../../model/judge-profile.ts";
 
 export type { Freeze };

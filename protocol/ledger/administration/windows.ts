@@ -11,15 +11,11 @@ import {
 } from "../../contest/index.ts";
 import {
   type Action,
-  type Block,
   decodeBody,
-  type EntryOf,
   type Instant,
   type NodeId,
   requestIdOf,
   type SignedMessage,
-  type Verifier,
-  verifyMessage,
   supports,
 } from "../../model/index.ts";
 import { START_KIND } from "../../model/messages/jury.ts";
@@ -27,9 +23,9 @@ import { isBeforeWindow } from "../../result/outcomes.ts";
 import { competes } from "../clusters/history.ts";
 import { contestantOf } from "../clusters/mandates.ts";
 import { isTrustedJudge } from "../secrecy/judges.ts";
-import { type Ledger, type LedgerChange, voided } from "../state.ts";
+import type { Ledger } from "../state.ts";
 import { mayOrder } from "./authority.ts";
-import { isCountersigned, isCurrentLogin } from "./teams.ts";
+import { isCurrentLogin } from "./teams.ts";
 import { isSecretLevel } from "../../model/secrecy.ts";
 
 export type StartError =
@@ -94,25 +90,6 @@ export function addLaterStart(ledger: Ledger, team: NodeId, at: Instant): void {
   const all = [...(laterStarts?.[team] ?? []), at].sort((a, b) => a - b);
   const firsts = (restarts?.[team] ?? []).flatMap((restartedAt) => all.find((start) => start > restartedAt) ?? []);
   setTimeline(ledger, { laterStarts: { ...laterStarts, [team]: [...new Set(firsts)] } });
-}
-
-/** Only the team's own signature opens its window, so a leader cannot run down a rival's time. */
-export function applyStart(
-  ledger: Ledger,
-  { message }: EntryOf<"start">,
-  block: Block,
-  verifier: Verifier,
-): LedgerChange {
-  const team = message.signer;
-  const fault = validateStartMessage(ledger, message, block.at);
-  if (fault !== undefined) return voided("start", fault);
-  if (!verifyMessage(verifier, ledger.basis.contest, message) || !isCountersigned(verifier, ledger, message))
-    return voided("start", "forged");
-  const at = block.at as Instant;
-  const { starts } = ledger.administration.timeline;
-  if (starts?.[team] === undefined) setTimeline(ledger, { starts: { ...starts, [team]: at } });
-  else addLaterStart(ledger, team, at);
-  return { type: "started", team, at };
 }
 
 export { isBeforeWindow };

@@ -27,8 +27,9 @@ import { isTrustedJudge, keepsSecrets } from "../secrecy/judges.ts";
 import { judgedRevision, problemOf } from "../secrecy/tests.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import { type LedgerSubmission, type LedgerVerdict, rescore, verdictOf } from "../submission.ts";
-import { amend, mayAmend, restsOnFalseReceipt } from "./amendment.ts";
+import { restsOnFalseReceipt } from "./amendment.ts";
 import { awaitsConfirmation, wasRerun } from "./status.ts";
+import { amend, mayAmend } from "../legacy/amendment.ts";
 
 /**
  * The parts of a confirmation that would take effect now. Signatures are not checked here.

@@ -22,6 +22,7 @@ import { PROTOCOL, supports } from "../protocol-versions.ts";
 import { type SignedMessage, type Signer, signMessage, type Verifier, verifyMessage } from "../signing.ts";
 import { TEST_VALUES_MAX } from "../verdict.ts";
 import { languageProfiles } from "../judge-profile.ts";
+import { settingTooNew } from "../legacy/manifest.ts";
 
 export { PROTOCOL, versionOf } from "../protocol-versions.ts";
 
@@ -268,6 +269,8 @@ export function openManifest(verifier: Verifier, wanted: ContestId, message: Sig
 
 /** Checks a manifest beyond its shape, and returns a sentence for its author. */
 export function validateManifest(value: Manifest): string | undefined {
+  const tooNew = settingTooNew(value);
+  if (tooNew !== undefined) return tooNew;
   const sages = new Set<string>(value.sages.map((sage) => sage.id));
   if (sages.size !== value.sages.length) return "a sage is named twice";
   if (new Set(value.problems.map((problem) => problem.id)).size !== value.problems.length) {
@@ -277,14 +280,6 @@ export function validateManifest(value: Manifest): string | undefined {
     return "two problems have the same label";
   }
   if (new Set(value.languages).size !== value.languages.length) return "a language is named twice";
-  if (value.packs !== undefined && !supports(value, "languagePacks"))
-    return "language packs need version 3 of the protocol";
-  if (value.scheduling !== undefined && !supports(value, "leastLoaded"))
-    return "scheduling needs version 5 of the protocol";
-  if (value.checkedRuns !== undefined && !supports(value, "checkedRuns"))
-    return "checked_runs needs version 4 of the protocol";
-  if ((value.sageMajority ?? value.recoveryKey) !== undefined && !supports(value, "standbys"))
-    return "sage_majority and recovery keys need version 5 of the protocol";
   if (value.recoveryKey !== undefined && !sages.has(value.organizer))
     return "a contest with a recovery key needs its organizer as a sage";
   if (new Set(value.packs?.map((pack) => pack.language)).size !== (value.packs?.length ?? 0))
@@ -296,20 +291,7 @@ export function validateManifest(value: Manifest): string | undefined {
 }
 
 function validateOfficialRules(value: Manifest): string | undefined {
-  const { feedback, scoreMode } = value.rules;
-  const { exam, oneDevice, loginAddresses } = value.registration;
-  const rounds = [value.rules, ...value.problems].some(({ scorePrecision }) => scorePrecision !== undefined);
-  if (
-    (rounds || (value.rules.penaltyRounding ?? value.rules.sharedRanks) !== undefined) &&
-    !supports(value, "precision")
-  )
-    return "score_precision, penalty_rounding and shared_ranks need version 7 of the protocol";
-  if (exam !== undefined && !supports(value, "exams")) return "an exam needs version 6 of the protocol";
-  if (
-    ((feedback ?? oneDevice ?? loginAddresses) !== undefined || scoreMode === "last") &&
-    !supports(value, "officialRules")
-  )
-    return 'feedback, limits on logins and "score_mode: last" need version 5 of the protocol';
+  const { feedback } = value.rules;
   const open = value.problems.find(({ finalTests, outputOnly }) => (finalTests ?? outputOnly) === undefined);
   return feedback === "samples" && open !== undefined
     ? `problem ${open.label} was not packed for "feedback: samples"`
@@ -318,8 +300,6 @@ function validateOfficialRules(value: Manifest): string | undefined {
 
 function validateKinds(value: Manifest): string | undefined {
   for (const { label, outputOnly, optimization, languages = [], sourceBytesMax } of value.problems) {
-    if ((outputOnly ?? optimization) !== undefined && !supports(value, "testValues"))
-      return "output-only and optimization problems need version 4 of the protocol";
     const isProgram = !languages.includes("text") && sourceBytesMax <= PROGRAM_BYTES_MAX;
     if (outputOnly === undefined ? !isProgram : languages.join() !== "text")
       return `problem ${label} must take either programs or answer files`;
@@ -332,7 +312,6 @@ function validateKinds(value: Manifest): string | undefined {
 function validateMeasure(value: Manifest): string | undefined {
   const { type, rankBy, tieBreak } = value.rules;
   if ((rankBy ?? tieBreak) === undefined) return undefined;
-  if (!supports(value, "measures")) return "rank_by and tie_break need version 4 of the protocol";
   if (!value.deterministic) return "rank_by and tie_break need exact figures, which the Docker sandbox does not give";
   return measureConflict(type, rankBy, tieBreak);
 }
@@ -378,7 +357,6 @@ function validateSecrets(value: Manifest): string | undefined {
     return 'individual windows need "evaluators: organizers" or "evaluators: solvers"';
   for (const { label, rootKeyHash, sourceKey: firstKey, secretTests, finalTests } of value.problems) {
     const hasSecrets = isSecret || finalTests !== undefined;
-    if (hasSecrets && !supports(value, "secrecy")) return "secret tests need version 3 of the protocol";
     const fits = (rootKeyHash !== undefined) === hasSecrets && (firstKey !== undefined) === isSecret;
     if (!fits || (secretTests !== undefined) !== isSecret)
       return `problem ${label} was not packed for "evaluators: ${value.evaluators}"`;

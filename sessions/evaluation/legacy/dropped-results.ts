@@ -2,11 +2,11 @@
  * Before protocol 4 a result does not name its branch. If the same task is assigned again after a fork, with other
  * tests or encryption, a second result would be evidence against an honest evaluator. It abstains instead.
  */
-import { sameFinding } from "../../protocol/ledger/disputes/finding.ts";
-import { type Block, type Statement, supports } from "../../protocol/model/index.ts";
-import type { Live, Machine } from "../state.ts";
-import { taskId } from "./task.ts";
-import { keepDroppedResult } from "../log/state.ts";
+import { sameFinding } from "../../../protocol/ledger/disputes/finding.ts";
+import { type Block, type Statement, supports } from "../../../protocol/model/index.ts";
+import type { Live, Machine } from "../../state.ts";
+import { taskId } from "../task.ts";
+import { keepDroppedResult } from "../../log/state.ts";
 
 /** The newest ones are kept. A fork's tasks are assigned again within minutes. */
 const DROPPED_RESULTS_MAX = 20_000;

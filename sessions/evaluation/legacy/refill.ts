@@ -3,12 +3,12 @@
  * left out). The central leader logs who is present, and they join the cluster at once instead of in the next session
  * (protocol.md §3).
  */
-import type { NodeId } from "../../protocol/model/index.ts";
-import { lastHeardAt } from "../effects.ts";
-import { mapOf } from "../../protocol/ledger/clusters/history.ts";
-import { enqueue } from "../council/leading.ts";
-import { deadNodes } from "../liveness/dead-nodes.ts";
-import type { Live, Machine } from "../state.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import { lastHeardAt } from "../../effects.ts";
+import { mapOf } from "../../../protocol/ledger/clusters/history.ts";
+import { enqueue } from "../../council/leading.ts";
+import { deadNodes } from "../../liveness/dead-nodes.ts";
+import type { Live, Machine } from "../../state.ts";
 import { leftOut } from "./stand-ins.ts";
 
 /** A node without a cluster says hello to the leader twice in `deadMs`. */

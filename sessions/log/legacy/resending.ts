@@ -2,12 +2,12 @@
  * Before protocol 4 the log cannot take a command at its original time. The sage sends the dropped commands again, and
  * makes up for those whose meaning depended on their time.
  */
-import { elapsedMs } from "../../protocol/contest/index.ts";
-import { openOrder } from "../../protocol/ledger/administration/orders.ts";
-import type { SignedFact } from "../../protocol/model/messages/merge.ts";
-import { requestIdOf } from "../../protocol/model/index.ts";
-import { signAdminCommand, submitRequest } from "../administration/requests.ts";
-import type { Live, Machine } from "../state.ts";
+import { elapsedMs } from "../../../protocol/contest/index.ts";
+import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
+import type { SignedFact } from "../../../protocol/model/messages/merge.ts";
+import { requestIdOf } from "../../../protocol/model/index.ts";
+import { signAdminCommand, submitRequest } from "../../administration/requests.ts";
+import type { Live, Machine } from "../../state.ts";
 
 /** A command that ends the contest now must still be valid when it is logged. */
 const END_SLACK_MS = 10_000;

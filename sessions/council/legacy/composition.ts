@@ -1,11 +1,11 @@
 /**
- * The council's members (protocol.md §5): the leader, then cluster leaders by lot, then other nodes by lot if clusters
- * are few.
+ * Before protocol 3 the leader names the council: the leader, then cluster leaders by lot, then other nodes by lot if
+ * clusters are few.
  */
-import type { NodeId } from "../../protocol/model/index.ts";
-import { bySortition } from "../../protocol/ledger/clusters/cluster-map.ts";
-import { absentIn, beaconOf } from "../../protocol/ledger/clusters/history.ts";
-import type { Live, Machine, SessionView } from "../state.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import { bySortition } from "../../../protocol/ledger/clusters/cluster-map.ts";
+import { absentIn, beaconOf } from "../../../protocol/ledger/clusters/history.ts";
+import type { Live, Machine, SessionView } from "../../state.ts";
 
 /** A smaller council would not survive a single failure. */
 const COUNCIL_MIN = 3;

@@ -11,16 +11,16 @@ import {
   type Verifier,
   verifyMessage,
   AUTHORITY_KIND,
-} from "../../model/index.ts";
-import { START_KIND } from "../../model/messages/jury.ts";
-import { type Fact, MERGE_KIND, type ReceiptFact, type SignedFact } from "../../model/messages/merge.ts";
-import { openAdmission } from "../administration/late-admission.ts";
-import { openOrder } from "../administration/orders.ts";
-import type { LoggedAdminCommand } from "../administration/state.ts";
-import { loggedStart } from "../administration/windows.ts";
-import { takesPart } from "../clusters/history.ts";
-import type { Ledger } from "../state.ts";
-import type { LedgerSubmission } from "../submission.ts";
+} from "../../../model/index.ts";
+import { START_KIND } from "../../../model/messages/jury.ts";
+import { type Fact, MERGE_KIND, type ReceiptFact, type SignedFact } from "../../../model/messages/merge.ts";
+import { openAdmission } from "../../administration/late-admission.ts";
+import { openOrder } from "../../administration/orders.ts";
+import type { LoggedAdminCommand } from "../../administration/state.ts";
+import { loggedStart } from "../../administration/windows.ts";
+import { takesPart } from "../../clusters/history.ts";
+import type { Ledger } from "../../state.ts";
+import { receiptOf } from "../../receipts.ts";
 
 /**
  * The facts of these blocks, in order. An entry is only a hint: whether it was valid, and at what time it counts, is
@@ -66,25 +66,6 @@ function hintsIn(ledger: Ledger, entry: LogEntry, at: number): readonly Hint[] {
     return (isLogged ? decodeBody(MERGE_KIND, entry.message.body)?.facts : undefined) ?? [];
   }
   return SIGNED.has(entry.type) && "message" in entry ? [{ type: "signed", at, message: entry.message }] : [];
-}
-
-export function receiptOf(submission: LedgerSubmission, revision: number | undefined): ReceiptFact {
-  const { id, submitter, problem, language, at, claimedAt, login, practice, sealed, keyIndex, council } = submission;
-  return {
-    type: "receipt",
-    submission: id,
-    submitter,
-    problem,
-    language,
-    at,
-    council,
-    ...(claimedAt === undefined ? {} : { claimedAt }),
-    ...(login === undefined ? {} : { login }),
-    ...(practice ? { practice } : {}),
-    ...(sealed === true ? { sealed } : {}),
-    ...(keyIndex === undefined ? {} : { keyIndex }),
-    ...(revision === undefined ? {} : { revision }),
-  };
 }
 
 type Commands = ReadonlyMap<Hash, LoggedAdminCommand>;

@@ -1,12 +1,12 @@
 /** Admin commands from the losing branch of a fork. Each takes effect as of its original time. */
-import { type Action, type Instant, requestIdOf } from "../../model/index.ts";
-import type { Decision, SignedFact } from "../../model/messages/merge.ts";
-import { wasAuthorized } from "../administration/authority.ts";
-import { carryOut, openOrder, validateAdminCommand } from "../administration/orders.ts";
-import type { AdminCommandError, LoggedAdminCommand } from "../administration/state.ts";
-import { enrollForPractice } from "../administration/teams.ts";
-import { applyRestart } from "../administration/windows.ts";
-import { type Ledger, type LedgerChange, voided } from "../state.ts";
+import { type Action, type Instant, requestIdOf } from "../../../model/index.ts";
+import type { Decision, SignedFact } from "../../../model/messages/merge.ts";
+import { wasAuthorized } from "../../administration/authority.ts";
+import { carryOut, openOrder, validateAdminCommand } from "../../administration/orders.ts";
+import type { AdminCommandError, LoggedAdminCommand } from "../../administration/state.ts";
+import { enrollForPractice } from "../../administration/teams.ts";
+import { applyRestart } from "../../administration/windows.ts";
+import { type Ledger, type LedgerChange, voided } from "../../state.ts";
 import type { DeferredCommand, MergeDraft } from "./state.ts";
 
 export function mergeCommand(

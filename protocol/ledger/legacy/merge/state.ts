@@ -1,7 +1,7 @@
 /** What the log remembers of the forks that were merged into it. */
-import type { Hash, Instant, NodeId } from "../../model/index.ts";
-import type { AdminCommandError, LoggedAdminCommand } from "../administration/commands.ts";
-import type { SignedFact } from "../../model/messages/merge.ts";
+import type { Hash, Instant, NodeId } from "../../../model/index.ts";
+import type { AdminCommandError, LoggedAdminCommand } from "../../administration/commands.ts";
+import type { SignedFact } from "../../../model/messages/merge.ts";
 
 /** The facts from one fork. The record is replaced when another part arrives. */
 export interface Merge {

@@ -1,9 +1,9 @@
 /** Before protocol 5 the fold can lose or backdate the scheduled freeze. A sage prevents both with a `freeze`. */
-import { isOverForAll } from "../../protocol/contest/index.ts";
-import { hiddenFrom, scheduledSince } from "../../protocol/ledger/administration/hidden-from.ts";
-import { type Action, supports } from "../../protocol/model/index.ts";
-import type { Live, Machine } from "../state.ts";
-import { isCommandWaiting, signAdminCommand, submitRequest } from "./requests.ts";
+import { isOverForAll } from "../../../protocol/contest/index.ts";
+import { hiddenFrom, scheduledSince } from "../../../protocol/ledger/administration/hidden-from.ts";
+import { type Action, supports } from "../../../protocol/model/index.ts";
+import type { Live, Machine } from "../../state.ts";
+import { isCommandWaiting, signAdminCommand, submitRequest } from "../requests.ts";
 
 /** Call this before sending `action`. An earlier end does not move a freeze that has begun. */
 export function freezeBeforeShortening(m: Machine, { ledger, basis: { manifest } }: Live, action: Action): void {

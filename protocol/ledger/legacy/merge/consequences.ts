@@ -1,19 +1,19 @@
 /** After a merge, the timeline, the freeze and what counts as practice are derived from both branches' facts. */
-import { elapsedMs, forget, isOverFor, isPaused, type Timeline } from "../../contest/index.ts";
-import { type Instant, supports } from "../../model/index.ts";
+import { elapsedMs, forget, isOverFor, isPaused, type Timeline } from "../../../contest/index.ts";
+import { type Instant, supports } from "../../../model/index.ts";
 import {
   afterExtension,
   afterUnfreeze,
   type FreezeState,
   frozenSince,
   hiddenFrom,
-} from "../administration/hidden-from.ts";
-import type { Freeze, LoggedAdminCommand } from "../administration/state.ts";
-import { isBeforeWindow, setTimeline } from "../administration/windows.ts";
-import { countReceipt, giveBack, limitFault } from "../scheduling/limits.ts";
-import { sealLater } from "../secrecy/freeze.ts";
-import type { Ledger, LedgerChange } from "../state.ts";
-import { judged, type LedgerSubmission, rescore } from "../submission.ts";
+} from "../../administration/hidden-from.ts";
+import type { Freeze, LoggedAdminCommand } from "../../administration/state.ts";
+import { isBeforeWindow, setTimeline } from "../../administration/windows.ts";
+import { countReceipt, giveBack, limitFault } from "../../scheduling/limits.ts";
+import { sealLater } from "../../secrecy/freeze.ts";
+import type { Ledger, LedgerChange } from "../../state.ts";
+import { judged, type LedgerSubmission, rescore } from "../../submission.ts";
 import type { Merge } from "./state.ts";
 
 function plannedTimeline({ administration, basis }: Ledger): Timeline {

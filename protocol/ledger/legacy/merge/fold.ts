@@ -15,20 +15,20 @@ import {
   type Verifier,
   verifyMessage,
   AUTHORITY_KIND,
-} from "../../model/index.ts";
-import { START_KIND } from "../../model/messages/jury.ts";
-import { type Decision, MERGE_KIND, type ReceiptFact, type SignedFact } from "../../model/messages/merge.ts";
-import { applyAuthority, keepsVouching, mayOrder } from "../administration/authority.ts";
-import { admit, openAdmission } from "../administration/late-admission.ts";
-import { hiddenFrom } from "../administration/orders.ts";
-import { openQuestion, recordQuestion } from "../administration/questions.ts";
-import { addLaterStart, isContestant, loggedStart, restartBefore, setTimeline } from "../administration/windows.ts";
-import { participantIn, takesPart } from "../clusters/history.ts";
-import { recordReceipt } from "../receipts.ts";
-import { sealLater } from "../secrecy/freeze.ts";
-import { problemOf } from "../secrecy/tests.ts";
-import { type Ledger, type LedgerChange, voided } from "../state.ts";
-import { type LedgerSubmission, rescore } from "../submission.ts";
+} from "../../../model/index.ts";
+import { START_KIND } from "../../../model/messages/jury.ts";
+import { type Decision, MERGE_KIND, type ReceiptFact, type SignedFact } from "../../../model/messages/merge.ts";
+import { applyAuthority, keepsVouching, mayOrder } from "../../administration/authority.ts";
+import { admit, openAdmission } from "../../administration/late-admission.ts";
+import { hiddenFrom } from "../../administration/orders.ts";
+import { openQuestion, recordQuestion } from "../../administration/questions.ts";
+import { addLaterStart, isContestant, loggedStart, restartBefore, setTimeline } from "../../administration/windows.ts";
+import { participantIn, takesPart } from "../../clusters/history.ts";
+import { recordReceipt } from "../../receipts.ts";
+import { sealLater } from "../../secrecy/freeze.ts";
+import { problemOf } from "../../secrecy/tests.ts";
+import { type Ledger, type LedgerChange, voided } from "../../state.ts";
+import { type LedgerSubmission, rescore } from "../../submission.ts";
 import { decideCommand, mergeCommand } from "./commands.ts";
 import { mergeFreeze, mergeTimeline, reclassify, setPractice } from "./consequences.ts";
 import type { MergeDraft } from "./state.ts";

@@ -1,17 +1,17 @@
 /** What the organizer sees after a fork: what was merged, and what may need a decision. */
-import { isPaused } from "../../protocol/contest/index.ts";
-import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
-import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
-import { displayNameOf } from "../../protocol/ledger/clusters/history.ts";
-import { type Merge, undecidedIn } from "../../protocol/ledger/merge/state.ts";
-import { countOf } from "../../protocol/ledger/scheduling/limits.ts";
-import { keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
-import { judgedRevision, problemOf } from "../../protocol/ledger/secrecy/tests.ts";
-import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
-import type { NodeId } from "../../protocol/model/index.ts";
-import type { Live, Machine } from "../state.ts";
-import type { MergeFinding, MergeSummary, MergeView } from "./commands.ts";
-import { faulty } from "./faults.ts";
+import { isPaused } from "../../../protocol/contest/index.ts";
+import { mayOrder } from "../../../protocol/ledger/administration/authority.ts";
+import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
+import { displayNameOf } from "../../../protocol/ledger/clusters/history.ts";
+import { type Merge, undecidedIn } from "../../../protocol/ledger/legacy/merge/state.ts";
+import { countOf } from "../../../protocol/ledger/scheduling/limits.ts";
+import { keepsSecrets } from "../../../protocol/ledger/secrecy/judges.ts";
+import { judgedRevision, problemOf } from "../../../protocol/ledger/secrecy/tests.ts";
+import type { Ledger, LedgerSubmission } from "../../../protocol/ledger/state.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import type { Live, Machine } from "../../state.ts";
+import type { MergeFinding, MergeSummary, MergeView } from "../commands.ts";
+import { faulty } from "../faults.ts";
 
 const FINDINGS_SHOWN_MAX = 500;
 

@@ -3,10 +3,12 @@
  * central leader leaves out those that are not needed to reach three: they would outvote the others, or form a cluster
  * without an eligible leader.
  */
-import { bySortition, CLUSTER_SIZE_MIN, evaluatorsOf } from "../../protocol/ledger/clusters/cluster-map.ts";
-import { beaconOf } from "../../protocol/ledger/clusters/history.ts";
-import type { Ledger } from "../../protocol/ledger/state.ts";
-import type { NodeId } from "../../protocol/model/index.ts";
+import { bySortition, CLUSTER_SIZE_MIN, evaluatorsOf } from "../../../protocol/ledger/clusters/cluster-map.ts";
+import { beaconOf } from "../../../protocol/ledger/clusters/history.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import { type NodeId, supports, DEAD_MAX } from "../../../protocol/model/index.ts";
+import { deadNodes } from "../../liveness/dead-nodes.ts";
+import type { Live, Machine } from "../../state.ts";
 
 /**
  * The nodes that a session's map leaves out, sorted: the given dead members, and the excluded nodes that are not
@@ -21,4 +23,15 @@ export function leftOut({ maps, excluded }: Ledger, session: number, dead: reado
   // They are drawn by lot, so that one that refuses to judge delays the contest for only a session.
   const spare = bySortition(beaconOf(maps, session) ?? maps.rosterHash, standIns).slice(needed);
   return [...dead, ...spare].sort();
+}
+
+function deadMembers(m: Machine, live: Live): readonly NodeId[] {
+  const { members } = live.ledger.maps;
+  return [...deadNodes(m, live)].filter((id) => members.has(id));
+}
+
+/** The members that the next session's map names as dead. From protocol 3 on, the log itself says who is absent. */
+export function namedDead(m: Machine, live: Live, session: number): readonly NodeId[] {
+  if (supports(live.basis.manifest, "councilByLot")) return [];
+  return leftOut(live.ledger, session, deadMembers(m, live)).slice(0, DEAD_MAX);
 }
