@@ -88,7 +88,14 @@ export function forksTerm(chain: Chain, tail: readonly LinkedBlock[]): boolean {
   return !tail.some(({ hash }) => hash === own.hash);
 }
 
-/** Advances the committed head. Returns the newly committed blocks in order, or an error. */
+/**
+ * Advances the committed head. Returns the newly committed blocks in order, or an error.
+ *
+ * Only the last block needs acknowledgements, and it commits those before it. A block of an earlier term is never
+ * committed on its own (Raft, section 5.4.2). Suppose that the leader of term 6 copies block 12 of term 4 to a
+ * majority, and dies. A node with another block 12, from term 5, has the higher head, and the next leader would
+ * continue from that.
+ */
 export function commit(
   rules: LogRules,
   chain: Chain,

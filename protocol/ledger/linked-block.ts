@@ -32,6 +32,7 @@ import {
   termOfCertificate,
   type Verifier,
   verifyMessage,
+  type LeaderCertificate,
 } from "../model/index.ts";
 import { evidenceHolds } from "./certificates/evidence.ts";
 import { type CertificateCheck, validateCentralCertificate } from "./certificates/leader.ts";
@@ -209,6 +210,7 @@ export function committedView(view: LogView): LogView {
 
 const committedViews = memo<LogView, LogView>();
 
+/** The term comes first, as in Raft. A long tail from a deposed leader is behind a single block of its successor. */
 export function compareHeads(a: LogHead, b: LogHead): number {
   return a.term - b.term || a.index - b.index;
 }
@@ -264,33 +266,61 @@ function validateNewTerm(rules: LogRules, view: LogView, next: Block, signer: No
   if (rest.some((entry) => entry.type === "term")) return "unexpected-term-entry";
   if (rest.slice(1).some((entry) => entry.type === "recovery")) return "unexpected-recovery";
   const recovered = recoveryIn(next);
-  if (recovered !== undefined) {
-    const { base, attempt, council } = recovered.statement;
-    const isFit = base.hash === view.base && attempt > view.recovered && rules.isCouncil(council);
-    if (!isFit || !rules.isRecovery(recovered)) return "unexpected-recovery";
-  }
+  if (recovered !== undefined && !mayRecover(rules, view, recovered)) return "unexpected-recovery";
   const { certificate } = first;
   if (certificate.leader !== signer) return "not-the-leader";
-  if (certificate.cluster !== null || termOfCertificate(certificate) !== next.term) return "bad-certificate";
-  // The leader continues from the highest head that its voters sealed.
-  if (certificate.votes.some((cast) => cast.head !== null && compareHeads(cast.head, view.head) > 0)) {
-    return "ignores-sealed-head";
-  }
-  const dropping = certificate.votes.flatMap((cast) => (cast.dropped === true ? [cast.voter] : []));
-  if (dropping.length > 0) {
-    const found = rest.find((entry) => entry.type === "evidence");
-    const isJustified = found !== undefined && !dropping.includes(found.accused) && justifies(rules, view, found);
-    if (!isJustified) return "unjustified-vote";
-  }
-  return validateCentralCertificate(rules, certificate, councilsBefore(view, next)) === undefined
-    ? undefined
-    : "bad-certificate";
+  if (certificate.cluster !== null) return "bad-certificate";
+  if (termOfCertificate(certificate) !== next.term) return "bad-certificate";
+  if (ignoresVotersHead(view, certificate)) return "ignores-sealed-head";
+  if (!areDroppedVotesJustified(rules, view, certificate, rest)) return "unjustified-vote";
+  const fault = validateCentralCertificate(rules, certificate, councilsBefore(view, next));
+  return fault === undefined ? undefined : "bad-certificate";
 }
 
 /**
- * Whether this evidence lets `dropped` votes count in the next term. Such a vote could hide a committed block without
- * being evidence of that. So it counts only in a block that exposes someone else who could have forked the log.
+ * A recovery holds only on top of the committed block that it names. Suppose that the sages sign one at block 20, but
+ * the council comes back and commits until block 90. A leader that kept the signatures must not be able to use them
+ * then.
  */
+function mayRecover(rules: LogRules, view: LogView, recovery: Recovery): boolean {
+  const { base, attempt, council } = recovery.statement;
+  if (base.hash !== view.base) return false;
+  // The council of an earlier attempt may have failed too, and must not come back.
+  if (attempt <= view.recovered) return false;
+  return rules.isCouncil(council) && rules.isRecovery(recovery);
+}
+
+/**
+ * A leader must continue from the highest head that its voters reported. Suppose that Ann and Bob stored block 12, so
+ * it may be committed, and Cid wins the next term with Ann's vote. In Raft, Ann would refuse a candidate with a shorter
+ * log. Here a candidate is often outside the council and a few blocks behind, so she votes for it and signs her head.
+ * Cid has to fetch block 12 first, and every node can see from the certificate whether he did.
+ */
+function ignoresVotersHead(view: LogView, { votes }: LeaderCertificate): boolean {
+  return votes.some(({ head }) => head !== null && compareHeads(head, view.head) > 0);
+}
+
+/**
+ * Suppose that a lying leader forked the log, and Ann acknowledged a block on the branch that lost. Her log now ends
+ * below that block, so a plain vote would be evidence against her, yet the council may need it to replace the liar. She
+ * marks it as `dropped`. A liar could use that mark to hide a committed block, so the term's first block must expose
+ * someone else.
+ */
+function areDroppedVotesJustified(
+  rules: LogRules,
+  view: LogView,
+  { votes }: LeaderCertificate,
+  entries: readonly LogEntry[],
+): boolean {
+  const dropping = votes.flatMap(({ voter, dropped }) => (dropped === true ? [voter] : []));
+  if (dropping.length === 0) return true;
+  const found = entries.find((entry) => entry.type === "evidence");
+  if (found === undefined) return false;
+  if (dropping.includes(found.accused)) return false;
+  return justifies(rules, view, found);
+}
+
+/** Whether this evidence exposes a node that could have forked the log, and so lets `dropped` votes count. */
 export function justifies(rules: LogRules, view: LogView, found: Evidence): boolean {
   return rules.allowsDroppedVotes && isInOffice(view, found.accused) && evidenceHolds(rules, false, found);
 }
@@ -306,7 +336,12 @@ function councilsSetBy(next: Block): readonly (readonly NodeId[])[] {
     .map((entry) => entry.council);
 }
 
-/** A new term keeps the council, and a change within a term must be the one that the lot gives. */
+/**
+ * A new term keeps the council, and a change within a term must be the one that the lot gives. Otherwise one dishonest
+ * node that wins a single election could name two friends, and hold the log for the rest of the contest.
+ *
+ * The lot depends on who is absent, which only the committed log says. So a change must follow a committed block.
+ */
 function validateLot({ isDrawn }: LogRules, view: LogView, next: Block): LinkError | undefined {
   if (isDrawn === undefined) return undefined;
   for (const entry of next.entries) {

@@ -219,7 +219,8 @@ function propose(
   const message = signed(m, BLOCK_KIND, content);
   const next = linked(end, { message, block: content, hash: hashOf(message.body) });
   const tail = [...live.chain.tail, next];
-  const writes = bodies.map((body) => ({ key: BODY_KEY_PREFIX + idOf(live, body), value: encodeMessage(body) }));
+  const writes = bodies.map((body) => ({ key: BODY_KEY_PREFIX + keepBody(live, body), value: encodeMessage(body) }));
+  // The block is stored before it is sent. A leader that forgot it in a crash could sign another with the same index.
   keepTail(m, live, tail, writes);
   const members = [...new Set(next.view.councils.flat())];
   const appending = signed(m, "append", {
@@ -242,7 +243,7 @@ function appendRetryMs({ timing, now }: Machine, { end, since }: InFlight): numb
   return Math.min(timing.deadMs, Math.max(timing.suspectMs, now - since));
 }
 
-function idOf(live: Live, message: SignedMessage): Hash {
+function keepBody(live: Live, message: SignedMessage): Hash {
   const id = submissionIdOf(message);
   live.bodies.set(id, message);
   return id;

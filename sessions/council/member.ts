@@ -21,6 +21,11 @@ import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { CLOCK_SKEW_MAX_MS, contradictsAcknowledged, objectionTo } from "./validate-block.ts";
 import { followTerm, noteAcknowledged } from "../election/promise.ts";
 
+/**
+ * A member acknowledges a block only if it keeps its promise, the block is valid, and it has stored both the block and
+ * the sources of its receipts. A receipt tells the team that its submission is safe, and the leader may die right
+ * afterwards.
+ */
 export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof append>, signer: NodeId): Validity {
   // The leader of the promised term is accepted on its certificate, even if this node voted for another candidate.
   if (body.term < live.promised) {
@@ -52,15 +57,18 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
   if (typeof tail === "string") return reject(tail);
   const end = tail.at(-1);
   if (end?.view.leader !== signer || end.view.term !== body.term) return reject("not-the-leader");
-  // A block acknowledged to a term's leader stays in the log, so that no majority acknowledges two logs in one term.
+  // Suppose that a lying leader sends one block 12 to Ann and Bob, and then another block 12, with a block 13 on top,
+  // to Bob and Cid. If Bob took the longer tail, both logs would have a majority in one term. So he keeps what he has.
   if (supersedes(live.chain, tail) && forksTerm(live.chain, tail)) return ignore("forked");
   const missing = withoutBody(live, tail, body.bodies);
   if (missing.length > 0) {
     requestBodies(m, [signer], missing);
     return ignore("without-bodies");
   }
+  // The same holds for a block that this node acknowledged on a branch that it has left since.
   if (contradictsAcknowledged(live, end.view.head)) return ignore("forked");
   if (supersedes(live.chain, tail)) {
+    // A leader that kept a block for a minute could otherwise give its friends' late submissions an early time.
     const isBackdated = isStrict && end.block.at < m.now - CLOCK_SKEW_MAX_MS;
     const objection = isBackdated ? "backdated" : objectionTo(m, live, tail, body.bodies);
     if (objection !== undefined) return ignore(objection);

@@ -249,8 +249,12 @@ export function onVoteRefused(
 }
 
 /**
- * A candidate needs a majority of every council in force at the end of its log. Only voters whose log heads it has
- * count.
+ * A candidate needs a majority of every council in force at the end of its log. A vote counts only once the candidate
+ * has that voter's head, because those blocks may be committed, and may change the council whose votes it needs.
+ *
+ * It votes for itself last. Suppose that Ann alone misses a few heartbeats and stands. If she voted at once, she would
+ * have promised a higher term, and would refuse the blocks of a healthy leader. As it is, she follows that leader
+ * again.
  */
 export function tryWin(m: Machine, live: Live): void {
   const election = live.centralElection;
@@ -265,12 +269,9 @@ export function tryWin(m: Machine, live: Live): void {
       head !== null && compareHeads(head, end.head) <= 0 && (dropped !== true || countsDropped(live, voter)),
   );
   const term = termOf(election.session, election.round);
-  if (
-    term <= live.promised ||
-    !majorityOfEach(councilsInForce(live), new Set([...own, ...given.map(([voter]) => voter)]))
-  )
-    return;
-  // It promises only now, when its own vote is the last one that it needs.
+  // It may have voted for another candidate, or taken a newer leader's blocks, while its requests were in flight.
+  if (term <= live.promised) return;
+  if (!majorityOfEach(councilsInForce(live), new Set([...own, ...given.map(([voter]) => voter)]))) return;
   const ballot = castFor(m, live, term, m.self);
   const { signature } = signed(m, VOTE_KIND, ballot);
   const usable: (readonly [NodeId, CastVote])[] = [

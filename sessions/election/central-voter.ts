@@ -42,6 +42,7 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
   const cluster = standing === null ? [] : view.drawn.map.clusters[standing.cluster ?? -1];
   if (cluster === undefined) return ignore("unknown-cluster");
   const term = termOf(body.session, body.round);
+  // One node with a bad link must not be able to depose a leader that everyone else can hear.
   if (isLeaderHeard(m, live, body.session) && live.leader !== null && live.leader.leader !== signer) {
     send(m, signer, "leader-known", live.leader);
     return ignore("leader-alive");
@@ -49,10 +50,12 @@ export function onCentralVoteRequest(m: Machine, live: Live, body: VoteRequest, 
   showFenceToSages(m, live);
   if (term <= live.promised) return voteAgain(m, live, term, signer);
   if (isBehindFence(m, live)) return ignore("behind-fence");
+  // A liar could otherwise ask for the session's last round, and leave none for later elections.
   if (body.round > roundBound(m, live, view.session)) return ignore("unheard-of-round");
   const election = live.centralElection;
   if (election.role.type === "candidate" && !isOvertaken(m, live, term, signer)) return ignore("standing");
   if (isVoteLocked(m, election, body.session)) return ignore("waits-for-announcement");
+  // A vote reports the end of this node's log, which is about to be replaced.
   if (live.forks.replay !== null) return ignore("switching-branches");
   if (standing !== null && validateClusterCertificate(live.rules, standing, cluster) !== undefined)
     return reject("bad-standing");

@@ -1,6 +1,8 @@
 /**
- * Only the signer of an irreversible step can tell whether it is still safe. Other nodes therefore forget their copies
- * unless the signer keeps offering it (`queued.ts`).
+ * Only the signer of an irreversible step can tell whether it is still safe. Suppose that the sage sends `final-tests`
+ * at 12:00 to a leader that has just lost its council. At 12:05 the organizer extends the contest, and at 12:10 the
+ * council is back. The old command must not be logged then. So other nodes forget their copies unless the signer keeps
+ * offering it (`queued.ts`).
  */
 import { openOrder } from "../../protocol/ledger/administration/orders.ts";
 import { type GuardedStep, isGuarded } from "../../protocol/model/doubts.ts";

@@ -21,8 +21,9 @@ export function openArrival(m: Machine): SeatChange | undefined {
 function mayLeaveBehind({ self }: Machine, seats: Seats, { type, node, at }: SeatChange): boolean {
   if (type === "standby") return node === self;
   if (type === "removal" || node === self) return false;
-  // A takeover concerns every machine in charge. A standby may be just as old as the backup, and no longer waits for
-  // the laptop that the backup has replaced.
+  // A takeover concerns every machine in charge. Suppose that the standby goes offline at 11:30, the laptop extends the
+  // contest at 11:50 and dies, and a backup from 11:40 takes over. When the standby returns, it agrees with the backup
+  // and no longer waits for the laptop. Neither of them knows of the extension.
   return at < (seats.departureOf(self)?.at ?? Number.POSITIVE_INFINITY);
 }
 

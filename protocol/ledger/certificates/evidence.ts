@@ -68,7 +68,10 @@ function isDoubleVote(one: SignedMessage, two: SignedMessage): boolean {
   return sameElection && a.candidate !== b.candidate;
 }
 
-/** Checks only internal consistency. Who may vote depends on the log, and honest nodes may be behind. */
+/**
+ * Only a forged or repeated vote is an offence, and a missing majority is not. Who may vote depends on the log, so an
+ * honest leader's certificate can look short to a node that has missed a change of the council.
+ */
 function isFalseAnnouncement(check: CertificateCheck, message: SignedMessage): boolean {
   const certificate = opened("leader", leaderCertificate, message, ELECTION_BYTES_MAX);
   if (certificate?.leader !== message.signer) return false;
@@ -81,6 +84,11 @@ function isFork(one: SignedMessage, two: SignedMessage): boolean {
   return a !== undefined && b !== undefined && a.index === b.index && a.term === b.term;
 }
 
+/**
+ * A new leader continues from the highest head that its voters report, so a voter could undo a commit by lying. Suppose
+ * that Ann and Bob commit block 12 of term 4. Ann then votes in term 5 together with Cid, who never got that block, and
+ * says that her log ends at 11. The new leader writes another block 12. Her acknowledgement and her vote prove the lie.
+ */
 function hidesBlock(one: SignedMessage, two: SignedMessage): boolean {
   const held = opened(ACK_KIND, ack, one, ELECTION_BYTES_MAX);
   const cast = opened(VOTE_KIND, vote, two, ELECTION_BYTES_MAX);

@@ -35,7 +35,13 @@ export function validateClusterCertificate(
   return votesHold(check, certificate) ? undefined : "forged-vote";
 }
 
-/** Returns undefined if a majority of each council voted for the central leader. Other votes are ignored. */
+/**
+ * Returns undefined if a majority of each council voted for the central leader.
+ *
+ * A vote from outside these councils is ignored, although it would be an error in a cluster. Suppose that the
+ * candidate's log ends with a change of the council, so it has asked both the old and the new members. A node that has
+ * not seen that block knows only the old council, and must still accept the certificate.
+ */
 export function validateCentralCertificate(
   check: CertificateCheck,
   certificate: LeaderCertificate,

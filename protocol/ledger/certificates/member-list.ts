@@ -23,7 +23,13 @@ const parsed = new WeakMap<Uint8Array, MemberList>();
 const hashes = new WeakMap<Uint8Array, Hash>();
 const records = new WeakMap<MemberListCertificate, Uint8Array>();
 
-/** Returns the member list, or undefined unless the holders of a majority of the seats signed it in one ballot. */
+/**
+ * Returns the member list, or undefined unless the holders of a majority of the seats signed it in one ballot.
+ *
+ * As in Paxos, votes from different ballots do not add up. Suppose that sage A accepts a list in ballot 1, and sage C
+ * accepts it in ballot 3. In between, B may have accepted another list in ballot 2, which a fourth ballot can still
+ * choose.
+ */
 export function openMemberList(
   verifier: Verifier,
   contest: ContestId,

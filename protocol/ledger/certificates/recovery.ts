@@ -34,7 +34,11 @@ export interface Electors {
 /** One or two members never run a contest alone. */
 const VOTERS_MIN = 3;
 
-/** Members that never came must not block a recovery, and those that have come back since the last block count too. */
+/**
+ * Either of two majorities is enough. Suppose that 20 members registered, 9 came, and the council's three machines
+ * fail. The other six are a majority of those present, and the eleven that never came must not block them. If those
+ * eleven arrive after the last block instead, the log has them as absent, but they are a majority of all.
+ */
 export function isElectorMajority({ order, present }: Electors, voters: ReadonlySet<NodeId>): boolean {
   const isMajorityOf = (members: readonly NodeId[]): boolean =>
     members.filter((member) => voters.has(member)).length >= Math.max(VOTERS_MIN, majorityOf(members.length));
@@ -70,7 +74,8 @@ export function recoveryHolds(
     statement.byMembers === true
       ? mayReplace(electors, statement, voters)
       : [...voters].every((voter) => seats.wasSage(voter)) && seats.areMajority(voters);
-  if (voters.size !== votes.length || !isEntitled) return false;
+  if (voters.size !== votes.length) return false;
+  if (!isEntitled) return false;
   const digest = signingDigest(RECOVERY_VOTE_KIND, contest, codec.encode(recoveryStatement, statement));
   return votes.every((vote) => verifier.verify(digest, vote.signature, vote.sage));
 }

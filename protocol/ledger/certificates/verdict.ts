@@ -21,6 +21,15 @@ export type VerdictError =
   | "no-majority"
   | "forged-result";
 
+/**
+ * Runs are deterministic, so equal results from a majority decide, and no one has to wait for the other members.
+ *
+ * The submitter may be a member of the cluster, but its signature makes the certificate invalid. Suppose that Ann and
+ * her friend Bob are two of three members. They could otherwise accept her wrong program without any other machine.
+ *
+ * A quarantined member still counts towards the size of the majority, but is not among the `electors` that can make it
+ * up. So distrusting a member never makes a verdict easier to forge.
+ */
 export function validateVerdict(
   check: CertificateCheck,
   certificate: VerdictCertificate,
