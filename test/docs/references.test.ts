@@ -51,13 +51,13 @@ for (const page of PAGES) {
   });
 }
 
-test("docs: every promise names a test file, in a form that the check above finds", () => {
+test("docs: every promise names a quick test, in a form that the check above finds", () => {
   const [, ...promises] = readFileSync(path.join(ROOT, "docs/promises.md"), "utf8").split(/^### /m);
   assert.notEqual(promises.length, 0);
   for (const promise of promises) {
     const files = [...promise.matchAll(FILE)].map(([, file = ""]) => file);
     assert.ok(
-      files.some((file) => file.endsWith(".test.ts")),
+      files.some((file) => file.endsWith(".test.ts") && !file.endsWith(".long.test.ts")),
       promise,
     );
   }
