@@ -5,6 +5,7 @@
  */
 
 const CROSSINGS: readonly string[] = [
+  "protocol/ledger/administration/orders.ts",
   "protocol/ledger/administration/state.ts",
   "protocol/ledger/confirmation/fold.ts",
   "protocol/ledger/fold.ts",

@@ -11,7 +11,7 @@ import type { Machine } from "./state.ts";
 import type { Ruling } from "../protocol/model/messages/jury.ts";
 import { openRuling } from "../protocol/model/sealed-ruling.ts";
 import { resultKeyFor } from "./secrecy/readable.ts";
-import { textOf } from "./administration/requests.ts";
+import { openLetter } from "./administration/requests.ts";
 import { heldCommandsIn } from "./administration/held.ts";
 import type { Decision } from "../protocol/result/facts.ts";
 
@@ -91,10 +91,10 @@ function readableView(m: Machine, ledger: Ledger, order: LoggedAdminCommand): Ad
 }
 
 function answerIn(m: Machine, ledger: Ledger, action: Action): Partial<AdminCommandView> {
-  if (action.type === "message") return { text: textOf(m, action.content) ?? "" };
+  if (action.type === "message") return { text: openLetter(m, action.content) ?? "" };
   if (action.type !== "answer") return {};
   return {
-    text: textOf(m, action.content) ?? "",
+    text: openLetter(m, action.content) ?? "",
     ...(ledger.submissions.has(action.question) && { commentOn: action.question }),
   };
 }

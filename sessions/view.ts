@@ -112,7 +112,8 @@ function scheduleOf(m: Machine): Pick<Status, "startsAt" | "endsAt" | "durationM
     const own = ownTimeline(earlyMs === undefined ? timeline : { ...timeline, durationMs: earlyMs }, m.self);
     return { startsAt: own.startsAt, endsAt: endOf(own), durationMs: own.durationMs };
   }
-  const [startsAt, durationMs] = [plannedStartOf(m), earlyMs ?? m.manifest?.durationMs ?? null];
+  const startsAt = plannedStartOf(m);
+  const durationMs = earlyMs ?? m.manifest?.durationMs ?? null;
   return { startsAt, endsAt: startsAt === null ? null : ((startsAt + (durationMs ?? 0)) as Instant), durationMs };
 }
 

@@ -31,7 +31,8 @@ export function chooseBranch(manifest: Manifest, ours: Branch, theirs: Branch): 
   // 5. A wrong clock has dated one branch in the future. No council would add a block to it.
   if (ours.isMisdated !== theirs.isMisdated) return ours.isMisdated ? "theirs" : "ours";
 
-  const [ourTakeover, theirTakeover] = [ours.recoveries.at(-1), theirs.recoveries.at(-1)];
+  const ourTakeover = ours.recoveries.at(-1);
+  const theirTakeover = theirs.recoveries.at(-1);
   if (ourTakeover !== undefined && theirTakeover !== undefined) {
     // 6. The laptop and the standby each took their room over. If the takeover is the same, it explains no fork.
     const later = laterTakeover(manifest, ourTakeover, theirTakeover);
@@ -86,7 +87,8 @@ function laterTakeover(manifest: Manifest, ours: LoggedRecovery, theirs: LoggedR
   // Without standbys a takeover needs a majority of the sages, so no two have the same number.
   if (!supports(manifest, "standbys")) return undefined;
   if (ours.at !== theirs.at) return higher(ours.at, theirs.at);
-  const [ourRoom, theirRoom] = [String(ours.living), String(theirs.living)];
+  const ourRoom = String(ours.living);
+  const theirRoom = String(theirs.living);
   if (ourRoom === theirRoom) return undefined;
   return ourRoom > theirRoom ? "ours" : "theirs";
 }

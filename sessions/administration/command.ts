@@ -11,7 +11,7 @@ import { readersOf } from "../../protocol/ledger/administration/authority.ts";
 import { displayNameOf, takesPart } from "../../protocol/ledger/clusters/history.ts";
 import type { AdministrationCommand, AdministrationFailure, AdministrationReply, AdminCommand } from "./commands.ts";
 import { type Failed, failed, faulty, START_IS_FIXED } from "./faults.ts";
-import { letterFor, submitRequest, signAdminCommand, signQuestion, textOf } from "./requests.ts";
+import { letterFor, submitRequest, signAdminCommand, signQuestion, openLetter } from "./requests.ts";
 import {
   boardHashOf,
   hasEncryptedVerdicts,
@@ -269,7 +269,7 @@ function plainActionOf(m: Machine, ledger: Ledger, command: AdminCommand): Actio
     type: "answer",
     question: command.question,
     toAll: command.toAll,
-    asked: command.toAll && command.quote ? textOf(m, question.content) : null,
+    asked: command.toAll && command.quote ? openLetter(m, question.content) : null,
     content: letterFor(m, command.toAll ? null : readers, command.text),
   };
 }

@@ -12,7 +12,7 @@ import { pumpBackground } from "./background.ts";
 import { collects, keepOwnCopy, scheduleCollecting, startCollecting } from "./collecting.ts";
 import { readersOf } from "../../protocol/ledger/administration/authority.ts";
 import { faulty } from "./faults.ts";
-import { letterFor, submitRequest, signQuestion, textOf } from "./requests.ts";
+import { letterFor, submitRequest, signQuestion, openLetter } from "./requests.ts";
 import { announceRevisions } from "../joining/keys.ts";
 import { requestStatements } from "./windows.ts";
 import { giveTimeBack } from "./unheard-resume.ts";
@@ -106,7 +106,7 @@ export function onTransferLogged(m: Machine, live: Live, message: SignedMessage)
 function sealAgainIfNeeded(m: Machine, { ledger }: Live, question: LoggedQuestion): void {
   const { id, asker, problem, content, answers, resealed } = question;
   if (asker !== m.self || answers.length > 0 || resealed >= ledger.administration.seats.chain.length) return;
-  const text = textOf(m, content);
+  const text = openLetter(m, content);
   if (text !== null) submitRequest(m, signQuestion(m, problem, letterFor(m, readersOf(ledger), text), id));
 }
 

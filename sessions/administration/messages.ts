@@ -5,7 +5,7 @@ import { READERS_MAX } from "../../protocol/model/sealed-box.ts";
 import type { Live, Machine } from "../state.ts";
 import type { MessageCommand, NoticeView } from "./commands.ts";
 import { readsAsOrganizer } from "./reading.ts";
-import { letterFor, textOf } from "./requests.ts";
+import { letterFor, openLetter } from "./requests.ts";
 import { noticesOf } from "./view.ts";
 
 /** The organizers and the sender are readers of every box too. */
@@ -25,7 +25,7 @@ export function announcementsFor(m: Machine, live: Pick<Live, "ledger">): readon
   for (const { at, by, action } of live.ledger.administration.orders) {
     if (action.type !== "message" || messages.has(action.message)) continue;
     const { message: id, to, audience, problem, content } = action;
-    const text = readsAll || to.includes(m.self) ? textOf(m, content) : null;
+    const text = readsAll || to.includes(m.self) ? openLetter(m, content) : null;
     if (text !== null) messages.set(id, { id, at, by, problem, text, audience });
   }
   if (messages.size === 0) return noticesOf(live);

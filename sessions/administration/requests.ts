@@ -141,7 +141,7 @@ export function letterFor(m: Machine, readers: readonly NodeId[] | null, text: s
 }
 
 /** Returns null if this node cannot decrypt it. */
-export function textOf(m: Machine, letter: Letter): string | null {
+export function openLetter(m: Machine, letter: Letter): string | null {
   if (letter.type === "open") return letter.text;
   const plain = m.config.letterBox?.open(letter.box);
   return plain === undefined ? null : new TextDecoder().decode(plain).toWellFormed();

@@ -23,7 +23,7 @@ import type {
   Standing,
 } from "./commands.ts";
 import { isHidden } from "../submissions/view.ts";
-import { textOf } from "./requests.ts";
+import { openLetter } from "./requests.ts";
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { readsAsOrganizer } from "./reading.ts";
 import { hiddenFrom, teamsOf, unfinished } from "../../protocol/ledger/administration/orders.ts";
@@ -86,7 +86,9 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
 }
 
 function organizerParts(m: Machine, live: Live): Partial<AdministrationView> {
-  const [merges, cutOff, unheard] = [mergeViews(live.ledger), cutOffOf(m), unheardResume(m, live)];
+  const merges = mergeViews(live.ledger);
+  const cutOff = cutOffOf(m);
+  const unheard = unheardResume(m, live);
   return {
     delayed: delayedOf(live.ledger),
     refuses: {
@@ -122,14 +124,14 @@ function questionView(m: Machine, { ledger }: Pick<Live, "ledger">, question: Lo
     displayName: nameOf(ledger, asker),
     at,
     problem,
-    text: isComment ? subject : textOf(m, content),
+    text: isComment ? subject : openLetter(m, content),
     ...(isComment ? { isComment } : {}),
     answers: question.answers.map((answer) => ({
       at: answer.at,
       by: answer.by,
       toAll: answer.toAll,
       asked: answer.asked,
-      text: textOf(m, answer.content),
+      text: openLetter(m, answer.content),
     })),
   };
 }
@@ -199,7 +201,8 @@ function changedRows(before: Board, after: Board): RejudgingPreview["rows"] {
   const rowsBefore = new Map(before.rows.map((row) => [row.team, row]));
   return after.rows.flatMap((row) => {
     const old = rowsBefore.get(row.team);
-    const [one, two] = [old === undefined ? null : standingOf(old), standingOf(row)];
+    const one = old === undefined ? null : standingOf(old);
+    const two = standingOf(row);
     if (JSON.stringify(one) === JSON.stringify(two)) return [];
     return [{ team: row.team, displayName: row.displayName, before: one, after: two }];
   });

@@ -151,7 +151,8 @@ function inOrderOfUrgency(m: Machine, live: Live, available: readonly LedgerSubm
     .sort((a, b) => Number(mayScore(b)) - Number(mayScore(a)) || placeOf(a) - placeOf(b));
   // Finalizing waits for the older late work, so newer work must not overtake it.
   const late = available.filter(({ practice }) => practice).sort((a, b) => a.index - b.index);
-  const [all, active] = [trustedJudges(ledger), activeMachines(m, live)];
+  const all = trustedJudges(ledger);
+  const active = activeMachines(m, live);
   const own: LedgerSubmission[] = [];
   const others: LedgerSubmission[] = [];
   for (const submission of [...onTime, ...late]) {

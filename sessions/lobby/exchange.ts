@@ -15,7 +15,7 @@ import {
   toHex,
 } from "../../protocol/model/index.ts";
 import { LOBBY_FACTS_BYTES_MAX, LOBBY_FACTS_MAX, SHORT_ID_BYTES } from "../../protocol/model/messages/lobby.ts";
-import { letterFor, signQuestion, textOf } from "../administration/requests.ts";
+import { letterFor, signQuestion, openLetter } from "../administration/requests.ts";
 import { publish, send, setTimer, signed } from "../effects.ts";
 import { ACCEPT, ignore, type Route, route, type Validity } from "../routing.ts";
 import type { Machine } from "../state.ts";
@@ -117,7 +117,8 @@ export function onLobbyAuthorityChanged(m: Machine): void {
   const { questions, seats } = ledger.administration;
   for (const { id, asker, problem, content, answers, resealed } of questions.values()) {
     // The new sage cannot read an open question that was encrypted for the old one.
-    const text = asker === m.self && answers.length === 0 && resealed < seats.chain.length ? textOf(m, content) : null;
+    const text =
+      asker === m.self && answers.length === 0 && resealed < seats.chain.length ? openLetter(m, content) : null;
     if (text !== null) sendQuestion(m, signQuestion(m, problem, letterFor(m, readersOf(ledger), text), id));
   }
 }

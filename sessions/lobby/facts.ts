@@ -52,7 +52,8 @@ export function keepInLobby(m: Machine, message: SignedMessage): void {
   store(m, { key: STORED.lobby + id, value: encodeMessage(message) });
   if (message.kind === ADMISSION_KIND) return;
   notify(m, { type: "lobby-changed" });
-  const [order, question] = [openOrder(message), openQuestion(message)];
+  const order = openOrder(message);
+  const question = openQuestion(message);
   const { signer } = message;
   if (question?.again === null && (signer === m.self || isOrganizer(m)))
     notify(m, { type: "question-asked", question: id, asker: signer, problem: question.problem });

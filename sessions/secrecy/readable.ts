@@ -88,9 +88,11 @@ function decryptedStandings(
 export function readableRejudging(m: Machine, rejudging: Rejudging): Rejudging {
   const sealed = rejudging.submissions.filter((submission) => submission.sealed === true);
   if (sealed.length === 0) return rejudging;
-  const [before, results] = [new Map(rejudging.before), new Map(rejudging.results)];
+  const before = new Map(rejudging.before);
+  const results = new Map(rejudging.results);
   for (const submission of sealed) {
-    const [old, result] = [before.get(submission.id), results.get(submission.id)];
+    const old = before.get(submission.id);
+    const result = results.get(submission.id);
     if (old !== undefined) before.set(submission.id, readableVerdict(m, submission, old));
     if (result !== undefined && result !== null) results.set(submission.id, readableVerdict(m, submission, result));
   }

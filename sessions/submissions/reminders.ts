@@ -28,7 +28,8 @@ export function onReminder(m: Machine, live: Live, { submissions }: Ids, signer:
 export function onResend(m: Machine, live: Live, { submissions }: Ids, signer: NodeId): Validity {
   if (live.leader?.leader !== signer) return ignore("not-leading");
   for (const id of submissions) {
-    const [item, held] = [m.outbox.get(id), live.attested.get(id)];
+    const item = m.outbox.get(id);
+    const held = live.attested.get(id);
     const message = item?.message ?? held?.submission;
     const kept = item ?? held;
     if (message == null || kept?.isReminded !== true) continue;

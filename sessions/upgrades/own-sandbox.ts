@@ -24,7 +24,8 @@ export function changedLanguages(
   languages: readonly string[],
   index?: number,
 ): readonly string[] {
-  const [own, assigned] = [ownProfiles(m), profilesAt(ledger, index)];
+  const own = ownProfiles(m);
+  const assigned = profilesAt(ledger, index);
   // Measured results are never evidence, and a majority decides among them as before.
   if (own.judgeProfile === assigned.judgeProfile || !basis.manifest.deterministic) return [];
   return languages.filter((language) => profileFor(own, language) !== profileFor(assigned, language));

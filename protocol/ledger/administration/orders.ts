@@ -53,6 +53,7 @@ import { awaitedDisputes, closeDisputes, dismiss, dismissible, mayApply, maySett
 import { profilesAt, UPGRADES_MAX } from "../profiles.ts";
 import { applyAdjustment, validateAdjustment } from "./adjustments.ts";
 import { applyWithdrawal, validateWithdrawal } from "./withdrawals.ts";
+import { commandTooNew } from "../legacy/commands.ts";
 
 /** Decodes an admin command. Neither its signature nor its signer's authority is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
@@ -142,6 +143,8 @@ const AFTER_FINALIZING = new Set<Action["type"]>([
 
 export function validateAction(ledger: Ledger, action: Action, at: number): AdminCommandError | undefined {
   const { administration } = ledger;
+  const tooNew = commandTooNew(ledger.basis.manifest, action);
+  if (tooNew !== undefined) return tooNew;
   switch (action.type) {
     case "judge":
     case "open-verdicts":
@@ -151,7 +154,6 @@ export function validateAction(ledger: Ledger, action: Action, at: number): Admi
     case "notice":
       return action.problem !== null && !isProblem(ledger, action.problem) ? "unknown-problem" : undefined;
     case "message":
-      if (!supports(ledger.basis.manifest, "messages")) return "needs-protocol-7";
       if (!action.to.every((team) => takesPart(ledger.maps, team))) return "unknown-node";
       return action.problem !== null && !isProblem(ledger, action.problem) ? "unknown-problem" : undefined;
     case "adjust":
@@ -185,16 +187,13 @@ export function validateAction(ledger: Ledger, action: Action, at: number): Admi
     case "replay":
       return replayable(ledger, action.submission).length === 0 ? "no-dead-letter" : undefined;
     case "accept-time": {
-      const submission = supports(ledger.basis.manifest, "attestations")
-        ? ledger.submissions.get(action.submission)
-        : undefined;
+      const submission = ledger.submissions.get(action.submission);
       return submission === undefined ? "unknown-submission" : validateTime(ledger, submission, action.at);
     }
     case "dismiss":
       return dismissible(ledger, action.submission, at) === undefined ? "no-dead-letter" : undefined;
     case "switch-sandbox":
-      if (!supports(ledger.basis.manifest, "profiles") || action.judgeProfile === profilesAt(ledger).judgeProfile)
-        return "nothing-selected";
+      if (action.judgeProfile === profilesAt(ledger).judgeProfile) return "nothing-selected";
       return administration.upgrades.length < UPGRADES_MAX ? undefined : "too-many";
     case "close-disputes":
       return maySettle(ledger, at) ? undefined : "cannot-settle";
@@ -209,15 +208,13 @@ export function validateAction(ledger: Ledger, action: Action, at: number): Admi
       return administration.disqualified.has(action.node) === action.out ? "unknown-node" : undefined;
     case "reject-outage": {
       const outage = outagesOf(ledger).find(({ machine, from }) => machine === action.machine && from === action.from);
-      if (ledger.facts === null) return "needs-protocol-7";
       return outage === undefined || outage.isRejected === action.out ? "nothing-selected" : undefined;
     }
     case "correct-clock":
-      if (ledger.facts === null) return "needs-protocol-7";
       return administration.seats.wasSage(action.machine) ? undefined : "unknown-node";
     case "discard":
     case "schedule":
-      return ledger.facts === null ? "needs-protocol-7" : undefined;
+      return undefined;
     case "finalize":
       return validateFinalize(ledger, action, at);
     default:

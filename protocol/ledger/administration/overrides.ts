@@ -2,7 +2,7 @@
  * The jury's overrides. The judges' certified verdict stays in the ledger, so disputes and audits still check it. An
  * override counts instead of it until the jury removes the override, even after a rejudging.
  */
-import { type Action, supports } from "../../model/index.ts";
+import type { Action } from "../../model/index.ts";
 import type { Ruling } from "../../model/messages/jury.ts";
 import { openRuling } from "../../model/sealed-ruling.ts";
 import { problemOf } from "../secrecy/tests.ts";
@@ -19,7 +19,7 @@ export function validateOverride(
   ledger: Ledger,
   { submission: id, ruling }: OverrideAction,
 ): OverrideError | undefined {
-  const submission = supports(ledger.basis.manifest, "overrides") ? ledger.submissions.get(id) : undefined;
+  const submission = ledger.submissions.get(id);
   if (submission === undefined) return "unknown-submission";
   if (submission.verdict === null) return "not-judged";
   // An encrypted ruling may arrive just after the unfreeze. An open one must never reveal a frozen verdict.

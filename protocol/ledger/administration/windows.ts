@@ -103,7 +103,6 @@ type RestartError = "no-restarts" | "no-window" | "no-start" | "over";
 /** A window closes with the contest, so after its end only extra time can help. */
 export function validateRestart(ledger: Ledger, team: NodeId, at: number): RestartError | undefined {
   const { timeline } = ledger.administration;
-  if (!supports(ledger.basis.manifest, "restarts")) return "no-restarts";
   if (timeline.windowMs === undefined) return "no-window";
   if (awaitsStart(timeline, team)) return "no-start";
   return isOver(timeline, at) ? "over" : undefined;
@@ -136,7 +135,7 @@ export function validateExtraTime(
 ): "unknown-node" | "too-short" | "final-tests-begun" | undefined {
   const { timeline } = ledger.administration;
   const byMs = extraMs - (timeline.extraMs?.[node] ?? 0);
-  if (!supports(ledger.basis.manifest, "overrides") || !isContestant(ledger, node) || byMs === 0) return "unknown-node";
+  if (!isContestant(ledger, node) || byMs === 0) return "unknown-node";
   if (!allowsExtraTime(ledger)) return "final-tests-begun";
   const own = ownTimeline(timeline, node);
   return byMs < 0 && own.durationMs + byMs < elapsedMs(own, at) ? "too-short" : undefined;

@@ -34,7 +34,8 @@ export function recordElectors(
 ): void {
   if (!supports(ledger.basis.manifest, "memberRecovery") || changes?.every(({ type }) => ROUTINE.has(type)) === true)
     return;
-  const [last, next] = [ledger.history.electors.at(-1), currentElectors(ledger, index)];
+  const last = ledger.history.electors.at(-1);
+  const next = currentElectors(ledger, index);
   if (last?.present !== next.present || last.order.join() !== next.order.join()) ledger.history.electors.push(next);
 }
 

@@ -164,7 +164,8 @@ export function recordRefill(
     anchorOf(session, beacon, history.latecomers, entry.dead, barredFrom(history, entry.dead, excluded)),
   );
   const after = mapOf(history, session)?.map.clusters ?? [];
-  const [old, drawn] = [new Set(before.flat()), new Set(after.flat())];
+  const old = new Set(before.flat());
+  const drawn = new Set(after.flat());
   const come = [...drawn].filter((node) => !old.has(node)).length;
   const gone = [...old].filter((node) => !drawn.has(node)).length;
   if (before.length <= 1 && after.length === 1 && come > 0 && gone <= come) {

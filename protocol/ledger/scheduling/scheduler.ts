@@ -197,7 +197,8 @@ export function chooseCluster(
     return [(again.get(index) ?? 0) + (fit ? 0 : UNFIT), load, (index - place + clusters.length) % clusters.length];
   };
   return left.toSorted((a, b) => {
-    const [first, second] = [rankOf(a), rankOf(b)];
+    const first = rankOf(a);
+    const second = rankOf(b);
     return first[0] - second[0] || first[1] - second[1] || first[2] - second[2];
   })[0];
 }

@@ -1,5 +1,5 @@
 /** Orders about trusted judges and keys, and what secrecy demands of the other orders. */
-import { type Action, hashOf, unreachable, supports } from "../../model/index.ts";
+import { type Action, hashOf, unreachable } from "../../model/index.ts";
 import { isSecretLevel } from "../../model/secrecy.ts";
 import type { LoggedAdminCommand, AdminCommandError } from "../administration/state.ts";
 import type { Ledger } from "../state.ts";
@@ -50,11 +50,9 @@ function validateJudge(
   ledger: Ledger,
   { node, trusted, invite }: Extract<SecrecyAction, { readonly type: "judge" }>,
 ): AdminCommandError | undefined {
-  const { administration, basis, maps, secrecy } = ledger;
-  if (!supports(basis.manifest, "secrecy")) return "no-secrets";
+  const { administration, maps, secrecy } = ledger;
   const isDecided = isDecidedJudge(ledger, node);
   if (invite !== undefined) {
-    if (!supports(basis.manifest, "invitedJudges")) return "unknown-judge";
     // The sage that accepted the invite had not heard of the judge's removal, or of the new recovery key.
     if (isDecided || invite < administration.seats.keyReplacements) return "unknown-judge";
   }

@@ -20,7 +20,8 @@ export function mergeSummary(m: Machine, { ledger }: Live, merge: Merge): MergeS
 }
 
 function summaryOf(ledger: Ledger, merge: Merge, findings: readonly MergeFinding[]): MergeSummary {
-  const [submissions, commands] = [new Set(merge.submissions).size, commandsKept(ledger, merge).length];
+  const submissions = new Set(merge.submissions).size;
+  const commands = commandsKept(ledger, merge).length;
   return { fork: merge.fork, submissions, commands, decisions: findings.length };
 }
 
