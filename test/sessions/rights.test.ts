@@ -210,7 +210,8 @@ const SCREENED = new Set(["manifest", "roster", "ack", "lobby-facts"]);
 
 test("rights: every kind of message has exactly one row", () => {
   const kinds = [...[...RIGHTS, ...SAGES_RIGHTS].map(([kind]) => kind), ...NESTED];
-  assert.deepEqual(kinds.toSorted(), Object.keys(MESSAGES).toSorted());
+  assert.deepEqual(new Set(kinds), new Set(Object.keys(MESSAGES)));
+  assert.equal(kinds.length, new Set(kinds).size);
 });
 
 for (const [kind, receiver, entitled, code] of RIGHTS) {

@@ -22,6 +22,7 @@ import { serviceNode } from "../../support/service-node.ts";
 import { signerNamed } from "../../support/signers.ts";
 
 const words = (text) => text.split(/\s+/).filter((word) => word !== "");
+const sorted = (names) => names.toSorted((a, b) => a.localeCompare(b));
 
 const ROLES = words("visitor guest helper:balloons helper:printing helper:jury owner organizer socket");
 
@@ -64,8 +65,8 @@ const RIGHTS = {
     save-problem send-message set-login-addresses settle show-failed-tests standby-invite standbys start-conditions
     results-review successors team-times trust-clock upload-begin upload-pieces weight write-website`,
   "organizer socket": `ban confirmations open-contest`,
-  socket: `backup export export-contest-package export-feed invite-until page readiness registrations root-keys run
-    stop transfer-authority verify-problems wake watch withdraw`,
+  socket: `backup export export-contest-package export-feed export-tests invite-until page readiness registrations
+    root-keys run stop transfer-authority verify-problems wake watch withdraw`,
 };
 
 const folder = path.resolve(import.meta.dirname, "../../../src/api/operations");
@@ -158,7 +159,7 @@ test("rights: an exam: every operation of guests, for every kind of guest", asyn
   const state = { ...network.state(network.sage) };
   const { visitor, enter } = hostOf(t, state, { manifest: () => ({ ...state.manifest, registration }) });
   const rows = Object.entries(IN_AN_EXAM).flatMap(([group, names]) => words(names).map((name) => [name, group]));
-  assert.deepEqual(rows.map(([name]) => String(name)).toSorted(), FOR_GUESTS.toSorted());
+  assert.deepEqual(sorted(rows.map(([name]) => name)), sorted(FOR_GUESTS));
 
   async function expectAccess(who, call, groups) {
     for (const [name, group] of rows)
@@ -209,10 +210,7 @@ test("rights: a freeze: a rival's verdict changes no reply to a guest or to a co
     const submission = network.submit(0, "int main() {}");
     network.run(STARTS_AT + 3000);
     const reads = readsDuringFreeze(submission, network.machines[0].signer.id);
-    assert.deepEqual(
-      [...Object.keys(reads), ...words(UNAFFECTED_BY_FREEZE)].map(String).toSorted(),
-      FOR_GUESTS.toSorted(),
-    );
+    assert.deepEqual(sorted([...Object.keys(reads), ...words(UNAFFECTED_BY_FREEZE)]), sorted(FOR_GUESTS));
 
     const state = network.state(1);
     const node = serviceNode({ state, status: () => statusOf(state) });
