@@ -382,7 +382,7 @@ export interface Forks {
   expected: { readonly until: number; readonly submissions: ReadonlySet<Hash> } | null;
   /** log/merging */
   droppedCouncils: { readonly until: number; readonly councils: LogHistory["councils"] } | null;
-  /** evaluation/dropped-results */
+  /** evaluation/legacy/dropped-results */
   readonly results: Map<string, Statement>;
   /** The first differing block of each fork that this node has verified. */
   readonly seen: number[];

@@ -332,7 +332,7 @@ export const MUTANTS: readonly Mutant[] = [
       },
       {
         file: "protocol/ledger/linked-block.ts",
-        find: "cast.head !== null && compareHeads(cast.head, view.head) > 0",
+        find: "head !== null && compareHeads(head, view.head) > 0",
         replace: "false",
       },
     ],
