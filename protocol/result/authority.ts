@@ -15,18 +15,22 @@ export type Departures = ReadonlyMap<NodeId, Departure>;
 export interface Authority {
   departures: Departures;
   readonly links: Map<Hash, ChainLink>;
-  /** The facts that the departures name, and their predecessors as far as they are known. */
-  accepted: Set<Hash>;
+  /** The facts that the departures name, and their predecessors as far as they are known, as `type/id`. */
+  accepted: Set<string>;
 }
 
 export function newAuthority(): Authority {
   return { departures: new Map(), links: new Map(), accepted: new Set() };
 }
 
-export function hasAuthority({ departures, accepted }: Authority, fact: ChainLink): boolean {
-  const departure = departures.get(fact.by);
+export function isAccepted({ accepted }: Authority, { type, id }: Pick<ChainLink, "type" | "id">): boolean {
+  return accepted.size > 0 && accepted.has(`${type}/${id}`);
+}
+
+export function hasAuthority(authority: Authority, fact: ChainLink): boolean {
+  const departure = authority.departures.get(fact.by);
   if (departure === undefined) return true;
-  if (departure.accepts !== undefined) return accepted.has(fact.id);
+  if (departure.accepts !== undefined) return isAccepted(authority, fact);
   // The successor of a lost laptop cannot name facts that it never saw. That laptop may also have run a room of its own
   // in good faith, so its stamps still count, but it no longer decides anything.
   return fact.type === "stamp" || fact.at <= departure.at;
@@ -35,18 +39,28 @@ export function hasAuthority({ departures, accepted }: Authority, fact: ChainLin
 /** Returns whether facts that were known before have gained authority. */
 export function addLink(authority: Authority, { type, id, by, at, previous }: ChainLink): boolean {
   authority.links.set(id, { type, id, by, at, previous });
-  return authority.accepted.has(id) && accept(authority, previous);
+  return isAccepted(authority, { type, id }) && accept(authority, type, previous);
 }
 
 export function setDepartures(authority: Authority, departures: Departures): void {
   authority.departures = departures;
   authority.accepted = new Set();
-  for (const { accepts = [] } of departures.values()) for (const id of accepts) accept(authority, id);
+  for (const id of [...departures.values()].flatMap(({ accepts = [] }) => accepts)) {
+    accept(authority, "stamp", id);
+    accept(authority, "decision", id);
+  }
 }
 
-function accept({ accepted, links }: Authority, last: Hash | null): boolean {
-  const isNews = last !== null && links.has(last) && !accepted.has(last);
-  for (let id = last; id !== null && !accepted.has(id); id = links.get(id)?.previous ?? null) accepted.add(id);
+/** A chain has facts of one type. Otherwise a harmless stamp could carry a decision that no one has seen. */
+function accept(authority: Authority, type: ChainLink["type"], last: Hash | null): boolean {
+  let isNews = false;
+  let id = last;
+  while (id !== null && !isAccepted(authority, { type, id })) {
+    authority.accepted.add(`${type}/${id}`);
+    const link = authority.links.get(id);
+    isNews ||= link?.type === type;
+    id = link?.type === type ? link.previous : null;
+  }
   return isNews;
 }
 

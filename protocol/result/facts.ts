@@ -40,6 +40,7 @@ export interface ChainLink {
 export interface StampFact extends ChainLink {
   readonly type: "stamp";
   readonly outage?: Outage | undefined;
+  readonly inTouchAt?: number | undefined;
   readonly items: readonly StampItem[];
   /** An attestation, which a machine hands to the submitter at once. It is not part of that machine's chain. */
   readonly isSingle?: true;

@@ -46,7 +46,8 @@ export function isBeforeWindow(timeline: Timeline, team: NodeId, at: number): bo
 /** What a stamper says by its flag. It goes by all the decisions that it knows. */
 export function isOpenFor({ decided, timeline }: Omit<Rules, "manifest">, fact: TeamFact, at: number): boolean {
   if (!isLoginValid(decided, fact.team, fact.login, at)) return false;
-  return fact.type === "start" || (!isOverFor(timeline, fact.team, at) && !isBeforeWindow(timeline, fact.team, at));
+  if (fact.type === "start") return true;
+  return !isOverAt({ decided, timeline }, fact.team, at) && !isBeforeWindow(timeline, fact.team, at);
 }
 
 /** @param earlier the team's outcomes that come before it, in order */
@@ -77,7 +78,7 @@ function statusOf(rules: Rules, { fact, time }: Timed<SubmissionFact>, earlier: 
   return used < limit ? "counts" : "too-many";
 }
 
-function isOverAt({ decided, timeline }: Rules, team: NodeId, at: number): boolean {
+function isOverAt({ decided, timeline }: Omit<Rules, "manifest">, team: NodeId, at: number): boolean {
   return isOverFor(timelineAsOf(decided, timeline, team, at), team, at);
 }
 

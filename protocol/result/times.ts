@@ -1,5 +1,5 @@
 /** When a submission or a start counts: at its earliest believed stamp. */
-import { type Hash, invariant, type NodeId } from "../model/index.ts";
+import type { Hash, NodeId } from "../model/index.ts";
 import type { StampItem } from "../model/messages/facts.ts";
 import { type Authority, hasAuthority } from "./authority.ts";
 import { actionInForce, type Decided } from "./decisions.ts";
@@ -67,22 +67,30 @@ function stampedTime(context: Context, fact: TeamFact): BelievedTime | undefined
   let wasOpen = false;
   const inOutages: { readonly at: number; readonly outage: string }[] = [];
   for (const councilStamp of councilStamps) {
-    const claimed = notBeforeOwnTime(fact, councilStamp.at);
+    const claimed = notBeforeOwnTime(fact, councilStamp.at, seenAt);
     if (claimed >= seenAt - COUNCIL_LEAD_MS) at = Math.min(at, claimed);
   }
   for (const mark of marks) {
-    const claimed = Math.min(mark.at, notBeforeOwnTime(fact, mark.councilAt ?? mark.at));
+    const claimed = Math.min(mark.at, notBeforeOwnTime(fact, mark.councilAt ?? mark.at, seenAt));
     const outage = outageNaming(decided, mark);
     if (claimed >= seenAt - COUNCIL_LEAD_MS) at = Math.min(at, claimed);
     else if (outage !== undefined) inOutages.push({ at: claimed, outage });
-    // The flag speaks of the council's time, so it falls with it.
-    else continue;
+    else {
+      if (fact.type === "start" && isInOutage(mark)) at = Math.min(at, startInRejectedOutage(fact, claimed, seenAt));
+      // The flag speaks of the council's time, so it falls with it.
+      continue;
+    }
     wasOpen ||= mark.open === true;
   }
-  if (inOutages.length === 0) return { at, source: "organizer", wasOpen };
   const [earliest] = inOutages.sort((a, b) => a.at - b.at || (a.outage < b.outage ? -1 : 1));
-  invariant(earliest !== undefined && earliest.at < at, "an outage matters only for an earlier time");
-  return { ...earliest, source: "outage", wasOpen };
+  return earliest !== undefined && earliest.at < at
+    ? { ...earliest, source: "outage", wasOpen }
+    : { at, source: "organizer", wasOpen };
+}
+
+/** Moving a start to the end of the outage would reward its team with a second window. */
+function startInRejectedOutage({ signedAt }: TeamFact, councilAt: number, seenAt: number): number {
+  return signedAt > seenAt ? councilAt : Math.max(councilAt, signedAt);
 }
 
 /**
@@ -91,14 +99,19 @@ function stampedTime(context: Context, fact: TeamFact): BelievedTime | undefined
  * at 9:50, and Ann would be scored on her draft.
  *
  * A start is different, because a later time helps the team. It would sign tomorrow's date and read the problems now.
+ * The own time of a submission is ignored too if an organizer's machine had it long before that.
  */
-function notBeforeOwnTime(fact: TeamFact, at: number): number {
-  return fact.type === "submission" ? Math.max(at, fact.signedAt) : at;
+export function notBeforeOwnTime(fact: TeamFact, at: number, seenAt = Number.POSITIVE_INFINITY): number {
+  return fact.type === "submission" && fact.signedAt <= seenAt + COUNCIL_LEAD_MS ? Math.max(at, fact.signedAt) : at;
 }
 
-function outageNaming(decided: Decided, { stamp: { by, outage }, councilAt }: Mark): string | undefined {
-  if (outage === undefined || councilAt === undefined) return undefined;
-  if (councilAt < outage.from || councilAt > outage.until) return undefined;
+function isInOutage({ stamp: { outage }, councilAt }: Mark): boolean {
+  return outage !== undefined && councilAt !== undefined && outage.from <= councilAt && councilAt <= outage.until;
+}
+
+function outageNaming(decided: Decided, mark: Mark): string | undefined {
+  const { by, outage } = mark.stamp;
+  if (outage === undefined || !isInOutage(mark)) return undefined;
   const key = outageKey(by, outage.from);
   return actionInForce(decided, "reject-outage", key)?.out === true ? undefined : key;
 }

@@ -22,6 +22,7 @@ import { sendAssignment } from "../evaluation/dispatch.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Leading, Live, Machine } from "../state.ts";
 import { stopAwaitingBody } from "../council/state.ts";
+import { isOverFor } from "../../protocol/contest/index.ts";
 
 export const BACKGROUND_TIMER = "background";
 /** Background tasks per cluster: enough to keep its members busy while a block is in flight. */
@@ -42,6 +43,7 @@ export function pumpBackground(m: Machine, live: Live): void {
   let room = window - inWork.size;
   for (const submission of waiting.values()) {
     if (room <= 0) break;
+    if (waitsForEnd(m, live, submission)) continue;
     // A source that is lost for good must not hold up all other rejudging and practice.
     if ((leading.bodiesAsked.get(submission.id)?.attempt ?? 0) < SOURCE_ATTEMPTS) room -= 1;
     prepare(m, live, submission);
@@ -63,9 +65,14 @@ function fetchMissing(m: Machine, live: Live, leading: Leading): void {
   }
 }
 
+/** A verdict on an attempt beyond the limit would be a free look at the tests. */
+function waitsForEnd({ now }: Machine, { ledger }: Live, { heldOut, submitter }: LedgerSubmission): boolean {
+  return heldOut === "too-many" && !isOverFor(ledger.administration.timeline, submitter, now);
+}
+
 function prepare(m: Machine, live: Live, submission: LedgerSubmission): void {
   const { leading } = live;
-  if (leading === null) return;
+  if (leading === null || waitsForEnd(m, live, submission)) return;
   if (!live.bodies.has(submission.id)) {
     fetchBody(m, live, submission);
     return;

@@ -4,7 +4,7 @@ import { type Action, type Hash, ORDER_KIND, type Order } from "../../protocol/m
 import { ACCEPTED_MAX } from "../../protocol/model/messages/authority.ts";
 import { REPLACED_MAX } from "../../protocol/model/messages/orders.ts";
 import { type Authority, hasAuthority, lastFacts, setDepartures } from "../../protocol/result/authority.ts";
-import { decide, type Decided, subjectOf } from "../../protocol/result/decisions.ts";
+import { compareDecisions, decide, type Decided, subjectOf } from "../../protocol/result/decisions.ts";
 import type { ChainLink, Decision } from "../../protocol/result/facts.ts";
 import { withWindows } from "../../protocol/result/outcomes.ts";
 import { decisionIn, isDecision, stampIn } from "../../protocol/result/reading.ts";
@@ -12,6 +12,7 @@ import type { Result } from "../../protocol/result/result.ts";
 import { departuresOf } from "../../protocol/ledger/facts/decisions.ts";
 import { lobbyLedger } from "../lobby/ledger.ts";
 import type { Machine } from "../state.ts";
+import { INSTANT_MAX } from "../../protocol/model/messages/manifest.ts";
 
 /** The result of the logged facts, or of the lobby's while there is no log. Undefined before protocol 7. */
 export function loggedResult(m: Machine): Result | undefined {
@@ -62,15 +63,40 @@ function knownLastFacts(m: Machine, result: Result): readonly ChainLink[] {
   return [...shared, ...last.filter(({ id }) => !shared.some((each) => each.id === id))];
 }
 
-/** For a message that ends a machine's authority. Undefined before protocol 7. */
+/**
+ * For a message that ends a machine's authority. Undefined before protocol 7.
+ *
+ * Naming a decision accepts all of its predecessors, so it must not name one whose chain has a gap. A thief could sign
+ * a disqualification, keep it back, publish a harmless notice as its successor, and send it after the removal.
+ */
 export function factsToAccept(m: Machine): readonly Hash[] | undefined {
   const result = loggedResult(m);
-  return (
-    result &&
-    knownLastFacts(m, result)
-      .slice(0, ACCEPTED_MAX)
-      .map(({ id }) => id)
+  if (result === undefined) return undefined;
+  const all = [...result.decisions.values(), ...unloggedDecisions(m, result)];
+  const authority = knownAuthority(m, result, all);
+  const whole = new Map<Hash, Decision>();
+  for (const decision of all.sort(compareDecisions)) {
+    const { id, previous, by } = decision;
+    const isWhole = by === m.self || previous === null || whole.has(previous);
+    if (isWhole && isPlausible(m, decision) && hasAuthority(authority, decision)) whole.set(id, decision);
+  }
+  const continued = new Set([...whole.values()].map(({ previous }) => previous));
+  const decisions = [...whole.keys()].filter((id) => !continued.has(id)).toReversed();
+  const stamps = knownLastFacts(m, result).flatMap(({ type, id }) => (type === "stamp" ? [id] : []));
+  return [...decisions.slice(0, ACCEPTED_MAX / 2), ...stamps].slice(0, ACCEPTED_MAX);
+}
+
+/** A thief could use the highest counter that fits. This limit grows, so there is always room above a counter. */
+function isPlausible({ now }: Machine, { counter }: Decision): boolean {
+  return counter <= INSTANT_MAX + now;
+}
+
+function nextCounter(m: Machine, result: Result, { last }: Decided): number {
+  if (last === undefined || isPlausible(m, last)) return Math.max(m.now, (last?.counter ?? 0) + 1);
+  const plausible = [...result.decisions.values(), ...unloggedDecisions(m, result)].filter((each) =>
+    isPlausible(m, each),
   );
+  return plausible.reduce((highest, { counter }) => Math.max(highest, counter + 1), m.now as number);
 }
 
 /**
@@ -93,7 +119,7 @@ export function asDecision(
     decision: {
       // The later decision wins if two machines do not know of each other. A machine that has seen a
       // decision outranks it even if its own clock is behind.
-      counter: Math.max(m.now, (decided.last?.counter ?? 0) + 1),
+      counter: nextCounter(m, result, decided),
       previous: previous?.id ?? null,
       replaces: [...settles, ...rivals.map(({ id }) => id)].slice(0, REPLACED_MAX),
     },

@@ -187,8 +187,10 @@ function addReceipt(
   const { problem, language } = submission;
   const { signer: submitter } = message;
   const isPractice = isOverFor(live.ledger.administration.timeline, submitter, at);
-  const isLimited = !isPractice && !hasStamp(m, live, id);
-  if (isLimited && limitFault(live.ledger.limits, live.basis.manifest, { submitter, problem, at }) !== undefined) {
+  const limit = isPractice
+    ? undefined
+    : limitFault(live.ledger.limits, live.basis.manifest, { submitter, problem, at });
+  if (limit !== undefined && !hasStamp(m, live, id)) {
     // Submissions ahead of it in the queue used up the limit. It is refused when it is resent.
     live.leading?.queued.delete(id);
     return;
@@ -217,8 +219,8 @@ function addReceipt(
   draft.bodies.push(message);
   draft.bytes += header === undefined ? ENTRY_BYTES_GUESS : 2 * ENTRY_BYTES_GUESS;
   draft.bodyBytes += message.body.length;
-  // Practice is assigned a few at a time (administration/background).
-  if (!isPractice) assign(m, live, draft, { id, submitter, problem, language });
+  // Practice is assigned a few at a time (administration/background). An attempt beyond the limit waits for the result.
+  if (!isPractice && limit?.code !== "too-many") assign(m, live, draft, { id, submitter, problem, language });
 }
 
 function addAssignment(

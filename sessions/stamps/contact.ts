@@ -29,6 +29,9 @@ const STORE_EVERY_MS = 4000;
 const ASLEEP_MS = 5000;
 /** A shorter break is signed only if the council stamped something in it. */
 const NOTABLE_MS = 10_000;
+/** Each such stamp takes a block, so a long contest has them less often. */
+const SAY_IN_TOUCH_MS = 30_000;
+const SAY_IN_TOUCH_TIMES = 600;
 
 const storedContact = codec.struct({
   aliveAt: codec.integer(0, INSTANT_MAX),
@@ -71,6 +74,7 @@ export function onContactTimer(m: Machine, live: Live): void {
   contact.aliveAt = m.now;
   storeContact(m, live, contact);
   poll(m, live, contact);
+  sayInTouch(m, live, contact);
 }
 
 function beginOutage({ basis }: Live, contact: Contact): void {
@@ -133,19 +137,30 @@ function isRunning({ ledger }: Live, at: number): boolean {
   return !isOverForAll(ledger.administration.timeline, at);
 }
 
-/** Before the start and after the end, one record is enough. */
+/** Before the start one record is enough, and so it is after the end, once no outage reaches back into the contest. */
 function storeContact(m: Machine, live: Live, contact: Contact): void {
-  const { storedAt, inTouchAt, outage } = contact;
-  const isWithinContest = m.now >= live.basis.startsAt && isRunning(live, storedAt);
-  const isDue = m.now - storedAt >= STORE_EVERY_MS || !isRunning(live, m.now);
-  if (storedAt !== 0 && !(isWithinContest && isDue)) return;
-  contact.storedAt = m.now;
+  const { stored, outage } = contact;
   // An outage that may still name stamps has to survive a restart.
-  const value = codec.encode(storedContact, {
-    aliveAt: m.now,
-    inTouchAt: Math.min(inTouchAt, (outage?.from ?? inTouchAt) + IN_FLIGHT_MS),
-  });
-  store(m, { key: STORED.contact, value });
+  const inTouchAt = Math.min(contact.inTouchAt, (outage?.from ?? contact.inTouchAt) + IN_FLIGHT_MS);
+  if (stored !== null) {
+    const isBehind = isRunning(live, stored.inTouchAt - IN_FLIGHT_MS) && inTouchAt !== stored.inTouchAt;
+    if (m.now < live.basis.startsAt || !(isBehind || isRunning(live, stored.at))) return;
+    if (isRunning(live, m.now) && m.now - stored.at < STORE_EVERY_MS) return;
+  }
+  contact.stored = { at: m.now, inTouchAt };
+  store(m, { key: STORED.contact, value: codec.encode(storedContact, { aliveAt: m.now, inTouchAt }) });
+}
+
+/**
+ * Every stamp says that this machine is in touch. If there is nothing to stamp while another of the organizer's
+ * machines is away, it says so anyway. That machine would otherwise believe the council about all of its absence.
+ */
+function sayInTouch(m: Machine, live: Live, { outage, inTouchAt, saidInTouchAt }: Contact): void {
+  if (outage !== null || inTouchAt <= live.basis.startsAt || !isRunning(live, saidInTouchAt - IN_FLIGHT_MS)) return;
+  const everyMs = Math.max(SAY_IN_TOUCH_MS, live.ledger.administration.timeline.durationMs / SAY_IN_TOUCH_TIMES);
+  if (inTouchAt - saidInTouchAt < everyMs && isRunning(live, inTouchAt - IN_FLIGHT_MS)) return;
+  const isAway = (node: NodeId): boolean => node !== m.self && (lastHeardAt(m, node) ?? 0) < m.now - SAY_IN_TOUCH_MS;
+  if (m.stamping.late.size === 0 && m.joining.seats?.holders().some(isAway) === true) signStamp(m, live, [], undefined);
 }
 
 function poll(m: Machine, live: Live, contact: Contact): void {

@@ -42,7 +42,11 @@ export function signItems(m: Machine, live: Live): void {
 export function signStamp(m: Machine, live: Live, items: readonly StampItem[], outage: Outage | undefined): void {
   const { stamping } = m;
   const previous = stamping.last === undefined ? lastOwnStamp(m, live) : stamping.last;
-  stamping.last = keepFact(m, signed(m, STAMP_KIND, { previous, at: m.now, items, ...(outage && { outage }) }));
+  const { contact } = stamping;
+  const isInTouch = contact.outage === null && contact.poll !== null && stamping.late.size === 0;
+  const said = outage === undefined ? isInTouch && { inTouchAt: contact.inTouchAt } : { outage };
+  stamping.last = keepFact(m, signed(m, STAMP_KIND, { previous, at: m.now, items, ...said }));
+  if (outage === undefined && isInTouch) contact.saidInTouchAt = contact.inTouchAt;
   noteUnlogged(m, items);
 }
 

@@ -5,20 +5,19 @@
  * and then it names the council's stamp in an outage. Or it was in touch, and the council is lying: three members have
  * taken a solution from after the end and dated it to the first minute. Then only its own time is believed.
  */
-import { isFresh } from "../../protocol/ledger/forks.ts";
 import type { FactBook } from "../../protocol/ledger/facts/state.ts";
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
 import type { Outage } from "../../protocol/model/messages/facts.ts";
 import { hasAuthority } from "../../protocol/result/authority.ts";
 import type { CouncilStamp, TeamFact } from "../../protocol/result/facts.ts";
 import { isOpenFor, withWindows } from "../../protocol/result/outcomes.ts";
-import { COUNCIL_LEAD_MS, type Mark } from "../../protocol/result/times.ts";
+import { COUNCIL_LEAD_MS, type Mark, notBeforeOwnTime } from "../../protocol/result/times.ts";
 import { knownDecisions } from "../administration/deciding.ts";
 import { mayAdministerSoon } from "../administration/entitled.ts";
 import { isTimeSuspect } from "../clock/doubt.ts";
-import { forkAt } from "../log/forks.ts";
+import { mayStillDeliver } from "../submissions/cut-off-council.ts";
 import type { Live, Machine } from "../state.ts";
-import { outageAround, outageSince } from "./outages.ts";
+import { IN_FLIGHT_MS, outageAround, outageSince } from "./outages.ts";
 import { addItem } from "./signing.ts";
 import { isBeingStamped } from "./state.ts";
 
@@ -76,7 +75,8 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
     if (fact === undefined || stampIfTimely(m, live, book, id)) continue;
     const councilStamps = book.result.councilStamps.get(id)?.toSorted((a, b) => a.at - b.at) ?? [];
     const excused = councilStamps.flatMap((each) => {
-      const outage = outageAround(m, each.at) ?? outageOfReplaced(m, live, each);
+      const own = wasAnotherInTouch(m, book, each.at) ? undefined : outageAround(m, each.at);
+      const outage = own ?? outageOfReplaced(m, live, each);
       return outage === undefined ? [] : [{ ...each, outage }];
     });
     const [first] = excused;
@@ -86,13 +86,20 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
   stamping.late.clear();
 }
 
+/** That machine has named whatever it found from before then, so this one's absence excuses nothing more. */
+function wasAnotherInTouch({ self }: Machine, { inTouch, result }: FactBook, at: number): boolean {
+  return [...inTouch].some(
+    ([by, until]) => by !== self && !result.authority.departures.has(by) && at < until - IN_FLIGHT_MS,
+  );
+}
+
 /** A council that a sage gave up for dead may have gone on attesting, long after that sage was back in touch. */
 function outageOfReplaced(m: Machine, live: Live, { at, council }: CouncilStamp): Outage | undefined {
   const { history } = live.ledger;
   for (const { index, overrules } of [...history.recoveries, ...history.replacements]) {
     const replaced = history.councils.findLast((each) => each.index < index)?.council;
     if (overrules || replaced?.join() !== council.join()) continue;
-    if (!isFresh(forkAt(m, live, index), history, live.chain.committed.head, m.now)) continue;
+    if (!mayStillDeliver(m, live, index)) continue;
     const outage = outageSince(m, [live.ledger], history.times[index - 1] ?? live.basis.startsAt);
     if (at >= outage.from) return outage;
   }
@@ -156,7 +163,7 @@ export function stamp(m: Machine, { result }: FactBook, fact: TeamFact, said: Sa
   // Its own decisions bind this machine even while a dishonest leader keeps them out of the log.
   const decided = knownDecisions(m, result);
   const timeline = decided === result.decided ? result.timeline : withWindows(decided.timeline, result.windows);
-  const countsAt = Math.min(at, fact.type === "start" ? councilAt : Math.max(councilAt, fact.signedAt));
+  const countsAt = Math.min(at, notBeforeOwnTime(fact, councilAt, at));
   const isOpen = said.isOpen === true || isOpenFor({ decided, timeline }, fact, countsAt);
   const shown = result.outcomes.get(fact.id)?.time;
   const shownAt = shown?.at ?? result.councilStamps.get(fact.id)?.[0]?.at ?? countsAt;

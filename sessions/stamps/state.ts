@@ -27,7 +27,9 @@ export interface Contact {
   aliveAt: number | null;
   /** As of this time, it has everything that the council had committed. */
   inTouchAt: number;
-  storedAt: number;
+  /** The last such time that it has signed. */
+  saidInTouchAt: number;
+  stored: { readonly at: number; readonly inTouchAt: number } | null;
   poll: {
     readonly at: number;
     readonly council: readonly NodeId[];
@@ -51,7 +53,7 @@ export function newStamping(): Stamping {
     late: new Set(),
     last: undefined,
     timerAt: Number.POSITIVE_INFINITY,
-    contact: { aliveAt: null, inTouchAt: 0, storedAt: 0, poll: null, outage: null },
+    contact: { aliveAt: null, inTouchAt: 0, saidInTouchAt: 0, stored: null, poll: null, outage: null },
   };
 }
 

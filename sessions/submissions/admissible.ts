@@ -48,7 +48,9 @@ export function validateSubmission(
   submitter: NodeId,
   { at = m.now, isPunctual = false, isStamped = false }: Circumstances = {},
 ): { readonly code: Refusal; readonly retryMs: number | null } | undefined {
-  const code = (isStamped ? undefined : refusalAt(live, body, submitter, at)) ?? refusalOf(m, live, body, submitter);
+  // It keeps its time, but no one gets a verdict while the clock stands.
+  const pause = isPaused(live.ledger.administration.timeline, at) ? "paused" : undefined;
+  const code = (isStamped ? pause : refusalAt(live, body, submitter, at)) ?? refusalOf(m, live, body, submitter);
   if (code !== undefined) return { code, retryMs: TEMPORARY.has(code) ? RETRY_OVERLOADED_MS : null };
   if (isStamped) return undefined;
   if (isOverFor(live.ledger.administration.timeline, submitter, at))

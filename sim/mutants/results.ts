@@ -37,7 +37,7 @@ export const RESULT_MUTANTS: readonly (readonly [string, string, string, string,
     "removal-accepts-nothing",
     "a removal also takes back the decisions that its signer had seen",
     AUTHORITY,
-    "return accepted.has(fact.id);",
+    "return isAccepted(authority, fact);",
     "return false;",
   ],
   [

@@ -12,7 +12,7 @@ import {
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
-import { type Departures, hasAuthority } from "../../result/authority.ts";
+import { type Departures, hasAuthority, isAccepted } from "../../result/authority.ts";
 import { affectsRanking, compareDecisions, subjectOf } from "../../result/decisions.ts";
 import type { Decision } from "../../result/facts.ts";
 import { finalizationInForce, finalSetOf } from "../../result/finalization.ts";
@@ -59,7 +59,7 @@ export function addDecision(
     return [{ type: "rederived" }];
   }
   // It may have been the missing link between a removal and earlier decisions.
-  if (result.authority.accepted.has(decision.id)) return followAuthority(ledger, book, block);
+  if (isAccepted(result.authority, decision)) return followAuthority(ledger, book, block);
   const shown = showDecision(ledger, book, decision, changed, block);
   return [...takeEffect(ledger, book, decision), ...shown, ...followFinalization(ledger, book, block)];
 }

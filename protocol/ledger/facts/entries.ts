@@ -16,7 +16,7 @@ import {
   verifyMessage,
 } from "../../model/index.ts";
 import { openHeader, submissionHeader } from "../../model/messages/evaluation.ts";
-import { hasAuthority } from "../../result/authority.ts";
+import { hasAuthority, isAccepted } from "../../result/authority.ts";
 import type { TeamFact } from "../../result/facts.ts";
 import { isOpenFor } from "../../result/outcomes.ts";
 import { findingsIn, stampIn, startIn, submissionIn } from "../../result/reading.ts";
@@ -109,7 +109,10 @@ export function addStart(
   if (!isContestant(ledger, fact.team)) return [voided("start", "not-a-contestant")];
   if (hasFact(book, fact.id)) return [voided("start", "duplicate")];
   const allowed = STARTS_MAX * (1 + (timeline.restarts?.[fact.team]?.length ?? 0));
-  const earlier = starts.get(fact.team)?.filter(({ login }) => login === fact.login) ?? [];
+  // Anyone can make up a login key, so all keys that no reset has named share one allowance.
+  const keyOf = ({ login }: TeamFact): NodeId | undefined =>
+    book.result.decided.logins.get(fact.team)?.find(({ key }) => key === login)?.key;
+  const earlier = starts.get(fact.team)?.filter((each) => keyOf(each) === keyOf(fact)) ?? [];
   if (earlier.length >= allowed) return [voided("start", "too-many")];
   if (!verifyMessage(verifier, ledger.basis.contest, message) || !isCountersigned(verifier, ledger, message))
     return [voided("start", "forged")];
@@ -200,10 +203,13 @@ export function addOrganizerFact(
   if (isIgnored && book.ignored >= IGNORED_MAX) return [voided("fact", "too-many")];
   if (!verifyMessage(verifier, ledger.basis.contest, message)) return [voided("fact", "forged")];
   if (isIgnored) book.ignored += 1;
+  // A stamp that comes late may be from another branch, whose council this log knows nothing of.
+  if (fact.type === "stamp" && fact.inTouchAt !== undefined && Math.abs(block.at - fact.at) <= COUNCIL_LEAD_MS)
+    book.inTouch.set(fact.by, fact.inTouchAt);
   const { timeline } = result;
   const changed = addFact(result, fact);
   // It may have been the missing link between a removal and earlier stamps.
-  if (result.authority.accepted.has(fact.id)) return followAuthority(ledger, book, block);
+  if (fact.type === "stamp" && isAccepted(result.authority, fact)) return followAuthority(ledger, book, block);
   const changes = showWindows(ledger, book, timeline, changed);
   return fact.type === "stamp" && fact.outage !== undefined ? [...changes, { type: "rederived" }] : changes;
 }

@@ -138,7 +138,7 @@ export function showOutcome(ledger: Ledger, book: FactBook, submission: LedgerSu
   else book.late.delete(id);
 
   if (counts && !didCount) {
-    countReceipt(limits, submission);
+    countReceipt(limits, { ...submission, at: Math.min(at, submission.loggedAt) });
     if (submission.rejudging === null) administration.waiting.delete(id);
   } else if (didCount && !counts) {
     giveBack(limits, submitter, submission.problem);

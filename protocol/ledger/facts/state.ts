@@ -1,5 +1,5 @@
 /** The facts that the log of a protocol 7 contest has carried, and what follows from them. */
-import { type Hash, type Instant, supports } from "../../model/index.ts";
+import { type Hash, type Instant, type NodeId, supports } from "../../model/index.ts";
 import type { ResultBasis } from "../../result/facts.ts";
 import type { FinalSet } from "../../result/finalization.ts";
 import { copyOfResult, type Result, resultOf } from "../../result/result.ts";
@@ -18,6 +18,8 @@ export interface FactBook {
   readonly inEffect: Set<Hash>;
   /** Answers that were logged before their question or submission, by its id. */
   readonly earlyAnswers: Map<Hash, readonly LoggedAdminCommand[]>;
+  /** For each of the organizer's machines, until when it has followed this log and has named what it had missed. */
+  readonly inTouch: Map<NodeId, number>;
   /** How many stamps and decisions had no authority when they were logged. */
   ignored: number;
 }
@@ -32,6 +34,7 @@ export function newFactBook({ manifest, startsAt }: ResultBasis): FactBook | nul
     loggedAt: new Map(),
     inEffect: new Set(),
     earlyAnswers: new Map(),
+    inTouch: new Map(),
     ignored: 0,
   };
 }
@@ -44,6 +47,7 @@ export function copyOfFactBook(book: FactBook): FactBook {
     loggedAt: new Map(book.loggedAt),
     inEffect: new Set(book.inEffect),
     earlyAnswers: new Map(book.earlyAnswers),
+    inTouch: new Map(book.inTouch),
   };
 }
 

@@ -51,6 +51,8 @@ export const stamp = struct({
   previous: nullable(hash),
   at: instant,
   outage: optional(outage),
+  /** The signer had the council's log as of this time, and has no outage left in which to name a stamp. */
+  inTouchAt: optional(instant),
   items: list(stampItem, STAMP_ITEMS_MAX),
 });
 export type Stamp = ShapeOf<typeof stamp>;

@@ -94,6 +94,22 @@ test("result, rule 4: an outage makes the council's stamps that it names count, 
   assert.equal(outcomesOf([...facts, decision("no", 55, rejection)])[0], "inside counts 40");
 });
 
+test("result, rule 4: a stamp from after the outage is not believed", () => {
+  const late = stamp("s", 50, { councilAt: 42, outage: [20, 40] });
+  assert.deepEqual(outcomesOf([submission("s", 42), councilStamp("s", 42), late]), ["s counts 50"]);
+});
+
+test("result, rule 4: a wrong attempt with a future date stays before the solution", () => {
+  const facts = [submission("wrong", 59), found("wrong", 22), submission("right", 30), found("right", 30)];
+  assert.deepEqual(outcomesOf(facts), ["right counts 30", "wrong counts 22"]);
+});
+
+test("result, rule 4: rejecting an outage does not give a team a new window", () => {
+  const facts = [start("start", 21), found("start", 21), submission("late", 38), stamp("late", 40)];
+  const rejection = decision("no", 45, { type: "reject-outage", machine: "laptop", from: minute(20), out: true });
+  assert.deepEqual(outcomesOf([...facts, rejection], basisWith({ windowMs: 15 * MINUTE })), ["late practice 40"]);
+});
+
 test("result, rule 5: the organizer can accept a team's own time, and correct a machine's clock", () => {
   const facts = [submission("s", 59), stamp("s", 63)];
   const accepted = { type: "accept-time", submission: "s", at: minute(59) };
@@ -156,6 +172,11 @@ test("result, rule 8: the earliest submissions use up the limit, and one that co
   const facts = [30, 10.5, 10].flatMap((at) => [submission(`s${at}`, at), stamp(`s${at}`, at)]);
   const basis = basisWith({ submissionsMax: 2, intervalMs: MINUTE });
   assert.deepEqual(outcomesOf(facts, basis), ["s10 counts 10", "s10.5 counts 10.92", "s30 too-many 30"]);
+});
+
+test("result, rule 8: a submission that would have had to wait past the end is practice", () => {
+  const facts = [59.5, 59.6].flatMap((at) => [submission(`s${at}`, at), stamp(`s${at}`, at)]);
+  assert.deepEqual(outcomesOf(facts, basisWith({ intervalMs: MINUTE })), ["s59.5 counts 59.5", "s59.6 practice 60.42"]);
 });
 
 test("result, rule 9: a finalization keeps its set, and takes effect only with all of its parts", () => {
