@@ -2,6 +2,7 @@
 import { counted, type NodeId } from "../model/index.ts";
 import { minuteText } from "../model/time.ts";
 import type { JudgedSubmission, ScoredProblem, Team } from "./rules.ts";
+import { groupedBy } from "../model/grouping.ts";
 
 export interface FinalizationSummary {
   readonly at: number;
@@ -33,7 +34,7 @@ export function resultNotes(
   finalizations: readonly FinalizationSummary[],
 ): ResultNotes {
   const shown = councilTimed.filter(({ submitter }) => teams.has(submitter) && teams.get(submitter)?.hidden !== true);
-  const byTeam = [...Map.groupBy(shown, ({ submitter }) => submitter)];
+  const byTeam = [...groupedBy(shown, ({ submitter }) => submitter)];
   const named = byTeam.slice(0, TEAMS_NAMED_MAX).map(([team, own]) => ({
     team,
     displayName: teams.get(team)?.displayName ?? "",

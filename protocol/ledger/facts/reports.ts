@@ -7,6 +7,7 @@ import { type FinalSet, finalSetOf, missingFor } from "../../result/finalization
 import type { Outcome } from "../../result/outcomes.ts";
 import { COUNCIL_LEAD_MS } from "../../result/times.ts";
 import type { Ledger } from "../state.ts";
+import { groupedBy } from "../../model/grouping.ts";
 
 export interface OutageRecord {
   readonly machine: NodeId;
@@ -23,7 +24,7 @@ export interface OutageRecord {
 export function outagesOf({ facts }: Ledger): readonly OutageRecord[] {
   if (facts === null) return [];
   const { outages, authority, decided, outcomes } = facts.result;
-  const resting = Map.groupBy(
+  const resting = groupedBy(
     outages.size === 0 ? [] : [...outcomes.values()].filter(({ status }) => status === "counts"),
     ({ time }) => time.outage,
   );
