@@ -23,7 +23,7 @@ test("bundles: arguments choose the bundle, and long-running commands have none"
  * No portable command updates the backup or replaces an export.
  */
 const NEWER_THAN_NODE_20 =
-  /\.(groupBy|fromAsync|toArray|union|intersection|difference|isSubsetOf|getBuiltinModule)\(|\b(Promise\.try|RegExp\.escape|Iterator\.|DisposableStack)|\.(keys|values|entries)\(\)\.(map|filter|flatMap|some|every|find|take|reduce)\(|require\("\.\.\/(?!commands\/|\.\.\/src\/(host\/(reading|backup\/keeper)|(yaml|packages|files\/replaced)\/index)\.|\.\.\/sandbox\/(docker|fake|wasm\/evaluator)\/index\.)/;
+  /\.(groupBy|fromAsync|toArray|union|intersection|difference|isSubsetOf|getBuiltinModule)\(|\b(Promise\.try|RegExp\.escape|Iterator\.|DisposableStack)|\.(keys|values|entries)\(\)\.(map|filter|flatMap|some|every|find|take|reduce)\(|require\("\.\.\/(?!commands\/|\.\.\/src\/host\/(reading|backup\/keeper)\.|\.\.\/(system\/(yaml|files\/replaced)|problems\/packages)\/index\.|\.\.\/sandbox\/(docker|fake|wasm\/evaluator)\/index\.)/;
 
 test("bundles: an older Node runs only the portable commands itself", () => {
   const portable = [[], ["--help"], ["help"], ["status", "--json"], ["submit", "a.cpp"], ["run", "a.cpp"]];
