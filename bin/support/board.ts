@@ -1,5 +1,6 @@
 /** The scoreboard as text. On a narrow terminal, the least important details are dropped first. */
 import { formatMeasured, formatPoints } from "../../protocol/model/format.ts";
+import { groupedBy } from "../../protocol/model/grouping.ts";
 import {
   type Board,
   type BoardCell,
@@ -21,7 +22,7 @@ const NAME_COLUMNS_LAST = 6;
 
 export function boardText(board: Board, width: number = columns(), concealment: Concealment = "frozen"): string {
   const frozen = board.frozen ? `\n${styled("cyan", `the scoreboard is ${concealment}`)}` : "";
-  const divisions = [...Map.groupBy(board.rows, ({ division }) => division)];
+  const divisions = [...groupedBy(board.rows, ({ division }) => division)];
   const tables = divisions.map(([division, rows]) => {
     const heading = division === undefined ? [] : [styled("bold", fitted(printable(division), width))];
     const adjusted = rows.flatMap(({ displayName, adjustment }) =>
