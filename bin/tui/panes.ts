@@ -107,9 +107,11 @@ function boardPane({ data, scroll }: View, board: Board, columns: number, rows: 
   const count = Math.max(1, rows - 1 - Number(board.frozen));
   const total = board.rows.length;
   const first = scroll === undefined ? startAround(own, count, total) : Math.max(0, Math.min(scroll, total - count));
-  const shown = board.rows
-    .slice(first, first + count)
-    .map((row) => ({ ...row, displayName: oneLine(row.displayName) }));
+  // Headings of divisions and notes on adjustments would shift the rows away from the mark.
+  const shown = board.rows.slice(first, first + count).map(({ division, adjustment: _adjustment, ...row }) => {
+    const name = division === undefined ? row.displayName : `${row.displayName} (${division})`;
+    return { ...row, displayName: oneLine(name) };
+  });
   const lines = boardText({ ...board, rows: shown }, columns - 2).split("\n");
   const marked = lines.map(
     (line, index) => `${own >= first && index === own - first + 1 && index <= count ? ">" : " "} ${line}`,
