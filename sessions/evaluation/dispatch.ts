@@ -106,6 +106,8 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
       )
         resumePending(m, live);
       return;
+    case "attested":
+    case "rederived":
     case "started":
     case "admitted":
     case "term":

@@ -133,8 +133,10 @@ test("fork probe: a claim without valid blocks changes nothing", () => {
   const { m, live, own, probe, forkAt, events, sent } = nodeWithLog(4);
   const unsigned = forkAt(2, 3).map((group) => ({ ...group, acks: group.acks.map(forged) }));
   const garbled = [{ ...own[3], blocks: [sign(leader, "presence", { since: 1 })] }];
-  for (const log of [own, forkAt(4, 1), unsigned, garbled, forkAt(2, 3, STARTS_AT - 1)])
-    assert.deepEqual(probe(log), [0]);
+  for (const log of [own, forkAt(4, 1), unsigned, garbled]) assert.deepEqual(probe(log), [0]);
+  // From protocol 7 on, a block may be dated before the one that it follows.
+  const older = nodeWithLog(4, { protocol: 6 });
+  assert.deepEqual([older.probe(older.forkAt(2, 3, STARTS_AT - 1)), older.events()], [[0], []]);
   assert.deepEqual([probe([], own[3].head), probe([], { index: -1, hash: live.basis.rosterHash })], [[0], [0]]);
   const otherStart = { index: -1, hash: contest };
   assert.deepEqual(

@@ -215,7 +215,7 @@ test("rights: every kind of message has exactly one row", () => {
 });
 
 for (const [kind, receiver, entitled, code] of RIGHTS) {
-  test(`rights: ${kind} to the ${receiver}: only from ${entitled.join(", ") || "no one"}`, () => {
+  test(`rights: ${String(kind)} to the ${String(receiver)}: only from ${entitled.join(", ") || "no one"}`, () => {
     const senders = ANYONE.filter((role) => role !== receiver);
     for (const role of senders.filter((each) => !entitled.includes(each))) {
       const { validity, effects } = deliver(receiver, sampleOf(kind, role, receiver));
@@ -239,7 +239,7 @@ test("rights: a message that belongs inside another is ignored on its own", () =
 });
 
 for (const [kind, entitled] of SAGES_RIGHTS) {
-  test(`rights: ${kind} to a sage: only from ${entitled.join(", ")}`, () => {
+  test(`rights: ${String(kind)} to a sage: only from ${entitled.join(", ")}`, () => {
     const sage = createSage({
       signer: signers.organizer,
       verifier: network.keys.verifier,

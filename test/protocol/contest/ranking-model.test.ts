@@ -135,9 +135,8 @@ const IOI = { scoreMode: fc.constantFrom("max", "max_subtask", "last") };
 for (const [type, rules, criteriaOf, numRuns] of [
   ["icpc", ICPC, icpcCriteria, 600],
   ["ioi", IOI, ioiCriteria, 150],
-]) {
+] as const) {
   const matches = (contest) => assert.deepEqual(productRanking(contest, type), modelRanking(contest, criteriaOf));
-  test(`ranking: ${type}: contests that are full of ties: every rank and the order of the rows match the model`, () => {
-    fc.assert(fc.property(contestOf(rules), matches), { numRuns });
-  });
+  test(`ranking: ${type}: contests that are full of ties: every rank and the order of the rows match the model`, () =>
+    fc.assert(fc.property(contestOf(rules), matches), { numRuns }));
 }

@@ -140,7 +140,7 @@ const BOUNDS = [
   ],
   ["the end of a buffer", MEMORY_BYTES, ERRNO.fault, (p, end) => p.write(1, 10, end - 10)],
   ["the end of a result", MEMORY_BYTES, ERRNO.fault, (p, end) => p.calls.clock_time_get(0, 0n, end - 8)],
-];
+] as const;
 
 for (const [limit, bound, error, use] of BOUNDS) {
   test(`limits: ${limit}: ${bound} is allowed, and one more is not`, () => {
@@ -188,7 +188,7 @@ for (const [how, moduleWith] of [
     "by growing",
     (pages) => craft({ functions: [{ code: [0x41, ...signed(pages), 0x40, 0, 0x1a] }], memory: memoryWith(0) }),
   ],
-]) {
+] as const) {
   test(`limits: memory, ${how}: the limit is allowed, and one more page is not`, () => {
     const atBound = run(moduleWith(4));
     assert.deepEqual([atBound.status.type, atBound.memoryBytes], ["exited", LIMITS.memoryBytesMax]);

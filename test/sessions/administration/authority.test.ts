@@ -63,8 +63,8 @@ test("authority: the sage leaves for good before it told anybody else: its heir'
   assert.equal(network.administration(0).paused, true);
 });
 
-test("authority: the former holder's command is void after the transfer, even if it is logged, and valid before", () => {
-  const network = new AdministeredContest(5);
+test("authority: protocol 6: the former holder's command is void after the transfer, and valid before", () => {
+  const network = new AdministeredContest(5, { protocol: 6 });
   const { sage } = network;
   const { state } = network.machines[0] as AdministeredContest["machines"][number];
   const ledger = state.live?.ledger as Ledger;

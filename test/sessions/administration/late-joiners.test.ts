@@ -135,7 +135,7 @@ const faults = (
   make: (network: AdministeredContest) => readonly SignedMessage[],
   afterMs = 0,
 ) => {
-  const network = new AdministeredContest(3, { registration, durationMs: 60_000 }, 1);
+  const network = new AdministeredContest(3, { protocol: 6, registration, durationMs: 60_000 }, 1);
   const ledger = network.machines[0]?.state.live?.ledger as Ledger;
   const entries = make(network).map((message): LogEntry => ({ type: "admission", message }));
   const block = { index: 0, term: ledger.term, previous: "0".repeat(64) as Hash, at: network.now + afterMs, entries };
@@ -145,7 +145,7 @@ const faults = (
 
 const one = (network: AdministeredContest) => admitted(network, 4);
 
-test("late joiners: an admission is refused if it predates the start, is not a sage's, is repeated, or comes too late", () => {
+test("late joiners: protocol 6: an admission is refused if it predates the start, is not a sage's, is repeated, or comes too late", () => {
   assert.deepEqual(
     faults(LATE, (n) => [one(n), one(n)]),
     ["admitted", "known"],

@@ -318,10 +318,14 @@ test("administration: limits: so many submissions of one problem, and a wait bet
   assertEqualBoards(network);
 });
 
-test("administration: limits: a leader that logs more than is allowed: void on every node; a dismissed judge error is given back", () => {
+test("administration: limits: protocol 6: a receipt beyond them is void on every node; a dismissed judge error is given back", () => {
   const [problem] = PROBLEMS;
   assert.ok(problem !== undefined);
-  const network = new AdministeredContest(4, { problems: [{ ...problem, submissionsMax: 1 }], attemptsMax: 1 });
+  const network = new AdministeredContest(4, {
+    protocol: 6,
+    problems: [{ ...problem, submissionsMax: 1 }],
+    attemptsMax: 1,
+  });
   network.judge = () => undefined;
   const lost = network.submit(0, "a");
   network.wait(300_000);

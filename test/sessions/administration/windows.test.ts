@@ -24,14 +24,19 @@ const { rules: RULES, problems: PROBLEMS } = manifestOf();
 const hash = hashOfText("any");
 
 /** Ten minutes with windows of two. The sage's node has the statement keys. */
-function homework() {
+function homework(overrides = {}) {
   const secrets = {
     rootKeyHash: hash,
     sourceKey: { id: idealKeys(1).signer(99).id, hash },
     secretTests: { bundle: hash, content: hash, keyHash: hash },
   };
   const problems = PROBLEMS.map((problem) => ({ ...problem, ...secrets }));
-  const network = new AdministeredContest(4, { windowMs: 2 * MINUTE, evaluators: "organizers", problems }, 0, 1);
+  const network = new AdministeredContest(
+    4,
+    { windowMs: 2 * MINUTE, evaluators: "organizers", problems, ...overrides },
+    0,
+    1,
+  );
   const signed = (signer, kind, body) => signMessage(signer, network.contest, kind, encodeBody(kind, body));
   const deliver = (machine, message) =>
     network.feed(machine, { type: "message-received", at: network.now, from: message.signer, via: "direct", message });
@@ -80,8 +85,8 @@ test("windows: a machine that takes over a sage's seat gets the statement keys",
   assert.deepEqual(holders(), [3, network.sage]);
 });
 
-test("windows: a leader that lies cannot start a rival, or count a submission outside the team's window", () => {
-  const { network, signed } = homework();
+test("windows: protocol 6: a leader that lies cannot start a rival, or count a submission outside its window", () => {
+  const { network, signed } = homework({ protocol: 6 });
   network.run(STARTS_AT + 3 * MINUTE);
   const { at: startedAt } = network.ask(1, { type: "start" }, 2000).at(-1);
   const { ledger, chain } = network.machines[0].state.live;
