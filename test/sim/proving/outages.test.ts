@@ -43,6 +43,8 @@ test("outages: a leader commits two blocks for one place: it is excluded, and th
   const runs = [1, 2, 3, 4, 5].map((liar) =>
     runScenario(
       plainScenario({
+        // The attack needs a leader that is on the council, which the lot gives with this seed.
+        seed: 3,
         participants: 5,
         clusterSize: 5,
         liars: { [liar]: "splitting" },

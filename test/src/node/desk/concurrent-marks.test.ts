@@ -18,6 +18,7 @@ class Machine {
   store = new MemoryStore();
   known = new Set();
   now = 1000;
+  state = { live: null };
   organizing = { desk: this.newDesk() };
 
   newDesk() {
