@@ -18,6 +18,7 @@ import { reply, watch } from "./submissions/watches.ts";
 import { boardOf, peersOf, statusOf, submissionsOf } from "./view.ts";
 import { acceptLoss, confirmOriginal, REPAIRING } from "./repair/repair.ts";
 import { takeBack, takeSourceBack } from "./guests/taking-back.ts";
+import { allowFinalTests } from "./secrecy/automatic-orders.ts";
 
 const LOG_IS_LATER = {
   type: "failed",
@@ -76,6 +77,10 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
       return;
     case "request-checkpoint":
       requestCheckpoint(m);
+      reply(m, request, { type: "serving" }, true);
+      return;
+    case "allow-final-tests":
+      allowFinalTests(m, command.forMs);
       reply(m, request, { type: "serving" }, true);
       return;
     case "serve-guests":

@@ -37,6 +37,11 @@ export type ParticipantCommand =
    * `serving`.
    */
   | { readonly type: "serve-guests"; readonly pages: readonly string[] }
+  /**
+   * From the first of these on, the final tests start automatically only within `forMs` of the latest one. A permission
+   * expires, so that a machine that wakes from sleep does not act on an old one. Reply: `serving`.
+   */
+  | { readonly type: "allow-final-tests"; readonly forMs: number }
   /** Asks the sages to sign the verdicts so far. The reply does not wait for them. */
   | { readonly type: "request-checkpoint" }
   /** The owner has signed in as a team, or out (null). The node then takes the team's mandate. Reply: `team-set`. */

@@ -45,6 +45,10 @@ export function sendAutomaticCommand(m: Machine, live: Live): void {
   submitRequest(m, signAdminCommand(m, action));
 }
 
+export function allowFinalTests(m: Machine, forMs: number): void {
+  m.secrets.finalTestsAllowedUntil = m.now + forMs;
+}
+
 function dueActions(m: Machine, live: Live): readonly Action[] {
   const { administration, secrecy } = live.ledger;
   const judged = [...secrecy.finalRuns].filter((id) => isAsFarAsItGets(m, live, id));
@@ -85,6 +89,8 @@ function finalTests(m: Machine, live: Live): readonly Action[] {
   const end = endOf(withOvertime(ledger.administration.timeline));
   const delayMs = Math.min(FINAL_TESTS_DELAY_MS, basis.manifest.sessionMs / 4);
   if (end === null || certainNow(m) < end + delayMs || ledger.administration.finalized !== null) return [];
+  // After an outage, the organizer may still want to give the lost time back. Once the tests have begun, that is moot.
+  if (ledger.secrecy.finalRuns.size === 0 && m.now >= (m.secrets.finalTestsAllowedUntil ?? Infinity)) return [];
   // The organizer has one session to decide whether the teams get their time back.
   const unheard = unheardResume(m, live);
   if (unheard !== undefined && m.now < unheard.heardAt + basis.manifest.sessionMs) return [];

@@ -24,6 +24,8 @@ export interface Secrets {
   statementRequests: number;
   /** When an automatic order first became due, or null if none is. */
   orderDueSince: Instant | null;
+  /** Null unless the program around this machine has a say in when the final tests start. */
+  finalTestsAllowedUntil: number | null;
   /** When the final tests of each problem were last ordered. */
   readonly finalTestsOrderedAt: Map<string, Instant>;
   /** The last report of each trusted judge. */
@@ -86,6 +88,7 @@ export function newSecrets(): Secrets {
     keyRequests: 0,
     statementRequests: 0,
     orderDueSince: null,
+    finalTestsAllowedUntil: null,
     finalTestsOrderedAt: new Map(),
     judges: new Map(),
     queue: null,

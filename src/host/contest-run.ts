@@ -40,6 +40,7 @@ import { SummaryKeeper } from "./summary.ts";
 import { version } from "./version.ts";
 import { openTeamLogin } from "./team-login.ts";
 import { openCheckedStore, untilCopyIsChecked, warnOfDamage } from "./damage/index.ts";
+import { superviseFinalTests } from "./final-tests.ts";
 
 export type { Membership };
 
@@ -230,6 +231,7 @@ interface Parts {
   node?: RunningNode;
   api?: ApiServer;
   summary?: SummaryKeeper;
+  stopSupervising?: () => void;
   responder?: MdnsResponder | undefined;
   allowSleep?: () => void;
   backend?: PageBackend;
@@ -274,6 +276,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
     ports: shared.ports,
   });
   parts.node = node;
+  if (!isReadOnly) parts.stopSupervising = superviseFinalTests(node);
   const { follow, forget } = keepNotices(node);
   let page: string | null = null;
   const teamLogin = await openTeamLogin(node, directory);
@@ -400,6 +403,7 @@ async function stop(open: Parts): Promise<void> {
     await work?.catch((error: unknown) => logger?.error({ err: error }, `${what} did not shut down cleanly`));
   };
   parts.allowSleep?.();
+  parts.stopSupervising?.();
   parts.responder?.close();
   parts.stopTraces?.();
   await attempt("the server for tools", parts.tools?.close());

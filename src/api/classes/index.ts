@@ -5,3 +5,4 @@ export { gradesAt } from "../handlers/grades.ts";
 export { assertComplete } from "../handlers/machine.ts";
 export { eraseNotes, gradesRevision } from "../handlers/marks.ts";
 export { eraseWork } from "../handlers/erase-work.ts";
+export { areFinalTestsFree, nextEndOf } from "../handlers/outages.ts";

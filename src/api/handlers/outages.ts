@@ -18,6 +18,9 @@ import { nameOf } from "./jury.ts";
 import { assertOnline, sendToLog, startedContest } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { visitsOf } from "./presence.ts";
+import { type AdminCommand, outagesOf, ownOutages } from "../../../sessions/index.ts";
+import { endOf, isOverForAll, withOvertime } from "../../../protocol/contest/index.ts";
+import { problemsWithPretests } from "../../../protocol/ledger/secrecy/final-tests.ts";
 
 export const OUTAGE_PREFIX = "outage/";
 /** Holds the time of the last command that asked for the final results. */
@@ -36,15 +39,31 @@ function keyOf({ by, from }: Outage): string {
 
 /** The times when an organizer's machine was off or asleep, oldest first. */
 export function outagesAt(node: ServiceNode): readonly Outage[] {
-  const signed: readonly Outage[] = []; // FACTS
-  return signed.map((outage) => ({
-    ...outage,
-    answer: node.organizing.desk.get(keyOf(outage))?.value as OutageAnswer | undefined,
-  }));
+  const state = node.stateNow?.() ?? node.state;
+  if (state.live === null) return [];
+  const logged = outagesOf(state.live.ledger).flatMap(({ machine, off }) =>
+    off.map((each) => ({ ...each, by: machine })),
+  );
+  // The grades must not look settled in the moment before the log has this machine's own outage.
+  const unlogged = ownOutages(state).map((each) => ({ ...each, by: node.id }));
+  const outages = new Map([...unlogged, ...logged].map((outage) => [keyOf(outage), outage]));
+  return [...outages.values()]
+    .toSorted((a, b) => a.from - b.from)
+    .map((outage) => ({
+      ...outage,
+      answer: node.organizing.desk.get(keyOf(outage))?.value as OutageAnswer | undefined,
+    }));
 }
 
 export function lastOutageEnd(node: ServiceNode): number {
   return outagesAt(node).reduce((latest, { until }) => Math.max(latest, until), 0);
+}
+
+/** A contest that stays closed across this time has an outage to report. */
+export function nextEndOf({ state }: ServiceNode): number | undefined {
+  const timeline = state.live?.ledger.administration.timeline;
+  const ends = timeline === undefined ? [] : [endOf(timeline), endOf(withOvertime(timeline))];
+  return ends.find((end) => end !== null && end > Date.now()) ?? undefined;
 }
 
 /** Null if there is nothing to report. Only the organizers' machines know who has been there. */
@@ -120,7 +139,18 @@ export function holdsFinalTests(node: ServiceNode, report = outageReportAt(node)
   return now < backAt + Math.min(ANSWER_MS, manifest?.sessionMs ?? ANSWER_MS);
 }
 
-/** A script cannot answer a question. If it asks for the final results, it gets them, and the warnings stay. */
-export async function releaseFinalTests(node: ServiceNode): Promise<void> {
-  if (holdsFinalTests(node)) await node.organizing.desk.write(RELEASED_KEY, String(lastOutageEnd(node)), "");
+/** Whether the contest is over, its final tests have yet to begin, and no outage holds them. */
+export function areFinalTestsFree(node: ServiceNode): boolean {
+  const { live, now } = node.stateNow?.() ?? node.state;
+  if (live === null || !node.organizing.isOrganizer) return false;
+  const { ledger } = live;
+  if (ledger.secrecy.finalRuns.size > 0 || !isOverForAll(ledger.administration.timeline, now)) return false;
+  return problemsWithPretests(ledger).length > 0 && !holdsFinalTests(node);
+}
+
+/** A script cannot answer a question. If it ends or finalizes the contest, the tests run, and the warnings stay. */
+export async function releaseFinalTests(node: ServiceNode, command: AdminCommand): Promise<void> {
+  const wantsResults = command.type === "finalize" || (command.type === "extend" && command.byMs < 0);
+  if (wantsResults && holdsFinalTests(node))
+    await node.organizing.desk.write(RELEASED_KEY, String(lastOutageEnd(node)), "");
 }

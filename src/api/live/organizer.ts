@@ -32,6 +32,7 @@ import {
 } from "../handlers/finalizing.ts";
 import { startContest } from "../handlers/starting.ts";
 import { waitForOldTests } from "../handlers/rejudging.ts";
+import { releaseFinalTests } from "../handlers/outages.ts";
 
 function withProblemIds(node: ServiceNode, command: AdminCommand): AdminCommand {
   if (command.type === "rejudge")
@@ -77,6 +78,7 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     const { node } = context;
     const command = withProblemIds(node, given);
     if (command.type === "rejudge") await waitForOldTests(node, command.selection);
+    await releaseFinalTests(node, command);
     await waitForWarmUp(context, command);
     const ordered = despiteStoppedJudge(node, command, async (attempt) => {
       const order = { ...orderOf(attempt), force, ...(despite && { despite }) };

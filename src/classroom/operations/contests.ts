@@ -1,5 +1,5 @@
 /** How operations on classes reach a data directory's contests, whether or not those are open. */
-import { gradesAt } from "../../api/classes/index.ts";
+import { gradesAt, nextEndOf } from "../../api/classes/index.ts";
 import { GRADES_FILE, type SavedGrades } from "../store/index.ts";
 import { contestsIn, type KnownContest } from "../../node/config/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
@@ -28,7 +28,8 @@ export async function gradedContests(
     try {
       const saved = known.isRunning ? undefined : GRADES_FILE.read(known.directory);
       // The summaries of 0.5.0 have no weight. They ignore extensions, and do not say when work is due.
-      const isUsable = saved?.isCurrent === true && saved.grades.weight !== undefined;
+      const isUsable =
+        saved?.isCurrent === true && saved.grades.weight !== undefined && Date.now() < (saved.expiresAt ?? Infinity);
       contests.push({
         known,
         grades: isUsable ? saved.grades : await opener.withNode(known, gradesAt),
@@ -45,7 +46,7 @@ export async function saveGrades(node: RunningNode, isCurrent: boolean): Promise
   const { dataDirectory } = node.settings;
   const grades = node.organizing.isOrganizer ? await gradesAt(node).catch(() => undefined) : undefined;
   if (grades === undefined) GRADES_FILE.remove(dataDirectory);
-  else await GRADES_FILE.write(dataDirectory, { isCurrent, grades });
+  else await GRADES_FILE.write(dataDirectory, { isCurrent, expiresAt: nextEndOf(node), grades });
 }
 
 export function nameOf({ name, contest }: KnownContest): string {

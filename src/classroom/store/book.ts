@@ -32,8 +32,14 @@ export interface SavedGrades extends ContestGrades {
 }
 
 const grades = v.custom<SavedGrades>((value) => v.is(v.looseObject({ contest: v.string() }), value));
-/** `isCurrent` is false while the contest is open, and so after a crash. The contest must then be read again. */
-export const GRADES_FILE = stateFile("grades.json", v.object({ isCurrent: v.boolean(), grades }), { hasSpare: false });
+const summary = v.object({
+  /** False while the contest is open, and so after a crash. The contest must then be read again. */
+  isCurrent: v.boolean(),
+  /** The next end, if there is one. A contest that stays closed across it has an outage to report. */
+  expiresAt: v.optional(v.number()),
+  grades,
+});
+export const GRADES_FILE = stateFile("grades.json", summary, { hasSpare: false });
 
 /** The contests of these classes, and those of the classes that their people have come from. */
 export function contestsForBook(registry: Registry, classes: readonly ClassRecord[]): ReadonlySet<string> {

@@ -23,7 +23,11 @@ import {
 const CLASS = "evaluators: organizers\nhide_scoreboard: true\nindividual_window: 1:00:00\n";
 const ROSTER = { "roster.csv": "Name,Username,Password\nAda,ada,pear-lamp-7\nBo,bo,plum-desk-9\n" };
 
-const grades = async (of) => (await of.ok("grades", "--contest", "Homework")).stdout;
+/** Without the notes, because a copy of a running contest reports the time since the backup as an outage. */
+async function grades(of) {
+  const [{ columns, rows }] = await command(of, "grades", "--contest", "Homework");
+  return rows.map((row) => row.filter((_, at) => columns[at] !== "Note").join()).join("\n");
+}
 
 test("a term on one laptop", async (t) => {
   const machines = [];

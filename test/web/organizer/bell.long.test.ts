@@ -1,0 +1,99 @@
+/**
+ * The host of an exam is killed or suspended around its end, while pupils close their tabs, reload or wait. It runs two
+ * of the ten moments. `MOMENTS=all` runs every one.
+ */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
+import { command, until } from "../../src/host/machine.ts";
+import { NO_BROWSER } from "../browser.ts";
+import { closeTab, look, openSchool, press, RIGHT, type } from "./school.ts";
+
+const SETTLED = "Nothing is open that could change these results.";
+/** Seconds from the end at which the host fails and returns, and what the teacher then answers. */
+const MOMENTS = [
+  { signal: "SIGKILL", from: -6, until: 5, answer: "give-back" },
+  { signal: "SIGSTOP", from: -6, until: 20, answer: "accept" },
+  { signal: "SIGKILL", from: -18, until: -9, answer: "give-back" },
+  { signal: "SIGSTOP", from: -16, until: -6, answer: "give-back" },
+  { signal: "SIGKILL", from: -10, until: -1, answer: "accept" },
+  { signal: "SIGSTOP", from: -10, until: 0, answer: "give-back" },
+  { signal: "SIGKILL", from: -3, until: 18, answer: "accept" },
+  { signal: "SIGSTOP", from: -2, until: 8, answer: "give-back" },
+  { signal: "SIGKILL", from: -0.5, until: 8, answer: "accept" },
+  { signal: "SIGSTOP", from: -0.2, until: 9, answer: "accept" },
+];
+const chosen =
+  process.env.MOMENTS === "all" ? MOMENTS : (process.env.MOMENTS ?? "0,1").split(",").map((at) => MOMENTS[at]);
+
+test("an exam's host fails around the end: no grade looks settled while work may be missing", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  const { teacher, home, start, invite, pupilAt, teacherAt } = await openSchool(t, ["closes", "reloads", "waits"]);
+  for (const [number, moment] of chosen.entries())
+    await t.test(`${moment.signal} from ${moment.from} s until ${moment.until} s`, async () => {
+      // Short sessions make the hidden tests due 15 s after the end.
+      const exam = await invite("exam", `Exam ${number}`, { session_length: "60s" });
+      const ask = async (name, request) => await teacher.call(exam, name, request);
+      const pupils = await Promise.all(["closes", "reloads", "waits"].map(async (name) => await pupilAt(exam, name)));
+      const [closes, reloads, waits] = pupils;
+      await teacher.open(exam);
+      await Promise.all(pupils.map(async (pupil) => await type(pupil, RIGHT)));
+      await reloads.evaluate(async () => await navigator.serviceWorker.ready);
+      const endsAt = Date.now() + 2_000 - moment.from * 1_000;
+      await ask("order", { wish: { type: "extend", byMs: endsAt - (await ask("life")).life.endsAt } });
+      const reach = async (seconds) => await delay(Math.max(0, endsAt + seconds * 1_000 - Date.now()));
+
+      await reach(moment.from);
+      const [host] = teacher.processes;
+      if (moment.signal === "SIGKILL") await teacher.kill();
+      else host.process.kill("SIGSTOP");
+      await Promise.all(pupils.map(async (pupil) => await press(pupil, "Submit")));
+      await closes.getByText("exists only in this browser").waitFor();
+      assert.equal(await closeTab(closes), true);
+      await reloads.reload();
+      await reloads.locator(".cm-content").getByText("@FAKE@ sum").waitFor();
+      await reach(moment.until);
+      if (moment.signal === "SIGKILL") await start();
+      else host.process.kill("SIGCONT");
+
+      // A suspended host finds the closed tab's request in its socket, but cannot know that nothing else was left.
+      const missing = /work may be missing.*\bcloses\b/;
+      assert.match((await until("it answers", async () => await ask("grades", {}))).warnings.join("\n"), missing);
+      const page = await teacherAt(exam, "/results");
+      await page.locator(".outage").getByText("closes", { exact: true }).waitFor();
+      assert.equal(await page.getByText(SETTLED).count(), 0);
+      await look(page, "outage");
+      assert.match((await home("grade-book", { classes: [] })).warnings.join("\n"), missing);
+      assert.match((await ask("grades", {})).csv, /closes.*Work may be missing/);
+      await until(
+        "the open tabs have delivered",
+        async () => (await ask("jury-submissions", { team: "s" })).total >= 2,
+      );
+
+      if (moment.answer === "give-back") {
+        const { outage } = await ask("grade-caveats");
+        const pressedAt = Date.now();
+        await press(page, "Give the time back");
+        await press(page.getByRole("dialog"), "Give the time back");
+        await page.getByText("The lost time has been given back.").waitFor();
+        assert.ok((await ask("life")).life.endsAt >= Math.max(endsAt, pressedAt) + outage.teams[0].lostMs - 1_000);
+        await assert.rejects(ask("answer-outage", { answer: "give-back" }), /no lost time left/);
+        // The pupil opens the same browser again, and the warning goes away.
+        const again = await closes.context().newPage();
+        await again.goto(waits.url());
+        await page.locator(".outage").waitFor({ state: "detached" });
+        assert.equal((await ask("jury-submissions", { team: "closes" })).total, 1);
+        await until("the exam is over", async () => (await ask("status")).status.phase === "ended");
+      } else {
+        await reach(Math.max(15, moment.until) + 4);
+        const pending = async () => (await ask("status")).status.secrecy.pretests;
+        assert.deepEqual(await pending(), ["sum"], "the hidden tests wait");
+        const [{ holdsFinalTests }] = await command(teacher, "contest", "outage", "--contest", exam);
+        assert.equal(holdsFinalTests, true);
+        await command(teacher, "contest", "outage", "--accept", "--contest", exam);
+        await until("the hidden tests have run", async () => (await pending()).length === 0);
+      }
+      await Promise.all([...pupils, page].map(async (each) => await each.context().close()));
+    });
+});
