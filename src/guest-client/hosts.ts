@@ -105,11 +105,13 @@ export class Hosts {
     let isLeft = false;
     let aloneMs = ALONE_WATCH_MS;
     let knownTransfers = connection.invitation.authorities.length;
+    let heardAt: number = connection.invitation.at;
     const poll = async (): Promise<void> => {
       const askedAt = Date.now();
-      const request = { clock: askedAt, hasUndelivered: hasUndelivered() };
+      const request = { clock: askedAt, hasUndelivered: hasUndelivered(), heardAt: Math.floor(heardAt) };
       const { host, others, closed, at, transfers = 0, waitMs = 0 } = await connection.ask("hosts", request);
       aloneMs = Math.min(Math.max(ALONE_WATCH_MS, waitMs), WATCH_MS);
+      heardAt = at;
       connection.measureClock(askedAt, at);
       this.#store.saveHosts([host, ...others]);
       this.status.value = { ...this.status.peek(), host: this.#reached(host), others };

@@ -1,4 +1,5 @@
 /** Tells the organizer what an outage has cost, and carries out their answer, which is kept on the organizers' desk. */
+import { setTimeout as sleep } from "node:timers/promises";
 import Mutex from "p-mutex";
 import { validateAdminCommand } from "../../../protocol/ledger/administration/orders.ts";
 import { rankedOf } from "../../../protocol/ledger/clusters/history.ts";
@@ -27,6 +28,9 @@ export const OUTAGE_PREFIX = "outage/";
 const RELEASED_KEY = "final-tests-released";
 /** If everyone is back, the hidden tests wait this long for an organizer who may want to give the time back. */
 const ANSWER_MS = 10 * 60_000;
+/** After this time a finalization fails, and says what it still lacks. */
+const FINAL_TESTS_MS_MAX = 10 * 60_000;
+const POLL_MS = 200;
 /** A warning is one line, and the page has the whole list. */
 const NAMES_MAX = 40;
 const REASON = "time lost in an outage";
@@ -148,9 +152,32 @@ export function areFinalTestsFree(node: ServiceNode): boolean {
   return problemsWithPretests(ledger).length > 0 && !holdsFinalTests(node);
 }
 
-/** A script cannot answer a question. If it ends or finalizes the contest, the tests run, and the warnings stay. */
-export async function releaseFinalTests(node: ServiceNode, command: AdminCommand): Promise<void> {
-  const wantsResults = command.type === "finalize" || (command.type === "extend" && command.byMs < 0);
-  if (wantsResults && holdsFinalTests(node))
-    await node.organizing.desk.write(RELEASED_KEY, String(lastOutageEnd(node)), "");
+/**
+ * A script cannot answer a question. If it ends or finalizes the contest, the tests run, and the warnings stay.
+ * Without the outage they would have run by now, so a finalization waits for them instead of failing.
+ * @throws the signal's reason
+ */
+export async function releaseFinalTests(
+  { node, signal }: { readonly node: ServiceNode; readonly signal: AbortSignal },
+  command: AdminCommand,
+): Promise<void> {
+  if (!asksForResults(node, command) || !holdsFinalTests(node)) return;
+  await node.organizing.desk.write(RELEASED_KEY, String(lastOutageEnd(node)), "");
+  if (command.type !== "finalize") return;
+  for (let waitedMs = 0; waitedMs < FINAL_TESTS_MS_MAX && awaitsFinalTests(node); waitedMs += POLL_MS) {
+    await sleep(POLL_MS);
+    signal.throwIfAborted();
+  }
+}
+
+function asksForResults(node: ServiceNode, command: AdminCommand): boolean {
+  const { live, now } = node.stateNow?.() ?? node.state;
+  if (live === null) return false;
+  // A finalization before the end is refused, and must change nothing.
+  if (command.type === "finalize") return isOverForAll(live.ledger.administration.timeline, now);
+  return command.type === "end" || (command.type === "extend" && command.byMs < 0);
+}
+
+function awaitsFinalTests({ state }: ServiceNode): boolean {
+  return !state.guard.withholdsFinalTests && problemsWithPretests(startedContest(state).ledger).length > 0;
 }

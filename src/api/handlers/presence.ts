@@ -1,6 +1,6 @@
 /** Which guests are at this host now, and which browsers they have used. The latter is on the organizers' desk. */
 import type { NodeId } from "../../../protocol/model/index.ts";
-import type { Visit } from "../../classroom/rules/outages/index.ts";
+import { hostsOf, type Visit } from "../../classroom/rules/outages/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 
 export const VISITS_PREFIX = "visits/";
@@ -8,6 +8,7 @@ export const VISITS_PREFIX = "visits/";
 const ONLINE_MS = 120_000;
 /** For each team. The oldest is dropped. */
 const DEVICES_MAX = 8;
+const FORMER_HOSTS_MAX = 2;
 /** A client that changes its device id with every request must not keep the disk busy. */
 const WRITE_INTERVAL_MS = 1_000;
 
@@ -47,8 +48,18 @@ export async function noteVisit(node: ServiceNode, team: NodeId, device: string)
   if (visit === undefined || (visit.at < startsAt && startsAt <= now)) await recordGuest(node, team, device);
 }
 
-/** Records that a browser has nothing left to deliver, unless that is already known at this host since `since`. */
-export async function noteDelivered(node: ServiceNode, team: NodeId, device: string, since: number): Promise<void> {
+/**
+ * Records that a browser has nothing left to deliver, unless that is already known at this host since `since`.
+ * `heardAt` is when the browser had last heard from this host.
+ */
+export async function noteDelivered(
+  node: ServiceNode,
+  team: NodeId,
+  device: string,
+  { since, heardAt }: { readonly since: number; readonly heardAt: number },
+): Promise<void> {
+  // A host that wakes up finds old requests in its sockets. They say nothing about the work that was done after them.
+  if (heardAt < since) return;
   const visit = visitsOf(node, team).find((each) => each.device === device);
   // Only a page that has opened the problems can hold work, and that page was recorded.
   if (visit !== undefined && (visit.host !== node.id || visit.at < since)) await recordGuest(node, team, device);
@@ -64,7 +75,15 @@ async function recordGuest(node: ServiceNode, team: NodeId, device: string): Pro
 
 /** @throws RangeError if the desk is full */
 export async function recordVisit(node: ServiceNode, team: NodeId, device: string): Promise<void> {
-  const visit: Visit = { device, host: node.id, at: (node.stateNow?.() ?? node.state).now };
+  const earlier = visitsOf(node, team).find((each) => each.device === device);
+  const formerHosts =
+    earlier === undefined
+      ? []
+      : hostsOf(earlier)
+          .filter((host) => host !== node.id)
+          .slice(-FORMER_HOSTS_MAX);
+  const at = (node.stateNow?.() ?? node.state).now;
+  const visit: Visit = { device, host: node.id, at, ...(formerHosts.length > 0 && { formerHosts }) };
   const visits = [...visitsOf(node, team).filter((each) => each.device !== device), visit].slice(-DEVICES_MAX);
   await node.organizing.desk.write(VISITS_PREFIX + team, JSON.stringify(visits), "");
 }

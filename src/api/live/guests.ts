@@ -60,11 +60,12 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       closed: hasLogins && isExam(node) ? LOGINS_ONLY : closedReason(node),
     };
   },
-  hosts: ({ node, state, addresses, caller, device }, { clock, hasUndelivered }) => {
+  hosts: ({ node, state, addresses, caller, device }, { clock, hasUndelivered, heardAt }) => {
     const isRegistered = guestNameOf(node.state, caller) !== undefined;
     if (clock !== undefined && isRegistered)
       node.command({ type: "guest-clock", guest: caller, at: clock } as ParticipantCommand, () => {});
-    if (!hasUndelivered && isRegistered) void noteDelivered(node, caller, device, lastOutageEnd(node));
+    if (!hasUndelivered && isRegistered)
+      void noteDelivered(node, caller, device, { since: lastOutageEnd(node), heardAt });
     return {
       type: "hosts",
       transfers: state.joining.seats?.chain.length ?? 0,

@@ -78,7 +78,7 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     const { node } = context;
     const command = withProblemIds(node, given);
     if (command.type === "rejudge") await waitForOldTests(node, command.selection);
-    await releaseFinalTests(node, command);
+    await releaseFinalTests(context, command);
     await waitForWarmUp(context, command);
     const ordered = despiteStoppedJudge(node, command, async (attempt) => {
       const order = { ...orderOf(attempt), force, ...(despite && { despite }) };

@@ -53,10 +53,14 @@ export const GUEST_OPERATIONS = {
   invitation: { reply: typed<Invitation>(), allow: ["visitor"] },
   /**
    * Lists the hosts that a guest can fail over to. `clock` is the time on the browser's own clock. After an outage, a
-   * browser counts as back once it asks without `hasUndelivered`.
+   * browser counts as back once it asks without `hasUndelivered`. `heardAt` is the `at` of the host's previous reply.
    */
   hosts: {
-    request: v.object({ clock: v.optional(integer(0)), hasUndelivered: v.optional(v.boolean(), false) }),
+    request: v.object({
+      clock: v.optional(integer(0)),
+      hasUndelivered: v.optional(v.boolean(), false),
+      heardAt: v.optional(integer(0), 0),
+    }),
     /** `transfers` is the length of the invitation's `authorities` now. `waitMs` is the least time between polls. */
     reply: typed<{ type: "hosts"; transfers?: number; waitMs?: number } & Hosts>(),
     allow: ["guest"],

@@ -10,6 +10,7 @@ import { NO_BROWSER } from "../browser.ts";
 import { closeTab, look, openSchool, press, RIGHT, type } from "./school.ts";
 
 const SETTLED = "Nothing is open that could change these results.";
+const POLL_MS_MAX = 6_000;
 /** Seconds from the end at which the host fails and returns, and what the teacher then answers. */
 const MOMENTS = [
   { signal: "SIGKILL", from: -6, until: 5, answer: "give-back" },
@@ -48,6 +49,8 @@ test("an exam's host fails around the end: no grade looks settled while work may
       const [host] = teacher.processes;
       if (moment.signal === "SIGKILL") await teacher.kill();
       else host.process.kill("SIGSTOP");
+      // The pages' last polls, from before they had anything to deliver, then wait in the sleeping host's sockets.
+      if (moment.signal === "SIGSTOP" && moment.from <= -10) await delay(POLL_MS_MAX);
       await Promise.all(pupils.map(async (pupil) => await press(pupil, "Submit")));
       await closes.getByText("exists only in this browser").waitFor();
       assert.equal(await closeTab(closes), true);

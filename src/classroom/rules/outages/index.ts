@@ -25,6 +25,12 @@ export interface Visit {
   readonly device: string;
   readonly host: NodeId;
   readonly at: number;
+  /** The hosts that this browser has used before, if it has failed over. */
+  readonly formerHosts?: readonly NodeId[];
+}
+
+export function hostsOf({ host, formerHosts = [] }: Visit): readonly NodeId[] {
+  return [...formerHosts, host];
 }
 
 export interface Attendee {
@@ -64,7 +70,9 @@ const DELIVERY_MS = 5_000;
 
 /** Null if no outage is left to decide about. */
 export function outageReport(facts: OutageFacts): OutageReport | null {
-  const open = facts.outages.filter(({ answer }) => answer !== "accept");
+  const used = new Set(facts.attendees.flatMap(({ visits }) => visits.flatMap(hostsOf)));
+  // A standby that sleeps while the class works at another machine costs no one anything.
+  const open = facts.outages.filter(({ by, answer }) => answer !== "accept" && (used.size === 0 || used.has(by)));
   const relevant = new Set<Outage>();
   const teams = facts.attendees.flatMap((attendee): readonly AffectedTeam[] => {
     let lostMs = 0;

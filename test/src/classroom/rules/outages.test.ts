@@ -40,6 +40,15 @@ test("outages: a contest that runs without its organizer: only that host's guest
   );
 });
 
+test("outages: a standby that no one uses costs nothing, but a host that everyone has left does", () => {
+  const atOther = visit(76, "desk", "other");
+  assert.equal(report([off(60, 75)], [pupil("ada", atOther), pupil("absent")]), null);
+  assert.equal(
+    report([off(60, 75)], [pupil("ada", { ...atOther, formerHosts: ["host"] })]).teams[0].lostMs,
+    10 * MINUTE,
+  );
+});
+
 const COMPENSATED = [
   ["in the middle", EXAM, off(20, 30), 31, true, 49],
   ["across the end", EXAM, off(60, 75), 80, true, 10],
