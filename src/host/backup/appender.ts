@@ -17,6 +17,8 @@ export class Appender {
   /** Opened by the first write, so that a save without a change never copies the file. */
   #handle: FileHandle | undefined;
   #isInCopy = false;
+  /** The file's length before the first write. */
+  #start: number | undefined;
 
   /** `copy` is where the file is continued if need be. */
   constructor(file: string, copy?: string) {
@@ -38,6 +40,7 @@ export class Appender {
   /** `end` is the file's length. */
   async append(bytes: Buffer, end: number): Promise<void> {
     const isFirst = this.#handle === undefined;
+    this.#start ??= end;
     try {
       this.#handle ??= await open(this.#file, "r+");
       await writeAll(this.#handle, bytes, end);
@@ -47,6 +50,11 @@ export class Appender {
       await Promise.allSettled([this.#handle?.truncate(end)]);
       throw error;
     }
+  }
+
+  /** Takes back everything that was appended, if the drive allows that. */
+  async undo(): Promise<void> {
+    if (this.#start !== undefined) await Promise.allSettled([this.#handle?.truncate(this.#start)]);
   }
 
   async sync(): Promise<void> {

@@ -140,6 +140,11 @@ export class ChunkFile {
     await this.#appender.sync();
   }
 
+  /** Gives back the room of the records that were added since the file was opened. It must not be used afterwards. */
+  async abandon(): Promise<void> {
+    await this.#appender.undo();
+  }
+
   async close(): Promise<void> {
     await Promise.all([this.#reader?.close(), this.#appender.close()]);
   }

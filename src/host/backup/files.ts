@@ -49,9 +49,12 @@ export async function filesAt(
     return [{ file, name, code: codeOf(error) }];
   }
   const found: (readonly FoundFile[])[] = [];
-  for (const entry of entries.sort()) {
-    const inner = path.join(file, entry);
-    if (!isLeftOut(inner)) found.push(await filesAt(inner, path.posix.join(name, entry), isLeftOut, [...above, real]));
+  for (const [entry, alike] of Map.groupBy(entries.sort(), (each) => each)) {
+    const inner = { file: path.join(file, entry), name: path.posix.join(name, entry) };
+    if (isLeftOut(inner.file)) continue;
+    // Names that are not UTF-8 can read alike, and a restore refuses a backup that has a name twice.
+    if (alike.length > 1) found.push([{ ...inner, code: "EILSEQ" }]);
+    else found.push(await filesAt(inner.file, inner.name, isLeftOut, [...above, real]));
   }
   return found.flat();
 }

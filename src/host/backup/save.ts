@@ -1,7 +1,6 @@
 /** Saves one generation of the automatic backup. The drive can be pulled out at any moment. */
 import { readdir, rm, stat, statfs } from "node:fs/promises";
 import path from "node:path";
-import { realCause } from "../../../protocol/model/errors.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { exists, replaceFile, statOf } from "../../../system/files/index.ts";
 import { BACKUP_STATE_FILE, type BackupFault, backupStateIn, LATEST_BACKUP } from "../../node/config/index.ts";
@@ -10,10 +9,11 @@ import { refreshEarlier, removeEarlier, setEarlierAside, type Target } from "./e
 import { jsonBytes, lacking, wrongPassphrase } from "./format.ts";
 import { Generations } from "./generations.ts";
 import { type Entry, HOUR_MS, retained } from "./retention.ts";
+import { filesWithoutRoom, isDriveFull, NO_ROOM } from "./room.ts";
 import { setAside } from "./set-aside.ts";
 import { type TakenSnapshot, takeSnapshot } from "./snapshot.ts";
 import { type OpenContests, sourcesOf } from "./sources.ts";
-import { codeOf, stillFailing, unreadableText } from "./unreadable.ts";
+import { stillFailing, unreadableText } from "./unreadable.ts";
 
 const INCOMING = "incoming.dikast-backup.new.partial";
 /** Everything on the drive and in the data directory is read this often, even if nothing seems to have changed. */
@@ -33,22 +33,30 @@ export interface SaveOptions {
  * it would land in the empty mount point. @throws ApiError, or errors of the disk
  */
 export async function saveGeneration(root: string, target: Target, options: SaveOptions): Promise<BackupFault | null> {
-  try {
-    return await save(root, target, options);
-  } catch (error) {
-    // The present data matters more than a second copy of an earlier generation.
-    if (!["ENOSPC", "EDQUOT"].includes(codeOf(realCause(error))) || !(await removeEarlier(target.folder))) throw error;
-    return await save(root, target, options);
-  }
+  const unlessFull = (error: unknown): undefined => {
+    if (!isDriveFull(error)) throw error;
+  };
+  let fault = await save(root, target, options).catch(unlessFull);
+  // The present data matters more than a second copy of an earlier generation.
+  if (fault === undefined && (await removeEarlier(target.folder)))
+    fault = await save(root, target, options).catch(unlessFull);
+  return fault === undefined ? await save(root, target, options, true) : fault;
 }
 
-async function save(root: string, target: Target, options: SaveOptions): Promise<BackupFault | null> {
+/** With `isShortOfRoom`, the user's new files are saved only as far as they are sure to fit. */
+async function save(
+  root: string,
+  target: Target,
+  options: SaveOptions,
+  isShortOfRoom = false,
+): Promise<BackupFault | null> {
   const { running = { runs: [] }, nowMs = Date.now() } = options;
   const latest = path.join(target.folder, LATEST_BACKUP);
   await using _cleanup = await withoutLeftovers(target.folder);
   const state = backupStateIn(root);
   const isDue = options.verifies ?? Math.abs(nowMs - state.verifiedAt) > VERIFY_MS;
-  const sources = await sourcesOf(root, running, [target.folder], await stillFailing(isDue ? [] : state.unreadable));
+  const failures = await stillFailing(isDue ? [] : state.unreadable);
+  const sources = await sourcesOf(root, running, [target.folder], failures);
   // A chunk is never written twice, so a damaged one that went unnoticed would spoil every later generation.
   const mayBeDamaged = state.intactFile !== (await stampOfFile(latest));
   const found = await openLatest(target, isDue || mayBeDamaged);
@@ -57,7 +65,21 @@ async function save(root: string, target: Target, options: SaveOptions): Promise
   let entries = found?.entries ?? [];
   const [last, ...older] = entries;
   const isKnown = last?.snapshot === state.snapshot;
-  const taken = await takeSnapshot(root, sources, generations, last, isKnown && !isDue ? state.stamps : {});
+  // Filling the drive again only to learn that it is full is worthwhile once a day, but not at every save.
+  if (isShortOfRoom || (state.fault?.type === "full" && !isDue)) {
+    const lacked = new Set(state.unreadable);
+    const unsaved = (await sources.looseFiles()).filter(
+      ({ file: each, stats }) => !isKnown || lacked.has(each) || (stats?.ctimeMs ?? 0) >= state.savedAt,
+    );
+    for (const each of await filesWithoutRoom(target.folder, unsaved)) failures.set(each.file, NO_ROOM);
+  }
+  // Otherwise the chunks of a save that did not fit would keep the drive full for good.
+  const giveRoomBack = async (error: unknown): Promise<never> => {
+    if (isDriveFull(error)) await file.abandon();
+    throw error;
+  };
+  const stamps = isKnown && !isDue ? state.stamps : {};
+  const taken = await takeSnapshot(root, sources, generations, last, stamps).catch(giveRoomBack);
   if (taken.id !== last?.snapshot) {
     if (last !== undefined) {
       const lastCopyOf = lacking((await generations.snapshotOf(last))?.about.items ?? [], taken.intact);
@@ -69,7 +91,7 @@ async function save(root: string, target: Target, options: SaveOptions): Promise
     entries = retained([{ number, savedAt: nowMs, snapshot: taken.id, lastCopyOf: [], isFound: false }, ...older]);
     await BACKUP_STATE_FILE.write(root, { ...state, nextSnapshot: taken.id });
   }
-  if (taken.id !== last?.snapshot || !file.endsWithCatalog) await file.commit(jsonBytes(entries));
+  if (taken.id !== last?.snapshot || !file.endsWithCatalog) await file.commit(jsonBytes(entries)).catch(giveRoomBack);
   const isWasteful =
     found !== undefined &&
     (await growthOf(generations, entries)) > GROWTH_MAX[running.runs.length > 0 ? "busy" : "idle"];
@@ -97,11 +119,14 @@ async function save(root: string, target: Target, options: SaveOptions): Promise
 }
 
 function faultIn({ damage, unreadable }: TakenSnapshot): BackupFault | null {
-  const causes = unreadable.length === 0 ? damage : [...damage, unreadableText(unreadable)];
+  const { tooLarge, locked } = Object.groupBy(unreadable, ({ code }) => (code === NO_ROOM ? "tooLarge" : "locked"));
+  const causes = [...damage];
+  if (locked !== undefined) causes.push(unreadableText(locked));
+  if (tooLarge !== undefined) causes.push(unreadableText(tooLarge, "cannot be saved, because the drive is too full"));
   if (causes.length === 0) return null;
   const advice = damage.length === 0 ? "" : "; see `dikast repair`";
   const message = `${causes.join(", and ")}; everything else is saved and no good copy was replaced${advice}`;
-  return { type: "failed", message };
+  return { type: tooLarge === undefined ? "failed" : "full", message };
 }
 
 /** Deletes our own half-written files now, and again afterwards. */

@@ -111,9 +111,10 @@ async function saveGroup(
 async function saveLastCopies(file: ChunkFile, part: Part, good: readonly SavedPart[]): Promise<readonly string[]> {
   const { unreadable = [] } = part;
   if (unreadable.length === 0) return [];
-  // Each draft is a part of its own, so the folder of the drafts has its copies in several.
+  // Each draft is a part of its own, unless the whole folder of the drafts was unreadable. Then it is among the files.
   const isRelated = (saved: SavedPart): boolean =>
     saved.name === part.name ||
+    saved.name === "files" ||
     (!isBundlePart(saved) && unreadable.some(({ name }) => saved.name.startsWith(`${name}/`)));
   async function* earlier(): AsyncGenerator<Buffer> {
     for (const id of good.filter(isRelated).flatMap(({ chunks }) => chunks)) yield await file.get(id);

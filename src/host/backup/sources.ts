@@ -50,6 +50,8 @@ export interface Group {
 
 export interface Sources extends Outside {
   readonly groups: readonly Group[];
+  /** The files in the user's own folders: the drafts, and the folders of contests. */
+  looseFiles(): Promise<readonly FoundFile[]>;
 }
 
 export const ROOT_GROUP = "root";
@@ -114,7 +116,11 @@ export async function sourcesOf(
       },
     });
   }
-  return { ...outside, groups };
+  const looseFiles = async (): Promise<readonly FoundFile[]> => {
+    const folders = Object.entries({ [path.join(root, MADE_FOLDER)]: MADE_FOLDER, ...outside.names });
+    return (await Promise.all(folders.map(async ([folder, name]) => await filesAt(folder, name, isLeftOut)))).flat();
+  };
+  return { ...outside, groups, looseFiles };
 }
 
 /** That is all that a missing drive leaves at its mount point. A packed contest is a file, and so is never one. */

@@ -11,7 +11,7 @@ const BATCH_RECORDS = 10_000;
 const SKIPPED = /^(?:\.cache|lost\+found)\//;
 /** These are parsed as soon as the backup is restored. */
 const STATE_FILE =
-  /^(?:contests\/[^/]+\/)?(?:membership|made|classes|contest|schedule|resume)\.json(?:\.spare)?$|\/PROGRESS$/i;
+  /^(?:contests\/[^/]+\/)?(?:(?:membership|made|classes|contest|schedule|resume)\.json(?:\.spare)?|store[^/]*\/PROGRESS)$/i;
 
 export interface Unpacked extends About {
   readonly renamed: readonly Renamed[];

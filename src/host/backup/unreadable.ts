@@ -47,14 +47,21 @@ export async function withWholeFiles<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Picks these files, and everything in these folders, from the frames of an earlier backup. */
+/**
+ * Picks these files, and everything in these folders, from the frames of an earlier backup. `outside` are the names of
+ * folders from elsewhere, which lie in the folder of the drafts only in the backup.
+ */
 export async function* lastCopies(
   earlier: AsyncIterable<Buffer>,
   unreadable: readonly UnreadableFile[],
+  outside: readonly string[] = [],
 ): AsyncGenerator<Buffer> {
   const names = new Set(unreadable.map(({ name }) => name));
-  const isWanted = (name: string): boolean =>
-    name.split("/").some((_, last, steps) => names.has(steps.slice(0, last + 1).join("/")));
+  const isWanted = (name: string): boolean => {
+    const upwards = name.split("/").map((_, skipped, steps) => steps.slice(0, steps.length - skipped).join("/"));
+    const nearest = upwards.find((each) => names.has(each) || outside.includes(each));
+    return nearest !== undefined && names.has(nearest);
+  };
   let isCopying = false;
   for await (const { type, bytes } of framesIn(earlier)) {
     if (type !== FRAME.data) isCopying = type === FRAME.file && isWanted(bytes.toString());
@@ -62,8 +69,11 @@ export async function* lastCopies(
   }
 }
 
-export function unreadableText(files: readonly Pick<UnreadableFile, "file" | "code">[]): string {
+export function unreadableText(
+  files: readonly Pick<UnreadableFile, "file" | "code">[],
+  problem = "cannot be read",
+): string {
   const named = files.slice(0, NAMED_MAX).map(({ file, code }) => `${file} (${code})`);
   const more = files.length > named.length ? ` and ${files.length - named.length} more` : "";
-  return `${named.join(", ")}${more} cannot be read`;
+  return `${named.join(", ")}${more} ${problem}`;
 }

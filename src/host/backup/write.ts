@@ -77,7 +77,7 @@ export async function writeBackup(
           lacked = lacked.concat(part.unreadable ?? []);
         }
       }
-      if (lacked.length > 0) yield* lastCopiesIn(root, request, lacked);
+      if (lacked.length > 0) yield* lastCopiesIn(root, request, lacked, Object.values(outside));
       yield frame(FRAME.end);
     }
     await withWholeFiles(async () => {
@@ -104,6 +104,7 @@ async function* lastCopiesIn(
   root: string,
   { file, passphrase }: BackupRequest,
   unreadable: readonly UnreadableFile[],
+  outside: readonly string[],
 ): AsyncGenerator<Buffer> {
   const givePassphrase = async (): Promise<string> => passphrase ?? "";
   try {
@@ -112,7 +113,7 @@ async function* lastCopiesIn(
   } catch {
     return;
   }
-  yield* lastCopies(contentsOf(file, givePassphrase), unreadable);
+  yield* lastCopies(contentsOf(file, givePassphrase), unreadable, outside);
 }
 
 /** This is a pass of its own, because the first frame says what is intact. */

@@ -32,7 +32,7 @@ export async function setMark({ directory }, mark) {
   await store.close();
 }
 
-async function fileHandles() {
+export async function fileHandles() {
   await using handle = await open(import.meta.filename);
   return Object.getPrototypeOf(handle);
 }

@@ -195,7 +195,10 @@ class Term {
       path.join(this.root, "backup-state.json"),
       ...globSync("*/*", { cwd: this.stick }).map((name) => path.join(this.stick, name)),
     ];
-    await this.fullStick(() => (left = files().map((file) => [file, readFileSync(file)])));
+    // A save tries again after the first refusal, which a killed process never does.
+    await this.fullStick(() => {
+      if (left.length === 0) left = files().map((file) => [file, readFileSync(file)]);
+    });
     for (const [file, bytes] of left) writeFileSync(file, bytes);
     assert.equal((await generationsIn(this.file)).damaged, 0);
   }
