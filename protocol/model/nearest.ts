@@ -2,10 +2,11 @@
 
 /** The closest known word, or undefined if none is close. Case, spaces and hyphens are ignored. */
 export function nearestOf(name: string, known: readonly string[]): string | undefined {
+  const start = name.slice(0, 60);
   let best: string | undefined;
-  let bestDistance = Math.max(1, Math.floor(name.length / 3)) + 1;
+  let bestDistance = Math.max(1, Math.floor(start.length / 3)) + 1;
   for (const candidate of known) {
-    const distance = editDistance(bareWord(name.slice(0, 60)), bareWord(candidate));
+    const distance = editDistance(bareWord(start), bareWord(candidate));
     if (distance < bestDistance) [best, bestDistance] = [candidate, distance];
   }
   return best;
