@@ -9,10 +9,11 @@ export const NO_ROOM = "ENOSPC";
 
 export const isDriveFull = (error: unknown): boolean => [NO_ROOM, "EDQUOT"].includes(codeOf(realCause(error)));
 
+const sizeOf = ({ stats }: FoundFile): number => stats?.size ?? 0;
+
 /** The smallest files go first, and together they may take half of the free room. Returns the others. */
 export async function filesWithoutRoom(folder: string, files: readonly FoundFile[]): Promise<readonly FoundFile[]> {
   const { bavail, bsize } = await statfs(folder);
-  const sizeOf = ({ stats }: FoundFile): number => stats?.size ?? 0;
   let room = (bavail * bsize) / 2;
   return files
     .toSorted((a, b) => sizeOf(a) - sizeOf(b))

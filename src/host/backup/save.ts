@@ -33,14 +33,15 @@ export interface SaveOptions {
  * it would land in the empty mount point. @throws ApiError, or errors of the disk
  */
 export async function saveGeneration(root: string, target: Target, options: SaveOptions): Promise<BackupFault | null> {
-  const unlessFull = (error: unknown): undefined => {
-    if (!isDriveFull(error)) throw error;
-  };
   let fault = await save(root, target, options).catch(unlessFull);
   // The present data matters more than a second copy of an earlier generation.
   if (fault === undefined && (await removeEarlier(target.folder)))
     fault = await save(root, target, options).catch(unlessFull);
   return fault === undefined ? await save(root, target, options, true) : fault;
+}
+
+function unlessFull(error: unknown): undefined {
+  if (!isDriveFull(error)) throw error;
 }
 
 /** With `isShortOfRoom`, the user's new files are saved only as far as they are sure to fit. */
@@ -69,7 +70,7 @@ async function save(
   if (isShortOfRoom || (state.fault?.type === "full" && !isDue)) {
     const lacked = new Set(state.unreadable);
     const unsaved = (await sources.looseFiles()).filter(
-      ({ file: each, stats }) => !isKnown || lacked.has(each) || (stats?.ctimeMs ?? 0) >= state.savedAt,
+      ({ file: each, stats }) => !isKnown || lacked.has(each) || (stats?.ctimeMs ?? 0) >= (state.savedAt ?? 0),
     );
     for (const each of await filesWithoutRoom(target.folder, unsaved)) failures.set(each.file, NO_ROOM);
   }

@@ -49,7 +49,7 @@ export async function withWholeFiles<T>(work: () => Promise<T>): Promise<T> {
 
 /**
  * Picks these files, and everything in these folders, from the frames of an earlier backup. `outside` are the names of
- * folders from elsewhere, which lie in the folder of the drafts only in the backup.
+ * folders from elsewhere, which are in the folder of the drafts only in the backup.
  */
 export async function* lastCopies(
   earlier: AsyncIterable<Buffer>,

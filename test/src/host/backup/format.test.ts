@@ -143,7 +143,15 @@ test("unpacking: odd names are refused, and only state files are bounded as JSON
   let count = 0;
   const unpacked = (...frames) => unpack([ABOUT, ...frames.flat(), END], at(String((count += 1))));
   const deep = "[".repeat(40);
-  const names = ["made/contest.json", "contest.json.txt", "s/PROGRESS.txt", "made/store/progress", "made/.cache/x", "..a", "a/b"];
+  const names = [
+    "made/contest.json",
+    "contest.json.txt",
+    "s/PROGRESS.txt",
+    "made/store/progress",
+    "made/.cache/x",
+    "..a",
+    "a/b",
+  ];
   await unpacked(...names.map((name) => file(name, deep, "!")), store("one", "a"), store("two", "b"));
   for (const name of names) assert.equal(await readFile(at("1", name), "utf8"), `${deep}!`);
   assert.deepEqual([...(await salvageStore(at("1", "two"))).records.keys()], ["b"]);
