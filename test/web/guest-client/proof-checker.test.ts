@@ -33,6 +33,8 @@ const workload = [8_000, 8_500, 9_000, 14_000].map((atMs, index) => ({
 const simulated = new ContestWorld(
   plainScenario({ participants: 5, clusterSize: 5, workload, reruns: "none" }),
   realKeys(1, { signerOf: fastSigner, verifier: fastVerifier }),
+  // A node keeps its checkpoints for as long as it keeps its ledger, so each needs its own.
+  true,
 );
 const { world } = simulated;
 simulated.begin();
