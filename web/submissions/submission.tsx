@@ -4,6 +4,7 @@ import type { SubmissionView } from "../../sessions/index.ts";
 import { pointsOf } from "../../protocol/contest/index.ts";
 import { openSourceNext } from "../editor/open-source.ts";
 import { afterEnd, isAfterEnd, classroom, isClass } from "../state/classroom.ts";
+import { boardTexts } from "../texts/en/board.ts";
 import { outageTexts } from "../texts/en/outages.ts";
 import { toast } from "../parts/announce.tsx";
 import { Icon } from "../parts/icon.tsx";
@@ -100,7 +101,7 @@ export function Submission({ submission, others }: SubmissionProps) {
       <Subtasks submission={submission} />
       <TestValues submission={submission} />
       {submission.heldOut !== undefined ? (
-        <p class="message tone-slow">{outageTexts().heldOut[submission.heldOut]}</p>
+        <p class="message tone-slow">{boardTexts().heldOut[submission.heldOut]}</p>
       ) : (
         isAfterEnd(submission) && <p class="message tone-quiet">{t().editor[afterEnd.value]}</p>
       )}

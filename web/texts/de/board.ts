@@ -30,6 +30,13 @@ export const board: Translation<typeof boardTexts> = {
   revised: (times: string) => `Die Veranstalter haben die endgültigen Ergebnisse überarbeitet: ${times}.`,
   councilTimed: (teams: string) =>
     `Zeit von Rechnern der Teilnehmenden erfasst, während die Veranstalter nicht erreichbar waren: ${teams}.`,
+  heldOut: {
+    "not-finalized":
+      "Diese Einsendung kam an, als die Ergebnisse schon endgültig waren. Sie zählt, wenn die Veranstalter sie erneut abschließen.",
+    "not-started": "Diese Einsendung zählt nicht, weil die Bearbeitungszeit noch nicht begonnen hatte.",
+    "too-many": "Diese Einsendung zählt nicht, weil das Limit für diese Aufgabe erreicht war.",
+    "old-login": "Diese Einsendung zählt nicht, weil der verwendete Zugang zurückgesetzt worden war.",
+  },
   notFinal: "Nicht endgültig. Letzte Aktualisierung:",
   final: "Diese Ergebnisse sind endgültig. Danke für die Teilnahme!",
   check: "So lassen sie sich prüfen",

@@ -12,13 +12,6 @@ export const outages: Translation<typeof outageTexts> = {
   forkMore:
     "Die Rechner wechseln automatisch zu einer davon. Einsendungen behalten ihre Zeit, manche werden aber neu bewertet.",
   close: "Verstanden",
-  heldOut: {
-    "not-finalized":
-      "Diese Einsendung kam an, als die Ergebnisse schon endgültig waren. Sie zählt, wenn die Veranstalter sie erneut abschließen.",
-    "not-started": "Diese Einsendung zählt nicht, weil die Bearbeitungszeit noch nicht begonnen hatte.",
-    "too-many": "Diese Einsendung zählt nicht, weil das Limit für diese Aufgabe erreicht war.",
-    "old-login": "Diese Einsendung zählt nicht, weil der verwendete Zugang zurückgesetzt worden war.",
-  },
   ownDelayed: (claimed, received) =>
     `Du hast um ${claimed} eingesendet, aber niemand konnte das bestätigen, daher gilt ${received}. Die Leitung kann die frühere Zeit anerkennen.`,
   ownWork: (given, used) =>

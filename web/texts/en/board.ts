@@ -27,6 +27,13 @@ export const boardTexts = translated("board", {
   frozen: "The scoreboard is frozen. Later results stay hidden until the organizers reveal them.",
   revised: (times: string) => `The organizers have revised the final results: ${times}.`,
   councilTimed: (teams: string) => `Timed by contestants' machines while the organizers were out of reach: ${teams}.`,
+  heldOut: {
+    "not-finalized":
+      "This submission arrived after the results were final. It counts if the organizers finalize them again.",
+    "not-started": "This submission does not count, because your time had not started.",
+    "too-many": "This submission does not count, because you had reached the limit for this problem.",
+    "old-login": "This submission does not count, because it was made with a login that had been reset.",
+  },
   notFinal: "Not final. Last update:",
   final: "These results are final. Thank you for taking part!",
   check: "How to verify them",

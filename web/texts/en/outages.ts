@@ -23,13 +23,6 @@ export const outageTexts = translated("outages", {
   afterEnd: "after the end",
   accept: "Accept claimed time",
   acceptMore: (team: string) => `The submission of ${team} will count at the claimed time. This is logged and final.`,
-  heldOut: {
-    "not-finalized":
-      "This submission arrived after the results were final. It counts if the organizers finalize them again.",
-    "not-started": "This submission does not count, because your time had not started.",
-    "too-many": "This submission does not count, because you had reached the limit for this problem.",
-    "old-login": "This submission does not count, because it was made with a login that had been reset.",
-  },
   ownDelayed: (claimed: string, received: string) =>
     `You submitted at ${claimed}, but no one could confirm that time, so the submission counts at ${received}. The organizers can accept the earlier time.`,
   given: "Work given",

@@ -29,6 +29,13 @@ export const board: Translation<typeof boardTexts> = {
   revised: (times: string) => `La organización ha revisado los resultados definitivos: ${times}.`,
   councilTimed: (teams: string) =>
     `Hora registrada por máquinas de concursantes mientras la organización no estaba disponible: ${teams}.`,
+  heldOut: {
+    "not-finalized":
+      "Este envío llegó cuando los resultados ya eran definitivos. Contará si la organización vuelve a cerrarlos.",
+    "not-started": "Este envío no cuenta porque tu tiempo aún no había empezado.",
+    "too-many": "Este envío no cuenta porque ya habías alcanzado el límite de este problema.",
+    "old-login": "Este envío no cuenta porque se hizo con un acceso que se había restablecido.",
+  },
   notFinal: "No son definitivos. Última actualización:",
   final: "Estos resultados son definitivos. ¡Gracias por participar!",
   check: "Cómo verificarlos",

@@ -23,13 +23,6 @@ export const outages: Translation<typeof outageTexts> = {
   afterEnd: "después del final",
   accept: "Aceptar la hora declarada",
   acceptMore: (team) => `El envío de ${team} contará con la hora declarada. Queda registrado y es definitivo.`,
-  heldOut: {
-    "not-finalized":
-      "Este envío llegó cuando los resultados ya eran definitivos. Contará si la organización vuelve a cerrarlos.",
-    "not-started": "Este envío no cuenta porque tu tiempo aún no había empezado.",
-    "too-many": "Este envío no cuenta porque ya habías alcanzado el límite de este problema.",
-    "old-login": "Este envío no cuenta porque se hizo con un acceso que se había restablecido.",
-  },
   ownDelayed: (claimed, received) =>
     `Enviaste a las ${claimed}, pero nadie pudo confirmar esa hora, así que el envío cuenta a las ${received}. La organización puede aceptar la hora anterior.`,
   given: "Trabajo aportado",

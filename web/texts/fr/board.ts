@@ -31,6 +31,13 @@ export const board: Translation<typeof boardTexts> = {
   revised: (times: string) => `Les organisateurs ont révisé les résultats définitifs : ${times}.`,
   councilTimed: (teams: string) =>
     `Heure relevée par les machines des participants pendant que les organisateurs étaient injoignables : ${teams}.`,
+  heldOut: {
+    "not-finalized":
+      "Cette soumission est arrivée alors que les résultats étaient définitifs. Elle comptera si les organisateurs les valident à nouveau.",
+    "not-started": "Cette soumission ne compte pas, car votre temps n’avait pas commencé.",
+    "too-many": "Cette soumission ne compte pas, car vous aviez atteint la limite pour ce problème.",
+    "old-login": "Cette soumission ne compte pas, car elle a été faite avec un identifiant qui avait été réinitialisé.",
+  },
   notFinal: "Résultats non définitifs. Dernière mise à jour :",
   final: "Ces résultats sont définitifs. Merci d’avoir participé !",
   check: "Comment les vérifier",

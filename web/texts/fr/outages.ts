@@ -13,13 +13,6 @@ export const outages: Translation<typeof outageTexts> = {
   forkMore:
     "Les machines en rejoignent une automatiquement. Les soumissions gardent leur heure, mais certaines peuvent être réévaluées.",
   close: "Compris",
-  heldOut: {
-    "not-finalized":
-      "Cette soumission est arrivée alors que les résultats étaient définitifs. Elle comptera si les organisateurs les valident à nouveau.",
-    "not-started": "Cette soumission ne compte pas, car votre temps n’avait pas commencé.",
-    "too-many": "Cette soumission ne compte pas, car vous aviez atteint la limite pour ce problème.",
-    "old-login": "Cette soumission ne compte pas, car elle a été faite avec un identifiant qui avait été réinitialisé.",
-  },
   ownDelayed: (claimed, received) =>
     `Vous avez soumis à ${claimed}, mais personne n’a pu le confirmer : l’heure retenue est ${received}. Les organisateurs peuvent accepter l’heure antérieure.`,
   ownWork: (given, used) =>

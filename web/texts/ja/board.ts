@@ -26,6 +26,12 @@ export const board: Translation<typeof boardTexts> = {
   frozen: "順位表は凍結されています。以降の結果は運営が公開するまで表示されません。",
   revised: (times: string) => `主催者が最終結果を修正しました：${times}`,
   councilTimed: (teams: string) => `主催者に接続できない間に参加者のマシンが時刻を記録した提出：${teams}`,
+  heldOut: {
+    "not-finalized": "この提出は結果の確定後に届きました。主催者が結果を再度確定すると有効になります。",
+    "not-started": "競技時間の開始前だったため、この提出は無効です。",
+    "too-many": "この問題の提出回数の上限に達していたため、この提出は無効です。",
+    "old-login": "リセット済みのログインで行われたため、この提出は無効です。",
+  },
   notFinal: "未確定です。最終更新：",
   final: "最終結果です。ご参加ありがとうございました！",
   check: "検証する方法",

@@ -11,12 +11,6 @@ export const outages: Translation<typeof outageTexts> = {
   fork: "コンテストのログが 2 つに分かれました。",
   forkMore: "マシンは自動的に一方へ移ります。提出時刻は変わりませんが、一部はリジャッジされることがあります。",
   close: "了解",
-  heldOut: {
-    "not-finalized": "この提出は結果の確定後に届きました。主催者が結果を再度確定すると有効になります。",
-    "not-started": "競技時間の開始前だったため、この提出は無効です。",
-    "too-many": "この問題の提出回数の上限に達していたため、この提出は無効です。",
-    "old-login": "リセット済みのログインで行われたため、この提出は無効です。",
-  },
   ownDelayed: (claimed, received) =>
     `${claimed} に提出しましたが、その時刻を確認できなかったため ${received} として扱われます。運営は早いほうの時刻を認めることができます。`,
   ownWork: (given, used) =>

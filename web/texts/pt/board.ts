@@ -30,6 +30,13 @@ export const board: Translation<typeof boardTexts> = {
   revised: (times: string) => `A organização revisou os resultados finais: ${times}.`,
   councilTimed: (teams: string) =>
     `Horário registrado por máquinas de competidores enquanto a organização estava inacessível: ${teams}.`,
+  heldOut: {
+    "not-finalized":
+      "Esta submissão chegou quando os resultados já eram finais. Ela contará se a organização os finalizar novamente.",
+    "not-started": "Esta submissão não conta porque seu tempo ainda não havia começado.",
+    "too-many": "Esta submissão não conta porque você já havia atingido o limite deste problema.",
+    "old-login": "Esta submissão não conta porque foi feita com um login que havia sido redefinido.",
+  },
   notFinal: "Não são finais. Última atualização:",
   final: "Estes resultados são finais. Obrigado por participar!",
   check: "Como verificá-los",

@@ -12,13 +12,6 @@ export const outages: Translation<typeof outageTexts> = {
   forkMore:
     "As máquinas passam para uma delas automaticamente. As submissões mantêm o horário, mas algumas podem ser rejulgadas.",
   close: "Entendi",
-  heldOut: {
-    "not-finalized":
-      "Esta submissão chegou quando os resultados já eram finais. Ela contará se a organização os finalizar novamente.",
-    "not-started": "Esta submissão não conta porque seu tempo ainda não havia começado.",
-    "too-many": "Esta submissão não conta porque você já havia atingido o limite deste problema.",
-    "old-login": "Esta submissão não conta porque foi feita com um login que havia sido redefinido.",
-  },
   ownDelayed: (claimed, received) =>
     `Você submeteu às ${claimed}, mas ninguém pôde confirmar, então vale ${received}. A organização pode aceitar o horário anterior.`,
   ownWork: (given, used) =>

@@ -26,6 +26,12 @@ export const board: Translation<typeof boardTexts> = {
   frozen: "已封榜。之后的结果在主办方公布前不会显示。",
   revised: (times: string) => `主办方已修订最终结果：${times}。`,
   councilTimed: (teams: string) => `主办方无法连接期间，由选手的机器记录时间的提交：${teams}。`,
+  heldOut: {
+    "not-finalized": "此提交在结果确定后才送达。如果主办方重新确定结果，它将被计入。",
+    "not-started": "你的比赛时间尚未开始，因此此提交不计入成绩。",
+    "too-many": "你已达到本题的提交次数上限，因此此提交不计入成绩。",
+    "old-login": "此提交使用的登录信息已被重置，因此不计入成绩。",
+  },
   notFinal: "非最终结果。最后更新：",
   final: "这是最终结果。感谢参赛！",
   check: "如何验证",

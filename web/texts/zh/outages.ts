@@ -10,12 +10,6 @@ export const outages: Translation<typeof outageTexts> = {
   fork: "比赛日志分成了两个版本。",
   forkMore: "各机器会自动切换到其中一个。提交时间不变，但部分提交可能会被重测。",
   close: "知道了",
-  heldOut: {
-    "not-finalized": "此提交在结果确定后才送达。如果主办方重新确定结果，它将被计入。",
-    "not-started": "你的比赛时间尚未开始，因此此提交不计入成绩。",
-    "too-many": "你已达到本题的提交次数上限，因此此提交不计入成绩。",
-    "old-login": "此提交使用的登录信息已被重置，因此不计入成绩。",
-  },
   ownDelayed: (claimed, received) =>
     `你在 ${claimed} 提交，但无人能确认该时间，因此按 ${received} 计算。主办方可以认可较早的时间。`,
   ownWork: (given, used) =>
