@@ -114,6 +114,9 @@ export async function answerOutages(node: ServiceNode, answer: OutageAnswer): Pr
   await answerLock.withLock(async () => {
     const report = outageReportAt(node);
     if (report === null) throw new ApiError("DIKAST_NOT_FOUND", "there is no outage to decide about");
+    // The answer would also cover the rest of this outage, which may yet reach across the end.
+    if (node.isReadOnly === true && !isOverNow(node))
+      throw new ApiError("DIKAST_READ_ONLY", "this contest is closed and still losing time; open it, and then answer");
     if (answer === "give-back") await giveTimeBack(node, report);
     await node.organizing.desk.writeAll(new Map(report.outages.map((outage) => [keyOf(outage), answer])), "");
   });
@@ -171,11 +174,14 @@ export async function releaseFinalTests(
 }
 
 function asksForResults(node: ServiceNode, command: AdminCommand): boolean {
-  const { live, now } = node.stateNow?.() ?? node.state;
-  if (live === null) return false;
   // A finalization before the end is refused, and must change nothing.
-  if (command.type === "finalize") return isOverForAll(live.ledger.administration.timeline, now);
+  if (command.type === "finalize") return isOverNow(node);
   return command.type === "end" || (command.type === "extend" && command.byMs < 0);
+}
+
+function isOverNow(node: ServiceNode): boolean {
+  const { live, now } = node.stateNow?.() ?? node.state;
+  return live !== null && isOverForAll(live.ledger.administration.timeline, now);
 }
 
 function awaitsFinalTests({ state }: ServiceNode): boolean {

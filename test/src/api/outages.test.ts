@@ -2,14 +2,17 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { problemsWithPretests } from "../../../protocol/ledger/secrecy/final-tests.ts";
-import { holdsFinalTests, releaseFinalTests } from "../../../src/api/handlers/outages.ts";
+import { answerOutages, holdsFinalTests, releaseFinalTests } from "../../../src/api/handlers/outages.ts";
 import { noteDelivered, recordVisit, visitsOf } from "../../../src/api/handlers/presence.ts";
 import { begin } from "../../sim/forks/script.ts";
 import { serviceNode } from "../../support/service-node.ts";
 
 function newDesk() {
   const entries = new Map();
-  return { get: (key) => entries.get(key), write: async (key, value) => void entries.set(key, { value, at: 0 }) };
+  const writeAll = async (values) => {
+    for (const [key, value] of values) entries.set(key, { value, at: 0 });
+  };
+  return { get: (key) => entries.get(key), write: async (key, value) => await writeAll([[key, value]]), writeAll };
 }
 
 test("a request that waited in a sleeping host's socket does not show that its browser is back", async () => {
@@ -48,7 +51,7 @@ async function afterOutage() {
   };
   until(50);
   const ask = async (command) => await releaseFinalTests({ node, signal: AbortSignal.timeout(30_000) }, command);
-  return { node, until, ask };
+  return { s, node, until, ask };
 }
 
 test("a script that ends the contest gets its final tests, but a refused finalization changes nothing", async () => {
@@ -67,4 +70,23 @@ test("a script that finalizes after an outage waits for the final tests, instead
   const finalizing = ask({ type: "finalize" }).then(pending);
   setImmediate(() => until(200));
   assert.equal(await finalizing, 0);
+});
+
+test("an outage cannot be written off while the contest is closed and still losing time", async () => {
+  const { node, until } = await afterOutage();
+  node.isReadOnly = true;
+  await assert.rejects(answerOutages(node, "accept"), /still losing time/);
+  until(90);
+  await answerOutages(node, "accept");
+  assert.equal(holdsFinalTests(node), false);
+});
+
+test("the final tests start only while the host's permission lasts", async () => {
+  const { s, until } = await afterOutage();
+  s.command(0, { type: "allow-final-tests", forMs: 5_000 });
+  until(200);
+  assert.equal(s.ledger().secrecy.finalRuns.size, 0);
+  s.command(0, { type: "allow-final-tests", forMs: 5_000 });
+  until(210);
+  assert.ok(s.ledger().secrecy.finalRuns.size > 0);
 });

@@ -49,6 +49,11 @@ test("outages: a standby that no one uses costs nothing, but a host that everyon
   );
 });
 
+test("giving time back: an outage across the end reopens the exam for the whole class", () => {
+  const open = report([off(60, 75)], [pupil("ada", visit(16))]);
+  assert.deepEqual(compensationFor(open, EXAM, 80 * MINUTE, true), { extensionMs: 20 * MINUTE, extraTimes: [] });
+});
+
 const COMPENSATED = [
   ["in the middle", EXAM, off(20, 30), 31, true, 49],
   ["across the end", EXAM, off(60, 75), 80, true, 10],
