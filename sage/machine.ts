@@ -56,6 +56,7 @@ import {
   OPEN_TIMER,
   isOpeningDue,
   isPostponed,
+  plannedStartOf,
   releaseKeys,
   RESCHEDULE_TIMER,
   REVEAL_TIMER,
@@ -132,7 +133,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     stopped: new Set(),
     carriers: new Map(),
     closed: false,
-    plannedStart: manifest.startsAt,
+    decidedStart: null,
     openInMs: null,
     listenUntil: 0 as Instant,
     proposingSince: null,
@@ -246,7 +247,7 @@ function askForAdmissions(s: Sage): void {
 function onTimer(s: Sage, timer: string): void {
   switch (timer) {
     case OPEN_TIMER:
-      if (s.plannedStart === null) return;
+      if (plannedStartOf(s) === null) return;
       // A scheduled start waits for the first participant.
       if (!hasParticipants(s) || isListening(s) || !isOpeningDue(s)) setTimer(s, OPEN_TIMER, s.timing.syncMs);
       else open(s, null);

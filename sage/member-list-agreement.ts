@@ -47,7 +47,7 @@ import {
   signed,
   store,
 } from "./state.ts";
-import { isPostponed } from "./schedule.ts";
+import { isPostponed, plannedStartOf } from "./schedule.ts";
 import { absentAtStart } from "./stopped.ts";
 
 export const BALLOT_TIMER = "sage/ballot";
@@ -237,7 +237,7 @@ function ownMemberList(s: Sage, proposing: Proposing): MemberList {
 
 function startOf(s: Sage): Instant {
   const soonest = s.now + (s.openInMs ?? s.config.leadMs);
-  return (s.plannedStart ?? soonest) as Instant;
+  return (plannedStartOf(s) ?? soonest) as Instant;
 }
 
 /** Accepts unless it has promised a higher ballot. The acceptance is its signature on the member list. */

@@ -25,19 +25,25 @@ export function setSageClock(s: Sage, now: Instant, doubtMs: number): void {
   s.doubtMs = doubtMs;
 }
 
-export function isOpeningDue({ plannedStart, timing, now, doubtMs }: Sage): boolean {
-  return now - doubtMs >= (plannedStart ?? 0) - timing.closeLeadMs;
+/** Null if the organizer will start the contest by hand. */
+export function plannedStartOf({ decidedStart, manifest }: Sage): number | null {
+  return decidedStart ?? manifest.startsAt;
+}
+
+export function isOpeningDue(s: Sage): boolean {
+  return s.now - s.doubtMs >= (plannedStartOf(s) ?? 0) - s.timing.closeLeadMs;
 }
 
 /** Whether the organizer has moved the start, and it is still too early to close registration for it. */
-export function isPostponed({ plannedStart, manifest, timing, now }: Sage): boolean {
+export function isPostponed({ decidedStart, timing, now }: Sage): boolean {
   // Twice the lead allows for the clock of another sage that is a little ahead.
-  return plannedStart !== null && plannedStart !== manifest.startsAt && now < plannedStart - 2 * timing.closeLeadMs;
+  return decidedStart !== null && now < decidedStart - 2 * timing.closeLeadMs;
 }
 
 export function scheduleOpening(s: Sage): void {
-  if (s.certificate !== null || s.plannedStart === null || !isSage(s)) return;
-  setTimer(s, OPEN_TIMER, s.plannedStart - s.timing.closeLeadMs - s.now);
+  const startsAt = plannedStartOf(s);
+  if (s.certificate !== null || startsAt === null || !isSage(s)) return;
+  setTimer(s, OPEN_TIMER, startsAt - s.timing.closeLeadMs - s.now);
 }
 
 function leadMsOf({ manifest, timing }: Sage): number {

@@ -84,8 +84,8 @@ export interface Sage {
   readonly carriers: Map<NodeId, NodeId>;
   /** The registration is closed for epoch 0. */
   closed: boolean;
-  /** The manifest's start, or the one that the organizer has decided since. Its node keeps this current. */
-  plannedStart: number | null;
+  /** The start that the organizer has decided in place of the manifest's. Its node keeps this current. */
+  decidedStart: number | null;
   /** The delay from proposing the member list to the start, if a command or the node count opened the contest. */
   openInMs: number | null;
   /** Until this time the sage waits to learn of an existing member list, and does not propose one. */

@@ -2,9 +2,9 @@
 import { RESCHEDULE_TIMER, type SageState } from "../../sage/index.ts";
 import type { Event, StepResult } from "../../protocol/model/index.ts";
 import {
+  decidedStartOf,
   type ParticipantCommand,
   type ParticipantState,
-  plannedStartOf,
   START_IS_FIXED,
 } from "../../sessions/index.ts";
 
@@ -22,9 +22,9 @@ export function withPlannedStart(participant: ParticipantState, sage: SageState,
       };
   }
   const result = step(participant, sage, event);
-  const startsAt = participant.manifest === null ? sage.plannedStart : plannedStartOf(participant);
-  if (startsAt === sage.plannedStart) return result;
-  sage.plannedStart = startsAt;
+  const startsAt = decidedStartOf(participant);
+  if (startsAt === sage.decidedStart) return result;
+  sage.decidedStart = startsAt;
   const { effects } = step(participant, sage, { type: "timer-fired", at: event.at, timer: RESCHEDULE_TIMER });
   return { ...result, effects: [...result.effects, ...effects] };
 }

@@ -52,9 +52,14 @@ export function clarificationLedger(m: Machine): Ledger | undefined {
 
 /** The start as it is planned now. Null if the organizer will start the contest by hand. */
 export function plannedStartOf(m: Machine): Instant | null {
+  return decidedStartOf(m) ?? ((m.manifest?.startsAt ?? null) as Instant | null);
+}
+
+/** Null unless the organizer has set a start since the contest was created. It may equal the manifest's again. */
+export function decidedStartOf(m: Machine): Instant | null {
   const decided = m.lobby.facts.size === 0 ? undefined : lobbyLedger(m)?.facts?.result.decided;
   const action = decided?.inForce.get("schedule")?.action;
-  return (action?.type === "schedule" ? action.startsAt : (m.manifest?.startsAt ?? null)) as Instant | null;
+  return action?.type === "schedule" ? (action.startsAt as Instant) : null;
 }
 
 /** The length that was decided before the start. Undefined if there is none, or if the log has caught up with it. */

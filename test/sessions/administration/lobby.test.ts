@@ -191,6 +191,23 @@ test("before the start: a sage that returns after the old start follows the post
   for (const node of [ADA, SAGE, PARTNER]) assert.deepEqual(round.schedule(node), ["running", LATER, 60 * MINUTE_MS]);
 });
 
+test("before the start: the start moves forward and back again: a sage that missed the second move follows it", () => {
+  const round = new Round(3);
+  const sooner = round.now + 15_000;
+  round.decide({ type: "schedule", startsAt: sooner });
+  const { network, hosts } = round.world;
+  network.cut({ side: Uint8Array.from(hosts, ({ index }) => Number(index === PARTNER)), oneWay: false });
+  round.decide({ type: "schedule", startsAt: STARTS_AT });
+  round.run(sooner + 1000);
+  network.healAll();
+  round.run(STARTS_AT - 12_000);
+  assert.deepEqual(round.schedule(PARTNER), ["waiting", STARTS_AT, 60 * MINUTE_MS]);
+  for (const node of [SAGE, PARTNER]) assert.ok(round.state(node).live === null, "registration is still open");
+  round.run(STARTS_AT + 5000);
+  for (const node of [ADA, SAGE, PARTNER])
+    assert.deepEqual(round.schedule(node), ["running", STARTS_AT, 60 * MINUTE_MS]);
+});
+
 test("before the start: the start can move forward, but not into the past, and only an organizer moves it", () => {
   const round = new Round();
   const startsAt = round.now + 20_000;
