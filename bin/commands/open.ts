@@ -4,7 +4,7 @@ import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import { ask } from "../support/api.ts";
 import { secondsOrDuration } from "../support/durations.ts";
 import { registrationsOf } from "../support/nodes.ts";
-import { scheduledText } from "./contest/before-start.ts";
+import { scheduledText, unmovedText } from "./contest/before-start.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, print, printJson, styled } from "../support/output.ts";
 
@@ -17,14 +17,14 @@ export function registerOpen(program: Command): void {
 
 export function defineStart(command: Command): void {
   withSharedOptions(command)
-    .description("start the contest, now or after a delay, whatever its start time was (organizers)")
+    .description("close registration and start the contest; a scheduled one moves only with --in (organizers)")
     .option("--in <time>", "start after a delay, such as 60 or 2m30s", secondsOrDuration)
     .addHelpText("after", "\nExample:\n  dikast contest start --in 60 --data-dir sage\n")
     .action(async (options: SharedOptions & { readonly in?: number }) => {
       const reply = await ask(options, { type: "open-contest", inMs: options.in ?? null });
       if (options.json === true) return printJson(reply);
-      if (reply.startsAt !== undefined) return print(scheduledText(reply.startsAt));
-      print("the contest is starting");
+      if (reply.startsAt === undefined) print("the contest is starting");
+      else print(options.in === undefined ? unmovedText(reply.startsAt) : scheduledText(reply.startsAt));
       // Trusted judges do not need the contestants' machines.
       const { status } = await ask(options, { type: "status" });
       if (isSecretLevel({ evaluators: status.secrecy?.level })) return;

@@ -53,6 +53,10 @@ export function scheduledText(startsAt: number): string {
   return `the contest now starts at ${clock(startsAt)}, in ${formatDuration(startsAt - Date.now())}`;
 }
 
+export function unmovedText(startsAt: number): string {
+  return `the contest starts automatically at ${clock(startsAt)}; to start it now, add --in 5`;
+}
+
 export async function printEarlyState(api: ApiClient, status: Status, { json }: SharedOptions): Promise<void> {
   const machines = (await reportedMachines(api))?.filter(({ removed }) => removed === null);
   if (json === true) return printJson({ type: "waiting", status, machines });

@@ -5,12 +5,15 @@ import { resource } from "../../resource.ts";
 import { hasLobby, life, status } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { ActionButton } from "../action-button.tsx";
+import { order } from "../commands.ts";
+import { now } from "../../state/time.ts";
 import { startTexts } from "../../texts/en/organizer/start.ts";
 import { machines } from "./state.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { isClass } from "../../state/classroom.ts";
 
 const MINUTE_MS = 60_000;
+const LEAD_MS = 5_000;
 const MINUTES = [1, 5, 10, 15, 30];
 /** A verdict needs a majority of a cluster, and the submitter's own vote does not count. */
 const MACHINES_MIN = 3;
@@ -35,6 +38,14 @@ export function attendance() {
     judging: isFew ? (hasFallback ? text.alone : text.tooFew(MACHINES_MIN)) : null,
     obstacle: !hasFallback && nodes.length === 0 ? text.needsMachine : present.length === 0 ? nobody : null,
   };
+}
+
+/** A later start is only scheduled, so that people can still register and the organizer can still move it. */
+async function startIn(minutes: number): Promise<void> {
+  const inMs = minutes * MINUTE_MS;
+  if (status.value?.startsAt != null) await call("open-contest", { inMs: inMs || LEAD_MS });
+  else if (inMs > 0 && hasLobby.value) await order({ type: "schedule", startsAt: Math.round(now.value + inMs) });
+  else await call("open-contest", { inMs: inMs || null });
 }
 
 export function StartContest() {
@@ -78,7 +89,7 @@ export function StartContest() {
         class="primary"
         disabled={obstacle !== null}
         confirm={{ title: start, text: form, yes: start }}
-        onAction={async () => await call("open-contest", { inMs: minutes === 0 ? null : minutes * MINUTE_MS })}
+        onAction={async () => await startIn(minutes)}
       >
         {start}
       </ActionButton>
