@@ -31,7 +31,7 @@ for (const [name, version, setting] of [
   ["rounded problems", 7, inProblem({ scorePrecision: 0 })],
   ["exact penalties", 7, inRules({ penaltyRounding: "none" })],
   ["shared ranks", 7, inRules({ sharedRanks: true })],
-]) {
+] as const) {
   test(`manifest: ${name}: refused before protocol ${version}`, () => {
     assert.match(
       validateManifest(manifestOf({ ...setting, protocol: version - 1 })),
