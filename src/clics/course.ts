@@ -1,6 +1,6 @@
 /** The live endpoints: state, submissions, judgements, runs and clarifications. */
 import { cellOf, elapsedMs, endOf, ownElapsedMs, runningPointsOf, withOvertime } from "../../protocol/contest/index.ts";
-import type { Hash, Instant } from "../../protocol/model/index.ts";
+import type { Hash, Instant, Verdict } from "../../protocol/model/index.ts";
 import { judged, type LedgerSubmission, type LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import { judgementTypeOf } from "./configuration.ts";
 import { durationOf, hashIdOf, idOf, pointsOf, teamIdOf, timeOf, timeOrNull } from "./values.ts";
@@ -87,32 +87,53 @@ export function judgementsOf(view: ContestView): readonly Dated[] {
     const earlier = [...(replaced?.get(submission.id) ?? [])].filter(
       ([attempt]) => attempt !== submission.verdict?.statement.attempt,
     );
-    const { override, ...certified } = submission;
+    const { override: _override, finalFigures: _figures, ...certified } = submission;
+    const ruling = rulingOf(view, submission);
     return [
       ...earlier.flatMap(([, verdict]) => judgementOf(view, { ...certified, verdict }, false)),
-      ...(override !== undefined && replaced === undefined ? [] : judgementOf(view, certified, override === undefined)),
-      ...overrideOf(view, submission),
+      ...(ruling !== undefined && replaced === undefined ? [] : judgementOf(view, certified, ruling === undefined)),
+      ...(ruling === undefined ? [] : [ruledJudgementOf(view, submission, ruling)]),
     ];
   });
 }
 
-/** An override is a judgement of its own, which replaces the judges' as a rejudging would. */
-function overrideOf(view: ContestView, submission: LedgerSubmission): readonly Dated[] {
-  const { override, verdict } = submission;
-  if (override === undefined || verdict === null) return [];
-  const [time, contestTime] = [timeOf(override.at), contestTimeOf(view, submission, override.at)];
+interface Ruling {
+  readonly name: string;
+  readonly at: Instant;
+  readonly verdict: Verdict;
+}
+
+/**
+ * What the scoreboard counts instead of the verdict in the log. That is the jury's override, or a finalized verdict
+ * which the log has lost or changed after a split.
+ */
+function rulingOf({ ledger }: ContestView, submission: LedgerSubmission): Ruling | undefined {
+  const { override, finalFigures } = submission;
+  if (override === undefined && finalFigures === undefined) return undefined;
+  const { verdict, scoreMicros } = judged(submission);
+  if (verdict === undefined) return undefined;
+  if (override !== undefined) return { name: `jury-${override.id.slice(0, 8)}`, at: override.at, verdict };
+  const logged = submission.verdict?.statement;
+  if (logged?.verdict === verdict && logged.scoreMicros === scoreMicros) return undefined;
+  const at = Math.max(submission.at, ledger.administration.finalized?.at ?? 0) as Instant;
+  return { name: "final", at, verdict };
+}
+
+/** A ruling is a judgement of its own, which replaces the judges' as a rejudging would. */
+function ruledJudgementOf(view: ContestView, submission: LedgerSubmission, { name, at, verdict }: Ruling): Dated {
+  const [time, contestTime] = [timeOf(at), contestTimeOf(view, submission, at)];
   const data = {
-    id: `${submissionIdOf(submission)}.jury-${override.id.slice(0, 8)}`,
+    id: `${submissionIdOf(submission)}.${name}`,
     submission_id: submissionIdOf(submission),
     start_time: time,
     start_contest_time: contestTime,
-    judgement_type_id: judgementTypeOf(override.verdict),
+    judgement_type_id: judgementTypeOf(verdict),
     end_time: time,
     end_contest_time: contestTime,
     ...(view.ledger.basis.manifest.rules.type === "ioi" ? { score: scoreOf(view, submission) } : {}),
     ...(view.version === "2023-06" ? {} : { current: true }),
   };
-  return [{ at: override.at, data }];
+  return { at, data };
 }
 
 /** The verdicts that a rejudging or a dispute has replaced, by submission and attempt. */
@@ -172,7 +193,7 @@ export function runsOf(view: ContestView): readonly Dated[] {
     const { id, verdict, at } = submission;
     if (verdict === null || (hiddenFrom !== null && at >= hiddenFrom)) return [];
     // 2023-06 has deleted the judgement that these runs belong to.
-    if (submission.override !== undefined && view.version === "2023-06") return [];
+    if (view.version === "2023-06" && rulingOf(view, submission) !== undefined) return [];
     const judgement = judgementIdOf(submission, verdict.statement.attempt);
     return (knowledge.testsOf(id) ?? []).map((test, index) => ({
       at: verdict.at,

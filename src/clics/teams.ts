@@ -1,5 +1,6 @@
 /** Teams, groups and organizations, from the log and from the patterns of contest.yaml. */
 import { competesForRank, isAmongTeams, type TeamGroup } from "../../protocol/contest/index.ts";
+import { countedDetailsOf } from "../../protocol/ledger/administration/teams.ts";
 import { hashOfText, type NodeId } from "../../protocol/model/index.ts";
 import { pointsOf, teamIdOf } from "./values.ts";
 import type { ApiObject, ContestView } from "./view.ts";
@@ -64,7 +65,7 @@ function distinct(all: readonly Affiliation[]): readonly Affiliation[] {
 export function groupsOf(view: ContestView): readonly ApiObject[] {
   const own = [...declaredIn(view).groups, ...view.teams.flatMap((team) => affiliationsOf(view, team).groups)];
   const ranked = view.version === "2023-06" ? [] : [{ id: RANKED, name: "Participants" }];
-  const names = new Set(view.teams.flatMap(({ id }) => view.ledger.administration.teams.get(id)?.division ?? []));
+  const names = new Set(view.teams.flatMap(({ id }) => countedDetailsOf(view.ledger, id).division ?? []));
   const divisions = [...names].map((name) => ({ id: divisionIdOf(name), name, type: "division" }));
   return [...ranked, ...divisions, ...distinct(own).map(({ id, name }) => ({ id, name }))];
 }
@@ -82,7 +83,7 @@ export function teamsOf(view: ContestView): readonly ApiObject[] {
   const { administration, standings } = view.ledger;
   const labels = new Set([...administration.teams.values()].map(({ label }) => label));
   return view.teams.map(({ id, displayName }, place) => {
-    const { division, externalId, label, room, seat } = administration.teams.get(id) ?? {};
+    const { division, externalId, label, room, seat } = countedDetailsOf(view.ledger, id);
     const details = standings.teams.get(id);
     // The Contest API has neither unranked rows nor divisions, so such teams are hidden from its main scoreboard.
     const isRanked = details !== undefined && competesForRank(details);

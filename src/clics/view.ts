@@ -10,6 +10,7 @@ import {
 } from "../../protocol/contest/index.ts";
 import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
 import type { Freeze } from "../../protocol/ledger/administration/state.ts";
+import { countedDetailsOf } from "../../protocol/ledger/administration/teams.ts";
 import { rankedOf } from "../../protocol/ledger/clusters/history.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
@@ -88,7 +89,7 @@ export function viewOf(
   const freeze = freezeOf(given);
   const frozenFrom = role === "public" && freeze !== null && freeze.thawed === null ? freeze.from : null;
   const teams = rankedOf(ledger.maps).filter(
-    ({ id }) => role === "admin" || ledger.administration.teams.get(id)?.hidden !== true,
+    ({ id }) => role === "admin" || countedDetailsOf(ledger, id).hidden !== true,
   );
   const counted = new Set(countedSubmissions(ledger.standings).map(({ id }) => id));
   const from = isWithheld(given) ? ledger.basis.startsAt : frozenFrom;

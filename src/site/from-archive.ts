@@ -15,6 +15,7 @@ import type { SiteRemark, SOURCE_CHOICES } from "../api/operations/website.ts";
 import { readArchive, type StoredSubmission, storePackageMaterials } from "../archive/index.ts";
 import { isOverForAll } from "../../protocol/contest/index.ts";
 import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
+import { countedDetailsOf } from "../../protocol/ledger/administration/teams.ts";
 import { parseBlocks } from "../../protocol/ledger/linked-block.ts";
 import { toBase64 } from "../../protocol/model/base64.ts";
 import {
@@ -113,7 +114,7 @@ async function withResults(
   const frozen = record.submissions.filter(({ at }) => at >= frozenFrom).length;
   if (frozen > 0) remarks.push({ type: "frozen", count: frozen });
   const isHidden = ({ submission }: StoredSubmission): boolean =>
-    contest.ledger.administration.teams.get(submission.submitter)?.hidden === true;
+    countedDetailsOf(contest.ledger, submission.submitter).hidden === true;
   const wanted = contest.kept.filter(
     (each) => !isHidden(each) && each.submission.at < frozenFrom && isWanted(contest, each, choices),
   );

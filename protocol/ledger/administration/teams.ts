@@ -4,7 +4,7 @@
  * Invariant: once a login is reset, nothing that only the old login signed takes effect, and the team keeps its id and
  * everything that it did before.
  */
-import { type Team, teamDetailsOf } from "../../contest/index.ts";
+import { type Team, type TeamDetails, teamDetailsOf } from "../../contest/index.ts";
 import {
   type codec,
   countersignatureHolds,
@@ -110,6 +110,14 @@ export function describedTeamsOf(
     const entry = entries.get(team.id);
     return entry === undefined ? team : { id: team.id, displayName: team.displayName, ...teamDetailsOf(entry) };
   });
+}
+
+/**
+ * A team's details as the scoreboard has them. After a finalization, the latest entry can differ from those. It stands
+ * in only for a team that is not in the standings, such as a disqualified one.
+ */
+export function countedDetailsOf({ standings, administration }: Ledger, team: NodeId): TeamDetails {
+  return standings.teams.get(team) ?? teamDetailsOf(administration.teams.get(team) ?? {});
 }
 
 /** Whether `key` is the key that must countersign the team's messages. Until the first reset there is none. */

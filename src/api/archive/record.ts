@@ -7,6 +7,7 @@ import { editorialOf, openedIn, pageOf, titlesIn } from "./problem-pages.ts";
 import { filesOf, solutionsOf } from "./solutions.ts";
 import type { ContestRecord, PublishedContest } from "./training/index.ts";
 import { withTitles } from "../../../protocol/model/hidden-titles.ts";
+import { countedDetailsOf } from "../../../protocol/ledger/administration/teams.ts";
 import { councilTimed, summaryOf } from "../../../protocol/ledger/facts/notes.ts";
 import { finalizationsOf } from "../../../protocol/ledger/facts/reports.ts";
 
@@ -45,7 +46,7 @@ export function recordOfProblems(contest: UnpackedProblems): Pick<ContestRecord,
 export function recordOf(contest: ArchivedContest): ContestRecord {
   const { standings, administration, submissions } = contest.ledger;
   const { finalized, unfinished, head } = contest.log;
-  const isShown = (team: NodeId): boolean => administration.teams.get(team)?.hidden !== true;
+  const isShown = (team: NodeId): boolean => countedDetailsOf(contest.ledger, team).hidden !== true;
   return {
     ...recordOfProblems(contest),
     contest: contest.contest,

@@ -197,3 +197,34 @@ test("one result: ids, labels, seats and divisions reach the feed, and the publi
     );
   }
 });
+
+test("one result: the log has lost or changed a finalized verdict: the feed keeps the final one", () => {
+  for (const type of ["icpc", "ioi"]) {
+    const contest = contestWith({ type }, () => "AC");
+    contest.maker.finalize();
+    // This is what a node has after a split, if the log of the side that did not finalize has won.
+    const [lost, changed] = contest.maker.audit.ledger.submissions.values();
+    lost.verdict = null;
+    changed.verdict = {
+      ...changed.verdict,
+      statement: { ...changed.verdict.statement, verdict: "WA", scoreMicros: 0 },
+    };
+    assertOneResult(contest);
+  }
+});
+
+test("one result: a team's edit arrives after finalizing: the feed keeps the final scoreboard's teams", () => {
+  const contest = contestWith({ type: "icpc" }, () => "AC");
+  contest.maker.finalize();
+  const { ledger } = contest.maker.audit;
+  const [moved, hidden] = boardOf(ledger.standings, null).rows.map(({ team: id, displayName }) => ({
+    id,
+    displayName,
+  }));
+  // Logins and names follow a late decision at once, but the scoreboard waits for the next finalization.
+  ledger.administration.teams.set(moved.id, { ...moved, revision: 1, division: "Juniors" });
+  ledger.administration.teams.set(hidden.id, { ...hidden, revision: 1, hidden: true });
+  assertOneResult(contest);
+  const { teams } = endpointsOf(viewOf({ ledger, at: contest.maker.at, role: "public", version: "2023-06" }));
+  assert.ok(teams.some(({ id }) => id === teamIdOf(hidden.id)));
+});
