@@ -54,6 +54,7 @@ export function planImport(
     notes.push(`${name} gets the username ${username}, because the list gives theirs to someone else.`);
     return username;
   };
+  const withDivision = divisionSpeller(untouched);
   const planned = rows.map((row, index): PlannedRow => {
     const known = matches[index];
     const name = keptNames[index] || distinctName(names, row.name);
@@ -62,7 +63,7 @@ export function planImport(
     const username = row.username || (known && keptUsername(known)) || newUsername(name, usernames, counts);
     if (known?.login != null && row.password !== "" && row.password !== known.login.password)
       notes.push(`${name} gets a new password, so its devices are signed out.`);
-    return { row: { ...row, name, username }, known };
+    return { row: withDivision({ ...row, name, username }), known };
   });
   const all = [...untouched.map(({ name }) => name), ...planned.map(({ row }) => row.name)];
   for (const known of untouched.filter(({ login }) => login?.username && given.has(usernameKey(login.username))))
@@ -77,12 +78,29 @@ export function planImport(
       known,
     });
   const alike = lookAlikesAmong(all);
-  const divisions = new Set(rows.map(({ division = "" }) => division));
+  const divisions = new Set(rows.map(({ division = "" }) => nameKey(division)));
   if (divisions.size > 1)
     notes.push(`The list has ${divisions.size} divisions, and each has its own ranks and medals.`);
   for (const { row } of planned) if (alike.has(row.name)) notes.push(`${row.name} looks like ${alike.get(row.name)}.`);
   const more = notes.length > NOTES_MAX ? [`There are ${notes.length - NOTES_MAX} more notes.`] : [];
   return { rows: planned, notes: [...notes.slice(0, NOTES_MAX), ...more], questions };
+}
+
+type WithDivision = Pick<RosterRow, "division">;
+
+/**
+ * "Companies" and "companies" are one division, but the ranking compares names exactly. The returned function gives a
+ * division the spelling that it has among `teams`, or else the first that the function has seen.
+ */
+export function divisionSpeller(teams: readonly WithDivision[]): <Team extends WithDivision>(team: Team) => Team {
+  const spellings = new Map(teams.map(({ division = "" }) => [nameKey(division), division]));
+  return (team) => {
+    if (!team.division) return team;
+    const key = nameKey(team.division);
+    const division = spellings.get(key) ?? team.division;
+    spellings.set(key, division);
+    return { ...team, division };
+  };
 }
 
 /** Empty for a team that is new or renamed. */

@@ -15,7 +15,7 @@ import { describedTeamsOf } from "../../../protocol/ledger/administration/teams.
 import { lookAlikeKeys, type NodeId, supports, withoutJoiners } from "../../../protocol/model/index.ts";
 import { usernameKey } from "../../../protocol/model/login.ts";
 import { dropInitialRoster, initialRoster, keepRosterCopy, keepUsersRoster } from "./files.ts";
-import { type ImportPlan, planImport } from "./plan.ts";
+import { divisionSpeller, type ImportPlan, planImport } from "./plan.ts";
 import { assertAnswered } from "./questions.ts";
 import { publishToLog, publishToSage, registrationsAt, type RosterNode } from "./publisher.ts";
 import {
@@ -198,7 +198,9 @@ export class Roster {
           "DIKAST_NEEDS_PROTOCOL_7",
           "divisions, ids, labels, seats and hidden teams need a contest that dikast 0.7.0 or later has created",
         );
-      const { username, ...fields } = this.#storable(change);
+      const edited = new Set(ids);
+      const withDivision = divisionSpeller(teams.filter(({ id }) => !edited.has(id)));
+      const { username, ...fields } = withDivision(this.#storable(change));
       const given = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
       if (ids.length > 1 && (change.name ?? username) !== undefined)
         throw new TeamError("DIKAST_NAME_TAKEN", "several teams cannot have the same name or username");
