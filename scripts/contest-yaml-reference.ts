@@ -21,8 +21,8 @@ const INTRODUCTION = `# contest.yaml
 \`dikast contest new DIR\` writes a commented file, and \`dikast contest check DIR\` checks it.
 
 Keys are named as in DOMjudge and CLICS where they mean the same. Letter case, \`_\` and \`-\` do not matter. A key that
-looks like a typo, such as \`durration\`, is an error. Keys that only DOMjudge, CLICS or BAPCtools use are ignored, and
-any other unknown key is ignored with a warning. Put a text in quotes if it contains \`#\` or \`:\`.
+looks like a typo, such as \`durration\`, is an error. Keys that only DOMjudge, CLICS or BAPCtools use, and any other
+unknown keys, are ignored with a warning that names them. Put a text in quotes if it contains \`#\` or \`:\`.
 
 - **Durations** are written \`90 minutes\`, \`2 hours\`, \`1h30m\` or \`1:30:00\`. \`1:30\` is refused because it could mean
   hours or minutes. A number without a unit counts as seconds and gets a warning, unless its row names a unit.

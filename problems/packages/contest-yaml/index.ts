@@ -12,7 +12,7 @@ import { readTimeFactors, unknownLanguage } from "../judging-settings.ts";
 import { parseYaml, parseYamlValue, type YamlMap, type YamlValue } from "../yaml.ts";
 import { CONTEST_KEYS, DROPPED, FOREIGN } from "./keys.ts";
 import { readNetwork } from "./network.ts";
-import { type ProblemEntry, readProblemEntry } from "./problem-entries.ts";
+import { FOREIGN_KEYS, type ProblemEntry, readProblemEntry } from "./problem-entries.ts";
 import { readGroups, readOrganizations } from "./teams.ts";
 import { readEnd, readFreeze, readStart } from "./times.ts";
 import { readSettings, textsOf } from "./values.ts";
@@ -63,7 +63,7 @@ export function readContestYaml(text: string, file: string, fail: Fail, warn: Wa
     freezeDurationMs: readFreeze(map, settings.duration, start, warn),
     languages: readLanguages(get("languages"), warn),
     network: readNetwork(map, stated),
-    medals: readMedals(get("medals")),
+    medals: readMedals(get("medals"), warn),
     organizations: readOrganizations(get("organizations")),
     groups: readGroups(get("groups")),
     timeFactors: readTimeFactors(get("timeFactors"), warn),
@@ -89,6 +89,20 @@ function checkKeys(map: YamlMap, fail: Fail, warn: Warn): void {
     if (value === undefined || value.isMap || value.isList || /^(?:false|0)$/i.test(value.string())) continue;
     warn({ ...value.position, message: `"${key}" is ignored; ${advice}` });
   }
+  const others = FOREIGN.filter((key) => !Object.hasOwn(DROPPED, key));
+  nameIgnoredKeys([map], others, "these keys of other tools are ignored", warn);
+}
+
+/** Gives one warning for all of `keys` that have a value in any of the maps. */
+function nameIgnoredKeys(maps: readonly YamlMap[], keys: readonly string[], preface: string, warn: Warn): void {
+  const found = keys.flatMap((key) => {
+    const value = maps.find((map) => map.get(key) !== undefined)?.get(key);
+    return value === undefined ? [] : [{ key, position: value.position }];
+  });
+  const named = found.sort((a, b) => (a.position.line ?? 0) - (b.position.line ?? 0));
+  const [first] = named;
+  if (first !== undefined)
+    warn({ ...first.position, message: `${preface}: ${named.map(({ key }) => `"${key}"`).join(", ")}` });
 }
 
 /**
@@ -109,7 +123,10 @@ export function readProblemset(
 
 /** Sorts by ordinal if every entry has one. An empty list counts as no list. */
 function readEntries(value: YamlValue | undefined, warn: Warn): readonly ProblemEntry[] | undefined {
-  const entries = value?.list().map((item) => readProblemEntry(item, warn)) ?? [];
+  const items = value?.list() ?? [];
+  const entries = items.map((item) => readProblemEntry(item, warn));
+  const maps = items.filter((item) => item.isMap).map((item) => item.map());
+  nameIgnoredKeys(maps, FOREIGN_KEYS, "these keys of other tools are ignored in the problems", warn);
   if (entries.length === 0) return undefined;
   if (entries.some(({ ordinal }) => ordinal === undefined)) return entries;
   return entries.toSorted((a, b) => (a.ordinal ?? 0) - (b.ordinal ?? 0));
@@ -122,12 +139,21 @@ function readId(value: YamlValue | undefined): string | undefined {
 }
 
 const MEDAL_RANKS_MAX = 1000;
+const MEDAL_KEYS = ["enabled", "gold", "silver", "bronze", "divisions", "categories"];
 
 /** DOMjudge's format. The numbers can still be changed at the ceremony, so an invalid one counts as zero. */
-function readMedals(value: YamlValue | undefined): Medals | undefined {
+function readMedals(value: YamlValue | undefined, warn: Warn): Medals | undefined {
   if (value?.isMap !== true) return undefined;
   const map = value.map();
   if (map.get("enabled")?.string().trim().toLowerCase() === "false") return undefined;
+  for (const { position, message } of map.unknown(MEDAL_KEYS))
+    warn({ ...position, message: `${message}; it is ignored` });
+  const categories = map.get("categories");
+  if (categories !== undefined)
+    warn({
+      ...categories.position,
+      message: '"medals.categories" is ignored; put the teams that cannot win a medal into a division',
+    });
   const counts = medalCountsOf(map);
   const divisions = map.get("divisions")?.map().entries() ?? [];
   if (divisions.length === 0) return counts.gold + counts.silver + counts.bronze === 0 ? undefined : counts;

@@ -16,9 +16,7 @@ export const DROPPED: Readonly<Record<string, string>> = {
   verification_required: "verdicts are shown without waiting for the jury",
 };
 
-/**
- * Keys of CLICS (2010 to 2026), DOMjudge and BAPCtools that dikast does not need. They are ignored without a warning.
- */
+/** Keys of CLICS (2010 to 2026), DOMjudge and BAPCtools that dikast does not need. One warning names them all. */
 export const FOREIGN = [
   "uuid",
   "activate_time",
@@ -62,7 +60,6 @@ export const FOREIGN = [
   "source_url",
   "test_session",
   "print_time_limit",
-  "print_timelimit",
   "statement_language",
   "contest_pdf",
   "title",

@@ -38,7 +38,7 @@ const PACKED_SETTINGS = PROBLEM_SETTINGS.filter(
   ({ keys }) => !["id", "label", "name", "color", "rgb", "ordinal"].includes(keys[0]),
 );
 /** Keys of CLICS and DOMjudge that dikast does not need. */
-const FOREIGN_KEYS = [
+export const FOREIGN_KEYS = [
   "uuid",
   "externalid",
   "test_data_count",

@@ -74,6 +74,7 @@ test("contest files: problems.yaml: it is sorted by ordinal, an empty one means 
     ["reserve"],
   );
   assert.deepEqual(messagesOf(twice), [
+    'problems.yaml: these keys of other tools are ignored in the problems: "uuid", "test_data_count"',
     "problems.yaml: is not read: another file already lists the problems, and the lists differ",
   ]);
 });
@@ -98,7 +99,7 @@ test("contest files: text that was copied with its code fence: the message says 
   );
 });
 
-test("contest files: contest.yaml as DOMjudge exports it and BAPCtools writes it: read without a word", async () => {
+test("contest files: contest.yaml as DOMjudge exports it and BAPCtools writes it: the unused keys are named", async () => {
   const exported = await read({
     "contest.yaml": `
 id: autumn
@@ -109,7 +110,7 @@ penalty_time: "20"
 activate_time: '-1:00'
 scoreboard_type: pass-fail
 process_balloons: false
-medals: { enabled: true, gold: 4 }
+medals: { enabled: true, gold: 4, categories: [students] }
 scoreboard_freeze_time: '+3:00'
 scoreboard_thaw_time: '+5:30'
 finalize_time: null
@@ -120,9 +121,14 @@ problems:
         label: K
         letter: K
         color: null
+        allow_submit: false
 `,
   });
-  assert.deepEqual(messagesOf(exported), []);
+  assert.deepEqual(messagesOf(exported), [
+    'contest.yaml: these keys of other tools are ignored: "activate_time", "process_balloons", "scoreboard_thaw_time", "shadow"',
+    'contest.yaml: "medals.categories" is ignored; put the teams that cannot win a medal into a division',
+    'contest.yaml: these keys of other tools are ignored in the problems: "allow_submit"',
+  ]);
   const { durationMs, freezeDurationMs, penaltyMs, name } = exported;
   assert.deepEqual([durationMs, freezeDurationMs, penaltyMs], [4 * 3_600_000, 3_600_000, 20 * 60_000]);
   assert.equal(name, "Autumn cup of the valley");
@@ -130,7 +136,9 @@ problems:
     "contest.yaml":
       "title: Autumn\nsubtitle:\nyear: 2027\nauthor: The jury\ntest_session: False\nprint_time_limit: True\nsource_url:\n",
   });
-  assert.deepEqual(messagesOf(tools), []);
+  assert.deepEqual(messagesOf(tools), [
+    'contest.yaml: these keys of other tools are ignored: "title", "year", "author", "test_session", "print_time_limit"',
+  ]);
 });
 
 test("contest files: keys: an unknown one is a warning, and a likely typo is an error", async () => {
