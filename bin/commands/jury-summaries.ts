@@ -1,6 +1,7 @@
 /** `dikast jury --summary` and `--similar`. */
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { ReplyOf, RequestOf } from "../../src/api/operations/index.ts";
+import { formatPenalty } from "../../protocol/contest/index.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
 import { counted, print, printable, printJson, table } from "../support/output.ts";
 
@@ -8,7 +9,7 @@ export async function showTeam(api: ApiClient, team: string, isJson: boolean): P
   const reply = await api.call("jury-team", { team });
   if (isJson) return printJson(reply);
   const { displayName, row, rules, startedAt, endsAt, extraMs, disqualified, submissions } = reply;
-  const result = row && (rules === "ioi" ? score(row) : `${row.solved} solved, penalty ${row.penaltyMinutes}`);
+  const result = row && (rules === "ioi" ? score(row) : `${row.solved} solved, penalty ${formatPenalty(row)}`);
   const cells = (row?.cells ?? []).map((cell) => [
     cell.problem,
     [

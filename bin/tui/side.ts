@@ -1,5 +1,5 @@
 /** The left column: the problems, the newest submissions, and the scoreboard around the user's row. */
-import { type BoardRow, rankText } from "../../protocol/contest/index.ts";
+import { type BoardRow, formatPenalty, rankText } from "../../protocol/contest/index.ts";
 import { formatPoints } from "../../protocol/model/format.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
 import type { ProblemView } from "../../src/api/views/index.ts";
@@ -69,8 +69,9 @@ export function sideLines({ data, problem: selected }: View, columns: number, ro
   ].slice(0, rows);
 }
 
-function totalOf({ solved, penaltyMinutes, pointsMicros }: BoardRow, { board }: ContestData): string {
-  return board?.rules === "icpc" ? `${solved} ${`${penaltyMinutes}`.padStart(4)}` : formatPoints(pointsMicros);
+function totalOf(row: BoardRow, { board }: ContestData): string {
+  if (board?.rules === "icpc") return `${row.solved} ${formatPenalty(row).padStart(4)}`;
+  return formatPoints(row.pointsMicros, undefined, board?.scorePrecision);
 }
 
 /** The freeze hides the user's own verdicts from the scoreboard, so this goes by the submissions. */

@@ -1,5 +1,5 @@
 /** A team's attempts. */
-import type { Board, BoardRow } from "../../protocol/contest/index.ts";
+import { type Board, type BoardRow, formatPenalty } from "../../protocol/contest/index.ts";
 import { Dialog } from "../parts/dialog.tsx";
 import { totalPoints } from "../parts/quantity.ts";
 import { Table } from "../parts/table.tsx";
@@ -27,7 +27,7 @@ export function Team({ row, board, onClose }: TeamProps) {
   const hiddenFrom = ownStandings.value?.hiddenFrom ?? null;
   const summary =
     board.rules === "icpc"
-      ? boardTexts().summary(row.rank, row.solved, row.penaltyMinutes)
+      ? boardTexts().summary(row.rank, row.solved, formatPenalty(row))
       : boardTexts().summaryPoints(row.rank, totalPoints(row.pointsMicros, board.scorePrecision));
   return (
     <Dialog title={row.displayName} onClose={onClose}>

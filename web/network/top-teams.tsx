@@ -1,6 +1,6 @@
 /** The head of the scoreboard, beside the network. */
 import type { Board, BoardCell } from "../../protocol/contest/index.ts";
-import { points } from "../parts/quantity.ts";
+import { totalPoints } from "../parts/quantity.ts";
 import { networkTexts } from "../texts/en/network.ts";
 import { isExcluded, isSelf } from "./state.ts";
 import { ExcludedMark } from "./excluded-mark.tsx";
@@ -9,7 +9,7 @@ const ROW_REM = 1.5;
 /** With more problems, only the totals fit. */
 const PROBLEMS_MAX = 8;
 
-export function TopTeams({ board: { rows, problems, rules } }: { readonly board: Board }) {
+export function TopTeams({ board: { rows, problems, rules, scorePrecision } }: { readonly board: Board }) {
   return (
     <section class="card top-teams">
       <h2>
@@ -31,7 +31,7 @@ export function TopTeams({ board: { rows, problems, rules } }: { readonly board:
                   {problems[index]?.label}
                 </span>
               ))}
-            <strong>{rules === "icpc" ? row.solved : points(row.pointsMicros)}</strong>
+            <strong>{rules === "icpc" ? row.solved : totalPoints(row.pointsMicros, scorePrecision)}</strong>
           </li>
         ))}
       </ol>

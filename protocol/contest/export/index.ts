@@ -11,7 +11,7 @@
 export { csv, csvCell, csvFile, standingsCsv } from "./csv.ts";
 export { escapeHtml, standingsHtml } from "./html.ts";
 export { icpcResultsTsv } from "./icpc-results.ts";
-export { standingsJson } from "./json.ts";
+export { officialFigures, standingsJson } from "./json.ts";
 export type { ExportedStandings } from "./model.ts";
 export { type ExportedSubmission, type SubmissionPlace, submissionPlaces, submissionsCsv } from "./submissions.ts";
 export { teamColumns } from "./team-columns.ts";

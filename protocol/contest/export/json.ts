@@ -1,5 +1,6 @@
 /** Standings as JSON, with the names of the CLICS Contest API's scoreboard where they mean the same. */
 import { type ExportedStandings, measuredField, oneLine } from "./model.ts";
+import type { BoardRow } from "../board.ts";
 import { teamDetailsOf } from "../team-details.ts";
 
 export function standingsJson({ contestName, board, confirmations }: ExportedStandings): string {
@@ -12,14 +13,7 @@ export function standingsJson({ contestName, board, confirmations }: ExportedSta
       board.rules === "icpc"
         ? { num_solved: row.solved, total_time: row.penaltyMinutes }
         : { score: row.pointsMicros / 1_000_000 },
-    ...(row.penaltySeconds !== undefined && { penalty_seconds: row.penaltySeconds }),
-    ...(row.adjustment && {
-      adjustment: {
-        points: row.adjustment.pointsMicros / 1_000_000,
-        penalty_time: row.adjustment.penaltyMinutes,
-        reason: oneLine(row.adjustment.reason),
-      },
-    }),
+    ...officialFigures(row),
     ...measuredField(board, row),
     problems: row.cells.map((cell) => ({
       problem_id: cell.problem,
@@ -41,4 +35,23 @@ export function standingsJson({ contestName, board, confirmations }: ExportedSta
     rows,
   };
   return `${JSON.stringify(whole, null, 2)}\n`;
+}
+
+interface OfficialFigures {
+  readonly penalty_seconds?: number;
+  readonly adjustment?: { readonly points: number; readonly penalty_time: number; readonly reason: string };
+}
+
+/** What explains a rank beyond the usual totals. */
+export function officialFigures(row: Pick<BoardRow, "penaltySeconds" | "adjustment">): OfficialFigures {
+  return {
+    ...(row.penaltySeconds !== undefined && { penalty_seconds: row.penaltySeconds }),
+    ...(row.adjustment && {
+      adjustment: {
+        points: row.adjustment.pointsMicros / 1_000_000,
+        penalty_time: row.adjustment.penaltyMinutes,
+        reason: oneLine(row.adjustment.reason),
+      },
+    }),
+  };
 }

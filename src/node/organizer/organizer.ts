@@ -55,6 +55,7 @@ const savedMessage = v.pipe(
   v.transform((text): unknown => decodeMessage(new Uint8Array(Buffer.from(text, "base64")))),
   v.custom<SignedMessage>((message) => message !== undefined),
 );
+const medalCounts = v.object({ gold: v.number(), silver: v.number(), bronze: v.number() });
 const savedContest = v.object({
   manifest: savedMessage,
   problemKeys: v.array(v.object({ problem: v.string(), key: savedSecret })),
@@ -63,7 +64,9 @@ const savedContest = v.object({
   listen: v.array(v.string()),
   addresses: v.exactOptional(v.array(v.string())),
   files: v.exactOptional(v.record(v.string(), v.string())),
-  medals: v.exactOptional(v.object({ gold: v.number(), silver: v.number(), bronze: v.number() })),
+  medals: v.exactOptional(
+    v.object({ ...medalCounts.entries, divisions: v.exactOptional(v.record(v.string(), medalCounts)) }),
+  ),
   token: v.nullable(v.string()),
   recoverySecret: v.exactOptional(v.pipe(v.string(), v.regex(/^[\da-f]{32}$/), v.transform(fromHex))),
   formerRecoveryKeys: v.exactOptional(v.array(savedSecret)),

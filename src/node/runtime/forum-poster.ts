@@ -3,7 +3,7 @@
  * keeps posting after a transfer or a recovery.
  */
 import Mutex from "p-mutex";
-import type { Board } from "../../../protocol/contest/index.ts";
+import { type Board, formatPenalty } from "../../../protocol/contest/index.ts";
 import { formatPoints } from "../../../protocol/model/format.ts";
 import { protocolOf, type Signer } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
@@ -181,13 +181,16 @@ export class ForumPoster {
 
 type Source = Omit<EntrySource, "details"> & { readonly details: Omit<Details, "at"> };
 
-function resultsOf({ rules, rows }: Board): Details["results"] {
+function resultsOf({ rules, rows, scorePrecision }: Board): Details["results"] {
   return {
     teams: rows.length,
-    rows: rows.slice(0, RESULT_ROWS_MAX).map(({ rank, displayName, solved, penaltyMinutes, pointsMicros }) => ({
-      rank,
-      name: displayName,
-      score: rules === "icpc" ? `${solved} solved, penalty ${penaltyMinutes}` : formatPoints(pointsMicros, "en"),
+    rows: rows.slice(0, RESULT_ROWS_MAX).map((row) => ({
+      rank: row.rank,
+      name: row.displayName,
+      score:
+        rules === "icpc"
+          ? `${row.solved} solved, penalty ${formatPenalty(row)}`
+          : formatPoints(row.pointsMicros, "en", scorePrecision),
     })),
   };
 }

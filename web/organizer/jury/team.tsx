@@ -1,5 +1,5 @@
 /** One team for the jury: its results, its time and its submissions. */
-import { rankText, formatAdjustment } from "../../../protocol/contest/index.ts";
+import { formatAdjustment, formatPenalty, rankText } from "../../../protocol/contest/index.ts";
 import type { ReplyOf } from "../../node.ts";
 import { points } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";
@@ -53,7 +53,7 @@ function TeamFacts({ team: { row, rules, startedAt, endsAt, extraMs } }: { reado
       facts={[
         [juryTexts().rank, row && rankText(row)],
         [isScored ? juryTexts().points : juryTexts().solved, row && (isScored ? points(row.pointsMicros) : row.solved)],
-        [juryTexts().penalty, isScored ? null : row?.penaltyMinutes],
+        [juryTexts().penalty, isScored ? null : row && formatPenalty(row)],
         [juryTexts().adjustment, row?.adjustment && `${formatAdjustment(row.adjustment)} (${row.adjustment.reason})`],
         [juryTexts().started, startedAt === null ? juryTexts().notStarted : wallTime(startedAt)],
         [juryTexts().ends, endsAt && wallTime(endsAt)],

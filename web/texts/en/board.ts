@@ -47,7 +47,7 @@ export const boardTexts = translated("board", {
   stop: "Stop",
   attempts: "Attempts",
   noAttempts: "No submissions yet.",
-  summary: (rank: number, solved: number, minutes: number) => `Rank ${rank} · ${solved} solved · penalty ${minutes}`,
+  summary: (rank: number, solved: number, minutes: string) => `Rank ${rank} · ${solved} solved · penalty ${minutes}`,
   summaryPoints: (rank: number, points: string) => `Rank ${rank} · ${points} points`,
   proof: "Proof",
   penalty: "Penalty",

@@ -12,8 +12,9 @@ import {
   submissionObjectOf,
   teamIdOf,
 } from "../../../clics/index.ts";
-import type { LedgerSubmission } from "../../../../protocol/ledger/submission.ts";
-import { decodeText, type GivenFile, type Hash } from "../../../../protocol/model/index.ts";
+import { judged, type LedgerSubmission } from "../../../../protocol/ledger/submission.ts";
+import type { GivenFile, Hash } from "../../../../protocol/model/index.ts";
+import { sourceText } from "../../../../protocol/model/text.ts";
 import { readZip, SUBMISSION_ZIP } from "../../../../problems/packages/archive/index.ts";
 import { DATA_HEADERS } from "../../http/headers.ts";
 import { readBody } from "../../http/request-body.ts";
@@ -108,9 +109,9 @@ export async function postPrint(backend: ToolsBackend, { client, request, respon
   requireScope(client, "submit");
   const form = Object.fromEntries(new URLSearchParams(String(await readBody(request))));
   const fields = parseRequest(v.object({ original_name: anyText, file_contents: base64 }), form);
-  const decoded = decodeText(fields.file_contents);
-  if (decoded.type !== "text") throw httpError(400, "only text files can be printed");
-  await backend.service.ask("print", { title: fields.original_name.split(/[/\\]/).at(-1) ?? "", text: decoded.text });
+  const source = sourceText(fields.file_contents);
+  if (source.includes("\0")) throw httpError(400, "only text files can be printed");
+  await backend.service.ask("print", { title: fields.original_name.split(/[/\\]/).at(-1) ?? "", text: source });
   sendData(response, 200, { success: true, output: "" });
 }
 
@@ -120,7 +121,7 @@ export function sendResult(view: ContestView | null, id: string, { response }: C
   const isHidden = found !== undefined && found.at >= (view?.hiddenFrom ?? Infinity);
   const verdict = isHidden
     ? "hidden while the scoreboard is frozen"
-    : (found?.override?.verdict ?? found?.verdict?.statement.verdict ?? "not judged yet");
+    : ((found && judged(found).verdict) ?? "not judged yet");
   const line =
     found === undefined
       ? "This submission is not on the scoreboard."

@@ -11,7 +11,7 @@ import * as schemas from "./schemas.ts";
 import { fileOf, streamSubmission, submissionObject, submit, timeOf } from "./submissions.ts";
 import { ROSTER_ROUTES } from "./roster.ts";
 import { resultNoteLines, teamDetailsOf } from "../../../../protocol/contest/index.ts";
-import { measuredField } from "../../../../protocol/contest/export/index.ts";
+import { measuredField, officialFigures } from "../../../../protocol/contest/export/index.ts";
 
 export const ROUTES: readonly Route[] = [
   route({
@@ -94,6 +94,7 @@ export const ROUTES: readonly Route[] = [
         solved,
         penalty: penaltyMinutes,
         points: pointsMicros / 1_000_000,
+        ...officialFigures(team),
         ...measuredField(board, team),
         problems: cells.map((cell, index) => ({
           label: board.problems[index]?.label ?? cell.problem,

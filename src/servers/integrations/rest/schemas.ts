@@ -85,6 +85,13 @@ export const Board = object({
       solved: count,
       penalty: described(count, "In minutes."),
       points: v.number(),
+      penalty_seconds: v.optional(described(count, "Present if seconds decide the rank.")),
+      adjustment: v.optional(
+        described(
+          object({ points: v.number(), penalty_time: v.number(), reason: text }),
+          "What the jury has added, with the time in minutes. The totals include it.",
+        ),
+      ),
       ...measured,
       problems: list(
         object({
