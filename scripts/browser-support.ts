@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import bcd, { type BrowserName, type Identifier } from "@mdn/browser-compat-data/forLegacyNode";
 
-/** docs/guides/participants.md names the same versions. */
+/** docs/reference/limits.md names the same versions. */
 const OLDEST: Readonly<Partial<Record<BrowserName, number>>> = {
   safari: 16.4,
   safari_ios: 16.4,

@@ -1,5 +1,5 @@
 /**
- * Random terms go through the ledger and the grade book, and through the rules of docs/guides/classes.md as written
+ * Random terms go through the ledger and the grade book, and through the rules of docs/reference/scoring.md as written
  * here.
  */
 import assert from "node:assert/strict";
