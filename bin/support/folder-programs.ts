@@ -3,14 +3,15 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { languageOfFile } from "../../protocol/model/index.ts";
 import { SOURCE_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
-import { attempt, ifMissing } from "../../system/files/index.ts";
+import { attempt, ifMissing, ifUnreadable } from "../../system/files/index.ts";
 import { type HelperRole, helperRoleOf, isSolutionName } from "../hook/mapping.ts";
 import { CommandError, EXIT_USAGE } from "./output.ts";
 import { isAsDownloaded, markerIn } from "./problem-folder.ts";
 
 /** The names of a folder's files, without those that editors keep beside them. */
 export function filesIn(folder: string): readonly string[] {
-  const isFile = (name: string): boolean => attempt(() => statSync(path.join(folder, name)).isFile(), ifMissing(false));
+  const isFile = (name: string): boolean =>
+    attempt(() => statSync(path.join(folder, name)).isFile(), ifUnreadable(false));
   return attempt(() => readdirSync(folder), ifMissing([] as string[]))
     .filter((name) => !/^[.#]|~$/.test(name) && isFile(name))
     .sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
@@ -36,7 +37,7 @@ export function withCompanions(main: string): readonly [string, ...string[]] {
   const beside = filesIn(folder);
   const found = new Set([path.basename(main)]);
   for (const name of found) {
-    const used = new Set(Array.from(contentOf(path.join(folder, name)).toString().matchAll(USE), nameInUse));
+    const used = new Set(namesUsedIn(new TextDecoder().decode(contentOf(path.join(folder, name)))));
     const isUsed = (other: string): boolean =>
       used.has(other) || (path.extname(other) === path.extname(name) && used.has(path.parse(other).name));
     for (const other of beside.filter(isUsed)) found.add(other);
@@ -44,10 +45,19 @@ export function withCompanions(main: string): readonly [string, ...string[]] {
   return [main, ...[...found].slice(1).map((name) => path.join(folder, name))];
 }
 
-/** `#include "a.h"`, `"./a"` in JavaScript, and `import a` or `from a import` in Python. */
-const USE =
-  /^[ \t]*#[ \t]*include[ \t]*"([\w.+-]+)"|["']\.\/([\w.+-]+)["']|^[ \t]*(?:import|from)[ \t]+(\w+)[ \t]*(?:$|as |import |#)/gm;
-const nameInUse = (match: RegExpMatchArray): string => match[1] ?? match[2] ?? match[3] ?? "";
+const INCLUDE = /^[ \t]*#[ \t]*include[ \t]*"(?:\.\/)?([\w.+-]+)"/gm;
+/** A path elsewhere in a program is usually that of a local input, which must not be submitted. */
+const JAVASCRIPT_IMPORT = /\b(?:require|import|from)[ \t(]*["']\.\/([\w.+-]+)["']/g;
+const PYTHON_FROM = /^[ \t]*from[ \t]+(\w+)[ \t]+import\b/gm;
+const PYTHON_IMPORT = /^[ \t]*import[ \t]([\w., \t]+)(?:$|[#;])/gm;
+
+function namesUsedIn(source: string): readonly string[] {
+  const found = (pattern: RegExp): string[] => Array.from(source.matchAll(pattern), ([, name = ""]) => name);
+  const modules = found(PYTHON_IMPORT).flatMap((list) =>
+    list.split(",").map((each) => each.trim().split(/\s/)[0] ?? ""),
+  );
+  return [...found(INCLUDE), ...found(JAVASCRIPT_IMPORT), ...found(PYTHON_FROM), ...modules];
+}
 
 /** The programs that could be the solution: no generator or brute force, and nothing that another one imports. */
 export function candidatesIn(folder: string): readonly string[] {

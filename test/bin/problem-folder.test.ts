@@ -1,6 +1,8 @@
 /** What commands find in a problem's folder. */
 import assert from "node:assert/strict";
+import { symlink } from "node:fs/promises";
 import path from "node:path";
+import process from "node:process";
 import { test } from "node:test";
 import { candidatesIn, helperBeside, withCompanions } from "../../bin/support/folder-programs.ts";
 import { ownTestsIn } from "../../bin/support/own-tests.ts";
@@ -38,6 +40,30 @@ test("problem folder: the solution is not the untouched template, a helper, a mo
 test("problem folder: a solution takes the headers that it includes, and no others", async (t) => {
   const folder = await folderWith(t, { "main.cpp": '#include "a.h"\n', "a.h": '#include "b.h"', "b.h": "", "c.h": "" });
   assert.deepEqual(namesOf(withCompanions(path.join(folder, "main.cpp"))), ["main.cpp", "a.h", "b.h"]);
+});
+
+test("problem folder: a solution takes the modules that it imports, but not an input that it reads", async (t) => {
+  const sources = {
+    "a.js": "const b = require('./lib');\nfs.readFileSync(isLocal ? './input.txt' : 0);",
+    "b.mjs": "import { b } from './lib.js';",
+    "c.cpp": '\uFEFF#include "./lib.h"\nfreopen("./input.txt", "r", stdin);',
+    "d.py": "import sys, lib as l, other; open('./input.txt')",
+    "e.py": "from lib import other\r\n",
+  };
+  const beside = { "input.txt": "", "lib.js": "", "lib.h": "", "lib.py": "", "other.py": "" };
+  const folder = await folderWith(t, { ...sources, ...beside });
+  assert.deepEqual(
+    Object.keys(sources).map((name) => namesOf(withCompanions(path.join(folder, name))).join(" ")),
+    ["a.js lib.js", "b.mjs lib.js", "c.cpp lib.h", "d.py lib.py other.py", "e.py lib.py"],
+  );
+});
+
+const NEEDS_LINKS = { skip: process.platform === "win32" && "links need a privilege on Windows" };
+
+test("problem folder: a link that leads to itself is no file", NEEDS_LINKS, async (t) => {
+  const folder = await folderWith(t, {});
+  await symlink("lib.h", path.join(folder, "lib.h"));
+  assert.deepEqual(namesOf(candidatesIn(folder)), ["main.cpp"]);
 });
 
 test("own tests: added and edited files run however they were saved, and a stray file is named", async (t) => {
