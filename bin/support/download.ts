@@ -73,16 +73,30 @@ export async function downloadProblem(
   for (let number = 1; number <= (samples ?? 0); number++)
     for (const name of [`${TEST_FOLDER}/sample-${number}.in`, `${TEST_FOLDER}/sample-${number}.out`])
       downloaded[name] = fingerprintOf(await readFile(path.join(folder, name)));
-  const wantsSolution = template !== undefined && page.answers === undefined && candidatesIn(folder).length === 0;
-  const isAllowed = template !== undefined && page.languages.includes(template.language);
-  if (wantsSolution && !isAllowed) notes.push(`problem ${label} does not allow the language of your template`);
-  const solution = wantsSolution && isAllowed ? { name: template.name, content: startOf(page, template) } : undefined;
-  if (solution !== undefined) downloaded[solution.name] = fingerprintOf(solution.content);
-  // The marker comes first, so that a template is never taken for a solution.
   await markProblemFolder(folder, { dataDir, contest, problem: id, downloaded });
-  if (solution !== undefined) await writeFile(path.join(folder, solution.name), solution.content, { flag: "wx" });
+  const { solution, note } = await addTemplate(folder, page, template);
+  if (note !== undefined) notes.push(note);
   const hasStarters = files.some((file) => starterLanguageOf(file.path) !== undefined);
-  return { samples, solution: solution?.name, hasStarters, notes };
+  return { samples, solution, hasStarters, notes };
+}
+
+/** Creates the solution in a problem's folder that has none. The note says why that was not possible. */
+export async function addTemplate(
+  folder: string,
+  page: ProblemPage,
+  template: Template | undefined,
+): Promise<{ readonly solution?: string; readonly note?: string }> {
+  const marker = markerIn(folder);
+  if (marker === undefined || template === undefined || page.answers !== undefined) return {};
+  if (candidatesIn(folder).length > 0) return {};
+  if (!page.languages.includes(template.language))
+    return { note: `problem ${path.basename(folder)} does not allow the language of your template` };
+  const { name } = template;
+  const content = startOf(page, template);
+  // The marker comes first, so that a template is never taken for a solution.
+  await markProblemFolder(folder, { ...marker, downloaded: { ...marker.downloaded, [name]: fingerprintOf(content) } });
+  await writeFile(path.join(folder, name), content, { flag: "wx" });
+  return { solution: name };
 }
 
 /** A problem that has starter code needs it, for example to declare the function that it asks for. */

@@ -9,7 +9,7 @@ import { readProgramOf } from "../commands/judging/sandbox-choice.ts";
 import { nodeTester, type Program } from "../commands/judging/test-run.ts";
 import { isUnchecked, type ShownResult } from "../commands/judging/tried.ts";
 import { checked } from "../support/api.ts";
-import { downloadProblem, type DownloadTarget } from "../support/download.ts";
+import { addTemplate, downloadProblem, type DownloadTarget } from "../support/download.ts";
 import { candidatesIn, withCompanions } from "../support/folder-programs.ts";
 import { CommandError, otherTerminal, printable } from "../support/output.ts";
 import { ownTestsIn } from "../support/own-tests.ts";
@@ -82,11 +82,11 @@ export class Workspace {
     const before = work.statement;
     try {
       const { statement } = checked(await api.request({ type: "statement", problem: id }));
-      const { samples } = (await api.call("problem-page", { problem: id })).page;
+      const { page } = await api.call("problem-page", { problem: id });
       work.statement = "";
       captured(
         (text) => (work.statement += text),
-        () => printStatement(statement, samples, undefined),
+        () => printStatement(statement, page.samples, undefined),
       );
       delete work.fault;
       const isReplaced = before !== "" && work.statement !== before;
@@ -98,6 +98,9 @@ export class Workspace {
         assertFolderIsFor(work.folder, contest, { dataDir });
         const { notes } = await keepingReplaced(dataDir, directory, () => downloadProblem(api, problem, this.#target));
         for (const note of notes) this.#listener.onNote(note);
+      } else {
+        const { note } = await addTemplate(work.folder, page, this.#target.template);
+        if (note !== undefined) this.#listener.onNote(note);
       }
       const watched = { files: [], folders: [work.folder, path.join(work.folder, TEST_FOLDER)] };
       if (!this.#isClosed)
