@@ -78,7 +78,7 @@ Examples:
       print(
         table(
           problems.map((problem) => [
-            styled("bold", problem.label),
+            styled("bold", printable(problem.label)),
             printable(problem.name),
             problem.id,
             stateText(problem),
@@ -218,5 +218,5 @@ async function writeOut({ label, files }: SerializedStatement, out: string, json
       directory: out,
       files: files.map(({ path: name }) => name),
     });
-  else print(`problem ${label}: saved ${counted(files.length, "file")} to ${out}`);
+  else print(`problem ${printable(label)}: saved ${counted(files.length, "file")} to ${out}`);
 }

@@ -72,7 +72,7 @@ function tableOf(board: Board, detail: Detail, gap: number, namesMax: number): s
 }
 
 function cellsOf(board: Board, detail: Detail): readonly (readonly string[])[] {
-  const header = ["#", "team", ...headingsOf(board), ...board.problems.map(({ label }) => label)];
+  const header = ["#", "team", ...headingsOf(board), ...board.problems.map(({ label }) => printable(label))];
   const rows = board.rows.map((row) => [
     rankText(row),
     printable(row.displayName),

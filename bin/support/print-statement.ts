@@ -66,7 +66,7 @@ export function printStatement(
   }
   const attachments = files.filter(({ path: file }) => file.startsWith("attachments/"));
   if (attachments.length > 0)
-    print(`\n${counted(attachments.length, "attachment")}: dikast statement ${label} --out DIR`);
+    print(`\n${counted(attachments.length, "attachment")}: dikast statement ${printable(label)} --out DIR`);
 }
 
 function textOf({ label, files }: SerializedStatement, language: string | undefined): string {
@@ -82,7 +82,7 @@ function textOf({ label, files }: SerializedStatement, language: string | undefi
   const readable = inLanguage.find(({ type }) => type !== "pdf");
   if (readable !== undefined)
     return plainStatement(decoded(files.find((file) => file.path === readable.path)?.bytes ?? ""), readable.type);
-  if (inLanguage.length > 0) return `The statement is a PDF: dikast statement ${label} --out DIR`;
+  if (inLanguage.length > 0) return `The statement is a PDF: dikast statement ${printable(label)} --out DIR`;
   return "The package has no statement.";
 }
 

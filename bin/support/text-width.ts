@@ -5,6 +5,8 @@ import { eastAsianWidth } from "get-east-asian-width";
 const PLAIN_ASCII = /^[ -~]*$/;
 // eslint-disable-next-line no-control-regex -- it finds our own colours
 const COLOUR = /(\u001b\[[\d;]*m)/;
+/** These belong to the letter before them, but take a column: Indic, Thai and Lao vowels, and half-width voicing marks. */
+const SPACING_MARK = /(?<!^)[\p{Mc}\u0e33\u0eb3\uff9e\uff9f]/gu;
 
 let segmenter: Intl.Segmenter | undefined;
 
@@ -20,7 +22,8 @@ function* cellsOf(text: string): Generator<readonly [cell: string, width: number
 
 function cellWidth(segment: string): number {
   if (/^[\p{Cf}\p{Mn}\p{Me}]+$/u.test(segment)) return 0;
-  return /^\p{RGI_Emoji}$/v.test(segment) ? 2 : eastAsianWidth(segment.codePointAt(0) ?? 0);
+  if (/^\p{RGI_Emoji}$/v.test(segment)) return 2;
+  return eastAsianWidth(segment.codePointAt(0) ?? 0) + (segment.match(SPACING_MARK)?.length ?? 0);
 }
 
 /** Columns on a terminal: wide characters take two, escape sequences none. */

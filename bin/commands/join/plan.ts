@@ -208,7 +208,7 @@ const reportedErrors = new Map<string, string | null>();
 
 function problemLine(status: ProblemStatus, node: RunningNode, progress: Progress): string | undefined {
   const { state, chunksDone, chunksTotal, fault } = status;
-  const label = node.problems().find(({ id }) => id === status.problem)?.label ?? status.problem;
+  const label = printable(node.problems().find(({ id }) => id === status.problem)?.label ?? status.problem);
   // The download is retried forever, so each error is printed only once.
   if (state === "failed" && reportedErrors.get(label) !== fault) {
     reportedErrors.set(label, fault);

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { stripVTControlCharacters } from "node:util";
+import { boardText } from "../../../bin/support/board.ts";
+import { otherTerminal } from "../../../bin/support/output.ts";
+import { printStatement } from "../../../bin/support/print-statement.ts";
 import { widthOf, wrapText } from "../../../bin/support/text-width.ts";
 import { layOut } from "../../../bin/tui/frame.ts";
 import { TABS } from "../../../bin/tui/view.ts";
@@ -66,4 +69,20 @@ test("wrapping: it breaks at spaces, keeps the indentation, and splits a word on
   assert.deepEqual(wrapText("  one two three\nfour", 10), ["  one two", "  three", "four"]);
   assert.deepEqual(wrapText("at dikast://join/abc", 10), ["at", "dikast://join/abc"]);
   assert.deepEqual(wrapText("漢字漢字漢字", 5, { splitsWords: true }), ["漢字", "漢字", "漢字"]);
+});
+
+test("width: a mark that takes a column of its own is counted", () => {
+  assert.deepEqual(["किरण", "தமிழ்", "ｶﾞｷﾞ", "ทำ", "e\u0301", "👨‍👩‍👧"].map(widthOf), [4, 4, 4, 2, 1, 2]);
+});
+
+test("a problem's label cannot control the terminal from a scoreboard or a statement", () => {
+  const label = "\u001b[2J";
+  let printed = boardText({ rules: "icpc", problems: [{ label }], rows: [] }, 80);
+  const limits = { timeMs: 1_000, memoryMiB: 256 };
+  const files = ["attachments/a.txt", "statement/problem.en.pdf"].map((path) => ({ path, bytes: "" }));
+  otherTerminal.run({ isTerminal: false, write: (_stream, text) => (printed += text) }, () =>
+    printStatement({ label, name: "Sum", limits, files }, [], undefined),
+  );
+  assert.match(printed, /is a PDF[^]*1 attachment/);
+  assert.ok(!printed.includes(label), JSON.stringify(printed));
 });
