@@ -5,7 +5,7 @@ import { eastAsianWidth } from "get-east-asian-width";
 const PLAIN_ASCII = /^[ -~]*$/;
 // eslint-disable-next-line no-control-regex -- it finds our own colours
 const COLOUR = /(\u001b\[[\d;]*m)/;
-/** These belong to the letter before them, but take a column: Indic, Thai and Lao vowels, and half-width voicing marks. */
+/** These belong to a letter, but take a column: Indic, Thai and Lao vowels, and half-width voicing marks. */
 const SPACING_MARK = /(?<!^)[\p{Mc}\u0e33\u0eb3\uff9e\uff9f]/gu;
 
 let segmenter: Intl.Segmenter | undefined;

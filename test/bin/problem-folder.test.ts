@@ -60,7 +60,7 @@ test("problem folder: a solution takes the modules that it imports, but not an i
 
 const NEEDS_LINKS = { skip: process.platform === "win32" && "links need a privilege on Windows" };
 
-test("problem folder: a link that leads to itself is no file", NEEDS_LINKS, async (t) => {
+test("problem folder: a link that leads to itself is skipped", NEEDS_LINKS, async (t) => {
   const folder = await folderWith(t, {});
   await symlink("lib.h", path.join(folder, "lib.h"));
   assert.deepEqual(namesOf(candidatesIn(folder)), ["main.cpp"]);
