@@ -51,6 +51,8 @@ const COUNCIL_DOUBLINGS = 3;
 const SHARE_ATTEMPT = 4;
 /** How long a submission is offered although the leader would refuse it now. */
 const CARRIED_MS = 300_000;
+/** A larger submission is probably late because the links are full, and a copy from each member would add to that. */
+const SHOWN_BYTES_MAX = 256 * 1024;
 
 export function isAttestor({ ledger, basis, chain }: Live, node: NodeId): boolean {
   if (!supports(basis.manifest, "attestations")) return false;
@@ -357,13 +359,16 @@ function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
   if (live.leader !== null) for (const message of messages) forward(m, live.leader.leader, message);
   if (!isLogged && m.outbox.has(id) && provenTime(m, live, id) !== undefined) shareProof(m, live, held);
   // A submitter may reach the council and no sage. A council's time is believed only if a sage learns of it soon.
-  if (live.ledger.facts !== null && !isLogged && held.submission !== null && held.attempts === 1)
-    for (const sage of live.ledger.administration.seats.holders())
-      if (sage !== m.self) forward(m, sage, held.submission);
+  if (live.ledger.facts !== null && !isLogged && held.attempts === 1) showToSages(m, live, held);
   offerToSages(m, live, id, held);
   held.attempts += 1;
   if (isLogged || held.submission === null) held.offers += 1;
   held.retryAt = later(m.now, backOff(m, held.attempts));
+}
+
+function showToSages(m: Machine, { ledger }: Live, { submission }: Attested): void {
+  if (submission === null || submission.body.length > SHOWN_BYTES_MAX) return;
+  for (const sage of ledger.administration.seats.holders()) if (sage !== m.self) forward(m, sage, submission);
 }
 
 /** The leader can do nothing with the proof of a council that was cut off for long. */
