@@ -22,6 +22,9 @@ function point(text: string, extension: Extension): Point {
   return pointOf(reading.study, 0);
 }
 
+/** The sages would confirm the first verdicts, and exclude the liars before the next ones. */
+const UNCONFIRMED = "arms: { only: { reruns: members } }\n";
+
 function run(text: string, around: Partial<Surroundings> = {}, listeners: RunListeners = {}): Outcome {
   const surroundings = { extension: NO_EXTENSION, matrix: undefined, availability: undefined, ...around };
   return perform(point(text, surroundings.extension), 3, surroundings, listeners);
@@ -45,7 +48,7 @@ describe("laboratory: a run", () => {
   });
 
   it("every verdict is wrong if all nodes collude, and none if no node does", () => {
-    assert.equal(run("roles: { colluding: 100 % }").values["wrongVerdicts"], 1);
+    assert.equal(run(`${UNCONFIRMED}roles: { colluding: 100 % }`).values["wrongVerdicts"], 1);
     assert.equal(run("").values["wrongVerdicts"], 0);
   });
 
@@ -108,7 +111,7 @@ describe("laboratory: a run", () => {
         },
       },
     };
-    const { values } = run("roles: { contrary: 100 % }\nmeasures: [wrongOnes]", { extension });
+    const { values } = run(`${UNCONFIRMED}roles: { contrary: 100 % }\nmeasures: [wrongOnes]`, { extension });
     assert.ok((values["wrongOnes"] ?? 0) > 0);
     assert.equal(values["wrongOnes"], values["submissions"]);
   });

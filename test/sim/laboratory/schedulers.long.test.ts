@@ -32,7 +32,7 @@ test("schedulers: one that keeps state or returns something else fails the run, 
 });
 
 test("schedulers: cheaters gain by waiting for their turn, and falsify nothing else", () => {
-  const keys = "scheduling: round-robin, cheating: 45 %, submissions: 3/s, duration: 20 s";
+  const keys = "scheduling: round-robin, cheating: 45 %, submissions: 3/s, duration: 20 s, reruns: members";
   const [hasty, patient] = ["0 s", "10 s"].map(
     (wait) => oneRun(`${keys}, cheatersWait: ${wait}`).values.cheatsAccepted,
   );
