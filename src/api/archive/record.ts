@@ -47,10 +47,15 @@ export function recordOf(contest: ArchivedContest): ContestRecord {
   const { standings, administration, submissions } = contest.ledger;
   const { finalized, unfinished, head } = contest.log;
   const isShown = (team: NodeId): boolean => countedDetailsOf(contest.ledger, team).hidden !== true;
+  const { adjustments: all = {}, ...rules } = standings.rules;
+  const adjustments = Object.entries(all).filter(([team]) => isShown(team as NodeId));
   return {
     ...recordOfProblems(contest),
     contest: contest.contest,
-    rules: withTitles(standings.rules, titlesIn(contest)),
+    rules: {
+      ...withTitles(rules, titlesIn(contest)),
+      ...(adjustments.length > 0 && { adjustments: Object.fromEntries(adjustments) }),
+    },
     teams: [...standings.teams.values()]
       .filter(({ id }) => isShown(id))
       .map((team) => ({

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodePrintRequest } from "../../../protocol/contest/index.ts";
 import { hashOfText } from "../../../protocol/model/index.ts";
+import { openLetter } from "../../../sessions/administration/requests.ts";
 import { AdministeredContest } from "./network.ts";
 
 const idOf = (network, index) => network.machines[index].signer.id;
@@ -16,6 +17,8 @@ test("messages: only the recipients and the organizers read one, and its parts a
   assert.deepEqual([0, 1, 2, network.sage].map(read), [["Lab: Hello"], ["Lab: Hello"], [], ["Lab: Hello"]]);
   const { action } = network.machines[2].state.live.ledger.administration.orders.at(-1);
   assert.equal(action.content.type, "sealed");
+  const opens = (index) => openLetter(network.machines[index].state, action.content) !== null;
+  assert.deepEqual([0, 1, 2, network.sage].map(opens), [false, true, false, true]);
 });
 
 test("adjustments: the last one counts, points are refused under ICPC rules, and an older contest has none", () => {
