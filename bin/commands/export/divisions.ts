@@ -37,5 +37,5 @@ function checkForIcpc({ rules, rows }: Board): void {
 }
 
 function warn(text: string): void {
-  printNote(printable(text));
+  printNote(`${printable(text)}\n`);
 }
