@@ -10,6 +10,7 @@ import {
   type SignedMessage,
   signManifest,
   signMessage,
+  STORED,
   toHex,
 } from "../../../protocol/model/index.ts";
 import { revisedKeyOf } from "../../../protocol/model/secrecy.ts";
@@ -202,7 +203,7 @@ test("before the start: the start moves forward and back again: a sage that miss
   network.healAll();
   round.run(STARTS_AT - 12_000);
   assert.deepEqual(round.schedule(PARTNER), ["waiting", STARTS_AT, 60 * MINUTE_MS]);
-  for (const node of [SAGE, PARTNER]) assert.ok(round.state(node).live === null, "registration is still open");
+  for (const node of [SAGE, PARTNER]) assert.ok(!round.host(node).disk.has(STORED.sageClosed), "registration is open");
   round.run(STARTS_AT + 5000);
   for (const node of [ADA, SAGE, PARTNER])
     assert.deepEqual(round.schedule(node), ["running", STARTS_AT, 60 * MINUTE_MS]);
