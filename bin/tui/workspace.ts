@@ -1,6 +1,7 @@
 /** The problems' folders: it creates them when the problems open, and tests a solution whenever it is saved. */
 import { statSync } from "node:fs";
 import path from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { ProblemView } from "../../src/api/views/index.ts";
 import { keepingReplaced } from "../../system/files/replaced/index.ts";
@@ -68,8 +69,10 @@ export class Workspace {
   /** Prepares the open problems that are not ready yet, or all of them again. */
   open(problems: readonly ProblemView[], again: boolean): void {
     this.#opening = this.#opening.then(async () => {
-      for (const problem of problems)
-        if (problem.state === "open" && (again || !this.#watches.has(problem.id))) await this.#open(problem);
+      for (const problem of problems) {
+        const isReady = this.#watches.has(problem.id) && this.works.get(problem.id)?.fault === undefined;
+        if (problem.state === "open" && (again || !isReady)) await this.#open(problem);
+      }
     });
   }
 
@@ -152,6 +155,7 @@ export class Workspace {
       const api = this.#listener.api();
       if (api === undefined)
         throw new CommandError("DIKAST_NOT_RUNNING", "tests need your node; press t when it is back");
+      await untilOpen(api, problem, running.signal);
       const program = (run.program = await readProgramOf(withCompanions(file), undefined));
       const progress = { show, clear: () => show("") };
       const options = { problem, input: null, own: ownTestsIn(work.folder), json: false, progress, onResult };
@@ -169,6 +173,17 @@ export class Workspace {
     this.#isClosed = true;
     for (const stop of this.#watches.values()) stop();
     for (const running of this.#running.values()) running.abort();
+  }
+}
+
+const REOPENING = { polls: 300, pollMs: 100 };
+
+/** A node that has just restarted answers before it has opened its problems again. */
+async function untilOpen(api: ApiClient, problem: string, signal: AbortSignal): Promise<void> {
+  for (let poll = 0; poll < REOPENING.polls; poll++) {
+    const { problems } = await api.call("problems", {});
+    if (problems.some(({ id, state }) => id === problem && state === "open")) return;
+    await delay(REOPENING.pollMs, undefined, { signal });
   }
 }
 

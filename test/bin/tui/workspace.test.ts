@@ -33,3 +33,14 @@ test("screen: a folder that was downloaded earlier gets the template, and keeps 
   assert.ok(isUnchangedTemplate(path.join(folder, "main.py")));
   assert.equal(await readFile(path.join(folder, "test", "sample-1.in"), "utf8"), "edited");
 });
+
+test("screen: after a restart of the node, a test waits until the problem is open again", async (t) => {
+  const directory = await temporaryDirectory(t);
+  const folder = await writeTree(path.join(directory, "A"), { "main.py": "print(3)" });
+  const states = ["wanted", "open"];
+  const restarted = { call: async () => ({ problems: [{ id: "sum", state: states.shift() }] }) };
+  const workspace = new Workspace({ directory }, { api: () => restarted, onChange: () => undefined });
+  workspace.works.set("sum", { folder, statement: "" });
+  await workspace.test("sum");
+  assert.deepEqual(states, []);
+});
