@@ -1,0 +1,28 @@
+/** VitePress's settings. `scripts/build-manual.ts` copies this file beside the pages, with `generated.json`. */
+import { readFileSync } from "node:fs";
+
+const { base, outDir, sidebar } = JSON.parse(readFileSync(new URL("generated.json", import.meta.url), "utf8"));
+
+/** The pages link to headings as Git hosts name them. */
+function slugify(heading) {
+  return heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}\s_-]/gu, "")
+    .replaceAll(" ", "-");
+}
+
+/** Vue would take `{{name}}` in inline code for an expression. */
+function keepCodeLiteral(markdown) {
+  const render = markdown.renderer.rules.code_inline;
+  markdown.renderer.rules.code_inline = (...args) => render(...args).replace("<code", "<code v-pre");
+}
+
+// oxlint-disable-next-line import/no-default-export -- VitePress reads its settings from the default export.
+export default {
+  title: "dikast",
+  description: "Programming contests without a server",
+  base,
+  outDir,
+  markdown: { anchor: { slugify }, attrs: { disable: true }, config: keepCodeLiteral },
+  themeConfig: { sidebar, outline: [2, 3], search: { provider: "local" } },
+};
