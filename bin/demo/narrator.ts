@@ -256,6 +256,8 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
     case "submission-delayed":
       return `${notice.type} ${notice.submission}`;
     case "clock-changed":
+    case "lobby-changed":
+    case "review-needed":
     case "judges-changed":
     case "keys-received":
     case "log-replaced":

@@ -34,7 +34,9 @@ test("terminal: a whole contest", { skip: WITHOUT_TMUX, timeout: 600_000 }, asyn
   tmux = await Tmux.open(work, { NO_COLOR: "1", EDITOR: `sh ${path.join(work, "editor.sh")}` });
   await tmux.enter("stty -g >before; echo the shell was here");
   const open = async (number) =>
-    await tmux.enter(round.tuiCommand(NAME, `--template template.py; stty -g | cmp - before && echo restored-$((${number}))`));
+    await tmux.enter(
+      round.tuiCommand(NAME, `--template template.py; stty -g | cmp - before && echo restored-$((${number}))`),
+    );
   await open(0);
 
   await t.test("before the start it shows its keys, and at the start the statement and the clock", async () => {

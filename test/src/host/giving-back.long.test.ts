@@ -251,8 +251,10 @@ test("an older copy, after the end: receipts bring back a pupil, her window and 
     life.delayed.map(({ displayName }) => displayName),
     ["Ada"],
   );
-  const { teams } = await spare.call(contest, "team-times");
-  assert.equal(teams.find(({ displayName }) => displayName === "Bea").startedAt, startedAt);
+  const startOfBea = async () =>
+    (await spare.call(contest, "team-times")).teams.find(({ displayName }) => displayName === "Bea").startedAt;
+  await until("her start is logged too", startOfBea);
+  assert.equal(await startOfBea(), startedAt);
   await until("her page knows her again", async () => back.name.value === "Bea");
 });
 

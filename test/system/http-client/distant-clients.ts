@@ -40,5 +40,5 @@ const [far, half, closed, silent] = await Promise.all([
 ]);
 console.log(JSON.stringify({ far, half, closed, silent }));
 web.close();
-websockets.close();
+await websockets.close();
 await Promise.all([client.stop(), server.stop()]);

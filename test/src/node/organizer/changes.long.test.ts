@@ -146,7 +146,7 @@ test("changes: every key of a problem that is packed into it: an edit is reporte
     keys: [key],
   } of PROBLEM_SETTINGS) {
     if (["id", "label", "color", "rgb", "ordinal"].includes(key)) continue;
-    const value = values[key] ?? "7";
+    const value = values[key] ?? "5";
     await writeTree(contest.folder, { "contest.yaml": YAML.replace("[hello,", `[{id: hello, ${key}: ${value}},`) });
     const before = key === "name" ? contest.manifest.problems[0].name : "not set";
     assert.deepEqual(await changesOf(contest), [`A hello: ${key}: ${before} → ${value}`]);
