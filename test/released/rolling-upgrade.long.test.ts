@@ -12,6 +12,8 @@ import { MAIN } from "../support/main.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
 const SOURCES = [...SHIPPED_FOLDERS, "package.json"];
+/** The layout of the releases up to 0.6.0. */
+const RELEASED_SOURCES = ["bin", "sage", "sandbox", "sessions", "sim", "src", "package.json"];
 const LOCAL = ["--json", "--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0", "--slots", "1"];
 const WAIT_MS = 120_000;
 
@@ -53,7 +55,7 @@ function skipWithout(commit) {
 /** Unpacks a release's sources, and returns its program. */
 function released(commit) {
   mkdirSync(file(commit));
-  execFileSync("git", ["archive", "--output", file(commit, "old.tar"), commit, ...SOURCES], { cwd: ROOT });
+  execFileSync("git", ["archive", "--output", file(commit, "old.tar"), commit, ...RELEASED_SOURCES], { cwd: ROOT });
   execFileSync("tar", ["-xf", "old.tar"], { cwd: file(commit) });
   // 0.4.0 runs JavaScript with "quickjs-wasi", which is a development dependency for this reason.
   symlinkSync(path.join(ROOT, "node_modules"), file(commit, "node_modules"), "junction");
@@ -147,6 +149,16 @@ test("rolling upgrade: from 0.5.0: an older and an upgraded member sign the same
     return rows.map(({ displayName, solved, penalty }) => [displayName, solved, penalty]);
   };
   assert.deepEqual(await rowsAt("sage"), await rowsAt("ada"));
+});
+
+test("rolling upgrade: from 0.6.0: the members judge after each machine's upgrade", {
+  skip: skipWithout("55a38c26"),
+}, async (t) => {
+  const contest = await contestOf(t, "6", released("55a38c26"), MAIN);
+  for (const who of ["sage", "cleo", "bob"]) {
+    await contest.upgrade(who);
+    await contest.membersJudge();
+  }
 });
 
 test("rolling upgrade: from this version: the contest switches when most members have the sage's sandbox", async (t) => {
