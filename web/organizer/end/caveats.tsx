@@ -42,12 +42,13 @@ export function Caveats() {
 
 function LoggedCaveats() {
   const words = gradeTexts();
-  if (caveats.value === null || gradeCaveats.value === null) return null;
+  if (caveats.value === null) return null;
   const merged =
     status.value?.final === true ? 0 : (life.value?.merges ?? []).reduce((sum, each) => sum + each.decisions, 0);
   const isCutOff = status.value?.final !== true && life.value?.cutOff !== undefined;
   const isInDoubt = isCutOff || (doubtsReply.value?.doubts.length ?? 0) > 0;
   if (caveats.value.length + merged === 0 && !isInDoubt) {
+    if (gradeCaveats.value === null) return null;
     const { outage, outdatedMarks } = gradeCaveats.value;
     // While this page cannot reach dikast, an outage may be under way.
     if (outage !== null || outdatedMarks > 0 || connection.value !== "open") return null;
