@@ -44,11 +44,13 @@ async function checkPage(contest, { teacher }) {
   assert.equal((await teacher.call(contest.id, "life")).life.uncollected, 0, "the teacher has every source");
 }
 
-/** A submission's time lies between the click and the first sight of its verdict, and never changes afterwards. */
+/** A submission's time lies between the click and the first sight of its verdict, and never gets later. */
 function learnTimes({ submissions }, shown) {
   for (const { submission, receivedAt, verdict } of shown) {
     const own = submissions.find(({ id }) => id === submission);
-    if (own === undefined || own.at !== undefined || verdict === null) continue;
+    if (own === undefined || verdict === null) continue;
+    // The host's stamp can be logged after the verdict. It only ever makes the time earlier.
+    if (own.at !== undefined && receivedAt >= own.at) continue;
     assert.ok(own.notBefore <= receivedAt && receivedAt <= Date.now() + 1_000, "its time is when it was submitted");
     own.at = receivedAt;
   }
