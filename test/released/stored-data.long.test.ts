@@ -28,7 +28,8 @@ for (const release of RELEASED_COMMITS) {
       const exported = await run("export", "--out", path.join(sample.directory, "today.json"), ...ada);
       assert.equal(exported.code, 0, exported.stderr);
       // `frozen` depends on the clock, and the samples were exported while their contests ran.
-      const { frozen: _, ...standings } = JSON.parse(read("standings.json"));
+      // Only the sage, which exported them, has the confirmations.
+      const { frozen: _, confirmations: _counts, ...standings } = JSON.parse(read("standings.json"));
       assert.partialDeepStrictEqual(JSON.parse(read("today.json")), standings);
     } finally {
       node.process.kill();
