@@ -64,17 +64,13 @@ test("a silent organizer: a guest keeps waiting, and `dikast join` does not blam
   await ada.getByText("The problems will appear here when the contest starts.").waitFor();
   assert.deepEqual(codes, []);
 
-  // A sage ignores requests for another contest, which looks the same to the joining node as an overloaded sage.
+  // A sage closes a connection for another contest, which looks the same to the joining node as an overloaded sage.
   const sage = room.network.node("sage");
   const invite = `dikast://${"ab".repeat(32)}?sage=${sage.addresses()[0].replace(/\/p2p\/.*/, "")}/p2p/${sage.id}&v=1`;
   const flags = ["--sandbox", "fake", "--listen", "none", "--web", "off", "--data-dir", await temporaryDirectory(t)];
   const joining = start(["join", invite, ...flags]);
   t.after(() => joining.process.kill("SIGKILL"));
-  await eventually(
-    "it reports the silence",
-    () => /is reachable, but has not answered yet/.test(joining.stdout()),
-    60_000,
-  );
+  await eventually("it reports the silence", () => /answer.* yet; still trying/.test(joining.stdout()), 60_000);
   assert.doesNotMatch(joining.stdout(), /does not know/);
 });
 
