@@ -63,7 +63,7 @@ Clocks and random numbers are the same in every run, so the generator must use i
   mt19937 rng(atoi(argv[1]));      // C++
 
 Examples:
-  dikast stress                    # in a problem's folder with main.cpp, brute.py and gen.py
+  dikast stress                    # in the folder of a problem with main.cpp, brute.py and gen.py
   dikast stress solution.cpp --brute slow.py --generator gen.py
   dikast stress solution.cpp --brute slow.py --generator gen.py --problem A
 `,

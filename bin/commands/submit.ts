@@ -58,7 +58,7 @@ not wait for that. With --watch it waits for the verdict, and exits with 0 if th
 \`dikast submissions\` shows your verdicts at any time.
 
 Examples:
-  dikast submit --watch                      # in a problem's folder
+  dikast submit --watch                      # in the folder of a problem
   dikast submit sum.cpp --problem A --watch
   dikast submit main.py --problem lanterns
   dikast submit main.cpp graph.h --problem B

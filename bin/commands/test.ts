@@ -67,7 +67,7 @@ For a wrong answer, the start of your output is shown with the expected output. 
 If your node is running, the test uses its sandbox, which is the one that judges the contest.
 
 Examples:
-  dikast test                                # in a problem's folder
+  dikast test                                # in the folder of a problem
   dikast test sum.cpp --problem A
   dikast test sum.cpp --problem A --watch
   dikast test sum.cpp --problem packages/sum

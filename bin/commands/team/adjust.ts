@@ -32,7 +32,7 @@ A team has one adjustment, so this replaces the previous one, and 0 removes it.
 
 Examples:
   dikast team adjust Ada --points -5 --reason "used a phone"
-  dikast team adjust "Table 4" --penalty -20 --reason "the judge's mistake cost an attempt"
+  dikast team adjust "Table 4" --penalty -20 --reason "a faulty test cost an attempt"
 `,
     )
     .action(async (named: string, options: AdjustOptions) => {
