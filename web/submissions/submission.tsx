@@ -97,6 +97,7 @@ export function Submission({ submission, others }: SubmissionProps) {
       <OverrideNote submission={submission} />
       <ConfirmationNote submission={submission} />
       <Comments submission={submission.submission} />
+      <h2 class="visually-hidden">{t().run.panel}</h2>
       <Outcome submission={submission} showsSample={practice.value?.testsReleased !== true} />
       <Subtasks submission={submission} />
       <TestValues submission={submission} />
