@@ -60,6 +60,7 @@ function learnTimes({ submissions }, shown) {
 export async function checkCommands(contest, machine) {
   const run = async (...args) => await command(machine, ...args, "--contest", contest.id);
   const listed = (await run("jury")).map(({ submission }) => submission);
+  learnTimes(contest, listed);
   assert.deepEqual(shownOf(ofContest(listed)), expectedOf(counted(contest)), "jury");
   const [{ board }] = await run("board", "--full");
   for (const user of new Set([
