@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { STACK_BYTES } from "../../../sandbox/wasm/clang/index.ts";
-import { METER_EXPORT } from "../../../sandbox/wasm/meter/index.ts";
+import { METER_EXPORT, meterModule } from "../../../sandbox/wasm/meter/index.ts";
 import { WasiEngine } from "../../../sandbox/wasm/runner/wasi-engine.ts";
 import {
   ERRNO,
@@ -14,7 +14,7 @@ import {
   WASI_MODULE,
   WasiSystem,
 } from "../../../sandbox/wasm/wasi/index.ts";
-import { craft, signed, unsigned } from "./support/assembler.ts";
+import { craft, I32, signed, unsigned } from "./support/assembler.ts";
 
 const LIMITS = { costMax: 10 ** 12, memoryBytesMax: 4 * PAGE_BYTES, stdoutBytesMax: 1000, stderrBytesMax: 100 };
 const MEMORY_BYTES = 2 * PAGE_BYTES;
@@ -195,6 +195,45 @@ for (const [how, moduleWith] of [
     assert.equal(run(moduleWith(5)).status.type, "memory-exceeded");
   });
 }
+
+const frameBytes = (locals, operands) => 80 + 8 * (locals + operands);
+
+test("limits: the call stack: frames of exactly 512 MiB are allowed, and one more byte is not", () => {
+  const depth = 100;
+  // void descend(int n) { if (n) descend(n - 1); }, with too many locals to be inlined.
+  const descend = { type: 1, locals: [1, 99, I32], code: [0x20, 0, 0x04, 0x40, 0x20, 0, 0x41, 1, 0x6b, 0x10, 1, 0x0b] };
+  const main = { code: [0x41, ...signed(depth), 0x10, 1] };
+  const { bytes } = meterModule(
+    craft({
+      types: [
+        [[], []],
+        [[I32], []],
+      ],
+      functions: [main, descend],
+    }),
+  );
+  const ownBytes = frameBytes(0, 1) + depth * frameBytes(100, 2);
+  // Filling the whole stack would need a thread with 1 GiB, so the test takes most of it away beforehand.
+  const statusWith = (totalBytes) => {
+    const instance = new WebAssembly.Instance(new WebAssembly.Module(bytes));
+    const meter = new RunMeter(instance, LIMITS, 0);
+    instance.exports[METER_EXPORT.stack].value -= BigInt(totalBytes - ownBytes);
+    try {
+      return meter.statusAfter(instance.exports._start());
+    } catch (error) {
+      return meter.statusAfter(error);
+    }
+  };
+  assert.deepEqual(statusWith(2 ** 29), { type: "exited", code: 0 });
+  assert.deepEqual(statusWith(2 ** 29 + 1), { type: "trapped", reason: "call stack exhausted" });
+});
+
+const withTable = (entries) => craft({ functions: [{ code: [] }], table: [1, 0x70, 0, ...unsigned(entries)] });
+
+test("limits: a table: a million entries are allowed, and one more is not", () => {
+  assert.equal(run(withTable(10 ** 6)).status.type, "exited");
+  assert.throws(() => meterModule(withTable(10 ** 6 + 1)), /table/);
+});
 
 test("limits: time: a program that costs exactly the limit finishes, and has the same cost in every run", () => {
   // for (i = 1000; --i != 0; );

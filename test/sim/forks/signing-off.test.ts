@@ -1,6 +1,8 @@
 /** The guard does not ask where nothing can have been missed. Node 0 is the laptop, and node 1 the standby. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { lastHeardAt } from "../../../sessions/effects.ts";
+import { hasSignedOff } from "../../../sessions/guard/signing-off.ts";
 import { attempt, copyDirectory, ROOMS, stopCleanly } from "./rooms.ts";
 import { begin } from "./script.ts";
 
@@ -30,6 +32,20 @@ for (const protocol of [5, 6]) {
     assert.equal(attempt(s, "finalize"), "silent");
   });
 }
+
+test("guard: the standby's departure is logged, and it returns unnoticed by the log: it must answer again", () => {
+  const s = begin(ROOMS);
+  s.until(s.end() + 5);
+  stopCleanly(s, [1]);
+  s.until(s.end() + 60);
+  assert.ok(hasSignedOff(s.state(), s.state().live, s.id(1)));
+  s.world.start(1);
+  const returnedAt = s.state().now;
+  while (lastHeardAt(s.state(), s.id(1)) <= returnedAt) s.world.runUntil(s.world.now + 1000);
+  s.world.crash(1);
+  assert.ok(s.ledger().attendance.departed.has(s.id(1)));
+  assert.equal(hasSignedOff(s.state(), s.state().live, s.id(1)), false);
+});
 
 test("guard: the standby stopped before the end: finalizing asks, and its answer covers the unfreezing", () => {
   const s = begin({ ...ROOMS, protocol: 6 });
