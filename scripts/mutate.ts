@@ -29,9 +29,9 @@ const command = new Command("npm run mutate --")
   .option("--count <n>", "how many mutants to draw", wholeNumber, 100)
   .option("--seed <text>", "repeat an earlier draw", String(randomInt(1_000_000)))
   .option("--skip <n>", "continue a draw after its first n mutants", wholeNumber, 0)
-  .option("--seconds <n>", "start no further test file for a mutant after this time", wholeNumber, 30)
+  .option("--seconds <n>", "start no further test file for a mutant after this much processor time", wholeNumber, 30)
   .option("--tests <part...>", "use only the test files whose path contains a part")
-  .option("--reuse", "trace only new and edited test files; edited source lines then look unreached to the others")
+  .option("--reuse", "trace only new and edited test files, if the last run had these mutants too")
   .parse();
 
 process.chdir(ROOT);
@@ -45,16 +45,14 @@ async function measure(targets: readonly string[], options: Options): Promise<vo
     if (!all.some((mutant) => matches(mutant, target))) command.error(`No mutant matches ${target}.`);
   const mutants = all.filter((mutant) => targets.length === 0 || targets.some((target) => matches(mutant, target)));
 
-  prepareEnvironment();
-  console.log(`Finding which of ${mutants.length} mutants each of ${files.length} test files reaches.`);
-  const tests = await traceTests(files, options.reuse ?? false);
-  for (const [area, group] of Map.groupBy(mutants, (mutant) => mutant.area)) {
-    const reached = group.filter(({ name }) => tests.some(({ reaches }) => reaches.has(name)));
-    console.log(`  ${area}: ${reached.length} of ${group.length} are reached`);
-  }
-
   const sample = draw(mutants, options.seed, options.count).slice(options.skip);
-  console.log(`Trying ${sample.length} mutants, drawn with --seed=${options.seed}.`);
+  console.log(`Drew ${sample.length} of ${mutants.length} mutants with --seed=${options.seed}.`);
+  for (const [area, group] of Map.groupBy(mutants, (mutant) => mutant.area))
+    console.log(`  ${area}: ${sample.filter((mutant) => mutant.area === area).length} of ${group.length}`);
+
+  prepareEnvironment();
+  console.log(`Finding which of them each of ${files.length} test files reaches.`);
+  const tests = await traceTests(files, sample, options.reuse ?? false);
   let caught = 0;
   for (const [index, mutant] of sample.entries()) {
     const { isCaught, reason } = await tryMutant(mutant, tests, options.seconds);

@@ -1,27 +1,115 @@
-/** The code that guards authority and data, and the tests that are most likely to catch a fault in it. */
+/**
+ * The code behind each promise of docs/promises.md, and the tests that are most likely to catch a fault in it. Whole
+ * folders are listed where possible, so that new files join without anyone choosing them.
+ */
 
 export interface Area {
+  /** Headings of docs/promises.md. */
+  readonly promises: readonly string[];
   readonly sources: readonly string[];
-  /** Other files that reach a mutant run after these. */
+  /** These are preferred among the files that reach a mutant. */
   readonly nearestTests: RegExp;
 }
 
 export const AREAS: Readonly<Record<string, Area>> = {
-  certificates: { sources: ["protocol/ledger/certificates/*.ts"], nearestTests: /^test\/protocol\/ledger\// },
-  forks: {
-    sources: ["protocol/ledger/{fork-choice,forks}.ts", "sessions/log/forks.ts", "sessions/joining/rival-list.ts"],
-    nearestTests: /fork|branch|rival/,
+  messages: {
+    promises: ["One scoreboard", "Secret tests", "Upgrades"],
+    sources: [
+      "protocol/model/{messages,legacy}/**/*.ts",
+      "protocol/model/{batch-signature,bytes,cbor*,codec,hashing,ids,merkle-log,shape,signing,submission-header}.ts",
+      "protocol/model/{forgotten,judge-profile,login,protocol-versions,recovery-key,sealed-*,secrecy,signed-score}.ts",
+    ],
+    nearestTests: /^test\/protocol\/model\/|rights|transcripts/,
   },
-  rights: {
-    sources: ["src/api/operations/{router,table}.ts", "src/servers/helpers/{scoped,sealed}-backend.ts"],
+  result: {
+    promises: ["Outages", "True times", "Final results"],
+    sources: ["protocol/result/**/*.ts"],
+    nearestTests: /result|facts/,
+  },
+  ledger: {
+    promises: ["One scoreboard", "No false verdicts", "Outages", "Final results", "Endless loops", "Locking out"],
+    sources: ["protocol/ledger/**/*.ts"],
+    nearestTests: /^test\/protocol\/ledger\/|facts/,
+  },
+  scoreboard: {
+    promises: ["One scoreboard", "Audits"],
+    sources: [
+      "protocol/contest/{board,cell,counted,divisions,overrides,ranking,relative,replay,rules,standings}.ts",
+      "protocol/contest/{precision,timeline,windows}.ts",
+    ],
+    nearestTests: /^test\/protocol\/contest\//,
+  },
+  sessions: {
+    promises: [
+      "Receipts",
+      "Waiting submissions",
+      "Outages",
+      "True times",
+      "No false verdicts",
+      "One scoreboard",
+      "Final steps",
+      "A lost machine",
+      "Clean stops",
+      "Secret tests",
+      "Locking out",
+    ],
+    sources: ["sessions/**/*.ts", "sage/**/*.ts"],
+    nearestTests: /^test\/(sessions|sage)\//,
+  },
+  sandbox: {
+    promises: ["The sandbox", "Equal verdicts", "Endless loops"],
+    sources: [
+      "sandbox/wasm/{binary,evaluator,meter,runner,wasi}/**/*.ts",
+      "sandbox/docker/**/*.ts",
+      "sandbox/judging/{digest,early-stop,grading,group-walk,interruption,judge,limits,test-run}.ts",
+    ],
+    nearestTests: /^test\/sandbox\//,
+  },
+  storage: {
+    promises: ["Receipts", "Damage", "Secret tests"],
+    sources: [
+      "system/files/*.ts",
+      "src/node/{bundles,driver,identity,packing,store}/**/*.ts",
+      "src/node/runtime/{copy-watch,damage,judging,problem-access,restoring,stored-contest,unpacked-*}.ts",
+      "src/host/damage/**/*.ts",
+    ],
+    nearestTests: /^test\/(system|src\/node)\/|damage/,
+  },
+  guests: {
+    promises: ["Receipts", "Waiting submissions", "A lost machine"],
+    sources: [
+      "src/guest-client/{copies,courier,giving-back,hosts,key,log-checker,outbox,proof-checker,undelivered}.ts",
+    ],
+    nearestTests: /guest/,
+  },
+  access: {
+    promises: ["Exams", "Secret tests", "Final steps"],
+    sources: [
+      "src/api/operations/{router,table}.ts",
+      "src/api/service/{audiences,exams,guest-service,guest-sessions,login-gate}.ts",
+      "src/api/handlers/{addresses,devices,finalizing,guarded,logins,source}.ts",
+      "src/servers/guests/addresses.ts",
+      "src/servers/helpers/{scoped,sealed}-backend.ts",
+      "src/node/roster/logins.ts",
+    ],
     nearestTests: /^test\/src\/api\/|helper/,
   },
   takeover: {
-    sources: ["src/host/takeover/*.ts", "src/node/escrow/*.ts", "sessions/recovery/takeover.ts"],
+    promises: ["A lost machine", "Locking out"],
+    sources: ["src/host/takeover/**/*.ts", "src/node/{escrow,sages}/**/*.ts", "src/node/runtime/authority.ts"],
     nearestTests: /takeover|escrow|standby/,
   },
-  damage: { sources: ["src/host/damage/*.ts", "sessions/repair/fence.ts"], nearestTests: /damage|fence|lost/ },
-  backup: { sources: ["src/host/backup/*.ts"], nearestTests: /backup/ },
-  identity: { sources: ["src/classroom/rules/roster/{identity,clues}.ts"], nearestTests: /identity|who-is-who/ },
-  grades: { sources: ["src/classroom/rules/grades/*.ts"], nearestTests: /grade|marks|platforms/ },
+  audit: { promises: ["Audits"], sources: ["src/archive/**/*.ts"], nearestTests: /archive/ },
+  backup: { promises: ["Backups"], sources: ["src/host/backup/**/*.ts"], nearestTests: /backup/ },
+  classes: {
+    promises: ["Imports", "Erasure"],
+    sources: [
+      "src/classroom/{rules/roster,store}/**/*.ts",
+      "src/classroom/operations/erasing.ts",
+      "src/api/handlers/erase-work.ts",
+      "src/node/roster/{matching,plan,questions,undo}.ts",
+    ],
+    nearestTests: /classroom|roster/,
+  },
+  aliases: { promises: ["Upgrades"], sources: ["compat/*.ts"], nearestTests: /released|compat/ },
 };

@@ -5,6 +5,14 @@ import { ROOT } from "../testing/costs.ts";
 
 export const FOLDER = path.join(ROOT, "results", "mutation");
 
+/** The names of the mutants that a test file may notice. */
+export interface Reach {
+  /** It runs their code, or it calls into a module whose constants they change. */
+  readonly likely: readonly string[];
+  /** They change constants of a module that was loaded, which the test may or may not read. */
+  readonly possible: readonly string[];
+}
+
 export function instrumentedPath(source: string): string {
   return path.join(FOLDER, "instrumented", `${source}.txt`);
 }

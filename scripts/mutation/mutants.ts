@@ -1,14 +1,14 @@
 /** Lets Stryker rewrite the sources, so that each has all of its mutants behind switches. */
 import { hash } from "node:crypto";
-import { globSync, readFileSync, rmSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { toolPath } from "../testing/tools.ts";
 import { AREAS } from "./areas.ts";
-import { FOLDER, instrumentedPath, load, save, writeText } from "./files.ts";
+import { instrumentedPath, load, save, writeText } from "./files.ts";
 
 export interface Mutant {
-  /** The number of Stryker's switch. */
+  /** The number of Stryker's switch within the file. */
   readonly id: string;
   /** Unlike the id, it stays the same when other lines are edited. */
   readonly name: string;
@@ -27,7 +27,6 @@ interface Source {
 
 interface StrykerMutant {
   readonly id: string;
-  readonly fileName: string;
   readonly replacement: string;
   readonly location: Readonly<Record<"start" | "end", { readonly line: number; readonly column: number }>>;
 }
@@ -38,33 +37,38 @@ interface Instrumented {
 }
 
 export async function allMutants(): Promise<readonly Mutant[]> {
-  const sources = Object.entries(AREAS).flatMap(([area, { sources: patterns }]) =>
-    globSync([...patterns])
-      .sort()
-      .map((file) => ({ name: file.replaceAll(path.sep, "/"), area, content: readFileSync(file, "utf8") })),
-  );
-  const digest = hash("sha256", JSON.stringify(sources));
-  const saved = load<readonly Mutant[]>("mutants");
-  if (saved !== undefined && load("digest") === digest) return saved;
-
-  const instrumented = await instrument(sources);
-  rmSync(path.join(FOLDER, "instrumented"), { recursive: true, force: true });
-  for (const { name, content } of instrumented.files) writeText(instrumentedPath(name), content);
-  const byFile = Map.groupBy(instrumented.mutants, ({ fileName }) => fileName);
-  const mutants = sources.flatMap((source) => describe(source, byFile.get(source.name) ?? []));
-  save("mutants", mutants);
-  save("digest", digest);
+  const mutants: Mutant[] = [];
+  for (const [area, { sources }] of Object.entries(AREAS)) {
+    for (const file of globSync([...sources]).sort()) {
+      const source = { name: file.replaceAll(path.sep, "/"), area, content: readFileSync(file, "utf8") };
+      mutants.push(...(await mutantsIn(source)));
+    }
+  }
   return mutants;
 }
 
-async function instrument(sources: readonly Source[]): Promise<Instrumented> {
+/** Rewriting all sources takes minutes, so each result is kept until its source changes. */
+async function mutantsIn(source: Source): Promise<readonly Mutant[]> {
+  const digest = hash("sha256", JSON.stringify(source));
+  const saved = load<{ digest: string; mutants: readonly Mutant[] }>(`mutants/${source.name}`);
+  if (saved?.digest === digest) return saved.mutants;
+
+  const instrumented = await instrument(source);
+  for (const { name, content } of instrumented.files) writeText(instrumentedPath(name), content);
+  const mutants = describe(source, instrumented.mutants);
+  save(`mutants/${source.name}`, { digest, mutants });
+  return mutants;
+}
+
+async function instrument(source: Source): Promise<Instrumented> {
   const entry = await toolPath("@stryker-mutator/instrumenter/dist/src/index.js");
   const { Instrumenter } = await import(pathToFileURL(entry).href);
   const logger = { debug: () => undefined, info: () => undefined, warn: console.warn, isDebugEnabled: () => false };
-  return await new Instrumenter(logger).instrument(
-    sources.map((source) => ({ ...source, mutate: true })),
-    { plugins: null, excludedMutations: [], ignorers: [] },
-  );
+  return await new Instrumenter(logger).instrument([{ ...source, mutate: true }], {
+    plugins: null,
+    excludedMutations: [],
+    ignorers: [],
+  });
 }
 
 function describe({ name: file, area, content }: Source, found: readonly StrykerMutant[]): readonly Mutant[] {
