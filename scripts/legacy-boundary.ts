@@ -9,6 +9,7 @@ const CROSSINGS: readonly string[] = [
   "protocol/ledger/administration/state.ts",
   "protocol/ledger/confirmation/fold.ts",
   "protocol/ledger/fold.ts",
+  "protocol/ledger/fork-choice.ts",
   "protocol/ledger/state.ts",
   "protocol/model/messages/manifest.ts",
   "sessions/administration/command.ts",

@@ -356,6 +356,8 @@ export interface RecoveryState {
   /** The rest belongs to recovery/takeover. Each time is the last one at which it was so. */
   lookedAt: Instant;
   unreachableAt: Instant;
+  /** When this sage last found that the council had neither answered nor committed a block for too long. */
+  silentAt: Instant;
   lotFollowedAt: Instant;
   /** Some other node asked this one for the leader. */
   greetedAt: Instant;

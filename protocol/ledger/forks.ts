@@ -148,6 +148,8 @@ export interface Branch {
   readonly isUnauthorized?: boolean;
   /** Since protocol 6: the same, but also counting machines that a recovery or a continued backup had replaced. */
   readonly isSuperseded?: boolean;
+  /** Such a machine is the whole council of this branch, or has appointed it. */
+  readonly isRunByFormerSage?: boolean;
   /** It has an irreversible command whose signer was still in charge. */
   readonly wasFinalizedInCharge?: boolean;
   /** Its last block is in the future by this node's clock. */
@@ -206,6 +208,7 @@ export function branchOf(fork: Fork, history: LogHistory, head: LogHead, voids: 
     receipts: receipts.reduce((sum, count) => sum + count, 0),
     isUnauthorized: isUnauthorized(fork, history, wasRemoved),
     isSuperseded: isUnauthorized(fork, history, lacksAuthority),
+    isRunByFormerSage: isRunWithoutAuthority(fork, history, lacksAuthority),
     wasFinalizedInCharge: headsOfFinalCommands(fork, commands, hashes, lacksAuthority).length > 0,
     councilBackAt: councilBackAt(fork, history),
     replacement: replacementAt(fork, history),
@@ -237,13 +240,17 @@ function authorityCheck({ manifest, seats, index }: Fork, hashes: readonly Hash[
   };
 }
 
-function isUnauthorized(fork: Fork, history: LogHistory, lacksAuthority: AuthorityCheck): boolean {
+function isRunWithoutAuthority(fork: Fork, history: LogHistory, lacksAuthority: AuthorityCheck): boolean {
   const takeover = history.recoveries.findLast(({ index }) => index >= fork.index);
   if (takeover?.voters.every((node) => lacksAuthority(node, takeover.at - HAND_OVER_MS)) === true) return true;
   // In a class, the laptop is the whole council, and continues without any takeover.
   const last = history.councils.at(-1) ?? fork.common.councils.findLast(({ index }) => index < fork.index);
   const lastAt = history.times.at(-1) ?? 0;
-  if (last?.council.every((node) => lacksAuthority(node, lastAt - HAND_OVER_MS)) === true) return true;
+  return last?.council.every((node) => lacksAuthority(node, lastAt - HAND_OVER_MS)) === true;
+}
+
+function isUnauthorized(fork: Fork, history: LogHistory, lacksAuthority: AuthorityCheck): boolean {
+  if (isRunWithoutAuthority(fork, history, lacksAuthority)) return true;
   // Contestants' nodes that have not heard of the removal still log that machine's commands.
   return commandsOnBranch(fork, history).some(
     (message) =>

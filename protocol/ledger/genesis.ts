@@ -1,5 +1,5 @@
 /** The state before the first block, from which every node and every auditor starts. */
-import { type Instant, type NodeId, type Recovery, type Verifier, supports } from "../model/index.ts";
+import { type Instant, type NodeId, type Recovery, sessionOfTerm, supports, type Verifier } from "../model/index.ts";
 import { genesisCouncil } from "./clusters/history.ts";
 import { isByFormerSages, recoveryHolds, type SageSeats } from "./certificates/recovery.ts";
 import { type Chain, newChain } from "./chain.ts";
@@ -7,6 +7,7 @@ import { councilByLot } from "./clusters/attendance.ts";
 import { electorsAfter } from "./clusters/electors.ts";
 import type { LogRules } from "./linked-block.ts";
 import { type Ledger, type LedgerBasis, newLedger } from "./state.ts";
+import { sessionStart } from "./clusters/session-clock.ts";
 
 export function genesisOf(
   basis: LedgerBasis,
@@ -57,7 +58,10 @@ export function genesisOf(
       isRecovery,
       allowsDroppedVotes: hasLots,
       refusesBatchSignatures: !supports(basis.manifest, "batches"),
-      carriesFacts: supports(basis.manifest, "facts"),
+      ...(supports(basis.manifest, "facts") && {
+        carriesFacts: true,
+        startOfTerm: (term: number) => sessionStart(basis, sessionOfTerm(term)),
+      }),
       isEarlierBlock: ({ index, hash }) => current().history.previous[index + 1] === hash,
       isCouncil: (council) => (hasLots && isOfSages(council)) || isValidCouncil(current(), council),
       ...(hasLots ? { isDrawn: (council) => council.join() === councilByLot(current()).join() } : {}),

@@ -70,6 +70,8 @@ export interface LogRules extends CertificateCheck {
   readonly refusesBatchSignatures?: boolean;
   /** True since protocol 7, in which a block's time only schedules work, and may be earlier than the one before it. */
   readonly carriesFacts?: boolean;
+  /** Since protocol 7: when the session of this term begins. */
+  readonly startOfTerm?: ((term: number) => number) | undefined;
   /** Since protocol 3: whether the lot gives this council, according to the ledger of the committed log. */
   readonly isDrawn?: (council: readonly NodeId[]) => boolean;
   /** Whether this is a committed block before the last one. */
@@ -145,12 +147,16 @@ export function linkBlock(rules: LogRules, view: LogView, parsed: ParsedBlock): 
   return next;
 }
 
+/** A leader's clock can be corrected by this much after its election. */
+export const EARLY_TERM_MS = 15_000;
+
 function checkedLink(rules: LogRules, view: LogView, parsed: ParsedBlock): LinkedBlock | LinkError {
   const { block: next, message } = parsed;
   if (next.index !== view.head.index + 1) return "not-next";
   if (next.previous !== view.head.hash) return "wrong-previous";
   if (next.term < view.term) return "old-term";
   if (next.at < view.at && rules.carriesFacts !== true) return "clock-back";
+  if (next.at < (rules.startOfTerm?.(next.term) ?? 0) - EARLY_TERM_MS) return "clock-back";
   const isNewTerm = next.term > view.term;
   const fault = isNewTerm
     ? validateNewTerm(rules, view, next, message.signer)

@@ -76,7 +76,7 @@ function stampedTime(context: Context, fact: TeamFact): BelievedTime | undefined
     if (claimed >= seenAt - COUNCIL_LEAD_MS) at = Math.min(at, claimed);
     else if (outage !== undefined) inOutages.push({ at: claimed, outage });
     else {
-      if (fact.type === "start" && isInOutage(mark)) at = Math.min(at, startInRejectedOutage(fact, claimed, seenAt));
+      if (isInOutage(mark)) at = Math.min(at, timeInRejectedOutage(fact, claimed, seenAt));
       // The flag speaks of the council's time, so it falls with it.
       continue;
     }
@@ -88,8 +88,15 @@ function stampedTime(context: Context, fact: TeamFact): BelievedTime | undefined
     : { at, source: "organizer", wasOpen };
 }
 
-/** Moving a start to the end of the outage would reward its team with a second window. */
-function startInRejectedOutage({ signedAt }: TeamFact, councilAt: number, seenAt: number): number {
+/**
+ * A submission keeps the five seconds that any council is believed about. Suppose that Ann sends a draft during the
+ * outage and her solution just before its end, and the sage finds both at 10:40. The council's 10:39:58 stands for the
+ * solution, so the draft must not move to 10:40, where it would be her last submission.
+ *
+ * Moving a start to the end of the outage would reward its team with a second window.
+ */
+function timeInRejectedOutage({ type, signedAt }: TeamFact, councilAt: number, seenAt: number): number {
+  if (type === "submission") return seenAt - COUNCIL_LEAD_MS;
   return signedAt > seenAt ? councilAt : Math.max(councilAt, signedAt);
 }
 
@@ -105,7 +112,7 @@ export function notBeforeOwnTime(fact: TeamFact, at: number, seenAt = Number.POS
   return fact.type === "submission" && fact.signedAt <= seenAt + COUNCIL_LEAD_MS ? Math.max(at, fact.signedAt) : at;
 }
 
-function isInOutage({ stamp: { outage }, councilAt }: Mark): boolean {
+export function isInOutage({ stamp: { outage }, councilAt }: Mark): boolean {
   return outage !== undefined && councilAt !== undefined && outage.from <= councilAt && councilAt <= outage.until;
 }
 

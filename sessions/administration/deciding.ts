@@ -41,15 +41,23 @@ export function knownAuthority(
   return known;
 }
 
-/** What is in force by the logged decisions, together with those that this node holds for the log. */
+/**
+ * What is in force by the logged decisions, together with those that this node holds and the removals that it knows.
+ */
 export function knownDecisions(m: Machine, result: Result): Decided {
   const unlogged = unloggedDecisions(m, result);
-  if (unlogged.length === 0) return result.decided;
+  if (unlogged.length === 0 && !knowsUnloggedDeparture(m, result)) return result.decided;
   const authority = knownAuthority(m, result, unlogged);
   const all = [...result.decisions.values(), ...unlogged];
   return decide(
     result.basis,
     all.filter((decision) => hasAuthority(authority, decision)),
+  );
+}
+
+function knowsUnloggedDeparture({ joining: { seats } }: Machine, { authority }: Result): boolean {
+  return (
+    seats?.formerHolders().some((node) => authority.departures.get(node)?.at !== seats.departureOf(node)?.at) === true
   );
 }
 

@@ -144,6 +144,15 @@ export function checkClockWithMembers(m: Machine, live: Live): void {
   else if (!check.isOutvoted) beginCheck(m, { earliestMs: check.earliestMs, confirmedMs: check.confirmedMs }, true);
 }
 
+/**
+ * The other list's start was set by another sage's clock, and two sages that both trust their own would never agree.
+ */
+export function checkClockWithOtherList(m: Machine): void {
+  const { clock } = m;
+  if (clock.isSage && clock.check === null && !clock.isVouchedFor)
+    beginCheck(m, { earliestMs: clock.targetMs, confirmedMs: null }, true);
+}
+
 export function onClockTimer(m: Machine): void {
   const { clock } = m;
   // After the clock was set back, the timer is early by the time between the two events around that step.

@@ -10,6 +10,7 @@ import { lastHeardAt, store } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";
 import { checkIntervalMs, councilHeardAt } from "../recovery/takeover.ts";
 import type { Live, Machine } from "../state.ts";
+import { mayCount } from "../../protocol/ledger/facts/finalizing.ts";
 
 /** Finalizing stops waiting for a source, or for other machines, after this many `deadMs`. */
 export const STALLED_AFTER = 24;
@@ -21,8 +22,8 @@ const MISSED_CHECKS = 3;
 
 export function noteUnanswered(m: Machine, live: Live, submission: LedgerSubmission): void {
   const { ledger, confirming } = live;
-  const { id, loggedAt, council, practice } = submission;
-  if (!hasConfirmations(ledger) || practice) return;
+  const { id, loggedAt, council } = submission;
+  if (!hasConfirmations(ledger) || !mayCount(submission)) return;
   if (supports(live.basis.manifest, "deliveredSources")) countRefusal(m, live, submission);
   if (confirming.withheld.has(id)) return;
   const isRecent = m.now - (submission.verdict?.at ?? loggedAt) < STALLED_AFTER * m.timing.deadMs;

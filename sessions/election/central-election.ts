@@ -47,6 +47,7 @@ import { validateCentralCertificate } from "../../protocol/ledger/certificates/l
 import { candidacyWait, electionTimeout, requestRetry, reserveWait, roundBound } from "./intervals.ts";
 import { centralTimeoutMs, missedIn, noteHeartbeat, noteNewLeader, waitOn } from "./timeouts.ts";
 import { beginTenure } from "../council/watches.ts";
+import { isFutureTerm } from "../log/future.ts";
 
 /** Each session elects a new central leader. The current one continues until a majority of the council has voted. */
 export function beginCentralElection(m: Machine, live: Live, session: number): void {
@@ -313,6 +314,7 @@ export function learnCentralLeader(
     return reject(fault);
   }
   if (live.ledger.excluded.has(certificate.leader)) return ignore("excluded");
+  if (isFutureTerm(m, live, termOfCertificate(certificate))) return ignore("from-the-future");
   emit(m, { type: "central-led", certificate, won: false });
   return ACCEPT;
 }

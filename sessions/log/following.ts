@@ -28,6 +28,8 @@ import { isBehindAcknowledged, objectionTo } from "../council/validate-block.ts"
 import { checkHead, onProbeAnswer, suspectFork } from "./forks.ts";
 import { storeAcknowledged } from "../election/promise.ts";
 import { forgetStray } from "../repair/state.ts";
+import { isOverruling } from "../recovery/councils.ts";
+import { isFutureTerm } from "./future.ts";
 
 /** Names the groups of blocks that hold void entries. */
 export const VOID_KEY_PREFIX = STORED.void;
@@ -74,7 +76,7 @@ function follow(
   if (live.forks.replay !== null) return ignore("switching-branches");
   noticeOwnAck(m, live, body);
   const followed = followings.get(body)?.find((each) => isSamePlace(each, live));
-  if (followed !== undefined) {
+  if (followed !== undefined && objectionToCommitted(m, live, followed.blocks) === undefined) {
     moveCommitted(live.chain, followed.blocks);
     followOn(m, live, groups, followed.blocks, body, from, message);
     return ACCEPT;
@@ -103,6 +105,8 @@ function follow(
   const tail = linkCommitted(live.rules, live.chain, blocks);
   if (tail === "wrong-previous" && suspectFork(m, live, from, head.index)) return ignore("other-branch");
   if (typeof tail === "string") return reject(tail);
+  const objection = objectionToCommitted(m, live, tail);
+  if (objection !== undefined) return ignore(objection);
   const behind = live.chain.tail.length === 0 ? live.chain.committed : undefined;
   const held = live.chain.tail;
   const done = commit(live.rules, live.chain, tail, body.acks);
@@ -112,6 +116,12 @@ function follow(
   if (behind !== undefined) noteFollowing(body, { behind, verifier: live.rules.verifier, blocks: done });
   followOn(m, live, groups, done, body, from, message);
   return ACCEPT;
+}
+
+/** Why this node stays where it is, although a council has committed these blocks. */
+function objectionToCommitted(m: Machine, live: Live, blocks: readonly LinkedBlock[]): string | undefined {
+  if (isFutureTerm(m, live, blocks.at(-1)?.block.term ?? 0)) return "from-the-future";
+  return isOverruling(m, live) ? "overruled" : undefined;
 }
 
 /** A council member has parsed and verified the block already, when it was proposed. */

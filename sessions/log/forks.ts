@@ -146,10 +146,10 @@ function readRival(
   groups: readonly Committed[],
 ): { readonly rival: Rival | null; readonly last: number } | "earlier" | "invalid" {
   // The lot and the late joiners of the other branch are checked after a switch, when there is a ledger for it.
-  const { verifier, contest, allowsDroppedVotes, carriesFacts = false } = live.rules;
+  const { verifier, contest, allowsDroppedVotes, carriesFacts = false, startOfTerm } = live.rules;
   let rival = before;
   const isRecovery = (found: Recovery): boolean => live.rules.isRecovery(found, (rival?.index ?? 0) - 1);
-  const rules = { verifier, contest, isRecovery, allowsDroppedVotes, carriesFacts, isCouncil: () => true };
+  const rules = { verifier, contest, isRecovery, allowsDroppedVotes, carriesFacts, startOfTerm, isCouncil: () => true };
   let last = -1;
   for (const group of groups) {
     const blocks = parseBlocks(group.blocks);
@@ -204,7 +204,7 @@ function decide(m: Machine, live: Live, rival: Rival, peer: NodeId): void {
   const fork = forkAt(m, live, rival.index);
   const switches = losesTo(m, live, rival, new Set());
   // A submission or an extension can overtake a `finalize`, which is then logged but void. Only a fold shows that.
-  const unchecked = supports(fork.manifest, "fullerFinal") ? finalizeCommandsOf(fork, rival.history) : [];
+  const unchecked = mayBeVoid(fork) ? finalizeCommandsOf(fork, rival.history) : [];
   const needsFold =
     unchecked.length > 1 || (unchecked.length === 1 && losesTo(m, live, rival, new Set(unchecked)) !== switches);
   if (needsFold) emit(m, { type: "finality-claimed", rival, peer });
@@ -217,8 +217,13 @@ export function decideAfterFold(m: Machine, live: Live, rival: Rival, peer: Node
   conclude(m, live, rival, peer, losesTo(m, live, rival, voids));
 }
 
+/** Whether the choice depends on a `finalize` that the fold may have refused. That is so only in protocol 6. */
+function mayBeVoid({ manifest }: Fork): boolean {
+  return supports(manifest, "fullerFinal") && !supports(manifest, "facts");
+}
+
 function voidFinalizationsIn(fork: Fork, { history, administration }: Ledger): ReadonlySet<Hash> {
-  if (!supports(fork.manifest, "fullerFinal")) return new Set();
+  if (!mayBeVoid(fork)) return new Set();
   const applied = new Set(administration.orders.map(({ id }) => id));
   return new Set(finalizeCommandsOf(fork, history).filter((id) => !applied.has(id)));
 }

@@ -28,6 +28,7 @@ import { carryEvidence } from "../evidence/accusation.ts";
 import { carryRecovery } from "../recovery/state.ts";
 import { carryAttested } from "../submissions/changes.ts";
 import { restoreBody } from "../council/bodies.ts";
+import { checkClockWithOtherList } from "../clock/checking.ts";
 
 export function beginSwitch(m: Machine, live: Live, rival: Rival): void {
   standDown(m, live);
@@ -44,7 +45,8 @@ export function onSwitchRead(m: Machine, live: Live, read: string, records: read
 function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certificate }: Replay): void {
   for (const task of [...old.evaluator.running.keys(), ...old.evaluator.idle.keys()])
     m.effects.push({ type: "cancel-evaluation", task });
-  const { index } = rival;
+  // Without a rival, no one has the first blocks of the group that holds the fork.
+  const index = rival.groups.length === 0 ? fresh.chain.committed.head.index + 1 : rival.index;
   const blocks = own
     .flatMap((group) => parseBlocks(group.blocks) ?? [])
     .flatMap(({ block }) => (block.index >= index ? [block] : []));
@@ -71,6 +73,7 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
   const list = certificate === undefined ? [] : [{ key: STORED.roster, value: encodeCertificate(certificate) }];
   if (certificate !== undefined) replaceMemberList(m, certificate);
   m.effects.push({ type: "store", writes: [...keys.map((key) => ({ key, value: undefined })), ...list] });
+  if (certificate !== undefined) checkClockWithOtherList(m);
   emit(m, { type: "roster-known" });
   for (const group of [...(rival.common ?? []), ...rival.groups]) onCommitted(m, fresh, group, m.self, null);
   carryUncollected(old, fresh);

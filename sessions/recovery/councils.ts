@@ -41,6 +41,16 @@ export function pendingRecovery(live: Live): Recovery | null {
   return live.chain.tail.some((each) => each.view.recovered >= known.statement.attempt) ? null : known;
 }
 
+/**
+ * Whether this sage is about to replace a failing council with itself. A recovery holds only on top of the block that
+ * it names, so that council could otherwise stay in office by committing an empty block every second.
+ */
+export function isOverruling({ self }: Machine, live: Live): boolean {
+  const { known } = live.recovery;
+  if (known?.statement.overrules !== true || !isInForce(live, known) || live.rules.carriesFacts !== true) return false;
+  return known.statement.council.every((node) => node === self);
+}
+
 /** Whose majorities elect and commit from the end of this node's log on. */
 export function councilsInForce(live: Live): readonly (readonly NodeId[])[] {
   const recovered = pendingRecovery(live);

@@ -33,6 +33,7 @@ import { isInForce, isNewRecovery, RECOVERY_KEY, RECOVERY_TIMER, sameStatement, 
 import { checkForTakeover, checkIntervalMs, takeoverCauseOf } from "./takeover.ts";
 import { stopFollowing } from "../council/watches.ts";
 import { isCouncilLost, olderCheckIntervalMs, replaceLostCouncil } from "./legacy/sages.ts";
+import { leaveFutureBlocks } from "../log/future.ts";
 
 /** A sage signs another statement for the same head after this many timeouts. */
 const SIGN_AGAIN = 4;
@@ -51,6 +52,7 @@ function intervalMs(m: Machine, live: Live): number {
 export function onRecoveryTimer(m: Machine, live: Live): void {
   if (!sagesOf(m).includes(m.self)) return;
   setTimer(m, RECOVERY_TIMER, intervalMs(m, live));
+  leaveFutureBlocks(m, live);
   if (m.now < live.basis.startsAt) {
     live.recovery.watchedSince = m.now;
     return;
@@ -167,6 +169,9 @@ export function onRecovery(m: Machine, live: Live, body: Recovery, from: NodeId)
   if (seats === null || !live.rules.isCouncil(body.statement.council)) return ignore("unknown-seats");
   // That machine may simply not have heard of its removal.
   if (supports(live.basis.manifest, "removals") && isByFormerSages(body, live.ledger.administration.seats, seats))
+    return ignore("former-sage");
+  // A thief could otherwise take over again and again, and its removal would never be logged.
+  if (body.votes.every(({ sage }) => body.statement.byMembers !== true && seats.wasRemoved(sage)))
     return ignore("former-sage");
   if (!live.rules.isRecovery(body)) return reject("forged");
   const { head } = live.chain.committed;

@@ -13,6 +13,7 @@ export function newRecovery(): RecoveryState {
     councilHeardAt: 0 as Instant,
     lookedAt: 0 as Instant,
     unreachableAt: 0 as Instant,
+    silentAt: 0 as Instant,
     lotFollowedAt: 0 as Instant,
     greetedAt: 0 as Instant,
     rollCall: null,

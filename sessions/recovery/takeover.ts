@@ -31,6 +31,8 @@ const SAMPLED = 4;
 /** A council that misses this many looks was out of reach, which is not its failure. */
 const MISSED_CHECKS = 3;
 
+const EXCUSED_TIMEOUTS = 3;
+
 /** Long enough for a restart or a change of network, and short enough to judge again within a minute. */
 const SAGE_SILENCE_MS = 15_000;
 
@@ -60,6 +62,7 @@ export function checkForTakeover(
   if (m.now - recovery.lookedAt > MISSED_CHECKS * checkIntervalMs(m)) recovery.watchedSince = m.now;
   recovery.lookedAt = m.now;
   if (m.now - councilHeardAt(m, live) > MISSED_CHECKS * checkIntervalMs(m)) recovery.unreachableAt = m.now;
+  if (isSilent(m, live)) recovery.silentAt = m.now;
   if (councilByLot(ledger).join() === ledger.council.join()) recovery.lotFollowedAt = m.now;
   const leader = live.leader === null ? [] : [live.leader.leader];
   greet(m, live, new Set([...councilsInForce(live).flat(), ...leader, ...sages, ...sample(m, live, SAMPLED)]));
@@ -108,13 +111,12 @@ export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefin
   if (mayBeAhead(m)) return undefined;
   // Its members have said that they cannot vote, so waiting would change nothing.
   if (isCouncilFenced(m, live)) return "silent";
-  const isOverdue = (since: number): boolean => m.now - Math.max(since, recovery.watchedSince) >= m.timing.recoveryMs;
-  const silentMs = m.now - Math.max(councilHeardAt(m, live), lastBlockTime(m, live), recovery.watchedSince);
-  if (silentMs >= silenceLimitMs(m, councilsInForce(live).flat())) return isNeeded(m, live) ? "silent" : undefined;
+  if (isSilent(m, live)) return isNeeded(m, live) ? "silent" : undefined;
   // Members have replaced a council that this sage could hear, and no sage has overruled them yet.
   if ((recovery.falseReplacement ?? -1) > (ledger.history.recoveries.at(-1)?.index ?? -1)) return "failing";
-  // A council that was out of reach gets its full time again, and only a trusted clock can say that it is late.
-  if (!isOverdue(recovery.unreachableAt) || !mayOverrule(m)) return undefined;
+  // Only a trusted clock can say that the council is late.
+  if (!mayOverrule(m)) return undefined;
+  const isOverdue = (since: number): boolean => hasHadTime(m, live, since);
   // A session has begun, and the council has elected no leader for it.
   if (isOverdue(sessionStart(live.basis, Math.max(-1, sessionOfTerm(ledger.term)) + 1))) return "failing";
   // The council stays in office although the lot has drawn another.
@@ -127,6 +129,21 @@ export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefin
   const resumedAt = ledger.administration.timeline.pauses?.at(-1)?.until ?? 0;
   const unlogged = [...live.watched.values(), ...(isOverdue(resumedAt) ? awaitingReceipt(m, live) : [])];
   return unlogged.some(({ since }) => isOverdue(since)) ? "failing" : undefined;
+}
+
+function isSilent(m: Machine, live: Live): boolean {
+  const silentMs = m.now - Math.max(councilHeardAt(m, live), lastBlockTime(m, live), live.recovery.watchedSince);
+  return silentMs >= silenceLimitMs(m, councilsInForce(live).flat());
+}
+
+/**
+ * A council that was out of reach gets its full time again. But cheaters could pretend to be out of reach for good, and
+ * commit just enough blocks not to be silent. So that excuse is limited.
+ */
+function hasHadTime({ now, timing }: Machine, { recovery }: Live, since: number): boolean {
+  const dueSince = Math.max(since, recovery.watchedSince);
+  if (now - Math.max(dueSince, recovery.unreachableAt) >= timing.recoveryMs) return true;
+  return now - Math.max(dueSince, recovery.silentAt) >= EXCUSED_TIMEOUTS * timing.recoveryMs;
 }
 
 /** A sage that is all alone and has nothing to log is most likely offline, and leaves the contest as it is. */
@@ -160,12 +177,15 @@ function statementOf(
 ): ReturnType<typeof checkForTakeover> {
   const { maps, administration } = live.ledger;
   const answered = (node: NodeId): boolean => isHeardWithin(m, node, sinceMs);
-  const council = sages.filter(answered).sort().slice(0, 15);
+  const answering = sages.filter(answered).sort().slice(0, 15);
+  // A failing council may commit another block at any moment, and a second sage that has taken it could not vote.
+  const actsAlone = cause === "failing" && live.rules.carriesFacts === true && m.joining.seats?.areMajority([m.self]);
+  const council = actsAlone === true ? [m.self] : answering;
   const members = [...maps.members.keys()].filter(answered);
   // The organizer can always finalize, even where the sages may not run the contest alone.
   const mayRun =
     members.length >= COUNCIL_MIN || hasFallback(live.basis.manifest) || isOverForAll(administration.timeline, m.now);
   if (!mayRun || m.joining.seats?.areMajority(council) !== true) return undefined;
-  const living = [...new Set([...council, ...members])].slice(0, LIVING_MAX).sort();
+  const living = [...new Set([...answering, ...members])].slice(0, LIVING_MAX).sort();
   return { council, living, ...(cause === "failing" ? { overrules: true } : {}) };
 }

@@ -139,10 +139,12 @@ function viewOfLogged(
 ): SubmissionView {
   const { verdict } = logged;
   const statement = verdict?.statement;
+  // A fork can lose a final verdict. The finalization has it, and the scoreboard goes by that.
+  const figures = isSealed(logged) ? statement : (logged.finalFigures ?? statement);
   return {
     submission: logged.id,
     // The submitter sees the current verdict as final, even during a rejudging.
-    phase: verdict === null ? logged.phase : "settled",
+    phase: figures === undefined ? logged.phase : "settled",
     submitter: logged.submitter,
     problem: logged.problem,
     language: logged.language,
@@ -155,12 +157,12 @@ function viewOfLogged(
     cluster: logged.assignments.findLast(({ cluster }) => cluster < DISPUTE_PANEL)?.cluster ?? null,
     attempt: logged.assignments.length,
     progress: verdict === null ? (detail?.progress ?? null) : null,
-    verdict: statement?.verdict ?? (logged.phase === "dead-letter" ? "JE" : null),
-    scoreMicros: statement?.scoreMicros ?? null,
-    ...(statement?.groupScoresMicros.length ? { groupScoresMicros: statement.groupScoresMicros } : {}),
-    ...(statement?.testValues && { testValues: statement.testValues }),
-    costMax: statement?.costMax ?? null,
-    memoryBytesMax: statement?.memoryBytesMax ?? null,
+    verdict: figures?.verdict ?? (logged.phase === "dead-letter" ? "JE" : null),
+    scoreMicros: figures?.scoreMicros ?? null,
+    ...(figures?.groupScoresMicros.length ? { groupScoresMicros: figures.groupScoresMicros } : {}),
+    ...(figures?.testValues && { testValues: figures.testValues }),
+    costMax: figures?.costMax ?? null,
+    memoryBytesMax: figures?.memoryBytesMax ?? null,
     testsDone: statement?.testsDone ?? null,
     digest: statement?.digest ?? null,
     voters: verdict?.voters ?? [],

@@ -12,6 +12,7 @@ import {
   type EntryOf,
   type Event,
   hashOf,
+  type Instant,
   type LogEntry,
   type MessageKind,
   type NodeId,
@@ -20,6 +21,7 @@ import {
   sourceBytesOf,
   type Submission,
   submissionIdOf,
+  termOfCertificate,
   unreachable,
 } from "../../protocol/model/index.ts";
 import { idOfHeader } from "../../protocol/model/messages/evaluation.ts";
@@ -31,10 +33,12 @@ import { signProgram } from "../contest/signed-submission.ts";
 import { tellsOfAuthority } from "../faults/removal.ts";
 import { contestTime } from "../world/clock.ts";
 import type { Host } from "../world/host.ts";
+import { sessionAt } from "../../protocol/ledger/clusters/session-clock.ts";
 
 /** An attack waits for a moment at which the cartel can carry it out, and is given up after this many looks. */
 const TRIES_MAX = 40;
 const RETRY_MICROS = 250_000;
+const BUSY_MICROS = 1_000_000;
 const INVENTED_RECEIPTS = 10;
 /** Beyond the serial numbers of all planned submissions. */
 const SERIALS_FROM = 900_000;
@@ -57,6 +61,8 @@ class Cartel {
   /** The lies that the leader is waiting to tell about a rival's submission, in milliseconds. */
   readonly #delays: number[] = [];
   #censorsUntilMs = 0;
+  #shunsUntilMs = 0;
+  #busyUntilMs = 0;
   #ignoresRemovals = false;
   #backdatesCommands = false;
 
@@ -79,6 +85,13 @@ class Cartel {
         { name: "cartel", inbound: (event) => this.#seize(host, event) },
       ];
     }
+    // This stands for a stream of blocks that is so dense that one always arrives right after a takeover is signed.
+    world.observers.push({
+      noticed: (_host, { type }) => {
+        if (type === "recovery" && world.now < this.#busyUntilMs * 1000)
+          world.after(0, () => this.#commit([], this.#now));
+      },
+    });
     for (const attack of scenario.cartel?.attacks ?? [])
       world.at(attack.atMs * 1000, () => this.#try(attack, TRIES_MAX));
   }
@@ -96,11 +109,20 @@ class Cartel {
         return this.#invent();
       case "future-block":
         return this.#commit([], this.#now + attack.byMs);
+      case "future-term":
+        return this.#electFor(this.#now + attack.byMs);
+      case "keep-busy":
+        this.#busyUntilMs = attack.atMs + attack.forMs;
+        this.#keepBusy();
+        return true;
       case "postdate":
         this.#delays.push(attack.byMs);
         return true;
       case "censor":
         this.#censorsUntilMs = attack.atMs + attack.forMs;
+        return true;
+      case "shun-sages":
+        this.#shunsUntilMs = attack.atMs + attack.forMs;
         return true;
       case "ignore-removals":
         return (this.#ignoresRemovals = true);
@@ -118,7 +140,10 @@ class Cartel {
   #ignores(event: Event): boolean {
     if (event.type !== "message-received" || this.#members.has(event.message.signer)) return false;
     const { kind } = event.message;
-    const isCensoring = this.#contest.world.now < this.#censorsUntilMs * 1000;
+    const { world, scenario, nodeOf } = this.#contest;
+    if (world.now < this.#shunsUntilMs * 1000 && (nodeOf.get(event.message.signer) ?? Infinity) < scenario.sages)
+      return true;
+    const isCensoring = world.now < this.#censorsUntilMs * 1000;
     return (isCensoring && CENSORED.has(kind)) || (this.#ignoresRemovals && tellsOfAuthority(event));
   }
 
@@ -216,13 +241,55 @@ class Cartel {
     return undefined;
   }
 
+  /** A takeover names the last block, so empty ones keep it out of date. */
+  #keepBusy(): void {
+    const { world } = this.#contest;
+    if (world.now >= this.#busyUntilMs * 1000) return;
+    this.#commit([], this.#now);
+    this.#takeOverAsThief();
+    world.after(BUSY_MICROS, () => this.#keepBusy());
+  }
+
+  /** Each new takeover makes the real sage wait for a whole timeout again. */
+  #takeOverAsThief(): void {
+    const { scenario, world, organizer } = this.#contest;
+    const thief = scenario.removal?.isStolen === true ? world.hosts[scenario.removal.removed] : undefined;
+    const live = thief && this.#liveAt(thief);
+    if (thief === undefined || live === undefined || organizer.removedMs === Infinity) return;
+    const attempt = (live.recovery.known?.statement.attempt ?? 0) + 1;
+    const statement = { attempt, base: live.chain.committed.head, council: [thief.id], living: [thief.id] };
+    const { signature } = this.#sign(thief.id, "recovery-vote", statement);
+    const message = this.#sign(thief.id, "recovery", { statement, votes: [{ sage: thief.id, signature }] });
+    for (const { id } of world.hosts) this.#send(thief, id, message);
+  }
+
+  /** Elects the leader again, for the session of that time. No lower term can follow it. */
+  #electFor(at: number): boolean {
+    const power = this.#power();
+    if (power === undefined) return false;
+    const { leader, live, seated } = power;
+    const { head } = live.chain.committed;
+    const ballot = { cluster: null, session: sessionAt(live.basis, at as Instant) ?? 0, round: 0 };
+    const votes = seated.map(({ id }) => {
+      const { signature } = this.#sign(id, "vote", { ...ballot, candidate: leader.id, head });
+      return { voter: id, head, signature };
+    });
+    const certificate = { ...ballot, leader: leader.id, votes };
+    const term = termOfCertificate(certificate);
+    return term > head.term && this.#commit([{ type: "term", certificate, council: live.ledger.council }], at);
+  }
+
   /** Commits a block that no honest member of the council has seen. Its time is moved up to that of the last one. */
   #commit(entries: readonly LogEntry[], at: number, source?: SignedMessage): boolean {
     const power = this.#power();
     if (power === undefined) return false;
     const { leader, live, seated } = power;
     const { head } = live.chain.committed;
-    const place = { index: head.index + 1, term: head.term };
+    const [first] = entries;
+    const place = {
+      index: head.index + 1,
+      term: first?.type === "term" ? termOfCertificate(first.certificate) : head.term,
+    };
     const content = { ...place, previous: head.hash, at: Math.max(at, live.ledger.blockAt), entries };
     const block = this.#sign(leader.id, "block", content);
     const ack = { ...place, hash: hashOf(block.body) };

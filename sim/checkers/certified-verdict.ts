@@ -135,8 +135,9 @@ export const certifiedVerdict: CheckerMaker = ({ contest, isHonest, maps, model 
     // The log decides which verdicts count. A node that reports another one has accepted it without proof.
     if (notice.type !== "verdict-settled" || !isHonest(host.index)) return;
     const ledger = contest.stateOf(host)?.live?.ledger;
-    const shown = ledger?.submissions.get(notice.submission)?.verdict?.statement;
-    if (shown !== undefined && shown.sealed === undefined && ledger?.secrecy.sealed.has(notice.submission) === true)
+    const known = ledger?.submissions.get(notice.submission);
+    const isFrozen = known?.sealed === true && ledger?.secrecy.sealed.has(notice.submission) === true;
+    if (isFrozen && known.verdict !== null && known.verdict.statement.sealed === undefined)
       throw new Violation(NAME, `node ${host.index} accepts a readable verdict for a frozen submission`);
     const logged = model.submissions.get(notice.submission);
     const isOther = logged?.verdict?.attempt !== notice.attempt && logged?.first?.attempt !== notice.attempt;

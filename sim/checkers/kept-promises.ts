@@ -70,12 +70,17 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fo
     return known;
   };
 
-  const voted = (node: number, cast: Pick<Vote, "cluster" | "session" | "round" | "candidate">): void => {
+  /** @param isAlone it has elected itself with no other vote, so no one relies on its promise */
+  const voted = (
+    node: number,
+    cast: Pick<Vote, "cluster" | "session" | "round" | "candidate">,
+    isAlone = false,
+  ): void => {
     const ballot = `${node}: ${cast.cluster ?? "central"}/${cast.session}/${cast.round}`;
     const other = votes.get(ballot);
     if (other !== undefined && other !== cast.candidate) contradicts(node, `two votes of node ${ballot}`);
     votes.set(ballot, cast.candidate);
-    if (cast.cluster === null) {
+    if (cast.cluster === null && !isAlone) {
       promised.set(node, Math.max(promised.get(node) ?? -1, termOf(cast.session, cast.round)));
     }
   };
@@ -113,7 +118,7 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fo
     for (const cast of certificate.votes) {
       const node = contest.nodeOf.get(cast.voter);
       if (node === undefined) continue;
-      if (isHonest(node)) voted(node, { cluster, session, round, candidate: leader });
+      if (isHonest(node)) voted(node, { cluster, session, round, candidate: leader }, certificate.votes.length === 1);
       else sealed(node, voteIn(certificate, cast));
     }
   };
@@ -125,7 +130,7 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fo
     const cast = voteIn(certificate, own);
     const digest = signingDigest(VOTE_KIND, contest.contest, codec.encode(vote, cast));
     if (!contest.keys.verifier.verify(digest, own.signature, certificate.leader)) return;
-    voted(node, cast);
+    voted(node, cast, certificate.votes.length === 1);
     if (!isHonest(node)) sealed(node, cast);
   };
   /**

@@ -57,9 +57,10 @@ export function commandsIn(entry: LogEntry, blockAt: number): readonly LoggedCom
       ? [{ message: entry.message, at: blockAt }]
       : factsIn(entry).filter((fact) => fact.type === "signed");
   return signed.flatMap(({ message, at }) => {
-    const action = message.kind === "order" ? decodeBody("order", message.body)?.action : undefined;
-    return action === undefined
-      ? []
-      : [{ id: requestIdOf(message), by: message.signer, at: Math.min(at, blockAt), action }];
+    const order = message.kind === "order" ? decodeBody("order", message.body) : undefined;
+    if (order === undefined) return [];
+    // A decision has its signer's time, and any other command that of its block.
+    const givenAt = order.decision === undefined ? Math.min(at, blockAt) : order.at;
+    return [{ id: requestIdOf(message), by: message.signer, at: givenAt, action: order.action }];
   });
 }

@@ -36,6 +36,7 @@ import {
 } from "./scenario.ts";
 import { recoveryKeyOf } from "./standbys.ts";
 import { failedFinalTests, problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
+import { mayApply } from "../../protocol/ledger/administration/settling.ts";
 
 interface OrganizedWorld {
   readonly scenario: Scenario;
@@ -324,9 +325,15 @@ export class Organizer {
     const { scenario, world } = this.#at;
     const { finalized } = ledger.administration;
     const { timeline } = ledger.facts?.result ?? ledger.administration;
-    const isClosing = world.now >= 1000 * (scenario.agenda?.closesMs ?? Number.POSITIVE_INFINITY);
+    // An attempt beyond the limit is judged only after the end.
+    const awaitsEnd = ledger.pending.values().some(({ heldOut }) => heldOut === "too-many");
+    const isClosing = world.now >= 1000 * (scenario.agenda?.closesMs ?? (awaitsEnd ? scenario.safetyMs : Infinity));
     if (!isClosing && world.now < scenario.safetyMs * 1000) return undefined;
     if ((finalized === null || hasLateFacts(ledger)) && isPaused(timeline, now)) return "resume";
+    if (
+      [...ledger.administration.rejudgings.values()].some((each) => each.status === "judging" && mayApply(ledger, each))
+    )
+      return "rejudge-apply";
     if (!isClosing) return undefined;
     // The dashboard says so if work has arrived since the finalization, and the organizer then finalizes again.
     if (finalized !== null && !hasLateFacts(ledger)) {

@@ -117,10 +117,10 @@ export type PlannedAttack = {
   | { readonly type: "backdate"; readonly toMs: number }
   /** The next submission of a rival is logged with a later time. */
   | { readonly type: "postdate"; readonly byMs: number }
-  | { readonly type: "future-block"; readonly byMs: number }
+  | { readonly type: "future-block" | "future-term"; readonly byMs: number }
   /** Receipts in a rival's name. */
   | { readonly type: "invent" }
-  | { readonly type: "censor"; readonly forMs: number }
+  | { readonly type: "censor" | "keep-busy" | "shun-sages"; readonly forMs: number }
   | { readonly type: "ignore-removals" }
   /** The organizer's commands are logged in blocks that are as old as the log allows. */
   | { readonly type: "backdate-commands" }

@@ -10,7 +10,12 @@ export function knows(history: History, second: Attempt, first: Attempt): boolea
 }
 
 /** Whether this request had the time to reach another machine. */
-export function hadReached(history: History, { node, doneMs }: Attempt, other: number, byMs: number): boolean {
+export function hadReached(
+  history: History,
+  { node, doneMs }: Pick<Attempt, "node" | "doneMs">,
+  other: number,
+  byMs: number,
+): boolean {
   const fromMs = byMs - TOLERANCE_MS;
   return doneMs <= fromMs && history.contact.held(node, other, fromMs, byMs);
 }
@@ -39,6 +44,14 @@ export function isUnauthorized({ contest, confirmed }: History, { node, givenMs,
   const { removedMs } = contest.organizer;
   const isConfirmed = id !== undefined && confirmed.has(id);
   return node === contest.scenario.removal?.removed && givenMs > removedMs && !isConfirmed;
+}
+
+/** Whether it rests on the word of a machine that the organizer then removed without having heard of it. */
+export function restsOnRemoved(history: History, node: number, toldMs: number, witnesses: readonly number[]): boolean {
+  const { scenario, organizer } = history.contest;
+  const { removal } = scenario;
+  if (removal === undefined || organizer.removedMs === Infinity || !witnesses.includes(removal.removed)) return false;
+  return !hadReached(history, { node, doneMs: toldMs }, removal.by, organizer.removedMs);
 }
 
 /** A removal accepts only what its signer has seen, and so does a sage that takes its seat back. */

@@ -3,7 +3,7 @@ import { elapsedMs } from "../../protocol/contest/index.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { AdminCommand } from "../../sessions/index.ts";
 import { EPOCH_MS } from "../world/clock.ts";
-import { isBinding, isLostWithDisk, isUnauthorized, possibleWinners } from "./authority.ts";
+import { isBinding, isLostWithDisk, isUnauthorized, possibleWinners, restsOnRemoved } from "./authority.ts";
 import type { History } from "./history.ts";
 import { type Finding, TOLERANCE_MS } from "./promises.ts";
 import type { Evidence } from "./submissions.ts";
@@ -137,10 +137,15 @@ function* wrongClock({ history, schedule, shown }: Evidence): Generator<Finding>
     yield { promise: "decisions", what: `no commands give ${Math.round(runMs)} of ${timeline.durationMs} ms` };
 }
 
-function* lostStarts(history: History, { administration: { timeline } }: Ledger): Generator<Finding> {
+function* lostStarts(history: History, { administration, facts }: Ledger): Generator<Finding> {
+  // A start that arrives after a finalization is no reason for another one, unless a submission depends on it.
+  const { timeline } = facts?.result ?? administration;
   const signed = history.starts.filter(({ outcome }) => outcome !== "unsigned");
   for (const [team, starts] of Map.groupBy(signed, (each) => each.team)) {
-    const known = starts.filter(({ node, doneMs }) => !isLostWithDisk(history, node, doneMs));
+    const known = starts.filter(
+      ({ node, doneMs, witnesses = [] }) =>
+        !isLostWithDisk(history, node, doneMs) && !restsOnRemoved(history, node, doneMs, witnesses),
+    );
     const toldMs = Math.min(...known.map(({ doneMs }) => doneMs));
     const pressedMs = Math.min(...starts.map(({ givenMs }) => givenMs));
     const startMs = (timeline.starts?.[team] ?? Infinity) - EPOCH_MS;

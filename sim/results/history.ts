@@ -23,7 +23,15 @@ export interface TrueSubmission {
   readonly isHonest: boolean;
   readonly handovers: Handover[];
   /** The times that the team's node or host has shown for it. */
-  readonly receipts: { readonly node: number; readonly atMs: number; readonly counts: boolean }[];
+  readonly receipts: Receipt[];
+}
+
+export interface Receipt {
+  readonly node: number;
+  readonly atMs: number;
+  readonly toldMs: number;
+  /** The machines on whose word the node has shown it. */
+  readonly witnesses: readonly number[];
 }
 
 /** A node has told the team that it has the submission. */
@@ -43,6 +51,8 @@ export interface Attempt {
   /** Infinite unless it is done. */
   doneMs: number;
   id?: Hash;
+  /** The machines on whose word it was reported as done. */
+  witnesses?: readonly number[];
   /** The code with which it failed, if the person was told so. */
   failure?: string;
 }
@@ -157,7 +167,12 @@ export class History {
     if (open === undefined || reply.type === "sent") return;
     this.#requests.delete(request);
     if (open.type === "attempt" && (reply.type === "ordered" || reply.type === "started"))
-      Object.assign(open.attempt, { outcome: "done", doneMs: this.nowMs, id: reply.id });
+      Object.assign(open.attempt, {
+        outcome: "done",
+        doneMs: this.nowMs,
+        id: reply.id,
+        witnesses: this.#witnessesAt(host, reply.id),
+      });
     if (open.type === "attempt" && reply.type === "failed") open.attempt.failure = reply.code;
     if (reply.type !== "submitted") return;
     const handover = { node: host.index, atMs: this.nowMs, organizers: this.organizers() };
@@ -184,8 +199,14 @@ export class History {
     if (notice.type !== "submission-accepted" && notice.type !== "submission-attested") return;
     const submission = this.submissions.get(notice.submission);
     if (submission?.handovers.some(({ node }) => node === host.index) !== true) return;
-    const counts = this.contest.stateOf(host)?.live?.ledger.submissions.get(notice.submission)?.practice === false;
-    submission.receipts.push({ node: host.index, atMs: notice.at - EPOCH_MS, counts });
+    const witnesses = this.#witnessesAt(host, notice.submission);
+    submission.receipts.push({ node: host.index, atMs: notice.at - EPOCH_MS, toldMs: this.nowMs, witnesses });
+  }
+
+  #witnessesAt(host: Host, id: Hash): readonly number[] {
+    const live = this.contest.stateOf(host)?.live;
+    const signers = [...(live?.ledger.council ?? []), ...(live?.attested.get(id)?.attestations.keys() ?? [])];
+    return signers.flatMap((signer) => this.contest.nodeOf.get(signer) ?? []);
   }
 
   /** The running machines whose owners would see that they act for the organizer. */

@@ -48,8 +48,9 @@ export class Schedule {
 
   /** An extension that comes after the end does not turn earlier practice into submissions that count. */
   #clocksAt(atMs: number, certain = this.#certain): readonly ContestClock[] {
-    const earlier = this.#decisions.filter(({ givenMs }) => givenMs <= atMs);
-    return [...this.clocks, ...this.#clocksFrom(earlier, certain)];
+    const times = [atMs, ...this.#decisions.flatMap(({ givenMs }) => (givenMs > atMs ? givenMs : []))];
+    const givenBy = (ms: number): readonly TrueDecision[] => this.#decisions.filter(({ givenMs }) => givenMs <= ms);
+    return times.flatMap((ms) => this.#clocksFrom(givenBy(ms), certain));
   }
 
   /** Whether the team could submit throughout this time, under every schedule. */

@@ -4,10 +4,11 @@ import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
 import { clockSpreadMs, isCheater, nodeCount, nodesFrom } from "../contest/scenario.ts";
 import { openedStatement } from "../contest/secrets.ts";
 import { EPOCH_MS } from "../world/clock.ts";
-import { forgets, isLostWithDisk, possibleWinners } from "./authority.ts";
+import { forgets, isLostWithDisk, possibleWinners, restsOnRemoved } from "./authority.ts";
 import type { History, TrueSubmission } from "./history.ts";
 import { type Finding, TOLERANCE_MS } from "./promises.ts";
 import type { Schedule } from "./schedule.ts";
+import type { ContestClock } from "../checkers/scoreboard/clock.ts";
 
 /** What the judge has for one verdict on a node's results. */
 export interface Evidence {
@@ -105,11 +106,9 @@ function* denied(evidence: Evidence, truth: TrueSubmission, ofTeam: readonly Tru
   const startsMs = Math.max(...history.announcedStartsMs);
   const latestMs = Math.max(due.ms, startsMs) + TOLERANCE_MS + rivals.length * rules.submissionIntervalMs;
   const atMs = found.at - EPOCH_MS;
-  // The wait that the interval imposes may end in a pause, during which the contest's clock stands.
-  const waitedInPause =
-    rules.submissionIntervalMs > 0 &&
-    schedule.clocks.some((clock) => clock.elapsedMs(atMs) <= clock.elapsedMs(due.ms) + latestMs - due.ms);
-  if (atMs > latestMs && !waitedInPause)
+  // The contest's clock stands during a pause.
+  const isLate = (clock: ContestClock): boolean => clock.elapsedMs(atMs) - clock.elapsedMs(due.ms) > latestMs - due.ms;
+  if (atMs > latestMs && schedule.clocks.every(isLate) && !mayExceedLimit)
     yield { promise: due.promise, what: `${nameOf(truth)} counts only from ${atMs} ms` };
   if (!found.practice || mayExceedLimit || mayBeRefused(evidence, truth)) return;
   if (schedule.isSurelyOpen(truth.team, truth.madeMs, latestMs))
@@ -149,11 +148,15 @@ function dueTime(history: History, truth: TrueSubmission): { ms: number; promise
     organizers.some(
       (each) =>
         history.contact.held(node, each, atMs - TOLERANCE_MS, atMs + TOLERANCE_MS) &&
-        !isLostWithDisk(history, each, atMs),
+        !isLostWithDisk(history, each, atMs) &&
+        !restsOnRemoved(history, each, atMs, [each]),
     ),
   );
   if (seen !== undefined) return { ms: seen.atMs, promise: "true-times" };
-  const receipts = truth.receipts.filter(({ node, atMs }) => !isLostWithDisk(history, node, atMs));
+  const receipts = truth.receipts.filter(
+    ({ node, atMs, toldMs, witnesses }) =>
+      !isLostWithDisk(history, node, atMs) && !restsOnRemoved(history, node, toldMs, witnesses),
+  );
   if (receipts.length === 0) return undefined;
   return { ms: Math.max(truth.madeMs, Math.min(...receipts.map(({ atMs }) => atMs))), promise: "outages" };
 }

@@ -5,7 +5,7 @@ import { actionInForce, compareDecisions } from "../../result/decisions.ts";
 import { type Decision, outageKey } from "../../result/facts.ts";
 import { type FinalSet, finalSetOf, missingFor } from "../../result/finalization.ts";
 import type { Outcome } from "../../result/outcomes.ts";
-import { COUNCIL_LEAD_MS } from "../../result/times.ts";
+import { COUNCIL_LEAD_MS, isInOutage } from "../../result/times.ts";
 import type { Ledger } from "../state.ts";
 import { groupedBy } from "../../model/grouping.ts";
 
@@ -70,7 +70,10 @@ export function distantStamps({ facts }: Ledger): readonly DistantStamp[] {
     if (time.source !== "organizer" || Math.abs(councilAt - time.at) <= COUNCIL_LEAD_MS) return [];
     const counted = marks.get(fact.id)?.filter(({ stamp }) => hasAuthority(authority, stamp)) ?? [];
     const [first] = counted.sort((a, b) => a.at - b.at);
-    return first === undefined ? [] : [{ submission: fact.id, machine: first.stamp.by, stampedAt: time.at, councilAt }];
+    // An outage explains the difference, even if the organizer has rejected it.
+    return first === undefined || counted.some(isInOutage)
+      ? []
+      : [{ submission: fact.id, machine: first.stamp.by, stampedAt: time.at, councilAt }];
   });
 }
 

@@ -66,6 +66,23 @@ for (const [row, situation, winning, losing] of ROWS) {
   });
 }
 
+const formerSage = { isRunByFormerSage: true };
+const finalized = { wasFinalizedInCharge: true };
+
+for (const [situation, winning, losing] of [
+  ["one is dated in the future, although it is final", formerSage, { isMisdated: true, ...finalized }],
+  ["one is final", { ...finalized, ...formerSage }, takeover()],
+  ["a removed machine runs one, and has finalized it", {}, { ...formerSage, ...takeover(), ...final(9) }],
+  ["one has logged a removed machine's command", { ...replaced, isUnauthorized: true, times: [0, 11] }, takeover()],
+  ["both are final", { ...finalized, ...takeover() }, { ...finalized, ...final(9) }],
+] as const) {
+  test(`fork table: protocol 7: ${situation}: both sides choose the same branch`, () => {
+    const [winner, loser] = [branch("b", winning), branch("a", losing)];
+    const newest = { ...manifest, protocol: 7 };
+    assert.deepEqual([chooseBranch(newest, winner, loser), chooseBranch(newest, loser, winner)], ["ours", "theirs"]);
+  });
+}
+
 test("fork table: nothing else differs, or only a takeover's time before protocol 5: the lower hash wins", () => {
   const [low, high] = [branch("a", takeover()), branch("b", takeover({ at: 20 }))];
   const older = { ...manifest, protocol: 4 };

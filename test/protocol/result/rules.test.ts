@@ -91,7 +91,14 @@ test("result, rule 4: an outage makes the council's stamps that it names count, 
   ];
   assert.deepEqual(outcomesOf(facts), ["inside counts 25", "outside counts 40", "unnamed counts 50"]);
   const rejection = { type: "reject-outage", machine: "laptop", from: minute(20), out: true, reason: "" };
-  assert.equal(outcomesOf([...facts, decision("no", 55, rejection)])[0], "inside counts 40");
+  assert.equal(outcomesOf([...facts, decision("no", 55, rejection)])[0], "inside counts 39.92");
+});
+
+test("result, rule 4: rejecting an outage keeps a draft before a solution from the outage's last seconds", () => {
+  const facts = [submission("draft", 25), found("draft", 25), submission("solution", 39.95)];
+  const timely = [councilStamp("solution", 39.95), stamp("solution", 40)];
+  const rejection = decision("no", 45, { type: "reject-outage", machine: "laptop", from: minute(20), out: true });
+  assert.deepEqual(outcomesOf([...facts, ...timely, rejection]), ["draft counts 39.92", "solution counts 39.95"]);
 });
 
 test("result, rule 4: a stamp from after the outage is not believed", () => {
