@@ -39,6 +39,7 @@ const CROSSINGS: readonly string[] = [
   "sessions/unlogged/branches.ts",
   "sessions/unlogged/requests.ts",
   "sessions/unlogged/vouchers.ts",
+  "sim/checkers/index.ts",
 ];
 
 const isLegacy = (file: string): boolean => file.includes("/legacy/");

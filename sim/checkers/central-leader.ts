@@ -20,7 +20,7 @@ interface Wait {
   readonly living: ReadonlyMap<Host, number>;
 }
 
-export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
+export const centralLeader: CheckerMaker = ({ contest, isHonest, excuses }) => {
   const { scenario, world } = contest;
   const timing = { ...DEFAULT_TIMING, ...scenario.timing };
   const graceMs = Object.keys(scenario.liars).length === 0 ? 0 : GIVEN_UP_AFTER * timing.censorshipMs;
@@ -29,6 +29,9 @@ export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
   const hasReserve = timing.standingClusters < clusters;
   const limitMs = centralLimitMs(timing) + graceMs + (hasReserve ? reserveMs(timing, 0) : 0);
   const longestMs = longestWaitMs(timing) + reserveMs(timing, clusters);
+  // An identity that runs twice may lead the only cluster with a log that no other node shares. It runs for election
+  // again and again, and never wins.
+  const hasTwinInOnlyCluster = scenario.twin !== null && nodeCount(scenario) - scenario.sages < 2 * CLUSTER_SIZE_MIN;
   let wait: Wait | undefined;
 
   /** The honest nodes that are up, grouped by their side of a partition. */
@@ -49,9 +52,6 @@ export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
    */
   const sessionOfMajority = (living: readonly Host[]): number | undefined => {
     const states = living.map((host) => contest.stateOf(host)).filter((state) => state !== undefined);
-    // An identity that runs twice may lead the only cluster with a log that no other node shares. It runs for election
-    // again and again, and never wins.
-    if (scenario.twin !== null && nodeCount(scenario) - scenario.sages < 2 * CLUSTER_SIZE_MIN) return undefined;
     const nodes = new Set<NodeId>(living.map(({ id }) => id));
     const holds = (members: readonly NodeId[]): boolean =>
       members.filter((member) => nodes.has(member)).length > members.length / 2;
@@ -80,7 +80,7 @@ export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
 
   const look = (): void => {
     const nowMs = world.now / 1000;
-    if (isDisturbed()) {
+    if (excuses("faults-continue", isDisturbed())) {
       wait = undefined;
       return;
     }
@@ -91,7 +91,7 @@ export const centralLeader: CheckerMaker = ({ contest, isHonest }) => {
       const session = sessionOfMajority(stayed);
       if (before !== undefined && session === before.session) {
         if (isLed(side)) wait = undefined;
-        else if (nowMs - before.sinceMs > limitMs) {
+        else if (nowMs - before.sinceMs > limitMs && !excuses("twin", hasTwinInOnlyCluster)) {
           const who = stayed.map(({ index }) => index).join(", ");
           throw new Violation(NAME, `nodes ${who} have had no central leader for ${nowMs - before.sinceMs} ms`);
         }

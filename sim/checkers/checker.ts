@@ -1,10 +1,13 @@
 /** The interface of an invariant checker: it observes the run, and throws when its invariant is violated. */
 import type { Notice } from "../../sessions/index.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { Effect, Event, SignedMessage } from "../../protocol/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import type { History } from "../results/history.ts";
 import type { Host } from "../world/host.ts";
 import type { CommittedLog } from "./committed-log.ts";
+import type { Excuse } from "./exemptions.ts";
+import type { FoldedLog } from "./folded-log.ts";
 import type { SeenMaps } from "./seen-maps.ts";
 import type { CommittedBlock, LogModel } from "./log-model.ts";
 
@@ -31,7 +34,7 @@ export interface Checker {
   readonly kinds?: readonly string[];
   /**
    * It does not assume a single log, so one instance sees the blocks and nodes of every branch, and must not use
-   * `model`. Every other checker is made once for each branch.
+   * `model` or `folded`. Every other checker is made once for each branch.
    */
   readonly survivesForks?: boolean;
   /** Describes what it is still waiting for. A run does not end before that has happened, or its time is up. */
@@ -41,7 +44,10 @@ export interface Checker {
   /** A message leaves its node, after any liar changed it. */
   readonly sent?: (host: Host, message: SignedMessage) => void;
   readonly noticed?: (host: Host, notice: Notice) => void;
-  readonly committed?: (committed: CommittedBlock) => void;
+  /** Gets the ledger of the block's branch, before the block is applied to it. */
+  readonly folding?: (committed: CommittedBlock, before: Ledger) => void;
+  /** Gets the same ledger afterwards. */
+  readonly committed?: (committed: CommittedBlock, after: Ledger) => void;
   /** Called periodically and at the end, for checks that are too expensive for every step. */
   readonly checkpoint?: () => void;
   /** Called when everything should have settled. */
@@ -54,6 +60,7 @@ export interface CheckerContext {
   readonly history: History;
   /** The model of this branch of the log. It sees each block before the checkers do. */
   readonly model: LogModel;
+  readonly folded: FoldedLog;
   readonly log: CommittedLog;
   readonly maps: SeenMaps;
   /**
@@ -64,6 +71,8 @@ export interface CheckerContext {
   readonly contradicted: Set<number>;
   /** The first index at which honest nodes committed different blocks, and whether a council was replaced. */
   readonly fork: { index: number | null; hasRecovery: boolean };
+  /** Returns `applies`. If that is true, the run reports that it needed this exemption or premise. */
+  readonly excuses: (excuse: Excuse, applies: boolean) => boolean;
 }
 
 export type CheckerMaker = (context: CheckerContext) => Checker;

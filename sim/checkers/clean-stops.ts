@@ -13,7 +13,7 @@ import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
 import { type NodeId, supports } from "../../protocol/model/index.ts";
 import type { Scenario } from "../contest/scenario.ts";
 import type { Host } from "../world/host.ts";
-import { type CheckerMaker, Violation } from "./checker.ts";
+import { type CheckerContext, type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "7-clean-stops";
 const DELAY_MS_MAX = 5000;
@@ -28,18 +28,19 @@ function isCalm({ faults }: Scenario): boolean {
 }
 
 /** What a node that has departed still has, although it says that it may go. */
-function dutyOf({ self, live }: ParticipantState): string | undefined {
+function dutyOf({ self, live }: ParticipantState, excuses: CheckerContext["excuses"]): string | undefined {
   if (live === null) return undefined;
   const { ledger, evaluator, leading } = live;
   if (!ledger.attendance.departed.has(self)) return undefined;
   if ([...evaluator.running.values()].some(({ task }) => ledger.pending.has(task.submission))) return "a running task";
   // The last sages stay the council, whether they are there or not.
-  if (ledger.administration.seats.holders().every((sage) => ledger.attendance.absent.has(sage))) return undefined;
+  const isLastSage = ledger.administration.seats.holders().every((sage) => ledger.attendance.absent.has(sage));
+  if (excuses("no-successor", isLastSage)) return undefined;
   if (leading !== null) return "the leadership";
   return live.recovery.known === null && ledger.council.includes(self) ? "its place on the council" : undefined;
 }
 
-export const cleanStops: CheckerMaker = ({ contest, isHonest }) => {
+export const cleanStops: CheckerMaker = ({ contest, isHonest, excuses }) => {
   const { scenario, world } = contest;
   const { deadMs } = { ...DEFAULT_TIMING, ...scenario.timing };
   /** Judges that are down and still have a place, with the term and the time of the first look. */
@@ -69,7 +70,7 @@ export const cleanStops: CheckerMaker = ({ contest, isHonest }) => {
 
   const checkOutcome = (host: Host, state: ParticipantState, reply: ParticipantReply): void => {
     if (reply.type !== "handed-over") return;
-    const duty = reply.outcome === "done" ? dutyOf(state) : undefined;
+    const duty = reply.outcome === "done" ? dutyOf(state, excuses) : undefined;
     if (duty !== undefined) throw new Violation(NAME, `node ${host.index} stops with ${duty}`);
     if (isCalm(scenario) && reply.outcome === "timed-out")
       throw new Violation(NAME, `node ${host.index} could not hand over within ${HAND_OVER_MS_MAX} ms`);

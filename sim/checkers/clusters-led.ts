@@ -19,7 +19,7 @@ interface Wait {
   readonly sinceMs: number;
 }
 
-export const clustersLed: CheckerMaker = ({ contest, isHonest }) => {
+export const clustersLed: CheckerMaker = ({ contest, isHonest, excuses }) => {
   const { scenario, world } = contest;
   const limitMs = TRIES * { ...DEFAULT_TIMING, ...scenario.timing }.suspectMs;
   const waits = new Map<Host, Wait>();
@@ -35,7 +35,12 @@ export const clustersLed: CheckerMaker = ({ contest, isHonest }) => {
       // Without a majority of its council it logs nothing.
       const isStuck = leading?.leading?.inFlight != null;
       const isDisturbed = world.network.extraLoss > 0 || world.network.latencyFactor > 1;
-      if (central === undefined || leading?.leading == null || isStuck || isDisturbed) {
+      if (
+        central === undefined ||
+        leading?.leading == null ||
+        excuses("no-majority", isStuck) ||
+        excuses("faults-continue", isDisturbed)
+      ) {
         waits.clear();
         return;
       }

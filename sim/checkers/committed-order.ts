@@ -3,11 +3,13 @@
  * is checked where the log is gathered; here, that no node goes back or leaves a gap, and that the chain is one.
  */
 import type { Block } from "../../protocol/model/index.ts";
+import { hasFacts } from "../contest/scenario.ts";
+import { contestTime } from "../world/clock.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "2-committed-log";
 
-export const committedOrder: CheckerMaker = () => {
+export const committedOrder: CheckerMaker = ({ contest }) => {
   /** The highest index that each node has reported since its last restart. */
   const reached = new Map<number, { readonly incarnation: number; readonly index: number }>();
   const blocks = new Map<string, Block>();
@@ -29,7 +31,9 @@ export const committedOrder: CheckerMaker = () => {
       if (previous !== undefined) {
         if (index !== previous.index + 1) throw new Violation(NAME, `block ${index} does not follow ${previous.index}`);
         if (block.term < previous.term) throw new Violation(NAME, `the term falls at block ${index}`);
-        if (block.at < previous.at) throw new Violation(NAME, `time runs backwards at block ${index}`);
+        // Block times "never fall, except after a block that is dated in the future" (protocol.md §5).
+        const mayFall = hasFacts(contest.scenario) && previous.at > contestTime(contest.world.now);
+        if (block.at < previous.at && !mayFall) throw new Violation(NAME, `time runs backwards at block ${index}`);
       }
       blocks.set(hash, block);
     },

@@ -3,7 +3,7 @@
  * excluded. A panel shares no member with the verdict's cluster and outnumbers its signers. An honest evaluator that
  * was outvoted gets a review.
  */
-import { peersOf, statusOf, submissionOf } from "../../sessions/index.ts";
+import { peersOf, statusOf } from "../../sessions/index.ts";
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
@@ -12,11 +12,11 @@ import { openedStatement } from "../contest/secrets.ts";
 
 const NAME = "8-disputes";
 
-export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
+export const disputes: CheckerMaker = ({ contest, isHonest, maps, model, excuses }) => {
   /** The results of honest evaluators, by node, incarnation and task. */
   const found = new Map<string, string>();
   /** Submissions whose verdict contradicts an honest evaluator's earlier result, with that evaluator. */
-  const contradicted = new Map<Hash, { readonly node: number; readonly atMicros: number }>();
+  const contradicted = new Map<Hash, number>();
   const disputed = new Set<Hash>();
   /** Nodes that were excluded, rightly or by a panel with a dishonest majority. */
   const excluded = new Set<NodeId>();
@@ -48,6 +48,10 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
     });
     return others.length >= Math.max(3, known.signers.length + 1) + SPARE;
   };
+  const unheardEvaluator = (): string | undefined => {
+    const [, node] = [...contradicted].find(([submission]) => !disputed.has(submission)) ?? [];
+    return node === undefined ? undefined : `node ${node} was outvoted, found something else, and was not heard`;
+  };
   return {
     name: NAME,
     noticed(host, notice) {
@@ -60,9 +64,8 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
         const own = found.get(place);
         const isOwn = notice.submitter === host.id;
         const isOutvoted = own !== undefined && own !== notice.verdict && notice.verdict !== "JE" && !isOwn;
-        if (isOutvoted && !excluded.has(host.id) && couldBeHeard(host, notice.submission)) {
-          contradicted.set(notice.submission, { node: host.index, atMicros: contest.world.now });
-        }
+        if (isOutvoted && !excluded.has(host.id) && !excuses("no-panel", !couldBeHeard(host, notice.submission)))
+          contradicted.set(notice.submission, host.index);
       }
       if (notice.type === "disputed") disputed.add(notice.submission);
       if (notice.type === "verdicts-confirmed") for (const id of notice.submissions) disputed.add(id);
@@ -78,16 +81,16 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
         throw new Violation(NAME, `node ${host.index} draws another jury than an earlier node`);
       }
       maps.seePanel(notice.submission, notice.attempt, notice.members);
-      // At a secret level the trusted judges hear every dispute.
-      if (isSecretLevel(contest.scenario)) return;
       // After a rejudging the panel reviews the new verdict, in which the first one's signers have no stake.
       const evaluators = known.rejudgedBy.get(notice.disputed) ?? [...known.signers, ...known.contradicting];
-      const involved = [known.submitter, ...evaluators];
+      // At a secret level the trusted judges hear every dispute, also about their own verdicts.
+      const involved = [known.submitter, ...(isSecretLevel(contest.scenario) ? [] : evaluators)];
       if (notice.members.some((member) => involved.includes(member))) {
         throw new Violation(NAME, "somebody sits in the jury of its own case");
       }
       if (new Set(notice.members).size !== notice.members.length) throw new Violation(NAME, "a juror sits twice");
     },
+    awaited: unheardEvaluator,
     settled() {
       for (const host of contest.world.hosts) {
         const state = contest.stateOf(host);
@@ -96,16 +99,11 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
         for (const known of model.submissions.values()) {
           const { id, perjurers } = known;
           const verdict = known.verdict && openedStatement(contest, known, known.verdict);
-          const view = submissionOf(state, id);
-          const isOverridden = state.live?.ledger.administration.orders.some(
-            ({ action }) => action.type === "override" && action.submission === id,
-          );
-          // Only an organized contest can end frozen, or before a team has opened its window.
-          const isHidden = contest.scenario.agenda !== undefined && view?.verdict === null;
-          const isShown = view !== undefined && !isHidden && isOverridden !== true;
-          if (verdict !== undefined && isShown && view.verdict !== verdict.verdict) {
-            throw new Violation(NAME, `node ${host.index} shows ${view.verdict}, the log says ${verdict.verdict}`);
-          }
+          // A freeze or a ruling may cover the certified verdict. The checkers of results follow it from here.
+          const held = state.live?.ledger.submissions.get(id)?.verdict?.statement;
+          const inForce = held && openedStatement(contest, known, held).verdict;
+          if (verdict !== undefined && inForce !== undefined && inForce !== verdict.verdict)
+            throw new Violation(NAME, `node ${host.index} has ${inForce}, the log says ${verdict.verdict}`);
           const unpunished = perjurers.find((node) => node !== host.id && !unheard.has(node));
           if (unpunished !== undefined) {
             throw new Violation(
@@ -115,15 +113,11 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model }) => {
           }
         }
       }
-      for (const [submission, { node, atMicros }] of contradicted) {
-        // The run may end before a dispute of the last verdict is logged.
-        if (disputed.has(submission) || contest.world.now - atMicros < LOGGED_WITHIN_MICROS) continue;
-        throw new Violation(NAME, `node ${node} was outvoted, found something else, and was not heard`);
-      }
+      const what = unheardEvaluator();
+      if (what !== undefined) throw new Violation(NAME, what);
     },
   };
 };
 
-const LOGGED_WITHIN_MICROS = 10_000_000;
 /** The leader's log may draw one member fewer than this node's: an input came late. */
 const SPARE = 1;

@@ -1,16 +1,20 @@
 /**
  * Invariant 14 for the draw itself: no leader keeps a sage's reveal out of it, and no member changes it by returning
- * once the beacon may be known. A dispute panel checks every verdict whose task was held up.
+ * once the beacon may be known (protocol.md §3). A verdict whose task was held up is judged again (§7).
  */
 import type { SageNotice } from "../../sage/index.ts";
-import { decodeBody, type Hash, DISPUTE_PANEL, type NodeId, sessionOfTerm } from "../../protocol/model/index.ts";
-import { hasLots, type Scenario } from "../contest/scenario.ts";
+import { absentIn, judgesOf, mapOf, teamOf } from "../../protocol/ledger/clusters/history.ts";
+import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
+import type { LedgerVerdict } from "../../protocol/ledger/submission.ts";
+import { type Block, DISPUTE_PANEL, type NodeId, sessionOfTerm } from "../../protocol/model/index.ts";
+import { hasFacts, hasLots, type Scenario } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "14-draws";
 
 const CLOSING_LEAD_MS = 75_000;
 const HELD_UP_MS = 60_000;
+const PANEL_MIN = 3;
 
 /** Nothing but the leader can keep a reveal out, and there is time to replace it. */
 function isCalm({ faults, loss, twin, liars, timing, sessionMs }: Scenario): boolean {
@@ -21,74 +25,93 @@ function isCalm({ faults, loss, twin, liars, timing, sessionMs }: Scenario): boo
 
 const ROLES: readonly string[] = ["biasing", "steering"];
 
-export const draws: CheckerMaker = ({ contest, isHonest, maps, model }) => {
+export const draws: CheckerMaker = ({ contest, folded, excuses }) => {
   const { scenario } = contest;
   if (!hasLots(scenario)) return { name: NAME, kinds: [] };
+  const { sessionMs } = scenario;
   const revealed = new Map<number, number>();
   const logged = new Map<number, number>();
-  const times: number[] = [];
-  /** Each return from an absence: when the log recorded the absence, and when the return. */
-  const returns = new Map<string, { readonly node: NodeId; readonly from: number; readonly to: number }>();
-  const receipts = new Map<Hash, { readonly at: number; readonly session: number }>();
-  const heldUp = new Set<string>();
-  const checked = new Set<Hash>();
+  /** The session whose inputs were closed last, and who was absent then. */
+  let closed = { session: -1, absent: [] as readonly NodeId[] };
+  const heldUp = new Map<LedgerSubmission, LedgerVerdict>();
   let lastSession = -1;
-  let isRedrawn = false;
+
+  const sessionAt = ({ basis }: Ledger, at: number): number => Math.floor((at - basis.startsAt) / sessionMs);
+
+  const checkReturns = (ledger: Ledger): void => {
+    const drawn = folded.changes.flatMap((change) => (change.type === "map" ? change.session : []));
+    // The running session is drawn again from those who are present, and the next one with it (§3).
+    if (drawn.includes(lastSession)) closed = { ...closed, absent: [] };
+    if (!drawn.includes(closed.session)) return;
+    const late = closed.absent.find((node) => !absentIn(ledger.maps, closed.session).has(node));
+    if (late !== undefined)
+      throw new Violation(
+        NAME,
+        `node ${contest.nodeOf.get(late)} got into session ${closed.session} by returning late`,
+      );
+  };
+
+  const checkHeldUp = (ledger: Ledger): void => {
+    for (const change of folded.changes) {
+      if (change.type === "disputed") heldUp.delete(change.hearing.submission);
+      if (change.type !== "settled") continue;
+      const { loggedAt, assignments } = change.submission;
+      const assigned = assignments[change.verdict.statement.attempt - 1];
+      if (assigned === undefined || assigned.cluster >= DISPUTE_PANEL) continue;
+      if (assigned.at - loggedAt >= HELD_UP_MS || Math.max(0, sessionAt(ledger, loggedAt)) < assigned.session)
+        heldUp.set(change.submission, change.verdict);
+    }
+    for (const [submission, verdict] of heldUp) {
+      if (ledger.disputes.unchecked.has(submission)) continue;
+      heldUp.delete(submission);
+      const { id, confirmation, rejudging, practice } = submission;
+      if (practice || confirmation !== undefined || rejudging !== null || submission.verdict !== verdict) continue;
+      if (excuses("final-before-check", ledger.administration.finalized !== null)) continue;
+      if (excuses("no-panel", !hasPanel(ledger, submission, verdict))) continue;
+      throw new Violation(NAME, `the verdict of ${id.slice(0, 6)} was held up, and no panel checked it`);
+    }
+  };
+
+  /** From protocol 7 on, a block that is dated far in the future closes nothing. */
+  const timeOf = (ledger: Ledger, { at, term }: Block): number =>
+    hasFacts(scenario) && sessionAt(ledger, at) >= sessionOfTerm(term) + 2 ? 0 : at;
+
   return {
     name: NAME,
     kinds: [],
     noticed(_host, notice) {
       const ofSage = notice as unknown as SageNotice;
       if (ofSage.type === "revealed") revealed.set(ofSage.session, (revealed.get(ofSage.session) ?? 0) + 1);
-      if (notice.type === "disputed") checked.add(notice.submission);
     },
-    committed({ block }) {
-      times[block.index] = block.at;
+    folding({ block }, before) {
+      const session = sessionAt(before, timeOf(before, block) + Math.min(CLOSING_LEAD_MS, sessionMs / 2));
+      if (session > closed.session) closed = { session, absent: [...before.attendance.absent.keys()] };
+    },
+    committed({ block }, ledger) {
       lastSession = sessionOfTerm(block.term);
-      for (const entry of block.entries) {
-        isRedrawn ||= entry.type === "recovery" || (entry.type === "map" && entry.session === lastSession);
+      for (const entry of block.entries)
         if (entry.type === "map" && entry.dead.length === 0)
           logged.set(entry.session, Math.max(entry.reveals.length, logged.get(entry.session) ?? 0));
-        else if (entry.type === "receipt") receipts.set(entry.submission, { at: block.at, session: lastSession });
-        else if (entry.type === "presence") {
-          const { signer: node, body } = entry.message;
-          const since = decodeBody("presence", body)?.since ?? -1;
-          if (!returns.has(`${node}/${since}`))
-            returns.set(`${node}/${since}`, { node, from: times[since] ?? 0, to: block.at });
-        } else if (entry.type === "assignment" && entry.cluster < DISPUTE_PANEL) {
-          const receipt = receipts.get(entry.submission) ?? { at: block.at, session: lastSession };
-          if (block.at - receipt.at >= HELD_UP_MS || receipt.session < lastSession)
-            heldUp.add(`${entry.submission}/${entry.attempt}`);
-        }
-      }
+      checkReturns(ledger);
+      checkHeldUp(ledger);
     },
     settled() {
-      const ledger = contest.world.hosts
-        .flatMap((host) => (isHonest(host.index) ? (contest.stateOf(host)?.live?.ledger ?? []) : []))
-        .at(0);
-      if (ledger === undefined) return;
-      const { sessionMs } = scenario;
-      for (const { node, from, to } of isRedrawn ? [] : returns.values()) {
-        // A team's node also reports back if it was only marked as silent, which keeps it in the draw.
-        if (scenario.teamNodes?.[contest.nodeOf.get(node) ?? -1] !== undefined) continue;
-        const session = Math.floor((to - ledger.basis.startsAt) / sessionMs) + 1;
-        const closedAt = ledger.basis.startsAt + session * sessionMs - Math.min(CLOSING_LEAD_MS, sessionMs / 2);
-        const isDrawn = ledger.maps.anchors.some((each) => each.session === session && !each.away.has(node));
-        if (from < closedAt && to >= closedAt && isDrawn && isHonest(contest.nodeOf.get(node) ?? -1))
-          throw new Violation(NAME, `node ${contest.nodeOf.get(node)} got into session ${session} by returning late`);
-      }
-      if (!isCalm(scenario)) return;
       for (const [session, count] of revealed) {
-        if (session <= lastSession && (logged.get(session) ?? 0) < count)
+        const isLacking = session <= lastSession && (logged.get(session) ?? 0) < count;
+        if (isLacking && !excuses("missed-reveal", !isCalm(scenario)))
           throw new Violation(NAME, `the draw of session ${session} lacks a reveal`);
-      }
-      if (maps.membersOf(lastSession).size < 3 * scenario.clusterSize) return;
-      for (const { id, first } of model.submissions.values()) {
-        const isWaiting = [...ledger.disputes.unchecked].some((each) => each.id === id);
-        if (ledger.submissions.get(id)?.confirmation !== undefined) continue;
-        if (heldUp.has(`${id}/${first?.attempt}`) && !checked.has(id) && !isWaiting)
-          throw new Violation(NAME, `the verdict of ${id.slice(0, 6)} was held up, and no panel checked it`);
       }
     },
   };
 };
+
+/** Whether the running session has enough evaluators that had nothing to do with the verdict. */
+function hasPanel(ledger: Ledger, submission: LedgerSubmission, { statement, voters }: LedgerVerdict): boolean {
+  const { maps, quarantine, scheduler } = ledger;
+  const judges = judgesOf(maps, submission.assignments[statement.attempt - 1]) ?? [];
+  const involved = new Set([submission.submitter, ...judges].map((node) => teamOf(maps, node)));
+  const others = [...(mapOf(maps, scheduler.session)?.map.clusterOf.keys() ?? [])].filter(
+    (node) => !involved.has(teamOf(maps, node)) && !quarantine.suspended.has(node),
+  );
+  return others.length >= Math.max(PANEL_MIN, voters.length + 1);
+}

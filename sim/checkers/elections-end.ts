@@ -20,7 +20,7 @@ interface Wait {
   readonly sinceMs: number;
 }
 
-export const electionsEnd: CheckerMaker = ({ contest, isHonest }) => {
+export const electionsEnd: CheckerMaker = ({ contest, isHonest, excuses }) => {
   const { scenario, world } = contest;
   const waits = new Map<Host, Wait>();
   const timing = { ...DEFAULT_TIMING, ...scenario.timing };
@@ -46,11 +46,11 @@ export const electionsEnd: CheckerMaker = ({ contest, isHonest }) => {
         // A cluster of two cannot elect anyone after a mishap. Invariant 18 checks that the sages judge instead.
         const members = view?.drawn.map.clusters[view.cluster ?? -1] ?? [];
         if (
-          (members.length === 2 && members.some((id) => id === contest.mishap.victim?.id)) ||
           status === undefined ||
           status.session === null ||
           status.cluster === null ||
-          status.cluster.leader !== null
+          status.cluster.leader !== null ||
+          excuses("no-majority", members.length === 2 && members.some((id) => id === contest.mishap.victim?.id))
         ) {
           waits.delete(host);
           continue;

@@ -18,20 +18,20 @@ import { type CheckerMaker, Violation } from "./checker.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
 import { contestTime } from "../world/clock.ts";
-import { commandsOf } from "./scoreboard/attempts.ts";
-import { ContestClock } from "./scoreboard/clock.ts";
+import { commandsOf, ContestClock } from "./scoreboard/clock.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 
 const NAME = "11-final-tests";
 /** The end is logged by the leader's clock, and the node's own may be behind. */
 const CLOCK_ERROR_MS = 500;
 
-export const finalTests: CheckerMaker = ({ contest, isHonest, history }) => {
+export const finalTests: CheckerMaker = ({ contest, isHonest, history, excuses }) => {
   const { scenario } = contest;
   if (scenario.finalTests !== true) return { name: NAME, kinds: [] };
   const locked = nodesFrom(0, scenario.problems).flatMap((index) => secretsOfProblem(scenario, index).finalTests ?? []);
   const keyHashes = new Set<Hash>(locked.map(({ keyHash }) => keyHash));
   const bundles = new Set<Hash | undefined>(locked.map(({ bundle }) => bundle));
+  const marginMs = CLOCK_ERROR_MS + clockSpreadMs(scenario);
   /** The key cannot be taken back, even if the organizer reopens the contest. */
   let hasEnded = false;
   /** Includes the time that any organizer's machine has added before the end, unless a person overruled the guard. */
@@ -52,14 +52,16 @@ export const finalTests: CheckerMaker = ({ contest, isHonest, history }) => {
   const leftMs = (ledger: Ledger): number => {
     if (ledger.facts === null) return trueClock(ledger).leftMs(contestTime(contest.world.now));
     const schedule = new Schedule(history, ledger.basis.manifest);
+    const mayBeOver = schedule.leastLeftMs(history.nowMs) <= marginMs;
+    const surelyLeftMs = Math.min(...schedule.clocks.map((clock) => clock.leftMs(history.nowMs)));
     // A person who overrules the guard accepts that another machine may have extended the contest.
-    if (history.decisions.some(({ isForced }) => isForced)) return schedule.leastLeftMs(history.nowMs);
-    return Math.min(...schedule.clocks.map((clock) => clock.leftMs(history.nowMs)));
+    const isForced = history.signed("final-tests", "finalize").some((each) => each.isForced);
+    return surelyLeftMs > marginMs && excuses("overruled", mayBeOver && isForced) ? 0 : surelyLeftMs;
   };
   /** Goes by the true time, because the node's own clock may be the fault. */
   const assertOver = (host: Host, what: string): void => {
     const ledger = contest.stateOf(host)?.live?.ledger;
-    hasEnded ||= ledger !== undefined && leftMs(ledger) <= CLOCK_ERROR_MS + clockSpreadMs(scenario);
+    hasEnded ||= ledger !== undefined && leftMs(ledger) <= marginMs;
     if (!hasEnded) throw new Violation(NAME, `node ${host.index} ${what} before the end`);
   };
   const keysOf = (from: NodeId, to: NodeId, message: SignedMessage): readonly Uint8Array[] => {
@@ -88,7 +90,10 @@ export const finalTests: CheckerMaker = ({ contest, isHonest, history }) => {
       for (const host of contest.world.hosts) {
         const ledger = host.status === "up" && isHonest(host.index) ? contest.stateOf(host)?.live?.ledger : undefined;
         // Final tests wait for open disputes, whose next session does not begin in a run with only one.
-        if (scenario.sessionMs >= scenario.livenessMs && (ledger?.disputes.open.size ?? 0) > 0) continue;
+        if (
+          excuses("no-next-session", scenario.sessionMs >= scenario.livenessMs && (ledger?.disputes.open.size ?? 0) > 0)
+        )
+          continue;
         const all = [...(ledger?.submissions.values() ?? [])];
         for (const each of all) {
           const { verdict, assignments, practice } = each;

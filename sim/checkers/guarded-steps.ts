@@ -1,58 +1,83 @@
 /**
- * Part of invariant 15: unless a person overrules the guard, an organizer's machine takes an irreversible step only
- * with every block that the organizer's other machines have had for more than a few seconds. Nor may it miss an
- * extension that most members have or a removed machine has signed, or finalize without a cut-off council's receipts.
+ * "A machine that may have missed something asks before it starts the final tests, unfreezes or publishes the keys"
+ * (promises.md). What it has missed follows from what the organizer was told is done, on any machine, even one that has
+ * been switched off since.
  */
 import type { ParticipantState } from "../../sessions/index.ts";
 import { isOverForAll } from "../../protocol/contest/index.ts";
 import { openOrder } from "../../protocol/ledger/administration/orders.ts";
-import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
-import { hashIn } from "../../protocol/ledger/forks.ts";
 import type { Action, Hash, NodeId } from "../../protocol/model/index.ts";
+import { forgets, isBinding } from "../results/authority.ts";
+import type { TrueDecision } from "../results/history.ts";
+import { TOLERANCE_MS } from "../results/promises.ts";
+import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "15-guarded-steps";
+/** A step "does harm if the contest is still running somewhere" (protocol.md §10), which these can bring about. */
+const GIVING_TIME = ["extend", "pause", "extra-time", "restart-window"] as const;
 
-export const guardedSteps: CheckerMaker = ({ contest, isHonest }) => {
-  const { scenario, world, nodeOf, organizer } = contest;
-  if (scenario.sages < 2 && scenario.agenda === undefined) return { name: NAME, kinds: [] };
+export const guardedSteps: CheckerMaker = ({ contest, isHonest, history, excuses }) => {
+  const { scenario, world } = contest;
+  if (scenario.agenda === undefined) return { name: NAME, kinds: [] };
   const seen = new Set<Hash>();
-  let haveFinalTestsBegun = false;
+
+  /** A machine that is gone or has forgotten can no longer answer, so the members are the only witnesses. */
+  const hasLeftNoSign = (signer: ParticipantState, { node, id, doneMs }: TrueDecision): boolean => {
+    if (hasStoppedAfterEnd(signer, (world.hosts[node] as Host).id)) return true;
+    if (!forgets(history, node, doneMs, history.nowMs)) return false;
+    const members = world.hosts.slice(scenario.sages).flatMap((host) => contest.stateOf(host) ?? []);
+    return 2 * members.filter((member) => hasDecision(member, id)).length <= members.length;
+  };
+
+  const check = (host: Host, signer: ParticipantState, { type }: Action): void => {
+    const isForced = ({ node, command, isForced: force }: TrueDecision): boolean =>
+      force && node === host.index && command.type === type;
+    for (const decision of history.signed(...GIVING_TIME)) {
+      const isKept = isBinding(history, decision) || forgets(history, decision.node, decision.doneMs);
+      if (!isKept || decision.doneMs > history.nowMs - TOLERANCE_MS || hasDecision(signer, decision.id)) continue;
+      if (excuses("overruled", history.decisions.some(isForced))) return;
+      if (excuses("no-sign", hasLeftNoSign(signer, decision))) continue;
+      const missed = `the ${decision.command.type} that node ${decision.node} gave at ${decision.givenMs} ms`;
+      throw new Violation(NAME, `node ${host.index} signs ${type} without ${missed}`);
+    }
+  };
+
   return {
     name: NAME,
     survivesForks: true,
     stepped(host) {
-      const state = contest.stateOf(host);
+      const state = isHonest(host.index) ? contest.stateOf(host) : undefined;
       if (state?.joining.seats?.wasSage(host.id) !== true) return;
       for (const { id, action } of newCommands(state, seen)) {
         seen.add(id);
-        const isStep = action.type === "final-tests" ? !haveFinalTestsBegun : isFinalStep(state, action);
-        haveFinalTestsBegun ||= action.type === "final-tests";
-        if (!isStep || !isHonest(host.index) || organizer.overruledAt.has(host.index)) continue;
-        for (const holder of state.joining.seats.holders()) {
-          if (hasStoppedAfterEnd(state, holder)) continue;
-          const other = world.hosts[nodeOf.get(holder) ?? -1];
-          if (other?.status === "up" && isHonest(other.index) && lacksBlocksOf(state, contest.stateOf(other)))
-            throw new Violation(NAME, `node ${host.index} signs ${action.type} without node ${other.index}'s blocks`);
-        }
-        const members = world.hosts
-          .filter(({ index, status }) => index >= scenario.sages && status === "up" && isHonest(index))
-          .flatMap((member) => contest.stateOf(member) ?? []);
-        const missed = missedBy(state, action, members);
-        if (missed !== undefined)
-          throw new Violation(NAME, `node ${host.index} signs ${action.type} without ${missed}`);
+        if (givesSecretAway(state, action)) check(host, state, action);
       }
     },
   };
 };
 
-/** Final results prevail over any extension, so unfreezing them cannot be premature. */
-function isFinalStep({ live }: ParticipantState, { type }: Action): boolean {
-  return type === "finalize" || (type === "unfreeze" && live?.ledger.administration.finalized === null);
+/** A finalization that is marked `cleared` releases the keys and the frozen verdicts, so it is the step for both. */
+function givesSecretAway({ live }: ParticipantState, action: Action): boolean {
+  if (action.type === "finalize") return action.cleared === true;
+  if (action.type === "final-tests") return live?.ledger.secrecy.finalRuns.size === 0 || isOnlyRun(live);
+  const isReleased = live?.ledger.administration.finalized?.cleared === true;
+  return (action.type === "unfreeze" || action.type === "publish-keys") && !isReleased;
+}
+
+/** A machine that is the whole council has logged its command already. */
+function isOnlyRun(live: ParticipantState["live"]): boolean {
+  return (
+    live?.ledger.secrecy.finalRuns.size === 1 && live.ledger.administration.orders.at(-1)?.at === live.ledger.blockAt
+  );
+}
+
+function hasDecision({ live, requests }: ParticipantState, id: Hash | undefined): boolean {
+  return id !== undefined && (live?.ledger.facts?.result.decisions.has(id) === true || requests.has(id));
 }
 
 /** Such a machine has said that it has nothing to add. The signer cannot know if it has been started again since. */
-function hasStoppedAfterEnd({ guard, live }: ParticipantState, node: NodeId): boolean {
+export function hasStoppedAfterEnd({ guard, live }: ParticipantState, node: NodeId): boolean {
   if (live === null) return false;
   const { attendance, history, administration } = live.ledger;
   const times = [guard.signOffs.get(node)?.at, history.times[attendance.departed.get(node) ?? -1]];
@@ -60,7 +85,7 @@ function hasStoppedAfterEnd({ guard, live }: ParticipantState, node: NodeId): bo
 }
 
 /** A machine that is the whole council logs its command in the step in which it signs it. */
-function* newCommands(
+export function* newCommands(
   { self, requests, live }: ParticipantState,
   seen: ReadonlySet<Hash>,
 ): Generator<{ id: Hash; action: Action }> {
@@ -70,60 +95,4 @@ function* newCommands(
   }
   const last = live?.ledger.administration.orders.at(-1);
   if (last?.by === self && !seen.has(last.id) && last.at === live?.ledger.blockAt) yield last;
-}
-
-function lacksBlocksOf({ live }: ParticipantState, other: ParticipantState | undefined): boolean {
-  if (live === null || other?.live == null) return false;
-  const { ledger, chain } = other.live;
-  const index = ledger.history.times.findLastIndex((at) => isOld(other, at));
-  return (
-    hashIn(ledger.history, index, chain.committed.head) !==
-    hashIn(live.ledger.history, index, live.chain.committed.head)
-  );
-}
-
-function isOld({ now, timing }: ParticipantState, at: number): boolean {
-  return at < now - 3 * timing.deadMs;
-}
-
-/** What the running members have logged, and the signer of a step must not lack. */
-function missedBy(signer: ParticipantState, action: Action, members: readonly ParticipantState[]): string | undefined {
-  const { live, joining } = signer;
-  if (live?.ledger.administration.finalized !== null) return undefined;
-  const { requests } = live.ledger.administration;
-  const membersWithExtensionBy = (isAuthor: (node: NodeId) => boolean): number =>
-    members.filter((member) =>
-      member.live?.ledger.administration.orders.some(
-        (order) =>
-          order.action.type === "extend" &&
-          order.action.byMs > 0 &&
-          isAuthor(order.by) &&
-          isOld(member, order.at) &&
-          !requests.has(order.id),
-      ),
-    ).length;
-  // Its author runs from an old copy of its data. Most members are enough to confirm such a copy.
-  if (2 * membersWithExtensionBy((node) => joining.seats?.isHolder(node) === true) > live.ledger.maps.members.size)
-    return "an extension that most members have";
-  if (membersWithExtensionBy((node) => joining.seats?.wasRemoved(node) === true) > 0)
-    return "a removed machine's extension";
-  if (action.type !== "finalize") return undefined;
-  const ahead = new Set(members.filter((member) => hasOtherReceipts(member, live)).map((member) => member.self));
-  const hasCouncil = members.some((member) => {
-    const council = member.live?.ledger.council ?? [];
-    return ahead.has(member.self) && council.filter((node) => ahead.has(node)).length >= majorityOf(council.length);
-  });
-  return hasCouncil ? "a council's receipts" : undefined;
-}
-
-/** Whether the member is on another branch, with submissions that would count. */
-function hasOtherReceipts(member: ParticipantState, own: NonNullable<ParticipantState["live"]>): boolean {
-  if (member.live === null) return false;
-  const { ledger, chain } = member.live;
-  const { index, hash } = own.chain.committed.head;
-  // A signer that is merely behind signs a scoreboard that the fold refuses.
-  if (hashIn(ledger.history, index, chain.committed.head) === hash) return false;
-  return [...ledger.submissions.values()].some(
-    ({ id, practice, loggedAt }) => !practice && isOld(member, loggedAt) && !own.ledger.submissions.has(id),
-  );
 }

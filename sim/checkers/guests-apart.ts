@@ -1,14 +1,14 @@
 /**
- * Invariant for guests (protocol.md §2): their submissions are judged once, even if their hosts die, and they never
- * vote, lead, judge or sit on a council.
+ * Invariant 12: "Guests take no part in draws, elections or quorums" (protocol.md §2). The judge of results follows
+ * their submissions.
  */
 import type { LogEntry, NodeId } from "../../protocol/model/index.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "12-guests-apart";
 
-export const guestsApart: CheckerMaker = ({ contest, model }) => {
-  const { ids, signed } = contest.guests;
+export const guestsApart: CheckerMaker = ({ contest }) => {
+  const { ids } = contest.guests;
   const refuse = (nodes: Iterable<NodeId>, what: string): void => {
     for (const node of nodes) if (ids.has(node)) throw new Violation(NAME, `a guest ${what}`);
   };
@@ -23,20 +23,6 @@ export const guestsApart: CheckerMaker = ({ contest, model }) => {
     committed({ block, message }) {
       refuse([message.signer], "leads the contest");
       for (const entry of block.entries) for (const [nodes, what] of namedIn(entry)) refuse(nodes, what);
-    },
-    settled() {
-      // In an organized contest a command can refuse a guest's submission. Invariant 15 covers those with receipts.
-      if (contest.scenario.agenda !== undefined) return;
-      const missing = contest.guests.unsettled();
-      if (missing !== undefined) throw new Violation(NAME, missing);
-      for (const { guest, submission } of signed) {
-        const settled = model.submissions.get(submission)?.settled;
-        if (settled === undefined || settled === "no")
-          throw new Violation(NAME, `a submission of guest ${guest} was lost`);
-      }
-      const received = [...model.submissions.values()].filter(({ submitter }) => ids.has(submitter)).length;
-      if (received !== signed.length)
-        throw new Violation(NAME, `guests signed ${signed.length}, the log has ${received}`);
     },
   };
 };

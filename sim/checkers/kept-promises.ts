@@ -39,7 +39,7 @@ import { isBelow, Pledges } from "./pledges.ts";
 const NAME = "6-kept-promises";
 const SMALL_BYTES_MAX = 4096;
 
-export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fork }) => {
+export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fork, excuses }) => {
   const votes = new Map<string, string>();
   const blocks = new Map<string, Uint8Array>();
   /** Highest term in which each node voted for a central leader. */
@@ -49,7 +49,8 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fo
   const seen = new WeakSet<Uint8Array>();
   /**
    * A cut-off sage that runs from a copy made before the start cannot know of that start. It signs a second member
-   * list, under which terms and blocks are numbered afresh.
+   * list, under which terms and blocks are numbered afresh. A lone laptop that runs from its backup may likewise have
+   * no one to tell it what it has signed since.
    */
   const victim = contest.scenario.faults.length > 0 ? contest.scenario.mishap?.victim : undefined;
   let formerStart: number | undefined;
@@ -57,7 +58,7 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fo
 
   /** A dishonest node's contradiction is only recorded, because it may break what its voters rely on. */
   const contradicts = (node: number, what: string): void => {
-    if ((node === victim && hasStartedTwice) || contradicted.has(node)) return;
+    if (contradicted.has(node) || excuses("old-copy", node === victim && hasStartedTwice)) return;
     if (isHonest(node)) throw new Violation(NAME, what);
     contradicted.add(node);
   };
@@ -91,15 +92,15 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fo
       return;
     }
     const most = held.get(node);
-    // A resent old vote describes the past. And after two blocks are committed at one index, one of them is dropped.
-    if (most === undefined || cast.head === null || cast.dropped === true || contradicted.size > 0) return;
-    // A sage must be able to vote after it has left a branch, and cannot be accused of it (protocol.md §5).
+    // A resent old vote describes the past.
+    if (most === undefined || cast.head === null || termOf(cast.session, cast.round) <= most.term) return;
+    if (!isBelow(cast.head, most) || contradicted.has(node) || excuses("dropped-vote", cast.dropped === true)) return;
+    // A sage must be able to vote after it has left a branch, and cannot be accused of it.
     const host = contest.world.hosts[node];
-    if (fork.hasRecovery && host && contest.stateOf(host)?.joining.seats?.wasSage(host.id) === true) return;
-    if (termOf(cast.session, cast.round) > most.term && isBelow(cast.head, most)) {
-      const what = `${cast.head.term}/${cast.head.index} after it held ${most.term}/${most.index}`;
-      throw new Violation(NAME, `node ${node} seals ${what}`);
-    }
+    const isSage = host !== undefined && contest.stateOf(host)?.joining.seats?.wasSage(host.id) === true;
+    if (excuses("sage-forgets-branch", fork.hasRecovery && isSage)) return;
+    const what = `${cast.head.term}/${cast.head.index} after it held ${most.term}/${most.index}`;
+    throw new Violation(NAME, `node ${node} seals ${what}`);
   };
   const acknowledged = (node: number, body: Pick<Ack, "term" | "index">): void => {
     if (!isHonest(node)) {
@@ -194,9 +195,9 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fo
   return {
     name: NAME,
     noticed({ index }, given) {
-      // A lone laptop that runs from its backup may have no one to tell it what it has signed since.
       const { sages, mishap } = contest.scenario;
-      if (sages === 1 && losesData(mishap) && contest.mishap.victim?.index === index) contradicted.add(index);
+      if (sages === 1 && losesData(mishap) && excuses("old-copy", contest.mishap.victim?.index === index))
+        contradicted.add(index);
       const notice = given as typeof given | SageNotice;
       if (index !== victim || notice.type !== "roster-signed") return;
       if (contest.mishap.victim === undefined) formerStart = notice.startsAt;

@@ -1,69 +1,104 @@
 /**
- * Invariant 10 from protocol 5 on: no new task goes to a cluster with work while another one has none (protocol.md
- * §6.3). It counts tasks itself, and does not depend on how the scheduler estimates costs and capacities.
+ * Invariants 10 and 14 for tasks (protocol.md §6.3). "A task goes to the least-loaded cluster that can judge it", so
+ * never to one with work while such a cluster has none. Ties go by the submitter's home, whatever the submission's
+ * bytes. A task moves on only if its cluster has too few members left, has abstained, or has had it for a minute.
+ *
+ * It counts tasks, and does not depend on how the scheduler estimates costs and capacities.
  */
-import { DISPUTE_PANEL, type Hash, type LogEntry, sessionOfTerm } from "../../protocol/model/index.ts";
-import { certificatesIn } from "../../protocol/model/messages/confirmation.ts";
-import { assignsByLoad } from "../contest/scenario.ts";
+import { mapOf, teamOf } from "../../protocol/ledger/clusters/history.ts";
+import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
+import { DISPUTE_PANEL, type EntryOf, type Hash, type NodeId } from "../../protocol/model/index.ts";
+import { assignsByLoad, hasLots } from "../contest/scenario.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "10-least-loaded";
+const MOVE_AFTER_MS = 60_000;
 
-/** After these a cluster may rightly be passed over, or may have work that the checker does not count. */
-const DISTURBING: ReadonlySet<LogEntry["type"]> = new Set([
-  "absence",
-  "departure",
-  "recovery",
-  "merge",
-  "dispute",
-  "evidence",
-  "order",
-  "dead-letter",
-]);
-/** A smaller cluster cannot judge its own members. */
-const MEMBERS_MIN = 3;
+/** What the leader knew when it wrote a block. */
+interface Standing {
+  /** The block in which the clusters were drawn. */
+  readonly drawnIn: number;
+  readonly clusters: readonly (readonly NodeId[])[];
+  /** The members that are absent or suspended. */
+  readonly missing: ReadonlySet<NodeId>;
+  /** The cluster of each task that has no verdict. */
+  readonly tasks: Map<Hash, number>;
+}
 
-export const leastLoaded: CheckerMaker = ({ contest, isHonest, maps, model }) => {
-  if (!assignsByLoad(contest.scenario)) return { name: NAME, kinds: [] };
-  const tasks = new Map<Hash, number>();
-  let session = -1;
-  let isDisturbed = false;
-  const idleCluster = (busy: ReadonlySet<number>): number | undefined => {
-    for (let cluster = 0; ; cluster += 1) {
-      const [members, redrawn] = maps.clustersOf(session, cluster);
-      if (members === undefined || members.length < MEMBERS_MIN || redrawn !== undefined) return undefined;
-      if (!busy.has(cluster)) return cluster;
+export const leastLoaded: CheckerMaker = ({ contest, folded }) => {
+  if (!hasLots(contest.scenario)) return { name: NAME, kinds: [] };
+  const isByLoad = assignsByLoad(contest.scenario);
+  let standing: Standing | undefined;
+  /** Each submitter's home. A home that can no longer judge is passed over, so they last until the standing changes. */
+  const homes = new Map<NodeId, number>();
+  let homesOf = "";
+
+  const checkFirst = (ledger: Ledger, known: Standing, { submitter }: LedgerSubmission, cluster: number): void => {
+    const busy = new Set(known.tasks.values());
+    if (isByLoad && busy.size > 0) {
+      const idle = known.clusters.findIndex(
+        (members, index) => !busy.has(index) && canJudge(ledger, members, submitter, known.missing),
+      );
+      if (idle >= 0 && busy.has(cluster))
+        throw new Violation(NAME, `a task adds to the work of cluster ${cluster}, while cluster ${idle} is idle`);
+      return;
     }
+    if ((homes.get(submitter) ?? cluster) !== cluster)
+      throw new Violation(NAME, `node ${contest.nodeOf.get(submitter)} has two homes in one draw`);
+    homes.set(submitter, cluster);
   };
+
+  const check = (ledger: Ledger, known: Standing, entry: EntryOf<"assignment">, at: number): void => {
+    const submission = ledger.submissions.get(entry.submission) as LedgerSubmission;
+    const tries = submission.assignments
+      .slice(submission.triesFrom, entry.attempt - 1)
+      .filter(({ index, cluster }) => index > known.drawnIn && cluster < DISPUTE_PANEL);
+    const former = tries.at(-1)?.cluster;
+    if (former === undefined) return checkFirst(ledger, known, submission, entry.cluster);
+    const heldMs = at - (tries[tries.findLastIndex(({ cluster }) => cluster !== former) + 1]?.at ?? at);
+    if (former === entry.cluster || heldMs >= MOVE_AFTER_MS) return;
+    const unable = new Set([...known.missing, ...(entry.abstentions ?? []).map(({ signer }) => signer)]);
+    if (canJudge(ledger, known.clusters[former] ?? [], submission.submitter, unable))
+      throw new Violation(NAME, `a task leaves cluster ${former} after ${heldMs} ms`);
+  };
+
   return {
     name: NAME,
     kinds: [],
-    committed({ index, block, message }) {
-      if (sessionOfTerm(block.term) !== session) tasks.clear();
-      session = sessionOfTerm(block.term);
-      // A liar's assignments may be void.
-      isDisturbed ||=
-        !isHonest(contest.nodeOf.get(message.signer) ?? -1) ||
-        block.entries.some(
-          (entry) => DISTURBING.has(entry.type) || (entry.type === "map" && entry.session === session),
-        );
-      // A correction excludes the false verdict's signers.
-      isDisturbed ||= block.entries.some((entry) => entry.type === "confirmation" && certificatesIn(entry).length > 0);
-      if (isDisturbed) return;
+    folding({ block }, before) {
+      standing = block.entries.some(({ type }) => type === "assignment") ? standingIn(before) : undefined;
+      if (standing === undefined) return;
+      const name = [standing.drawnIn, ...before.attendance.absent.keys(), "/", ...before.quarantine.suspended.keys()];
+      if (name.join() !== homesOf) homes.clear();
+      homesOf = name.join();
+    },
+    committed({ block }, ledger) {
+      // The others are void, and exclude the leader that wrote them.
+      const taken = folded.changes.flatMap((change) => (change.type === "assigned" ? change : []));
       for (const entry of block.entries) {
-        if (entry.type !== "assignment") continue;
-        const { submission, cluster, attempt } = entry;
-        const busy = new Set(tasks.values());
-        const idle = attempt === 1 && cluster < DISPUTE_PANEL && busy.has(cluster) ? idleCluster(busy) : undefined;
-        if (idle !== undefined)
-          throw new Violation(
-            NAME,
-            `block ${index} adds to the work of cluster ${cluster}, while cluster ${idle} is idle`,
-          );
-        tasks.set(submission, cluster);
+        if (standing === undefined || entry.type !== "assignment") continue;
+        const { submission: id, attempt, cluster } = entry;
+        if (!taken.some((each) => each.submission.id === id && each.attempt === attempt)) continue;
+        if (cluster < DISPUTE_PANEL) check(ledger, standing, entry, block.at);
+        if (cluster < DISPUTE_PANEL) standing.tasks.set(id, cluster);
+        else standing.tasks.delete(id);
       }
-      // A block is built from the log before it, so its own verdicts count only now.
-      for (const id of tasks.keys()) if (model.submissions.get(id)?.settled !== "no") tasks.delete(id);
     },
   };
 };
+
+function standingIn({ scheduler, maps, attendance, quarantine, pending }: Ledger): Standing {
+  const drawnIn = scheduler.drawn.index;
+  const tasks = new Map<Hash, number>();
+  for (const { id, assignments, triesFrom } of pending.values()) {
+    const last = assignments.slice(triesFrom).at(-1);
+    if (last !== undefined && last.index > drawnIn && last.cluster < DISPUTE_PANEL) tasks.set(id, last.cluster);
+  }
+  const missing = new Set([...attendance.absent.keys(), ...quarantine.suspended.keys()]);
+  return { drawnIn, clusters: mapOf(maps, scheduler.session)?.map.clusters ?? [], missing, tasks };
+}
+
+function canJudge(ledger: Ledger, members: readonly NodeId[], submitter: NodeId, unable: ReadonlySet<NodeId>): boolean {
+  const judges = members.filter((member) => !unable.has(member) && teamOf(ledger.maps, member) !== submitter);
+  return 2 * judges.length > members.length;
+}

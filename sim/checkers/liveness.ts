@@ -3,6 +3,7 @@
  * every task settles.
  */
 import {
+  holdsDroppedFacts,
   isBehindAcknowledged,
   type ParticipantState,
   statusOf,
@@ -12,6 +13,7 @@ import {
 import { mayHaveDisputePanel } from "../../protocol/ledger/disputes/panel.ts";
 import { HEARINGS_MAX } from "../../protocol/ledger/disputes/state.ts";
 import { supports } from "../../protocol/model/index.ts";
+import { hasFacts } from "../contest/scenario.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerContext, type CheckerMaker, Violation } from "./checker.ts";
 import { divergence } from "./one-log.ts";
@@ -33,9 +35,10 @@ export const liveness: CheckerMaker = (context) => ({
  * Describes what has not settled yet, or returns undefined. Unless `isTimeUp`, a dispute may stay open until it has had
  * its sessions, because a liar can start one at any time.
  */
-export function unsettled({ contest, isHonest }: CheckerContext, isTimeUp = false): string | undefined {
+export function unsettled(context: CheckerContext, isTimeUp = false): string | undefined {
+  const { contest, isHonest, excuses } = context;
   const isOrganized = contest.scenario.agenda !== undefined;
-  const ofGuests = isOrganized ? undefined : contest.guests.unsettled();
+  const ofGuests = isOrganized ? untakenFromGuests(context) : contest.guests.unsettled();
   if (ofGuests !== undefined) return ofGuests;
   if (!contest.secrets.isDone) return "an order of the organizer is not logged";
   const watched = contest.world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
@@ -45,7 +48,7 @@ export function unsettled({ contest, isHonest }: CheckerContext, isTimeUp = fals
   if (heads.size > 1 && !isTimeUp) return "some nodes are still catching up";
   for (const host of watched) {
     const state = contest.stateOf(host);
-    const missing = isOrganized ? state && unfinishedAt(state) : unsettledAt(host, contest, isTimeUp);
+    const missing = isOrganized ? state && unfinishedAt(state, context) : unsettledAt(host, context, isTimeUp);
     if (missing !== undefined) return `node ${host.index}: ${missing}`;
   }
   if (isOrganized) return contest.organizer.unfinished();
@@ -55,12 +58,24 @@ export function unsettled({ contest, isHonest }: CheckerContext, isTimeUp = fals
     const state = contest.stateOf(host);
     const view = state === undefined ? undefined : submissionOf(state, submission);
     if (view === undefined) return `node ${planned.node} does not know its own submission`;
-    if (view.phase !== "settled" && view.phase !== "dead-letter") {
+    if (view.phase !== "settled" && !excuses("dead-letter", view.phase === "dead-letter")) {
       return `a submission of node ${planned.node} is ${view.phase}${view.refusal === null ? "" : ` (${view.refusal})`}`;
     }
   }
   if (contest.taken.length < contest.scenario.workload.filter(({ node }) => isWatched(node, watched)).length) {
     return `only ${contest.taken.length} of ${contest.scenario.workload.length} submissions were taken on`;
+  }
+  return undefined;
+}
+
+/** In an organized contest, the judge of results follows a guest's submission once a host has taken it. */
+function untakenFromGuests({ contest, history, excuses }: CheckerContext): string | undefined {
+  if (!hasFacts(contest.scenario)) return undefined;
+  const { signed, refusals } = contest.guests;
+  for (const { guest, submission } of signed) {
+    const refusal = refusals.get(submission) ?? null;
+    if (history.submissions.has(submission) || excuses("refused", LASTING_REFUSALS.has(refusal))) continue;
+    return `no host has taken a submission of guest ${guest}${refusal === null ? "" : ` (${refusal})`}`;
   }
   return undefined;
 }
@@ -74,22 +89,24 @@ function mayStayAbsent({ live }: ParticipantState): boolean {
   return live !== null && !supports(live.basis.manifest, "merge") && isBehindAcknowledged(live);
 }
 
-function unsettledAt(host: Host, contest: CheckerContext["contest"], isTimeUp: boolean): string | undefined {
+function unsettledAt(host: Host, { contest, excuses }: CheckerContext, isTimeUp: boolean): string | undefined {
   const state = contest.stateOf(host);
   if (state === undefined) return undefined;
   const status = statusOf(state);
   if (status.phase === "joining" || status.phase === "waiting") return `still ${status.phase}`;
   // Final tests wait for open disputes, and those wait for the next session.
   const awaitsSession = status.disputed > 0 && contest.scenario.sessionMs >= contest.scenario.livenessMs;
-  if ((status.secrecy?.pretests.length ?? 0) > 0 && !awaitsSession) return "the final tests have not decided";
-  if (status.phase === "ended" && contest.scenario.finalTests !== true) return undefined;
-  if (status.central === null) return "knows no central leader";
-  if (status.cluster !== null && status.cluster.leader === null)
+  if ((status.secrecy?.pretests.length ?? 0) > 0 && !excuses("no-next-session", awaitsSession))
+    return "the final tests have not decided";
+  // "Sessions continue after the contest ends, until nothing is pending" (protocol.md §3).
+  const needsLeaders = status.phase !== "ended" || contest.scenario.finalTests === true;
+  if (needsLeaders && status.central === null) return "knows no central leader";
+  if (needsLeaders && status.cluster !== null && status.cluster.leader === null)
     return `knows no leader of cluster ${status.cluster.index}`;
   // A host may not have heard of the receipt yet.
   const ofGuests = [...state.outbox.values()].filter(({ message }) => message.signer !== host.id).length;
   if (ofGuests > 0) return `${ofGuests} submissions of guests have no verdict there`;
-  if (state.live?.ledger.attendance.absent.has(host.id) === true && !mayStayAbsent(state))
+  if (needsLeaders && state.live?.ledger.attendance.absent.has(host.id) === true && !mayStayAbsent(state))
     return "is recorded as absent";
   if ((state.live?.attested.size ?? 0) > 0 && awaitsLog(state)) return "holds attestations that the log lacks";
   if (status.pending > 0) return `${status.pending} submissions pending`;
@@ -99,10 +116,10 @@ function unsettledAt(host: Host, contest: CheckerContext["contest"], isTimeUp: b
   if (!status.frozen && (ledger?.secrecy.sealed.size ?? 0) > 0) return "frozen verdicts are still encrypted";
   // If nearly every node was involved, none is left to hear it.
   const heard = [...(ledger?.disputes.open.values() ?? [])].filter(
-    (each) => ledger && mayHaveDisputePanel(ledger, each),
+    (each) => ledger && !excuses("no-panel", !mayHaveDisputePanel(ledger, each)),
   );
   const due = heard.filter(({ at }) => !isTimeUp || state.now - at > DISPUTE_SESSIONS * sessionMs);
-  if (due.length > 0 && sessionMs < livenessMs) return `${due.length} disputes are open`;
+  if (due.length > 0 && !excuses("no-next-session", sessionMs >= livenessMs)) return `${due.length} disputes are open`;
   return undefined;
 }
 
@@ -115,16 +132,19 @@ export const LASTING_REFUSALS: ReadonlySet<string | null> = new Set([
 ]);
 
 /** In an organized contest, everything that a node has accepted must be judged, or refused for a lasting reason. */
-function unfinishedAt(state: ParticipantState): string | undefined {
+function unfinishedAt(state: ParticipantState, { contest, excuses }: CheckerContext): string | undefined {
   if (state.live === null) return "has not joined";
   const { ledger } = state.live;
-  // Dropped branches are shown for a while in any case. Invariant 15 checks that their facts arrive.
   const [fact] = (["request", "admission", "transfers", "evidence"] as const).flatMap((type) =>
     unloggedOf(state, type),
   );
   if (fact !== undefined) return `a fact (${fact.message.kind}) is not logged`;
+  // A cartel can put a receipt on a dropped branch, and never show its source.
+  const hasDroppedFacts = hasFacts(contest.scenario) && holdsDroppedFacts(state, state.live);
+  if (hasDroppedFacts && !excuses("cartel", contest.scenario.cartel !== undefined))
+    return "a dropped branch has facts that the log lacks";
   for (const [id, { refusal }] of state.outbox) {
-    if (!ledger.submissions.has(id) && !LASTING_REFUSALS.has(refusal))
+    if (!ledger.submissions.has(id) && !excuses("refused", LASTING_REFUSALS.has(refusal)))
       return `submission ${id.slice(0, 6)} has no receipt${refusal === null ? "" : ` (${refusal})`}`;
   }
   const status = statusOf(state);

@@ -4,7 +4,7 @@ import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "6-nobody-framed";
 
-export const nobodyFramed: CheckerMaker = ({ contest, isHonest }) => {
+export const nobodyFramed: CheckerMaker = ({ contest, isHonest, excuses }) => {
   const isFair = (id: NodeId): boolean => {
     const node = contest.nodeOf.get(id);
     return node !== undefined && isHonest(node) && contest.scenario.evaluatorRoles[node] === undefined;
@@ -23,7 +23,8 @@ export const nobodyFramed: CheckerMaker = ({ contest, isHonest }) => {
     noticed(host, notice) {
       if (notice.type !== "excluded" || !isHonest(host.index)) return;
       const accused = contest.nodeOf.get(notice.node);
-      if (accused === undefined || !isFair(notice.node) || (perjured && notice.offence === "wrong-result")) return;
+      if (accused === undefined || !isFair(notice.node)) return;
+      if (excuses("perjured-panel", perjured && notice.offence === "wrong-result")) return;
       throw new Violation(NAME, `node ${accused} is honest, and excluded for ${notice.offence}`);
     },
   };

@@ -1,72 +1,45 @@
 /**
- * Invariant 13: whatever forked on the way, all honest nodes end on one log, and someone was told of the fork. Every
- * submission that had a receipt or an attestation on any branch is in that log, and counts no later than it did then.
+ * Invariant 13: "Honest nodes that can reach each other end up with the same log" (promises.md). A node that gives up
+ * a committed block reports the fork.
  */
-import type { ParticipantState } from "../../sessions/index.ts";
-import type { Hash } from "../../protocol/model/index.ts";
+import type { Notice, ParticipantState } from "../../sessions/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
-import { hasFacts, hasLots } from "../contest/scenario.ts";
+import { hasLots } from "../contest/scenario.ts";
 import { losesData } from "../faults/mishap.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "13-one-log";
 
-/** A smaller gain is not logged (`sessions/submissions/attesting.ts`). */
-const TOLERANCE_MS = 1000;
-
-export const oneLog: CheckerMaker = ({ contest, isHonest, fork }) => {
-  /** The earliest time that any honest node was promised for each submission. */
-  const promised = new Map<Hash, number>();
-  let isReported = false;
-  const survivorsBlocks = new Map<number, string>();
-  let haveSurvivorsForked = false;
+export const oneLog: CheckerMaker = ({ contest, isHonest, excuses }) => {
+  /** The hash of each block that a node has committed, by node and index. */
+  const committed = new Map<string, string>();
+  /** The nodes that have replaced such a block. */
+  const switched = new Set<Host>();
+  const reporters = new Set<Host>();
   return {
     name: NAME,
     survivesForks: true,
+    kinds: [],
+    // Checked in the step, because a crash can discard a notice that waits for the disk.
+    stepped(host, _event, effects) {
+      if (effects.some((effect) => effect.type === "notify" && (effect.notice as Notice).type === "fork"))
+        reporters.add(host);
+    },
     noticed(host, notice) {
-      if (!isHonest(host.index)) return;
-      isReported ||= notice.type === "fork";
-      if (notice.type === "block-committed" && host.index !== contest.scenario.mishap?.victim) {
-        haveSurvivorsForked ||= (survivorsBlocks.get(notice.index) ?? notice.hash) !== notice.hash;
-        survivorsBlocks.set(notice.index, notice.hash);
-      }
-      if (
-        notice.type !== "submission-accepted" &&
-        notice.type !== "submission-attested" &&
-        notice.type !== "submission-retimed"
-      )
-        return;
-      promised.set(notice.submission, Math.min(notice.at, promised.get(notice.submission) ?? notice.at));
+      if (notice.type !== "block-committed" || !isHonest(host.index)) return;
+      const place = `${host.index}/${notice.index}`;
+      if ((committed.get(place) ?? notice.hash) !== notice.hash) switched.add(host);
+      committed.set(place, notice.hash);
     },
     settled() {
-      if (!hasLots(contest.scenario)) return;
       const watched = contest.world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
       const split = divergence(contest, watched);
       if (split !== undefined) throw new Violation(NAME, split);
-      const ledger = longest(contest, watched)?.ledger;
-      if (ledger === undefined) return;
-      // A node that crashes before its block is durable forgets that it was ever on the other branch.
-      const mayBeForgotten =
-        contest.scenario.faults.some(({ type }) => type.startsWith("crash") || type === "churn" || type === "stop") ||
-        contest.scenario.leftDown.length > 0;
-      // A machine that was alone on its branch can take that branch with it.
-      const mayBeLost = losesData(contest.scenario.mishap) && !haveSurvivorsForked;
-      if (fork.index !== null && !isReported && !mayBeForgotten && !mayBeLost)
-        throw new Violation(NAME, `no one was told of the fork at block ${fork.index}`);
-      // From protocol 7 on, the judge of results follows the submissions and their times.
-      if (hasFacts(contest.scenario)) return;
-      // In an organized contest a command can void an attested submission. Invariant 15 covers those with receipts.
-      if (contest.scenario.agenda !== undefined) return;
-      for (const [id, at] of promised) {
-        const logged = ledger.submissions.get(id);
-        const node = contest.plannedOf.get(id)?.node;
-        if (node !== undefined && !isHonest(node)) continue;
-        if (logged === undefined && node !== undefined)
-          throw new Violation(NAME, `a submission of node ${node} had its time and is lost`);
-        if (logged !== undefined && logged.at - at > TOLERANCE_MS) {
-          throw new Violation(NAME, `submission ${id.slice(0, 6)} of node ${node} lost ${logged.at - at} ms`);
-        }
+      for (const host of switched) {
+        if (reporters.has(host)) continue;
+        if (excuses("one-copy", losesData(contest.scenario.mishap) && host === contest.mishap.victim)) continue;
+        throw new Violation(NAME, `node ${host.index} has left a branch, and told no one`);
       }
     },
   };

@@ -1,98 +1,63 @@
 /**
- * Invariant 9: while enough other nodes are present, no verdict rests on a node that was quarantined or excluded before
- * its task was assigned. If no node lies, none is quarantined.
+ * Invariant 9: no verdict rests on a node that is banned, or that was quarantined or excluded before its task was
+ * assigned (protocol.md §7, "Quarantine"). If no node lies, none is quarantined.
  */
-import { type Block, DISPUTE_PANEL, type NodeId, type Statement } from "../../protocol/model/index.ts";
-import { type CheckerMaker, Violation } from "./checker.ts";
+import { judgesOf, teamOf } from "../../protocol/ledger/clusters/history.ts";
+import type { Ledger, LedgerChange, LedgerSubmission } from "../../protocol/ledger/state.ts";
+import type { LedgerVerdict } from "../../protocol/ledger/submission.ts";
+import { DISPUTE_PANEL, type NodeId, supports } from "../../protocol/model/index.ts";
 import { Bans } from "./bans.ts";
-import { commandsIn } from "./logged-facts.ts";
+import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "9-quarantine";
 
-interface Resting {
-  readonly index: number;
-  /** The block that assigned the task. */
-  readonly assigned: number;
-  readonly submitter: NodeId;
-  readonly statement: Pick<Statement, "submission" | "attempt" | "session" | "cluster">;
-  readonly voters: readonly NodeId[];
-}
-
-export const quarantine: CheckerMaker = ({ contest, isHonest, maps, model }) => {
-  const { scenario } = contest;
-  /** The ranges of blocks in which a node's results do not count. */
-  const suspended = new Map<NodeId, { readonly from: number; until: number }[]>();
-  /** The block that each node is folding. */
-  const folding = new Map<number, number>();
-  /** The block that assigned each attempt. */
-  const assignedAt = new Map<string, number>();
-  /** The block that settled each attempt. An earlier certificate was void, because the fold had found it short. */
-  const settledAt = new Map<string, number>();
+export const quarantine: CheckerMaker = ({ contest, isHonest, folded, excuses }) => {
   const isPeaceful =
-    Object.keys(scenario.evaluatorRoles).length === 0 &&
-    Object.keys(scenario.liars).length === 0 &&
-    scenario.twin === null &&
-    // A node that forgot its vote may give another one.
-    !scenario.faults.some(({ type }) => type === "wipe");
-  /** The block of each ban. It also concerns tasks that were assigned before. */
-  const bannedAt = new Bans(contest);
-  /** The block of each merged ban. It may be held, so it only counts towards a cluster with too few members. */
-  const mergedBans = new Map<NodeId, number>();
-  const isBarred = (node: NodeId, assigned: number, settled: number): boolean =>
-    (bannedAt.get(node) ?? settled) < settled ||
-    (suspended.get(node) ?? []).some(({ from, until }) => from < assigned && settled < until);
-  const rests: Resting[] = [];
-  const look = (index: number, block: Block): void => {
-    for (const entry of block.entries) {
-      if (entry.type === "assignment") assignedAt.set(`${entry.submission}/${entry.attempt}`, index);
-      bannedAt.see(entry, block);
-      for (const { action } of entry.type === "merge" ? commandsIn(entry, block.at) : [])
-        if (action.type === "disqualify" && action.out && !mergedBans.has(action.node))
-          mergedBans.set(action.node, index);
-      if (entry.type !== "verdict" || entry.certificate.statement.cluster >= DISPUTE_PANEL) continue;
-      const { statement, votes } = entry.certificate;
-      const known = model.submissions.get(statement.submission);
-      const assigned = assignedAt.get(`${statement.submission}/${statement.attempt}`);
-      if (known?.first !== statement || assigned === undefined) continue;
-      const voters = votes.map(({ evaluator }) => evaluator);
-      rests.push({ index, assigned, submitter: known.submitter, statement, voters });
-    }
+    Object.keys(contest.scenario.evaluatorRoles).length === 0 &&
+    contest.world.hosts.every(({ index }) => isHonest(index));
+  /** The block since which each node is quarantined, or excluded. */
+  const quarantined = new Map<NodeId, number>();
+  const excluded = new Map<NodeId, number>();
+  const banned = new Bans();
+
+  const follow = (change: LedgerChange, index: number): void => {
+    if (change.type !== "quarantined" && change.type !== "excluded" && change.type !== "released") return;
+    if (isPeaceful) throw new Violation(NAME, `no node lies, but one is ${change.type}`);
+    if (change.type === "released") for (const each of [quarantined, excluded]) each.delete(change.node);
+    else (change.type === "excluded" ? excluded : quarantined).set(change.node, index);
   };
+
+  const check = (ledger: Ledger, submission: LedgerSubmission, { statement, voters }: LedgerVerdict): void => {
+    const assignment = submission.assignments[statement.attempt - 1];
+    if (assignment === undefined || statement.cluster >= DISPUTE_PANEL) return;
+    const members = judgesOf(ledger.maps, assignment) ?? [];
+    const isMajority = (nodes: readonly NodeId[]): boolean => 2 * nodes.length > members.length;
+    const wasIn = (since: ReadonlyMap<NodeId, number>, node: NodeId): boolean =>
+      (since.get(node) ?? Number.POSITIVE_INFINITY) < assignment.index;
+    const isBanned = (team: NodeId): boolean => banned.has(team) && ledger.administration.disqualified.has(team);
+    const isStrict = supports(ledger.basis.manifest, "strictExclusions");
+    const eligible = members.filter((node) => {
+      const team = teamOf(ledger.maps, node);
+      return team !== submission.submitter && !isBanned(team) && !(isStrict && wasIn(excluded, node));
+    });
+    const free = eligible.filter((node) => !wasIn(quarantined, node) && !wasIn(excluded, node));
+    if (isMajority(free.filter((node) => voters.includes(node)))) return;
+    if (excuses("probation", !isMajority(free) && isMajority(eligible.filter((node) => voters.includes(node))))) return;
+    throw new Violation(NAME, `the verdict of ${submission.id.slice(0, 6)} rests on a suspended or banned node`);
+  };
+
   return {
     name: NAME,
-    noticed(host, notice) {
-      if (!isHonest(host.index)) return;
-      if (notice.type === "block-committed") folding.set(host.index, notice.index);
-      if (notice.type === "verdict-settled") {
-        const verdict = contest.stateOf(host)?.live?.ledger.submissions.get(notice.submission)?.verdict;
-        if (verdict != null) settledAt.set(`${notice.submission}/${verdict.statement.attempt}`, verdict.block);
+    kinds: [],
+    committed({ index }, ledger) {
+      for (const change of folded.changes) {
+        follow(change, index);
+        if ((change.type === "settled" || change.type === "rejudged") && change.verdict !== null)
+          check(ledger, change.submission, change.verdict);
       }
-      if (notice.type !== "quarantined" && notice.type !== "released" && notice.type !== "excluded") return;
-      if (isPeaceful) throw new Violation(NAME, `no node lies, but one is ${notice.type}`);
-      // Blocks may be folded several at a time: an exclusion is no later than the last of them.
-      const index = notice.type === "excluded" ? (folding.get(host.index) ?? 0) : notice.index;
-      const spans = suspended.get(notice.node) ?? [];
-      suspended.set(notice.node, spans);
-      const last = spans.at(-1);
-      if (notice.type !== "released") {
-        if (last === undefined || last.until < index) spans.push({ from: index, until: Number.POSITIVE_INFINITY });
-      } else if (last !== undefined && last.from < index && last.until === Number.POSITIVE_INFINITY) last.until = index;
-    },
-    committed({ index, block }) {
-      look(index, block);
-    },
-    settled() {
-      for (const { index, assigned, submitter, statement, voters } of rests) {
-        if (index < (settledAt.get(`${statement.submission}/${statement.attempt}`) ?? index)) continue;
-        const clusters = maps.clustersOf(statement.session, statement.cluster);
-        const stands = clusters.some((cluster) => {
-          const free = cluster.filter((node) => node !== submitter && !isBarred(node, assigned, index));
-          const counted = voters.filter((voter) => free.includes(voter));
-          const surelyFree = free.filter((node) => (mergedBans.get(node) ?? index) >= index);
-          return surelyFree.length * 2 <= cluster.length || counted.length * 2 > cluster.length;
-        });
-        if (!stands) throw new Violation(NAME, `block ${index} counts results of nodes that were suspended`);
-      }
+      banned.follow(ledger, index);
+      // A ban takes the place of a quarantine, so a team that is let back in has a clean record.
+      for (const node of quarantined.keys()) if (banned.has(teamOf(ledger.maps, node))) quarantined.delete(node);
     },
   };
 };

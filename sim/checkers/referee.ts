@@ -3,7 +3,15 @@
  * which first replays the common past. What a node does is shown to the branches that contain its last block.
  */
 import type { Notice } from "../../sessions/index.ts";
-import { type Effect, type Event, type SignedMessage, supports, verifyMessage } from "../../protocol/model/index.ts";
+import type { Ledger, LedgerBasis } from "../../protocol/ledger/state.ts";
+import {
+  type Effect,
+  type Event,
+  type Hash,
+  type SignedMessage,
+  supports,
+  verifyMessage,
+} from "../../protocol/model/index.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { hasLots, isHonest, nodeCount, nodesFrom } from "../contest/scenario.ts";
 import { History } from "../results/history.ts";
@@ -11,6 +19,7 @@ import type { Host } from "../world/host.ts";
 import { isReadableThoughFrozen, validateCertificate } from "./certified-verdict.ts";
 import { type Checker, type CheckerContext, type CheckerMaker, Violation } from "./checker.ts";
 import { CommittedLog } from "./committed-log.ts";
+import { FoldedLog } from "./folded-log.ts";
 import { unsettled } from "./liveness.ts";
 import { type CommittedBlock, LogModel } from "./log-model.ts";
 import { longest } from "./one-log.ts";
@@ -26,6 +35,7 @@ const BEFORE_FIRST_BLOCK: Position = { index: -1, hash: "" };
 interface Branch {
   readonly blocks: CommittedBlock[];
   readonly model: LogModel;
+  readonly folded: FoldedLog;
   readonly checkers: readonly Checker[];
 }
 
@@ -46,6 +56,7 @@ export class Referee {
   readonly #positions = new Map<Host, Position>();
   /** Two sages that cannot reach each other may each sign one, and so appoint two first councils. */
   readonly #memberLists = new Set<string>();
+  readonly #bases = new Map<Hash, LedgerBasis>();
   /** The message kinds that the checkers need. Undefined if one of them needs everything. */
   readonly #kinds: ReadonlySet<string> | undefined;
   /** Whether each certificate held when it was logged. A replay could not tell, because the nodes have moved on. */
@@ -61,25 +72,32 @@ export class Referee {
       history: new History(contest),
       maps,
       model: this.#newModel(contest, maps),
+      folded: new FoldedLog(this.#bases, keys.verifier),
       log: new CommittedLog((message) => verifyMessage(keys.verifier, contest.contest, message)),
       isHonest: (node) => honest[node] ?? false,
       contradicted: new Set(),
       fork: { index: null, hasRecovery: false },
+      excuses: (excuse, applies) => {
+        if (applies) this.sometimes.reach(`excused: ${excuse}`);
+        return applies;
+      },
     };
     const made = makers.map((make) => ({ make, checker: make(this.context) }));
     const ofBranch = made.filter(({ checker }) => checker.survivesForks !== true);
     const all = made.map(({ checker }) => checker);
     this.#shared = [...all.filter(({ survivesForks }) => survivesForks === true), this.sometimes];
     this.#branchMakers = ofBranch.map(({ make }) => make);
-    this.#branches = [{ blocks: [], model: this.context.model, checkers: ofBranch.map(({ checker }) => checker) }];
+    const { model, folded } = this.context;
+    this.#branches = [{ blocks: [], model, folded, checkers: ofBranch.map(({ checker }) => checker) }];
     const wanted = all.filter(({ stepped, sent }) => (stepped ?? sent) !== undefined).map(({ kinds }) => kinds);
     this.#kinds = wanted.every((kinds) => kinds !== undefined) ? new Set(wanted.flat()) : undefined;
   }
 
   stepped(host: Host, event: Event, given: readonly Effect[]): void {
     const effects = withBatchesUnpacked(given);
-    if (event.type === "started")
-      this.#positions.set(host, this.context.contest.stateOf(host)?.live?.chain.committed.head ?? BEFORE_FIRST_BLOCK);
+    const live = this.context.contest.stateOf(host)?.live;
+    if (live != null) this.#bases.set(live.basis.rosterHash, live.basis);
+    if (event.type === "started") this.#positions.set(host, live?.chain.committed.head ?? BEFORE_FIRST_BLOCK);
     if (concerns(this.#kinds, event, effects)) this.#tell(host, (checker) => checker.stepped?.(host, event, effects));
   }
 
@@ -152,13 +170,18 @@ export class Referee {
     const branch =
       this.#branches.find(({ blocks }) => blocks.length === index && contains(blocks, parent)) ?? this.#fork(parent);
     branch.blocks.push(committed);
+    const checkers = [...this.#shared, ...branch.checkers];
+    for (const checker of checkers) checker.folding?.(committed, branch.folded.before(block));
+    branch.folded.apply(block);
     for (const change of branch.model.apply(committed)) this.sometimes.count(`log: ${change.type}`);
-    for (const checker of [...this.#shared, ...branch.checkers]) checker.committed?.(committed);
+    for (const checker of checkers) checker.committed?.(committed, branch.folded.ledger as Ledger);
     this.#past.push({
       position: committed,
-      show({ model, checkers }) {
+      show({ model, folded, checkers: own }) {
+        replay(own, (checker) => checker.folding?.(committed, folded.before(block)));
+        folded.apply(block);
         model.apply(committed);
-        replay(checkers, (checker) => checker.committed?.(committed));
+        replay(own, (checker) => checker.committed?.(committed, folded.ledger as Ledger));
       },
     });
   }
@@ -169,9 +192,10 @@ export class Referee {
     if (!hasLots(contest.scenario) || (!fork.hasRecovery && contradicted.size === 0))
       throw new Violation(NAME, `two blocks are committed at index ${parent.index + 1}`);
     const maps = this.context.maps.forBranch();
-    const context = { ...this.context, maps, model: this.#newModel(contest, maps) };
+    const folded = new FoldedLog(this.#bases, contest.keys.verifier);
+    const context = { ...this.context, maps, folded, model: this.#newModel(contest, maps) };
     const checkers = this.#branchMakers.map((make) => make(context));
-    const branch = { blocks: [...log.upTo(parent.hash)], model: context.model, checkers };
+    const branch = { blocks: [...log.upTo(parent.hash)], model: context.model, folded, checkers };
     for (const { position, show } of this.#past) if (contains(branch.blocks, position)) show(branch);
     this.#branches.push(branch);
     return branch;

@@ -8,23 +8,44 @@ import type { Ledger } from "../../protocol/ledger/state.ts";
 import { type Hash, type Manifest, type NodeId, PANEL, supports } from "../../protocol/model/index.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
 import type { Scenario } from "../contest/scenario.ts";
-import { type CheckerMaker, Violation } from "./checker.ts";
-import { adjustmentsOf, attemptsOf, rankedTeams } from "./scoreboard/attempts.ts";
+import { type Checker, type CheckerContext, type CheckerMaker, Violation } from "./checker.ts";
 import { type Attempt, bestOf, expectedCell, rankingKey, sum, valuesOf } from "./scoreboard/formulas.ts";
 import { countedAttempts } from "./scoreboard/counted.ts";
-import { wrongFreeze } from "./scoreboard/freeze.ts";
-import { newcomersIn } from "./logged-facts.ts";
 
 const NAME = "17-scores";
 /** The fold rounds down in each test. */
 const ROUNDING_MICROS = 2;
 
-export const scores: CheckerMaker = ({ contest, isHonest }) => {
+/** What goes into a scoreboard. */
+interface Counted {
+  readonly teams: ReadonlySet<NodeId>;
+  /** The teams that must have a row. */
+  readonly requiredTeams: readonly NodeId[];
+  readonly attempts: readonly Attempt[];
+  readonly adjustments: ReadonlyMap<string, Record<"pointsMicros" | "penaltyMinutes", number>>;
+  /** What was found to be wrong on the way. */
+  readonly faults: readonly string[];
+}
+
+/** The judge of results compares what a node says counts with the truth, so this checker starts from there. */
+export const scores: CheckerMaker = (context) =>
+  scoresBy(context, (ledger) => ({
+    teams: new Set(ledger.standings.teams.keys()),
+    requiredTeams: [...ledger.standings.teams.keys()],
+    attempts: countedAttempts(ledger),
+    adjustments: new Map(Object.entries(ledger.standings.rules.adjustments ?? {})),
+    faults: [],
+  }));
+
+/** @param countedIn gets the time from which the node hides submissions, and the node's own time */
+export function scoresBy(
+  { contest, isHonest }: CheckerContext,
+  countedIn: (ledger: Ledger, from: number | null, now: number) => Counted,
+): Checker {
   const { scenario } = contest;
   const measure = scenario.scoring?.rules.rankBy ?? scenario.scoring?.rules.tieBreak;
   /** Submissions to problems in which a solver can still improve its result. */
   const improvable = new Set<Hash>();
-  const admittedAt = new Map<string, number>();
   const committed = new Set<string>();
   const checked = new Set<string>();
   return {
@@ -33,7 +54,6 @@ export const scores: CheckerMaker = ({ contest, isHonest }) => {
     committed({ block, hash }) {
       committed.add(hash);
       for (const entry of block.entries) {
-        for (const team of newcomersIn(entry)) admittedAt.set(team, Math.max(block.at, admittedAt.get(team) ?? 0));
         if (entry.type === "receipt") {
           const kind = kindOf(scenario, entry.problem);
           if (objectiveOf(kind) !== undefined || (kind === "program" && measure !== undefined))
@@ -59,36 +79,26 @@ export const scores: CheckerMaker = ({ contest, isHonest }) => {
         const name = `${state.live.chain.committed.head.hash}/${from}`;
         if (checked.has(name)) continue;
         checked.add(name);
-        for (const what of differences(scenario, state.live.ledger, from, state.now, admittedAt))
+        const { ledger } = state.live;
+        for (const what of differences(scenario, ledger, from, countedIn(ledger, from, state.now)))
           throw new Violation(NAME, `node ${host.index}: ${what}`);
       }
     },
   };
-};
+}
 
-function* differences(
-  scenario: Scenario,
-  ledger: Ledger,
-  from: number | null,
-  now: number,
-  admittedAt: ReadonlyMap<string, number>,
-): Generator<string> {
+function* differences(scenario: Scenario, ledger: Ledger, from: number | null, counted: Counted): Generator<string> {
   const { rules } = ledger.basis.manifest;
-  const isOlder = ledger.facts === null;
-  if (isOlder) yield* wrongFreeze(ledger, from, now);
-  const teams = isOlder ? rankedTeams(ledger) : new Set(ledger.standings.teams.keys());
-  const attempts = (isOlder ? attemptsOf(ledger) : countedAttempts(ledger)).filter(({ team }) => teams.has(team));
+  const { teams, requiredTeams } = counted;
+  yield* counted.faults;
+  const attempts = counted.attempts.filter(({ team }) => teams.has(team));
   const board = boardOf(ledger.standings, from);
   const listed = new Set(board.rows.map(({ team }) => team));
-  // A team that came after the finalization gets no row. Invariant 15 checks that the final rows stay the same.
-  const finalizedAt = ledger.administration.finalized?.at ?? Number.POSITIVE_INFINITY;
-  const isMissing = (team: NodeId): boolean =>
-    !listed.has(team) && (!isOlder || (admittedAt.get(team) ?? 0) < finalizedAt);
-  if ([...teams].some(isMissing) || board.rows.some(({ team }) => !teams.has(team)))
+  if (requiredTeams.some((team) => !listed.has(team)) || board.rows.some(({ team }) => !teams.has(team)))
     yield "the scoreboard lists the wrong teams";
   const visible = attempts.map((each) => (from !== null && each.at >= from ? { ...each, verdict: undefined } : each));
   yield* wrongCells(scenario, rules, board, visible);
-  yield* wrongRows(ledger, board);
+  yield* wrongRows(ledger, board, counted);
   if (from !== null) yield* wrongCells(scenario, rules, boardOf(ledger.standings, null), attempts);
 }
 
@@ -122,9 +132,8 @@ function* wrongCells(
 }
 
 /** The cells have been checked. The totals must follow from them and the jury's commands, and the ranks from those. */
-function* wrongRows(ledger: Ledger, { rows }: Board): Generator<string> {
+function* wrongRows(ledger: Ledger, { rows }: Board, { adjustments }: Counted): Generator<string> {
   const { manifest } = ledger.basis;
-  const adjustments = adjustmentsOf(ledger);
   const unit = supports(manifest, "precision") ? 10 ** (6 - (manifest.rules.scorePrecision ?? 2)) : 1;
   const keys = rows.map((row) => rankingKey(manifest.rules, row));
   for (const [place, row] of rows.entries()) {

@@ -42,7 +42,7 @@ interface Access {
   readonly what: string;
 }
 
-export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => {
+export const secrecy: CheckerMaker = ({ contest, isHonest, model, history }): Checker => {
   const { scenario } = contest;
   if (!isSecretLevel(scenario)) return { name: NAME };
   const roots = rootKeysOf(scenario);
@@ -71,7 +71,6 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
   const commands = new Set<Hash>();
   const lastSetAt = new Map<string, number>();
   let freezeFrom: number | null = null;
-  const replacesTests = scenario.agenda?.steps.some(({ type }) => type === "replace") === true;
   /** The organizer has published the keys on this branch. */
   let isPublic = false;
   let removedMachine: NodeId | undefined;
@@ -134,11 +133,12 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model }): Checker => 
     if (isSolve && !entitled.has(solver)) entitled.set(solver, index);
   };
 
+  const replacedWith = (keyHash: Hash): string | undefined =>
+    history.signed("replace").find(({ command }) => command.secretTests?.keyHash === keyHash)?.command.problem;
+
   const onKeys = (host: Host, to: NodeId, message: SignedMessage): void => {
     for (const hash of keysIn(contest.contest, host.id, to, message).map((key) => hashOf(key))) {
-      // The keys of replaced tests are random, and only `secrecy-across-forks.ts` follows them.
-      if (replacesTests && !problemOfKey.has(hash)) continue;
-      const problem = problemOfKey.get(hash) ?? fail("an unknown key was sent");
+      const problem = problemOfKey.get(hash) ?? replacedWith(hash) ?? fail("an unknown key was sent");
       delivered.add(`${to}/${hash}`);
       accesses.push({ node: to, problem, blocks: blocksAt(host), what: "was sent a key" });
     }

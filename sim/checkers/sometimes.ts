@@ -39,6 +39,11 @@ export class Sometimes implements Checker {
     this.#counts.set(state, (this.#counts.get(state) ?? 0) + by);
   }
 
+  /** For a state that counts once in a run. */
+  reach(state: string): void {
+    this.#counts.set(state, 1);
+  }
+
   readonly noticed: NonNullable<Checker["noticed"]> = (_host, notice) => {
     if (notice.type === "re-election") {
       this.count(`re-election of ${notice.scope === "central" ? "central" : "cluster"} leader: ${notice.reason}`);

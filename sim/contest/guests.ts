@@ -23,6 +23,7 @@ import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 import {
   GUEST_KEYS_FROM,
+  hasFacts,
   isHonest,
   isParticipant,
   isSage,
@@ -57,6 +58,8 @@ export class GuestCrowd {
   readonly ids: ReadonlySet<string>;
   /** Signed, in the order of signing: each must be judged, once. */
   readonly signed: { readonly guest: number; readonly submission: Hash }[] = [];
+  /** The code with which a host last refused each submission. */
+  readonly refusals = new Map<Hash, string>();
   readonly registered = new Set<number>();
   /** The newest login key of each team whose login was reset. Only its first device signs in again. */
   readonly logins = new Map<string, Signer>();
@@ -254,8 +257,12 @@ class Browser {
 
   #present(host: Host, message: SignedMessage): void {
     this.#place.world.command(host.index, { type: "present", message } as never, (answer) => {
+      const reply = answer as ParticipantReply;
+      if (reply.type !== "failed") return;
+      this.#crowd.refusals.set(submissionIdOf(message), reply.code);
       // It was too early or rate-limited, and is retried at the next poll.
-      if ((answer as ParticipantReply).type === "failed" && !this.#hasGivenUp) this.#entered = "";
+      const endsSoon = reply.code === "paused" && hasFacts(this.#place.scenario);
+      if (endsSoon || !this.#hasGivenUp) this.#entered = "";
     });
   }
 }

@@ -6,6 +6,7 @@ import { missedByRejudgings } from "../../protocol/ledger/administration/rejudgi
 import { unansweredOf } from "../../protocol/ledger/administration/state.ts";
 import { rankedOf } from "../../protocol/ledger/clusters/history.ts";
 import { awaitsConfirmation } from "../../protocol/ledger/confirmation/status.ts";
+import { outagesOf } from "../../protocol/ledger/facts/reports.ts";
 import { mayApply } from "../../protocol/ledger/administration/settling.ts";
 import type { Rejudging } from "../../protocol/ledger/administration/state.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
@@ -120,6 +121,29 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
       at: claimedAt ?? at - random.between(1100, 3000),
       reason,
     })),
+  "reject-outage": ({ ledger, random }) => {
+    const outages = outagesOf(ledger).filter(({ isRejected, submissions }) => isRejected || submissions.length > 0);
+    return withAny(random, outages, ({ machine, from, isRejected }) => ({
+      type: "reject-outage",
+      machine,
+      from,
+      out: !isRejected,
+      reason,
+    }));
+  },
+  "correct-clock": ({ ledger: { facts }, random }) => {
+    const last = facts?.result.decided.clockCorrections.at(-1);
+    if (last !== undefined && last.byMs !== 0) return { ...last, byMs: 0 };
+    const marks = [...(facts?.result.outcomes.keys() ?? [])].flatMap((id) => facts?.result.marks.get(id) ?? []);
+    return withAny(random, marks, ({ stamp, at }) => ({
+      type: "correct-clock",
+      machine: stamp.by,
+      from: at,
+      until: at,
+      byMs: -random.between(1000, 15_000),
+      reason,
+    }));
+  },
   replace: ({ scenario, ledger, now }) => {
     const [root] = rootKeysOf(scenario);
     const problem = ledger.basis.manifest.problems[0]?.id ?? "";

@@ -65,10 +65,7 @@ export interface PlannedTeamNode {
 
 /** `final-tests` and `open-verdicts` are missing, because sages issue them automatically. */
 export type OrganizerStep =
-  | Exclude<
-      Action["type"],
-      "final-tests" | "open-verdicts" | "switch-sandbox" | "reject-outage" | "correct-clock" | "discard" | "schedule"
-    >
+  | Exclude<Action["type"], "final-tests" | "open-verdicts" | "switch-sandbox" | "discard" | "schedule">
   | "end-early"
   | "rejudge-missed"
   | "reset-login"

@@ -55,6 +55,13 @@ export const RESULT_MUTANTS: readonly (readonly [string, string, string, string,
     "const outage = undefined;",
   ],
   [
+    "rejection-ignored",
+    "a council's stamp counts although the organizer has rejected its outage",
+    TIMES,
+    "?.out === true ? undefined : key;",
+    "?.out === true ? key : key;",
+  ],
+  [
     "header-unchecked",
     "a receipt counts without the team's signature",
     ENTRIES,

@@ -3,6 +3,7 @@ import { PROTOCOL, supports } from "../../protocol/model/index.ts";
 import { assignsByLoad, hasFacts, type Scenario } from "../contest/scenario.ts";
 import { Randomness } from "../engine/random.ts";
 import { drawCartelScenario } from "./generate-cartel.ts";
+import { withDrawnCorrections } from "./generate-corrections.ts";
 import { withDrawnLimits } from "./generate-limits.ts";
 import {
   drawLoneLaptopScenario,
@@ -104,7 +105,7 @@ function withDrawnReruns(scenario: Scenario): Scenario {
 function withHardships(scenario: Scenario): Scenario {
   if (!hasFacts(scenario)) return withLimitedClockError(scenario);
   const mayMeetLiar = scenario.removal !== undefined && scenario.plot === undefined;
-  return withDrawnLimits(mayMeetLiar ? withLiar(scenario) : scenario);
+  return withDrawnCorrections(withDrawnLimits(mayMeetLiar ? withLiar(scenario) : scenario));
 }
 
 function drawWorld(seed: number, worlds: WorldKind, protocol?: number): Scenario {

@@ -5,6 +5,7 @@ import { clockSpreadMs, isCheater, nodeCount, nodesFrom } from "../contest/scena
 import { openedStatement } from "../contest/secrets.ts";
 import { EPOCH_MS } from "../world/clock.ts";
 import { forgets, isLostWithDisk, possibleWinners, restsOnRemoved } from "./authority.ts";
+import { correctedMs, mayBeRejected } from "./corrections.ts";
 import type { History, TrueSubmission } from "./history.ts";
 import { type Finding, TOLERANCE_MS } from "./promises.ts";
 import type { Schedule } from "./schedule.ts";
@@ -42,10 +43,9 @@ export function nameOf({ id, node, madeMs }: TrueSubmission): string {
 }
 
 /** The times that the organizer has granted to this submission by hand. */
-function grantedMs(history: History, { id }: TrueSubmission): readonly number[] {
-  return history.decisions.flatMap(({ command, outcome }) =>
-    outcome !== "unsigned" && command.type === "accept-time" && command.submission === id ? command.at - EPOCH_MS : [],
-  );
+function grantedMs(history: History, truth: TrueSubmission): readonly number[] {
+  const accepted = history.signed("accept-time").filter(({ command }) => command.submission === truth.id);
+  return [...accepted.map(({ command }) => command.at - EPOCH_MS), ...correctedMs(history, truth)];
 }
 
 /** Whether a machine of the organizer's could see all that the contestants' machines did around this time. */
@@ -75,7 +75,8 @@ function* undeserved(
     !truth.isHonest &&
     atMs < earliestMs &&
     !wasWatched(history, atMs) &&
-    (each.practice || outagesOf(shown).some(({ submissions }) => submissions.includes(each.id)));
+    (each.practice ||
+      outagesOf(shown).some(({ isRejected, submissions }) => !isRejected && submissions.includes(each.id)));
   if (atMs < earliestMs && !isInOutage)
     yield { promise: "true-times", what: `${nameOf(truth)} counts from ${atMs} ms` };
   if (
@@ -103,6 +104,7 @@ function* denied(evidence: Evidence, truth: TrueSubmission, ofTeam: readonly Tru
     ({ command, givenMs }) => command.out && givenMs <= (due?.ms ?? 0) + TOLERANCE_MS,
   );
   if (due === undefined || (wasBanned && truth.receipts.every(({ atMs }) => atMs > due.ms + TOLERANCE_MS))) return;
+  if (mayBeRejected(history, due.ms) || correctedMs(history, truth).length > 0) return;
   const startsMs = Math.max(...history.announcedStartsMs);
   const latestMs = Math.max(due.ms, startsMs) + TOLERANCE_MS + rivals.length * rules.submissionIntervalMs;
   const atMs = found.at - EPOCH_MS;

@@ -1,9 +1,15 @@
 /** The contest's clock and its freeze, worked out from the admin commands alone (protocol.md §10). */
+import type { Ledger } from "../../../protocol/ledger/state.ts";
 import { type Manifest, type NodeId, supports } from "../../../protocol/model/index.ts";
 import type { LoggedCommand } from "../logged-facts.ts";
 import { sum } from "./formulas.ts";
 
 export type TimedCommand = Pick<LoggedCommand, "at" | "action">;
+
+/** The commands that took effect in a log, oldest first. */
+export function commandsOf({ administration }: Ledger): readonly LoggedCommand[] {
+  return administration.orders.toSorted((a, b) => a.at - b.at);
+}
 
 export class ContestClock {
   readonly #startsAt: number;

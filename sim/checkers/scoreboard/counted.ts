@@ -4,7 +4,8 @@
  */
 import type { Ledger } from "../../../protocol/ledger/state.ts";
 import { isSealed } from "../../../protocol/ledger/submission.ts";
-import { resultOf } from "./attempts.ts";
+import type { Verdict } from "../../../protocol/model/index.ts";
+import type { Figures } from "../../../protocol/model/messages/facts.ts";
 import { type Attempt, sum } from "./formulas.ts";
 
 /** Oldest first. */
@@ -23,4 +24,21 @@ export function countedAttempts(ledger: Ledger): readonly Attempt[] {
       const figures = isSealed(submission) ? undefined : (finalFigures ?? verdict?.statement);
       return { team, problem, at, minute, ...resultOf(ledger, figures, override) };
     });
+}
+
+export function resultOf(
+  { basis }: Ledger,
+  found: Figures | undefined,
+  ruling: { readonly verdict: Verdict | null; readonly pointsMicros: number | null } | undefined,
+): Pick<Attempt, "verdict" | "pointsMicros" | "values" | "measured"> {
+  // An encrypted verdict reads as a judge error.
+  if (found === undefined || found.verdict === "JE")
+    return { verdict: undefined, pointsMicros: 0, values: [], measured: undefined };
+  const { rankBy, tieBreak } = basis.manifest.rules;
+  const figure = (rankBy ?? tieBreak) === "time" ? found.costMax : found.memoryBytesMax;
+  const measured = found.verdict === "AC" ? figure : undefined;
+  if (ruling?.verdict != null)
+    return { verdict: ruling.verdict, pointsMicros: ruling.pointsMicros ?? 0, values: [], measured };
+  const values = found.testValues ?? [];
+  return { verdict: found.verdict, pointsMicros: values.length > 0 ? 0 : found.scoreMicros, values, measured };
 }

@@ -10,14 +10,12 @@ const isApplied = await applyMutant(mutant);
 const { runScenario } = await import("../../../sim/index.ts");
 const { worldFor } = await import("./hunting-grounds.ts");
 // This mutant shows what invariant 15 catches, so the checkers that would report it first are left out.
-if (mutant === "correction-undone") {
-  const { CHECKERS } = await import("../../../sim/checkers/index.ts");
-  CHECKERS.splice(0, CHECKERS.length, ...CHECKERS.filter(({ name }) => name === "staysCommitted"));
-}
+const { staysCommitted } = await import("../../../sim/checkers/legacy/stays-committed.ts");
+const options = mutant === "correction-undone" ? { checkers: [staysCommitted] } : {};
 if (!isApplied()) throw new Error(`mutant ${mutant} was not applied`);
 
 for (let [world, caught] = [1, 0]; world <= Number(worlds) && caught < Number(catches); world += 1) {
-  const { failure } = runScenario(worldFor(mutant, world));
+  const { failure } = runScenario(worldFor(mutant, world), options);
   if (failure === undefined) continue;
   caught += 1;
   console.log(JSON.stringify({ world, what: failure.what.slice(0, 200) }));

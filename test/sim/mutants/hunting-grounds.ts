@@ -3,6 +3,8 @@
  * search stays short when a change to the protocol shifts the traces. Mutants without a family get random worlds.
  */
 import { campaignScenario, ContestWorld, drawScenario, idealKeys, plainScenario } from "../../../sim/index.ts";
+import { PROTOCOL } from "../../../protocol/model/index.ts";
+import { MUTANTS } from "../../../sim/mutants/index.ts";
 import { SECRECY_MUTANTS } from "../../../sim/mutants/secrecy.ts";
 
 const range = (from, count) => Array.from({ length: count }, (_, index) => from + index);
@@ -20,8 +22,8 @@ const ONE_CLUSTER = { participants: 5, clusterSize: 5 };
 const SLOW_NETWORK = { latency: { type: "log-normal", medianMicros: 30_000, sigma: 0.8 } };
 
 /** A world whose first central leader has this role. The role must make no difference until it leads. */
-const ledBy = (role, rest) => (seed) => {
-  const contest = new ContestWorld(plainScenario({ protocol: 6, ...rest, seed }), idealKeys(seed));
+const ledBy = (role, rest) => (seed, protocol) => {
+  const contest = new ContestWorld(plainScenario({ protocol, ...rest, seed }), idealKeys(seed));
   const leader = () => contest.world.hosts.find((host) => contest.stateOf(host)?.live?.leading);
   contest.begin();
   contest.world.runWhile(() => leader() === undefined, 10_000_000);
@@ -337,11 +339,6 @@ const ORGANIZED = {
   "merge-drops-freeze": inOutage("freeze"),
   "merge-drops-overrides": inOutage("override"),
   "merge-drops-starts": (scenario) => forks(scenario) && scenario.manifest.windowMs !== undefined,
-  "commands-unguarded": ({ sages, faults, agenda }) =>
-    sages > 1 &&
-    faults.some(
-      ({ type, atMs, forMs }) => type === "isolate-sages" && agenda.closesMs > atMs && agenda.closesMs < atMs + forMs,
-    ),
   "merge-wipes-scoreboard": forks,
   "late-joiner-unlisted": forks,
   "merge-invents-reason": inOutage("extend"),
@@ -376,19 +373,26 @@ const ONE_MACHINE = {
   "own-clock-believed": (world) => hitsSage("wrong-clock", world) && world.mishap.byMs > 60_000,
 };
 
-/**
- * The `n`th world in which to look for a mutant, from 1 on. They run protocol 6, which has every duty that these
- * mutants leave out. Those of protocol 7 have their worlds in `test/sim/results/`.
- */
-export function worldFor(mutant, n) {
-  return { protocol: 6, ...suitableWorld(mutant, n) };
+/** These leave out a duty that today's protocol does not have. */
+const ONLY_OLDER = new Set([
+  ...MUTANTS.filter(({ edits }) => edits.some(({ file }) => file.includes("/legacy/"))).map(({ name }) => name),
+  "attestation-ignored",
+  "correction-undone",
+  // Block times no longer decide anything.
+  "leader-jump-unnoticed",
+]);
+
+/** The `n`th world in which to look for a mutant, from 1 on. */
+export function worldFor(mutant, n, protocol = ONLY_OLDER.has(mutant) ? 6 : PROTOCOL) {
+  return { protocol, ...suitableWorld(mutant, n, protocol) };
 }
 
-function suitableWorld(mutant, n) {
-  if (mutant in FAMILIES) return plainScenario({ seed: n, ...FAMILIES[mutant](n) });
-  if (mutant in ORGANIZED) return drawn(n, ORGANIZED[mutant], (seed) => campaignScenario(seed, "organized", 6));
-  if (mutant in ONE_MACHINE) return drawn(n, ONE_MACHINE[mutant], (seed) => campaignScenario(seed, "one-machine", 6));
+function suitableWorld(mutant, n, protocol) {
+  const campaign = (worlds) => (seed) => campaignScenario(seed, worlds, protocol);
+  if (mutant in FAMILIES) return plainScenario({ seed: n, ...FAMILIES[mutant](n, protocol) });
+  if (mutant in ORGANIZED) return drawn(n, ORGANIZED[mutant], campaign("organized"));
+  if (mutant in ONE_MACHINE) return drawn(n, ONE_MACHINE[mutant], campaign("one-machine"));
   if (mutant.endsWith("-makes-solver")) return drawn(n, ({ evaluators }) => evaluators === "solvers");
   const isSecret = SECRECY_MUTANTS.some(([name]) => name === mutant);
-  return drawn(n, ({ evaluators }) => (evaluators !== "all") === isSecret);
+  return drawn(n, (world) => (world.evaluators !== "all") === isSecret && world.protocol === undefined);
 }

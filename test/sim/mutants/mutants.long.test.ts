@@ -23,6 +23,7 @@ const ONLY_ORGANIZED = new Set([
   "late-freeze-readable",
   "frozen-verdict-logged",
   "verdict-beside-merge",
+  "commands-unguarded",
   "copy-forgotten",
   "standby-vouches-for-copy",
   "standby-believes-copy",

@@ -6,7 +6,7 @@ import { applyMutant } from "../../../bin/commands/sim/worker.ts";
 
 if (import.meta.main) await applyMutant(process.argv[2]);
 const { campaignScenario, plainScenario, runScenario } = await import("../../../sim/index.ts");
-const { CHECKERS } = await import("../../../sim/checkers/index.ts");
+const { CHECKERS, checkersFor } = await import("../../../sim/checkers/index.ts");
 const { RELEASED_PROFILE } = await import("../../../sim/faults/upgrade.ts");
 const { worldFor } = await import("./hunting-grounds.ts");
 
@@ -20,14 +20,14 @@ const RULINGS = agendaOf(["override", 6000], ["rejudge", 7000], ["rejudge-apply"
 const submission = (node, atMs, costMs = 20) => ({ node, atMs, problem: 0, verdict: "WA", costMs });
 
 /** The mutant's usual world, with an organizer at work. */
-const usual = (n, mutant) => ({ ...worldFor(mutant, n), agenda: RULINGS });
-const organized = (n) => campaignScenario(n, "organized", 6);
+const usual = (n, mutant, protocol) => ({ ...worldFor(mutant, n, protocol), agenda: RULINGS });
+const organized = (n, _mutant, protocol) => campaignScenario(n, "organized", protocol);
 
 /** The laptop and node 2 are cut off from second 5 to 30, and the laptop takes over. */
-const outage = (rest) => (seed) =>
+const outage = (rest) => (seed, _mutant, protocol) =>
   plainScenario({
     seed,
-    protocol: 6,
+    ...(protocol && { protocol }),
     sages: 2,
     participants: 6,
     councilSize: 3,
@@ -44,6 +44,7 @@ const LOST_LAPTOP = {
   agenda: agendaOf(...[22, 23, 24, 25, 26].map((second) => ["notice", second * 1000])),
 };
 const lateFreeze = outage({
+  protocol: 6,
   // Unlike a sage, a trusted judge does not know that a merge is coming.
   sages: 1,
   jurors: 1,
@@ -69,15 +70,27 @@ const copyBesideStandby = outage({
 
 export const CASES = {
   "unlogged-verdict-reported": ["settledOnce", organized],
-  "unlogged-time-reported": ["settledOnce", organized],
+  "unlogged-time-reported": ["receivedAndSettledOnce", organized],
   "late-freeze-readable": ["certifiedVerdict", lateFreeze],
   "frozen-verdict-logged": ["certifiedVerdict", lateFreeze],
   "verdict-beside-merge": ["certifiedVerdict", lateFreeze],
+  "commands-unguarded": [
+    "guardedSteps",
+    outage({
+      seed: 1,
+      appointed: { 1: "standby" },
+      evaluators: "organizers",
+      // The standby extends the contest during the split, and is switched off afterwards.
+      faults: [cutOff([0], 12_000), { type: "crash", node: 1, atMs: 25_000, downMs: 45_000 }],
+      agenda: agendaOf(["freeze", 8000], ["extend", 20_000, 1], ["unfreeze", 35_000]),
+      safetyMs: 72_000,
+    }),
+  ],
   "copy-forgotten": ["guardedSteps", outage({ ...OLD_COPY, sages: 1, faults: [cutOff([0], 19_000)] })],
   "standby-vouches-for-copy": ["guardedSteps", copyBesideStandby],
   "standby-believes-copy": ["guardedSteps", copyBesideStandby],
   "removal-frees-final-tests": [
-    "guardedSteps",
+    "guardedFinalization",
     outage({
       ...SHORT_CONTEST,
       appointed: { 1: "standby" },
@@ -87,7 +100,7 @@ export const CASES = {
     }),
   ],
   "replaced-council-forgotten": [
-    "guardedSteps",
+    "guardedFinalization",
     outage({
       sages: 1,
       faults: [cutOff([1, 2, 3], 5000)],
@@ -97,7 +110,7 @@ export const CASES = {
     }),
   ],
   "attendance-believed": [
-    "guardedSteps",
+    "guardedFinalization",
     outage({
       sages: 1,
       faults: [{ type: "isolate-sages", atMs: 5000, seats: 1, members: 2, withCouncil: true, forMs: 60_000 }],
@@ -113,7 +126,7 @@ export const CASES = {
   "loads-ignored": ["leastLoaded", usual],
   "keys-for-all": ["secrecy", outage({ evaluators: "organizers", agenda: RULINGS, prying: true })],
   "council-not-drawn": ["lots", usual],
-  "nonce-picks-cluster": ["lots", usual],
+  "nonce-picks-cluster": ["leastLoaded", usual],
   "fork-unreported": ["oneLog", outage(LOST_LAPTOP)],
   "merge-unseals": [
     "staysCommitted",
@@ -155,7 +168,7 @@ export const CASES = {
   "branch-forgotten": ["staysCommitted", outage(LOST_LAPTOP)],
   "branch-cut-short": ["staysCommitted", outage({ ...LOST_LAPTOP, maybe: 0.7 })],
   "merge-drops-freeze": [
-    "scores",
+    "loggedScores",
     outage({
       protocol: 4,
       sages: 1,
@@ -166,6 +179,7 @@ export const CASES = {
   "admission-redated": [
     "anyOneMachine",
     outage({
+      protocol: 6,
       appointed: { 1: "successor" },
       lateJoiners: { 1: 3000 },
       durationMs: 5000,
@@ -174,7 +188,7 @@ export const CASES = {
       agenda: { ...agendaOf(), closesMs: 20_000 },
     }),
   ],
-  "outbox-unordered": ["submissionOrder", (n, mutant) => ({ ...usual(n, mutant), protocol: 4 })],
+  "outbox-unordered": ["submissionOrder", (n, mutant) => usual(n, mutant, 4)],
   "lock-out-ends-removal": [
     "staysCommitted",
     outage({
@@ -192,7 +206,9 @@ export const CASES = {
 
 export function failureOf(mutant, n) {
   const [checker, world] = CASES[mutant];
-  return runScenario(world(n, mutant), { checkers: CHECKERS.filter(({ name }) => name === checker) }).failure;
+  const isInUse = checkersFor(plainScenario()).some(({ name }) => name === checker);
+  const checkers = CHECKERS.filter(({ name }) => name === checker);
+  return runScenario(world(n, mutant, isInUse ? undefined : 6), { checkers }).failure;
 }
 
 for (let world = 1; import.meta.main && world <= WORLDS_MAX; world += 1) {

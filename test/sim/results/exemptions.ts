@@ -1,12 +1,13 @@
 /**
- * Everything that the checkers of results let pass in a contest of protocol 7. Each exemption has a world of the kind
- * that it is meant for, and a mutant that must still be caught there. `node THIS MUTANT` prints what it breaks.
+ * For each exemption in `sim/checkers/exemptions.ts`, and for some premises: a mutant that must still be caught, in a
+ * world of the kind that it is meant for. `node THIS MUTANT` prints what the mutant breaks.
  */
 import { applyMutant } from "../../../bin/commands/sim/worker.ts";
 
 if (import.meta.main) await applyMutant(process.argv[2]);
-const { results, runScenario } = await import("../../../sim/index.ts");
-const { finalTests } = await import("../../../sim/checkers/final-tests.ts");
+const { runScenario } = await import("../../../sim/index.ts");
+const { CHECKERS } = await import("../../../sim/checkers/index.ts");
+const { worldFor } = await import("../mutants/hunting-grounds.ts");
 const { agendaOf, ATTACKS, contest, everyone, plotOf } = await import("./attacks.ts");
 
 const attack = (words) => Object.entries(ATTACKS).find(([name]) => name.includes(words))[1][1];
@@ -21,8 +22,18 @@ const colluding = (judging) =>
     plot: { size: 4, attacks: [], judging },
   });
 
-export const EXEMPTIONS = {
-  "what only a lost disk had may be lost": [
+/** The mutant's usual world, with the sage cut off for long enough to take over. */
+const takenOver = (seed, mutant) => {
+  const world = worldFor(mutant, seed);
+  const outage = { type: "isolate-sages", atMs: 3000, seats: 1, members: 0, forMs: 12_000 };
+  const timing = { ...world.timing, recoveryMs: 6000 };
+  return { ...world, timing, faults: [outage, ...world.faults], safetyMs: Math.max(world.safetyMs, 20_000) };
+};
+const usual = (rest) => (seed, mutant) => ({ ...worldFor(mutant, seed), ...rest });
+
+/** The mutant, its world or a family of them, and the checker that must catch it, if not those of the results. */
+export const CASES = {
+  "one-copy": [
     "outage-ignored",
     contest({
       ...SAGE_OFF,
@@ -31,16 +42,13 @@ export const EXEMPTIONS = {
       mishap: { type: "rolled-back", victim: 5, copiedMs: 5000, atMs: 14_000, downMs: 1000 },
     }),
   ],
-  "a submission that reached no one has only the time that it claims": ["late-facts-untold", attack("drops a room")],
-  "a cheater can gain time within an outage that the organizer is shown": [
+  "reached-no-one": ["late-facts-untold", attack("drops a room")],
+  "in-touch": [
     "council-always-believed",
     contest({ ...SAGE_OFF, plot: plotOf({ type: "backdate", atMs: 48_000, toMs: 15_000 }) }),
   ],
-  "the rules may refuse a team that is disqualified, has an old login, has no window or is at its limit": [
-    "header-unchecked",
-    attack("invented receipts"),
-  ],
-  "of decisions that did not know of each other, or were never reported done, any may win": [
+  refused: ["header-unchecked", attack("invented receipts")],
+  "concurrent-decisions": [
     "first-decision-stays",
     contest({
       ...STANDBY,
@@ -48,7 +56,7 @@ export const EXEMPTIONS = {
       agenda: agendaOf(null, step("withdraw", 15_000), step("withdraw", 16_000, 1), step("withdraw", 40_000)),
     }),
   ],
-  "a removal or a reclaimed seat may take back what its signer had not seen": [
+  "disowned-decisions": [
     "removal-accepts-nothing",
     contest({
       ...STANDBY,
@@ -56,22 +64,16 @@ export const EXEMPTIONS = {
       removal: { type: "remove-standby", by: 0, removed: 1, atMs: 30_000 },
     }),
   ],
-  "a removed machine's decision may show until the log has the removal": ["removal-ignored", attack("locked out")],
-  "a room that has not heard of an early end may continue to submit": [
-    "always-open",
-    contest({ ...cutOff([1], 38_000), workload: everyone(42_000) }),
-  ],
-  "a room that has not heard of a freeze may read its verdicts": [
+  "unlogged-removal": ["removal-ignored", attack("locked out")],
+  "unheard-end": ["always-open", contest({ ...cutOff([1], 38_000), workload: everyone(42_000) })],
+  "unheard-freeze": [
     "frozen-receipt-plain",
     contest({ ...cutOff([1]), evaluators: "organizers", freezeMs: 20_000, workload: everyone(20_000) }),
   ],
-  "false verdicts may last if no machine of the organizer's runs programs again": [
-    "council-always-believed",
-    { ...attack("dated back"), reruns: "none" },
-  ],
-  "a cheater that hides its source may get any rejection": ["confirmed-unseen", colluding("conspiring")],
-  "practice is not confirmed once the contest is final": ["confirmed-unseen", colluding("sabotaging")],
-  "a person who overrules the guard may start the final tests during an unheard extension": [
+  reruns: ["council-always-believed", { ...attack("dated back"), reruns: "none" }],
+  "hidden-source": ["confirmed-unseen", colluding("conspiring")],
+  "final-practice": ["confirmed-unseen", colluding("sabotaging")],
+  overruled: [
     "final-key-sent",
     contest({
       seed: 2,
@@ -83,9 +85,47 @@ export const EXEMPTIONS = {
       orders: [{ atMs: 3000, order: { type: "judge", node: 6, trusted: true } }],
     }),
   ],
+  "times-corrected": [
+    "rejection-ignored",
+    contest({
+      ...SAGE_OFF,
+      agenda: agendaOf(null, step("reject-outage", 40_000)),
+      plot: plotOf({ type: "backdate", atMs: 22_000, toMs: 12_000 }),
+    }),
+  ],
+  "two-councils": ["certificate-not-checked", takenOver, "oneLeader"],
+  "sage-forgets-branch": ["promise-not-stored", takenOver, "keptPromises"],
+  "old-copy": [
+    "cluster-vote-not-stored",
+    usual({
+      agenda: agendaOf(null),
+      mishap: { type: "rolled-back", victim: 0, copiedMs: 2000, atMs: 3000, downMs: 200 },
+    }),
+    "keptPromises",
+  ],
+  twin: ["right-unused", usual({ twin: 5 }), "centralLeader"],
+  "perjured-panel": ["framed-stays-out", usual(), "rightVerdict"],
+  "missed-reveal": ["late-return-drawn", usual(), "draws"],
+  cartel: ["penalty-forgotten", usual({ plot: plotOf({ type: "invent", atMs: 6000 }) }), "scores"],
 };
 
-export const failureIn = (world) => runScenario(world, { checkers: [results, finalTests] }).failure;
+const WORLDS_MAX = 12;
 
-for (const [exemption, [mutant, world]] of Object.entries(import.meta.main ? EXEMPTIONS : {}))
-  if (mutant === process.argv[2]) console.log(JSON.stringify({ exemption, ...failureIn(world) }));
+export function failureIn(name, seed) {
+  const [mutant, world, checker] = CASES[name];
+  const names = checker === undefined ? ["results", "finalTests"] : [checker];
+  const checkers = CHECKERS.filter((each) => names.includes(each.name));
+  return runScenario(typeof world === "function" ? world(seed, mutant) : world, { checkers }).failure;
+}
+
+function firstCatch(name) {
+  for (let seed = 1; seed <= (typeof CASES[name][1] === "function" ? WORLDS_MAX : 1); seed += 1) {
+    const failure = failureIn(name, seed);
+    // The machine's assertions and the referee's own invariant do not count.
+    if (/^\d/.test(failure?.invariant) && failure.invariant !== "2-committed-log") return { seed, what: failure.what };
+  }
+  return {};
+}
+
+for (const [name, [mutant]] of Object.entries(import.meta.main ? CASES : {}))
+  if (mutant === process.argv[2]) console.log(JSON.stringify({ name, ...firstCatch(name) }));

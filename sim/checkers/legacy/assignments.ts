@@ -2,14 +2,14 @@
  * No task goes to a busy cluster while another suitable one is idle (protocol.md §6.3, §9 "favouring a cluster"). This
  * is weaker than the scheduling rule, but does not depend on how costs are counted.
  */
-import { type Block, type EntryOf, type Hash, type NodeId, TRUSTED } from "../../protocol/model/index.ts";
-import { hasLots } from "../contest/scenario.ts";
-import { type CheckerMaker, Violation } from "./checker.ts";
+import { type Block, type EntryOf, type Hash, type NodeId, TRUSTED } from "../../../protocol/model/index.ts";
+import { hasLots } from "../../contest/scenario.ts";
+import { type CheckerMaker, Violation } from "../checker.ts";
 
 const NAME = "10-assignments";
 
 export const assignments: CheckerMaker = ({ contest, isHonest, maps, model }) => {
-  // Later versions have `lots.ts` and `least-loaded.ts`.
+  // Later versions have `least-loaded.ts`.
   if (hasLots(contest.scenario)) return { name: NAME, kinds: [] };
   let session = -1;
   const led = new Set<number>();

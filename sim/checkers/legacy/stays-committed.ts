@@ -8,21 +8,21 @@
  * side did without knowing of it: those submissions are kept, but as practice. And a merged submission is judged again,
  * which in the middle of an upgrade can end in a judging error that the organizer must retry or dismiss.
  */
-import { OTHER_SANDBOX } from "../../sessions/index.ts";
-import { isOverFor, isOverForAll, isPaused } from "../../protocol/contest/index.ts";
-import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
-import type { LoggedAdminCommand } from "../../protocol/ledger/administration/state.ts";
-import { takesPart } from "../../protocol/ledger/clusters/history.ts";
-import type { Ledger } from "../../protocol/ledger/state.ts";
-import { isSealed, type LedgerSubmission } from "../../protocol/ledger/submission.ts";
-import { type Action, decodeBody, type Hash, unreachable } from "../../protocol/model/index.ts";
-import type { ContestWorld } from "../contest/contest-world.ts";
-import { losesData } from "../faults/mishap.ts";
-import type { Host } from "../world/host.ts";
-import { type CheckerMaker, Violation } from "./checker.ts";
-import type { CommittedBlock } from "./log-model.ts";
-import { commandsIn } from "./logged-facts.ts";
-import { longest } from "./one-log.ts";
+import { OTHER_SANDBOX } from "../../../sessions/index.ts";
+import { isOverFor, isOverForAll, isPaused } from "../../../protocol/contest/index.ts";
+import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
+import type { LoggedAdminCommand } from "../../../protocol/ledger/administration/state.ts";
+import { takesPart } from "../../../protocol/ledger/clusters/history.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import { isSealed, type LedgerSubmission } from "../../../protocol/ledger/submission.ts";
+import { type Action, decodeBody, type Hash, unreachable } from "../../../protocol/model/index.ts";
+import type { ContestWorld } from "../../contest/contest-world.ts";
+import { losesData } from "../../faults/mishap.ts";
+import type { Host } from "../../world/host.ts";
+import { type CheckerMaker, Violation } from "../checker.ts";
+import type { CommittedBlock } from "../log-model.ts";
+import { commandsIn } from "../logged-facts.ts";
+import { longest } from "../one-log.ts";
 import { rowsOf, Sightings } from "./sightings.ts";
 
 const NAME = "15-stays-committed";

@@ -2,10 +2,10 @@
  * Invariant 20: removal ends authority. Every node learns of it, and a command that the machine signs after the removal
  * was committed, on whichever branch, takes effect only if the organizer confirms it.
  */
-import type { Hash } from "../../protocol/model/index.ts";
-import { clockSpreadMs } from "../contest/scenario.ts";
-import { type CheckerMaker, Violation } from "./checker.ts";
-import { commandsIn, isConfirmation, removesMachine } from "./logged-facts.ts";
+import type { Hash } from "../../../protocol/model/index.ts";
+import { clockSpreadMs } from "../../contest/scenario.ts";
+import { type CheckerMaker, Violation } from "../checker.ts";
+import { commandsIn, isConfirmation, removesMachine } from "../logged-facts.ts";
 
 const NAME = "20-removal";
 

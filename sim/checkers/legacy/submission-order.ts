@@ -1,12 +1,12 @@
 /** Invariant 19: a node's submissions to one problem count in the order in which they were made. */
-import { isPaused } from "../../protocol/contest/index.ts";
-import { isBeforeWindow } from "../../protocol/ledger/administration/windows.ts";
-import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
-import { type Hash, PROTOCOL, supports } from "../../protocol/model/index.ts";
-import { clockSpreadMs } from "../contest/scenario.ts";
-import { type CheckerMaker, Violation } from "./checker.ts";
-import { LASTING_REFUSALS } from "./liveness.ts";
-import { longest } from "./one-log.ts";
+import { isPaused } from "../../../protocol/contest/index.ts";
+import { isBeforeWindow } from "../../../protocol/ledger/administration/windows.ts";
+import type { Ledger, LedgerSubmission } from "../../../protocol/ledger/state.ts";
+import { type Hash, PROTOCOL, supports } from "../../../protocol/model/index.ts";
+import { clockSpreadMs } from "../../contest/scenario.ts";
+import { type CheckerMaker, Violation } from "../checker.ts";
+import { LASTING_REFUSALS } from "../liveness.ts";
+import { longest } from "../one-log.ts";
 
 const NAME = "19-submission-order";
 /** See `sessions/submissions/ordering.ts`. */

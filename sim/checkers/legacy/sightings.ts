@@ -1,11 +1,11 @@
 /** Everything that honest nodes have shown their users as committed, on any branch of the log. */
-import { type Pause, signedBoardOf, type Timeline } from "../../protocol/contest/index.ts";
-import type { LoggedAdminCommand } from "../../protocol/ledger/administration/state.ts";
-import { competes } from "../../protocol/ledger/clusters/history.ts";
-import type { Ledger } from "../../protocol/ledger/state.ts";
-import { isSealed } from "../../protocol/ledger/submission.ts";
-import type { Hash, Instant, NodeId, Verdict } from "../../protocol/model/index.ts";
-import { wasRerun } from "../../protocol/ledger/confirmation/status.ts";
+import { type Pause, signedBoardOf, type Timeline } from "../../../protocol/contest/index.ts";
+import type { LoggedAdminCommand } from "../../../protocol/ledger/administration/state.ts";
+import { competes } from "../../../protocol/ledger/clusters/history.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import { isSealed } from "../../../protocol/ledger/submission.ts";
+import type { Hash, Instant, NodeId, Verdict } from "../../../protocol/model/index.ts";
+import { wasRerun } from "../../../protocol/ledger/confirmation/status.ts";
 
 export interface SeenSubmission {
   readonly submitter: NodeId;

@@ -3,17 +3,13 @@
  * the certified verdicts, the starts and the list of commands. What those commands mean is worked out here.
  */
 import type { Ledger, LedgerSubmission } from "../../../protocol/ledger/state.ts";
-import type { NodeId, Verdict } from "../../../protocol/model/index.ts";
-import type { Figures } from "../../../protocol/model/messages/facts.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { Ruling } from "../../../protocol/model/messages/jury.ts";
 import { openRuling } from "../../../protocol/model/sealed-ruling.ts";
 import type { LoggedCommand } from "../logged-facts.ts";
-import { ContestClock } from "./clock.ts";
-import type { Attempt } from "./formulas.ts";
-
-export function commandsOf({ administration }: Ledger): readonly LoggedCommand[] {
-  return administration.orders.toSorted((a, b) => a.at - b.at);
-}
+import { commandsOf, ContestClock } from "../scoreboard/clock.ts";
+import { resultOf } from "../scoreboard/counted.ts";
+import type { Attempt } from "../scoreboard/formulas.ts";
 
 /** Every contestant whose last `disqualify` command, if any, let it back in. */
 export function rankedTeams(ledger: Ledger): ReadonlySet<NodeId> {
@@ -26,9 +22,6 @@ export function rankedTeams(ledger: Ledger): ReadonlySet<NodeId> {
 
 /** The jury's last adjustment of each team. */
 export function adjustmentsOf(ledger: Ledger): ReadonlyMap<NodeId, Record<"pointsMicros" | "penaltyMinutes", number>> {
-  // The judge of results checks these against what the jury did.
-  if (ledger.facts !== null)
-    return new Map(Object.entries(ledger.standings.rules.adjustments ?? {}) as [NodeId, never][]);
   return new Map(commandsOf(ledger).flatMap(({ action }) => (action.type === "adjust" ? [[action.node, action]] : [])));
 }
 
@@ -85,21 +78,4 @@ function rulingOn({ id, resultKey }: LedgerSubmission, commands: readonly Logged
     .flatMap(({ action }) => (action.type === "override" && action.submission === id ? action.ruling : []))
     .at(-1);
   return last?.type === "sealed" ? resultKey && openRuling(last.box, resultKey) : last;
-}
-
-export function resultOf(
-  { basis }: Ledger,
-  found: Figures | undefined,
-  ruling: { readonly verdict: Verdict | null; readonly pointsMicros: number | null } | undefined,
-): Pick<Attempt, "verdict" | "pointsMicros" | "values" | "measured"> {
-  // An encrypted verdict reads as a judge error.
-  if (found === undefined || found.verdict === "JE")
-    return { verdict: undefined, pointsMicros: 0, values: [], measured: undefined };
-  const { rankBy, tieBreak } = basis.manifest.rules;
-  const figure = (rankBy ?? tieBreak) === "time" ? found.costMax : found.memoryBytesMax;
-  const measured = found.verdict === "AC" ? figure : undefined;
-  if (ruling?.verdict != null)
-    return { verdict: ruling.verdict, pointsMicros: ruling.pointsMicros ?? 0, values: [], measured };
-  const values = found.testValues ?? [];
-  return { verdict: found.verdict, pointsMicros: values.length > 0 ? 0 : found.scoreMicros, values, measured };
 }

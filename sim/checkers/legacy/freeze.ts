@@ -2,8 +2,7 @@
 import type { Ledger } from "../../../protocol/ledger/state.ts";
 import { supports } from "../../../protocol/model/index.ts";
 import type { LoggedCommand } from "../logged-facts.ts";
-import { commandsOf } from "./attempts.ts";
-import { ContestClock } from "./clock.ts";
+import { commandsOf, ContestClock } from "../scoreboard/clock.ts";
 
 /** @param from the time from which the node hides submissions at `now`, or null */
 export function* wrongFreeze(ledger: Ledger, from: number | null, now: number): Generator<string> {

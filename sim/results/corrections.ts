@@ -1,0 +1,33 @@
+/** The organizer's decisions that move times: a rejected outage, and a corrected clock. A later one can undo each. */
+import { EPOCH_MS } from "../world/clock.ts";
+import { possibleWinners } from "./authority.ts";
+import type { History, TrueDecision, TrueSubmission } from "./history.ts";
+import { TOLERANCE_MS } from "./promises.ts";
+
+function mayBeInForce<Type extends "reject-outage" | "correct-clock">(
+  history: History,
+  type: Type,
+): readonly TrueDecision<Type>["command"][] {
+  const bySubject = Map.groupBy(history.signed(type), ({ command }) => `${command.machine}/${command.from}`);
+  return [...bySubject.values()].flatMap((all) => possibleWinners(history, all).flatMap((each) => each?.command ?? []));
+}
+
+/** The earlier times that a correction may have given to this submission. */
+export function correctedMs(history: History, { madeMs }: TrueSubmission): readonly number[] {
+  return mayBeInForce(history, "correct-clock").flatMap(({ from, until, byMs }) => {
+    const earliestMs = from - EPOCH_MS + byMs;
+    return byMs < 0 && earliestMs <= madeMs && madeMs <= until - EPOCH_MS + TOLERANCE_MS ? earliestMs : [];
+  });
+}
+
+/** Whether this time may be within an outage whose times the organizer has rejected. */
+export function mayBeRejected(history: History, atMs: number): boolean {
+  return mayBeInForce(history, "reject-outage").some(({ machine, from, out }) => {
+    const node = history.contest.nodeOf.get(machine) as number;
+    const givenMs = history.signed("reject-outage").findLast(({ command }) => command.from === from)?.givenMs ?? 0;
+    const wasInTouch = history.contest.world.hosts.every(({ index }) =>
+      history.contact.held(node, index, atMs - TOLERANCE_MS, atMs + TOLERANCE_MS),
+    );
+    return out && from - EPOCH_MS - TOLERANCE_MS <= atMs && atMs <= givenMs && !wasInTouch;
+  });
+}
