@@ -1,6 +1,6 @@
 /** Most lies need power, and liars that are picked at random rarely have it. A rehearsal shows who will. */
 import { ContestWorld } from "../contest/contest-world.ts";
-import { isParticipant, nodesFrom, type Scenario } from "../contest/scenario.ts";
+import { isParticipant, nodesFrom, type Plot, type Scenario } from "../contest/scenario.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import type { Fault } from "../faults/fault.ts";
 
@@ -9,7 +9,7 @@ const FIRST_ELECTION_MICROS_MAX = 8_000_000;
 /** Gives `lyingLeader` to the participant that wins the first election in a rehearsal, or else to the first. */
 export function castLyingLeader(scenario: Scenario, keys: IdealKeys): Scenario {
   if (scenario.lyingLeader === undefined) return scenario;
-  const [leader = -1] = firstInPower(scenario, keys, FIRST_ELECTION_MICROS_MAX);
+  const [leader = -1] = firstInPower(scenario, keys);
   return { ...scenario, liars: { [isParticipant(scenario, leader) ? leader : scenario.sages]: scenario.lyingLeader } };
 }
 
@@ -22,6 +22,10 @@ export function castCartel(scenario: Scenario, keys: IdealKeys): Scenario {
     ...nodesFrom(sages, participants),
   ]);
   const members = [...candidates].filter((node) => isParticipant(scenario, node)).slice(0, plot.size);
+  return withCartel(scenario, members, plot);
+}
+
+export function withCartel(scenario: Scenario, members: readonly number[], plot: Omit<Plot, "size">): Scenario {
   const { judging, attacks, pretendedOutage } = plot;
   const roles = judging === undefined ? [] : members.map((node) => [node, judging]);
   const pretence: readonly Fault[] =
@@ -35,7 +39,11 @@ export function castCartel(scenario: Scenario, keys: IdealKeys): Scenario {
 }
 
 /** The first central leader, followed by its council. */
-function firstInPower(scenario: Scenario, keys: IdealKeys, limitMicros: number): readonly number[] {
+export function firstInPower(
+  scenario: Scenario,
+  keys: IdealKeys,
+  limitMicros = FIRST_ELECTION_MICROS_MAX,
+): readonly number[] {
   const rehearsal = new ContestWorld(scenario, keys);
   const { world, nodeOf } = rehearsal;
   const leader = () => world.hosts.find((host) => rehearsal.stateOf(host)?.live?.leading != null);

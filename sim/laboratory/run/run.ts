@@ -2,9 +2,10 @@
  * One run: a point of a study with one seed. Equal ones give equal numbers and the same trace hash on every machine.
  */
 import type { Notice } from "../../../sessions/index.ts";
-import { ContestWorld, idealKeys, withShortCuts, playCoalition } from "../../index.ts";
+import { ContestWorld, FaultInjector, idealKeys, withShortCuts, playCartel, playCoalition } from "../../index.ts";
 import { designOf, EVALUATOR_ROLES, type Point, rolesWith } from "../scenario/index.ts";
 import type { Availability, LatencyMatrix } from "../worlds/index.ts";
+import { withCartelInPower, withPlannedCartel } from "./cartel.ts";
 import { type Cast, freeRideGauge, playRoles } from "./cast.ts";
 import { beginCentralJudge } from "./central-judge.ts";
 import { playCheaters } from "./cheating.ts";
@@ -59,15 +60,22 @@ export function perform(point: Point, seed: number, around: Surroundings, listen
 
 function run(point: Point, seed: number, around: Surroundings, listeners: RunListeners): Outcome {
   const { extension, matrix, availability } = around;
-  const cast = castOf(point, seed, rolesWith(Object.keys(extension.roles)));
   const design = designOf(point);
+  const drawn = castOf(point, seed, rolesWith(Object.keys(extension.roles)));
+  const hasCartel = design === "dikast" && !Object.hasOwn(extension.roles, "cartel");
+  const cast = hasCartel ? withCartelInPower(drawn, () => scenarioOf(point, seed, new Map(), matrix)) : drawn;
   const builtIn = new Map([...cast].filter(([role]) => !Object.hasOwn(extension.roles, role)));
   // The built-in gauges need only a sage's or the submitter's notices. Custom code and replays may listen to any node.
   const isHeard =
     listeners.prepared !== undefined || Object.keys({ ...extension.measures, ...extension.roles }).length > 0;
   const attended = isHeard || isSageAtRisk(point) ? "all" : "sages";
   const placementRule = placementRuleOf(point, seed, extension, (node) => contest.nodeOf.get(node) ?? -1);
-  const scenario = { ...scenarioOf(point, seed, builtIn, matrix), attended, placementRule } as const;
+  const cartel = (hasCartel ? cast.get("cartel") : undefined) ?? [];
+  const scenario = withPlannedCartel(
+    { ...scenarioOf(point, seed, builtIn, matrix), attended, placementRule },
+    point,
+    cartel,
+  );
   const contest: ContestWorld = new ContestWorld(scenario, idealKeys(seed));
   const { world } = contest;
   const careless = builtIn.get("cheating") ?? [];
@@ -78,6 +86,9 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
     playCheaters(contest, careless, number(point, "cheatersWait"));
     playCoalition(contest, number(point, "cheatersWait"));
   }
+  const attacks = playCartel(contest);
+  // A pretended outage is the scenario's only fault. `Failures` brings about all real ones.
+  if (scenario.faults.length > 0) new FaultInjector(world, () => undefined).schedule(scenario.faults);
   const dishonest = new Set(
     [...cast].flatMap(([role, nodes]) =>
       Object.hasOwn(EVALUATOR_ROLES, role) || Object.hasOwn(extension.roles, role) ? nodes : [],
@@ -95,6 +106,7 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
     presenceGauge(watched),
     freeRideGauge(cast),
     rankingGauge(watched),
+    { read: () => ({ cartelAttacks: [...attacks.values()].reduce((sum, count) => sum + count, 0) }) },
     traffic,
   ];
   const gauges: readonly Gauge[] = [

@@ -40,7 +40,7 @@ function organizerMachines(point: Point): number {
 
 /** Whether the first sage may be down, frozen or cut off from the log. */
 export function isSageAtRisk(point: Point): boolean {
-  const keys = ["sageUp", "lostSages", "partitionEvery", "stallEvery"];
+  const keys = ["sageUp", "lostSages", "partitionEvery", "stallEvery", "cartel"];
   return keys.some((key) => number(point, key) > 0) || point["wrongSageClock"] === true;
 }
 

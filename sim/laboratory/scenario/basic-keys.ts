@@ -215,6 +215,13 @@ export const BASIC_KEYS: readonly Key[] = [
   },
   {
     section: "work",
+    name: "cartelAttack",
+    kind: ["all", "misdating", "inventing", "withholding", "censoring", "pretending"],
+    standard: "all",
+    about: "what a cartel does with its power",
+  },
+  {
+    section: "work",
     name: "accepted",
     kind: "share",
     standard: "60 %",

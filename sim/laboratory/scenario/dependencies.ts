@@ -38,6 +38,7 @@ const DEPENDENCIES: readonly Dependency[] = [
   needs(["unit"], "matrix"),
   needs(["slowdown"], "messageCost"),
   needs(["cheatersWait"], "cheating", "conspiring"),
+  needs(["cartelAttack"], "cartel"),
   needs(["downtime"], "crashLeader", "crashClusterLeader"),
   needs(["departureAfter"], "departure"),
   needs(["churnDown"], "churnUp"),
@@ -65,6 +66,7 @@ const ONLY_IN_DIKAST: ReadonlySet<string> = new Set([
   "wrongSageClock",
   "clockError",
   "cheatersWait",
+  "cartelAttack",
 ]);
 
 function isIgnoredByBaseline(key: string, isSingle: boolean): boolean {

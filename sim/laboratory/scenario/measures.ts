@@ -32,6 +32,12 @@ export const MEASURES: readonly Measure[] = [
   { name: "wrongVerdicts", unit: "share", about: "first verdicts that are wrong" },
   { name: "wrongAtEnd", unit: "share", about: "verdicts that are wrong after disputes, checks and confirmations" },
   { name: "wrongRanks", unit: "share", about: "teams whose last rank differs from their rank without any cheating" },
+  {
+    name: "wrongTimes",
+    unit: "share",
+    about: "submissions that count over 5 s from when they were sent, or never were",
+  },
+  { name: "cartelAttacks", unit: "count", about: "attacks on the times that a cartel has carried out" },
   { name: "withheld", unit: "share", about: "verdicts that stay wrong because no sage gets their source" },
   ...spread("verdictLatency", "from submitting to the verdict at the submitter"),
   ...spread("riderLatency", "verdictLatency of free riders"),

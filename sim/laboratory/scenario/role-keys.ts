@@ -50,4 +50,5 @@ export const ROLE_KEYS: readonly Key[] = [
   ...Object.entries(EVALUATOR_ROLES),
   // The evaluator that copies open results is more telling than the one that copies commitments.
   ...Object.entries(LIAR_ABOUT),
+  ["cartel", "begin with the central leader and the council, and attack the times as cartelAttack says"] as const,
 ].map(([name, about]) => ({ section: "roles", name, kind: "share", standard: "0 %", min: 0, max: 1, about }));
