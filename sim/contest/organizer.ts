@@ -326,7 +326,7 @@ export class Organizer {
     const { finalized } = ledger.administration;
     const { timeline } = ledger.facts?.result ?? ledger.administration;
     // An attempt beyond the limit is judged only after the end.
-    const awaitsEnd = ledger.pending.values().some(({ heldOut }) => heldOut === "too-many");
+    const awaitsEnd = [...ledger.pending.values()].some(({ heldOut }) => heldOut === "too-many");
     const isClosing = world.now >= 1000 * (scenario.agenda?.closesMs ?? (awaitsEnd ? scenario.safetyMs : Infinity));
     if (!isClosing && world.now < scenario.safetyMs * 1000) return undefined;
     if ((finalized === null || hasLateFacts(ledger)) && isPaused(timeline, now)) return "resume";
