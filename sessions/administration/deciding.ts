@@ -136,7 +136,11 @@ export function asDecision(
 
 function inAbsoluteForm({ now }: Machine, { windows }: Result, { timeline }: Decided, action: Action): Action {
   if (action.type === "extend") return { durationMs: timeline.durationMs + action.byMs, ...action };
-  if (action.type === "resume") return { from: timeline.pauses?.at(-1)?.from ?? now, ...action };
+  if (action.type === "resume") {
+    // An organizer whose first `resume` is still waiting for the log may give it again.
+    const { from = now, until = null } = timeline.pauses?.at(-1) ?? {};
+    return { from, ...(until !== null && { until }), ...action };
+  }
   const isOver = action.type === "unfreeze" && isOverForAll(withWindows(timeline, windows), now);
   return isOver ? { ...action, isOver: true } : action;
 }

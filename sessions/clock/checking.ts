@@ -137,7 +137,8 @@ function expectsOthers(m: Machine, timeSources: readonly NodeId[]): boolean {
 export function checkClockWithMembers(m: Machine, live: Live): void {
   const { clock } = m;
   const { check } = clock;
-  if (!clock.isSage || check === null || check.hasMemberList) return;
+  if (!clock.isSage || check?.hasMemberList === true) return;
+  if (check === null) return checkClockWithSigners(m);
   const hasSetStart =
     m.now <= live.basis.startsAt + STEP_MS && m.rosterCertificate?.votes.some(({ sage }) => sage === m.self) === true;
   if (hasSetStart && agree(clock.targetMs, 0) && disputingMachinesMs(clock) === undefined) clock.check = null;
@@ -145,12 +146,14 @@ export function checkClockWithMembers(m: Machine, live: Live): void {
 }
 
 /**
- * The other list's start was set by another sage's clock, and two sages that both trust their own would never agree.
+ * This sage has taken a member list whose start another sage's clock has set. If both kept trusting their own
+ * clocks, they would never agree on the session. The members still cannot move a clock that was confirmed.
  */
-export function checkClockWithOtherList(m: Machine): void {
-  const { clock } = m;
-  if (clock.isSage && clock.check === null && !clock.isVouchedFor)
-    beginCheck(m, { earliestMs: clock.targetMs, confirmedMs: null }, true);
+function checkClockWithSigners(m: Machine): void {
+  const { clock, rosterCertificate } = m;
+  const hasSigned = rosterCertificate?.votes.some(({ sage }) => sage === m.self) === true;
+  if (clock.isVouchedFor || hasSigned) return;
+  beginCheck(m, { earliestMs: clock.targetMs, confirmedMs: clock.targetMs }, true);
 }
 
 export function onClockTimer(m: Machine): void {

@@ -48,7 +48,7 @@ export function decideTime(m: Machine, check: ClockCheck, isOverdue: boolean): C
   // The laptop is dead, the standby has restarted an hour ahead, and too few machines are left to outvote it. Time that
   // is lost by following them can be made up, but blocks that are dated too late stay in the log.
   const isAloneAhead = ours === 1 && nodes.length > 1 && offsetMs < ownMs;
-  if (isAloneAhead && isPossible(m, check, offsetMs) && !isBeforeLog(m, offsetMs) && m.live !== null)
+  if (isAloneAhead && isPossible(m, check, offsetMs) && !isBeforeLog(m, offsetMs))
     return { offsetMs, basis: "provisional" };
   const better = reports.find(([sage, report]) => isBetter(m, sage, report));
   if (better !== undefined) return { offsetMs: better[1].offsetMs, basis: "provisional" };

@@ -197,7 +197,7 @@ export function learnClusterLeader(
 ): Validity {
   const view = live.sessions.find((each) => each.session === certificate.session);
   if (view === undefined || certificate.cluster === null) return ignore("other-session");
-  const known = view.leaders.get(certificate.cluster);
+  const known = rivalOf(live, view, certificate);
   if (known !== undefined && known.round > certificate.round) return ignore("known");
   if (known?.round === certificate.round && known.leader === certificate.leader) return ignore("known");
   const members = view.drawn.map.clusters[certificate.cluster];
@@ -216,11 +216,21 @@ export function learnClusterLeader(
   return ACCEPT;
 }
 
+/** A liar can win a round that someone else has won too. Once it is excluded, the other certificate counts. */
+function rivalOf(
+  { ledger }: Live,
+  view: SessionView,
+  { cluster, round, leader }: LeaderCertificate,
+): LeaderCertificate | undefined {
+  const known = cluster === null ? undefined : view.leaders.get(cluster);
+  return known?.round === round && known.leader !== leader && ledger.excluded.has(known.leader) ? undefined : known;
+}
+
 /** Acts on a checked certificate, received or won. */
 export function onClusterLed(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): void {
   const view = live.sessions.find((each) => each.session === certificate.session);
   if (view === undefined || certificate.cluster === null) return;
-  const known = view.leaders.get(certificate.cluster);
+  const known = rivalOf(live, view, certificate);
   if (known !== undefined && known.round >= certificate.round) return;
   view.leaders.set(certificate.cluster, certificate);
   notify(m, {

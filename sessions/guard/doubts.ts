@@ -23,10 +23,18 @@ export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: nu
   // Final results prevail over any extension, and finalizing has already settled any doubt about silent machines.
   if (step === "unfreeze" && isSettled(live.ledger)) return isMerging(m, live) ? [{ type: "merging" }] : [];
   const doubts = otherOrganizers(m).flatMap((node) => doubtAboutMachine(m, live, node, step, since) ?? []);
-  if (isMerging(m, live)) doubts.push({ type: "merging" });
+  if (isMerging(m, live) || lacksAcceptedDecision(live.ledger)) doubts.push({ type: "merging" });
   const own = ownDoubts(m, live);
   // A later finalization can include any submission, so only an unknown extension can do harm.
   return [...doubts, ...(live.ledger.facts === null ? withOlderDoubts(m, live, step, since, own) : own)];
+}
+
+/** A machine that has handed over is not asked any more, but it has named its last decisions, such as an extension. */
+function lacksAcceptedDecision({ facts }: Ledger): boolean {
+  if (facts === null) return false;
+  const { departures, links } = facts.result.authority;
+  const handedOver = [...departures.values()].filter(({ head }) => head === undefined);
+  return handedOver.some(({ accepts = [] }) => accepts.some((id) => !links.has(id)));
 }
 
 /** Whether the contest is final, and the guard has had its say on that. */

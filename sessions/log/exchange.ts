@@ -181,8 +181,10 @@ export function outageOf(
       (node) => seats.wasSage(node) && !history.recoveries.some((each) => each.index >= index),
     );
   const hadOtherList = ledger.basis.rosterHash !== live.basis.rosterHash;
-  // If the members appointed a council of their own, this machine may have been in touch with the old one all along.
-  const hadOwnCouncil = ledger.history.replacements.some((each) => each.index >= index);
+  // If others appointed that branch's council, this machine may have been in touch with the old one all along.
+  const hadOwnCouncil = [...ledger.history.recoveries, ...ledger.history.replacements].some(
+    (each) => each.index >= index && !each.voters.includes(m.self),
+  );
   const splitBy = hadOwnCouncil ? forkedAt : (ledger.history.times[index] ?? m.now) + COUNCIL_LEAD_MS;
   if (isBelieved && (hadOtherList || isSplit(ledger.history) || isSplit(rival ?? live.ledger.history)))
     return outageSince(m, [live.ledger, ledger], forkedAt, splitBy);

@@ -23,13 +23,13 @@ import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { awaitBlocks, encodingOf, logKey, noteHead, onProgress, remember } from "./catch-up.ts";
 import { commit, linkCommitted, linkTail, moveCommitted, supersedes } from "../../protocol/ledger/chain.ts";
 import type { LedgerChange } from "../../protocol/ledger/state.ts";
-import { type LinkedBlock, type LogView, parseBlocks } from "../../protocol/ledger/linked-block.ts";
+import { type LinkedBlock, type LogView, parseBlocks, recoveryIn } from "../../protocol/ledger/linked-block.ts";
 import { isBehindAcknowledged, objectionTo } from "../council/validate-block.ts";
 import { checkHead, onProbeAnswer, suspectFork } from "./forks.ts";
 import { storeAcknowledged } from "../election/promise.ts";
 import { forgetStray } from "../repair/state.ts";
 import { isOverruling } from "../recovery/councils.ts";
-import { isFutureTerm } from "./future.ts";
+import { isFutureAttempt, isFutureTerm } from "./future.ts";
 
 /** Names the groups of blocks that hold void entries. */
 export const VOID_KEY_PREFIX = STORED.void;
@@ -76,7 +76,7 @@ function follow(
   if (live.forks.replay !== null) return ignore("switching-branches");
   noticeOwnAck(m, live, body);
   const followed = followings.get(body)?.find((each) => isSamePlace(each, live));
-  if (followed !== undefined && objectionToCommitted(m, live, followed.blocks) === undefined) {
+  if (followed !== undefined && objectionToCommitted(m, live, followed.blocks, from) === undefined) {
     moveCommitted(live.chain, followed.blocks);
     followOn(m, live, groups, followed.blocks, body, from, message);
     return ACCEPT;
@@ -105,7 +105,7 @@ function follow(
   const tail = linkCommitted(live.rules, live.chain, blocks);
   if (tail === "wrong-previous" && suspectFork(m, live, from, head.index)) return ignore("other-branch");
   if (typeof tail === "string") return reject(tail);
-  const objection = objectionToCommitted(m, live, tail);
+  const objection = objectionToCommitted(m, live, tail, from);
   if (objection !== undefined) return ignore(objection);
   const behind = live.chain.tail.length === 0 ? live.chain.committed : undefined;
   const held = live.chain.tail;
@@ -119,9 +119,19 @@ function follow(
 }
 
 /** Why this node stays where it is, although a council has committed these blocks. */
-function objectionToCommitted(m: Machine, live: Live, blocks: readonly LinkedBlock[]): string | undefined {
+function objectionToCommitted(
+  m: Machine,
+  live: Live,
+  blocks: readonly LinkedBlock[],
+  from: NodeId,
+): string | undefined {
   if (isFutureTerm(m, live, blocks.at(-1)?.block.term ?? 0)) return "from-the-future";
-  return isOverruling(m, live) ? "overruled" : undefined;
+  for (const { block } of blocks) {
+    const recovery = recoveryIn(block);
+    if (recovery !== undefined && isFutureAttempt(m, live, recovery)) return "from-the-future";
+  }
+  // A node hands the blocks to itself when it has chosen their branch.
+  return from !== m.self && isOverruling(m, live) ? "overruled" : undefined;
 }
 
 /** A council member has parsed and verified the block already, when it was proposed. */

@@ -28,7 +28,6 @@ import { carryEvidence } from "../evidence/accusation.ts";
 import { carryRecovery } from "../recovery/state.ts";
 import { carryAttested } from "../submissions/changes.ts";
 import { restoreBody } from "../council/bodies.ts";
-import { checkClockWithOtherList } from "../clock/checking.ts";
 
 export function beginSwitch(m: Machine, live: Live, rival: Rival): void {
   standDown(m, live);
@@ -73,7 +72,6 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
   const list = certificate === undefined ? [] : [{ key: STORED.roster, value: encodeCertificate(certificate) }];
   if (certificate !== undefined) replaceMemberList(m, certificate);
   m.effects.push({ type: "store", writes: [...keys.map((key) => ({ key, value: undefined })), ...list] });
-  if (certificate !== undefined) checkClockWithOtherList(m);
   emit(m, { type: "roster-known" });
   for (const group of [...(rival.common ?? []), ...rival.groups]) onCommitted(m, fresh, group, m.self, null);
   carryUncollected(old, fresh);

@@ -45,10 +45,10 @@ export function pendingRecovery(live: Live): Recovery | null {
  * Whether this sage is about to replace a failing council with itself. A recovery holds only on top of the block that
  * it names, so that council could otherwise stay in office by committing an empty block every second.
  */
-export function isOverruling({ self }: Machine, live: Live): boolean {
-  const { known } = live.recovery;
+export function isOverruling({ self, now, timing }: Machine, live: Live): boolean {
+  const { known, signed } = live.recovery;
   if (known?.statement.overrules !== true || !isInForce(live, known) || live.rules.carriesFacts !== true) return false;
-  return known.statement.council.every((node) => node === self);
+  return known.statement.council.every((node) => node === self) && now - (signed?.at ?? 0) < timing.recoveryMs / 2;
 }
 
 /** Whose majorities elect and commit from the end of this node's log on. */

@@ -33,7 +33,7 @@ import { isInForce, isNewRecovery, RECOVERY_KEY, RECOVERY_TIMER, sameStatement, 
 import { checkForTakeover, checkIntervalMs, takeoverCauseOf } from "./takeover.ts";
 import { stopFollowing } from "../council/watches.ts";
 import { isCouncilLost, olderCheckIntervalMs, replaceLostCouncil } from "./legacy/sages.ts";
-import { leaveFutureBlocks } from "../log/future.ts";
+import { isFutureAttempt, leaveFutureBlocks } from "../log/future.ts";
 
 /** A sage signs another statement for the same head after this many timeouts. */
 const SIGN_AGAIN = 4;
@@ -161,6 +161,7 @@ function announce(m: Machine, live: Live, found: Recovery): void {
 /** Arrives by gossip or from a sage. Its signatures authenticate it. */
 export function onRecovery(m: Machine, live: Live, body: Recovery, from: NodeId): Validity {
   if (!isNewRecovery(live, body)) return ignore("known");
+  if (isFutureAttempt(m, live, body)) return ignore("from-the-future");
   // Only the log up to its base says which members may vote.
   if (body.statement.byMembers === true && !isInForce(live, body)) return ignore("other-head");
   // No certificate can prove that a council was silent, so each node checks that for itself.

@@ -75,7 +75,7 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
     if (fact === undefined || stampIfTimely(m, live, book, id)) continue;
     const councilStamps = book.result.councilStamps.get(id)?.toSorted((a, b) => a.at - b.at) ?? [];
     const excused = councilStamps.flatMap((each) => {
-      const own = wasAnotherInTouch(m, book, each.at) ? undefined : outageAround(m, each.at);
+      const own = wasAnotherThere(m, book, id, each.at) ? undefined : outageAround(m, each.at);
       const outage = own ?? outageOfReplaced(m, live, each);
       return outage === undefined ? [] : [{ ...each, outage }];
     });
@@ -86,11 +86,16 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
   stamping.late.clear();
 }
 
-/** That machine has named whatever it found from before then, so this one's absence excuses nothing more. */
-function wasAnotherInTouch({ self }: Machine, { inTouch, result }: FactBook, at: number): boolean {
-  return [...inTouch].some(
-    ([by, until]) => by !== self && !result.authority.departures.has(by) && at < until - IN_FLIGHT_MS,
-  );
+/**
+ * Another of the organizer's machines was in touch at that time, or saw the fact while this one was still away. It has
+ * named whatever it had missed itself, so this machine's absence excuses nothing more.
+ */
+function wasAnotherThere(m: Machine, book: FactBook, id: Hash, at: number): boolean {
+  const { departures } = book.result.authority;
+  const isOther = (by: NodeId): boolean => by !== m.self && !departures.has(by);
+  if ([...book.inTouch].some(([by, until]) => isOther(by) && at < until - IN_FLIGHT_MS)) return true;
+  const backAt = m.stamping.contact.outage?.until ?? m.now;
+  return countedMarks(book, id).some((mark) => mark.stamp.by !== m.self && mark.at < backAt - COUNCIL_LEAD_MS);
 }
 
 /** A council that a sage gave up for dead may have gone on attesting, long after that sage was back in touch. */
@@ -112,12 +117,13 @@ export interface FoundStamp {
   readonly outage: Outage;
 }
 
-/** Names a council's stamp in an outage, unless another of the organizer's machines was there to see the fact. */
+/**
+ * Names a council's stamp in an outage, unless one of the organizer's machines has given the fact that time already.
+ */
 export function stampInOutage(m: Machine, book: FactBook, fact: TeamFact, { at, isOpen, outage }: FoundStamp): void {
   if (at < outage.from || at > outage.until) return;
   const wasSeen = countedMarks(book, fact.id).some(
-    (mark) =>
-      mark.stamp.by !== m.self && (mark.at < outage.until - COUNCIL_LEAD_MS || (mark.councilAt ?? mark.at) <= at),
+    (mark) => mark.stamp.by !== m.self && (mark.councilAt ?? mark.at) <= at,
   );
   const known = ownTime(m, book, fact.id);
   if (wasSeen || (known !== undefined && known.earliest <= at)) return;

@@ -96,7 +96,9 @@ function transfersStatus(_m: Machine, { ledger }: Live, { message }: UnloggedFac
   return transfers.some((each) => ledger.administration.seats.awaits(each)) ? "due" : "settled";
 }
 
-function evidenceStatus(_m: Machine, { ledger }: Live, { message }: UnloggedFact): FactStatus {
+function evidenceStatus(m: Machine, { ledger }: Live, { message }: UnloggedFact): FactStatus {
+  // No leader listens to a node that was never admitted.
+  if (!ledger.maps.members.has(m.self) && !ledger.administration.seats.wasSage(m.self)) return "settled";
   const evidence = decodeBody("evidence", message.body);
   return evidence !== undefined && validateAccusation(ledger, evidence) === undefined ? "due" : "settled";
 }

@@ -34,6 +34,7 @@ import { tellsOfAuthority } from "../faults/removal.ts";
 import { contestTime } from "../world/clock.ts";
 import type { Host } from "../world/host.ts";
 import { sessionAt } from "../../protocol/ledger/clusters/session-clock.ts";
+import { RECOVERIES_MAX } from "../../protocol/model/messages/recovery.ts";
 
 /** An attack waits for a moment at which the cartel can carry it out, and is given up after this many looks. */
 const TRIES_MAX = 40;
@@ -255,8 +256,12 @@ class Cartel {
     const { scenario, world, organizer } = this.#contest;
     const thief = scenario.removal?.isStolen === true ? world.hosts[scenario.removal.removed] : undefined;
     const live = thief && this.#liveAt(thief);
-    if (thief === undefined || live === undefined || organizer.removedMs === Infinity) return;
-    const attempt = (live.recovery.known?.statement.attempt ?? 0) + 1;
+    if (thief === undefined || live === undefined) return;
+    // While it is still trusted, it tries to use up the numbers.
+    const attempt =
+      organizer.removedMs === Infinity
+        ? RECOVERIES_MAX
+        : Math.min(RECOVERIES_MAX, (live.recovery.known?.statement.attempt ?? 0) + 1);
     const statement = { attempt, base: live.chain.committed.head, council: [thief.id], living: [thief.id] };
     const { signature } = this.#sign(thief.id, "recovery-vote", statement);
     const message = this.#sign(thief.id, "recovery", { statement, votes: [{ sage: thief.id, signature }] });

@@ -16,6 +16,7 @@ import { SharedLedgers } from "./shared-ledgers.ts";
 import { type ContestMachine, contestBlueprint, sageNodes } from "./nodes.ts";
 import {
   GUEST_KEYS_FROM,
+  hasFacts,
   nodeCount,
   nodesFrom,
   type PlannedRequest,
@@ -192,7 +193,8 @@ export class ContestWorld {
     this.organizer.begin();
     signInTeamNodes(this);
     const leader = (): Host | undefined => this.world.hosts.find((host) => this.stateOf(host)?.live?.leading != null);
-    if (this.scenario.mishap !== undefined) this.mishap.schedule(this.scenario.mishap, leader);
+    if (this.scenario.mishap !== undefined)
+      this.mishap.schedule(this.scenario.mishap, leader, () => !this.#wouldShiftContest());
     for (const planned of this.scenario.upgrades ?? [])
       this.world.at(planned.atMs * 1000, () => upgrade(this.world, planned, (host) => this.stateOf(host)));
     for (const planned of this.scenario.agenda?.requests ?? [])
@@ -241,6 +243,14 @@ export class ContestWorld {
     const contestant = this.nodeOf.get(team);
     if (contestant !== undefined) later(() => this.#request({ type: "start", contestant }));
     for (const browser of this.guests.browsers.get(team) ?? []) later(() => browser.request({ type: "start" }));
+  }
+
+  /** A wrong clock that sets the start, with no machine there to check it, shifts all times alike and harms no one. */
+  #wouldShiftContest(): boolean {
+    const { mishap, faults, participants } = this.scenario;
+    if (mishap?.type !== "wrong-clock" || faults.length === 0 || participants > 0 || !hasFacts(this.scenario))
+      return false;
+    return this.world.hosts.every((host) => this.stateOf(host)?.live == null);
   }
 
   #request(planned: Omit<PlannedRequest, "atMs">): void {

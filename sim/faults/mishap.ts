@@ -30,6 +30,7 @@ export function losesData(mishap: Mishap | undefined): boolean {
   return mishap !== undefined && mishap.type !== "sandbox-hung" && mishap.type !== "wrong-clock";
 }
 
+const RETRY_MICROS = 500_000;
 const FOREVER_MICROS = 1e15;
 
 export class MishapInjector {
@@ -41,15 +42,18 @@ export class MishapInjector {
     this.#world = world;
   }
 
-  schedule(mishap: Mishap, leader: () => Host | undefined): void {
+  /** @param mayStrike the mishap is put off until this holds */
+  schedule(mishap: Mishap, leader: () => Host | undefined, mayStrike: () => boolean = () => true): void {
     const world = this.#world;
     let copies: (readonly StoredRecord[])[] = [];
     if ("copiedMs" in mishap && mishap.copiedMs !== null)
       world.at(mishap.copiedMs * 1000, () => (copies = world.hosts.map(recordsOf)));
-    world.at(mishap.atMs * 1000, () => {
+    const strike = (): void => {
+      if (!mayStrike()) return world.after(RETRY_MICROS, strike);
       this.victim = (mishap.victim === "leader" ? leader() : world.hosts[mishap.victim]) ?? (world.hosts[0] as Host);
       this.#strike(mishap, this.victim, copies[this.victim.index] ?? []);
-    });
+    };
+    world.at(mishap.atMs * 1000, strike);
   }
 
   #strike(mishap: Mishap, host: Host, copy: readonly StoredRecord[]): void {

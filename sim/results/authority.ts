@@ -2,6 +2,7 @@
 import { losesData } from "../faults/mishap.ts";
 import type { Attempt, History, TrueDecision } from "./history.ts";
 import { TOLERANCE_MS } from "./promises.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 
 /** Whether the machine that got the second request had to know of the first one. */
 export function knows(history: History, second: Attempt, first: Attempt): boolean {
@@ -39,6 +40,12 @@ export function isLostWithDisk(history: History, node: number, sinceMs: number):
   );
 }
 
+export function hasLoginReset({ decisions }: History, team: NodeId): boolean {
+  return decisions.some(
+    ({ command }) => command.type === "teams" && command.teams.some(({ id, login }) => id === team && login),
+  );
+}
+
 /** It was given at a machine that the organizer had already removed, and no one has confirmed it since. */
 export function isUnauthorized({ contest, confirmed }: History, { node, givenMs, id }: TrueDecision): boolean {
   const { removedMs } = contest.organizer;
@@ -52,6 +59,13 @@ export function restsOnRemoved(history: History, node: number, toldMs: number, w
   const { removal } = scenario;
   if (removal === undefined || organizer.removedMs === Infinity || !witnesses.includes(removal.removed)) return false;
   return !hadReached(history, { node, doneMs: toldMs }, removal.by, organizer.removedMs);
+}
+
+/** Whether the node may have had only a machine that was then removed to give it a time. */
+export function mayRestOnRemoved(history: History, node: number, atMs: number): boolean {
+  const { removal } = history.contest.scenario;
+  if (removal === undefined || history.contact.held(node, removal.by, atMs, atMs + TOLERANCE_MS)) return false;
+  return restsOnRemoved(history, node, atMs, [removal.removed]);
 }
 
 /** A removal accepts only what its signer has seen, and so does a sage that takes its seat back. */

@@ -15,15 +15,20 @@ export class Contact {
   readonly #uptimes = new Map<number, Period[]>();
   readonly #partitions = new Map<Cut, Period>();
   /** Periods in which one machine, or the whole network, works too badly for any promise about time. */
-  readonly #disturbances: readonly (Period & { readonly node?: number })[];
+  readonly #disturbances: (Period & { readonly node?: number })[];
 
-  constructor(world: World, { faults, safetyMs }: Scenario) {
+  constructor(world: World, { faults, safetyMs, cartel }: Scenario) {
     this.#world = world;
     this.#disturbances = faults.flatMap((fault) => {
       if (fault.type !== "loss" && fault.type !== "slow-network" && fault.type !== "slow-disk") return [];
       const period = { fromMs: fault.atMs, untilMs: Math.min(safetyMs, fault.atMs + fault.forMs) };
       return [fault.type === "slow-disk" ? { ...period, node: fault.node } : period];
     });
+    for (const attack of cartel?.attacks ?? []) {
+      if (attack.type !== "shun-sages") continue;
+      const period = { fromMs: attack.atMs, untilMs: attack.atMs + attack.forMs };
+      for (const node of cartel?.members ?? []) this.#disturbances.push({ ...period, node });
+    }
     world.observers.push({ statusChanged: (host) => this.#noteStatus(host), linksChanged: () => this.#noteLinks() });
   }
 

@@ -3,7 +3,14 @@ import { elapsedMs } from "../../protocol/contest/index.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { AdminCommand } from "../../sessions/index.ts";
 import { EPOCH_MS } from "../world/clock.ts";
-import { isBinding, isLostWithDisk, isUnauthorized, possibleWinners, restsOnRemoved } from "./authority.ts";
+import {
+  hasLoginReset,
+  isBinding,
+  isLostWithDisk,
+  isUnauthorized,
+  possibleWinners,
+  restsOnRemoved,
+} from "./authority.ts";
 import type { History } from "./history.ts";
 import { type Finding, TOLERANCE_MS } from "./promises.ts";
 import type { Evidence } from "./submissions.ts";
@@ -149,6 +156,7 @@ function* lostStarts(history: History, { administration, facts }: Ledger): Gener
     const toldMs = Math.min(...known.map(({ doneMs }) => doneMs));
     const pressedMs = Math.min(...starts.map(({ givenMs }) => givenMs));
     const startMs = (timeline.starts?.[team] ?? Infinity) - EPOCH_MS;
+    if (startMs === Infinity && hasLoginReset(history, team)) continue;
     if (startMs < pressedMs - TOLERANCE_MS || startMs > Math.max(toldMs, ...history.announcedStartsMs) + TOLERANCE_MS)
       yield { promise: "outages", what: `a window that was opened at ${pressedMs} ms runs from ${startMs} ms` };
   }

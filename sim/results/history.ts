@@ -11,6 +11,7 @@ import { isCheater, nodesFrom } from "../contest/scenario.ts";
 import { EPOCH_MS } from "../world/clock.ts";
 import type { Host } from "../world/host.ts";
 import { Contact } from "./contact.ts";
+import { TOLERANCE_MS } from "./promises.ts";
 
 export interface TrueSubmission {
   readonly id: Hash;
@@ -38,8 +39,8 @@ export interface Receipt {
 export interface Handover {
   readonly node: number;
   readonly atMs: number;
-  /** The machines that acted for the organizer at that moment. */
-  readonly organizers: readonly number[];
+  /** The machines that acted for the organizer from that moment on, for long enough to get it. */
+  organizers: readonly number[];
 }
 
 /** Something that a person asked a node for. */
@@ -195,12 +196,20 @@ export class History {
   }
 
   #noteNotice(host: Host, notice: Notice): void {
+    if (notice.type === "authority-passed") this.#noteSeatsChanged();
     if (notice.type === "roster") this.announcedStartsMs.add(notice.startsAt - EPOCH_MS);
     if (notice.type !== "submission-accepted" && notice.type !== "submission-attested") return;
     const submission = this.submissions.get(notice.submission);
     if (submission?.handovers.some(({ node }) => node === host.index) !== true) return;
     const witnesses = this.#witnessesAt(host, notice.submission);
     submission.receipts.push({ node: host.index, atMs: notice.at - EPOCH_MS, toldMs: this.nowMs, witnesses });
+  }
+
+  #noteSeatsChanged(): void {
+    const organizers = this.organizers();
+    for (const handover of [...this.submissions.values()].flatMap(({ handovers }) => handovers))
+      if (this.nowMs - handover.atMs < TOLERANCE_MS)
+        handover.organizers = handover.organizers.filter((node) => organizers.includes(node));
   }
 
   #witnessesAt(host: Host, id: Hash): readonly number[] {

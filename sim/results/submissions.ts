@@ -4,7 +4,14 @@ import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
 import { clockSpreadMs, isCheater, nodeCount, nodesFrom } from "../contest/scenario.ts";
 import { openedStatement } from "../contest/secrets.ts";
 import { EPOCH_MS } from "../world/clock.ts";
-import { forgets, isLostWithDisk, possibleWinners, restsOnRemoved } from "./authority.ts";
+import {
+  forgets,
+  hasLoginReset,
+  isLostWithDisk,
+  mayRestOnRemoved,
+  possibleWinners,
+  restsOnRemoved,
+} from "./authority.ts";
 import { correctedMs, mayBeRejected } from "./corrections.ts";
 import type { History, TrueSubmission } from "./history.ts";
 import { type Finding, TOLERANCE_MS } from "./promises.ts";
@@ -134,11 +141,8 @@ function bansOf(history: History, { team }: TrueSubmission) {
 function mayBeRefused({ history, schedule, shown }: Evidence, truth: TrueSubmission): boolean {
   const { team, madeMs } = truth;
   const isBanned = possibleWinners(history, bansOf(history, truth)).some((ban) => ban?.command.out);
-  const isReset = history.decisions.some(
-    ({ command }) => command.type === "teams" && command.teams.some(({ id, login }) => id === team && login),
-  );
   const hasNoWindow = shown.basis.manifest.windowMs !== undefined && !schedule.isSurelyOpen(team, madeMs, -Infinity);
-  return isBanned || isReset || hasNoWindow;
+  return isBanned || hasLoginReset(history, team) || hasNoWindow;
 }
 
 /**
@@ -191,7 +195,7 @@ function* outOfOrder({ history, shown }: Evidence, ofTeam: readonly TrueSubmissi
     const gainMs = (latest.get(truth.problem)?.at ?? 0) - found.at;
     if (gainMs > clockSpreadMs(history.contest.scenario))
       yield { promise: "own-work", what: `${nameOf(truth)} counts ${gainMs} ms before the team's previous one` };
-    latest.set(truth.problem, found);
+    if (!mayRestOnRemoved(history, truth.node, truth.madeMs)) latest.set(truth.problem, found);
   }
 }
 

@@ -30,7 +30,7 @@ export function resultOf(
   { basis }: Ledger,
   found: Figures | undefined,
   ruling: { readonly verdict: Verdict | null; readonly pointsMicros: number | null } | undefined,
-): Pick<Attempt, "verdict" | "pointsMicros" | "values" | "measured"> {
+): Pick<Attempt, "verdict" | "pointsMicros" | "values" | "measured" | "isRuling"> {
   // An encrypted verdict reads as a judge error.
   if (found === undefined || found.verdict === "JE")
     return { verdict: undefined, pointsMicros: 0, values: [], measured: undefined };
@@ -38,7 +38,7 @@ export function resultOf(
   const figure = (rankBy ?? tieBreak) === "time" ? found.costMax : found.memoryBytesMax;
   const measured = found.verdict === "AC" ? figure : undefined;
   if (ruling?.verdict != null)
-    return { verdict: ruling.verdict, pointsMicros: ruling.pointsMicros ?? 0, values: [], measured };
+    return { verdict: ruling.verdict, pointsMicros: ruling.pointsMicros ?? 0, values: [], measured, isRuling: true };
   const values = found.testValues ?? [];
   return { verdict: found.verdict, pointsMicros: values.length > 0 ? 0 : found.scoreMicros, values, measured };
 }

@@ -10,6 +10,8 @@ type Values = readonly (number | null)[];
 
 /** A submission that counts. */
 export interface Attempt {
+  /** The jury has given these points. */
+  readonly isRuling?: boolean;
   readonly team: NodeId;
   readonly problem: string;
   readonly at: number;
@@ -95,7 +97,11 @@ export function valuesOf(kind: ProblemKind, made: readonly Attempt[]): Values {
 
 function pointsOf(kind: ProblemKind, made: readonly Attempt[], best: Values): number {
   const own = valuesOf(kind, made);
-  const whole = Math.max(0, ...usedOf(kind, made).map(({ pointsMicros }) => pointsMicros));
+  // A liar can sign a score without values, which means nothing where the points depend on the best values.
+  const scored = usedOf(kind, made).filter(
+    ({ isRuling }) => isRuling === true || kind === "program" || kind === "answers",
+  );
+  const whole = Math.max(0, ...scored.map(({ pointsMicros }) => pointsMicros));
   if (kind === "program") return whole;
   if (kind === "answers") return Math.max(whole, (own[0] ?? 0) + Math.min(own[1] ?? 0, own[2] ?? 0));
   const shares = own.map((value, test) => {

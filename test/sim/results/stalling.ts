@@ -54,6 +54,14 @@ export const STALLING = {
       size: 4,
     },
   }),
+  "any-attempt-believed": contest({
+    ...stolen,
+    agenda: agendaOf(45_000),
+    plot: {
+      ...plotOf({ type: "ignore-removals", atMs: 0 }, { type: "keep-busy", atMs: 14_000, forMs: FOREVER_MS }),
+      size: 4,
+    },
+  }),
 };
 
 if (import.meta.main) console.log(runScenario(STALLING[process.argv[2]]).failure?.invariant ?? "nothing");
