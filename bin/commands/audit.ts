@@ -37,6 +37,7 @@ import { openSandbox, type SandboxKind, sandboxOption } from "./judging/sandbox-
 import { keysIn } from "../support/key-file.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
 import { confirmationCounts } from "../../protocol/ledger/confirmation/status.ts";
+import { resultsAgeOf } from "../../protocol/ledger/results-age.ts";
 import { confirmationsText } from "../../protocol/model/confirmation-counts.ts";
 import { secondText } from "../../protocol/model/time.ts";
 import { factLines, factsJson, finalizationLines } from "./audit-facts.ts";
@@ -148,6 +149,7 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
       head: log.head,
       boardHash: log.boardHash,
       final,
+      asOf: resultsAgeOf(audited.ledger).asOf,
       unfinished: log.unfinished,
       confirmations,
       disputes: log.disputes.map(({ submission, outcome, by, dissenters, liars, confirmedBy }) => ({
@@ -208,7 +210,11 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
     const restarts = log.timeline.restarts?.[team]?.length ?? 0;
     if (restarts > 0) print(`  window restarted: ${printable(name)}, ${counted(restarts, "time")}`);
   }
-  for (const node of log.excluded)
+  const { administration, attendance } = audited.ledger;
+  for (const team of administration.disqualified.keys())
+    print(`  disqualified: ${printable(log.names.get(team) ?? "")} ${shortId(team)}`);
+  // A disqualified team's nodes are excluded too, but nothing was proved against them.
+  for (const node of log.excluded.filter((each) => !attendance.barred.has(each)))
     print(`  ${styled("yellow", `proved to have lied: ${printable(log.names.get(node) ?? "")} ${shortId(node)}`)}`);
   for (const line of factLines(audited.ledger)) print(line);
   print(`\n${boardText(log.board)}\n`);
@@ -245,9 +251,11 @@ async function executeAgain(audited: AuditedArchive, options: AuditCommandOption
   }
 }
 
-/** The build that has the contest's judge profile; null if the archive does not say. */
+/** The build that judged the contest; null if the archive does not say. Several releases can share one profile. */
 function buildOf({ judge, manifest }: AuditedArchive): string | null {
-  return releaseOfProfile(manifest.judgeProfile) ?? judge?.build ?? null;
+  const first = releaseOfProfile(manifest.judgeProfile);
+  if (judge === null) return first ?? null;
+  return first !== undefined && judge.build.includes(first) ? first : judge.build;
 }
 
 function printOtherProfile(own: JudgeProfile, audited: AuditedArchive, languages: readonly Language[]): void {

@@ -46,6 +46,11 @@ test("warnings: nothing while everybody is there, and guests with their browsers
   assert.deepEqual(warningsOf({ ...CALM, machines: [0, 1, 2, 3, 4, 5].map((index) => machine(index)) }), []);
 });
 
+test("warnings: a disqualified team's machine is excluded, but is not called a liar", () => {
+  const machines = [machine(0, { standing: "excluded" }), machine(1, { standing: "excluded", disqualified: "" })];
+  assert.deepEqual(warningsOf({ ...CALM, machines }), [{ type: "liar", name: "Team 0", isExcluded: true }]);
+});
+
 test("warnings: a group without a majority, its silent leader, a wrong clock, a long wait; worst first", () => {
   const machines = [
     machine(0, { clockOffMs: -5_000 }),

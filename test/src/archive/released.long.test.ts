@@ -7,17 +7,18 @@ import { lineOf, run, start } from "../../support/command.ts";
 import { eventually } from "../../support/eventually.ts";
 import { RELEASED_COMMITS, releasedSample } from "../../support/released.ts";
 
-const LATEST = RELEASED_COMMITS.at(-1);
+/** These share one judge profile. Until it changes again, their verdicts are compared bit for bit. */
+const LATEST_PROFILE = RELEASED_COMMITS.slice(RELEASED_COMMITS.indexOf("780ddfc"));
 
 for (const release of RELEASED_COMMITS) {
   test(`audit: an archive of ${release}: its verdicts are reproduced, and the exit code is 0`, async () => {
     using sample = releasedSample(release);
     const ran = await run("audit", path.join(sample.directory, "contest.dikast-archive"), "--reexecute", "all");
     assert.equal(ran.code, 0, ran.stdout + ran.stderr);
-    // Until the judge profile changes again, the latest release is compared bit for bit.
-    if (release === LATEST && /4 verdicts re-executed: all equal, bit for bit/.test(ran.stdout)) return;
+    assert.match(ran.stdout, new RegExp(`^judge profile \\w+, dikast .*${release}`, "m"));
+    if (LATEST_PROFILE.includes(release) && /4 verdicts re-executed: all equal, bit for bit/.test(ran.stdout)) return;
     assert.match(ran.stdout, /verdicts and scores are compared instead of bits/);
-    assert.match(ran.stdout, new RegExp(`bit-for-bit comparison, run this audit with dikast ${release}`));
+    assert.match(ran.stdout, new RegExp(`bit-for-bit comparison, run this audit with dikast .*${release}`));
     assert.match(ran.stdout, /4 verdicts re-executed: all equal\n/);
   });
 
@@ -38,7 +39,7 @@ for (const release of RELEASED_COMMITS) {
       assert.match(submitted.stdout, /"verdict":"WA"/, submitted.stderr);
       const status = await run("status", "--data-dir", path.join(sample.directory, "bob"));
       assert.doesNotMatch(status.stdout, /this node evaluates nothing/);
-      if (release !== LATEST) assert.match(status.stdout, /differs from the contest's for /);
+      if (!LATEST_PROFILE.includes(release)) assert.match(status.stdout, /differs from the contest's for /);
       const archive = path.join(sample.directory, "continued.dikast-archive");
       await eventually(
         "the sage's archive has all five sources",

@@ -51,6 +51,9 @@ export function wordsOf({ order, flag, byMs, override, commentOn, adjustment }: 
   if (order === "withdraw" && !flag) return words.withdrawBack;
   if (order === "disqualify" && !flag) return words.disqualifyBack;
   if (order === "reject-outage" && !flag) return words.rejectionUndone;
+  if (order === "correct-clock" && byMs === 0) return words.correctionUndone;
+  if (order === "correct-clock" && byMs !== null)
+    return `${words.orders[order]}: ${byMs < 0 ? "−" : "+"}${duration(Math.abs(byMs), true)}`;
   if (order === "judge" && !flag) return words.judgeRemoved;
   if (order === "extend") return dashboardTexts().clock.minutes(Math.round((byMs ?? 0) / MINUTE_MS));
   if (order === "extra-time") return `${words.orders[order]}: ${duration(byMs ?? 0, true)}`;

@@ -64,8 +64,10 @@ export function warningsOf({
   for (const { displayName: name, clockOffMs } of present)
     if (clockOffMs !== null && Math.abs(clockOffMs) > CLOCK_OFF_MS)
       found.push({ type: "clock", name, offMs: clockOffMs });
-  for (const { displayName: name, standing } of present)
-    if (standing !== "good") found.push({ type: "liar", name, isExcluded: standing === "excluded" });
+  // A disqualified team's machine is excluded too, although it has not lied.
+  for (const { displayName: name, standing, disqualified } of present)
+    if (standing !== "good" && disqualified === null)
+      found.push({ type: "liar", name, isExcluded: standing === "excluded" });
   const others = present.filter(({ judges }) => judges === false).map(({ displayName }) => displayName);
   if (others.length > 0) found.push({ type: "other-judge", names: others });
   const { upgrade } = status;

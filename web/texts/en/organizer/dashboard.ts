@@ -242,6 +242,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
     order: "Action",
     about: "Details",
     judgeRemoved: "Trusted judge removed",
+    correctionUndone: "Clock correction undone",
     rejectionUndone: "Times of an outage restored",
     withdrawBack: "Problem restored",
     disqualifyBack: "Reinstated",
