@@ -101,7 +101,8 @@ async function render(api: ApiClient, { json, full }: BoardOptions): Promise<Ren
       "DIKAST_NOT_AN_ORGANIZER",
       `only organizers can see results hidden by the freeze; run \`dikast board\` without --full, or ${IF_ORGANIZER_IS_LOST}`,
     );
-  const age = board === null ? "" : [...noteLines(await notesAt(api, status)), ageLine(status)].join("\n");
+  const age =
+    board === null ? "" : [...noteLines(await notesAt(api, status)), ageLine(status, board.frozen)].join("\n");
   if (json === true) return { text: jsonText({ type: "board", board }), age };
   if (board === null) return { text: "the scoreboard is not available yet", age };
   return { text: boardText(board, undefined, await concealmentAt(api, board.frozen)), age };

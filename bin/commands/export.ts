@@ -259,8 +259,8 @@ async function exportFile(
 let notedAge: string | undefined;
 
 /** Writes to standard error, so that the formats that programs read keep their shape. */
-function noteAge(status: Pick<Status, "final" | "asOf">): void {
-  const line = ageLine(status);
+function noteAge(status: Pick<Status, "final" | "asOf">, isFrozen = false): void {
+  const line = ageLine(status, isFrozen);
   // One command can write several files.
   if (line !== notedAge) printNote(`${line}\n`);
   notedAge = line;
@@ -364,7 +364,7 @@ async function standings(options: ExportOptions): Promise<ExportedStandings> {
         `these standings are ${await concealmentAt(api, true)}; organizers get all results with --full\n`,
       );
     const { status } = checked(await api.request({ type: "status" }));
-    noteAge(status);
+    noteAge(status, board.frozen);
     const medals = options.format === "icpc" ? (await api.call("medals", {})).medals : null;
     const notes = await notesAt(api, status);
     for (const line of noteLines(notes)) printNote(`${line}\n`);

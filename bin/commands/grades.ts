@@ -8,7 +8,7 @@ import type { Platform } from "../../src/classroom/rules/grades/index.ts";
 import { writeAtomic } from "../../system/files/index.ts";
 import { withReading } from "../support/api.ts";
 import { rootDirectory, type SharedOptions, withDirectoryOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson, styled, table } from "../support/output.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson, printNote, styled, table } from "../support/output.ts";
 import { REPLACE_OPTION } from "../support/replacing.ts";
 import { callClasses } from "./class/call.ts";
 
@@ -17,6 +17,7 @@ interface Options extends SharedOptions {
   readonly for?: Platform;
   readonly best?: number;
 }
+import { ageLine } from "../support/results-age.ts";
 
 const OUT = ["-o, --out <file>", "write a spreadsheet (.xlsx or .csv) instead of printing the table"] as const;
 
@@ -111,14 +112,15 @@ Examples:
 }
 
 async function output(spreadsheet: Spreadsheet, { out, json, for: platform }: Options): Promise<void> {
-  const { rows, xlsx, csv, warnings, isForPlatform } = spreadsheet;
+  const { rows, xlsx, csv, warnings, age, isForPlatform } = spreadsheet;
   // An earlier release ignores the platform, and its sheet has the list's old marks, which an upload would put back.
   if (platform !== undefined && isForPlatform !== true) throw otherRelease("0.5.0 or earlier");
   if (out !== undefined) await writeAtomic(out, /\.csv$/i.test(out) ? csv : Buffer.from(xlsx, "base64"));
   const [columns = [], ...data] = rows;
-  if (json === true) return printJson({ type: "table", columns, rows: data, warnings, file: out ?? null });
+  if (json === true) return printJson({ type: "table", columns, rows: data, warnings, ...age, file: out ?? null });
   if (out === undefined) print(table(rows.map((row) => row.map((cell) => printable(String(cell))))));
   else print(`wrote ${out}`);
+  if (age !== undefined) printNote(`${ageLine(age)}\n`);
   for (const warning of warnings) process.stderr.write(`${styled("yellow", printable(`warning: ${warning}`))}\n`);
 }
 

@@ -10,11 +10,11 @@ import { printable } from "./output.ts";
 const OLD_MS = 60_000;
 
 /** A node of an earlier release does not report `asOf`. */
-export function ageLine({ final, asOf }: Pick<Status, "final" | "asOf">, now = Date.now()): string {
-  if (asOf === undefined) return `these results are ${final ? "final" : "not final"}`;
-  const ageMs = Math.floor((now - asOf) / OLD_MS) * OLD_MS;
+export function ageLine({ final, asOf }: Pick<Status, "final" | "asOf">, isFrozen = false): string {
+  if (asOf === undefined) return `these results are ${final && !isFrozen ? "final" : "not final"}`;
+  const ageMs = Math.floor((Date.now() - asOf) / OLD_MS) * OLD_MS;
   const ago = final || ageMs < OLD_MS ? "" : ` (${formatDuration(ageMs)} ago)`;
-  return `these results are ${resultsAgeText({ final, asOf })}${ago}`;
+  return `these results are ${resultsAgeText({ final, asOf }, isFrozen)}${ago}`;
 }
 
 /** A node of an earlier release never says that it may have notes. */

@@ -3,9 +3,10 @@ import path from "node:path";
 import type { Board } from "../../protocol/contest/index.ts";
 import type { ProblemView } from "../../src/api/views/index.ts";
 import { boardText } from "../support/board.ts";
-import { printable, styled } from "../support/output.ts";
+import { fitted, printable, styled } from "../support/output.ts";
 import { stateText } from "../support/print-statement.ts";
 import { problemTitle } from "../support/problem-names.ts";
+import { ageLine } from "../support/results-age.ts";
 import { phaseText, verdictLines } from "../support/submissions.ts";
 import { wrapText } from "../support/text-width.ts";
 import { messagesOf } from "./messages.ts";
@@ -104,7 +105,7 @@ function messagesText({ data }: View): string {
 /** Only the visible rows are formatted, because there can be thousands. */
 function boardPane({ data, scroll }: View, board: Board, columns: number, rows: number): Pane {
   const own = ownRowIndex(data);
-  const count = Math.max(1, rows - 1 - Number(board.frozen));
+  const count = Math.max(1, rows - 2 - Number(board.frozen));
   const total = board.rows.length;
   const first = scroll === undefined ? startAround(own, count, total) : Math.max(0, Math.min(scroll, total - count));
   // Headings of divisions and notes on adjustments would shift the rows away from the mark.
@@ -116,5 +117,6 @@ function boardPane({ data, scroll }: View, board: Board, columns: number, rows: 
   const marked = lines.map(
     (line, index) => `${own >= first && index === own - first + 1 && index <= count ? ">" : " "} ${line}`,
   );
-  return { lines: marked.slice(0, rows), first, total: total + rows - count };
+  const age = styled("dim", fitted(`  ${ageLine(data.status, board.frozen)}`, columns));
+  return { lines: [...marked, age].slice(0, rows), first, total: total + rows - count };
 }

@@ -39,4 +39,4 @@ export { combineArchives, gradesInArchive, gradesOf, platformSpreadsheet } from 
 export { type Spreadsheet, spreadsheetOf } from "./spreadsheet.ts";
 export type { SourceOpener } from "./secrets.ts";
 export * from "../../compat/archive.ts";
-export { noteLinesOf } from "./notes.ts";
+export { ageOfArchive, noteLinesOf } from "./notes.ts";

@@ -1,8 +1,17 @@
-/** What an archive's scoreboard says about its times and its revisions. */
+/** What an archive's scoreboard says about its age, its times and its revisions. */
 import { resultNoteLines } from "../../protocol/contest/index.ts";
+import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
 import { resultNotesOf } from "../../protocol/ledger/facts/notes.ts";
+import { resultsAgeOf } from "../../protocol/ledger/results-age.ts";
+import type { ResultsAge } from "../../protocol/model/results-age.ts";
 import type { AuditedArchive } from "./audit-types.ts";
+import { caveatText } from "./caveat-text.ts";
+
+export function ageOfArchive({ ledger }: AuditedArchive): ResultsAge {
+  return resultsAgeOf(ledger);
+}
 
 export function noteLinesOf({ ledger }: AuditedArchive): readonly string[] {
-  return resultNoteLines(resultNotesOf(ledger, Number.POSITIVE_INFINITY));
+  const late = hasLateFacts(ledger) ? [caveatText({ type: "late-facts" }, [])] : [];
+  return [...resultNoteLines(resultNotesOf(ledger, Number.POSITIVE_INFINITY)), ...late];
 }

@@ -22,6 +22,7 @@ import {
   pointsFrom,
 } from "../classroom/rules/grades/index.ts";
 import { type Caveat, caveatsOf } from "../../protocol/ledger/administration/caveats.ts";
+import { combinedAge } from "../../protocol/model/results-age.ts";
 import { counted } from "../../protocol/model/words.ts";
 import { contestsIn } from "../node/config/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
@@ -57,9 +58,19 @@ export async function gradesOf(
   platform?: Platform,
 ): Promise<Spreadsheet> {
   const warnings = caveats?.map((each) => caveatText(each, results.board.problems)) ?? warningsOf(results, isRunning);
-  if (platform !== undefined)
-    return await platformSpreadsheet(results.name, bookOfContest(results), platform, warnings);
-  return await spreadsheetOf(`${results.name} grades`, gradeSheet(await withAddedTeams(results)), warnings);
+  return await gradeSpreadsheet(results, warnings, platform);
+}
+
+async function gradeSpreadsheet(
+  results: ContestResults,
+  warnings: readonly string[],
+  platform: Platform | undefined,
+): Promise<Spreadsheet> {
+  const sheet =
+    platform === undefined
+      ? await spreadsheetOf(`${results.name} grades`, gradeSheet(await withAddedTeams(results)), warnings)
+      : await platformSpreadsheet(results.name, bookOfContest(results), platform, warnings);
+  return { ...sheet, age: results.age };
 }
 
 /** Gives the teams that were added by hand a row in the list's columns. A learning platform would not know them. */
@@ -93,9 +104,7 @@ export async function gradesInArchive(file: string, home: string, platform?: Pla
     ...archiveWarnings(audited, results, home),
     ...(hadList && classList.size === 0 ? [NO_CLASS_LIST] : []),
   ];
-  if (platform !== undefined)
-    return await platformSpreadsheet(results.name, bookOfContest(results), platform, warnings);
-  return await spreadsheetOf(`${results.name} grades`, gradeSheet(await withAddedTeams(results)), warnings);
+  return await gradeSpreadsheet(results, warnings, platform);
 }
 
 /** @throws ResultsError */
@@ -151,6 +160,7 @@ export async function combineArchives(files: readonly string[], home: string, be
     warnings.push(...archiveWarnings(audited, results, home).map((warning) => `${name}: ${warning}`));
   }
   const ordered = [...contests.values()].toSorted((a, b) => a.startsAt - b.startsAt);
+  const age = combinedAge(ordered.flatMap(({ grades }) => grades.age ?? []));
   const registry = readRegistry(home);
   const classes = ordered.flatMap(
     ({ grades }) => registry.classes.get(registry.contests.get(grades.contest) ?? "") ?? [],
@@ -162,10 +172,10 @@ export async function combineArchives(files: readonly string[], home: string, be
       ordered.map(({ grades }) => grades),
       best ?? null,
     );
-    return await spreadsheetOf("combined standings", bookSheet(book), warnings);
+    return { ...(await spreadsheetOf("combined standings", bookSheet(book), warnings)), age };
   }
   warnings.push(...contestantsIn(ordered).guesses);
-  return await spreadsheetOf("combined standings", combinedSheet(ordered, best), warnings);
+  return { ...(await spreadsheetOf("combined standings", combinedSheet(ordered, best), warnings)), age };
 }
 
 /** The scoreboard with the teacher's marks, and what identifies its contestants. */

@@ -4,6 +4,7 @@
  */
 import { buffer } from "node:stream/consumers";
 import { csvFile, escapeHtml, fileNameOf } from "../../protocol/contest/export/index.ts";
+import type { ResultsAge } from "../../protocol/model/results-age.ts";
 import type { Sheet } from "../classroom/rules/grades/index.ts";
 import { zipFiles } from "../../problems/packages/archive/index.ts";
 
@@ -24,6 +25,8 @@ export interface Spreadsheet {
   readonly csv: string;
   /** Why the figures may still change, one sentence each. */
   readonly warnings: readonly string[];
+  /** Whether the results are final, and how old they are. A node of an earlier release does not say. */
+  readonly age?: ResultsAge | undefined;
   /** Whether it has the layout that a learning platform imports. */
   readonly isForPlatform?: true;
 }

@@ -1,6 +1,6 @@
 /** The audit of an archive, with a result that hides the ledger. */
 import { createReadStream } from "node:fs";
-import { auditArchive, auditDirectory, noteLinesOf } from "../archive/index.ts";
+import { ageOfArchive, auditArchive, auditDirectory, noteLinesOf } from "../archive/index.ts";
 import type { Board } from "../../protocol/contest/index.ts";
 import { parseHash } from "../../protocol/model/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
@@ -16,6 +16,8 @@ export type AuditReport =
       readonly board: Board;
       /** Whether the organizer has signed the final results. */
       readonly final: boolean;
+      /** When the organizer did so, or else the time of the last change, in milliseconds since 1970. */
+      readonly asOf: number;
       /** Observations that do not make the archive invalid. */
       readonly remarks: readonly string[];
     }
@@ -34,14 +36,13 @@ export async function audit(file: string, options: { readonly contest?: string }
     if (!result.ok) return { ok: false, code: result.fault.code, reason: result.fault.reason };
     const { contest, manifest, log, remarks } = result.audited;
     const notes = noteLinesOf(result.audited);
-    const [submissions, final] = [log.submissions.length, log.finalized !== null];
     return {
       ok: true,
       contest,
       name: manifest.name,
-      submissions,
+      submissions: log.submissions.length,
       board: log.board,
-      final,
+      ...ageOfArchive(result.audited),
       remarks: [...remarks, ...notes],
     };
   } finally {

@@ -3,9 +3,10 @@ import { Ago } from "../parts/time.tsx";
 import { status } from "../state/contest.ts";
 import { boardTexts } from "../texts/en/board.ts";
 
-export function ResultsAge() {
+/** A frozen scoreboard is not the final one, even after the organizer has finalized. */
+export function ResultsAge({ isFrozen = false }: { readonly isFrozen?: boolean }) {
   const { final, asOf } = status.value ?? {};
-  if (final === true || asOf === undefined) return null;
+  if ((final === true && !isFrozen) || asOf === undefined) return null;
   return (
     <p class="muted small results-age">
       {boardTexts().notFinal} <Ago at={asOf} />

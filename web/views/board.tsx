@@ -89,7 +89,7 @@ export function BoardView() {
           {words.final} <a href="/thanks">{words.check}</a>
         </p>
       )}
-      {moment.value === null && <ResultsAge />}
+      {moment.value === null && <ResultsAge isFrozen={shown.frozen} />}
       {moment.value === null && <ResultNotes />}
       <Standing part={part} onOpen={setOpened} isOnWall={isOnWall} />
       <Legend board={shown} />

@@ -78,7 +78,7 @@ export function standingsHtml({ contestName, board, confirmations, age, notes }:
 </style>
 </head>
 <body>
-<h1>${escapeHtml(contestName)}</h1>${age === undefined ? "" : `\n<p>These results are ${resultsAgeText(age)}.</p>`}
+<h1>${escapeHtml(contestName)}</h1>${age === undefined ? "" : `\n<p>These results are ${resultsAgeText(age, board.frozen)}.</p>`}
 <table>
 <caption>${state}</caption>
 <thead><tr><th scope="col">Rank</th><th scope="col" class="name">Team</th>${headings.join("")}${score}${measureHead}${problems.join("")}</tr></thead>

@@ -10,6 +10,7 @@ import { withTitles } from "../../../protocol/model/hidden-titles.ts";
 import { countedDetailsOf } from "../../../protocol/ledger/administration/teams.ts";
 import { councilTimed, summaryOf } from "../../../protocol/ledger/facts/notes.ts";
 import { finalizationsOf } from "../../../protocol/ledger/facts/reports.ts";
+import { resultsAgeOf } from "../../../protocol/ledger/results-age.ts";
 
 export function publishedOf(contest: ArchivedContest): PublishedContest {
   return {
@@ -78,6 +79,7 @@ export function recordOf(contest: ArchivedContest): ContestRecord {
     judged: contest.kept.length,
     blocks: contest.blocks,
     head: head.hash,
+    asOf: resultsAgeOf(contest.ledger).asOf,
     ...(contest.ledger.facts !== null && {
       councilTimed: councilTimed(contest.ledger, Number.POSITIVE_INFINITY).map(({ id }) => id),
       finalizations: finalizationsOf(contest.ledger).map(summaryOf),

@@ -1,8 +1,10 @@
 /** The handlers for classes. The home page and the process's socket offer them, and commands run them directly. */
+import { combinedAge } from "../../../protocol/model/results-age.ts";
 import { CLASS_OPERATIONS } from "../../api/operations/classes.ts";
 import { implement, route, type Routes } from "../../api/operations/router.ts";
 import { previewOf, readUpload, rowsToImport } from "../../api/service/index.ts";
 import type { ClassView, PersonView } from "../../api/views/index.ts";
+import type { Spreadsheet } from "../../archive/index.ts";
 import { bookSheet, type GradeBook } from "../rules/grades/index.ts";
 import { findNamed, type Named } from "../../../protocol/model/find-named.ts";
 import {
@@ -174,10 +176,11 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
     return { type: "grade-book", book, warnings };
   },
   "grade-book-sheet": async ({ host }, { classes, best, platform }) => {
-    const { name, book, warnings } = await openBook(host, classes, best);
+    const { name, book, warnings, age } = await openBook(host, classes, best);
     const { platformSpreadsheet, spreadsheetOf } = await import("../../archive/index.ts");
-    if (platform !== undefined) return await platformSpreadsheet(name, book, platform, warnings);
-    return await spreadsheetOf(`${name} ${book.isRanked ? "standings" : "grade book"}`, bookSheet(book), warnings);
+    if (platform !== undefined) return { ...(await platformSpreadsheet(name, book, platform, warnings)), age };
+    const title = `${name} ${book.isRanked ? "standings" : "grade book"}`;
+    return { ...(await spreadsheetOf(title, bookSheet(book), warnings)), age };
   },
 });
 
@@ -237,7 +240,7 @@ async function openBook(
   host: ClassHost,
   names: readonly string[],
   best: number | null | undefined,
-): Promise<{ readonly name: string; readonly book: GradeBook; readonly warnings: readonly string[] }> {
+): Promise<Pick<Spreadsheet, "name" | "warnings" | "age"> & { readonly book: GradeBook }> {
   const unerased = await finishErasing(host);
   const registry = readRegistry(host.options.root);
   const classes = names.length === 0 ? [...registry.classes.values()] : names.map((each) => classNamed(registry, each));
@@ -247,12 +250,14 @@ async function openBook(
   const all = contests.map(({ grades }) => grades);
   const usual = classes.length === 1 ? (classes[0]?.best ?? null) : null;
   const book = bookOf(registry, classes, all, best === undefined ? usual : best);
-  const open = all
-    .filter(({ contest }) => book.contests.some((each) => each.contest === contest))
-    .flatMap(({ name, endsAt, warnings }) =>
-      [...(endsAt === null || endsAt > Date.now() ? ["it has not ended yet"] : []), ...warnings].map(
-        (each) => `${name}: ${each}`,
-      ),
-    );
-  return { name: classes.map(({ name }) => name).join(" "), book, warnings: [...unerased, ...faults, ...open] };
+  const shown = all.filter(({ contest }) => book.contests.some((each) => each.contest === contest));
+  const open = shown.flatMap(({ name, endsAt, warnings }) =>
+    [...(endsAt === null || endsAt > Date.now() ? ["it has not ended yet"] : []), ...warnings].map(
+      (each) => `${name}: ${each}`,
+    ),
+  );
+  // Without one contest's age, nothing can be said about the whole.
+  const ages = shown.flatMap(({ age }) => age ?? []);
+  const age = ages.length === shown.length ? combinedAge(ages) : undefined;
+  return { name: classes.map(({ name }) => name).join(" "), book, warnings: [...unerased, ...faults, ...open], age };
 }

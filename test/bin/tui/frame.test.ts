@@ -62,7 +62,8 @@ test("screen: in a large contest, it shows the selected problem, the progress, a
   ])
     assert.match(text, part);
   assert.match(text, /Your node is judging 1 submission, and has 2 more waiting/);
-  assert.match(textOf(layOut({ ...VIEW, tab: "Scoreboard" }, size).frame), /^> 300 +Ada/m);
+  const board = textOf(layOut({ ...VIEW, tab: "Scoreboard" }, size).frame);
+  assert.match(board, /^> 300 +Ada.*these results are not final/ms);
 });
 
 test("wrapping: it breaks at spaces, keeps the indentation, and splits a word only if asked to", () => {

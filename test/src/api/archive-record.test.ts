@@ -15,5 +15,6 @@ test("archive record: a hidden team has an adjustment: neither its id nor the re
   const empty = { problems: new Map(), statements: new Map(), counted: [], kept: [], log: { head: {} } };
   const record = recordOf({ ...empty, ledger, manifest });
   assert.deepEqual(Object.keys(record.rules.adjustments), [shown]);
+  assert.equal(record.asOf, ledger.blockAt);
   assert.ok(!JSON.stringify(record).includes(hidden));
 });

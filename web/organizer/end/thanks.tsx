@@ -2,6 +2,7 @@
 import { useEffect } from "preact/hooks";
 import { boardOf } from "../../../protocol/contest/index.ts";
 import { archiveNameOf } from "../../../protocol/contest/export/index.ts";
+import { ResultsAge } from "../../board/results-age.tsx";
 import { CopyButton } from "../../parts/copy-button.tsx";
 import { isClass } from "../../state/classroom.ts";
 import { hello, status } from "../../state/contest.ts";
@@ -40,6 +41,7 @@ export function ThanksView() {
           <span>{words.winner}</span> <strong>{winners.map(({ displayName }) => displayName).join(", ")}</strong>
         </p>
       )}
+      <ResultsAge isFrozen={known.hiddenFrom !== null} />
       <ul class="thanks-numbers">
         {numbers.map(({ count, text }) => (
           <li key={text(count)}>

@@ -18,6 +18,7 @@ export function statusOf(training: TrainingSession): Status {
     paused: false,
     frozen: training.frozenFrom() !== null,
     final: !isCompeting && record.finalized !== null,
+    ...(!isCompeting && record.asOf !== undefined && { asOf: record.asOf }),
     ...(!isCompeting && hasNotes && { mayHaveNotes: true as const }),
     registered: record.teams.length,
     session: null,

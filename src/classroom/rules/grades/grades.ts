@@ -16,6 +16,8 @@ interface Graded extends Line {
   readonly details: readonly string[];
 }
 
+const NO_SUBMISSIONS = "No submissions";
+
 const position = ({ listed }: Graded): number => listed?.position ?? Number.MAX_SAFE_INTEGER;
 
 export function gradeSheet(contest: ContestResults): Sheet {
@@ -38,9 +40,12 @@ export function gradeSheet(contest: ContestResults): Sheet {
     const { name, cells, row } = grade;
     const total = weightedTotal(grade, problems, now);
     const hasTotal = !total.isExcused && total.open === undefined;
+    const isWaiting = contest.awaitingFinalization?.has(grade.team) === true;
+    const note = total.open === "not-due" ? "Not due yet" : noteOn(grade, problems, total.isUnfinished);
     const notes = [
       grade.outage && OUTAGE_NOTES[grade.outage],
-      total.open === "not-due" ? "Not due yet" : noteOn(grade, problems, total.isUnfinished),
+      isWaiting && "Has work that counts once you finalize again",
+      !(isWaiting && note === NO_SUBMISSIONS) && note,
     ];
     const results = [
       ...cells.map((cell) => (isGraded(grade, cell, now) ? pointsFrom(cell.micros) : "")),
@@ -82,7 +87,7 @@ function noteOn(
   });
   if (isUnfinished) notes.push("Still in progress");
   if (pending > 0) notes.push(`${pending} not judged yet`);
-  return notes.length === 0 && submissions === 0 ? "No submissions" : notes.join("; ");
+  return notes.length === 0 && submissions === 0 ? NO_SUBMISSIONS : notes.join("; ");
 }
 
 function hasCells({ listed }: Line): boolean {

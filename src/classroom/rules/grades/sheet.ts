@@ -1,4 +1,5 @@
 import type { NodeId } from "../../../../protocol/model/index.ts";
+import type { ResultsAge } from "../../../../protocol/model/results-age.ts";
 import type { Board, JudgedSubmission, ScoringRules } from "../../../../protocol/contest/index.ts";
 
 /** The first row has the column names. A string is always text, and an empty string is an empty cell. */
@@ -57,6 +58,7 @@ export const OUTAGE_NOTES = {
 export interface ContestResults {
   readonly name: string;
   readonly rules: ScoringRules;
+  readonly age?: ResultsAge;
   /** Without a freeze. */
   readonly board: Board;
   /** Present if the grades count more than the scoreboard does, because an extension has made late work punctual. */
@@ -74,6 +76,8 @@ export interface ContestResults {
   readonly usernames?: ReadonlyMap<string, string>;
   /** Submissions from after their team's time, oldest first. */
   readonly late?: readonly JudgedSubmission[];
+  /** The teams with work that was on time, but that only another finalization can include. */
+  readonly awaitingFinalization?: ReadonlySet<NodeId>;
   /** The ids of the submissions from after the end whose verdicts only the contestants' machines vouch for. */
   readonly unconfirmed?: ReadonlySet<string>;
   /** The ids of the submissions that have an override. */

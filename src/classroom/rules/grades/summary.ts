@@ -1,5 +1,6 @@
 /** A contest's grades as plain data, from which a grade book is made without the contest's log. */
 import type { NodeId } from "../../../../protocol/model/index.ts";
+import type { ResultsAge } from "../../../../protocol/model/results-age.ts";
 import { maximumOf, type TeamGrade, teamGradesOf } from "./marks.ts";
 import type { ContestResults, Entrant } from "./sheet.ts";
 import { endOf } from "../../../../protocol/contest/index.ts";
@@ -11,6 +12,8 @@ export interface ContestGrades {
   readonly name: string;
   /** Null before the start. */
   readonly startsAt: number | null;
+  /** Absent before the start, and in grades that a release before 0.7.0 saved. */
+  readonly age?: ResultsAge;
   readonly hasPoints: boolean;
   /** In the grade book. Grades that 0.5.0 saved have no weights. */
   readonly weight?: number;
@@ -26,7 +29,7 @@ export interface ContestGrades {
 }
 
 export function contestGradesOf(contest: string, results: ContestResults): ContestGrades {
-  const { name, rules, board, marks } = results;
+  const { name, rules, board, marks, age } = results;
   const grades = new Map(teamGradesOf(results).map((grade) => [grade.team, grade]));
   const weights = new Map(Object.entries(marks?.problemWeights ?? {}));
   const entrants = new Map<NodeId, Entrant>(results.entrants);
@@ -35,6 +38,7 @@ export function contestGradesOf(contest: string, results: ContestResults): Conte
     contest,
     name,
     startsAt: rules.startsAt,
+    ...(age && { age }),
     hasPoints: rules.type === "ioi",
     weight: marks?.weight ?? 1,
     problems: rules.problems.map((problem) => ({

@@ -3,6 +3,7 @@ import { displayNameOf } from "../../../../protocol/ledger/clusters/history.ts";
 import { hasConfirmations, isConfirmed } from "../../../../protocol/ledger/confirmation/status.ts";
 import { followsTests } from "../../../../protocol/ledger/administration/rejudging.ts";
 import { boardFrom, isOnTime } from "../../../../protocol/ledger/grading.ts";
+import { resultsAgeOf } from "../../../../protocol/ledger/results-age.ts";
 import { problemsWithPretests } from "../../../../protocol/ledger/secrecy/final-tests.ts";
 import { isPretested } from "../../../../protocol/ledger/secrecy/tests.ts";
 import type { Ledger } from "../../../../protocol/ledger/state.ts";
@@ -14,9 +15,13 @@ import type { ContestResults, Entrant } from "../grades/index.ts";
 /** `ledger` must be one whose verdicts can be read. */
 export function resultsIn(ledger: Ledger, entrants?: ReadonlyMap<NodeId, Entrant>): ContestResults {
   const { standings, administration, basis, maps } = ledger;
-  const all = [...ledger.submissions.values()].filter(
+  const valid = [...ledger.submissions.values()].filter(
     ({ dismissed, heldOut, problem }) =>
       !dismissed && heldOut !== "old-login" && standings.rules.withdrawn?.includes(problem) !== true,
+  );
+  // Work that missed only the finalization is not late, so it must not get a deduction for that.
+  const { all = [], waiting = [] } = Object.groupBy(valid, ({ heldOut }) =>
+    heldOut === "not-finalized" ? "waiting" : "all",
   );
   const { onTime = [], late = [] } = Object.groupBy(all, (each) => (isOnTime(ledger, each) ? "onTime" : "late"));
   const untested = basis.manifest.rules.feedback === "samples" ? problemsWithPretests(ledger) : [];
@@ -25,6 +30,7 @@ export function resultsIn(ledger: Ledger, entrants?: ReadonlyMap<NodeId, Entrant
   return {
     name: basis.manifest.name,
     rules: standings.rules,
+    age: resultsAgeOf(ledger),
     board: boardOf(standings, null),
     ...((hasHiddenTeams || onTime.some(({ practice }) => practice)) && {
       gradedBoard: boardFrom(ledger, onTime.map(judged)),
@@ -32,6 +38,7 @@ export function resultsIn(ledger: Ledger, entrants?: ReadonlyMap<NodeId, Entrant
     awaitingTests: new Set(awaiting.map(({ id }) => id)),
     submissions: onTime.map(judged),
     late: late.map(judged),
+    awaitingFinalization: new Set(waiting.map(({ submitter }) => submitter)),
     unconfirmed: new Set(all.filter((each) => isUnconfirmedLateWork(ledger, each)).map(({ id }) => id)),
     overridden: new Set(all.flatMap(({ id, override }) => (override === undefined ? [] : [id]))),
     disqualified: [...administration.disqualified.keys()].flatMap(
