@@ -96,11 +96,13 @@ const NOTABLE_DELAY_MS = 60_000;
  */
 export function unattestedClaim(
   { administration: { timeline } }: Ledger,
-  { claimedAt, at, practice, submitter }: LedgerSubmission,
+  { claimedAt, at, practice, submitter, heldOut }: LedgerSubmission,
   attestedAt = at,
 ): Instant | undefined {
   if (claimedAt === undefined || isOverFor(timeline, submitter, claimedAt)) return undefined;
-  const isPractice = practice && (attestedAt >= at || isOverFor(timeline, submitter, attestedAt));
+  // Work that only waits for another finalization was in time, so an earlier time would not help it.
+  const isTooLate = practice && heldOut !== "not-finalized";
+  const isPractice = isTooLate && (attestedAt >= at || isOverFor(timeline, submitter, attestedAt));
   return isPractice || Math.min(at, attestedAt) - claimedAt >= NOTABLE_DELAY_MS ? claimedAt : undefined;
 }
 

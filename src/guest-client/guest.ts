@@ -108,6 +108,8 @@ export interface Guest extends Transport {
   addressAt(host: Pick<GuestHost, "addresses">): string;
   /** Continues at this address. @throws NodeError if the contest is not there */
   switchHost(address: string): Promise<GuestHost>;
+  /** Call this when the page is being closed, so that the organizer does not wait for it. */
+  leave(): void;
 }
 
 /** The prefix of a text that is encrypted for this guest, in hex (`sessions/guests/view.ts`). */
@@ -257,6 +259,10 @@ class BrowserGuest implements Guest {
     this.isExam.value = manifest.registration.exam === true;
     this.collectsDrafts.value = manifest.registration.collectDrafts === true;
     this.#collectors = this.collectsDrafts.peek() ? connection.readers() : [];
+  }
+
+  leave(): void {
+    this.#hosts.leave(this.#hasUndelivered());
   }
 
   #hasUndelivered(): boolean {
@@ -428,18 +434,26 @@ class BrowserGuest implements Guest {
     const left = new AbortController();
     const listening = async (): Promise<void> => {
       const host = await this.#hosts.connect();
-      const unsubscribe = this.#hosts.watch(
+      const watch = this.#hosts.watch(
         host,
         (closed) => (this.closed.value = closed),
         () => this.#hasUndelivered(),
       );
+      let wasRunning = false;
+      const handle = (event: PageEvent): void => {
+        if (event.type === "status") {
+          if (wasRunning && event.status.phase === "ended") watch.report();
+          wasRunning = event.status.phase === "running";
+        }
+        onEvent(this.#onEvent(event, host));
+      };
       try {
-        await host.listen((event) => onEvent(this.#onEvent(event, host)), left.signal, this.#isPaged);
+        await host.listen(handle, left.signal, this.#isPaged);
       } catch (error) {
         if (error instanceof NodeError && error.code === "DIKAST_GUEST_PACE") this.#hosts.moveOn();
         throw error;
       } finally {
-        unsubscribe();
+        watch.stop();
         if (!left.signal.aborted) await this.#hosts.lost(host);
       }
     };

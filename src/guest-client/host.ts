@@ -206,8 +206,8 @@ async function post<N extends keyof GuestOperations>(
     method: "POST",
     headers: { "content-type": "application/json", ...(session === "" ? {} : { "x-dikast": session }) },
     body,
-    // The last edits are sent while their tab closes.
-    keepalive: name === "save-drafts" && body.length <= KEEPALIVE_CHARACTERS_MAX,
+    // The last edits and the last report are sent while their tab closes.
+    keepalive: (name === "save-drafts" || "isLeaving" in request) && body.length <= KEEPALIVE_CHARACTERS_MAX,
   };
   if (signal !== undefined) options.signal = signal;
   return await answerIn(await reading(fetch(urlOf(endpoint, name), options), signal), onProgress, signal);

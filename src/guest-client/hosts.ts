@@ -95,15 +95,21 @@ export class Hosts {
     }
   }
 
-  /** Polls the list of hosts. Returns a function that stops polling. */
+  /** Tells the host that this page is being closed, so that no one waits for its work. */
+  leave(hasUndelivered: boolean): void {
+    void this.#known?.ask("hosts", { hasUndelivered, isLeaving: true }).catch(() => undefined);
+  }
+
+  /** Polls the list of hosts. `report` tells the host soon that this browser is still there. */
   watch(
     connection: HostConnection,
     onClosed: (closed: string | null) => void,
     hasUndelivered = () => false,
-  ): () => void {
+  ): { readonly stop: () => void; readonly report: () => void } {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isLeft = false;
     let aloneMs = ALONE_WATCH_MS;
+    let crowdMs = 0;
     let knownTransfers = connection.invitation.authorities.length;
     let heardAt: number = connection.invitation.at;
     const poll = async (): Promise<void> => {
@@ -111,6 +117,7 @@ export class Hosts {
       const request = { clock: askedAt, hasUndelivered: hasUndelivered(), heardAt: Math.floor(heardAt) };
       const { host, others, closed, at, transfers = 0, waitMs = 0 } = await connection.ask("hosts", request);
       aloneMs = Math.min(Math.max(ALONE_WATCH_MS, waitMs), WATCH_MS);
+      crowdMs = Math.min(waitMs, WATCH_MS);
       heardAt = at;
       connection.measureClock(askedAt, at);
       this.#store.saveHosts([host, ...others]);
@@ -121,16 +128,21 @@ export class Hosts {
       connection.contest = withKnownTransfers(this.#store.memory, connection.contest, authorities);
       knownTransfers = transfers;
     };
-    const again = (inMs: number): void => {
+    const again = (inMs: number, then = next): void => {
       if (isLeft) return;
+      clearTimeout(timer);
       // The jitter keeps a class from polling all at once.
-      timer = setTimeout(() => void poll().then(next, next), inMs * (0.5 + Math.random()));
+      timer = setTimeout(() => void poll().then(then, next), inMs * (0.5 + Math.random()));
     };
     const next = (): void => again(this.status.peek().others.length === 0 ? aloneMs : WATCH_MS);
     again(FIRST_WATCH_MS);
-    return () => {
-      isLeft = true;
-      clearTimeout(timer);
+    return {
+      stop: () => {
+        isLeft = true;
+        clearTimeout(timer);
+      },
+      // The second request repeats the time of the first reply, which proves that it is recent.
+      report: () => again(crowdMs / 2, () => again(0)),
     };
   }
 

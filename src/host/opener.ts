@@ -229,12 +229,13 @@ export class Opener {
   }
 }
 
-/** A contest stays online for a day after its end, for late deliveries and the finalization. */
+/** A contest stays online for a day after its end, until it is final and no node is missing. */
 export function isStillOn({ directory, usedAt }: KnownContest, nowMs: number): boolean {
   const schedule = scheduleIn(directory);
-  if (schedule === undefined || schedule.isFinal || staysOffline(directory)) return false;
+  if (schedule === undefined || staysOffline(directory)) return false;
   if (schedule.startsAt === null) return nowMs - (usedAt ?? 0) < ABANDONED_MS;
-  return stageOf(schedule, nowMs - DAY_MS) !== "finished";
+  const isFinal = schedule.isFinal && schedule.awaitsNodes !== true;
+  return stageOf({ ...schedule, isFinal }, nowMs - DAY_MS) !== "finished";
 }
 
 function staysOffline(directory: string): boolean {

@@ -4,6 +4,7 @@ import Mutex from "p-mutex";
 import * as v from "valibot";
 import { gradesRevision } from "../api/classes/index.ts";
 import type { NodeService } from "../api/service/index.ts";
+import { reviewOf } from "../../sessions/index.ts";
 import { endOf, type PastSubmission, pastSubmissionOf, withOvertime } from "../../protocol/contest/index.ts";
 import { stateFile, type StateFile } from "../../system/files/index.ts";
 import { type Schedule, SCHEDULE_FILE } from "../node/config/index.ts";
@@ -65,7 +66,13 @@ export class SummaryKeeper {
     const timeline = node.organizing.isOrganizer ? node.state.live?.ledger.administration.timeline : undefined;
     // A later sitting must be resumed after a restart, however long ago the others have finished.
     const endsAt = timeline === undefined ? ownEnd : endOf(withOvertime(timeline));
-    const schedule: Schedule = { startsAt, endsAt: node.state.live === null ? null : endsAt, isFinal: final };
+    const awaitsNodes = final && (reviewOf(node.state)?.unheard.total ?? 0) > 0;
+    const schedule: Schedule = {
+      startsAt,
+      endsAt: node.state.live === null ? null : endsAt,
+      isFinal: final,
+      ...(awaitsNodes && { awaitsNodes }),
+    };
     await this.#write(SCHEDULE_FILE, schedule);
     const revision = gradesRevision(node);
     if (revision !== this.#savedRevision) await saveGrades(node, false);

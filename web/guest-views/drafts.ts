@@ -3,7 +3,7 @@ import type { DraftChange, Drafts, Guest } from "../../src/guest-client/index.ts
 import { contestOfKey } from "../../protocol/model/page-storage.ts";
 import { GUEST_CONTEST } from "../base.ts";
 import { keepReplaced } from "../editor/replaced.ts";
-import { onEvent } from "../events.ts";
+import { isListeningTab, onEvent } from "../events.ts";
 import { toast } from "../parts/announce.tsx";
 import { contestNow, labelOf } from "../state/contest.ts";
 import { isRestored } from "../state/restored.ts";
@@ -80,6 +80,7 @@ export function keepDrafts(guest: Guest): void {
   addEventListener("pagehide", () => {
     isClosing = true;
     void send(guest, own);
+    if (isListeningTab()) guest.leave();
   });
   document.addEventListener("visibilitychange", () => (document.hidden ? void send(guest, own) : onReturn()));
   onEvent(({ type }) => {

@@ -33,7 +33,8 @@ export function registerAdministration(contest: Command): void {
       const { life } = await ask(options, { type: "life" });
       // A node of an earlier release does not know the operation.
       const reviewed = life.mayOrder ? await reviewAt(options).catch(() => undefined) : undefined;
-      if (options.json === true) printJson({ type: "life", life, ...(reviewed && { review: reviewed.review }) });
+      if (options.json === true)
+        printJson({ type: "life", life, ...(reviewed && { review: reviewed.review, claims: reviewed.claims }) });
       else
         print(
           [

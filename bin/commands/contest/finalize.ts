@@ -4,7 +4,7 @@ import type { Command } from "commander";
 import type { ConfirmationProgress } from "../../../sessions/index.ts";
 import { confirmationsText } from "../../../protocol/model/confirmation-counts.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";
-import { FORCE_HELP, sendIrreversibleCommand } from "../../support/admin-commands.ts";
+import { FORCE_HELP, sendAdminCommand, sendIrreversibleCommand } from "../../support/admin-commands.ts";
 import { ask, withApi } from "../../support/api.ts";
 import { canAsk, confirm } from "../../support/confirm.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
@@ -13,6 +13,7 @@ import { columns, CommandError, counted, fitted, print, printable } from "../../
 interface FinalizeOptions extends SharedOptions {
   readonly withholdKeys?: true;
   readonly skipConfirmations?: true;
+  readonly acceptTimes?: true;
   readonly force?: true;
 }
 
@@ -29,12 +30,17 @@ export function registerFinalize(contest: Command): void {
     )
     .option("--withhold-keys", "keep hidden tests and sources secret, for instance to reuse the problems")
     .option("--skip-confirmations", "do not wait until your machines have confirmed the contestants' verdicts")
+    .option(
+      "--accept-times",
+      "first accept the times that delayed submissions claim, if they arrived after the last finalization",
+    )
     .option("--force", FORCE_HELP)
     .action(finalize);
 }
 
 async function finalize(options: FinalizeOptions): Promise<void> {
   const { withholdKeys = false, skipConfirmations = false } = options;
+  if (options.acceptTimes === true) await acceptTimes(options);
   const isAttended = options.json !== true && canAsk();
   const send = async (choice: { readonly skipConfirmations?: boolean }): Promise<void> =>
     await sendIrreversibleCommand(
@@ -58,6 +64,16 @@ async function finalize(options: FinalizeOptions): Promise<void> {
   const { life } = await ask(options, { type: "life" });
   if (life.frozenFrom !== null)
     print("participants cannot see the final scoreboard yet; reveal it with: dikast contest unfreeze");
+}
+
+/** The claims that an earlier finalization passed over stay as they are. */
+async function acceptTimes(options: SharedOptions): Promise<void> {
+  const { delayed = [], finalized } = (await ask(options, { type: "life" })).life;
+  const undecided = delayed.filter(({ receivedAt }) => receivedAt > (finalized?.at ?? 0));
+  for (const { submission, displayName, claimedAt: at } of undecided) {
+    const done = `submission ${submission.slice(0, 8)} of ${printable(displayName)} counts at ${new Date(at).toISOString()}`;
+    await sendAdminCommand(options, { type: "accept-time", submission, at, reason: "" }, done);
+  }
 }
 
 /** Undefined if the node does not answer, for instance because an earlier release is still running. */

@@ -1,6 +1,6 @@
 /** `dikast contest held`: the commands of removed machines, which take effect only if the organizer confirms them. */
 import { type Command, Option } from "commander";
-import type { AdminCommandView } from "../../../sessions/index.ts";
+import type { AdminCommandView, ResultsReview } from "../../../sessions/index.ts";
 import { byPrefix } from "../../support/admin-commands.ts";
 import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
@@ -32,11 +32,10 @@ async function run(options: HeldOptions): Promise<void> {
     const decision = options.confirm === undefined ? "discard" : "confirm";
     const overruled = reviewed?.review.conflicts.flatMap((each) => each.overruled) ?? [];
     const known = [...commands, ...overruled];
-    const chosen = named === "all" ? commands : [byPrefix(known, ({ id }) => id, named, "held command")];
-    const loser = overruled.find(({ id }) => id === chosen[0]?.id);
-    if (loser?.canConfirm === false && decision === "confirm")
-      throw new CommandError("DIKAST_USAGE", `to repeat that now, run: dikast contest ${loser.order}`, EXIT_USAGE);
-    if (loser !== undefined) await api.call("decide-held", { command: loser.id, decision });
+    const chosen = named === "all" ? known : [byPrefix(known, ({ id }) => id, named, "held command")];
+    const losers = overruled.filter((each) => chosen.includes(each));
+    if (decision === "confirm") assertCanConfirm(losers, named);
+    for (const { id } of losers) await api.call("decide-held", { command: id, decision });
     // A decision about a pause covers its `resume` too.
     let held = commands;
     const isHeld = (id: string): boolean => held.some((each) => each.id === id);
@@ -45,10 +44,19 @@ async function run(options: HeldOptions): Promise<void> {
       await api.call("decide-held", { command: id, decision });
       held = (await api.call("held-commands", {})).commands;
     }
-    const decided = loser === undefined ? commands.map(({ id }) => id).filter((id) => !isHeld(id)) : [loser.id];
+    const decided = [...commands.filter(({ id }) => !isHeld(id)), ...losers].map(({ id }) => id);
     if (options.json === true) printJson({ type: "decided", decision, commands: decided });
     else print(`${counted(decided.length, "command")} ${decision}ed`);
   });
+}
+
+function assertCanConfirm([loser]: ResultsReview["conflicts"][number]["overruled"], named: string): void {
+  if (loser === undefined) return;
+  // Several of them may be about the same thing, and only one can be in force.
+  if (named === "all")
+    throw new CommandError("DIKAST_USAGE", "some decisions conflict, so confirm each by its id", EXIT_USAGE);
+  if (!loser.canConfirm)
+    throw new CommandError("DIKAST_USAGE", `to repeat that now, run: dikast contest ${loser.order}`, EXIT_USAGE);
 }
 
 function list(commands: readonly AdminCommandView[], reviewed: Reviewed | undefined, { json }: SharedOptions): void {

@@ -13,6 +13,8 @@ const LINES_MAX = 20;
 
 export interface Reviewed {
   readonly review: ResultsReview;
+  /** What has arrived since the finalization with only its team's word for the time. */
+  readonly claims: readonly ReviewedSubmission[];
   /** The organizer's present and former machines. */
   readonly machines: readonly NodeId[];
   readonly nameOf: (machine: NodeId) => string;
@@ -20,9 +22,9 @@ export interface Reviewed {
 
 /** Undefined before the start and before protocol 7. */
 export async function reviewAt(options: SharedOptions): Promise<Reviewed | undefined> {
-  const { review, machines } = await withApi(options, async (api) => await api.call("results-review", {}));
+  const { review, claims, machines } = await withApi(options, async (api) => await api.call("results-review", {}));
   const nameOf = (machine: NodeId): string => machines.find(({ node }) => node === machine)?.name || shortId(machine);
-  return review === null ? undefined : { review, machines: machines.map(({ node }) => node), nameOf };
+  return review === null ? undefined : { review, claims, machines: machines.map(({ node }) => node), nameOf };
 }
 
 const time = (at: number): string => new Date(at).toLocaleTimeString();
@@ -94,6 +96,15 @@ export function conflictLines({ review: { conflicts }, nameOf }: Reviewed): read
   ];
 }
 
+function claimLines({ claims }: Reviewed): readonly string[] {
+  if (claims.length === 0) return [];
+  return [
+    styled("yellow", "This arrived after you finalized. Only its teams vouch for these times:"),
+    ...submissionLines({ total: claims.length, items: claims }),
+    "  If you believe them: dikast contest finalize --accept-times",
+  ];
+}
+
 /** The paragraphs for `dikast contest state`. */
 export function reviewParagraphs(reviewed: Reviewed): readonly string[] {
   const { late, unheard, held, finalizations } = reviewed.review;
@@ -118,6 +129,7 @@ export function reviewParagraphs(reviewed: Reviewed): readonly string[] {
           ...lateLines,
           "  Include it with: dikast contest finalize",
         ],
+    claimLines(reviewed),
   ];
   return paragraphs.filter((lines) => lines.length > 0).map((lines) => lines.join("\n"));
 }

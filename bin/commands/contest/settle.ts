@@ -22,11 +22,17 @@ export function registerSettle(contest: Command): void {
         const { life } = await api.call("life", {});
         const reply = await api.call("blockers", {});
         if (options.json === true) printJson(reply);
-        else if (life.finalized !== null) print("the results are final");
+        else if (life.finalized !== null && !(await awaitsFinalization(api))) print("the results are final");
         else if (blocker === "running" || blocker === "extra-time") print("the time is up in five seconds");
         else print((await blockerLines(api, reply.blockers)).join("\n"));
       });
     });
+}
+
+/** A node of an earlier release does not know the operation. */
+async function awaitsFinalization(api: ApiClient): Promise<boolean> {
+  const { caveats = [] } = (await api.call("caveats", {}).catch(() => undefined)) ?? {};
+  return caveats.some(({ type }) => type === "late-facts");
 }
 
 export async function blockerLines(
@@ -35,12 +41,13 @@ export async function blockerLines(
 ): Promise<readonly string[]> {
   // A node of an earlier release does not know the operation.
   const doubts = doubtLines(await api.call("doubts", {}).catch(() => NO_DOUBTS));
+  const canRevise = (await api.call("results-review", {}).catch(() => undefined))?.review != null;
   const lines = [
     ...list(
       "before the contest can be finalized:",
       blockers.map(({ text }) => text),
     ),
-    ...list("finalizing will ask for your confirmation:", doubts),
+    ...list(canRevise ? "finalizing will warn you:" : "finalizing will ask for your confirmation:", doubts),
   ];
   return lines.length > 0 ? lines : ["nothing blocks finalizing; continue with: dikast contest finalize"];
 }

@@ -108,7 +108,7 @@ function correction({ review, machines, nameOf }: Reviewed, named: string, optio
     throw new CommandError("DIKAST_NOT_FOUND", text, EXIT_USAGE);
   }
   const byMs = options.by === undefined ? listed?.byMs : signedDuration(options.by);
-  if (byMs === undefined)
+  if (byMs === undefined || byMs === 0)
     throw new CommandError("DIKAST_USAGE", "say what to add to its times, such as --by=-1h", EXIT_USAGE);
   const { from = listed?.from ?? 0, until = listed?.until ?? INSTANT_MAX, reason } = options;
   if (until < from) throw new CommandError("DIKAST_USAGE", "--until is before --from", EXIT_USAGE);

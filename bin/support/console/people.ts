@@ -26,6 +26,7 @@ const PLAIN: ReadonlySet<string> = new Set([
   "fork",
   "fork-merged",
   "review-needed",
+  "submission-delayed",
 ]);
 
 type NoticeOf<Type extends Notice["type"]> = Extract<Notice, { readonly type: Type }>;

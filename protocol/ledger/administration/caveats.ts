@@ -1,12 +1,13 @@
 /** Everything that may still change a contest's results, or that makes them differ from what the tests now say. */
 import { isOverForAll } from "../../contest/index.ts";
-import type { Hash } from "../../model/index.ts";
+import { type Hash, supports } from "../../model/index.ts";
 import { STATEMENT_ONLY } from "../../model/statement-only.ts";
 import { unattestedClaim } from "../attestation.ts";
 import { hasLateFacts } from "../facts/finalizing.ts";
 import { problemsWithPretests } from "../secrecy/final-tests.ts";
 import { isPretested, judgedRevision, testsAt } from "../secrecy/tests.ts";
 import type { Ledger } from "../state.ts";
+import type { LedgerSubmission } from "../submission.ts";
 import { unfinished } from "./orders.ts";
 import { followsTests, isErased } from "./rejudging.ts";
 import { hasBecomePunctual } from "../grading.ts";
@@ -31,7 +32,11 @@ export type Caveat =
 export function caveatsOf(ledger: Ledger, at: number): readonly Caveat[] {
   const { administration } = ledger;
   const late = hasLateFacts(ledger) ? [{ type: "late-facts" } as const] : [];
-  if (administration.finalized !== null) return [...late, ...outdatedVerdicts(ledger, new Set())];
+  if (administration.finalized !== null) {
+    const { length: count } = claimsSinceFinalizing(ledger);
+    const claims = count === 0 ? [] : [{ type: "delayed", count } as const];
+    return [...late, ...claims, ...outdatedVerdicts(ledger, new Set())];
+  }
   const { deadLetters, disputes } = unfinished(ledger, at);
   const open = [...administration.rejudgings.values()].filter(
     ({ status }) => status === "judging" || status === "judged",
@@ -69,6 +74,22 @@ export function caveatsOf(ledger: Ledger, at: number): readonly Caveat[] {
     // Until the end, it is normal that the final tests have not run.
     ...(isOver ? problemsWithPretests(ledger) : []).map((problem) => ({ type: "final-tests", problem }) as const),
   ];
+}
+
+/** A team that was cut off alone at the end has only its own word for the time, so its work is practice. */
+export function unacceptedClaims(ledger: Ledger): readonly LedgerSubmission[] {
+  const { claims, disqualified } = ledger.administration;
+  return [...claims]
+    .flatMap((id) => ledger.submissions.get(id) ?? [])
+    .filter(({ practice, heldOut, submitter }) => practice && heldOut === undefined && !disqualified.has(submitter))
+    .filter((each) => unattestedClaim(ledger, each) !== undefined);
+}
+
+/** Those that the organizer could not know of when finalizing. From protocol 7 on they can still be included. */
+export function claimsSinceFinalizing(ledger: Ledger): readonly LedgerSubmission[] {
+  const { finalized } = ledger.administration;
+  if (finalized === null || !supports(ledger.basis.manifest, "facts")) return [];
+  return unacceptedClaims(ledger).filter(({ at }) => at > finalized.at);
 }
 
 /** Verdicts that count and come from tests that have been replaced since. An override is the jury's last word. */

@@ -89,7 +89,7 @@ export async function importWork(
   // The file has everything that its browser had left, so no one needs to wait for that browser any longer.
   for (const author of refusals.length === 0 ? authors : [])
     if (visitsOf(node, author).some(({ device }) => device === file.device))
-      await recordVisit(node, author, file.device);
+      await recordVisit(node, author, file.device, true);
   return { names: Array.from(authors, (author) => nameOf(node, author)), submissions, drafts, refusals };
 }
 

@@ -1,7 +1,13 @@
 /** The grades of a live contest. */
 import { setTimeout as delay } from "node:timers/promises";
 import { logOf } from "../../../sessions/index.ts";
-import { type Board, endOf, type JudgedSubmission, ownTimeline } from "../../../protocol/contest/index.ts";
+import {
+  type Board,
+  endOf,
+  type JudgedSubmission,
+  ownTimeline,
+  type Timeline,
+} from "../../../protocol/contest/index.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
 import { judged, type LedgerSubmission } from "../../../protocol/ledger/submission.ts";
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
@@ -139,10 +145,14 @@ const ENDING_MS = 6_000;
 /** A timer can fire a little early. */
 const TIMER_ERROR_MS = 50;
 
-/** Grades that are downloaded right after "End now" must not call the missing work not due yet. */
-export async function awaitImminentEnd(node: ServiceNode, signal: AbortSignal): Promise<void> {
+/** Right after "End now", grades must not call the missing work not due yet, and finalizing must not be refused. */
+export async function awaitImminentEnd(
+  node: ServiceNode,
+  signal: AbortSignal,
+  whose = (timeline: Timeline): Timeline => timeline,
+): Promise<void> {
   const { live, now } = node.stateNow?.() ?? node.state;
-  const leftMs = ((live && endOf(live.ledger.administration.timeline)) ?? now) - now;
+  const leftMs = ((live && endOf(whose(live.ledger.administration.timeline))) ?? now) - now;
   if (leftMs > 0 && leftMs <= ENDING_MS) await delay(leftMs + TIMER_ERROR_MS, undefined, { signal });
 }
 

@@ -9,7 +9,7 @@ const ONLINE_MS = 120_000;
 /** For each team. The oldest is dropped. */
 const DEVICES_MAX = 8;
 const FORMER_HOSTS_MAX = 2;
-/** A client that changes its device id with every request must not keep the disk busy. */
+/** A client that changes its device id with every request, or keeps leaving, must not keep the disk busy. */
 const WRITE_INTERVAL_MS = 1_000;
 
 const lastSeen = new WeakMap<object, Map<NodeId, number>>();
@@ -65,16 +65,27 @@ export async function noteDelivered(
   if (visit !== undefined && (visit.host !== node.id || visit.at < since)) await recordGuest(node, team, device);
 }
 
+function wasJustWritten({ organizing: { desk } }: ServiceNode, team: NodeId): boolean {
+  return Math.abs(Date.now() - (desk.get(VISITS_PREFIX + team)?.at ?? 0)) < WRITE_INTERVAL_MS;
+}
+
 async function recordGuest(node: ServiceNode, team: NodeId, device: string): Promise<void> {
   if (!node.organizing.isOrganizer || node.isReadOnly === true) return;
-  const sinceLastMs = Date.now() - (node.organizing.desk.get(VISITS_PREFIX + team)?.at ?? 0);
-  if (Math.abs(sinceLastMs) < WRITE_INTERVAL_MS && visitsOf(node, team).length > 2) return;
+  if (wasJustWritten(node, team) && visitsOf(node, team).length > 2) return;
   // A full disk must not lock a pupil out. The browser's next request tries again.
   await recordVisit(node, team, device).catch(() => undefined);
 }
 
+/** Replaces the visit of the same device. It never rejects. */
+export async function amendVisit(node: ServiceNode, team: NodeId, visit: Visit): Promise<void> {
+  if (!node.organizing.isOrganizer || node.isReadOnly === true) return;
+  if (visit.hasLeft === true && visit.doneAt === undefined && wasJustWritten(node, team)) return;
+  const visits = visitsOf(node, team).map((each) => (each.device === visit.device ? visit : each));
+  await node.organizing.desk.write(VISITS_PREFIX + team, JSON.stringify(visits), "").catch(() => undefined);
+}
+
 /** @throws RangeError if the desk is full */
-export async function recordVisit(node: ServiceNode, team: NodeId, device: string): Promise<void> {
+export async function recordVisit(node: ServiceNode, team: NodeId, device: string, hasLeft = false): Promise<void> {
   const earlier = visitsOf(node, team).find((each) => each.device === device);
   const formerHosts =
     earlier === undefined
@@ -83,7 +94,13 @@ export async function recordVisit(node: ServiceNode, team: NodeId, device: strin
           .filter((host) => host !== node.id)
           .slice(-FORMER_HOSTS_MAX);
   const at = (node.stateNow?.() ?? node.state).now;
-  const visit: Visit = { device, host: node.id, at, ...(formerHosts.length > 0 && { formerHosts }) };
+  const visit: Visit = {
+    device,
+    host: node.id,
+    at,
+    ...(formerHosts.length > 0 && { formerHosts }),
+    ...(hasLeft && { hasLeft }),
+  };
   const visits = [...visitsOf(node, team).filter((each) => each.device !== device), visit].slice(-DEVICES_MAX);
   await node.organizing.desk.write(VISITS_PREFIX + team, JSON.stringify(visits), "");
 }

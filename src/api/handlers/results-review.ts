@@ -5,22 +5,31 @@ import {
   isClosed,
   type ParticipantState,
   type ResultsReview,
+  type ReviewedSubmission,
   reviewOf,
   standingDoubts,
 } from "../../../sessions/index.ts";
-import { type ResultNotes, resultNoteLines } from "../../../protocol/contest/index.ts";
+import { endOf, type ResultNotes, resultNoteLines, withOvertime } from "../../../protocol/contest/index.ts";
+import { claimsSinceFinalizing, unacceptedClaims } from "../../../protocol/ledger/administration/caveats.ts";
 import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
+import { timeToAccept } from "../../../protocol/ledger/attestation.ts";
+import { displayNameOf, teamOf } from "../../../protocol/ledger/clusters/history.ts";
+import { hasLateFacts } from "../../../protocol/ledger/facts/finalizing.ts";
 import { resultNotesOf } from "../../../protocol/ledger/facts/notes.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
 import { doubtText } from "../../../protocol/model/doubts.ts";
 import { isHiddenFreeze } from "../../../protocol/model/hidden-scoreboard.ts";
+import { counted, supports } from "../../../protocol/model/index.ts";
+import { ApiError } from "../client/errors.ts";
 import { namedDoubts } from "./guarded.ts";
 import { namedAt, type ServiceNode } from "./node-info.ts";
+import { unheardGuests } from "./unheard-guests.ts";
 
 /** A script may finalize in the first moment after the end, before anyone could answer the roll call. */
 const ROLL_CALL_MS = 3000;
 const POLL_MS = 100;
 const NAMES_MAX = 20;
+const LISTED_MAX = 200;
 
 function unheardText({ unheard: { total, items } }: ResultsReview): string {
   const names = items.slice(0, NAMES_MAX).map(({ displayName }) => displayName);
@@ -28,19 +37,67 @@ function unheardText({ unheard: { total, items } }: ResultsReview): string {
   return `not heard since before the end: ${names.join(", ")}${more}`;
 }
 
-const isCalling = ({ state }: ServiceNode): boolean => state.live !== null && isCallingRoll(state, state.live);
+function isCalling(node: ServiceNode): boolean {
+  const { live, now } = node.stateNow?.() ?? node.state;
+  if (live === null || !supports(live.basis.manifest, "facts")) return false;
+  const isJustOver = now - (endOf(withOvertime(live.ledger.administration.timeline)) ?? 0) < ROLL_CALL_MS;
+  return isCallingRoll(node.state, live) || (isJustOver && unheardGuests(node).length > 0);
+}
+
+/** The state machine knows which nodes are unheard, and the desk knows that of the guests' browsers. */
+export function reviewAt(node: ServiceNode): ResultsReview | null {
+  const review = reviewOf(node.state);
+  const maps = node.state.live?.ledger.maps;
+  if (review === null || maps === undefined) return null;
+  const { total, items } = review.unheard;
+  const named = new Set(items.map((each) => teamOf(maps, each.node)));
+  const guests = unheardGuests(node)
+    .filter((team) => !named.has(team))
+    .map((team) => ({ node: team, displayName: displayNameOf(maps, team) ?? team }));
+  return { ...review, unheard: { total: total + guests.length, items: [...items, ...guests].slice(0, LISTED_MAX) } };
+}
+
+/** The first of the claims that have arrived since the finalization, each with the time that can be accepted. */
+export function claimsAt({ state: { live } }: ServiceNode): readonly ReviewedSubmission[] {
+  if (live === null) return [];
+  const { ledger } = live;
+  return claimsSinceFinalizing(ledger)
+    .slice(0, LISTED_MAX)
+    .map((each) => ({
+      submission: each.id,
+      displayName: displayNameOf(ledger.maps, each.submitter) ?? "",
+      problem: each.problem,
+      at: timeToAccept(ledger, each) ?? each.at,
+    }));
+}
+
+/** The state machine would say that the results cannot change, which is no longer true. @throws ApiError */
+export function assertRevisable({ state: { live } }: ServiceNode): void {
+  if (live === null || !supports(live.basis.manifest, "facts")) return;
+  const { ledger } = live;
+  if (ledger.administration.finalized === null || hasLateFacts(ledger)) return;
+  const { length } = claimsSinceFinalizing(ledger);
+  const detail =
+    length === 0
+      ? "and nothing has arrived that they lack"
+      : `but ${counted(length, "submission has", "submissions have")} arrived with an unconfirmed time before the end; see \`dikast contest state\`, and add --accept-times to include that`;
+  throw new ApiError("DIKAST_FINALIZED", `the results are already final, ${detail}`);
+}
 
 /** What the results that were just finalized may lack or rest on. Each sentence is a line of its own. */
 export async function finalizationWarnings(node: ServiceNode): Promise<readonly string[]> {
   for (let waitedMs = 0; waitedMs < ROLL_CALL_MS && isCalling(node); waitedMs += POLL_MS) await sleep(POLL_MS);
   const { state } = node;
-  const review = namedAt(node, reviewOf(state));
+  const review = namedAt(node, reviewAt(node));
   if (review === null || state.live === null) return [];
   const missing = namedDoubts(node, standingDoubts(state, state.live)).map(doubtText);
   if (review.unheard.total > 0) missing.push(unheardText(review));
   const notes = namedAt(node, resultNotesOf(state.live.ledger, state.now));
   const times = resultNoteLines({ ...notes, finalizations: [] });
+  const claims = unacceptedClaims(state.live.ledger).length;
+  const uncounted = `${counted(claims, "submission claims", "submissions claim")} a time before the end that no one confirmed`;
   return [
+    ...(claims > 0 ? [`${uncounted}; review with: dikast contest accept-time`] : []),
     ...missing,
     ...(missing.length > 0 ? ["if more work arrives, you will be told, and can finalize again"] : []),
     ...times.map((line) => `${line}; review with: dikast contest times`),

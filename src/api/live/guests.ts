@@ -35,6 +35,7 @@ import { isExam } from "../handlers/devices.ts";
 import { presentForAuthor } from "../handlers/delivery.ts";
 import { lastOutageEnd } from "../handlers/outages.ts";
 import { noteDelivered } from "../handlers/presence.ts";
+import { noteReport } from "../handlers/unheard-guests.ts";
 
 /** All guests together ask for the hosts about twenty times a second. */
 const POLL_MS_PER_GUEST = 50;
@@ -60,12 +61,16 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       closed: hasLogins && isExam(node) ? LOGINS_ONLY : closedReason(node),
     };
   },
-  hosts: ({ node, state, addresses, caller, device }, { clock, hasUndelivered, heardAt }) => {
+  hosts: ({ node, state, addresses, caller, device }, { clock, ...report }) => {
     const isRegistered = guestNameOf(node.state, caller) !== undefined;
     if (clock !== undefined && isRegistered)
       node.command({ type: "guest-clock", guest: caller, at: clock } as ParticipantCommand, () => {});
-    if (!hasUndelivered && isRegistered)
-      void noteDelivered(node, caller, device, { since: lastOutageEnd(node), heardAt });
+    const note = async (): Promise<void> => {
+      if (!report.hasUndelivered)
+        await noteDelivered(node, caller, device, { since: lastOutageEnd(node), heardAt: report.heardAt });
+      await noteReport(node, caller, device, report);
+    };
+    if (isRegistered) void note();
     return {
       type: "hosts",
       transfers: state.joining.seats?.chain.length ?? 0,

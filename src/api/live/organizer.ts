@@ -6,9 +6,9 @@ import {
   heldCommandsOf,
   judgesView,
   logOf,
-  reviewOf,
   standingDoubts,
 } from "../../../sessions/index.ts";
+import { withOvertime } from "../../../protocol/contest/index.ts";
 import { rejudgeable } from "../../../protocol/ledger/administration/rejudging.ts";
 import { type NodeId, protocolOf, toHex } from "../../../protocol/model/index.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
@@ -22,7 +22,7 @@ import { type ORGANIZER_OPERATIONS, REASON_LENGTH_MAX } from "../operations/orga
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 import { auditLogOf } from "../handlers/authors.ts";
-import { finalizationWarnings } from "../handlers/results-review.ts";
+import { assertRevisable, claimsAt, finalizationWarnings, reviewAt } from "../handlers/results-review.ts";
 import { namedDoubts, withMachineNames } from "../handlers/guarded.ts";
 import {
   afterConfirmations,
@@ -30,6 +30,7 @@ import {
   despiteStoppedJudge,
   waitForWarmUp,
 } from "../handlers/finalizing.ts";
+import { awaitImminentEnd } from "../handlers/grades.ts";
 import { startContest } from "../handlers/starting.ts";
 import { waitForOldTests } from "../handlers/rejudging.ts";
 import { releaseFinalTests } from "../handlers/outages.ts";
@@ -78,6 +79,10 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     const { node } = context;
     const command = withProblemIds(node, given);
     if (command.type === "rejudge") await waitForOldTests(node, command.selection);
+    if (command.type === "finalize") {
+      assertRevisable(node);
+      await awaitImminentEnd(node, context.signal, withOvertime);
+    }
     await releaseFinalTests(context, command);
     await waitForWarmUp(context, command);
     const ordered = despiteStoppedJudge(node, command, async (attempt) => {
@@ -101,7 +106,8 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     const machines = [...(seats?.holders() ?? []), ...(seats?.formerHolders() ?? [])];
     return {
       type: "results-review",
-      review: reviewOf(state),
+      review: reviewAt(node),
+      claims: claimsAt(node),
       machines: machines.map((id) => ({ node: id, name: nameOf(node, id) })),
     };
   },

@@ -1,6 +1,12 @@
 /** Operations for running the contest: registration, admin commands, rejudging, authority and trusted judges. */
 import * as v from "valibot";
-import type { AdminCommand, AdminCommandView, JudgesView, ResultsReview } from "../../../sessions/index.ts";
+import type {
+  AdminCommand,
+  AdminCommandView,
+  JudgesView,
+  ResultsReview,
+  ReviewedSubmission,
+} from "../../../sessions/index.ts";
 import type { rejudgeable } from "../../../protocol/ledger/administration/rejudging.ts";
 import { action, fromHex, type NodeId } from "../../../protocol/model/index.ts";
 import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../../protocol/model/messages/jury.ts";
@@ -139,10 +145,12 @@ export const ORGANIZER_OPERATIONS = {
     reply: typed<{
       type: "results-review";
       review: ResultsReview | null;
+      /** What has arrived since the finalization with only its team's word for `at`, a time before the end. */
+      claims: readonly ReviewedSubmission[];
       machines: readonly { readonly node: NodeId; readonly name: string }[];
     }>(),
     allow: ["organizer"],
-    invalidatedBy: ["review-needed", "contest-changed", "contest-ended"],
+    invalidatedBy: ["review-needed", "contest-changed", "contest-ended", "submission-delayed"],
   },
   /** Fails if a confirmed command can no longer be applied. */
   "decide-held": {

@@ -3,7 +3,7 @@ import * as v from "valibot";
 import { stateFile } from "../../../system/files/index.ts";
 
 const time = v.nullable(v.number());
-const saved = v.object({ startsAt: time, endsAt: time, isFinal: v.boolean() });
+const saved = v.object({ startsAt: time, endsAt: time, isFinal: v.boolean(), awaitsNodes: v.optional(v.boolean()) });
 export const SCHEDULE_FILE = stateFile("schedule.json", saved, { hasSpare: false });
 
 export interface Schedule {
@@ -12,6 +12,8 @@ export interface Schedule {
   /** Null before the start, and during a pause. */
   readonly endsAt: number | null;
   readonly isFinal: boolean;
+  /** The results are final, but some nodes have not been heard since before the end, and may still bring work. */
+  readonly awaitsNodes?: boolean | undefined;
 }
 
 export type Stage = "upcoming" | "running" | "finished";

@@ -65,7 +65,9 @@ function OutageNotice({
       {mayHoldWork && <p>{words.howToRescue}</p>}
       {holdsFinalTests && (status.value?.secrecy?.pretests.length ?? 0) > 0 && <p>{words.held}</p>}
       <div class="setup-buttons">
-        {losers.length > 0 && <Answer answer="give-back" label={words.giveBack} text={words.giveBackMore} />}
+        {losers.length > 0 && status.value?.final !== true && (
+          <Answer answer="give-back" label={words.giveBack} text={words.giveBackMore} />
+        )}
         <Answer answer="accept" label={words.accept} text={words.acceptMore} />
         {mayHoldWork && <ImportWork />}
       </div>

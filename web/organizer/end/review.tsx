@@ -25,9 +25,13 @@ export function hasLateWork(): boolean {
   return late !== undefined && late.submissions.total + late.decisions.length > 0;
 }
 
+function hasLateArrivals(): boolean {
+  return hasLateWork() || (reviewReply.value?.claims.length ?? 0) > 0;
+}
+
 export function hasReviewWarning(): boolean {
   const { conflicts = [], held = [] } = reviewReply.value?.review ?? {};
-  return hasLateWork() || conflicts.length + held.length > 0;
+  return hasLateArrivals() || conflicts.length + held.length > 0;
 }
 
 function machineName(machine: NodeId): string {
@@ -41,7 +45,7 @@ export function ReviewWarnings() {
   if (review == null || !hasReviewWarning()) return null;
   return (
     <ul class="caveats">
-      {hasLateWork() && (
+      {hasLateArrivals() && (
         <li class="message tone-slow">
           <span>{words.lateArrived}</span>
           <a class="button compact" href="/results">
@@ -73,6 +77,7 @@ export function Review() {
           </div>
         </li>
       )}
+      <Claims />
       {review.unheard.total > 0 && (
         <li class="message">
           <span>{unheardText()}</span>
@@ -81,6 +86,31 @@ export function Review() {
       <Decisions review={review} />
       <Times review={review} />
     </ul>
+  );
+}
+
+function Claims() {
+  const words = reviewTexts();
+  const items = reviewReply.value?.claims ?? [];
+  if (items.length === 0) return null;
+  const include = async (): Promise<unknown> => {
+    for (const { submission, at } of items) await order({ type: "accept-time", submission, at, reason: "" });
+    return await order({ type: "finalize", withholdKeys: false });
+  };
+  return (
+    <li class="message tone-slow">
+      <div>
+        {words.claims}
+        <Submissions listed={{ total: items.length, items }} />
+      </div>
+      <ActionButton
+        class="compact"
+        confirm={{ title: words.includeClaims, text: words.finalizeAgainMore, yes: words.includeClaims }}
+        onAction={include}
+      >
+        {words.includeClaims}
+      </ActionButton>
+    </li>
   );
 }
 

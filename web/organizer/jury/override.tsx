@@ -19,7 +19,8 @@ const MICROS = 1_000_000;
 
 export function OverrideButton({ submission }: { readonly submission: SubmissionView }) {
   const [isOpen, setOpen] = useState(false);
-  const isFinal = status.value?.final === true;
+  // Work that waits for another finalization may need a ruling first.
+  const isFinal = status.value?.final === true && submission.heldOut !== "not-finalized";
   const why = isFinal ? juryTexts().final : submission.phase === "settled" ? undefined : juryTexts().notJudged;
   return (
     <>

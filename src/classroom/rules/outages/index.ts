@@ -27,6 +27,10 @@ export interface Visit {
   readonly at: number;
   /** The hosts that this browser has used before, if it has failed over. */
   readonly formerHosts?: readonly NodeId[];
+  /** When it reported after its end that it has nothing left to deliver. */
+  readonly doneAt?: number;
+  /** Its page was closed with nothing left to deliver, and has not been opened since. */
+  readonly hasLeft?: boolean;
 }
 
 export function hostsOf({ host, formerHosts = [] }: Visit): readonly NodeId[] {

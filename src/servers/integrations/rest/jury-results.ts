@@ -8,10 +8,8 @@ import { type Route, route } from "./route.ts";
 import { bool, count, described, list, Made, object, text, time } from "./schemas.ts";
 import { timeOf } from "./submissions.ts";
 
-const Submissions = object({
-  total: count,
-  items: described(list(object({ id: text, team: text, problem: text, time })), "The first 200."),
-});
+const Submission = object({ id: text, team: text, problem: text, time });
+const Submissions = object({ total: count, items: described(list(Submission), "The first 200.") });
 const Decision = object({ id: text, type: text, machine: text, time });
 const period = { id: text, machine: text, from: time, until: time };
 const seconds = described(v.number(), "What is added to the machine's times.");
@@ -44,9 +42,13 @@ export const JURY_RESULT_ROUTES: readonly Route[] = [
     scope: "jury",
     request: nothing,
     reply: object({
-      unheard: described(list(text), "The first 200 teams whose nodes have not been heard since before the end."),
+      unheard: described(list(text), "The first 200 teams that have not been heard since before the end."),
       late_submissions: described(Submissions, "Another finalization would add, remove or move these."),
       late_decisions: list(Decision),
+      late_claims: described(
+        list(Submission),
+        "The first 200 that have arrived since the finalization with only their team's word for a time before the end.",
+      ),
       outages: list(object({ ...period, rejected: bool, submissions: Submissions })),
       clock_disagreements: list(object({ ...period, seconds, submissions: Submissions })),
       clock_corrections: list(object({ ...period, seconds })),
@@ -56,12 +58,13 @@ export const JURY_RESULT_ROUTES: readonly Route[] = [
     }),
     errors: [404],
     answer: async ({ ask }) => {
-      const { review } = await ask("results-review", {});
+      const { review, claims } = await ask("results-review", {});
       if (review === null) throw notFound(NO_REVIEW);
       return {
         unheard: review.unheard.items.map(({ displayName }) => displayName),
         late_submissions: submissionsOf(review.late.submissions),
         late_decisions: review.late.decisions.map(decisionOf),
+        late_claims: claims.map(submissionOf),
         outages: review.outages.map((each) => ({
           ...periodOf(each),
           rejected: each.isRejected,

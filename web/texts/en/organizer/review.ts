@@ -7,6 +7,9 @@ export const reviewTexts = translated("organizer/review", {
   canRevise: "If more work arrives later, you will be told, and can finalize again.",
   late: "The final results do not include this yet.",
   lateArrived: "Work has arrived that the final results do not include.",
+  claims:
+    "These submissions arrived after you finalized. They claim a time before the end, but only their teams vouch for it.",
+  includeClaims: "Accept the times and finalize again",
   changes: { added: "arrived late", removed: "no longer counts", moved: "has another time" },
   finalizeMore:
     "You will sign the final scoreboard. After that, it changes only if you include work that arrives later.",

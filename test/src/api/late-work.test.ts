@@ -1,0 +1,62 @@
+/** What the grades, the website and the organizer's review say about results that may still change. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { unattestedClaim } from "../../../protocol/ledger/attestation.ts";
+import { combinedAge } from "../../../protocol/model/results-age.ts";
+import { recordVisit } from "../../../src/api/handlers/presence.ts";
+import { noteReport, unheardGuests } from "../../../src/api/handlers/unheard-guests.ts";
+import { gradesOf } from "../../../src/archive/index.ts";
+import { resultsIn } from "../../../src/classroom/rules/results/index.ts";
+import { begin } from "../../sim/forks/script.ts";
+import { finalize } from "../../sim/rules/liars.ts";
+import { serviceNode } from "../../support/service-node.ts";
+
+const s = begin({ participants: 1, evaluators: "organizers", durationMs: 60_000, seed: 1 });
+const id = s.submit(1);
+s.until(70);
+
+test("grades: they say whether they are final, and work that only missed the finalization is not late", async () => {
+  assert.equal((await gradesOf(resultsIn(s.ledger()), false)).age.final, false);
+  assert.equal(finalize(s), "ordered");
+  const logged = s.ledger().submissions.get(id);
+  const held = { ...logged, id: "held", practice: true, heldOut: "not-finalized", claimedAt: logged.at - 5 };
+  const results = resultsIn({ ...s.ledger(), submissions: new Map([["held", held]]) });
+  const { age, rows } = await gradesOf(results, false);
+  assert.deepEqual([age.final, results.late], [true, []]);
+  assert.equal(rows[1].at(-1), "Has work that counts once you finalize again");
+  assert.equal(unattestedClaim(s.ledger(), held), undefined);
+});
+
+test("age: a table of several contests is as old as the oldest one that is not final", () => {
+  const [old, open, recent] = [1, 2, 3].map((asOf) => ({ final: asOf !== 2, asOf }));
+  assert.deepEqual([combinedAge([recent, open, old]), combinedAge([recent, old])], [open, recent]);
+});
+
+const { live } = s.state();
+const END = live.basis.startsAt + 60_000;
+const report = (heardAt, flags = {}) => ({ heardAt, hasUndelivered: false, isLeaving: false, ...flags });
+
+for (const [situation, reports, isNamed] of [
+  ["it was last heard before the end", [report(END - 1)], true],
+  ["it reports after the end", [report(END)], false],
+  ["it reports after the end, and still has work", [report(END, { hasUndelivered: true })], true],
+  ["its page was closed", [report(0, { isLeaving: true })], false],
+  ["its page was closed with work left", [report(0, { isLeaving: true, hasUndelivered: true })], true],
+  ["its page was closed and opened again", [report(0, { isLeaving: true }), report(END - 1)], true],
+  ["its page was closed after it had reported", [report(END), report(0, { isLeaving: true })], false],
+] as const)
+  test(`unheard guests: ${situation}: it is ${isNamed ? "named" : "not named"}`, async () => {
+    const entries = new Map();
+    const desk = {
+      get: (key) => entries.get(key),
+      write: async (key, value) => void entries.set(key, { value, at: 0 }),
+    };
+    const maps = { ...live.ledger.maps, guests: new Map([["ada", { id: "ada", displayName: "Ada" }]]) };
+    const state = { ...s.state(), now: END - 1000, live: { ...live, ledger: { ...live.ledger, maps } } };
+    const node = serviceNode({ state, organizing: { isOrganizer: true, desk } });
+    await recordVisit(node, "ada", "desk");
+    assert.deepEqual(unheardGuests(node), []);
+    node.state.now = END + 1000;
+    for (const each of reports) await noteReport(node, "ada", "desk", each);
+    assert.deepEqual(unheardGuests(node), isNamed ? ["ada"] : []);
+  });
