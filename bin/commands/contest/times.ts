@@ -22,7 +22,7 @@ export function registerTimes(contest: Command): void {
   withSharedOptions(contest.command("times"))
     .description("list the submission times that rest on contestants' machines, reject them, or correct a wrong clock")
     .addOption(
-      new Option("--reject <id>", "count this outage's submissions from when your machines got them").conflicts([
+      new Option("--reject <id>", "count this outage's submissions from five seconds before your machines got them").conflicts([
         "correct",
         "undo",
       ]),
@@ -82,7 +82,7 @@ function changeOf(reviewed: Reviewed, options: TimesOptions): Change | undefined
   if (reject === undefined) return undefined;
   const believed = reviewed.review.outages.filter(({ isRejected }) => !isRejected);
   const { machine, from } = byPrefix(believed, ({ id }) => id, reject, "outage");
-  const done = "the submissions of that outage now count from when your machines got them";
+  const done = "the submissions of that outage now count from five seconds before your machines got them";
   return { command: { type: "reject-outage", machine, from, out: true, reason }, done };
 }
 

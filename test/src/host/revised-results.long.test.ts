@@ -118,6 +118,9 @@ describe("revised results", { concurrency: 2, skip: NO_BROWSER }, () => {
     await w.solve(ada, 1);
     assert.match((await laptop.ok("export")).stderr, /these results are not final/);
     await until("the contest is over", async () => (await w.status(ada)).phase === "ended");
+    // A rejected outage's submissions count five seconds before they were found, which must be after the end here.
+    const { endsAt } = await w.status(ada);
+    await until("five more seconds have passed", async () => Date.now() > endsAt + 5000);
 
     await laptop.start(["sage"]);
     const outages = async () => (await command(laptop, "contest", "times"))[0].outages;

@@ -24,7 +24,7 @@ export const reviewTexts = translated("organizer/review", {
     `“${machine}” was out of touch from ${from} to ${until}. You have rejected the times that contestants' machines recorded.`,
   reject: "Reject these times",
   rejectMore:
-    "These submissions will count from when your machines got them. Any that arrived after the end will become practice. Do this only if you suspect cheating.",
+    "These submissions will count from five seconds before your machines got them. If that is after the end, they become practice. Do this only if you suspect cheating.",
   disagreement: (machine: string, time: string, isLater: boolean) =>
     `“${machine}” timed these submissions ${time} ${isLater ? "later" : "earlier"} than the contestants' machines did. Its times count.`,
   correct: "Correct its clock",
