@@ -4,6 +4,7 @@ import path from "node:path";
 import process from "node:process";
 import type { Command } from "commander";
 import { attempt, ifUnreadable } from "../../system/files/index.ts";
+import { connectApi } from "../../src/api/client/index.ts";
 import { withApi } from "../support/api.ts";
 import { TEMPLATE_OPTION, templateOf } from "../support/download.ts";
 import { rootDirectory, runningDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
@@ -50,7 +51,8 @@ Each problem gets a folder at the start. Whenever you save a solution there, its
       const directory = given ?? (isHere ? here : folderNameOf(status.name));
       for (const { label } of problems) assertFolderIsFor(folderOf(directory, label), contest, options);
       const target = { directory, dataDir: rootDirectory(options), contest, template };
-      await new Screen({ nodeDirectory: runningDirectory(options), first: { info, status }, target }).run();
+      const nodeDirectory = runningDirectory(options);
+      await new Screen({ connect: () => connectApi(nodeDirectory), first: { info, status }, target }).run();
     });
 }
 

@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Board } from "../../protocol/contest/index.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
-import { type ApiClient, connectApi } from "../../src/api/client/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
 import type { NodeInfo, PageEvent, ProblemView, ReplyOf } from "../../src/api/operations/index.ts";
 
 export interface ContestData {
@@ -49,15 +49,15 @@ export class ContestFeed {
   data: ContestData;
   /** Undefined while the node is not running. */
   api: ApiClient | undefined;
-  readonly #directory: string;
+  readonly #connect: () => Promise<ApiClient>;
   readonly #listener: FeedListener;
   readonly #stale = new Set<Part>();
   readonly #reading = new Set<Part>();
 
-  constructor(directory: string, first: Pick<ContestData, "info" | "status">, listener: FeedListener) {
+  constructor(connect: () => Promise<ApiClient>, first: Pick<ContestData, "info" | "status">, listener: FeedListener) {
     const nothing = { problems: [], submissions: [], board: null, messages: { notices: [], questions: [] } };
     this.data = { ...first, ...nothing, isConnected: true };
-    this.#directory = directory;
+    this.#connect = connect;
     this.#listener = listener;
   }
 
@@ -65,7 +65,7 @@ export class ContestFeed {
   async follow(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       try {
-        this.api = await connectApi(this.#directory);
+        this.api = await this.#connect();
         for await (const event of this.api.stream({ type: "events" }, signal)) this.#onEvent(event);
       } catch (error) {
         if (!signal.aborted && !isFromNode(error)) throw error;

@@ -21,8 +21,8 @@ import { type Dialog, type Tab, TABS } from "./view.ts";
 import { Workspace } from "./workspace.ts";
 
 export interface ScreenOptions {
-  /** The contest's folder in the data directory, which has the node's socket. */
-  readonly nodeDirectory: string;
+  /** Connects to the node, and is called again whenever the connection is lost. */
+  readonly connect: () => Promise<ApiClient>;
   readonly first: Pick<ContestData, "info" | "status">;
   readonly target: DownloadTarget;
 }
@@ -50,10 +50,10 @@ export class Screen {
   #note = { text: "", untilMs: 0 };
   #isDrawScheduled = false;
 
-  constructor({ nodeDirectory, first, target }: ScreenOptions) {
+  constructor({ connect, first, target }: ScreenOptions) {
     const onChange = (): void => this.#drawSoon();
     this.#directory = target.directory;
-    this.#feed = new ContestFeed(nodeDirectory, first, {
+    this.#feed = new ContestFeed(connect, first, {
       onChange,
       onProblems: (areReplaced) => this.#workspace.open(this.#feed.data.problems, areReplaced),
     });
@@ -66,8 +66,8 @@ export class Screen {
   }
 
   /** Resolves when the user quits. */
-  async run(): Promise<void> {
-    const terminal = await openTerminal({
+  async run(open: typeof openTerminal = openTerminal): Promise<void> {
+    const terminal = await open({
       frame: (size) => this.#frame(size),
       onKey: (key) => this.#onKey(key),
       onPaste: (text) => this.#type(text.replaceAll(/\r\n?/g, "\n")),
