@@ -119,6 +119,7 @@ export interface JudgeOptions {
   readonly packs?: readonly PackReference[] | undefined;
   /** Cancels at once: the promise rejects with the signal's reason and nothing of the run is left. */
   readonly signal?: AbortSignal;
+  /** The embedded sandbox repeats the last progress twice a minute, so that a long test is not taken for a hang. */
   readonly onProgress?: (progress: JudgeProgress) => void;
   /** With `tests: "samples"`, and where a package is verified: each test as it ends. */
   readonly onTest?: (report: TestReport) => void;
@@ -244,6 +245,8 @@ export interface Sandbox {
   resize?(workers: number): void;
   /** Says whether work is expected. Idle compilers stay loaded while it is, and are otherwise unloaded within minutes. */
   expectWork?(isExpected: boolean): void;
+  /** Unloads idle compilers and interpreters now instead of within minutes, unless work is expected. */
+  unload?(): Promise<void>;
   /** Ends every process and file of the sandbox; idempotent. */
   close(): Promise<void>;
 }

@@ -49,6 +49,7 @@ export function withPacks(sandbox: Sandbox, offered: readonly PackReference[]): 
     warm: (languages, options) => sandbox.warm(languages, { packs, ...options }),
     resize: (workers) => sandbox.resize?.(workers),
     expectWork: (isExpected) => sandbox.expectWork?.(isExpected),
+    unload: async () => await sandbox.unload?.(),
     close: () => sandbox.close(),
   };
 }

@@ -64,7 +64,7 @@ export interface Timing {
   readonly assignmentMs: number;
   /** A deputy that holds a verdict's reveals publishes them itself after this time (§6.6). */
   readonly standbyMs: number;
-  /** An evaluation that runs longer is abandoned by its evaluator. */
+  /** An evaluation whose sandbox reports no progress for this long is abandoned by its evaluator. */
   readonly evaluationMaxMs: number;
   /** A council member asks for another leader if a presented submission has no receipt after this time (§9). */
   readonly censorshipMs: number;

@@ -34,17 +34,17 @@ export function advanceReruns(m: Machine, live: Live): void {
   for (const [id, rerun] of reruns) {
     const task = taskOf(id);
     const submission = stillDue(m, live, id, rerun.attempt);
-    const startedAt = live.evaluator.idle.get(task);
+    const run = live.evaluator.idle.get(task);
     if (submission === undefined) {
       stopIdleRun(m, live, task);
       reruns.delete(id);
     } else if (rerun.status === "fetching") {
       if (m.now - rerun.askedAt >= m.timing.deadMs) requestSource(m, live, id);
-    } else if (startedAt === undefined) {
+    } else if (run === undefined) {
       if (hasIdleSlot(m, live)) start(m, live, submission);
-    } else if (m.now - startedAt >= m.timing.evaluationMaxMs) {
+    } else if (m.now - run.aliveAt >= m.timing.evaluationMaxMs) {
       stopIdleRun(m, live, task);
-      live.confirming.failing = { since: startedAt, until: m.now, reason: HUNG };
+      live.confirming.failing = { since: run.aliveAt, until: m.now, reason: HUNG };
       recordFailure(m, live, id, HUNG);
     }
   }

@@ -28,7 +28,7 @@ export function markHung({ evaluator }: Live, judge: NodeId): void {
 
 /** Returns when the run began, or undefined if it was not an idle run. */
 export function endIdleRun({ evaluator }: Live, task: TaskId): number | undefined {
-  const startedAt = evaluator.idle.get(task);
+  const startedAt = evaluator.idle.get(task)?.startedAt;
   evaluator.idle.delete(task);
   return startedAt;
 }

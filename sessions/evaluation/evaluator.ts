@@ -48,7 +48,7 @@ import type { UnsignedResult } from "./state.ts";
 import { keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
 import { hashIn } from "../../protocol/ledger/forks.ts";
 import { contradictsDroppedResult } from "./legacy/dropped-results.ts";
-import { timeLeftMs } from "./hung-judges.ts";
+import { silenceLeftMs, timeLeftMs } from "./hung-judges.ts";
 import { signResults } from "./signing.ts";
 import { statementOf } from "./statement.ts";
 import { addJob } from "./task-order.ts";
@@ -190,7 +190,7 @@ function startNext(m: Machine, live: Live): void {
     if (job.task.cluster === PANEL && !m.secrets.isTicking) emit(m, { type: "panel-work-started" });
     m.effects.push({ type: "evaluate", request: turn === undefined ? request : { ...request, turn } });
     const isQuick = turn?.quickTestMs !== undefined;
-    job.run = { spentMs: 0, restarts: 0, ...job.run, turnAt: m.now, aliveAt: m.now, isQuick };
+    job.run = { spentMs: 0, wastedMs: 0, restarts: 0, ...job.run, turnAt: m.now, aliveAt: m.now, isQuick };
     setTimer(m, EVALUATION_TIMER_PREFIX + id, timeLeftMs(m, live, job));
     if (job.pause === undefined)
       notify(m, { type: "evaluation-started", submission: job.task.submission, attempt: job.task.attempt });
@@ -233,6 +233,8 @@ export function onEvaluationProgressed(
 ): void {
   const job = live.evaluator.running.get(event.task);
   if (job?.run !== undefined) job.run.aliveAt = m.now;
+  const idleRun = live.evaluator.idle.get(event.task);
+  if (idleRun !== undefined) idleRun.aliveAt = m.now;
   if (job === undefined || m.now - job.progressAt < m.timing.progressMs) return;
   // A report after each hidden test would reveal its running time.
   if (keepsSecrets(live.ledger)) return;
@@ -275,8 +277,9 @@ export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
   if (leftMs > 0) return setTimer(m, EVALUATION_TIMER_PREFIX + id, leftMs);
   m.effects.push({ type: "cancel-evaluation", task: id });
   job.run.spentMs += m.now - job.run.turnAt;
-  if (job.run.spentMs >= m.timing.evaluationMaxMs)
+  if (silenceLeftMs(m, job) <= 0)
     return onEvaluationFinished(m, live, id, { type: "abstained", reason: "it took far too long", busy: true });
+  job.run.wastedMs += m.now - job.run.aliveAt;
   job.run.restarts += 1;
   live.evaluator.running.delete(id);
   addJob(live, id, job);

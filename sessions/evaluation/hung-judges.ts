@@ -5,8 +5,6 @@
 import { isDecidedAlone } from "../../protocol/ledger/secrecy/route.ts";
 import { costOf, firstGuess } from "../../protocol/ledger/state.ts";
 import { type NodeId, PANEL } from "../../protocol/model/index.ts";
-import { JAVASCRIPT_TIME_FACTOR } from "../../protocol/model/problem.ts";
-import { supports } from "../../protocol/model/protocol-versions.ts";
 import type { CoordinatedTask, EvaluationJob, Live, Machine } from "../state.ts";
 
 /** The log's average includes waiting, so after an outage it says nothing. It counts up to this many time limits. */
@@ -65,28 +63,21 @@ export function isStalled(m: Machine, live: Live, held: CoordinatedTask): boolea
   return owing(held).length > 0 && owing(held).every(isHung);
 }
 
-/** JavaScript is charged like Node but interpreted, so an empty loop takes this many times its virtual time. */
-const EMPTY_LOOP_SLOWDOWN = 12;
-
-/** The real time that a single test may take beyond the usual, although the sandbox is at work. */
-function interpretingMs({ ledger }: Live, task: Kind): number {
-  const isJavaScript = task.language === "javascript" || task.language === "typescript";
-  if (!isJavaScript || !supports(ledger.basis.manifest, "nodePrices")) return 0;
-  return EMPTY_LOOP_SLOWDOWN * JAVASCRIPT_TIME_FACTOR * firstGuess(ledger, task);
+/** How long the job's sandbox may be silent before the evaluator abstains, counting the runs that were started over. */
+export function silenceLeftMs(m: Machine, { run }: EvaluationJob): number {
+  const { aliveAt = m.now, wastedMs = 0 } = run ?? {};
+  return aliveAt + m.timing.evaluationMaxMs - wastedMs - m.now;
 }
 
 /**
- * How much longer an evaluator waits for its own sandbox. A trusted judge may be the only one, so it starts a silent
+ * How much longer an evaluator waits for its own sandbox. Only silence counts: one test can take hours if its limit is
+ * long, and the sandbox reports meanwhile that it runs. A trusted judge may be the only one, so it starts a silent
  * run over. That throws work away, so it waits long enough for a first compilation, and twice as long each time.
  */
-export function timeLeftMs(m: Machine, live: Live, { run, task, submission }: EvaluationJob): number {
-  const { turnAt = m.now, spentMs = 0, aliveAt = m.now, restarts = 0 } = run ?? {};
-  const givenUpAt = turnAt + m.timing.evaluationMaxMs - spentMs;
-  const firstSilenceMs =
-    judgingTimeoutMs(m, live, submission) + m.timing.assignmentMs + interpretingMs(live, submission);
-  const silenceMs = firstSilenceMs * 2 ** restarts;
-  return Math.max(
-    0,
-    (isDecidedAlone(live.ledger, task.cluster) ? Math.min(givenUpAt, aliveAt + silenceMs) : givenUpAt) - m.now,
-  );
+export function timeLeftMs(m: Machine, live: Live, job: EvaluationJob): number {
+  const { aliveAt = m.now, restarts = 0 } = job.run ?? {};
+  const leftMs = silenceLeftMs(m, job);
+  if (!isDecidedAlone(live.ledger, job.task.cluster)) return Math.max(0, leftMs);
+  const silenceMs = (judgingTimeoutMs(m, live, job.submission) + m.timing.assignmentMs) * 2 ** restarts;
+  return Math.max(0, Math.min(leftMs, aliveAt + silenceMs - m.now));
 }

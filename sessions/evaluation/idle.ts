@@ -18,7 +18,7 @@ export function hasIdleSlot(m: Machine, live: Live): boolean {
 }
 
 export function startIdleRun(m: Machine, { evaluator }: Live, request: EvaluationRequest): void {
-  evaluator.idle.set(request.task, m.now);
+  evaluator.idle.set(request.task, { startedAt: m.now, aliveAt: m.now });
   m.effects.push({ type: "evaluate", request });
 }
 

@@ -83,8 +83,8 @@ export interface Evaluator {
   readonly tookMs: Map<string, number>;
   /** turns.ts: when this trusted judge last made room for a new task. */
   madeRoomAt?: Instant;
-  /** idle.ts: the runs that use free slots, each with its start, and when a task last started. */
-  readonly idle: Map<string, Instant>;
+  /** idle.ts: the runs that use free slots, each with its start and last progress, and when a task last started. */
+  readonly idle: Map<string, { readonly startedAt: Instant; aliveAt: Instant }>;
   taskStartedAt: number;
 }
 
@@ -112,6 +112,8 @@ export interface EvaluationJob {
     /** When the sandbox last showed life. */
     aliveAt: Instant;
     restarts: number;
+    /** How long the sandbox was silent in the runs that were started over. */
+    wastedMs: number;
   };
   /** Its last pause, with the time and the interruptions of all turns before it. */
   pause?: {

@@ -63,12 +63,20 @@ export class Evaluations {
     const total = evaluator.progressSteps + 1;
     const { from, to, extraMicros, pause } = planTurn(request.turn, micros / total, total);
     const microsUntil = (done: number): number => Math.ceil((micros * (done - from)) / total);
-    for (let done = from + 1; done <= Math.min(to, total - 1); done += 1) {
-      this.#judge.after(microsUntil(done), () => {
+    const report = (afterMicros: number, done: number): void => {
+      this.#judge.after(afterMicros, () => {
         if (evaluation.status !== "running") return;
         this.#judge.hears((at) => ({ type: "evaluation-progressed", at, task, done, total }));
       });
-    }
+    };
+    for (let done = from + 1; done <= Math.min(to, total - 1); done += 1) report(microsUntil(done), done);
+    const { repeatMicros = Number.POSITIVE_INFINITY } = evaluator;
+    for (
+      let afterMicros = repeatMicros;
+      afterMicros < Math.min(microsUntil(to), HUNG_MICROS);
+      afterMicros += repeatMicros
+    )
+      report(afterMicros, from + Math.floor((afterMicros * total) / micros));
     this.#judge.after(microsUntil(to) + extraMicros + Number(pause !== undefined), () => {
       if (evaluation.status !== "running") return;
       this.#finish(evaluation);

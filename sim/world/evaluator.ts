@@ -10,6 +10,8 @@ export interface EvaluatorModel {
   readonly concurrency: number;
   /** The number of progress reports per evaluation. */
   readonly progressSteps: number;
+  /** If present, the last progress is repeated at this interval, as the embedded sandbox does during a long test. */
+  readonly repeatMicros?: number;
 }
 
 /** For nodes that never evaluate. */

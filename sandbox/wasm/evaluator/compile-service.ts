@@ -58,7 +58,7 @@ export class CompileService {
   /** Further compilers start when compilations overlap. */
   resize(processes: number): void {
     this.#processes = processes;
-    if (this.#all.size > processes) this.release();
+    if (this.#all.size > processes) void this.release();
   }
 
   async compile(request: CompileRequest): Promise<CompileReply> {
@@ -101,11 +101,10 @@ export class CompileService {
   }
 
   /** Ends the idle compilers. The next compilation starts a new one. */
-  release(): void {
-    for (const child of this.#idle.splice(0)) {
-      this.#all.delete(child);
-      void child.kill();
-    }
+  async release(): Promise<void> {
+    const idle = this.#idle.splice(0);
+    for (const child of idle) this.#all.delete(child);
+    await Promise.all(idle.map((child) => child.kill()));
   }
 
   async close(): Promise<void> {

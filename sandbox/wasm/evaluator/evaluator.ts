@@ -13,6 +13,7 @@ import { FairQueue } from "./fair-queue.ts";
 import type { FromRunProcess, Job, JobResult, ToRunProcess } from "./messages.ts";
 import { GRACE_MS, Helpers } from "./helpers.ts";
 import { keptWhileIdle, RELEASE_CHECK_MS } from "./idle-memory.ts";
+import { JobProgress } from "./job-progress.ts";
 import { type Member, SharedTests } from "./shared-tests.ts";
 import { sampleOf } from "./toolchains.ts";
 import { COMPILE_PROCESS_FLAGS, RUN_PROCESS_FLAGS, SHORT_LIVED_COMPILE_PROCESS_FLAGS } from "./process-flags.ts";
@@ -61,6 +62,8 @@ interface Waiting {
   stop: ((error: unknown) => void) | undefined;
   /** How many tests have been reported, so that a repeated job does not report them again. */
   reported: number;
+  /** A helper has its job's. */
+  readonly progress: JobProgress;
   /** Present if the job can pause or get help. */
   readonly tests: SharedTests | undefined;
   readonly isHelper: boolean;
@@ -141,6 +144,11 @@ export class Evaluator {
     this.#isWorkExpected = isExpected;
   }
 
+  async unload(): Promise<void> {
+    if (this.#isWorkExpected) return;
+    await Promise.all([this.#compiler.release(), ...this.#idle.splice(0).map((child) => this.#discard(child))]);
+  }
+
   preload(language: Language, packs?: readonly PackReference[]): void {
     if (sampleOf(language) !== undefined) this.#compiler.preload(language, packs);
   }
@@ -163,8 +171,9 @@ export class Evaluator {
     let onAbort: (() => void) | undefined;
     try {
       return await new Promise<JobResult>((resolve, reject) => {
-        const progress = { stop: undefined, reported: 0, tests, isHelper: false };
-        const waiting: Waiting = { job, options, child, resolve, reject, ...progress };
+        const progress = new JobProgress(job, tests, options.onProgress);
+        const state = { stop: undefined, reported: 0, progress, tests, isHelper: false };
+        const waiting: Waiting = { job, options, child, resolve, reject, ...state };
         if (!queue.push(client, waiting)) {
           const message = `more than ${isTestRun ? TEST_RUNS_WAITING_MAX : QUEUE_MAX} submissions are already waiting`;
           throw new SandboxError("DIKAST_SANDBOX_BUSY", message);
@@ -334,7 +343,7 @@ export class Evaluator {
         : "nothing";
     const keptWorkers = { everything: this.#keptWorkers, interpreters: 1, nothing: 0 }[kept];
     for (const child of this.#idle.slice(keptWorkers)) void this.#discard(child);
-    if (kept !== "everything") this.#compiler.release();
+    if (kept !== "everything") void this.#compiler.release();
     if (kept !== "nothing") this.#scheduleRelease();
   }
 
@@ -441,9 +450,10 @@ export class Evaluator {
           (message) => {
             switch (message.type) {
               case "progress":
-                if (shared?.isNewProgress(message.progress.done) !== false)
-                  waiting.options.onProgress?.(message.progress);
+                if (!waiting.isHelper) waiting.progress.report(message.progress);
                 return;
+              case "running":
+                return waiting.progress.repeat();
               case "test-request":
                 shared?.ask(member, message.request);
                 this.#helpers.review();

@@ -76,6 +76,10 @@ export class LocalSandbox implements Sandbox {
     this.#evaluator.expectWork(isExpected);
   }
 
+  async unload(): Promise<void> {
+    await this.#evaluator.unload();
+  }
+
   async close(): Promise<void> {
     await this.#onClose();
   }

@@ -69,6 +69,8 @@ export type ToRunProcess =
 export type FromRunProcess =
   | { readonly type: "ready" }
   | { readonly type: "progress"; readonly progress: JudgeProgress }
+  /** The job is long, and its current run is still within the real time that its limit allows. */
+  | { readonly type: "running" }
   | { readonly type: "test"; readonly report: TestReport }
   | { readonly type: "compile"; readonly id: number; readonly request: CompileRequest }
   | { readonly type: "test-request"; readonly request: TestRequest }

@@ -18,6 +18,8 @@ import { RunWatch } from "./run-watch.ts";
 const WALL_FACTOR = 20;
 const WALL_EXTRA_MS = 30_000;
 const WATCH_MS = 250;
+/** A node takes its sandbox for hung after a silence of more than a minute, and one test can take much longer. */
+const REPORT_EVERY_MS = 30_000;
 
 const [cacheDirectory = "", residentMibMax = "0", priority] = process.argv.slice(2);
 const residentBytesMax = Number(residentMibMax) * 1024 * 1024;
@@ -36,13 +38,20 @@ function giveUp(reason: string): void {
   send({ type: "guard", reason }, () => process.exit(1));
 }
 
+let reportedAtMs = 0;
+
 function checkGuards(): void {
   if (process.memoryUsage.rss() > residentBytesMax)
     giveUp("this machine is short of memory, so the program was stopped");
-  const run = watch.look(performance.now());
+  const nowMs = performance.now();
+  const run = watch.look(nowMs);
   if (run === undefined) return;
   if (run.forMs > (run.costMax / COST_PER_VIRTUAL_MS) * WALL_FACTOR + WALL_EXTRA_MS)
     giveUp("this machine is too busy, so the program was stopped");
+  else if (nowMs - reportedAtMs >= REPORT_EVERY_MS) {
+    reportedAtMs = nowMs;
+    send({ type: "running" });
+  }
 }
 
 /** Runs only during a job, so that an idle process never wakes up. */
@@ -59,7 +68,10 @@ thread.on("message", (message: FromRunProcess) => {
 });
 thread.on("error", (error) => giveUp(`the thread that runs programs died: ${error.message}`));
 process.on("message", (message: ToRunProcess) => {
-  if (message.type === "job") guards = setInterval(checkGuards, WATCH_MS).unref();
+  if (message.type === "job") {
+    reportedAtMs = performance.now();
+    guards = setInterval(checkGuards, WATCH_MS).unref();
+  }
   thread.postMessage(message);
 });
 flushCompileCache();

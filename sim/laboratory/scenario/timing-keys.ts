@@ -29,7 +29,7 @@ const TIMING_ABOUT: Readonly<Record<keyof Timing, string>> = {
   evaluationSilentMs: "an evaluator that is silent for this long is late",
   assignmentMs: "how long a cluster may hold a task, beyond the work that was queued before it",
   standbyMs: "the time until a cluster's member publishes a verdict in place of its leader",
-  evaluationMaxMs: "an evaluation that runs longer is abandoned",
+  evaluationMaxMs: "an evaluation without progress for this long is abandoned",
   censorshipMs: "the time without a receipt after which a submission counts against the leader",
   submissionBurst: "submissions that a contestant may make at once",
   submissionRefillMs: "the time in which a contestant earns one more",

@@ -194,3 +194,17 @@ test("evaluator: low priority and release: its processes are niced, end when idl
     await sandbox.close();
   }
 });
+
+test("evaluator: unloading ends the idle processes at once, unless work is expected", async () => {
+  const sandbox = await createWasmSandbox({ workers: 1, cacheDirectory });
+  try {
+    await sandbox.unload();
+    assert.equal(runProcesses(process.pid).length, 1);
+    sandbox.expectWork(false);
+    await sandbox.unload();
+    await until("no run process is left", () => runProcesses(process.pid).length === 0);
+    assert.equal(new TextDecoder().decode((await sandbox.run(task(ECHO, "again"))).stdout), "again\n");
+  } finally {
+    await sandbox.close();
+  }
+});
