@@ -21,6 +21,7 @@ import {
   sandboxCheck,
 } from "../readiness/index.ts";
 import type { ContestPacks } from "./contest-packs.ts";
+import type { LanguageLoader } from "./language-loader.ts";
 import type { NodeOptions } from "./options.ts";
 import type { ProblemView } from "./problem-text.ts";
 
@@ -34,7 +35,7 @@ const STILL_LOADING: Check = {
 };
 
 interface CheckedNode {
-  readonly languages: { load(): Promise<void> };
+  readonly languages: Pick<LanguageLoader, "load" | "unloadUnlessExpected">;
   readonly settings: Settings;
   readonly state: ParticipantState;
   problems(): readonly ProblemView[];
@@ -74,7 +75,11 @@ export async function checkReadiness(node: CheckedNode, parts: NodeParts): Promi
   const judgeCheck = async (): Promise<Check> => {
     const timeout = delay(LOADING_MS_MAX, false, { ref: false });
     const isLoaded = await Promise.race([node.languages.load().then(() => true), timeout]);
-    return isLoaded ? await sandboxCheck(contestPacks.sandbox, expectation) : STILL_LOADING;
+    const check = isLoaded ? await sandboxCheck(contestPacks.sandbox, expectation) : STILL_LOADING;
+    // A sandbox that cannot be opened has just failed the check.
+    const unloading = node.languages.unloadUnlessExpected().catch(() => undefined);
+    if (isLoaded) await unloading;
+    return check;
   };
   return readinessOf([
     runtimeCheck(expectation.slots),

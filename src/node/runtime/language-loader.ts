@@ -4,7 +4,7 @@ import type { Sandbox } from "../../../sandbox/index.ts";
 import { isMemoryShort } from "../../../system/platform/index.ts";
 
 export interface LanguageLoaderOptions {
-  readonly sandbox: () => Promise<Pick<Sandbox, "warm" | "expectWork">>;
+  readonly sandbox: () => Promise<Pick<Sandbox, "warm" | "expectWork" | "unload">>;
   /** The contest's languages that this node judges. A language pack is listed once it has arrived. */
   readonly languages: () => readonly Language[];
   /** The first submission in such a language reports the error to its author. */
@@ -50,6 +50,15 @@ export class LanguageLoader {
         .then(async () => await (await sandbox()).warm(missing, { signal }))
         .catch((error: unknown) => (signal.aborted ? undefined : onFailed(error)));
     await this.#loading;
+  }
+
+  /**
+   * Call it after a check that has loaded the languages. The sandbox cannot tell that check from someone's work, and
+   * would keep about 1 GiB for minutes in case they continue.
+   */
+  async unloadUnlessExpected(): Promise<void> {
+    await this.#loading;
+    if (this.#isWorkExpected === false) await (await this.#options.sandbox()).unload?.();
   }
 
   stop(): void {

@@ -434,6 +434,8 @@ export class RunningNode {
 
   /** Whether this node can take part. Loads the contest's languages, and runs the sandbox's self-test. */
   async readiness(): Promise<Readiness> {
+    // The last forecast may be older than the manifest, and decides whether the languages stay loaded.
+    this.#followForecast();
     const parts = { machine: this.#machine, network: this.#network, packs: this.#packs, rejection: this.#rejection };
     return await checkReadiness(this, parts);
   }

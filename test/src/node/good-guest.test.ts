@@ -71,7 +71,11 @@ test("idle memory: two contests share a sandbox: it expects work while either do
 
 function loaderOf(languages, isMemoryShort = false) {
   const calls = [];
-  const sandbox = async () => ({ warm: async (some) => calls.push(some.join()), expectWork: (is) => calls.push(is) });
+  const sandbox = async () => ({
+    warm: async (some) => calls.push(some.join()),
+    expectWork: (is) => calls.push(is),
+    unload: async () => calls.push("unload"),
+  });
   const options = { sandbox, languages: () => languages, onFailed: assert.fail, isMemoryShort: () => isMemoryShort };
   return { calls, loader: new LanguageLoader(options) };
 }
@@ -86,6 +90,15 @@ test("languages: loaded for the readiness check, again before the start, and a p
   languages.push("java");
   await loader.expectWork(true);
   assert.deepEqual(calls, [false, "cpp", true, "cpp", "java"]);
+});
+
+test("languages: after the readiness check: they are unloaded at once, unless work is expected", async () => {
+  const { calls, loader } = loaderOf(["cpp"]);
+  await loader.expectWork(false);
+  await Promise.all([loader.load(), loader.unloadUnlessExpected()]);
+  await loader.expectWork(true);
+  await loader.unloadUnlessExpected();
+  assert.deepEqual(calls, [false, "cpp", "unload", true, "cpp"]);
 });
 
 test("languages: memory is short: packs wait for their first use", async () => {
