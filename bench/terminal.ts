@@ -26,7 +26,7 @@ function newRound(main?: string): Round {
 }
 
 try {
-  if (part === "first-verdict") await measureFirstVerdicts(newRound(), work);
+  if (part === "first-verdict") await measureFirstVerdicts(newRound, work);
   else if (part === "memory") await measureMemory(newRound(), newRound());
   else if (part === "screen") await measureScreen(newRound(), work);
   else if (part === "commands" && checkout !== "")

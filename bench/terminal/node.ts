@@ -5,8 +5,10 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Language } from "../../protocol/model/index.ts";
 import type { Round } from "../../test/bin/tui/round.ts";
 import { descendantsOf, processorMs } from "../support/processes.ts";
+import { median } from "../support/statistics.ts";
 
 const MINUTE_MS = 60_000;
+const NODES = Number(process.env["DIKAST_BENCH_ROUNDS"] ?? 5);
 const WARMING = { DIKAST_WARM_UP: "auto" };
 const IN_JAVASCRIPT = 'console.log(require("fs").readFileSync(0, "utf8").split(" ").reduce((a, b) => a + +b, N - N));';
 
@@ -36,26 +38,41 @@ async function judge(round: Round, [language, filename, text]: (typeof PROGRAMS)
   if (verdict !== "AC") throw new Error(`${language}: ${verdict} ${compileLog}`);
 }
 
-export async function measureFirstVerdicts(round: Round, work: string): Promise<void> {
+/** On the clock, and on the processors. */
+type Times = readonly [wallMs: number, usedMs: number];
+
+/** The first and the second verdict in each language, on a node that starts with empty caches. */
+async function timeNewNode(round: Round, cache: string): Promise<(readonly Times[])[]> {
   await round.host("duration: 2h\n", "--slots", "0");
-  const node = await round.join("Ada", [], { ...WARMING, XDG_CACHE_HOME: path.join(work, "empty-cache") });
-  const pid = node.process.pid ?? 0;
+  const pid = (await round.join("Ada", [], { ...WARMING, XDG_CACHE_HOME: cache })).process.pid ?? 0;
   await round.begin("Ada");
-  console.log("language: the first and the second verdict on the clock, then on the processors");
-  for (const program of PROGRAMS) {
-    const times: (readonly [number, number])[] = [];
-    for (const n of [1, 2]) {
-      await delay(1_000);
-      const [fromMs, usedMs] = [performance.now(), processorMs(pid)];
-      await judge(round, program, n);
-      times.push([performance.now() - fromMs, processorMs(pid) - usedMs]);
+  const time = async (program: (typeof PROGRAMS)[number], n: number): Promise<Times> => {
+    await delay(1_000);
+    const [usedMs, fromMs] = [processorMs(pid), performance.now()];
+    await judge(round, program, n);
+    return [performance.now() - fromMs, processorMs(pid) - usedMs];
+  };
+  const times = [];
+  for (const program of PROGRAMS) times.push([await time(program, 1), await time(program, 2)]);
+  await round.stop();
+  return times;
+}
+
+/**
+ * A verdict takes 20 ms, and one of the node's garbage collections 100 ms, whichever verdict it falls on. A node has
+ * only one first verdict, so the medians are taken over several nodes.
+ */
+export async function measureFirstVerdicts(newRound: () => Round, work: string): Promise<void> {
+  const nodes: (readonly Times[])[][] = [];
+  for (let n = 0; n < NODES; n++) nodes.push(await timeNewNode(newRound(), path.join(work, `empty-cache-${n}`)));
+  for (const [index, [language]] of PROGRAMS.entries())
+    for (const [kind, name] of ["time", "processor time"].entries()) {
+      const [firsts = [], seconds = []] = [0, 1].map((n) => nodes.map((node) => node[index]?.[n]?.[kind] ?? 0));
+      const ratio = (median(firsts) / median(seconds)).toFixed(2);
+      console.log(
+        `${language}, ${name}: ${ratio}× (${firsts.map(Math.round).join()} ms against ${seconds.map(Math.round).join()} ms)`,
+      );
     }
-    const columns = ([0, 1] as const).map((kind) => {
-      const [first = 0, second = 0] = times.map((each) => each[kind]);
-      return `${first.toFixed(0)} ms, ${second.toFixed(0)} ms, ${(first / second).toFixed(2)}×`;
-    });
-    console.log(`${program[0]}: ${columns.join("; ")}`);
-  }
 }
 
 function residentKib(pid: number): number {
@@ -70,11 +87,12 @@ export async function measureMemory(tomorrow: Round, today: Round): Promise<void
   const startTime = new Date(Date.now() + 24 * 60 * MINUTE_MS).toISOString().slice(0, 19);
   await tomorrow.host(`duration: 2h\nstart_time: ${startTime}Z\n`, "--slots", "0");
   const early = (await tomorrow.join("Ada", [], WARMING)).process.pid ?? 0;
+  console.log(`when it is ready, a day before the start: ${residentMib(early)}`);
   await today.host("duration: 2h\n", "--slots", "0");
   const late = (await today.join("Ada", [], WARMING)).process.pid ?? 0;
   await today.begin("Ada");
   for (const program of PROGRAMS.slice(0, 2)) await judge(today, program, 1);
-  console.log(`during the contest: ${residentMib(late)}; just after joining a day early: ${residentMib(early)}`);
+  console.log(`during the contest: ${residentMib(late)}; a day before the start: ${residentMib(early)}`);
   await today.run("sage", "contest", "end");
   for (let minutes = 1; minutes <= 10; minutes++) {
     await delay(MINUTE_MS);

@@ -13,6 +13,7 @@ import {
 import type { JudgeProgress, TestReport } from "../../sandbox.ts";
 import { COST_PER_VIRTUAL_MS } from "../meter/index.ts";
 import type { WasmRunner } from "../runner/index.ts";
+import { firstProgramOf } from "./first-programs.ts";
 import type {
   CompileReply,
   CompileRequest,
@@ -133,9 +134,15 @@ export class JobRunner {
     }
   }
 
+  async #warmInterpreter(language: Language): Promise<void> {
+    await this.#interpreted.get(language)?.warm();
+    const program = firstProgramOf(language);
+    if (program !== undefined) await runFreely(program, this.#engine, COST_PER_VIRTUAL_MS);
+  }
+
   async #warm(language: Language): Promise<void> {
     const sample = sampleOf(language);
-    if (sample === undefined) return await this.#interpreted.get(language)?.warm();
+    if (sample === undefined) return await this.#warmInterpreter(language);
     const compiled = await this.#compile({ language, sources: [sample], limits: FREE_RUN_COMPILE_LIMITS });
     if (compiled.type === "compiled") await this.#options.warming.warm(compiled.program);
   }
