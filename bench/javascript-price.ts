@@ -2,7 +2,7 @@
  * JavaScript's virtual time against Node's processor time, on the programs that the price was fitted to and on others.
  * Targets: 90 % are within 0.5× to 5×, and a program that takes Node half the limit passes by default.
  *
- *     node bench/javascript-price.ts [--rounds N] [--only fitted|held-out] [--plain]
+ *     node bench/javascript-price.ts [--rounds N] [--only fitted|checked|held-out] [--plain]
  *
  * `--plain` shows the price in contests before protocol 7. Node's time includes its start, as a setter measures it.
  */
@@ -24,7 +24,8 @@ withRunProcessFlags(import.meta.filename);
 const { values } = parseArgs({
   options: { rounds: { type: "string", default: "3" }, only: { type: "string" }, plain: { type: "boolean" } },
 });
-const FOLDERS = { fitted: "javascript", "held-out": "javascript-held-out" };
+/** The checked programs were looked at while prices were tried. Do not look at the held-out ones for that. */
+const FOLDERS = { fitted: "javascript", checked: "javascript-checked", "held-out": "javascript-held-out" };
 const variant = values.plain === true ? ({ variant: "released" } as const) : {};
 const thread = new BenchThread({ metered: true });
 

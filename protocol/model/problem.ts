@@ -159,7 +159,7 @@ export const LIBRARY_BYTES_MAX = 4 * 1024 * 1024;
 export const TIME_FACTOR_MIN = 0.1;
 export const TIME_FACTOR_MAX = 100;
 /** The default of a contest. A solution that takes Node half the limit needs less (docs/performance.md). */
-export const JAVASCRIPT_TIME_FACTOR = 4;
+export const JAVASCRIPT_TIME_FACTOR = 3;
 /** The default in protocols 5 and 6, which charge JavaScript like a native QuickJS. */
 export const PLAIN_JAVASCRIPT_TIME_FACTOR = 5;
 

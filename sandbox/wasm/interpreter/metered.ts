@@ -7,6 +7,7 @@ import {
   PYTHON_COST_TABLE,
   STOP,
 } from "../meter/index.ts";
+import { DISPATCH_PRICES, RUNTIME_PRICES } from "./javascript-prices.ts";
 import type { Gauge, MeterPort } from "./meter-port.ts";
 import { PAGE_BYTES } from "../wasi/index.ts";
 import { createSha256 } from "../host/index.ts";
@@ -20,20 +21,11 @@ const LAYOUT_VERSION = 2;
 /** `python/patches.ts` marks branches and loads in the interpreter's loop, which is this function. */
 export const PYTHON_HINTS = { unlikelyBranchCost: 0, markedFunction: 3792 } as const;
 
-/**
- * QuickJS's dispatch loop is its only function of this size. Node compiles that work away, whereas parsing, sorting and
- * allocating take about as long in both. The divisor is fitted with `bench/javascript-price.ts`.
- *
- * A contest's protocol version selects between this price and the plain one, so the judge profile does not cover it.
- * Another price needs another protocol version.
- */
-const JAVASCRIPT_DISCOUNT = { bodyBytesMin: 30_000, divisor: 12 } as const;
-
 /** The cache model starts empty with each instance, and QuickJS's instances are reused. */
 const METERING = {
   python: { caches: true, copies: false, costs: PYTHON_COST_TABLE, hints: PYTHON_HINTS },
   plainPython: { caches: true, copies: false, costs: PYTHON_COST_TABLE },
-  javascript: { caches: false, copies: false, costs: INTERPRETER_COST_TABLE, discount: JAVASCRIPT_DISCOUNT },
+  javascript: { caches: false, copies: false, costs: RUNTIME_PRICES, discount: DISPATCH_PRICES },
   plainJavaScript: { caches: false, copies: false, costs: INTERPRETER_COST_TABLE },
 } as const;
 

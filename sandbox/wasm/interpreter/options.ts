@@ -8,7 +8,7 @@ import type { CostRate } from "./run-account.ts";
 /**
  * What an interpreter's fuel costs, fitted once so that 1 virtual second is about 1 s of the same interpreter built for
  * the reference machine: CPython against `python3`, QuickJS against `qjs` (`bench/python.ts`, `bench/javascript.ts`).
- * Part of the judge profile. `metered.ts` then discounts QuickJS's loop, to follow Node.
+ * Part of the judge profile. `javascript-prices.ts` then discounts QuickJS, to follow Node.
  */
 export const LANGUAGE_RATES = {
   python: { numerator: 1, denominator: 6 },

@@ -1,6 +1,7 @@
 /** Runs JavaScript programs: each in a new instance of QuickJS, restored from the snapshot of a started one. */
 import type { Program, RunInput, RunLimits, RunStatus, ValidatorOutcome } from "../../engine.ts";
 import { DiskCache } from "../interpreter/disk-cache.ts";
+import { START_COST } from "../interpreter/javascript-prices.ts";
 import { type InterpreterOptions, type InterpreterSettings, settingsOf } from "../interpreter/options.ts";
 import { COST_PER_VIRTUAL_MS } from "../meter/index.ts";
 import type { ProgramIo } from "../interpreter/program-io.ts";
@@ -170,6 +171,7 @@ function executeOnce(job: Job, body: (running: Running) => RunStatus): Validator
 function runMain({ job, js, internal, account, rejections }: Running): RunStatus {
   const main = job.program.sources[0];
   if (main === undefined) return { type: "exited", code: 1 };
+  if (job.limits.plainJavaScript !== true) account.chargeCost(START_COST);
   const encoder = new TextEncoder();
   const list = js.value("qjs_new_array");
   job.input.args.forEach((argument, index) => {

@@ -17,6 +17,7 @@ export {
   COST_TABLE_VERSION,
   type CostClass,
   type CostTable,
+  FREE_COST_TABLE,
   INTERPRETER_COST_TABLE,
   PYTHON_COST_TABLE,
 } from "./cost-table.ts";
@@ -24,6 +25,7 @@ export { STOP } from "./snippets.ts";
 export { MeterError } from "../binary/errors.ts";
 export {
   BRANCH_HINTS,
+  type Discount,
   type FixedPrice,
   METER_EXPORT,
   METER_VERSION,

@@ -77,10 +77,10 @@ export interface FixedPrice {
   readonly cost: number;
 }
 
-/** Makes a trusted module's largest functions cheaper. Their callees and divisions keep their price. */
+/** Other prices for the instructions of a trusted module's largest functions. Their callees keep the usual ones. */
 export interface Discount {
   readonly bodyBytesMin: number;
-  readonly divisor: number;
+  readonly instructions: CostTable["instructions"];
 }
 
 export interface MeterOptions {
@@ -172,10 +172,8 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   const functions = analyzeFunctions(shape, (index, start, end) => {
     const price = priceOf(shape.bytes, start, end, options.fixedPrices ?? []);
     if (discount !== undefined && end - start >= discount.bodyBytesMin) {
-      const discounting = new FunctionAnalyzer({ ...analysis, costs: withDivisionsTimes(costs, discount.divisor) });
-      const plan = discounting.analyze(index, start, end);
-      plans.divideCosts(plan.entryRegion, discount.divisor);
-      return plan;
+      const discounted = { ...costs, instructions: discount.instructions };
+      return new FunctionAnalyzer({ ...analysis, costs: discounted }).analyze(index, start, end);
     }
     if (price === undefined) return analyzer.analyze(index, start, end);
     free ??= new FunctionAnalyzer({ ...common, costs: FREE_COST_TABLE, addressTaken, caches: false });
@@ -266,15 +264,6 @@ function priceOf(module: Uint8Array, start: number, end: number, prices: readonl
   if (!prices.some(({ bytes }) => bytes === end - start)) return undefined;
   const found = createSha256().update(module.subarray(start, end)).digest("hex");
   return prices.find(({ hash }) => hash === found)?.cost;
-}
-
-/** A compiler removes the work around a division, but the processor still has to divide. */
-function withDivisionsTimes(costs: CostTable, factor: number): CostTable {
-  const { divide32, divide64 } = costs.instructions;
-  return {
-    ...costs,
-    instructions: { ...costs.instructions, divide32: divide32 * factor, divide64: divide64 * factor },
-  };
 }
 
 function analyzeFunctions(

@@ -144,12 +144,6 @@ export class PlanBuffer {
     });
   }
 
-  /** Applies to `firstRegion` and all later ones. Costs are rounded up, so that no loop becomes free. */
-  divideCosts(firstRegion: number, divisor: number): void {
-    for (let region = firstRegion; region < this.regionCosts.length; region++)
-      this.regionCosts[region] = Math.ceil(this.regionCosts[region]! / divisor);
-  }
-
   addRegion(): number {
     return this.regionCosts.push(0) - 1;
   }

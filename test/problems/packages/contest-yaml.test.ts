@@ -135,9 +135,9 @@ test("contest: time factors, files, limits with units and libraries reach the pr
   - { id: a, time_factors: { javascript: 7 }, output_file: a.out, memory_limit: 64 MB }\n  - b\n`,
   });
   const [a, b] = (await readContest(folder.directory)).problems.map((each) => each.package.problem);
-  assert.deepEqual(a?.timeFactors, { python3: 4, java: 2, javascript: 7, typescript: 4 });
+  assert.deepEqual(a?.timeFactors, { python3: 4, java: 2, javascript: 7, typescript: 3 });
   assert.deepEqual([a.fileIo, a.limits.memoryMiB], [{ input: "a.in", output: "a.out" }, 64]);
-  assert.deepEqual([b?.timeFactors, b?.fileIo], [{ python3: 3, java: 2, javascript: 4, typescript: 4 }, undefined]);
+  assert.deepEqual([b?.timeFactors, b?.fileIo], [{ python3: 3, java: 2, javascript: 3, typescript: 3 }, undefined]);
   assert.deepEqual([b?.limits.timeMs, b?.limits.memoryMiB], [500, 1024]);
   assert.deepEqual(b?.libraries, [
     { path: "atcoder/all", text: "// all" },

@@ -38,13 +38,13 @@ test("replacement: contestants read the new statement, and a package without a t
       const bytes = text?.files.find((file) => file.path === STATEMENT)?.bytes;
       return `${text?.id} ${new TextDecoder().decode(bytes)} ${text?.limits.timeMs} ×${text?.timeFactors?.javascript}`;
     };
-    await eventually("the problem is open", async () => (await read()) === "sum Old 3000 ×4");
+    await eventually("the problem is open", async () => (await read()) === "sum Old 3000 ×3");
     await writeTree(contest, { "sum/problem.yaml": "name: Sum\n", [`sum/${STATEMENT}`]: "New" });
     const sage = path.join(directory, "sage");
     const { wish } = await replacementOf(contest, "A", "", new BundleFiles(path.join(sage, "bundles")), sage);
     await sendToLog(network.node("sage"), { type: "order", wish });
     await eventually("the statement is replaced", async () => (await read()).includes("New"));
-    assert.equal(await read(), "sum New 3000 ×4");
+    assert.equal(await read(), "sum New 3000 ×3");
   } finally {
     await network.stopAll();
   }

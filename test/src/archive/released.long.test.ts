@@ -5,10 +5,17 @@ import path from "node:path";
 import { test } from "node:test";
 import { lineOf, run, start } from "../../support/command.ts";
 import { eventually } from "../../support/eventually.ts";
-import { RELEASED_COMMITS, releasedSample } from "../../support/released.ts";
+import { RELEASED_COMMITS, RELEASES, releasedSample } from "../../support/released.ts";
 
 /** These share one judge profile. Until it changes again, their verdicts are compared bit for bit. */
 const LATEST_PROFILE = RELEASED_COMMITS.slice(RELEASED_COMMITS.indexOf("780ddfc"));
+
+// 0.6.0 judged three programs: a short loop in JavaScript and in TypeScript, and a loop that only its prices make TLE.
+test("audit: JavaScript that 0.6.0 judged: it keeps the prices of that release", async () => {
+  const ran = await run("audit", path.join(RELEASES, "55a38c2.javascript.dikast-archive"), "--reexecute", "all");
+  assert.equal(ran.code, 0, ran.stdout + ran.stderr);
+  assert.match(ran.stdout, /3 verdicts re-executed: all equal, bit for bit/);
+});
 
 for (const release of RELEASED_COMMITS) {
   test(`audit: an archive of ${release}: its verdicts are reproduced, and the exit code is 0`, async () => {

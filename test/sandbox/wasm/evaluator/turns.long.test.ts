@@ -30,7 +30,7 @@ async function inTurns(task) {
     const { checkpoint, isInterrupted } = pauses.at(-1) ?? {};
     const result = await sandbox.judge({
       ...task,
-      turn: { ms: 0, checkpoint, ...(!isInterrupted && { quickTestMs: 8 }) },
+      turn: { ms: 0, checkpoint, ...(!isInterrupted && { quickTestMs: 20 }) },
     });
     if (result.pause === undefined) return { result, pauses };
     pauses.push(result.pause);

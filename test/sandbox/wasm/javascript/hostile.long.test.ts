@@ -23,7 +23,7 @@ const hostile = (name: string, source: string, check: (ran: Ran) => void, costMa
 const ends = (type: Ran["status"]["type"]) => (ran: Ran) => assert.equal(ran.status.type, type, ran.stderr);
 const prints = (expected: string) => (ran: Ran) => assert.deepEqual([ran.stdout, ran.stderr], [expected, ""]);
 
-/** An empty loop takes twelve times its virtual time. */
+/** An empty loop takes four times its virtual time. */
 const FOR_EMPTY_LOOPS = SECOND / 10;
 
 hostile(
