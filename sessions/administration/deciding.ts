@@ -1,5 +1,5 @@
 /** From protocol 7 on, a command is a decision: it is absolute, and has a place among those that its signer knows. */
-import { isOverForAll } from "../../protocol/contest/index.ts";
+import { elapsedMs, isOverForAll } from "../../protocol/contest/index.ts";
 import { type Action, type Hash, ORDER_KIND, type Order } from "../../protocol/model/index.ts";
 import { ACCEPTED_MAX } from "../../protocol/model/messages/authority.ts";
 import { REPLACED_MAX } from "../../protocol/model/messages/orders.ts";
@@ -135,7 +135,11 @@ export function asDecision(
 }
 
 function inAbsoluteForm({ now }: Machine, { windows }: Result, { timeline }: Decided, action: Action): Action {
-  if (action.type === "extend") return { durationMs: timeline.durationMs + action.byMs, ...action };
+  if (action.type === "extend") {
+    // An earlier command that the log does not have yet may have shortened the contest already.
+    const shortestMs = Math.min(timeline.durationMs, Math.max(1, elapsedMs(timeline, now)));
+    return { durationMs: Math.max(shortestMs, timeline.durationMs + action.byMs), ...action };
+  }
   if (action.type === "resume") {
     // An organizer whose first `resume` is still waiting for the log may give it again.
     const { from = now, until = null } = timeline.pauses?.at(-1) ?? {};

@@ -113,7 +113,7 @@ export function onRequest(m: Machine, live: Live, message: SignedMessage, signer
   if (message.kind === START_KIND) return onStart(m, live, message);
   const body = openQuestion(message);
   if (body === undefined) return reject("malformed");
-  const fault = validateQuestion(ledger, signer, body);
+  const fault = validateQuestion(ledger, signer, body, id);
   if (fault !== undefined) return ignore(fault);
   if (!isCountersigned(m.config.verifier, ledger, message)) return ignore("forged");
   enqueueOnce(m, live, id, { type: "entry", entry: { type: "question", message } });

@@ -58,6 +58,7 @@ import { changedLanguages, mustAbstain, OTHER_SANDBOX, profileField } from "../u
 import { PENDING_MAX } from "../submissions/admissible.ts";
 import { makeRoomForTask, stopIdleRun } from "./idle.ts";
 import { FALSE_RECEIPT, matchesReceipt } from "./false-receipt.ts";
+import { collect } from "../administration/collecting.ts";
 
 export const EVALUATION_TIMER_PREFIX = "evaluation/";
 /** Takes the place of a task's id in the name of a timer. */
@@ -103,6 +104,8 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
     return ignore("settled");
   const opened = openAssignment(m, body);
   if (typeof opened === "string") return reject(opened);
+  // A cheater could show its source to the sage only for its first verdict, and hide it from a rejudging.
+  if (live.uncollected.has(submission)) collect(m, live, [body.message]);
   // If this node already has the assignment in its log, that decides which tests are used.
   const assigned = live.ledger.submissions.get(submission)?.assignments[attempt - 1];
   if (assigned !== undefined && assigned.revision !== body.revision) return reject("other-revision");

@@ -29,7 +29,7 @@ import { knownAuthority } from "../administration/deciding.ts";
 import { signed } from "../effects.ts";
 import { accuse } from "../evidence/accusation.ts";
 import { learnAuthorities } from "../joining/joining.ts";
-import { outageAround, outageSince } from "../stamps/outages.ts";
+import { outageAround, outageSince, timeBefore } from "../stamps/outages.ts";
 import { recountUnlogged } from "../stamps/signing.ts";
 import { bookToStamp, stampInOutage } from "../stamps/stamping.ts";
 import type { Live, Machine } from "../state.ts";
@@ -171,7 +171,7 @@ export function outageOf(
   rival?: LogHistory,
 ): Outage | undefined {
   const { index, ledger, isBelieved } = branch;
-  const forkedAt = ledger.history.times[index - 1] ?? Math.min(ledger.basis.startsAt, live.basis.startsAt);
+  const forkedAt = Math.min(timeBefore(ledger, index, m.now), timeBefore(live.ledger, index, m.now));
   const { seats } = ledger.administration;
   const isSplit = (history: LogHistory): boolean =>
     [...history.recoveries, ...history.replacements].some((each) => each.index >= index && !each.overrules) ||

@@ -3,10 +3,10 @@ import { endOf, withOvertime } from "../../protocol/contest/index.ts";
 import { type Action, type Hash, ORDER_KIND } from "../../protocol/model/index.ts";
 import { OPENED_VERDICTS_MAX } from "../../protocol/model/messages/secrecy.ts";
 import { resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
-import { isSecretLevel } from "../../protocol/model/secrecy.ts";
+import { isSecretLevel, sourceKeysOf } from "../../protocol/model/secrecy.ts";
 import { hiddenFrom, validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
 import { finalRunsOf, pretested, problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
-import { testsAt } from "../../protocol/ledger/secrecy/tests.ts";
+import { problemOf, testsAt } from "../../protocol/ledger/secrecy/tests.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import { certainNow } from "../clock/doubt.ts";
 import type { Live, Machine } from "../state.ts";
@@ -15,6 +15,9 @@ import { unheardResume } from "../administration/unheard-resume.ts";
 import { mayPublishKeys, mayStartFinalTests } from "../guard/waiting.ts";
 import { stopWithholdingFinalTests } from "../guard/state.ts";
 import { awaitsMerge } from "../log/legacy/merging.ts";
+import { isSealed } from "../../protocol/ledger/submission.ts";
+import { openRuling, sealRuling } from "../../protocol/model/sealed-ruling.ts";
+import { resultKeyFor } from "./readable.ts";
 
 /** Final tests rule out an extension, so the organizer gets this long after the end to order one. */
 const FINAL_TESTS_DELAY_MS = 60_000;
@@ -54,6 +57,7 @@ function dueActions(m: Machine, live: Live): readonly Action[] {
   const judged = [...secrecy.finalRuns].filter((id) => isAsFarAsItGets(m, live, id));
   const { finalized } = administration;
   return [
+    ...misencryptedRulings(m, live),
     ...opening(m, live),
     ...judged.map((rejudging) => ({ type: "rejudge-apply", rejudging }) as const),
     ...finalTests(m, live),
@@ -68,6 +72,26 @@ function isAsFarAsItGets({ now }: Machine, { ledger, uncollected }: Live, run: H
   if (now < rejudging.at + FINAL_TESTS_DELAY_MS) return false;
   const { submissions, results } = rejudging;
   return submissions.every(({ id, phase }) => results.has(id) || (phase === "accepted" && uncollected.has(id)));
+}
+
+/**
+ * A ruling on a frozen verdict is encrypted with that verdict's key, which depends on how often the problem's keys were
+ * changed before the receipt. That can differ on the other side of a fork, so the ruling is given again for this one.
+ */
+function misencryptedRulings(m: Machine, { ledger }: Live): readonly Action[] {
+  return [...(ledger.facts?.result.decided.inForce.values() ?? [])].flatMap(({ action }): Action[] => {
+    if (action.type !== "override" || action.ruling.type !== "sealed") return [];
+    const { box } = action.ruling;
+    const submission = ledger.submissions.get(action.submission);
+    const key = submission && resultKeyFor(m, submission);
+    if (submission === undefined || key === undefined || openRuling(box, key) !== undefined) return [];
+    const [ruling] = sourceKeysOf(problemOf(ledger, submission.problem)).flatMap((_, keyIndex) => {
+      const channel = channelFor(m, { ...submission, keyIndex });
+      return (channel && openRuling(box, resultKeyOf(channel, submission.id))) ?? [];
+    });
+    if (ruling === undefined) return [];
+    return [{ ...action, ruling: isSealed(submission) ? { type: "sealed", box: sealRuling(ruling, key) } : ruling }];
+  });
 }
 
 function opening(m: Machine, { ledger }: Live): readonly Action[] {

@@ -34,6 +34,12 @@ export function outageSince(m: Machine, ledgers: readonly Ledger[], since: numbe
   return { from, until: m.now };
 }
 
+/** When the log was last known to be whole before this block. A council may have dated some blocks in the future. */
+export function timeBefore({ history: { times }, basis }: Ledger, index: number, now: number): number {
+  const latest = Math.min(now, times[index] ?? now);
+  return times.findLast((at, place) => place < index && at <= latest) ?? basis.startsAt;
+}
+
 /** This machine has switched to a branch that it could not see, and is about to catch up with it. */
 export function reopenOutage({ stamping: { contact } }: Machine, { from }: Outage): void {
   contact.outage = { from, until: null };

@@ -17,7 +17,7 @@ import { mayAdministerSoon } from "../administration/entitled.ts";
 import { isTimeSuspect } from "../clock/doubt.ts";
 import { mayStillDeliver } from "../submissions/cut-off-council.ts";
 import type { Live, Machine } from "../state.ts";
-import { IN_FLIGHT_MS, outageAround, outageSince } from "./outages.ts";
+import { IN_FLIGHT_MS, outageAround, outageSince, timeBefore } from "./outages.ts";
 import { addItem } from "./signing.ts";
 import { isBeingStamped } from "./state.ts";
 
@@ -105,7 +105,7 @@ function outageOfReplaced(m: Machine, live: Live, { at, council }: CouncilStamp)
     const replaced = history.councils.findLast((each) => each.index < index)?.council;
     if (overrules || replaced?.join() !== council.join()) continue;
     if (!mayStillDeliver(m, live, index)) continue;
-    const outage = outageSince(m, [live.ledger], history.times[index - 1] ?? live.basis.startsAt);
+    const outage = outageSince(m, [live.ledger], timeBefore(live.ledger, index, m.now));
     if (at >= outage.from) return outage;
   }
   return undefined;

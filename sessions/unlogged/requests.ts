@@ -1,5 +1,13 @@
 /** When a command, merge, question, start or dispute is sent, and to whom (protocol.md §5, "Unlogged facts"). */
-import { type Hash, ORDER_KIND, requestIdOf, type SignedMessage, supports } from "../../protocol/model/index.ts";
+import {
+  ADMISSION_KIND,
+  type Hash,
+  ORDER_KIND,
+  QUESTION_KIND,
+  requestIdOf,
+  type SignedMessage,
+  supports,
+} from "../../protocol/model/index.ts";
 import { backOff, forward } from "../effects.ts";
 import { type DisputeFailed, disputeFailed } from "../disputes/faults.ts";
 import { validateChallenge, openChallenge } from "../../protocol/ledger/disputes/challenges.ts";
@@ -58,10 +66,16 @@ function statusOf(m: Machine, live: Live, fact: UnloggedFact): FactStatus {
   // This sage has stamped a start from the other side of a fork, and the leader takes it once that stamp is logged.
   if (isBeingStamped(m.stamping, id)) return "due";
   const fault = faultOf(m, live, message);
-  if (fault !== undefined) return fault;
+  if (fault !== undefined) return mayBecomeValid(m, fact) ? "held" : fault;
   if (message.kind === MERGE_KIND) return id === nextMergePart(m) ? "due" : "held";
   if (mayOvertakeRemoval(m, live, message)) return "held";
   return isPremature(m, live, fact) ? "held" : guardQueued(m, live, fact);
+}
+
+/** A question from the other side of a fork may need its guest's admission or its answer, which come the same way. */
+function mayBecomeValid({ requests }: Machine, { message, isAutomatic }: UnloggedFact): boolean {
+  if (message.kind !== QUESTION_KIND || isAutomatic !== true) return false;
+  return [...requests.values()].some(({ message: { kind } }) => kind === ADMISSION_KIND || kind === ORDER_KIND);
 }
 
 /** Another sage may have removed the judge before the start. Even a moment of trust would give it the keys. */
@@ -127,7 +141,9 @@ function faultOf(m: Machine, live: Live, message: SignedMessage): Failed | Dispu
   }
   const asked = openQuestion(message);
   const fault =
-    asked === undefined ? validateAuthority(m, live, message) : validateQuestion(ledger, message.signer, asked);
+    asked === undefined
+      ? validateAuthority(m, live, message)
+      : validateQuestion(ledger, message.signer, asked, requestIdOf(message));
   return fault === undefined ? undefined : faulty(ledger, fault, m.now);
 }
 

@@ -64,6 +64,7 @@ class Cartel {
   #censorsUntilMs = 0;
   #shunsUntilMs = 0;
   #busyUntilMs = 0;
+  #strikesUntilMs = 0;
   #ignoresRemovals = false;
   #backdatesCommands = false;
 
@@ -125,6 +126,9 @@ class Cartel {
       case "shun-sages":
         this.#shunsUntilMs = attack.atMs + attack.forMs;
         return true;
+      case "strike":
+        this.#strikesUntilMs = attack.atMs + attack.forMs;
+        return true;
       case "ignore-removals":
         return (this.#ignoresRemovals = true);
       case "backdate-commands":
@@ -139,7 +143,10 @@ class Cartel {
   }
 
   #ignores(event: Event): boolean {
-    if (event.type !== "message-received" || this.#members.has(event.message.signer)) return false;
+    if (event.type !== "message-received") return false;
+    // They answer every roll call, and acknowledge no block.
+    if (event.message.kind === "append" && this.#contest.world.now < this.#strikesUntilMs * 1000) return true;
+    if (this.#members.has(event.message.signer)) return false;
     const { kind } = event.message;
     const { world, scenario, nodeOf } = this.#contest;
     if (world.now < this.#shunsUntilMs * 1000 && (nodeOf.get(event.message.signer) ?? Infinity) < scenario.sages)

@@ -36,6 +36,7 @@ export const PREMISES = {
   "reached-no-one": ["promises.md", "counts from when it is accepted"],
   "in-touch": ["promises.md", "must be in touch with the council"],
   "times-corrected": ["internals/results.md", "one decision rejects an outage"],
+  "right-clock": ["internals/results.md", "its times stand until the organizer corrects them"],
   reruns: ["promises.md", "must run every verdict again"],
   overruled: ["promises.md", "asks before it starts the final tests"],
   "no-sign": ["promises.md", "a sign of what it missed"],

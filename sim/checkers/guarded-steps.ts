@@ -31,8 +31,10 @@ export const guardedSteps: CheckerMaker = ({ contest, isHonest, history, excuses
   };
 
   const check = (host: Host, signer: ParticipantState, { type }: Action): void => {
+    // The final tests of the other problems only complete a step that was taken elsewhere.
+    const hasBegun = type === "final-tests" && (signer.live?.ledger.secrecy.finalRuns.size ?? 0) > 0;
     const isForced = ({ node, command, isForced: force }: TrueDecision): boolean =>
-      force && node === host.index && command.type === type;
+      force && command.type === type && (node === host.index || hasBegun);
     for (const decision of history.signed(...GIVING_TIME)) {
       const isKept = isBinding(history, decision) || forgets(history, decision.node, decision.doneMs);
       if (!isKept || decision.doneMs > history.nowMs - TOLERANCE_MS || hasDecision(signer, decision.id)) continue;

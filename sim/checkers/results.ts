@@ -7,13 +7,15 @@ import { longest } from "./one-log.ts";
 
 const NAME = "21-results";
 
-export const results: CheckerMaker = ({ contest, isHonest, history }) => {
+export const results: CheckerMaker = ({ contest, isHonest, history, excuses }) => {
   const judge = new Judge(history);
   const watched = (): readonly Host[] =>
     contest.world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
   const firstFinding = (): Finding | undefined => {
     const shown = longest(contest, watched())?.ledger;
-    return shown && judge.conclude(shown).next().value;
+    for (const finding of shown === undefined ? [] : judge.conclude(shown))
+      if (!excuses("right-clock", history.hasUsedWrongClock && isAboutTime(finding))) return finding;
+    return undefined;
   };
   return {
     name: NAME,
@@ -29,6 +31,10 @@ export const results: CheckerMaker = ({ contest, isHonest, history }) => {
     },
   };
 };
+
+function isAboutTime({ promise, isAboutTime: isMarked = false }: Finding): boolean {
+  return isMarked || promise === "true-times" || promise === "outages" || promise === "limits";
+}
 
 function violationOf({ promise, what }: Finding): Violation {
   return new Violation(`${NAME}/${promise}`, `${what} ("${PROMISES[promise]}")`);

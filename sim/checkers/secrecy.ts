@@ -17,7 +17,7 @@ import {
 } from "../../protocol/model/index.ts";
 import { isSecretLevel, keyIndexOf, sourceKeysOf } from "../../protocol/model/secrecy.ts";
 import { claimOf, METER_LIMITS } from "../contest/judge.ts";
-import { GUEST_KEYS_FROM, nodesFrom } from "../contest/scenario.ts";
+import { GUEST_KEYS_FROM, hasFacts, nodesFrom } from "../contest/scenario.ts";
 import { keysIn, openedStatement, rootKeysOf, secretsOfProblem } from "../contest/secrets.ts";
 import type { Host } from "../world/host.ts";
 import { type Checker, type CheckerMaker, Violation } from "./checker.ts";
@@ -85,14 +85,16 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history }): Ch
     throw new Violation(NAME, what);
   };
 
-  const onOrder = ({ id, action, at }: LoggedCommand, index: number): void => {
+  const onOrder = ({ id, by, action, at }: LoggedCommand, index: number): void => {
     // A merge can bring a command that the log has, or one that a later command has replaced.
     const subject = action.type === "judge" ? action.node : action.type.replace("unfreeze", "freeze");
     if (commands.has(id) || at < (lastSetAt.get(subject) ?? at)) return;
     commands.add(id);
     lastSetAt.set(subject, at);
     isPublic ||= action.type === "publish-keys";
-    if (action.type === "freeze") freezeFrom ??= at;
+    // The removal may take it back.
+    const mayBeRevoked = hasFacts(scenario) && contest.nodeOf.get(by) === scenario.removal?.removed;
+    if (action.type === "freeze" && !mayBeRevoked) freezeFrom ??= at;
     if (action.type === "unfreeze") freezeFrom = null;
     if (action.type !== "judge" || holders.has(action.node)) return;
     if (!action.trusted) {

@@ -290,7 +290,8 @@ export class Organizer {
     if (scenario.mishap?.type !== "wrong-clock" || !mayLackHelp(scenario)) return;
     if (world.now < (scenario.safetyMs + REUNION_MS) * 1000) return;
     const aheadMs = state.now - contestTime(world.now);
-    if (aheadMs > WATCH_ERROR_MS || aheadMs < -LOST_TIME_MS_MAX) return;
+    const isFinal = state.live?.ledger.administration.finalized != null;
+    if (!isFinal && (aheadMs > WATCH_ERROR_MS || aheadMs < -LOST_TIME_MS_MAX)) return;
     world.after(0, () => world.command(node, { type: "trust-clock", clock: "contest" } as ParticipantCommand));
   }
 

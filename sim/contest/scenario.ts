@@ -117,7 +117,7 @@ export type PlannedAttack = {
   | { readonly type: "future-block" | "future-term"; readonly byMs: number }
   /** Receipts in a rival's name. */
   | { readonly type: "invent" }
-  | { readonly type: "censor" | "keep-busy" | "shun-sages"; readonly forMs: number }
+  | { readonly type: "censor" | "keep-busy" | "shun-sages" | "strike"; readonly forMs: number }
   | { readonly type: "ignore-removals" }
   /** The organizer's commands are logged in blocks that are as old as the log allows. */
   | { readonly type: "backdate-commands" }

@@ -48,6 +48,13 @@ export const RESULT_MUTANTS: readonly (readonly [string, string, string, string,
     "const SPARE_ATTEMPTS = Infinity;",
   ],
   [
+    "council-always-returned",
+    "the lot gives cheaters the council back right after every takeover",
+    "protocol/ledger/clusters/attendance.ts",
+    "isKeptBySages(ledger, session) ? []",
+    "false ? []",
+  ],
+  [
     "thief-takes-over",
     "a removed machine can take over until its removal is logged",
     "sessions/recovery/recovery.ts",

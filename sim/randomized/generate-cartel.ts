@@ -48,6 +48,7 @@ function drawAttack(random: RandomStream, safetyMs: number): PlannedAttack {
     { type: "future-term", atMs, byMs: random.pick([120_000, 86_400_000]) },
     { type: "keep-busy", atMs, forMs: random.between(5000, 20_000) },
     { type: "shun-sages", atMs, forMs: random.between(5000, 60_000) },
+    { type: "strike", atMs, forMs: random.between(5000, 60_000) },
     { type: "invent", atMs },
     { type: "censor", atMs, forMs: random.between(5000, 60_000) },
     { type: "backdate-commands", atMs },

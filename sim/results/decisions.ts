@@ -141,7 +141,11 @@ function* wrongClock({ history, schedule, shown }: Evidence): Generator<Finding>
       Math.abs(clock.leftMs(history.nowMs) - (timeline.durationMs - runMs)) <= TOLERANCE_MS,
   );
   if (!isRight)
-    yield { promise: "decisions", what: `no commands give ${Math.round(runMs)} of ${timeline.durationMs} ms` };
+    yield {
+      promise: "decisions",
+      what: `no commands give ${Math.round(runMs)} of ${timeline.durationMs} ms`,
+      isAboutTime: true,
+    };
 }
 
 function* lostStarts(history: History, { administration, facts }: Ledger): Generator<Finding> {

@@ -7,7 +7,7 @@ import { decodeBody, type Hash, type NodeId, type Verdict } from "../../protocol
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { verdictIn } from "../contest/judge.ts";
 import { problemId } from "../contest/manifest.ts";
-import { isCheater, nodesFrom } from "../contest/scenario.ts";
+import { isCheater, mayLackHelp, nodesFrom } from "../contest/scenario.ts";
 import { EPOCH_MS } from "../world/clock.ts";
 import type { Host } from "../world/host.ts";
 import { Contact } from "./contact.ts";
@@ -83,6 +83,8 @@ export class History {
   readonly confirmed = new Set<Hash>();
   /** When a sage took its seat back from a machine that may not have heard of it. */
   readonly reclaimsMs: number[] = [];
+  /** Whether an organizer's machine has dated something by a wrong clock, which no other machine could correct. */
+  hasUsedWrongClock = false;
   readonly #requests = new Map<string, OpenRequest>();
 
   /** It must be created before the contest begins. */
@@ -93,6 +95,7 @@ export class History {
       commanded: (host, request, command) => this.#noteCommand(host, request, command as ParticipantCommand),
       // A machine can store what it has signed, and then crash before it replies.
       stepped: (host, _event, effects) => {
+        this.#noteClock(host);
         for (const effect of effects) {
           if (effect.type === "reply") this.#noteSigned(effect.request, effect.body as ParticipantReply);
           if (effect.type === "notify" && effect.notice.type === "resume-unheard") this.#noteTimeGivenBack(host);
@@ -203,6 +206,15 @@ export class History {
     if (submission?.handovers.some(({ node }) => node === host.index) !== true) return;
     const witnesses = this.#witnessesAt(host, notice.submission);
     submission.receipts.push({ node: host.index, atMs: notice.at - EPOCH_MS, toldMs: this.nowMs, witnesses });
+  }
+
+  #noteClock(host: Host): void {
+    const { scenario } = this.contest;
+    if (scenario.mishap?.type !== "wrong-clock" || host.index >= scenario.sages || !mayLackHelp(scenario)) return;
+    const state = this.contest.stateOf(host);
+    if (state === undefined || state.requests.size + (state.live?.attested.size ?? 0) === 0) return;
+    if (state.clock.check?.isWaiting !== true && Math.abs(state.now - EPOCH_MS - this.nowMs) > TOLERANCE_MS)
+      this.hasUsedWrongClock = true;
   }
 
   #noteSeatsChanged(): void {

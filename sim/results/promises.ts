@@ -16,6 +16,8 @@ export const PROMISES = {
 export interface Finding {
   readonly promise: keyof typeof PROMISES;
   readonly what: string;
+  /** For a promise that is not only about times. */
+  readonly isAboutTime?: boolean;
 }
 
 /** How far a time that counts may be from the true one. */

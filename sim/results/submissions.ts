@@ -195,7 +195,9 @@ function* outOfOrder({ history, shown }: Evidence, ofTeam: readonly TrueSubmissi
     const gainMs = (latest.get(truth.problem)?.at ?? 0) - found.at;
     if (gainMs > clockSpreadMs(history.contest.scenario))
       yield { promise: "own-work", what: `${nameOf(truth)} counts ${gainMs} ms before the team's previous one` };
-    if (!mayRestOnRemoved(history, truth.node, truth.madeMs)) latest.set(truth.problem, found);
+    const allowed = shown.basis.manifest.problems.find(({ id }) => id === truth.problem)?.submissionsMax ?? Infinity;
+    const mayHaveBeenRefused = found.practice && ofTeam.length > allowed;
+    if (!mayHaveBeenRefused && !mayRestOnRemoved(history, truth.node, truth.madeMs)) latest.set(truth.problem, found);
   }
 }
 

@@ -44,9 +44,12 @@ export function validateQuestion(
   ledger: Ledger,
   asker: NodeId,
   question: Pick<Question, "problem" | "again" | "login" | "print"> & Partial<Pick<Question, "at">>,
+  id?: Hash,
 ): QuestionError | undefined {
   const { administration, basis, maps } = ledger;
   if (!takesPart(maps, asker)) return "not-in-roster";
+  // It was answered on the other side of a fork, and everyone may need that answer, whatever became of the team.
+  if (id !== undefined && ledger.facts?.earlyAnswers.has(id) === true) return undefined;
   if (administration.disqualified.has(asker)) return "disqualified";
   if (!isCurrentLogin(ledger, asker, question.login?.key)) return "login-reset";
   // A question from a room that was cut off is kept, even if the contest has been finalized meanwhile.
@@ -80,7 +83,7 @@ export function applyQuestion(
   if (body === undefined) return { type: "void", entry: "question", fault: "malformed" };
   const id = requestIdOf(message);
   if (ledger.administration.requests.has(id)) return { type: "void", entry: "question", fault: "duplicate" };
-  const fault = validateQuestion(ledger, message.signer, body);
+  const fault = validateQuestion(ledger, message.signer, body, id);
   if (fault !== undefined) return { type: "void", entry: "question", fault };
   if (!verifyMessage(verifier, ledger.basis.contest, message) || !isCountersigned(verifier, ledger, message))
     return { type: "void", entry: "question", fault: "forged" };

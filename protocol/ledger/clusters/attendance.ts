@@ -8,6 +8,7 @@ import {
   decodeBody,
   type EntryOf,
   type Manifest,
+  type Instant,
   type NodeId,
   sessionOfTerm,
   type SignedMessage,
@@ -20,6 +21,7 @@ import type { Ledger, LedgerChange } from "../state.ts";
 import { CLUSTER_SIZE_MIN } from "./cluster-map.ts";
 import { lotOrder } from "./history.ts";
 import { endDeparture, hasLostMandate, mayBeMarkedSilent, missingSince, setSilent } from "./mandates.ts";
+import { sessionAt } from "./session-clock.ts";
 
 /** Whether the organizer's machines order and judge when too few peers are left. */
 export function hasFallback(manifest: Manifest): boolean {
@@ -35,7 +37,7 @@ export function councilByLot(ledger: Ledger, session = Math.max(0, sessionOfTerm
   const { attendance, basis, excluded, administration } = ledger;
   const size = Math.max(COUNCIL_MIN, basis.manifest.councilSize);
   const council: NodeId[] = [];
-  for (const member of lotOrder(ledger.maps, session)) {
+  for (const member of isKeptBySages(ledger, session) ? [] : lotOrder(ledger.maps, session)) {
     if (attendance.absent.has(member) || excluded.has(member)) continue;
     if (council.push(member) === size) break;
   }
@@ -124,4 +126,17 @@ export function applyRollCall(ledger: Ledger, living: readonly NodeId[], index: 
     if (!present.has(node) || hasLostMandate(ledger, node)) attendance.absent.set(node, index);
     else endDeparture(ledger, node, index);
   }
+}
+
+/**
+ * Cheaters can answer every roll call and never do any work. If they are many, the lot would give them the council back
+ * right after each takeover. So the second time that the sages overrule a council, they keep it for that session, and
+ * each further time for one session more. Members that have to replace the sages end that.
+ */
+function isKeptBySages({ basis, history }: Ledger, session: number): boolean {
+  const last = history.recoveries.at(-1);
+  if (last?.overrules !== true || (history.replacements.at(-1)?.index ?? -1) > last.index) return false;
+  if (!supports(basis.manifest, "facts") || !hasFallback(basis.manifest)) return false;
+  const sessions = history.recoveries.filter(({ overrules }) => overrules).length - 1;
+  return session < (sessionAt(basis, last.at as Instant) ?? 0) + sessions;
 }

@@ -18,8 +18,10 @@ export function countedAttempts(ledger: Ledger): readonly Attempt[] {
     .map((submission) => {
       const { submitter: team, problem, at, finalFigures, verdict, override } = submission;
       const start = laterStarts?.[team]?.findLast((time) => time <= at) ?? starts?.[team] ?? startsAt;
-      const passed = pauses.filter(({ from }) => from >= start && from < at);
-      const pausedMs = sum(passed.map(({ from, until }) => Math.min(at, until ?? at) - from));
+      const passed = pauses.filter(
+        ({ from, until }) => (from >= start || (start === startsAt && (until ?? at) > start)) && from < at,
+      );
+      const pausedMs = sum(passed.map(({ from, until }) => Math.min(at, until ?? at) - Math.max(from, start)));
       const minute = Math.max(0, Math.floor((at - start - pausedMs) / 60_000));
       const figures = isSealed(submission) ? undefined : (finalFigures ?? verdict?.statement);
       return { team, problem, at, minute, ...resultOf(ledger, figures, override) };

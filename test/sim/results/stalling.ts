@@ -34,6 +34,11 @@ export const STALLING = {
       { type: "keep-busy", atMs: 8000, forMs: FOREVER_MS },
     ),
   }),
+  "council-always-returned": contest({
+    workload: everyone(12_000),
+    agenda: agendaOf(40_000),
+    plot: plotOf({ type: "strike", atMs: 8000, forMs: FOREVER_MS }),
+  }),
   "future-blocks-kept": contest({
     ...STANDBY,
     participants: 0,
