@@ -118,6 +118,7 @@ export class ContestPacks {
       warm: async (languages, options) => await own.warm(languages, await needing(languages, options)),
       resize: (workers) => own.resize?.(workers),
       expectWork: (isExpected) => own.expectWork?.(isExpected),
+      unload: async () => await own.unload?.(),
       close: () => own.close(),
     };
   };

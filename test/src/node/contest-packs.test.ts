@@ -39,6 +39,7 @@ async function nodeWith(t, { entry: change = {}, profile = PROFILE, protocol = 3
       profile,
       run: async (task, options) => (["python3", "javascript"].includes(task.language) ? task : options.packs),
       judge: async (task) => task,
+      unload: async () => "unloaded",
     }),
     profile,
     logger: pino({ level: "silent" }),
@@ -57,6 +58,11 @@ test("contest packs: a Go program waits for the pack, and other languages do not
   await arrive();
   assert.deepEqual(await waiting, [{ language: "go", hash: entry.hash, path: files.pathOf(entry.bundle) }]);
   assert.equal(check().state, "ok");
+});
+
+test("contest packs: the contest's sandbox can unload the languages", async (t) => {
+  const sandbox = await (await nodeWith(t)).packs.sandbox();
+  assert.equal(await sandbox.unload(), "unloaded");
 });
 
 test("contest packs: a bundle that is not the named pack is never used", async (t) => {
