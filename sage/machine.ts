@@ -18,6 +18,7 @@ import {
   withValidityEffect,
   MemberListSpace,
 } from "../protocol/model/index.ts";
+import { sageRulebookOf } from "./legacy/rulebook.ts";
 import type { SageCommand, SageConfig, SageEffect, SageEvent, SageReply } from "./types.ts";
 import { hasParticipants } from "./opening.ts";
 import {
@@ -116,6 +117,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     timing: { ...DEFAULT_SAGE_TIMING, ...config.timing },
     contest,
     manifest,
+    rulebook: sageRulebookOf(manifest),
     self: config.signer.id,
     seats: new Seats(manifest),
     random: randomFrom(config.seed),

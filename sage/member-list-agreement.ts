@@ -4,32 +4,32 @@
  * no node can register an id that fits a known draw (protocol.md §2, §3).
  */
 import {
-  STORED,
   BALLOTS_MAX,
   codec,
+  decodeMemberList,
   distinctName,
+  encodeMemberList,
   hashOf,
+  HEARD_MAX,
+  heardMarks,
   type Instant,
-  type NodeId,
-  type Reveal,
+  type ListedGuest,
+  type ListedMember,
+  markOf,
   MEMBER_LIST_BYTES_MAX,
   MEMBER_LIST_VOTE_KIND,
   type MemberList,
-  decodeMemberList,
-  encodeMemberList,
-  HEARD_MAX,
-  heardMarks,
-  markOf,
+  type MemberListCertificate,
   memberListCertificate,
   memberListPrepare,
   memberListPromise,
   memberListProposal,
-  type MemberListCertificate,
-  type ListedGuest,
-  type ListedMember,
   memberListVote,
+  type NodeId,
+  type Reveal,
+  rule,
   signingDigest,
-  supports,
+  STORED,
 } from "../protocol/model/index.ts";
 import { sendAdmissions } from "./registration.ts";
 import {
@@ -95,10 +95,10 @@ export function askForMemberList(s: Sage, node: NodeId): void {
  * Only a majority of the machines rules out a second member list. Where fewer may act, they first wait for the others
  * for `listenMs`. If there are two lists after all, sessions/joining/rival-list.ts repairs that.
  */
-function mayGoAhead(s: Sage, machines: ReadonlyMap<NodeId, unknown>): boolean {
-  if (!supports(s.manifest, "standbys") || machines.size * 2 > s.seats.holders().length) return true;
+export const mayGoAhead = rule((s: Sage, machines: ReadonlyMap<NodeId, unknown>): boolean => {
+  if (machines.size * 2 > s.seats.holders().length) return true;
   return s.now - (s.proposingSince ?? s.now) >= s.timing.listenMs;
-}
+});
 
 export function onPrepare(s: Sage, body: codec.ShapeOf<typeof memberListPrepare>, proposer: NodeId): void {
   if (!isSage(s) || isListening(s) || body.epoch !== s.ballots.epoch) return;

@@ -1,33 +1,30 @@
 /** Registration: a signed request in, an admission or a rejection with a reason out; idempotent (protocol.md §2). */
 import {
-  STORED,
   ADDRESSES_MAX,
-  ADMISSION_KIND,
   type Admission,
   admission,
+  ADMISSION_KIND,
   ADMISSIONS_GOSSIPED_MAX,
   AUTHORITIES_KIND,
   codec,
+  encodeMessage,
   type Hash,
   hashOf,
   lookAlikeKeys,
-  nameKey,
+  MEMBERS_MAX,
   type NodeId,
   PEERS_IN_WELCOME_MAX,
   type Register,
   REGISTER_BYTES_MAX,
-  REMOVAL_KIND,
-  type Removal,
   type Rejection,
+  type Removal,
   removal,
-  MEMBERS_MAX,
-  MEMBERS_MAX_1,
+  REMOVAL_KIND,
+  rule,
   type SignedMessage,
-  encodeMessage,
-  verifyMessage,
+  STORED,
   utcText,
-  supports,
-  withoutJoiners,
+  verifyMessage,
 } from "../protocol/model/index.ts";
 import { mayContinue } from "../protocol/model/judge-profile.ts";
 import { isValidTeamProof, type TeamProof } from "../protocol/model/messages/mandates.ts";
@@ -102,10 +99,10 @@ export function onRegister(s: Sage, sent: Register, node: NodeId): void {
  * A lost laptop admitted this node, which reaches the successor only now, perhaps after the end. It registered in time,
  * so the new admission has the earliest date that the log accepts and that replaces the old one.
  */
-function admissionTime(s: Sage, known: Admitted | undefined): number {
-  if (known === undefined || s.roster === null || !supports(s.manifest, "delayedAdmissions")) return s.now;
+export const admissionTime = rule((s: Sage, known: Admitted | undefined): number => {
+  if (known === undefined || s.roster === null) return s.now;
   return Math.min(s.now, Math.max(s.roster.startsAt, known.admission.at + 1));
-}
+});
 
 function admit(s: Sage, value: Admission): void {
   const message = signed(s, ADMISSION_KIND, value);
@@ -120,19 +117,22 @@ function admit(s: Sage, value: Admission): void {
  * those that come after registration has closed, get no answer: they follow the contest and claim the mandate in the
  * log.
  */
-function registerForTeam(s: Sage, { capabilities, region }: Register, proof: TeamProof, node: NodeId): void {
-  const { team } = proof;
-  const known = s.admitted.get(node);
-  if (known?.admission.team === team) return greet(s, node, known);
-  const enrolled = s.admitted.get(team)?.admission;
-  if (enrolled?.role !== "guest" || enrolled.region !== ENROLLED || s.removed.has(team) || s.removed.has(node)) return;
-  // A reset before the start gives the team a new key, and its node signs in again.
-  const isFree = known === undefined || (known.admission.team !== undefined && s.removed.has(known.admission.team));
-  if (!isFree || s.teamNodes.has(team) || s.seats.wasSage(node) || !supports(s.manifest, "mandates")) return;
-  if (s.closed || s.admitted.size >= MEMBERS_MAX || s.space.isFull) return;
-  if (!isValidTeamProof(s.config.verifier, s.contest, node, proof)) return;
-  admit(s, { node, at: s.now, displayName: enrolled.displayName, role: "participant", capabilities, region, team });
-}
+export const registerForTeam = rule(
+  (s: Sage, { capabilities, region }: Register, proof: TeamProof, node: NodeId): void => {
+    const { team } = proof;
+    const known = s.admitted.get(node);
+    if (known?.admission.team === team) return greet(s, node, known);
+    const enrolled = s.admitted.get(team)?.admission;
+    if (enrolled?.role !== "guest" || enrolled.region !== ENROLLED || s.removed.has(team) || s.removed.has(node))
+      return;
+    // A reset before the start gives the team a new key, and its node signs in again.
+    const isFree = known === undefined || (known.admission.team !== undefined && s.removed.has(known.admission.team));
+    if (!isFree || s.teamNodes.has(team) || s.seats.wasSage(node)) return;
+    if (s.closed || s.admitted.size >= MEMBERS_MAX || s.space.isFull) return;
+    if (!isValidTeamProof(s.config.verifier, s.contest, node, proof)) return;
+    admit(s, { node, at: s.now, displayName: enrolled.displayName, role: "participant", capabilities, region, team });
+  },
+);
 
 function isUnchanged(known: Admission, request: Register): boolean {
   return (
@@ -158,28 +158,21 @@ function isSettled(s: Sage, { admission: known, message }: Admitted, request: Re
   return known.at >= memberList.startsAt && s.seats.heldBy(message.signer).length > 0;
 }
 
-interface Refused {
+export interface Refused {
   readonly code: Rejection;
   readonly reason: string;
 }
 
-function refuse(code: Rejection, reason: string): Refused {
+export function refuse(code: Rejection, reason: string): Refused {
   return { code, reason };
 }
 
-function refusalOf(s: Sage, request: Register, node: NodeId): Refused | undefined {
+export const refusalOf = rule((s: Sage, request: Register, node: NodeId): Refused | undefined => {
   const { registration } = s.manifest;
   const removal = s.removed.get(node);
   if (removal !== undefined) return refuse("banned", removedReason(s, removal));
   // A guest has no command line.
   const isGuest = request.role === "guest";
-  if (isGuest && !supports(s.manifest, "guests"))
-    return refuse(
-      "not-allowed",
-      "this contest was created by a version of dikast without guests; install dikast to join",
-    );
-  if (request.unofficial === true && !supports(s.manifest, "divisions"))
-    return refuse("not-allowed", "in this contest only the organizers can make a team unofficial; ask them");
   if (registration.opensAt !== null && s.now < registration.opensAt) {
     return refuse("not-open-yet", `registration opens at ${utcText(registration.opensAt)}`);
   }
@@ -214,16 +207,12 @@ function refusalOf(s: Sage, request: Register, node: NodeId): Refused | undefine
   const conflict = nameConflict(s, request.displayName, node);
   if (conflict !== undefined)
     return refuse("name-taken", `${conflict}; choose another one${isGuest ? "" : " with --name"}`);
-  const most = supports(s.manifest, "guests") ? MEMBERS_MAX : MEMBERS_MAX_1;
-  if (s.admitted.size >= most || s.space.isFull) return refuse("full", "the contest is full");
+  if (s.admitted.size >= MEMBERS_MAX || s.space.isFull) return refuse("full", "the contest is full");
   return undefined;
-}
+});
 
-/** Look-alike names are refused since protocol 3. */
-function nameConflict(s: Sage, name: string, node: NodeId): string | undefined {
-  if (!supports(s.manifest, "joiners") && name !== withoutJoiners(name))
-    return `the name ${name} has a zero-width joiner, which a contest of an earlier version cannot store`;
-  const keys = supports(s.manifest, "teams") ? lookAlikeKeys(name) : [nameKey(name)];
+export const nameConflict = rule((s: Sage, name: string, node: NodeId): string | undefined => {
+  const keys = lookAlikeKeys(name);
   for (const key of keys) {
     const holder = s.names.get(key);
     if (holder === undefined || holder === node) continue;
@@ -231,7 +220,7 @@ function nameConflict(s: Sage, name: string, node: NodeId): string | undefined {
     return `the name ${name} looks too much like ${s.admitted.get(holder)?.admission.displayName}, which is taken`;
   }
   return undefined;
-}
+});
 
 /** Guests have no region, so that field marks the admissions that an organizer asked for. */
 const ENROLLED = "roster";

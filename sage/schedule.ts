@@ -3,7 +3,7 @@
  * (protocol.md §2, §3).
  */
 import { revealLeadMs } from "../protocol/ledger/clusters/session-clock.ts";
-import { type Instant, later, supports } from "../protocol/model/index.ts";
+import { type Instant, later, rule } from "../protocol/model/index.ts";
 import { keysMessage } from "./registration.ts";
 import { isSage, type Sage, setTimer, signed } from "./state.ts";
 import { withholdsStatements } from "../protocol/model/messages/manifest.ts";
@@ -46,11 +46,9 @@ export function scheduleOpening(s: Sage): void {
   setTimer(s, OPEN_TIMER, startsAt - s.timing.closeLeadMs - s.now);
 }
 
-function leadMsOf({ manifest, timing }: Sage): number {
-  return supports(manifest, "councilByLot")
-    ? revealLeadMs(manifest)
-    : Math.min(timing.revealLeadMs, manifest.sessionMs / 2);
-}
+export const leadMsOf = rule(({ manifest }: Sage): number => {
+  return revealLeadMs(manifest);
+});
 
 /** Schedules the keys for the start, and a reveal before each session. */
 export function scheduleContest(s: Sage): void {

@@ -1,21 +1,22 @@
 /** The state of one sage. */
 import type {
   Admission,
+  BodyOf,
   ContestId,
   Instant,
   Manifest,
+  MemberList,
+  MemberListCertificate,
+  MemberListSpace,
+  MessageKind,
   NodeId,
   RandomState,
   Removal,
   Reveal,
-  MemberList,
-  MemberListCertificate,
+  Rulebook,
   Seats,
   SignedMessage,
   StoreWrite,
-  BodyOf,
-  MessageKind,
-  MemberListSpace,
 } from "../protocol/model/index.ts";
 import { encodeBody, later, nextFraction, signMessage } from "../protocol/model/index.ts";
 import type { SageConfig, SageEffect, SageTiming } from "./types.ts";
@@ -60,6 +61,7 @@ export interface Sage {
   readonly timing: SageTiming;
   readonly contest: ContestId;
   readonly manifest: Manifest;
+  readonly rulebook: Rulebook<"sage">;
   readonly self: NodeId;
   readonly seats: Seats;
   readonly random: RandomState;

@@ -27,7 +27,7 @@ const problems = [
   ...[...files, ...tools].flatMap((file) => forwarderProblems(file, texts.get(file) ?? read(file), FORWARDERS)),
   ...aliasLayerProblems(texts),
   ...ownershipProblems(texts),
-  ...legacyProblems(imports),
+  ...legacyProblems(texts),
   ...importCircles(imports).map((circle) => `circle: ${[...circle, circle[0]].join(" → ")}`),
 ];
 for (const problem of problems) console.error(problem);

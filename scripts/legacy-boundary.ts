@@ -1,59 +1,76 @@
 /**
  * Code that only contests of protocols 1 to 6 need is in `legacy/` folders (docs/internals/older-contests.md). This is
- * the boundary around all of them: the files of today's protocol that may import one. Old protocols get no new rules,
- * so the list should only shrink.
+ * the boundary around all of them. It counts the places in which a reader of the current protocol meets an older one.
  */
 
-const CROSSINGS: readonly string[] = [
-  "protocol/ledger/administration/orders.ts",
-  "protocol/ledger/administration/state.ts",
-  "protocol/ledger/confirmation/fold.ts",
-  "protocol/ledger/fold.ts",
-  "protocol/ledger/fork-choice.ts",
-  "protocol/ledger/state.ts",
-  "protocol/model/messages/manifest.ts",
-  "sessions/administration/command.ts",
-  "sessions/administration/finishing.ts",
-  "sessions/administration/held.ts",
-  "sessions/administration/late-end.ts",
-  "sessions/administration/unheard-resume.ts",
-  "sessions/administration/view.ts",
-  "sessions/confirmation/false-receipts.ts",
-  "sessions/confirmation/reporting.ts",
-  "sessions/council/leading.ts",
-  "sessions/evaluation/evaluator.ts",
-  "sessions/evaluation/shortage.ts",
-  "sessions/guard/doubts.ts",
-  "sessions/guard/reports.ts",
-  "sessions/index.ts",
-  "sessions/ledger-changes.ts",
-  "sessions/liveness/heartbeats.ts",
-  "sessions/log/salvage.ts",
-  "sessions/log/switching.ts",
-  "sessions/recovery/recovery.ts",
-  "sessions/routes.ts",
-  "sessions/secrecy/automatic-orders.ts",
-  "sessions/secrecy/duties.ts",
-  "sessions/secrecy/judging.ts",
-  "sessions/session.ts",
-  "sessions/unlogged/branches.ts",
-  "sessions/unlogged/requests.ts",
-  "sessions/unlogged/vouchers.ts",
-  "sim/checkers/index.ts",
-];
+/** Old protocols get no new rules, so this should only fall. A new difference belongs in a rulebook. */
+const VERSION_CHECKS_MAX = 57;
 
-const isLegacy = (file: string): boolean => file.includes("/legacy/");
+/** The simulator models older contests on purpose, and the table of versions defines the questions. */
+const NOT_COUNTED = /\/legacy\/|^sim\/|^compat\/|^protocol\/model\/protocol-versions\.ts$/;
 
-/** `imports` has the files that each file imports. */
-export function legacyProblems(
-  imports: ReadonlyMap<string, readonly string[]>,
-  crossings = CROSSINGS,
-): readonly string[] {
-  const found = [...imports].flatMap(([file, targets]) => (!isLegacy(file) && targets.some(isLegacy) ? [file] : []));
-  const unlisted = found.filter((file) => !crossings.includes(file));
-  const unused = crossings.filter((file) => !found.includes(file));
+const IMPORT = /^(?:import|export) (?:type )?\{([^}]*)\} from "([^"]*)";/gm;
+const COMMENT = /\/\*[\s\S]*?\*\/|(?<![:"])\/\/.*/g;
+
+/** A question about a capability, about the number itself, or about whether the ledger has facts. */
+const QUESTION = new RegExp(
+  [
+    String.raw`(?<![\w.])supports\((?!language)`,
+    String.raw`\bversionOf\((?!records)`,
+    String.raw`\b(?:manifest|invite)\??\.protocol [=!<>]`,
+    String.raw`\bfacts(?: [=!]==? null|\?\.)`,
+  ].join("|"),
+  "g",
+);
+/** An expression that is nothing but the answer to such a question. */
+const ANSWER = String.raw`(?:[\w.]+ !== null && )?!?supports\([^;]*?, "\w+"\);`;
+const PREDICATE = new RegExp(String.raw`(\w+)\([^;{]*(?:\{[^;}]*\}[^;{]*)?\): boolean \{\s+return ${ANSWER}`, "g");
+const FLAG = new RegExp(String.raw`(#?\w+) = ${ANSWER}`, "g");
+/** A rule with a constant value exists only in order to be replaced. */
+const EMPTY_RULE =
+  /= rule\(\s*\([^;]*?\)(?:: [^;{]+)? => (?:\{\s*(?:return (?:true|false|undefined);\s*)?\}|true|false)/g;
+
+function countOf(code: string, name: string): number {
+  return code.match(new RegExp(String.raw`(?<![\w#])${name}\b`, "g"))?.length ?? 0;
+}
+
+function namesIn(code: string, pattern: RegExp): readonly string[] {
+  return [...code.matchAll(pattern)].map(([, name = ""]) => name);
+}
+
+/**
+ * Counts the version checks of each file. A check is a question about the version, a use of a predicate or a flag
+ * that only stands for one, an empty rule, or a use of anything from a `legacy/` folder.
+ */
+export function versionChecks(texts: ReadonlyMap<string, string>): ReadonlyMap<string, number> {
+  const counted = [...texts].filter(([file]) => !NOT_COUNTED.test(file));
+  const predicates = new Set(counted.flatMap(([, text]) => namesIn(text, PREDICATE)));
+  const counts = new Map<string, number>();
+  for (const [file, text] of counted) {
+    const code = text.replace(COMMENT, "").replace(IMPORT, "");
+    let count = (code.match(QUESTION)?.length ?? 0) + (code.match(EMPTY_RULE)?.length ?? 0);
+    // The question in the definition stands for one of the uses.
+    for (const name of [...namesIn(code, PREDICATE), ...namesIn(code, FLAG)]) {
+      const definitions = name.startsWith("#") ? 2 : 1;
+      count += Math.max(0, countOf(code, name) - definitions - 1);
+    }
+    for (const [, list = "", source = ""] of text.matchAll(IMPORT)) {
+      const names = list.match(/\w+(?=\s*(?:,|$))/g) ?? [];
+      const isLegacy = source.startsWith(".") && source.includes("/legacy/");
+      for (const name of names) if (isLegacy || predicates.has(name)) count += Math.max(1, countOf(code, name));
+    }
+    if (count > 0) counts.set(file, count);
+  }
+  return counts;
+}
+
+/** `texts` has the sources by their paths. */
+export function legacyProblems(texts: ReadonlyMap<string, string>, max = VERSION_CHECKS_MAX): readonly string[] {
+  const counts = versionChecks(texts);
+  const total = [...counts.values()].reduce((sum, count) => sum + count, 0);
+  if (total <= max) return [];
   return [
-    ...unlisted.map((file) => `${file}: imports from a legacy/ folder, which only older contests may depend on`),
-    ...unused.map((file) => `${file}: no longer imports legacy code; remove it from scripts/legacy-boundary.ts`),
+    `${total} version checks are outside legacy/ folders, and at most ${max} may be; see docs/internals/older-contests.md`,
+    ...[...counts].map(([file, count]) => `  ${file}: ${count}`),
   ];
 }

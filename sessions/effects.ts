@@ -5,12 +5,12 @@ import {
   type Instant,
   later,
   type MessageKind,
-  type NodeId,
   nextFraction,
+  type NodeId,
+  rule,
   type SignedMessage,
   signMessage,
   type StoreWrite,
-  supports,
 } from "../protocol/model/index.ts";
 import type { InternalEvent, Machine, Peer } from "./state.ts";
 import type { Notice } from "./notices.ts";
@@ -45,15 +45,11 @@ export function sendAll<Kind extends MessageKind>(
   for (const receiver of receivers) dispatch(m, receiver, message);
 }
 
-export function hasBatches({ manifest }: Machine): boolean {
-  return manifest !== null && supports(manifest, "batches");
-}
-
 /** Whether the message needs no signature of its own. A team's node passes reports on, so those always have one. */
-function isLeftToBatch(m: Machine, to: readonly NodeId[], kind: MessageKind, body: Uint8Array): boolean {
-  if (!mayBeCovered(kind) || !isBusy(m) || !hasBatches(m) || body.length > PART_BYTES_MAX) return false;
+export const isLeftToBatch = rule((m: Machine, to: readonly NodeId[], kind: MessageKind, body: Uint8Array): boolean => {
+  if (!mayBeCovered(kind) || m.manifest === null || !isBusy(m) || body.length > PART_BYTES_MAX) return false;
   return !to.some((node) => m.live?.ledger.attendance.mandates.has(node) === true);
-}
+});
 
 /** Whether work waits for the end of a cycle. Once some does, the rest waits too, so that it stays in order. */
 export function isBusy(m: Machine): boolean {

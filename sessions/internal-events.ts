@@ -1,11 +1,5 @@
 /** Dispatches events between submodules. Within one event, the order of the calls matters. */
-import {
-  type LeaderCertificate,
-  type NodeId,
-  termOfCertificate,
-  unreachable,
-  supports,
-} from "../protocol/model/index.ts";
+import { type LeaderCertificate, type NodeId, rule, termOfCertificate, unreachable } from "../protocol/model/index.ts";
 import { notify, setTimer } from "./effects.ts";
 import {
   passRivalTerm,
@@ -37,7 +31,7 @@ import { resendVerdicts } from "./stopping/tasks.ts";
 import { followClock, onMapTimer } from "./session.ts";
 import { reportPresence } from "./liveness/attendance.ts";
 import { greet } from "./liveness/greeting.ts";
-import { checkFinality, reviewBranch } from "./log/review.ts";
+import { reviewBranch } from "./log/review.ts";
 import { beginSwitch } from "./log/switching.ts";
 import { deliver, deliverAtOnce } from "./submissions/outbox.ts";
 import { deliverAttested } from "./submissions/attesting.ts";
@@ -126,9 +120,6 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
     case "branch-lost":
       beginSwitch(m, live, event.rival);
       return;
-    case "finality-claimed":
-      checkFinality(m, live, event.rival, event.peer);
-      return;
     case "blocks-dropped":
       reviewBranch(m, live, event.rival);
       passRivalTerm(m, live, event.rival, event.openTerm);
@@ -170,9 +161,7 @@ function onMemberListKnown(m: Machine, live: Live): void {
   startWatchingContact(m, live);
   askTime(m, live.ledger.administration.seats.holders());
   if (m.now < live.basis.startsAt) greetNextCluster(m, live, 0);
-  // The sages may have taken over meanwhile. Nodes that return together must learn that before they elect a leader.
-  if (supports(live.basis.manifest, "forkRepair") && live.ledger.term >= 0)
-    greet(m, live, live.ledger.administration.seats.holders());
+  greetSagesOnReturn(m, live);
   deliver(m);
   keepTransfers(m, live);
   beginCarrying(m, live);
@@ -184,6 +173,11 @@ function onMemberListKnown(m: Machine, live: Live): void {
   onUpgradeTimer(m, live);
   requestStatements(m, live);
 }
+
+/** The sages may have taken over meanwhile. Nodes that return together must learn that before they elect a leader. */
+export const greetSagesOnReturn = rule((m: Machine, live: Live): void => {
+  if (live.ledger.term >= 0) greet(m, live, live.ledger.administration.seats.holders());
+});
 
 function onNewCentralLeader(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): void {
   const isDeposed = live.leading !== null && live.leading.term < termOfCertificate(certificate);
@@ -218,12 +212,12 @@ function logHeldEvidence(m: Machine, live: Live): void {
 }
 
 /** A sage that started the contest with another member list may not know a single node of this side. */
-function greetUnheardSages(m: Machine, live: Live): void {
+export const greetUnheardSages = rule((m: Machine, live: Live): void => {
   const { recoveryMs } = m.timing;
-  if (!supports(live.basis.manifest, "standbys") || m.now < live.basis.startsAt + recoveryMs) return;
+  if (m.now < live.basis.startsAt + recoveryMs) return;
   const unheard = live.ledger.administration.seats.holders().filter((sage) => !isHeardWithin(m, sage, recoveryMs));
   greet(m, live, unheard);
-}
+});
 
 function isMapDue(m: Machine, live: Live): boolean {
   const elapsed = (m.now - live.basis.startsAt) % live.basis.manifest.sessionMs;

@@ -2,9 +2,10 @@
 import { unattestedClaim } from "../protocol/ledger/attestation.ts";
 import {
   type LeaderCertificate,
+  type ListedGuest,
   type NodeId,
   type Offence,
-  type ListedGuest,
+  rule,
   sessionOfTerm,
   unreachable,
   type Verdict,
@@ -37,16 +38,12 @@ import { readableVerdict } from "./secrecy/readable.ts";
 import { provenTime } from "./submissions/attesting.ts";
 import { objectIfInTime } from "./submissions/last-moment.ts";
 import { onStartLogged, requestStatements } from "./administration/windows.ts";
-import { mergeSummary } from "./administration/legacy/merge-view.ts";
-import { deliverFactsAtOnce } from "./unlogged/delivery.ts";
 import { dropFact } from "./unlogged/set.ts";
 import { stampLogged } from "./stamps/stamping.ts";
 import { announceRevisions } from "./joining/keys.ts";
-import { noteMerged } from "./log/state.ts";
 import { dropAccusation } from "./evidence/accusation.ts";
-import { readSource } from "./log/lost-branch.ts";
 
-export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, index: number): void {
+export const onLedgerChange = rule((m: Machine, live: Live, change: LedgerChange, index: number): void => {
   switch (change.type) {
     case "term":
       m.pending.push({ type: "central-led", certificate: change.certificate, won: false });
@@ -148,7 +145,6 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
       notify(m, { type: "dead-letter-retried", submission: change.submission.id });
       break;
     case "merged":
-      onMerged(m, live, change, index);
       break;
     case "attested":
       stampLogged(m, live, change.submission);
@@ -164,21 +160,7 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
       unreachable(change);
   }
   onChange(m, live, change);
-}
-
-function onMerged(m: Machine, live: Live, { request, merge }: ChangeOf<"merged">, index: number): void {
-  // Only a decision about a held command has someone waiting for it.
-  const body = { type: "ordered", id: request, at: m.now, action: "decide-held" } as const;
-  for (const waiting of dropFact(m, request)) m.effects.push({ type: "reply", request: waiting, body, final: true });
-  deliverFactsAtOnce(m);
-  noteMerged(live);
-  if (collects(m))
-    for (const id of merge.submissions) if (live.ledger.submissions.get(id)?.block === index) readSource(m, id);
-  notify(m, { type: "fork-merged", ...mergeSummary(m, live, merge) });
-  notify(m, { type: "board-changed", index });
-  followEnd(m, live);
-  requestStatements(m, live);
-}
+});
 
 function onRederived(m: Machine, live: Live, index: number): void {
   notify(m, { type: "board-changed", index });

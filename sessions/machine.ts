@@ -2,10 +2,11 @@
 import {
   type Instant,
   type NodeId,
+  PROTOCOL,
   randomFrom,
-  type SignedMessage,
   restoredFrom,
   type Restoring,
+  type SignedMessage,
   type StepResult,
   type StoredRecord,
   unreachable,
@@ -13,13 +14,15 @@ import {
   withValidityEffect,
 } from "../protocol/model/index.ts";
 import { type Batch, mayBeCovered, messageOf } from "../protocol/model/messages/batch.ts";
+import { isBatch } from "./batching/cycle.ts";
 import { newBatching } from "./batching/load.ts";
 import { onCommand } from "./command.ts";
 import type { ParticipantConfig } from "./config.ts";
+import { sessionRulebookOf } from "./legacy/rulebook.ts";
 import { onReviewEvent } from "./review/alerts.ts";
 import { newReview } from "./review/state.ts";
 import { onConfirmationEvent, onRerunFinished } from "./confirmation/duties.ts";
-import { hasBatches, peerOf } from "./effects.ts";
+import { peerOf } from "./effects.ts";
 import { newGuard } from "./guard/state.ts";
 import { newGuests } from "./guests/state.ts";
 import { onInternalEvent } from "./internal-events.ts";
@@ -87,6 +90,8 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     batching: newBatching(),
     joining: { attempt: 0, rejectedBy: new Set(), seats: null, withdrawal: null, resendTo: new Set(), admission: null },
     manifest: null,
+    rulebook: sessionRulebookOf({ protocol: PROTOCOL }),
+    rulebookOf: sessionRulebookOf,
     manifestMessage: null,
     admission: null,
     registered: 0,
@@ -233,7 +238,7 @@ function onMessageReceived(
 }
 
 function receive(m: Machine, from: NodeId, message: SignedMessage, isCovered = false): Validity {
-  const found = message.kind === "batch" && hasBatches(m) ? BATCH_ROUTE : ROUTES.get(message.kind);
+  const found = isBatch(m, message) ? BATCH_ROUTE : ROUTES.get(message.kind);
   if (found === undefined) return ignore("unknown-kind");
   if (message.body.length > found.bytesMax) return reject("too-large");
   if (m.repair !== null && SUSPENDED_KINDS.has(message.kind)) return ignore("repairing");

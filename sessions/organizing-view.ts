@@ -1,4 +1,5 @@
 /** The organizers' view of the contest: the audit log and the members with their machines, as plain data. */
+import { heldCommandsIn } from "../protocol/ledger/administration/latest.ts";
 import type { Action, Hash, Instant, NodeId, RegisteredRole } from "../protocol/model/index.ts";
 import type { LoggedAdminCommand } from "../protocol/ledger/administration/state.ts";
 import { displayNameOf } from "../protocol/ledger/clusters/history.ts";
@@ -12,7 +13,6 @@ import type { Ruling } from "../protocol/model/messages/jury.ts";
 import { openRuling } from "../protocol/model/sealed-ruling.ts";
 import { resultKeyFor } from "./secrecy/readable.ts";
 import { openLetter } from "./administration/requests.ts";
-import { heldCommandsIn } from "./administration/held.ts";
 import type { Decision } from "../protocol/result/facts.ts";
 
 export interface AdminCommandView {

@@ -11,10 +11,10 @@ import {
   QUESTION_KIND,
   RECOVERY_VOTE_KIND,
   RESULT_KIND,
+  rule,
   type SignedMessage,
   SUBMISSION_KIND,
   TRIAL_KIND,
-  supports,
   VOTE_KIND,
 } from "../protocol/model/index.ts";
 import { notify } from "./effects.ts";
@@ -83,7 +83,6 @@ import { onSandboxReport } from "./upgrades/switching.ts";
 import { onSyncReport, onSyncRequest } from "./guard/reports.ts";
 import { onSignOff } from "./guard/signing-off.ts";
 import { onFence } from "./repair/passing.ts";
-import { noteOlderReport } from "./guard/legacy/reports.ts";
 
 interface LiveRoute<T> {
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;
@@ -117,10 +116,10 @@ function isMember(live: Live, node: NodeId): boolean {
   return live.ledger.maps.members.has(node);
 }
 
-/** From protocol 3 on a sage may sit on the council and lead. */
-function mayServe(m: Machine, live: Live, node: NodeId): boolean {
-  return isMember(live, node) || (supports(live.basis.manifest, "fallback") && isSage(m, node));
-}
+/** A sage may sit on the council and lead. */
+export const mayServe = rule((m: Machine, live: Live, node: NodeId): boolean => {
+  return isMember(live, node) || isSage(m, node);
+});
 
 /** Guests may send these messages too. */
 function participants<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<BodyOf<Kind>>): Route {
@@ -433,13 +432,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   }),
   hello: during("hello", { handle: onHello }),
   // Sages answer too.
-  bearings: during("bearings", {
-    handle(m, live, body, signer) {
-      const validity = onStatusReply(m, live, body, signer);
-      noteOlderReport(m, live, body.head, signer);
-      return validity;
-    },
-  }),
+  bearings: during("bearings", { handle: onStatusReply }),
   fence: during("fence", { handle: onFence }),
   "sync-request": during("sync-request", { handle: onSyncRequest }),
   "sync-report": during("sync-report", { handle: onSyncReport }),

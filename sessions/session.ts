@@ -1,12 +1,11 @@
 /** Entering sessions by the clock (protocol.md §3): the cluster map, the elections, the inputs of the next map. */
-import type { Instant } from "../protocol/model/index.ts";
+import { type EntryOf, type Instant, rule } from "../protocol/model/index.ts";
 import { endOf } from "../protocol/contest/index.ts";
 import { sessionAt, sessionStart } from "../protocol/ledger/clusters/session-clock.ts";
 import { mapOf } from "../protocol/ledger/clusters/history.ts";
 import { clearTimer, emit, notify, setTimerAt } from "./effects.ts";
 import { isRevealDue } from "./council/ignored.ts";
 import { enqueue } from "./council/leading.ts";
-import { namedDead } from "./evaluation/legacy/stand-ins.ts";
 import { beginCentralElection } from "./election/central-election.ts";
 import { concernsNode } from "./election/first-clusters.ts";
 import { beginClusterElection } from "./election/cluster-election.ts";
@@ -85,19 +84,23 @@ export function onMapTimer(m: Machine, live: Live): void {
   else proposeMap(m, live, session);
 }
 
-/** From protocol 3 on the leader logs reveals as they come. The council replaces a leader that does not. */
+/** The leader logs reveals as they come. The council replaces a leader that does not. */
 export function logReveals(m: Machine, live: Live): void {
   const due = [...live.reveals.values()].find((reveal) => isRevealDue(m, live, reveal));
   if (due !== undefined) proposeMap(m, live, due.session);
 }
 
 function proposeMap(m: Machine, live: Live, session: number): void {
+  enqueue(m, live, { type: "entry", entry: mapEntry(m, live, session) });
+}
+
+/** It names no one as dead, because the log itself says who is absent. */
+export const mapEntry = rule((_m: Machine, live: Live, session: number): EntryOf<"map"> => {
   const reveals = [...live.reveals.values()]
     .filter((shown) => shown.session === session)
     .sort((a, b) => (a.sage < b.sage ? -1 : 1));
-  const dead = namedDead(m, live, session);
-  enqueue(m, live, { type: "entry", entry: { type: "map", session, epoch: live.roster.epoch, reveals, dead } });
-}
+  return { type: "map", session, epoch: live.roster.epoch, reveals, dead: [] };
+});
 
 /** The end can move, and is unknown during a pause. */
 export function followEnd(m: Machine, live: Live): void {

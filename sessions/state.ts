@@ -15,13 +15,14 @@ import type {
   LeaderCertificate,
   LogHead,
   Manifest,
+  MemberList,
+  MemberListCertificate,
   NodeId,
   RandomState,
   Recovery,
   RecoveryStatement,
   Reveal,
-  MemberList,
-  MemberListCertificate,
+  Rulebook,
   Seats,
   SignedMessage,
   Statement,
@@ -73,6 +74,8 @@ import type { Review } from "./review/state.ts";
 export type ParticipantEvent = Event<ParticipantCommand>;
 export type ParticipantEffect = Effect<Notice, ParticipantReply>;
 
+export type SessionRulebook = Rulebook<"sessions">;
+
 export interface Machine {
   /** @owner machine.ts */
   readonly config: ParticipantConfig;
@@ -103,6 +106,10 @@ export interface Machine {
   readonly joining: Joining;
   /** @owner joining/ */
   manifest: Manifest | null;
+  /** Empty until the manifest is known. @owner joining/ */
+  rulebook: SessionRulebook;
+  /** @owner machine.ts */
+  readonly rulebookOf: (manifest: Manifest) => SessionRulebook;
   /** @owner joining/ */
   manifestMessage: SignedMessage | null;
   /** @owner joining/ */
@@ -195,6 +202,8 @@ export interface Live {
   readonly basis: LedgerBasis;
   /** @owner joining/ */
   readonly roster: MemberList;
+  /** @owner joining/ */
+  readonly rulebook: SessionRulebook;
   /** The meaning of the committed log. Each fold replaces it. @owner log/ */
   ledger: Ledger;
   /** @owner log/ */
@@ -207,7 +216,7 @@ export interface Live {
   readonly folding: Folding;
   /** @owner log/ */
   readonly forks: Forks;
-  /** The highest block that this node may have acknowledged. Null before protocol 3. @owner election/promise.ts */
+  /** The highest block that this node may have acknowledged. @owner election/promise.ts */
   acknowledged: LogHead | null;
   /** @owner evidence/ */
   justification: Evidence | null;
@@ -509,8 +518,6 @@ export type InternalEvent =
   | { readonly type: "judge-room-changed" }
   /** The log has forked, and the other branch counts. */
   | { readonly type: "branch-lost"; readonly rival: Rival }
-  /** Which branch counts depends on whether the other one's `finalize` is valid. */
-  | { readonly type: "finality-claimed"; readonly rival: Rival; readonly peer: NodeId }
   /** These committed blocks are on a branch that does not count. */
   | { readonly type: "blocks-dropped"; readonly rival: Rival; readonly openTerm?: number | undefined }
   /** A seat transfer was announced. It may not be logged yet. */

@@ -7,14 +7,13 @@ import {
   isPaused,
   ownTimeline,
 } from "../protocol/contest/index.ts";
-import { earlyDurationOf, plannedStartOf } from "./lobby/ledger.ts";
+import { earlyDurationOf, hasLobby, plannedStartOf } from "./lobby/ledger.ts";
 import { lastHeardAt } from "./effects.ts";
 import {
   type Hash,
   type Instant,
   type LogHead,
   type NodeId,
-  supports,
   termOfCertificate,
   type TestResult,
 } from "../protocol/model/index.ts";
@@ -60,7 +59,7 @@ export function statusOf(m: Machine): Status {
     contest: m.contest,
     name: m.manifest?.name ?? null,
     ...scheduleOf(m),
-    ...(live === null && m.manifest !== null && supports(m.manifest, "facts") && { hasLobby: true as const }),
+    ...(hasLobby(m) && { hasLobby: true as const }),
     ...(window === undefined ? {} : { window }),
     paused: live !== null && isPaused(live.ledger.administration.timeline, m.now),
     frozen: live !== null && hiddenFrom(live.ledger, m.now) !== null,

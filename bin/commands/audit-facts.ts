@@ -13,7 +13,7 @@ import {
 } from "../../protocol/ledger/facts/reports.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
-import type { Hash } from "../../protocol/model/index.ts";
+import { type Hash, supports } from "../../protocol/model/index.ts";
 import { secondText } from "../../protocol/model/time.ts";
 import { counted, printable, shortId } from "../support/output.ts";
 
@@ -27,7 +27,7 @@ const brief = ({ id, by, at, action }: Decision) => ({ id, by, at, action: actio
 /** The further fields of `--json`. An older contest has none. */
 export function factsJson(ledger: Ledger): object {
   const { facts } = ledger;
-  if (facts === null) return {};
+  if (!supports(ledger.basis.manifest, "facts")) return {};
   return {
     finalizations: finalizationsOf(ledger).map(({ finalization: { id, by, at }, decisions, ...changes }) => ({
       id,
@@ -63,7 +63,6 @@ function describe({ submissions, maps }: Ledger, id: Hash): string {
 const decisionText = ({ by, at, action }: Decision): string => `${action.type} by ${shortId(by)} at ${secondText(at)}`;
 
 export function factLines(ledger: Ledger): readonly string[] {
-  if (ledger.facts === null) return [];
   const outages = outagesOf(ledger).filter(({ submissions, isRejected }) => isRejected || submissions.length > 0);
   const sections = [
     outages.map(({ machine, from, until, isRejected, submissions }) => {
@@ -93,7 +92,6 @@ export function factLines(ledger: Ledger): readonly string[] {
 
 /** Every finalization with what it changed, unless there is only one, and what arrived after the last. */
 export function finalizationLines(ledger: Ledger): readonly string[] {
-  if (ledger.facts === null) return [];
   const records = finalizationsOf(ledger);
   const lines = records.flatMap((record, place) => {
     const { finalization, decisions } = record;

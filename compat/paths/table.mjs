@@ -135,7 +135,7 @@ export const MOVED_MODULES = {
   "sessions/log/favour": ["protocol/ledger/scheduling/biased-assignments"],
   "sessions/log/fold": ["protocol/ledger/fold"],
   "sessions/log/genesis": ["protocol/ledger/genesis"],
-  "sessions/log/ledger": ["protocol/ledger/state"],
+  "sessions/log/ledger": ["protocol/ledger/state", "protocol/ledger/new-ledger"],
   "sessions/log/resending": ["sessions/log/legacy/resending"],
   "sessions/log/submission": ["protocol/ledger/submission"],
   "sessions/log/telling": ["sessions/log/notifications"],
@@ -256,6 +256,7 @@ export const MOVED_MODULES = {
     "protocol/ledger/disputes/panel: drawDisputePanel as drawJury",
   ],
   "src/ledger/grading": ["protocol/ledger/grading", "src/classroom/rules/results/index: resultsIn"],
+  "src/ledger/state": ["protocol/ledger/state", "protocol/ledger/new-ledger"],
   "src/model/letter-box": ["protocol/model/sealed-box"],
   "src/model/messages/guest-receipt": ["protocol/model/messages/voucher"],
   "src/model/messages/packed-roster": [

@@ -1,9 +1,9 @@
 /**
- * A submission has only `ATTEMPTS_MAX` attempts, and a correction needs one. From protocol 6 on the fold rations them,
+ * A submission has only `ATTEMPTS_MAX` attempts, and a correction needs one. The fold rations them,
  * because a dishonest leader could otherwise use them all up (protocol.md §7, "Confirmation").
  */
+import { rule } from "../model/index.ts";
 import { ATTEMPTS_MAX } from "../model/messages/evaluation.ts";
-import { hasConfirmations } from "./confirmation/status.ts";
 import type { Ledger } from "./state.ts";
 import type { LedgerSubmission } from "./submission.ts";
 
@@ -13,13 +13,13 @@ export const FREE_ATTEMPTS_MAX = 900;
 const RESERVED_FOR_CORRECTIONS = 10;
 
 /** Whether the remaining attempts belong to corrections. */
-export function isOutOfAttempts(ledger: Ledger, { assignments }: LedgerSubmission): boolean {
-  return hasConfirmations(ledger) && assignments.length >= ATTEMPTS_MAX - RESERVED_FOR_CORRECTIONS;
-}
+export const isOutOfAttempts = rule((_ledger: Ledger, { assignments }: LedgerSubmission): boolean => {
+  return assignments.length >= ATTEMPTS_MAX - RESERVED_FOR_CORRECTIONS;
+});
 
-export function mayAssignAgain(ledger: Ledger, submission: LedgerSubmission): boolean {
+export const mayAssignAgain = rule((ledger: Ledger, submission: LedgerSubmission): boolean => {
   const { assignments, triesFrom } = submission;
-  if (!hasConfirmations(ledger) || assignments.length < FREE_ATTEMPTS_MAX) return true;
+  if (assignments.length < FREE_ATTEMPTS_MAX) return true;
   if (isOutOfAttempts(ledger, submission)) return false;
   return assignments.length - triesFrom < ledger.basis.manifest.attemptsMax;
-}
+});

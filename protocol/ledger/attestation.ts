@@ -1,12 +1,12 @@
 /** A submission counts at the time when a sage or a council first attested it (protocol.md §6.2). */
 import { isOverFor, isPaused } from "../contest/index.ts";
-import { decodeBody, type Hash, type Instant, type NodeId, type SignedMessage, supports } from "../model/index.ts";
+import { decodeBody, type Hash, type Instant, type NodeId, rule, type SignedMessage } from "../model/index.ts";
 import { keepsVouching } from "./administration/authority.ts";
 import { majorityOf } from "./certificates/quorum.ts";
 import { councilByLot } from "./clusters/attendance.ts";
-import { countReceipt, limitFault } from "./scheduling/limits.ts";
+import { limitFault } from "./scheduling/limits.ts";
 import type { Ledger } from "./state.ts";
-import { type LedgerSubmission, rescore } from "./submission.ts";
+import type { LedgerSubmission } from "./submission.ts";
 import { isBeforeWindow } from "./administration/windows.ts";
 
 /** The clocks of a council member and of the leader that put it on the council differ a little. */
@@ -26,9 +26,7 @@ export function attestedTime(
     if (attestation?.submission === submission) times.set(signer, attestation.at);
   }
   const isSage = (node: NodeId): boolean => ledger.administration.seats.isHolder(node) || keepsVouching(ledger, node);
-  // A sage may have started the contest earlier, with a member list that has since given way to this one.
-  const earliest = supports(ledger.basis.manifest, "standbys") ? ledger.basis.startsAt : 0;
-  const proved = [...times].flatMap(([signer, at]) => (isSage(signer) ? [Math.max(at, earliest)] : []));
+  const proved = [...times].flatMap(([signer, at]) => (isSage(signer) ? [timeOfSage(ledger, at)] : []));
   for (const { council, at: from } of councils) {
     const sorted = council.flatMap((member) => times.get(member) ?? []).sort((a, b) => a - b);
     const at = sorted[majorityOf(council.length) - 1];
@@ -36,6 +34,11 @@ export function attestedTime(
   }
   return proved.length === 0 ? undefined : Math.min(...proved);
 }
+
+/** A sage may have started the contest earlier, with a member list that has since given way to this one. */
+export const timeOfSage = rule(({ basis }: Ledger, at: number): number => {
+  return Math.max(at, basis.startsAt);
+});
 
 const COUNCIL_ATTESTS_MS = 600_000;
 
@@ -56,33 +59,25 @@ export function recentCouncils(ledger: Ledger, now: number): Ledger["history"]["
 
 export type RetimeError = "finalized" | "not-earlier" | "not-started" | "paused" | "too-many";
 
-/** Why a submission cannot count at this time, which its submitter claims or others have attested. */
-export function validateTime(
-  ledger: Ledger,
+/** Why a submission cannot count at this time, which its submitter claims. */
+export const validateTime = rule(
+  (ledger: Ledger, submission: LedgerSubmission, at: number): RetimeError | undefined => {
+    const { administration, basis } = ledger;
+    if (at >= submission.at) return "not-earlier";
+    if (at < basis.startsAt || isBeforeWindow(administration.timeline, submission.submitter, at)) return "not-started";
+    if (isPaused(administration.timeline, at)) return "paused";
+    return exceedsLimitAt(ledger, submission, at) ? "too-many" : undefined;
+  },
+);
+
+/** Whether a practice submission would be one attempt too many if it counted at this time. */
+export function exceedsLimitAt(
+  { administration, basis, limits }: Ledger,
   submission: LedgerSubmission,
   at: number,
-  proof: "claimed" | "attested" = "claimed",
-): RetimeError | undefined {
-  const { administration, basis, limits } = ledger;
-  if (administration.finalized !== null && ledger.facts === null) return "finalized";
-  if (at >= submission.at) return "not-earlier";
-  if (at < basis.startsAt || isBeforeWindow(administration.timeline, submission.submitter, at)) return "not-started";
-  // A cut-off team sends a draft during a pause, and then its solution. Without its time, the draft would be last.
-  const outlastsPause = proof === "attested" && supports(basis.manifest, "attestedInPause");
-  if (isPaused(administration.timeline, at) && !outlastsPause) return "paused";
+): boolean {
   const becomesLive = submission.practice && !isOverFor(administration.timeline, submission.submitter, at);
-  return becomesLive && limitFault(limits, basis.manifest, submission)?.code === "too-many" ? "too-many" : undefined;
-}
-
-/** Moves a submission to an earlier time. One that arrived as practice counts if that time is within the contest. */
-export function retime(ledger: Ledger, submission: LedgerSubmission, at: Instant): void {
-  submission.at = at;
-  if (submission.practice && !isOverFor(ledger.administration.timeline, submission.submitter, at)) {
-    submission.practice = false;
-    ledger.administration.waiting.delete(submission.id);
-    countReceipt(ledger.limits, submission);
-  }
-  rescore(ledger.standings, submission);
+  return becomesLive && limitFault(limits, basis.manifest, submission)?.code === "too-many";
 }
 
 /** A smaller difference between the submitter's time and the receipt's is just the network and the clocks. */

@@ -4,10 +4,8 @@
  */
 import { type Board, boardOf, isOverForAll, ownElapsedMs, signedBoardOf, type Timeline } from "../contest/index.ts";
 import {
-  type Block,
   type Committed,
   type ContestId,
-  type EntryOf,
   hashOf,
   type Hash,
   type Instant,
@@ -26,14 +24,12 @@ import { mayOrder } from "./administration/authority.ts";
 import { boardHashOf, hiddenFrom, unfinished, type Unfinished } from "./administration/orders.ts";
 import type { Finalized, Revision } from "./administration/state.ts";
 import { type Chain, commit, linkCommitted } from "./chain.ts";
+import { findMisdatedReceipt } from "./legacy/times.ts";
 import { type LinkedBlock, type LogRules, parseBlocks } from "./linked-block.ts";
 import { genesisOf } from "./genesis.ts";
 import { applyBlock } from "./fold.ts";
 import type { Ledger } from "./state.ts";
 import type { Override } from "./submission.ts";
-
-/** A term's leader takes submissions from its election on; until its first block is committed it only queues them. */
-const RECEIPT_LAG_MS_MAX = 60_000;
 
 /** Where and why the log is invalid. `code` is stable. */
 export interface LogError {
@@ -133,8 +129,8 @@ function auditBlock(audit: LogAudit, { block }: LinkedBlock): LogError | undefin
     audit.termBeganAt = block.at as Instant;
     audit.terms += 1;
   }
-  const receipt = block.entries.find((entry) => entry.type === "receipt" && !isTimely(audit, block, entry));
-  if (receipt?.type === "receipt") {
+  const receipt = findMisdatedReceipt(ledger, block, audit.termBeganAt);
+  if (receipt !== undefined) {
     const reason = `the receipt of ${receipt.submission} names a time outside the term that logged it`;
     return { code: "receipt-time", block: index, reason };
   }
@@ -149,12 +145,6 @@ function auditBlock(audit: LogAudit, { block }: LinkedBlock): LogError | undefin
     if (void_ !== undefined) audit.voids.set(void_, (audit.voids.get(void_) ?? 0) + 1);
   }
   return undefined;
-}
-
-function isTimely(audit: LogAudit, block: Block, { at }: EntryOf<"receipt">): boolean {
-  // From protocol 7 on that time is only the council's stamp, which the result does not simply believe.
-  if (audit.ledger.facts !== null) return true;
-  return at <= block.at && at >= audit.termBeganAt - RECEIPT_LAG_MS_MAX && at >= audit.ledger.basis.startsAt;
 }
 
 export interface AuditedSubmission {

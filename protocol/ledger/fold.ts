@@ -5,17 +5,17 @@
 import {
   type Block,
   decodeBody,
+  DISPUTE_PANEL,
   type EntryOf,
   type Instant,
-  DISPUTE_PANEL,
+  InvariantError,
   type LogEntry,
   memo,
   type NodeId,
+  rule,
   sessionOfTerm,
   TRUSTED,
   type Verifier,
-  supports,
-  InvariantError,
 } from "../model/index.ts";
 import { acquitAtFinalization } from "./disputes/convictions.ts";
 import { applyDispute, applyDisputeVerdict, reopenAfter } from "./disputes/fold.ts";
@@ -36,7 +36,6 @@ import { closeInputs } from "./clusters/next-draw.ts";
 import { followFinalization } from "./facts/decisions.ts";
 import { applyFact } from "./facts/fold.ts";
 import { namesItsBlock, recordBlock } from "./forks.ts";
-import { runDeferred } from "./legacy/merge/commands.ts";
 import { applyDepartures } from "./clusters/departures.ts";
 import { applyJudgeRoll } from "./secrecy/judges.ts";
 import { type Choice, type LedgerSubmission, rescore, verdictOf } from "./submission.ts";
@@ -57,20 +56,13 @@ import { hasAllowedProfile } from "./profiles.ts";
 import { revisionFor } from "./secrecy/tests.ts";
 import { applyConfirmation } from "./confirmation/fold.ts";
 import { sessionStart } from "./clusters/session-clock.ts";
-import { applyOlderEntry } from "./legacy/fold.ts";
 
 /**
  * Folds one committed block. `verifier` checks its signatures; blocks from this node's own store were checked before.
  */
 export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): readonly LedgerChange[] {
   const changes: LedgerChange[] = [];
-  if (supports(ledger.basis.manifest, "councilByLot")) {
-    const { history, basis } = ledger;
-    if (block.index === 0) history.councils.push({ index: -1, at: basis.startsAt, council: councilByLot(ledger) });
-    if (block.index === 0) recordElectors(ledger, { index: -1 });
-    recordBlock(history, block);
-    closeInputs(ledger, scheduledTime(ledger, block));
-  }
+  openBlock(ledger, block);
   // The council refuses the blocks of a banned leader, but it may learn of the ban a moment too late.
   const [first] = block.entries;
   const leader = first?.type === "term" ? first.certificate.leader : ledger.central?.leader;
@@ -85,16 +77,9 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   const choices = new Map<LogEntry, Choice>();
   const favours = biasedAssignments(ledger, block, verifier, choices);
   const favoured = new Set<LogEntry>(favours.map(({ entry }) => entry));
-  for (const entry of block.entries) {
-    if (entry.type === "order" && supports(ledger.basis.manifest, "mergedCommandsFirst"))
-      changes.push(...runDeferred(ledger));
-    if (favoured.has(entry)) changes.push(voided("assignment", "not-least-loaded"));
-    else if (isBanned && !STRUCTURAL.has(entry.type)) changes.push(voided(entry.type, "banned-leader"));
-    else if (entry.type === "assignment") changes.push(applyAssignment(ledger, entry, block, choices.get(entry)));
-    else append(changes, applyEntry(ledger, entry, block, verifier));
-  }
-  changes.push(...runDeferred(ledger));
-  if (ledger.facts !== null) append(changes, followFinalization(ledger, ledger.facts, block));
+  const context = { block, verifier, isBanned, favoured, choices };
+  for (const entry of block.entries) append(changes, foldEntry(ledger, entry, context));
+  append(changes, afterEntries(ledger, block));
   if (favours.length > 0) changes.push(...excludeLeader(ledger, block));
   changes.push(...reopenAfter(ledger, changes, block));
   changes.push(...acquitAtFinalization(ledger, block.index));
@@ -105,11 +90,40 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   return changes;
 }
 
-/** A block that is dated tomorrow must not close the inputs of every draw until then. */
-function scheduledTime({ facts, basis }: Ledger, { at, term }: Block): number {
-  const session = sessionOfTerm(term);
-  return facts !== null && at >= sessionStart(basis, session + 2) ? sessionStart(basis, session) : at;
+export const openBlock = rule((ledger: Ledger, block: Block): void => {
+  const { history, basis } = ledger;
+  if (block.index === 0) history.councils.push({ index: -1, at: basis.startsAt, council: councilByLot(ledger) });
+  if (block.index === 0) recordElectors(ledger, { index: -1 });
+  recordBlock(history, block);
+  closeInputs(ledger, scheduledTime(ledger, block));
+});
+
+/** What is known about a block before its first entry is folded. */
+export interface BlockContext {
+  readonly block: Block;
+  readonly verifier: Verifier;
+  readonly isBanned: boolean;
+  readonly favoured: ReadonlySet<LogEntry>;
+  readonly choices: ReadonlyMap<LogEntry, Choice>;
 }
+
+export const foldEntry = rule((ledger: Ledger, entry: LogEntry, context: BlockContext): readonly LedgerChange[] => {
+  const { block, verifier, isBanned, favoured, choices } = context;
+  if (favoured.has(entry)) return [voided("assignment", "not-least-loaded")];
+  if (isBanned && !STRUCTURAL.has(entry.type)) return [voided(entry.type, "banned-leader")];
+  if (entry.type === "assignment") return [applyAssignment(ledger, entry, block, choices.get(entry))];
+  return applyEntry(ledger, entry, block, verifier);
+});
+
+export const afterEntries = rule((ledger: Ledger, block: Block): readonly LedgerChange[] => {
+  return followFinalization(ledger, ledger.facts, block);
+});
+
+/** A block that is dated tomorrow must not close the inputs of every draw until then. */
+export const scheduledTime = rule(({ basis }: Ledger, { at, term }: Block): number => {
+  const session = sessionOfTerm(term);
+  return at >= sessionStart(basis, session + 2) ? sessionStart(basis, session) : at;
+});
 
 /** One decision can change more submissions than a call can have arguments. */
 function append(changes: LedgerChange[], more: readonly LedgerChange[]): void {
@@ -155,10 +169,7 @@ function applyEntry(
   block: Block,
   verifier: Verifier,
 ): readonly LedgerChange[] {
-  const carried =
-    ledger.facts === null
-      ? applyOlderEntry(ledger, entry, block, verifier)
-      : applyFact(ledger, ledger.facts, entry, block, verifier);
+  const carried = applyCarried(ledger, entry, block, verifier);
   if (carried !== undefined) return carried;
   if (entry.type === "recovery") return applyRecovery(ledger, entry, block);
   if (entry.type === "dispute") return applyDispute(ledger, entry, block, verifier);
@@ -170,6 +181,13 @@ function applyEntry(
   const change = applyPlainEntry(ledger, entry, block, verifier);
   return change === undefined ? [] : [change];
 }
+
+/** Returns undefined if the entry carries no fact. */
+export const applyCarried = rule(
+  (ledger: Ledger, entry: LogEntry, block: Block, verifier: Verifier): readonly LedgerChange[] | undefined => {
+    return applyFact(ledger, ledger.facts, entry, block, verifier);
+  },
+);
 
 function applyPlainEntry(
   ledger: Ledger,
@@ -219,7 +237,7 @@ function applyPlainEntry(
     case "merge":
     case "receipt":
     case "start":
-      throw new InvariantError("the fold of the contest's version has taken this entry");
+      throw new InvariantError("applyCarried has taken this entry");
   }
 }
 
@@ -244,7 +262,7 @@ function applyAssignment(
     const assigned = { session, at: block.at as Instant, revision, index: block.index };
     submission.assignments = [...submission.assignments, { ...assigned, ...delegationOf(ledger, submission, session) }];
   } else {
-    const members = supports(ledger.basis.manifest, "councilByLot") ? judgesOf(ledger.maps, entry) : undefined;
+    const members = assignedMembers(ledger, entry);
     submission.assignments = withAssignment(submission.assignments, entry, { choice, revision, members }, block);
   }
   submission.phase = "assigned";
@@ -252,6 +270,11 @@ function applyAssignment(
   recordAssigned(ledger.scheduler, submission.id, entry.cluster, costOf(ledger, submission));
   return { type: "assigned", submission, attempt: entry.attempt };
 }
+
+/** An assignment keeps its members, because the session's clusters can be drawn again. */
+export const assignedMembers = rule(({ maps }: Ledger, entry: EntryOf<"assignment">): readonly NodeId[] | undefined => {
+  return judgesOf(maps, entry);
+});
 
 type Assignments = LedgerSubmission["assignments"];
 
@@ -297,16 +320,9 @@ function applyVerdict(ledger: Ledger, entry: EntryOf<"verdict">, block: Block, v
     : validateVerdict(check, entry.certificate, cluster, submission.submitter, { electors });
   if (fault !== undefined) return voided("verdict", fault);
   const alone = ledger.scheduler.clusters[statement.cluster]?.tasks === 1;
-  if (supports(ledger.basis.manifest, "homeClusters")) {
-    const voters = entry.certificate.votes.map(({ evaluator }) => ledger.maps.members.get(evaluator)?.id ?? evaluator);
-    recordWork(
-      ledger,
-      submission.submitter,
-      voters,
-      costOf(ledger, submission),
-      alone ? block.at - assignment.at : undefined,
-    );
-  }
+  const voters = entry.certificate.votes.map(({ evaluator }) => ledger.maps.members.get(evaluator)?.id ?? evaluator);
+  const tookMs = alone ? block.at - assignment.at : undefined;
+  recordWork(ledger, submission.submitter, voters, costOf(ledger, submission), tookMs);
   if (alone && statement.session === ledger.scheduler.session) {
     // If no task was queued ahead of it, the time from assignment to verdict is its cost.
     learnCost(
@@ -355,28 +371,19 @@ function applyDeadLetter(ledger: Ledger, entry: EntryOf<"dead-letter">, verifier
   submission.phase = "dead-letter";
   submission.noVerdictReason = entry.reason;
   ledger.administration.deadLetters.set(submission.id, submission);
-  if (
-    supports(ledger.basis.manifest, "homeClusters") &&
-    submission.retries < RETRIES_MAX &&
-    !provesFailure(ledger, submission, entry, verifier)
-  ) {
-    ledger.administration.toRetry.add(submission.id);
-  }
+  if (deservesRetry(ledger, submission, entry, verifier)) ledger.administration.toRetry.add(submission.id);
   return { type: "dead-letter", submission };
 }
 
 /** Why the log would not take this evidence, however good its proof. */
-export function validateAccusation(
-  ledger: Ledger,
-  { offence, accused }: Omit<EntryOf<"evidence">, "type">,
-): string | undefined {
-  if (ledger.excluded.has(accused)) return "excluded-already";
-  if (!supports(ledger.basis.manifest, "forkRepair") && (offence === "hidden-block" || offence === "double-ack"))
-    return "old-protocol";
-  // A sage must be able to vote for a recovery whatever it acknowledged on a branch that it gave up.
-  if (offence === "hidden-block" && ledger.administration.seats.wasSage(accused)) return "a-sage";
-  return ledger.maps.members.has(accused) ? undefined : "not-in-roster";
-}
+export const validateAccusation = rule(
+  (ledger: Ledger, { offence, accused }: Omit<EntryOf<"evidence">, "type">): string | undefined => {
+    if (ledger.excluded.has(accused)) return "excluded-already";
+    // A sage must be able to vote for a recovery whatever it acknowledged on a branch that it gave up.
+    if (offence === "hidden-block" && ledger.administration.seats.wasSage(accused)) return "a-sage";
+    return ledger.maps.members.has(accused) ? undefined : "not-in-roster";
+  },
+);
 
 function applyEvidence(ledger: Ledger, entry: EntryOf<"evidence">, block: Block, verifier: Verifier): LedgerChange {
   const { contest, manifest } = ledger.basis;
@@ -390,6 +397,12 @@ function applyEvidence(ledger: Ledger, entry: EntryOf<"evidence">, block: Block,
 
 /** A submission that fails in this many further sessions has some other problem than load. */
 const RETRIES_MAX = 3;
+
+export const deservesRetry = rule(
+  (ledger: Ledger, submission: LedgerSubmission, entry: EntryOf<"dead-letter">, verifier: Verifier): boolean => {
+    return submission.retries < RETRIES_MAX && !provesFailure(ledger, submission, entry, verifier);
+  },
+);
 
 /**
  * Whether so many of the last evaluators signed that they cannot judge it, even at leisure, that no verdict was

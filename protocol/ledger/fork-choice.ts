@@ -3,23 +3,27 @@
  * branches, so both sides reach the same answer. The result does not depend on it: the losing side's facts are logged
  * again, and only its verdicts have to be repeated.
  */
-import { invariant, type Manifest, supports } from "../model/index.ts";
-import { type Branch, forkWindowMs, type LoggedRecovery } from "./forks.ts";
-import { chooseByResults } from "./legacy/fork-choice.ts";
+import { invariant, rule } from "../model/index.ts";
+import { type Branch, type Fork, forkWindowMs, type LoggedRecovery } from "./forks.ts";
 import { compareHeads } from "./linked-block.ts";
 import { higher, type Side } from "./sides.ts";
 
 export type { Side };
 
-export function chooseBranch(manifest: Manifest, ours: Branch, theirs: Branch): Side {
+type Contest = Pick<Fork, "manifest" | "rulebook">;
+
+export function chooseBranch(contest: Contest, ours: Branch, theirs: Branch): Side {
   invariant(ours.times.length > 0 && theirs.times.length > 0, "each branch of a fork has a block");
-  const first = supports(manifest, "facts") ? chooseByStanding : chooseByResults;
-  return first(ours, theirs) ?? chooseByOutage(manifest, ours, theirs) ?? chooseByLength(manifest, ours, theirs);
+  return (
+    chooseByStanding(contest, ours, theirs) ??
+    chooseByOutage(contest, ours, theirs) ??
+    chooseByLength(contest, ours, theirs)
+  );
 }
 
-function chooseByStanding(ours: Branch, theirs: Branch): Side | undefined {
+export const chooseByStanding = rule((_contest: Contest, ours: Branch, theirs: Branch): Side | undefined => {
   return higher(standingOf(ours), standingOf(theirs));
-}
+});
 
 function standingOf({ isMisdated, wasFinalizedInCharge, isRunByFormerSage }: Branch): number {
   // No leader could be elected for it until its time has come.
@@ -30,13 +34,13 @@ function standingOf({ isMisdated, wasFinalizedInCharge, isRunByFormerSage }: Bra
 }
 
 /** A new council stands, unless the one that it replaced was alive after all. */
-function chooseByOutage(manifest: Manifest, ours: Branch, theirs: Branch): Side | undefined {
-  const windowMs = forkWindowMs(manifest);
+function chooseByOutage(contest: Contest, ours: Branch, theirs: Branch): Side | undefined {
+  const windowMs = forkWindowMs(contest.manifest);
   const ourTakeover = ours.recoveries.at(-1);
   const theirTakeover = theirs.recoveries.at(-1);
   if (ourTakeover !== undefined && theirTakeover !== undefined) {
     // The laptop and the standby each took their room over. If the takeover is the same, it explains no fork.
-    const later = laterTakeover(manifest, ourTakeover, theirTakeover);
+    const later = laterTakeover(contest, ourTakeover, theirTakeover);
     if (later !== undefined) return later;
   } else if (ourTakeover !== undefined) {
     // A sage gave the council up. Either the council was dead, or the sage was cut off.
@@ -54,7 +58,7 @@ function chooseByOutage(manifest: Manifest, ours: Branch, theirs: Branch): Side 
 }
 
 /** No outage explains the fork, so someone signed twice. */
-function chooseByLength(manifest: Manifest, ours: Branch, theirs: Branch): Side {
+function chooseByLength({ manifest }: Contest, ours: Branch, theirs: Branch): Side {
   // An old council must not be able to have all verdicts since its time repeated.
   const windowMs = forkWindowMs(manifest);
   if (durationOf(ours) > windowMs) return "ours";
@@ -65,16 +69,16 @@ function chooseByLength(manifest: Manifest, ours: Branch, theirs: Branch): Side 
   return higherEnd ?? (theirs.head.hash < ours.head.hash ? "theirs" : "ours");
 }
 
-function laterTakeover(manifest: Manifest, ours: LoggedRecovery, theirs: LoggedRecovery): Side | undefined {
-  if (ours.attempt !== theirs.attempt) return higher(ours.attempt, theirs.attempt);
-  // Without standbys a takeover needs a majority of the sages, so no two have the same number.
-  if (!supports(manifest, "standbys")) return undefined;
-  if (ours.at !== theirs.at) return higher(ours.at, theirs.at);
-  const ourRoom = String(ours.living);
-  const theirRoom = String(theirs.living);
-  if (ourRoom === theirRoom) return undefined;
-  return ourRoom > theirRoom ? "ours" : "theirs";
-}
+export const laterTakeover = rule(
+  (_contest: Contest, ours: LoggedRecovery, theirs: LoggedRecovery): Side | undefined => {
+    if (ours.attempt !== theirs.attempt) return higher(ours.attempt, theirs.attempt);
+    if (ours.at !== theirs.at) return higher(ours.at, theirs.at);
+    const ourRoom = String(ours.living);
+    const theirRoom = String(theirs.living);
+    if (ourRoom === theirRoom) return undefined;
+    return ourRoom > theirRoom ? "ours" : "theirs";
+  },
+);
 
 function outlivesTakeover(council: Branch, sages: Branch, windowMs: number): boolean {
   const [takeover] = sages.recoveries;

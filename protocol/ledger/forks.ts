@@ -10,10 +10,11 @@ import {
   type NodeId,
   ORDER_KIND,
   requestIdOf,
+  rule,
+  type Rulebook,
   type Seats,
   type SignedMessage,
   type Statement,
-  supports,
   type Verifier,
   verifyMessage,
 } from "../model/index.ts";
@@ -21,12 +22,12 @@ import { majorityOf } from "./certificates/quorum.ts";
 import type { Electors } from "./certificates/recovery.ts";
 import { MERGE_KIND } from "../model/messages/merge.ts";
 
-/** What the fold remembers about every block, in order to find where two logs part. Empty before protocol 3. */
+/** What the fold remembers about every block, in order to find where two logs part. */
 export interface LogHistory {
   /** `previous[i]` is the hash of the block before block `i`. */
   readonly previous: Block["previous"][];
   readonly times: number[];
-  /** The number of submissions that each block has received or merged. */
+  /** For the fork choice of older contests: the number of submissions that each block has received or merged. */
   readonly receipts: number[];
   /** Every council, with the block that named it. The first one has index −1. */
   readonly councils: { readonly index: number; readonly at: number; readonly council: readonly NodeId[] }[];
@@ -114,16 +115,17 @@ function headIn({ kind, body }: SignedMessage): LogHead | undefined {
   return kind === ORDER_KIND ? decodeBody(ORDER_KIND, body)?.head : undefined;
 }
 
-/** Whether a result names the block of this log that assigned its task. Before protocol 4 it must name none. */
-export function namesItsBlock(
-  { history, basis }: { readonly history: LogHistory; readonly basis: { readonly manifest: Manifest } },
-  { block }: Statement,
-  assignment: { readonly index: number } | undefined,
-  head?: LogHead,
-): boolean {
-  if (!supports(basis.manifest, "resultsNameBlock")) return block === undefined;
-  return block !== undefined && assignment !== undefined && block === hashIn(history, assignment.index, head);
-}
+/** Whether a result names the block of this log that assigned its task. */
+export const namesItsBlock = rule(
+  (
+    { history }: { readonly history: LogHistory; readonly rulebook: Rulebook<"ledger"> },
+    { block }: Statement,
+    assignment: { readonly index: number } | undefined,
+    head?: LogHead,
+  ): boolean => {
+    return block !== undefined && assignment !== undefined && block === hashIn(history, assignment.index, head);
+  },
+);
 
 /** The history has a block's hash only once the next one is folded, so the last block needs the `head`. */
 export function hashIn(history: LogHistory, index: number, head?: LogHead): Hash | undefined {
@@ -135,28 +137,15 @@ export interface Branch {
   readonly head: LogHead;
   readonly times: readonly number[];
   readonly recoveries: readonly LoggedRecovery[];
-  /**
-   * Since protocol 4. 2: it has an irreversible command whose signer was on this branch. 1: it has one that was signed
-   * before the fork. 0: it has none.
-   */
-  readonly finality?: number;
-  /** Since protocol 6: the submissions after the fork that the signer of that command had seen. */
-  readonly finalizedReceipts?: number;
-  /** All submissions after the fork. */
-  readonly receipts?: number;
-  /** Since protocol 6: a machine that was removed or had handed over runs this branch, or has given a command on it. */
-  readonly isUnauthorized?: boolean;
-  /** Since protocol 6: the same, but also counting machines that a recovery or a continued backup had replaced. */
-  readonly isSuperseded?: boolean;
-  /** Such a machine is the whole council of this branch, or has appointed it. */
+  /** A machine that has lost its seat is the whole council of this branch, or has appointed it. */
   readonly isRunByFormerSage?: boolean;
   /** It has an irreversible command whose signer was still in charge. */
   readonly wasFinalizedInCharge?: boolean;
   /** Its last block is in the future by this node's clock. */
   readonly isMisdated?: boolean;
-  /** Since protocol 4: see {@link councilBackAt}. */
+  /** See {@link councilBackAt}. */
   readonly councilBackAt?: number | undefined;
-  /** Since protocol 5: the members' recovery with which this branch begins. */
+  /** The members' recovery with which this branch begins. */
   readonly replacement?: Replacement | undefined;
 }
 
@@ -171,48 +160,34 @@ export interface Fork {
   /** Either side's history. Only the part before `index` is read. */
   readonly common: LogHistory;
   readonly manifest: Manifest;
+  readonly rulebook: Rulebook<"ledger">;
   readonly contest: ContestId;
   readonly verifier: Verifier;
   readonly seats: Pick<Seats, "wasSage" | "departureOf" | "wasRemoved">;
 }
 
-/** The ids of the branch's `finalize` commands, valid or not. */
-export function finalizeCommandsOf({ index: from }: Fork, { commands }: LogHistory): readonly Hash[] {
-  return commands.flatMap(({ index, message }) => {
-    const order = index >= from && message.kind === ORDER_KIND ? decodeBody(ORDER_KIND, message.body) : undefined;
-    return order?.action.type === "finalize" ? [requestIdOf(message)] : [];
-  });
-}
-
-/**
- * @param history the side's whole history, or the part from the fork on
- * @param voids the `finalize` commands that the side's fold has refused
- */
-export function branchOf(fork: Fork, history: LogHistory, head: LogHead, voids: ReadonlySet<Hash> = new Set()): Branch {
-  const length = head.index + 1 - fork.index;
-  const times = history.times.slice(-length);
-  const branch = { head, times, recoveries: history.recoveries.filter(({ index }) => index >= fork.index) };
-  if (!supports(fork.manifest, "merge")) return branch;
-  const hashes = [...fork.common.previous.slice(0, fork.index), ...history.previous.slice(-length), head.hash];
+/** @param history the side's whole history, or the part from the fork on */
+export const branchOf = rule((fork: Fork, history: LogHistory, head: LogHead): Branch => {
+  const hashes = hashesOn(fork, history, head);
   const lacksAuthority = authorityCheck(fork, hashes);
-  const isReplaced = (node: NodeId): boolean => fork.seats.departureOf(node)?.isReplaced === true;
-  const wasRemoved: AuthorityCheck = (node, at) => lacksAuthority(node, at) && !isReplaced(node);
-  const commands = commandsOnBranch(fork, history).filter((message) => !voids.has(requestIdOf(message)));
-  const named = headsOfFinalCommands(fork, commands, hashes, wasRemoved);
-  const receipts = history.receipts.slice(-length);
-  const seen = receipts.filter((_, offset) => fork.index + offset <= (named[0]?.index ?? -1));
   return {
-    ...branch,
-    finality: Math.max(0, ...named.map(({ index }) => (index >= fork.index ? 2 : 1))),
-    finalizedReceipts: supports(fork.manifest, "fullerFinal") ? seen.reduce((sum, count) => sum + count, 0) : 0,
-    receipts: receipts.reduce((sum, count) => sum + count, 0),
-    isUnauthorized: isUnauthorized(fork, history, wasRemoved),
-    isSuperseded: isUnauthorized(fork, history, lacksAuthority),
+    ...blocksAfterFork(fork, history, head),
     isRunByFormerSage: isRunWithoutAuthority(fork, history, lacksAuthority),
-    wasFinalizedInCharge: headsOfFinalCommands(fork, commands, hashes, lacksAuthority).length > 0,
+    wasFinalizedInCharge:
+      headsOfFinalCommands(fork, commandsOnBranch(fork, history), hashes, lacksAuthority).length > 0,
     councilBackAt: councilBackAt(fork, history),
     replacement: replacementAt(fork, history),
   };
+});
+
+export function blocksAfterFork(fork: Fork, history: LogHistory, head: LogHead): Branch {
+  const times = history.times.slice(fork.index - head.index - 1);
+  return { head, times, recoveries: history.recoveries.filter(({ index }) => index >= fork.index) };
+}
+
+/** The hashes of a side's whole log. The one at `i + 1` is that of block `i`. */
+export function hashesOn(fork: Fork, { previous }: LogHistory, head: LogHead): readonly Hash[] {
+  return [...fork.common.previous.slice(0, fork.index), ...previous.slice(fork.index - head.index - 1), head.hash];
 }
 
 function replacementAt(fork: Fork, history: LogHistory): Replacement | undefined {
@@ -221,15 +196,15 @@ function replacementAt(fork: Fork, history: LogHistory): Replacement | undefined
   return { ...first, councilBackAt: councilBackAt(fork, { ...history, recoveries: [first] }) };
 }
 
-type AuthorityCheck = (node: NodeId, at: number) => boolean;
+export type AuthorityCheck = (node: NodeId, at: number) => boolean;
 
 /** A sage that hands over may still be the council, which needs a moment to log that and to replace itself. */
 const HAND_OVER_MS = 30_000;
 
-/** Tells whether a node had lost its authority when it acted on the branch. `hashes[i + 1]` is that of block `i`. */
-function authorityCheck({ manifest, seats, index }: Fork, hashes: readonly Hash[]): AuthorityCheck {
+/** Tells whether a node had lost its authority when it acted on the branch. */
+export const authorityCheck = rule(({ seats, index }: Fork, hashes: readonly Hash[]): AuthorityCheck => {
   return (node, at) => {
-    const departure = supports(manifest, "removals") ? seats.departureOf(node) : undefined;
+    const departure = seats.departureOf(node);
     if (departure === undefined) return false;
     // A removal before the start names no block, but the dates of that machine prove nothing either.
     if (departure.head === undefined) return seats.wasRemoved(node) || at > departure.at;
@@ -238,9 +213,9 @@ function authorityCheck({ manifest, seats, index }: Fork, hashes: readonly Hash[
       departure.head.index >= index && hashes[departure.head.index + 1] === departure.head.hash;
     return !isOrganizersBranch;
   };
-}
+});
 
-function isRunWithoutAuthority(fork: Fork, history: LogHistory, lacksAuthority: AuthorityCheck): boolean {
+export function isRunWithoutAuthority(fork: Fork, history: LogHistory, lacksAuthority: AuthorityCheck): boolean {
   const takeover = history.recoveries.findLast(({ index }) => index >= fork.index);
   if (takeover?.voters.every((node) => lacksAuthority(node, takeover.at - HAND_OVER_MS)) === true) return true;
   // In a class, the laptop is the whole council, and continues without any takeover.
@@ -249,17 +224,8 @@ function isRunWithoutAuthority(fork: Fork, history: LogHistory, lacksAuthority: 
   return last?.council.every((node) => lacksAuthority(node, lastAt - HAND_OVER_MS)) === true;
 }
 
-function isUnauthorized(fork: Fork, history: LogHistory, lacksAuthority: AuthorityCheck): boolean {
-  if (isRunWithoutAuthority(fork, history, lacksAuthority)) return true;
-  // Contestants' nodes that have not heard of the removal still log that machine's commands.
-  return commandsOnBranch(fork, history).some(
-    (message) =>
-      lacksAuthority(message.signer, signedAt(message)) && verifyMessage(fork.verifier, fork.contest, message),
-  );
-}
-
 /** Leaves out those that only repeat a command from before the fork. */
-function commandsOnBranch(fork: Fork, { commands }: LogHistory): readonly SignedMessage[] {
+export function commandsOnBranch(fork: Fork, { commands }: LogHistory): readonly SignedMessage[] {
   const earlier = new Set(
     fork.common.commands.flatMap(({ index, message }) => (index < fork.index ? requestIdOf(message) : [])),
   );
@@ -268,12 +234,12 @@ function commandsOnBranch(fork: Fork, { commands }: LogHistory): readonly Signed
   );
 }
 
-function signedAt({ kind, body }: SignedMessage): number {
+export function signedAt({ kind, body }: SignedMessage): number {
   return (kind === ORDER_KIND ? decodeBody(ORDER_KIND, body)?.at : undefined) ?? 0;
 }
 
 /** The blocks that the branch's valid `finalize` and `publish-keys` commands name. */
-function headsOfFinalCommands(
+export function headsOfFinalCommands(
   fork: Fork,
   commands: readonly SignedMessage[],
   hashes: readonly Hash[],

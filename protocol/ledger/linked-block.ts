@@ -7,37 +7,38 @@
  * block that both know to be committed, so a committed block is in every later leader's log.
  */
 import {
-  ACK_KIND,
-  ack,
   type Ack,
+  ack,
+  ACK_KIND,
   type Block,
+  block,
   BLOCK_BYTES_MAX,
   BLOCK_KIND,
-  block,
+  codec,
   type Committed,
   type ContestId,
-  codec,
   type EntryOf,
   type Evidence,
   type Hash,
   hashOf,
   type Instant,
+  type LeaderCertificate,
   type LogEntry,
   type LogHead,
   memo,
   type NodeId,
   type Recovery,
+  rule,
+  type Rulebook,
   type SignedMessage,
   signingDigest,
   termOfCertificate,
   type Verifier,
   verifyMessage,
-  type LeaderCertificate,
 } from "../model/index.ts";
 import { evidenceHolds } from "./certificates/evidence.ts";
 import { type CertificateCheck, validateCentralCertificate } from "./certificates/leader.ts";
 import { majorityOfEach } from "./certificates/quorum.ts";
-import { hasBatchSignature } from "../model/batch-signature.ts";
 
 /** The part of a log's head that decides what may follow. */
 export interface LogView {
@@ -64,15 +65,10 @@ export interface LogRules extends CertificateCheck {
   readonly isCouncil: (council: readonly NodeId[]) => boolean;
   /** Whether enough sages or members signed it. For another branch, `commonIndex` is the last block that both have. */
   readonly isRecovery: (recovery: Recovery, commonIndex?: number) => boolean;
-  /** True since protocol 3. */
-  readonly allowsDroppedVotes: boolean;
-  /** True before protocol 5. */
-  readonly refusesBatchSignatures?: boolean;
-  /** True since protocol 7, in which a block's time only schedules work, and may be earlier than the one before it. */
-  readonly carriesFacts?: boolean;
-  /** Since protocol 7: when the session of this term begins. */
-  readonly startOfTerm?: ((term: number) => number) | undefined;
-  /** Since protocol 3: whether the lot gives this council, according to the ledger of the committed log. */
+  readonly rulebook: Rulebook<"ledger">;
+  /** When the session of this term begins. */
+  readonly startOfTerm: (term: number) => number;
+  /** Whether the lot gives this council, according to the ledger of the committed log. */
   readonly isDrawn?: (council: readonly NodeId[]) => boolean;
   /** Whether this is a committed block before the last one. */
   readonly isEarlierBlock?: (head: LogHead) => boolean;
@@ -150,13 +146,13 @@ export function linkBlock(rules: LogRules, view: LogView, parsed: ParsedBlock): 
 /** A leader's clock can be corrected by this much after its election. */
 export const EARLY_TERM_MS = 15_000;
 
-function checkedLink(rules: LogRules, view: LogView, parsed: ParsedBlock): LinkedBlock | LinkError {
+/** A block's time only schedules work, so it may be earlier than that of the block before it. */
+export const checkedLink = rule((rules: LogRules, view: LogView, parsed: ParsedBlock): LinkedBlock | LinkError => {
   const { block: next, message } = parsed;
   if (next.index !== view.head.index + 1) return "not-next";
   if (next.previous !== view.head.hash) return "wrong-previous";
   if (next.term < view.term) return "old-term";
-  if (next.at < view.at && rules.carriesFacts !== true) return "clock-back";
-  if (next.at < (rules.startOfTerm?.(next.term) ?? 0) - EARLY_TERM_MS) return "clock-back";
+  if (next.at < rules.startOfTerm(next.term) - EARLY_TERM_MS) return "clock-back";
   const isNewTerm = next.term > view.term;
   const fault = isNewTerm
     ? validateNewTerm(rules, view, next, message.signer)
@@ -166,15 +162,8 @@ function checkedLink(rules: LogRules, view: LogView, parsed: ParsedBlock): Linke
   const undrawn = validateLot(rules, view, next);
   if (undrawn !== undefined) return undrawn;
   if (!verifyMessage(rules.verifier, rules.contest, message)) return "forged-block";
-  if (rules.refusesBatchSignatures === true && hasBatchSignature(next)) return "forged-block";
-  if (rules.carriesFacts !== true && next.entries.some(needsFacts)) return "forged-block";
   return linked(view, parsed);
-}
-
-/** Earlier releases cannot decode such an entry, so a block that has one would split the nodes of an older contest. */
-function needsFacts(entry: LogEntry): boolean {
-  return entry.type === "fact" || (entry.type === "receipt" && entry.header !== undefined);
-}
+});
 
 /** A block that this node made or checked before. */
 export function linked(view: LogView, parsed: ParsedBlock): LinkedBlock {
@@ -327,9 +316,9 @@ function areDroppedVotesJustified(
 }
 
 /** Whether this evidence exposes a node that could have forked the log, and so lets `dropped` votes count. */
-export function justifies(rules: LogRules, view: LogView, found: Evidence): boolean {
-  return rules.allowsDroppedVotes && isInOffice(view, found.accused) && evidenceHolds(rules, false, found);
-}
+export const justifies = rule((rules: LogRules, view: LogView, found: Evidence): boolean => {
+  return isInOffice(view, found.accused) && evidenceHolds(rules, false, found);
+});
 
 /** Whether this node leads the log, or sits on a council in force. */
 export function isInOffice({ leader, councils }: LogView, node: NodeId): boolean {

@@ -1,7 +1,8 @@
 /** A contest before its member list is signed: what the manifest says, with those who are registered so far. */
 import { type ContestId, hashOf, type Instant, type Manifest, type ListedMember } from "../model/index.ts";
 import { INSTANT_MAX } from "../model/messages/manifest.ts";
-import { type Ledger, newLedger } from "./state.ts";
+import { newLedger } from "./new-ledger.ts";
+import type { Ledger } from "./state.ts";
 
 /** The start of a contest that the organizer opens manually. */
 export const UNKNOWN_START = INSTANT_MAX as Instant;

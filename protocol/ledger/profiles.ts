@@ -2,7 +2,7 @@
  * Which sandbox a task is judged with, while machines are upgraded one at a time (protocol.md §7, "Upgrades"). The log
  * decides that. If an evaluator could name any profile, a liar would invent one and never be convicted.
  */
-import { type Hash, type Statement, supports } from "../model/index.ts";
+import { type Hash, rule, type Statement } from "../model/index.ts";
 import { profileFor, profilesOfManifest, type SandboxProfiles } from "../model/judge-profile.ts";
 import { isDecidedAlone } from "./secrecy/route.ts";
 import type { Ledger } from "./state.ts";
@@ -29,10 +29,9 @@ function hasAssignedProfile(ledger: Ledger, submission: LedgerSubmission, result
 }
 
 /** A trusted judge may use any sandbox, so that a contest is judged whichever machines have been upgraded. */
-export function hasAllowedProfile(ledger: Ledger, submission: LedgerSubmission, result: Statement): boolean {
-  if (!supports(ledger.basis.manifest, "profiles")) return result.profile === undefined;
+export const hasAllowedProfile = rule((ledger: Ledger, submission: LedgerSubmission, result: Statement): boolean => {
   return isDecidedAlone(ledger, result.cluster) || hasAssignedProfile(ledger, submission, result);
-}
+});
 
 /**
  * Whether a difference between two results proves one of them wrong. That is never so across an upgrade, even if the

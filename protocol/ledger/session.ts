@@ -3,23 +3,23 @@ import {
   type Block,
   type EntryOf,
   type LeaderCertificate,
+  rule,
   sessionOfTerm,
   type Verifier,
-  supports,
 } from "../model/index.ts";
 import { revive } from "./administration/rejudging.ts";
 import { validateClusterCertificate } from "./certificates/leader.ts";
 import { majorityOf } from "./certificates/quorum.ts";
 import { applyRollCall, presentCount } from "./clusters/attendance.ts";
 import { presentAfterReplacement } from "./clusters/electors.ts";
-import { mapOf, recordInputs, recordRefill, redraw } from "./clusters/history.ts";
+import { mapOf, redraw } from "./clusters/history.ts";
 import { inputsNow, recordDraw } from "./clusters/next-draw.ts";
 import { isDeserted } from "./clusters/departures.ts";
 import { sessionStart } from "./clusters/session-clock.ts";
 import { nodesWithoutMandate } from "./clusters/mandates.ts";
 import { drawDisputePanels } from "./disputes/fold.ts";
 import { sharesOf } from "./scheduling/placement.ts";
-import { markFit, markLed, refillClusters, resetClusters, setShares } from "./scheduling/scheduler.ts";
+import { markFit, markLed, resetClusters, setShares } from "./scheduling/scheduler.ts";
 import { type Ledger, type LedgerChange, voided } from "./state.ts";
 
 export function enterSession(ledger: Ledger, session: number, block: Block): readonly LedgerChange[] {
@@ -27,15 +27,18 @@ export function enterSession(ledger: Ledger, session: number, block: Block): rea
   return [...retryDeadLetters(ledger), ...drawDisputePanels(ledger, session, block)];
 }
 
-function beginClusters(ledger: Ledger, session: number, { index, at }: Block): void {
-  const drawn = mapOf(ledger.maps, session);
-  ledger.leaders.clear();
-  resetClusters(ledger.scheduler, session, drawn?.languages ?? []);
-  refit(ledger);
-  if (!supports(ledger.basis.manifest, "councilByLot")) return;
+export const beginClusters = rule((ledger: Ledger, session: number, { index, at }: Block): void => {
+  resetSchedule(ledger, session);
   ledger.scheduler.drawn = { index, at };
-  setShares(ledger.scheduler, sharesOf(ledger.maps, ledger.nextDraw.work, drawn?.map.clusters ?? []));
+  const clusters = mapOf(ledger.maps, session)?.map.clusters ?? [];
+  setShares(ledger.scheduler, sharesOf(ledger.maps, ledger.nextDraw.work, clusters));
   ledger.attendance.presentAtDraw = presentCount(ledger);
+});
+
+export function resetSchedule(ledger: Ledger, session: number): void {
+  ledger.leaders.clear();
+  resetClusters(ledger.scheduler, session, mapOf(ledger.maps, session)?.languages ?? []);
+  refit(ledger);
 }
 
 function retryDeadLetters(ledger: Ledger): readonly LedgerChange[] {
@@ -77,36 +80,35 @@ function validateClusterLeader(ledger: Ledger, certificate: LeaderCertificate, v
   return validateClusterCertificate({ verifier, contest: ledger.basis.contest }, certificate, members);
 }
 
-export function applyMap(ledger: Ledger, entry: EntryOf<"map">, block: Block): LedgerChange {
-  const { basis, maps, council, excluded } = ledger;
-  const hasAttendance = supports(basis.manifest, "councilByLot");
+export const applyMap = rule((ledger: Ledger, entry: EntryOf<"map">, block: Block): LedgerChange => {
   if (entry.session === sessionOfTerm(block.term)) {
     // With several clusters, a leader could redraw until it likes the result.
-    if (hasAttendance)
-      return ledger.scheduler.clusters.length > 1 && !isDeserted(ledger)
-        ? voided("map", "session-begun")
-        : drawAgain(ledger, block);
-    if (basis.manifest.registration.fillsClusters === true) return applyRefill(ledger, entry);
+    const isFixed = ledger.scheduler.clusters.length > 1 && !isDeserted(ledger);
+    return isFixed ? voided("map", "session-begun") : drawAgain(ledger, block);
   }
-  if (entry.session <= sessionOfTerm(block.term)) return voided("map", "session-begun");
-  if (block.at >= sessionStart(basis, entry.session)) return voided("map", "too-late");
-  // Only a later map replaces a map, so one for a distant session would be the last.
-  if (block.at < sessionStart(basis, entry.session - 1)) return voided("map", "too-early");
-  const fault = hasAttendance ? recordDraw(ledger, entry) : recordInputs(maps, entry, council, excluded);
+  const fault = validateMapTime(ledger, entry, block) ?? recordDraw(ledger, entry);
   return fault === undefined ? { type: "map", session: entry.session } : voided("map", fault);
+});
+
+/** A session's map is logged during the session before it. */
+export function validateMapTime({ basis }: Ledger, entry: EntryOf<"map">, block: Block): string | undefined {
+  if (entry.session <= sessionOfTerm(block.term)) return "session-begun";
+  if (block.at >= sessionStart(basis, entry.session)) return "too-late";
+  // Only a later map replaces a map, so one for a distant session would be the last.
+  if (block.at < sessionStart(basis, entry.session - 1)) return "too-early";
+  return undefined;
 }
 
-export function applyRecovery(
-  ledger: Ledger,
-  { recovery }: EntryOf<"recovery">,
-  block: Block,
-): readonly LedgerChange[] {
-  const { council, base, byMembers } = recovery.statement;
-  const living = byMembers === true ? presentAfterReplacement(ledger, base.index, council) : recovery.statement.living;
-  if (living === undefined || !supports(ledger.basis.manifest, "councilByLot")) return [{ type: "recovered", council }];
-  applyRollCall(ledger, living, block.index);
-  return [{ type: "recovered", council }, drawAgain(ledger, block)];
-}
+export const applyRecovery = rule(
+  (ledger: Ledger, { recovery }: EntryOf<"recovery">, block: Block): readonly LedgerChange[] => {
+    const { council, base, byMembers } = recovery.statement;
+    const living =
+      byMembers === true ? presentAfterReplacement(ledger, base.index, council) : recovery.statement.living;
+    if (living === undefined) return [{ type: "recovered", council }];
+    applyRollCall(ledger, living, block.index);
+    return [{ type: "recovered", council }, drawAgain(ledger, block)];
+  },
+);
 
 /** The session continues with new clusters. Results of the old ones still count. */
 function drawAgain(ledger: Ledger, block: Block): LedgerChange {
@@ -120,14 +122,4 @@ function drawAgain(ledger: Ledger, block: Block): LedgerChange {
   ledger.nextDraw = { ...ledger.nextDraw, ...inputsNow(ledger) };
   beginClusters(ledger, session, block);
   return { type: "map", session };
-}
-
-/** Before protocol 3: the only cluster gets more members, keeps its tasks and elects its leader again. */
-function applyRefill(ledger: Ledger, entry: EntryOf<"map">): LedgerChange {
-  const fault = recordRefill(ledger.maps, entry, ledger.council, ledger.excluded);
-  if (fault !== undefined) return voided("map", fault);
-  ledger.leaders.clear();
-  refillClusters(ledger.scheduler, mapOf(ledger.maps, entry.session)?.languages ?? []);
-  refit(ledger);
-  return { type: "map", session: entry.session };
 }

@@ -7,14 +7,16 @@ import {
   type Instant,
   type Language,
   type LeaderCertificate,
+  type ListedGuest,
+  type ListedMember,
   type LogEntry,
   type Manifest,
+  type MemberList,
   type NodeId,
   type Offence,
   type Reveal,
-  type MemberList,
-  type ListedGuest,
-  type ListedMember,
+  rule,
+  type Rulebook,
   type SignedMessage,
   supports,
 } from "../model/index.ts";
@@ -57,6 +59,7 @@ export interface LedgerBasis {
 
 export interface Ledger {
   readonly basis: LedgerBasis;
+  readonly rulebook: Rulebook<"ledger">;
   term: number;
   central: LeaderCertificate | null;
   /** In force after the last block. */
@@ -82,14 +85,13 @@ export interface Ledger {
   readonly verdicts: LedgerVerdict[];
   /** Maintained by `administration/`. */
   readonly administration: ContestAdministration;
-  /** Null before protocol 7. From then on, the times, `administration` and `standings` follow from it. */
-  readonly facts: FactBook | null;
+  /** The times, `administration` and `standings` follow from it. */
+  readonly facts: FactBook;
   /** Maintained by `disputes/`. */
   readonly disputes: DisputeBook;
   readonly quarantine: QuarantineBook;
   /** secrecy/ */
   readonly secrecy: SecrecyBook;
-  /** The next four stay empty in contests before protocol 3. */
   readonly attendance: Attendance;
   readonly work: Map<NodeId, Work>;
   readonly history: LogHistory;
@@ -203,9 +205,9 @@ export type LedgerChange =
   | { readonly type: "retried"; readonly submission: LedgerSubmission }
   /** Facts from the losing branch of a fork were merged. The changes that they made come before this one. */
   | { readonly type: "merged"; readonly request: Hash; readonly merge: Merge }
-  /** Since protocol 7: an attestation was logged. A separate change says whether the submission's time has changed. */
+  /** An attestation was logged. A separate change says whether the submission's time has changed. */
   | { readonly type: "attested"; readonly submission: Hash }
-  /** Since protocol 7: a stamp, a removal or a finalization may have changed any part of the result. */
+  /** A stamp, a removal or a finalization may have changed any part of the result. */
   | {
       readonly type: "rederived";
       /** The problem whose replacement by a removed machine has been taken back. */
@@ -213,9 +215,11 @@ export type LedgerChange =
     }
   | { readonly type: "void"; readonly entry: LogEntry["type"]; readonly fault: string };
 
-export function newLedger(basis: LedgerBasis): Ledger {
+/** Use `newLedger`, which chooses the rulebook. */
+export const emptyLedger = rule(({ basis, rulebook }: Pick<Ledger, "basis" | "rulebook">): Ledger => {
   return {
     basis,
+    rulebook,
     term: -1,
     central: null,
     council: [],
@@ -224,7 +228,7 @@ export function newLedger(basis: LedgerBasis): Ledger {
     excluded: new Set(),
     submissions: new Map(),
     pending: new Map(),
-    scheduler: newScheduler(supports(basis.manifest, "placedTies") ? "placed" : "hashed"),
+    scheduler: newScheduler("placed"),
     standings: newStandings(scoringRules(basis), participantsOf(basis.roster)),
     lastReceipts: new Map(),
     receipts: 0,
@@ -238,7 +242,7 @@ export function newLedger(basis: LedgerBasis): Ledger {
     quarantine: newQuarantineBook(),
     secrecy: newSecrecyBook(),
     attendance: {
-      absent: new Map(supports(basis.manifest, "councilByLot") ? basis.roster.absent.map((node) => [node, -1]) : []),
+      absent: new Map(basis.roster.absent.map((node) => [node, -1])),
       returned: new Map(),
       departed: new Map(),
       presentAtDraw: 0,
@@ -249,7 +253,7 @@ export function newLedger(basis: LedgerBasis): Ledger {
     history: newLogHistory(),
     nextDraw: { session: -1, absent: [], latecomers: [], work: new Map(), reveals: null },
   };
-}
+});
 
 function mandatesInMemberList({ members }: MemberList): Map<NodeId, Mandate> {
   const mandates = new Map<NodeId, Mandate>();

@@ -330,3 +330,5 @@ export { type Attestation, ATTESTATIONS_MAX, REPORTED_MAX } from "./messages/att
 export { STORED } from "./stored.ts";
 export * from "../../compat/model.ts";
 export { type Capability, supports } from "./protocol-versions.ts";
+
+export { rule, type Rulebook } from "./rulebook.ts";

@@ -1,6 +1,6 @@
 /**
  * The differences between versions of the protocol. A contest keeps the version of its manifest, so a rule that changed
- * asks {@link supports} and keeps the old behavior for older contests.
+ * keeps its old behavior for older contests (`rulebook.ts`).
  */
 
 /** The protocol version of new contests. */

@@ -1,6 +1,6 @@
 /** When the scoreboard's freeze begins, and how commands change that. */
 import { instantOf, isOverForAll, type Timeline } from "../contest/index.ts";
-import { type Instant, type Manifest, supports } from "../model/index.ts";
+import type { Instant, Manifest } from "../model/index.ts";
 
 /**
  * - auto: as the manifest says.
@@ -31,12 +31,12 @@ export function scheduledSince({ rules: { freezeMs } }: Manifest, timeline: Time
 /** Whether the freeze is the scheduled one. Only a manual freeze may be lifted before the end. */
 export function isScheduled(manifest: Manifest, { freeze, timeline }: FreezeState): boolean {
   if (freeze.type !== "on") return freeze.type === "auto";
-  return supports(manifest, "scheduledFreeze") && scheduledSince(manifest, timeline, freeze.from) !== null;
+  return scheduledSince(manifest, timeline, freeze.from) !== null;
 }
 
 /** Before the end, an unfreeze lifts only what the schedule does not hide. */
 export function afterUnfreeze(manifest: Manifest, state: FreezeState, at: Instant): Freeze {
-  const hasSchedule = supports(manifest, "scheduledFreeze") && manifest.rules.freezeMs !== null;
+  const hasSchedule = manifest.rules.freezeMs !== null;
   if (!hasSchedule || isOverForAll(state.timeline, at))
     return { type: "off", from: frozenSince(manifest, state, at) ?? at, at };
   return isScheduled(manifest, state) ? state.freeze : { type: "auto" };
@@ -47,6 +47,6 @@ export function afterExtension(manifest: Manifest, before: FreezeState, extended
   if (before.freeze.type !== "auto") return before.freeze;
   const from = frozenSince(manifest, before, at);
   if (from !== null) return { type: "on", from };
-  const isDue = supports(manifest, "scheduledFreeze") && scheduledSince(manifest, extended, at) !== null;
+  const isDue = scheduledSince(manifest, extended, at) !== null;
   return isDue ? { type: "on", from: at } : before.freeze;
 }

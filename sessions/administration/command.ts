@@ -1,7 +1,15 @@
 /** Handles local commands for contest administration. */
 import { isOverForAll, printFlagOf, signedBoardOf } from "../../protocol/contest/index.ts";
 import { answerable } from "../../protocol/ledger/administration/comments.ts";
-import { type Action, fromHex, LETTER_CHARACTERS_MAX, type NodeId, unreachable } from "../../protocol/model/index.ts";
+import {
+  type Action,
+  fromHex,
+  type Hash,
+  LETTER_CHARACTERS_MAX,
+  type NodeId,
+  rule,
+  unreachable,
+} from "../../protocol/model/index.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { askEarly, decideEarly } from "../lobby/commands.ts";
 import { EARLY_ACTIONS, isOrganizer } from "../lobby/facts.ts";
@@ -18,7 +26,6 @@ import {
   validateAdminCommand,
   verdictsHashOf,
 } from "../../protocol/ledger/administration/orders.ts";
-import { hasConfirmations } from "../../protocol/ledger/confirmation/status.ts";
 import { validateQuestion } from "../../protocol/ledger/administration/questions.ts";
 import { notStartedMessage } from "../submissions/outbox.ts";
 import { mayAdministerSoon } from "./transfers.ts";
@@ -34,7 +41,6 @@ import { signed } from "../effects.ts";
 import { announcementsFor, messageActionOf } from "./messages.ts";
 import { overrideActionOf } from "./overriding.ts";
 import { blockersAt, isDelivering, shiftToEndNow } from "./finishing.ts";
-import { freezeBeforeShortening } from "./legacy/freezes.ts";
 import { isGuarded, type Overruling } from "../../protocol/model/doubts.ts";
 import { holdForReports, releaseCommands } from "../guard/waiting.ts";
 import { objectionToFinalizing } from "../confirmation/progress.ts";
@@ -211,15 +217,17 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
     if (holdForGuard(m, live, request, command, stage)) return;
     const objection = awaitsConfirmations ? objectionToFinalizing(m, live) : undefined;
     if (objection !== undefined) return reply(objection, true);
-    freezeBeforeShortening(m, live, action);
-    const { facts } = live.ledger;
-    const isFinalization = action.type === "finalize" && facts !== null;
-    const complete = isFinalization ? signFindings(m, live, facts, action, stage.hasDoubts !== true) : action;
+    const complete = prepareAction(m, live, action, stage.hasDoubts !== true);
     const id = submitRequest(m, signAdminCommand(m, complete), request);
     markOverruled(m, id, stage);
     reply({ type: "sent", id }, false);
   }
 }
+
+/** The last step before signing. A finalization names its facts, which are signed in parts of their own. */
+export const prepareAction = rule((m: Machine, live: Live, action: Action, isCleared: boolean): Action => {
+  return action.type === "finalize" ? signFindings(m, live, live.ledger.facts, action, isCleared) : action;
+});
 
 /** These commands lead to keys being published, which cannot be undone. */
 function validateClock(m: Machine, { ledger }: Live, { type }: Action): "clock-disputed" | undefined {
@@ -248,15 +256,22 @@ function actionOf(m: Machine, live: Live, command: AdminCommand): Action | Admin
   if (command.type === "override") return overrideActionOf(m, live, command);
   if (command.type === "finalize") {
     const board = boardHashOf(signedBoardOf(readableLedger(m, live).standings));
-    const { ledger } = live;
-    const logged = hasConfirmations(ledger) && hasEncryptedVerdicts(ledger) ? { verdicts: verdictsHashOf(ledger) } : {};
-    return { type: "finalize", board, ...logged, ...(command.withholdKeys === true ? { withholdKeys: true } : {}) };
+    return {
+      type: "finalize",
+      board,
+      ...encryptedVerdictsField(live),
+      ...(command.withholdKeys === true ? { withholdKeys: true } : {}),
+    };
   }
   if (command.type === "end") return { type: "extend", byMs: shiftToEndNow(m, live) };
   if (command.type === "publish-keys") return publication(m, live);
   if (command.type === "message") return messageActionOf(m, live, command);
   return plainActionOf(m, live.ledger, command);
 }
+
+export const encryptedVerdictsField = rule(({ ledger }: Live): { readonly verdicts?: Hash } => {
+  return hasEncryptedVerdicts(ledger) ? { verdicts: verdictsHashOf(ledger) } : {};
+});
 
 /** For the commands that need no log. The others must have been dealt with. */
 function plainActionOf(m: Machine, ledger: Ledger, command: AdminCommand): Action | AdministrationFailure {

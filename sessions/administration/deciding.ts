@@ -1,6 +1,6 @@
-/** From protocol 7 on, a command is a decision: it is absolute, and has a place among those that its signer knows. */
+/** A command is a decision: it is absolute, and has a place among those that its signer knows. */
 import { elapsedMs, isOverForAll } from "../../protocol/contest/index.ts";
-import { type Action, type Hash, ORDER_KIND, type Order } from "../../protocol/model/index.ts";
+import { type Action, type Hash, type Order, ORDER_KIND, rule } from "../../protocol/model/index.ts";
 import { ACCEPTED_MAX } from "../../protocol/model/messages/authority.ts";
 import { REPLACED_MAX } from "../../protocol/model/messages/orders.ts";
 import { type Authority, hasAuthority, lastFacts, setDepartures } from "../../protocol/result/authority.ts";
@@ -14,10 +14,10 @@ import { lobbyLedger } from "../lobby/ledger.ts";
 import type { Machine } from "../state.ts";
 import { INSTANT_MAX } from "../../protocol/model/messages/manifest.ts";
 
-/** The result of the logged facts, or of the lobby's while there is no log. Undefined before protocol 7. */
-export function loggedResult(m: Machine): Result | undefined {
-  return (m.live?.ledger ?? lobbyLedger(m))?.facts?.result;
-}
+/** The result of the logged facts, or of the lobby's while there is no log. Undefined until the manifest is known. */
+export const loggedResult = rule((m: Machine): Result | undefined => {
+  return (m.live?.ledger ?? lobbyLedger(m))?.facts.result;
+});
 
 function unloggedDecisions({ requests }: Machine, { decisions }: Result): readonly Decision[] {
   const unlogged: Decision[] = [];
@@ -72,7 +72,7 @@ function knownLastFacts(m: Machine, result: Result): readonly ChainLink[] {
 }
 
 /**
- * For a message that ends a machine's authority. Undefined before protocol 7.
+ * For a message that ends a machine's authority.
  *
  * Naming a decision accepts all of its predecessors, so it must not name one whose chain has a gap. A thief could sign
  * a disqualification, keep it back, publish a harmless notice as its successor, and send it after the removal.
@@ -108,7 +108,7 @@ function nextCounter(m: Machine, result: Result, { last }: Decided): number {
 }
 
 /**
- * The fields of a new command. Undefined if it is no decision, or the contest is older than protocol 7.
+ * The fields of a new command. Undefined if it is no decision.
  * @param settles further decisions that the organizer has looked at
  */
 export function asDecision(

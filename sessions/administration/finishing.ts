@@ -1,9 +1,9 @@
 /** What keeps this organizer from finalizing, and the admin commands that settle it (protocol.md §10). */
-import { elapsedMs, extraTimeFromNow, isPaused, pointsOf } from "../../protocol/contest/index.ts";
+import { elapsedMs, extraTimeFromNow, isPaused, pointsOf, type Timeline } from "../../protocol/contest/index.ts";
 import { type Blocker, blockersOf } from "../../protocol/ledger/administration/blockers.ts";
 import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
 import { judged, type LedgerSubmission } from "../../protocol/ledger/submission.ts";
-import type { Hash, NodeId } from "../../protocol/model/index.ts";
+import { type Hash, type NodeId, rule } from "../../protocol/model/index.ts";
 import { finalTestsOrder } from "../secrecy/automatic-orders.ts";
 import { readableSubmission } from "../secrecy/readable.ts";
 import type { Live, Machine } from "../state.ts";
@@ -13,31 +13,34 @@ import type { AdminCommand } from "./commands.ts";
 import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
 import { holdsDecisiveStamps } from "../stamps/stamping.ts";
 import { knownDecisions } from "./deciding.ts";
-import { nextMergePart } from "../log/legacy/merging.ts";
 
 /** An end cannot be moved into the past, so the command needs some time to reach the log. */
 export const END_DELAY_MS = 5_000;
 
 /** The extension that ends the contest as soon as possible. It is 0 if the planned end comes first. */
-export function shiftToEndNow(m: Machine, { ledger }: Live): number {
+export function shiftToEndNow(m: Machine, live: Live): number {
   const { now } = m;
-  const { timeline } = ledger.facts === null ? ledger.administration : knownDecisions(m, ledger.facts.result);
+  const timeline = knownTimeline(m, live);
   return Math.min(0, Math.ceil(elapsedMs(timeline, now) + END_DELAY_MS - timeline.durationMs));
 }
 
+/** Includes the decisions that this node holds for the log. */
+export const knownTimeline = rule((m: Machine, { ledger }: Live): Timeline => {
+  return knownDecisions(m, ledger.facts.result).timeline;
+});
+
 export function isDelivering(m: Machine, live: Live): boolean {
   if (awaitingReceipt(m, live).length > 0 || holdsEarlierTime(m, live) || holdsDecisiveStamps(m, live)) return true;
-  if (live.ledger.facts !== null && holdsCarriedFacts(m)) return true;
-  return nextMergePart(m) !== undefined || unloggedOf(m, "receipt").length > 0;
+  return holdsCarriedFacts(m) || unloggedOf(m, "receipt").length > 0;
 }
 
 /** Whether decisions or starts from the other side of a fork are still on their way into the log. */
-function holdsCarriedFacts(m: Machine): boolean {
+export const holdsCarriedFacts = rule((m: Machine): boolean => {
   return unloggedOf(m, "request").some(({ message, clearance, isAutomatic }) => {
     const isCarried = clearance?.type === "forced" && isAutomatic === true;
     return isCarried && (message.kind === "order" || message.kind === "start");
   });
-}
+});
 
 export function blockersAt(m: Machine, live: Live): readonly Blocker[] {
   const logged = blockersOf(live.ledger, m.now);

@@ -1,34 +1,28 @@
 /** The organizer confirms or discards the commands that a removed machine gave on a losing branch. */
-import { undecidedIn } from "../../protocol/ledger/legacy/merge/state.ts";
-import type { Action, Hash, Instant, SignedMessage } from "../../protocol/model/index.ts";
+import { type Action, type Hash, rule, type SignedMessage } from "../../protocol/model/index.ts";
 import type { Decision } from "../../protocol/model/messages/merge.ts";
 import type { Live, Machine } from "../state.ts";
 import { ignoredDecisions } from "../../protocol/ledger/facts/reports.ts";
 import { signAdminCommand } from "./requests.ts";
-import type { LoggedAdminCommand } from "../../protocol/ledger/administration/state.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { canBeRepeated, openConflicts } from "../review/conflicts.ts";
-import { mergeDecided } from "./legacy/held.ts";
 
-/** Undefined if no such command is held. */
-export function signDecision(m: Machine, live: Live, command: Hash, decision: Decision): SignedMessage | undefined {
-  return (live.ledger.facts === null ? mergeDecided : decideIgnored)(m, live, command, decision);
-}
-
-/** This machine signs the same decision as its own, or says that it has seen it. */
-function decideIgnored(m: Machine, { ledger }: Live, command: Hash, decision: Decision): SignedMessage | undefined {
-  const ignored = ignoredDecisions(ledger);
-  const named = ignored.find(({ id }) => id === command);
-  if (named === undefined) return decideOverruled(m, ledger, command, decision);
-  const { action, at } = named;
-  // A pause takes its `resume` along, which has both ends of it.
-  const resume =
-    action.type === "pause" ? ignored.find((each) => each.action.type === "resume" && each.at >= at) : undefined;
-  const settles = resume === undefined ? [command] : [command, resume.id];
-  if (decision === "discard" || action.type === "finalize") return signAdminCommand(m, { type: "discard" }, settles);
-  const last = resume ?? named;
-  return signAdminCommand(m, datedAction(last.action, last.at), settles);
-}
+/** This machine signs the same decision as its own, or says that it has seen it. Undefined if none is held. */
+export const signDecision = rule(
+  (m: Machine, { ledger }: Live, command: Hash, decision: Decision): SignedMessage | undefined => {
+    const ignored = ignoredDecisions(ledger);
+    const named = ignored.find(({ id }) => id === command);
+    if (named === undefined) return decideOverruled(m, ledger, command, decision);
+    const { action, at } = named;
+    // A pause takes its `resume` along, which has both ends of it.
+    const resume =
+      action.type === "pause" ? ignored.find((each) => each.action.type === "resume" && each.at >= at) : undefined;
+    const settles = resume === undefined ? [command] : [command, resume.id];
+    if (decision === "discard" || action.type === "finalize") return signAdminCommand(m, { type: "discard" }, settles);
+    const last = resume ?? named;
+    return signAdminCommand(m, datedAction(last.action, last.at), settles);
+  },
+);
 
 /** These would otherwise mean the moment of the confirmation. */
 function datedAction(action: Action, at: number): Action {
@@ -44,11 +38,4 @@ function decideOverruled(m: Machine, ledger: Ledger, command: Hash, decision: De
   if (named === undefined) return undefined;
   if (decision === "discard") return signAdminCommand(m, { type: "discard" }, [command]);
   return canBeRepeated(named.action) ? signAdminCommand(m, named.action) : undefined;
-}
-
-/** The commands of removed machines that the organizer has neither confirmed nor discarded, oldest first. */
-export function heldCommandsIn(ledger: Ledger): readonly LoggedAdminCommand[] {
-  const merged = ledger.administration.merges.flatMap(undecidedIn).map(({ order }) => order);
-  const ignored = ignoredDecisions(ledger).map(({ id, by, at, action }) => ({ id, by, at: at as Instant, action }));
-  return [...merged, ...ignored].sort((a, b) => a.at - b.at);
 }

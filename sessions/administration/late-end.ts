@@ -1,10 +1,9 @@
 /** Ends the contest although the command to do so was queued for longer than the time that it left. */
 import { openOrder, validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
-import type { Hash } from "../../protocol/model/index.ts";
+import { type Action, type Hash, rule } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { dropFact, keepFact } from "../unlogged/set.ts";
 import { shiftToEndNow } from "./finishing.ts";
-import { freezeBeforeShortening } from "./legacy/freezes.ts";
 import { signAdminCommand } from "./requests.ts";
 
 /**
@@ -20,8 +19,11 @@ export function renewLateEnd(m: Machine, live: Live, id: Hash): boolean {
   const byMs = shiftToEndNow(m, live);
   // The planned end has come meanwhile.
   if (byMs >= 0) return false;
-  const action = { type: "extend", byMs } as const;
-  freezeBeforeShortening(m, live, action);
-  keepFact(m, signAdminCommand(m, action), { waitingCommands: [...dropFact(m, id)] });
+  replaceCommand(m, live, id, { type: "extend", byMs });
   return true;
 }
+
+/** A client that waits for the old command gets the outcome of the new one. */
+export const replaceCommand = rule((m: Machine, _live: Live, id: Hash, action: Action): void => {
+  keepFact(m, signAdminCommand(m, action), { waitingCommands: [...dropFact(m, id)] });
+});

@@ -3,13 +3,14 @@ import {
   type Action,
   type Hash,
   type Letter,
+  type LogHead,
   type NodeId,
   ORDER_KIND,
   type Question,
   QUESTION_KIND,
   requestIdOf,
+  rule,
   type SignedMessage,
-  supports,
 } from "../../protocol/model/index.ts";
 import { forward, signed } from "../effects.ts";
 import { enqueue, enqueueOnce } from "../council/leading.ts";
@@ -18,7 +19,7 @@ import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { openOrder, validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
 import { openQuestion, validateQuestion } from "../../protocol/ledger/administration/questions.ts";
 import { watchRequest } from "../council/ignored.ts";
-import { logTransfers, mayAdministerSoon, mayMerge } from "./transfers.ts";
+import { logTransfers, mayAdministerSoon } from "./transfers.ts";
 import { isCountersigned } from "../../protocol/ledger/administration/teams.ts";
 import { validateStartMessage } from "../../protocol/ledger/administration/windows.ts";
 import { START_KIND } from "../../protocol/model/messages/jury.ts";
@@ -29,22 +30,22 @@ import { isAdministrative } from "../unlogged/requests.ts";
 import { keepFact } from "../unlogged/set.ts";
 import { expiryOf, guardedStepIn } from "../guard/expiry.ts";
 import { hasFact } from "../../protocol/ledger/facts/state.ts";
-import { isOrganizersFact } from "../../protocol/result/reading.ts";
-import { isWorthLogging } from "../unlogged/stamps.ts";
+import { isWorthLogging, travelsAsFact } from "../unlogged/stamps.ts";
 import { asDecision } from "./deciding.ts";
 
 const NONCE_BYTES = 16;
 
-/** A command that a fork dropped waits at most this long for the submissions before it to be judged again. */
-const HELD_MAX_MS = 300_000;
-
 export function signAdminCommand(m: Machine, action: Action, settles: readonly Hash[] = []): SignedMessage {
   const { live } = m;
-  const namesHead = live !== null && isIrreversible(action) && supports(live.basis.manifest, "merge");
-  const head = namesHead ? { head: live.chain.committed.head } : {};
+  const head = live === null ? {} : headField(live, action);
   const nonce = m.config.secretBytes(NONCE_BYTES);
   return signed(m, ORDER_KIND, { nonce, at: m.now, action, ...head, ...asDecision(m, action, settles) });
 }
+
+/** An irreversible command counts only on the branch that its signer was following. */
+export const headField = rule(({ chain }: Live, action: Action): { readonly head?: LogHead } => {
+  return isIrreversible(action) ? { head: chain.committed.head } : {};
+});
 
 /** `again` names an open question of this node that is being encrypted for new readers. */
 export function signQuestion(
@@ -59,9 +60,8 @@ export function signQuestion(
 }
 
 /** The caller has checked that the request is valid and that there is room. */
-export function submitRequest(m: Machine, message: SignedMessage, request?: string, wasDropped = false): Hash {
-  const author = request === undefined ? { isAutomatic: !wasDropped } : { waitingCommands: [request] };
-  const id = keepFact(m, message, { ...author, ...(wasDropped && { heldUntil: m.now + HELD_MAX_MS }) });
+export function submitRequest(m: Machine, message: SignedMessage, request?: string): Hash {
+  const id = keepFact(m, message, request === undefined ? { isAutomatic: true } : { waitingCommands: [request] });
   deliverFacts(m);
   return id;
 }
@@ -72,53 +72,49 @@ export function isCommandWaiting({ requests }: Machine, type: Action["type"]): b
 }
 
 /** Runs at the leader, and at former leaders, which forward it. The signature has been checked. */
-export function onRequest(m: Machine, live: Live, message: SignedMessage, signer: NodeId, from: NodeId): Validity {
-  const { ledger, leading } = live;
-  if (leading === null) {
-    // Reminders between council members must not keep a step alive that its signer has given up.
-    const isRelayedStep = from !== signer && guardedStepIn(message) !== undefined;
-    if (isAdministrative(message) && !isRelayedStep) watchRequest(m, live, message);
-    const leader = live.leader?.leader;
-    if (from === signer && leader !== undefined && leader !== m.self) forward(m, leader, message);
-    return ACCEPT;
-  }
-  const id = requestIdOf(message);
-  if (ledger.administration.requests.has(id) || leading.queued.has(id)) return ignore("known");
-  if (ledger.facts !== null && isOrganizersFact(message)) {
-    if (hasFact(ledger.facts, id)) return ignore("known");
-    if (!isWorthLogging(m, live, ledger.facts, message, from)) return ignore("not-entitled");
-    logTransfers(m, live);
-    const entry = { type: message.kind === ORDER_KIND ? "order" : "fact", message } as const;
-    enqueueOnce(m, live, id, { type: "entry", entry, expiresAt: expiryOf(m, message) });
-    return ACCEPT;
-  }
-  if (message.kind === ORDER_KIND) {
-    const body = openOrder(message);
+export const onRequest = rule(
+  (m: Machine, live: Live, message: SignedMessage, signer: NodeId, from: NodeId): Validity => {
+    const { ledger, leading } = live;
+    if (leading === null) {
+      // Reminders between council members must not keep a step alive that its signer has given up.
+      const isRelayedStep = from !== signer && guardedStepIn(message) !== undefined;
+      if (isAdministrative(message) && !isRelayedStep) watchRequest(m, live, message);
+      const leader = live.leader?.leader;
+      if (from === signer && leader !== undefined && leader !== m.self) forward(m, leader, message);
+      return ACCEPT;
+    }
+    const id = requestIdOf(message);
+    if (ledger.administration.requests.has(id) || leading.queued.has(id)) return ignore("known");
+    if (travelsAsFact(live, message)) {
+      if (hasFact(ledger.facts, id)) return ignore("known");
+      if (!isWorthLogging(m, live, ledger.facts, message, from)) return ignore("not-entitled");
+      logTransfers(m, live);
+      const entry = { type: message.kind === ORDER_KIND ? "order" : "fact", message } as const;
+      enqueueOnce(m, live, id, { type: "entry", entry, expiresAt: expiryOf(m, message) });
+      return ACCEPT;
+    }
+    if (message.kind === ORDER_KIND) {
+      const body = openOrder(message);
+      if (body === undefined) return reject("malformed");
+      if (!mayAdministerSoon(m, live, signer)) return ignore("not-entitled");
+      // The transfers must precede it in the log.
+      logTransfers(m, live);
+      // A void command is logged too, so that its sender learns why. Commands that anyone could repeat forever are not.
+      if (validateAdminCommand(ledger, body.action, m.now) === "too-many") return ignore("too-many");
+      enqueueOnce(m, live, id, { type: "entry", entry: { type: "order", message }, expiresAt: expiryOf(m, message) });
+      return ACCEPT;
+    }
+    if (message.kind === MERGE_KIND) return ignore("not-entitled");
+    if (message.kind === START_KIND) return onStart(m, live, message);
+    const body = openQuestion(message);
     if (body === undefined) return reject("malformed");
-    if (!mayAdministerSoon(m, live, signer)) return ignore("not-entitled");
-    // The transfers must precede it in the log.
-    logTransfers(m, live);
-    // A void command is logged too, so that its sender learns why. Commands that anyone could repeat forever are not.
-    if (validateAdminCommand(ledger, body.action, m.now) === "too-many") return ignore("too-many");
-    enqueueOnce(m, live, id, { type: "entry", entry: { type: "order", message }, expiresAt: expiryOf(m, message) });
+    const fault = validateQuestion(ledger, signer, body, id);
+    if (fault !== undefined) return ignore(fault);
+    if (!isCountersigned(m.config.verifier, ledger, message)) return ignore("forged");
+    enqueueOnce(m, live, id, { type: "entry", entry: { type: "question", message } });
     return ACCEPT;
-  }
-  if (message.kind === MERGE_KIND) {
-    if (ledger.facts !== null || !supports(live.basis.manifest, "merge") || !mayMerge(m, live, signer))
-      return ignore("not-entitled");
-    logTransfers(m, live);
-    enqueueOnce(m, live, id, { type: "entry", entry: { type: "merge", message } });
-    return ACCEPT;
-  }
-  if (message.kind === START_KIND) return onStart(m, live, message);
-  const body = openQuestion(message);
-  if (body === undefined) return reject("malformed");
-  const fault = validateQuestion(ledger, signer, body, id);
-  if (fault !== undefined) return ignore(fault);
-  if (!isCountersigned(m.config.verifier, ledger, message)) return ignore("forged");
-  enqueueOnce(m, live, id, { type: "entry", entry: { type: "question", message } });
-  return ACCEPT;
-}
+  },
+);
 
 /** A team has one start in the queue at most, however many it signs. */
 function onStart(m: Machine, live: Live, message: SignedMessage): Validity {

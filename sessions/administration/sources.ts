@@ -1,5 +1,5 @@
 /** Where a leader finds the source of a submission that it does not hold in memory. */
-import { type NodeId, SUBMISSION_BYTES_MAX, supports } from "../../protocol/model/index.ts";
+import { type NodeId, rule, SUBMISSION_BYTES_MAX } from "../../protocol/model/index.ts";
 import { send } from "../effects.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
@@ -33,10 +33,14 @@ export function fetchBody(m: Machine, live: Live, submission: LedgerSubmission):
 
 /** The nodes that should have a submission's source. */
 export function sourcesOf(m: Machine, live: Live, submission: LedgerSubmission): readonly NodeId[] {
-  // Former holders of a seat may have collected it too.
-  const { seats } = live.ledger.administration;
-  const sources = [...submission.council, ...seats.holders(), ...seats.formerHolders(), submission.submitter];
-  // If the first member of the council keeps it back, the others may too.
-  if (supports(live.basis.manifest, "deliveredSources")) sources.splice(1, 0, submission.submitter);
-  return [...new Set(sources)].filter((node) => node !== m.self);
+  return [...new Set(keepersOf(live, submission))].filter((node) => node !== m.self);
 }
+
+/** In the order in which they are asked. */
+export const keepersOf = rule(({ ledger }: Live, { council, submitter }: LedgerSubmission): readonly NodeId[] => {
+  // Former holders of a seat may have collected it too.
+  const { seats } = ledger.administration;
+  const keepers = [...council, ...seats.holders(), ...seats.formerHolders()];
+  // If the first member of the council keeps it back, the others may too.
+  return keepers.toSpliced(1, 0, submitter);
+});

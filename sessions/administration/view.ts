@@ -9,7 +9,8 @@ import {
   ownTimeline,
   record,
 } from "../../protocol/contest/index.ts";
-import type { Instant, NodeId, Verdict } from "../../protocol/model/index.ts";
+import { isFreezeScheduled } from "../../protocol/ledger/administration/latest.ts";
+import { type Instant, type NodeId, rule, type Verdict } from "../../protocol/model/index.ts";
 import { displayNameOf } from "../../protocol/ledger/clusters/history.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { judged } from "../../protocol/ledger/submission.ts";
@@ -31,11 +32,8 @@ import { changedBy } from "../../protocol/ledger/administration/rejudging.ts";
 import type { LoggedQuestion, Rejudging } from "../../protocol/ledger/administration/state.ts";
 import { timeToAccept } from "../../protocol/ledger/attestation.ts";
 import { readableLedger, readableRejudging } from "../secrecy/readable.ts";
-import { mergeViews } from "./legacy/merge-view.ts";
-import { isScheduled } from "../../protocol/ledger/administration/hidden-from.ts";
 import { unheardResume } from "./unheard-resume.ts";
 import { allowsExtraTime } from "../../protocol/ledger/administration/windows.ts";
-import { supports } from "../../protocol/model/protocol-versions.ts";
 import { commandOutcomesOf } from "../unlogged/outcomes.ts";
 import { cutOffOf } from "../guard/reach.ts";
 
@@ -52,7 +50,7 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
     pausedFor: isPaused(administration.timeline, m.now) ? administration.pausedFor : "",
     over: isOver(own, m.now),
     frozenFrom: hiddenFrom(ledger, m.now),
-    freeze: isScheduled(live.basis.manifest, administration) ? "auto" : administration.freeze.type,
+    freeze: isFreezeScheduled(ledger) ? "auto" : administration.freeze.type,
     finalized: administration.finalized,
     unfinished: unfinished(ledger, m.now),
     notices: administration.notices.length,
@@ -85,8 +83,7 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
   };
 }
 
-function organizerParts(m: Machine, live: Live): Partial<AdministrationView> {
-  const merges = mergeViews(live.ledger);
+export const organizerParts = rule((m: Machine, live: Live): Partial<AdministrationView> => {
   const cutOff = cutOffOf(m);
   const unheard = unheardResume(m, live);
   return {
@@ -94,14 +91,13 @@ function organizerParts(m: Machine, live: Live): Partial<AdministrationView> {
     refuses: {
       extensions: live.ledger.secrecy.finalRuns.size > 0,
       extraTime: !allowsExtraTime(live.ledger),
-      withdrawals: !supports(live.basis.manifest, "withdrawals"),
-      lateRejudging: !supports(live.basis.manifest, "lateRejudging"),
+      withdrawals: false,
+      lateRejudging: false,
     },
-    ...(merges.length === 0 ? {} : { merges }),
     ...(cutOff === undefined ? {} : { cutOff }),
     ...(unheard === undefined ? {} : { unheardResume: unheard }),
   };
-}
+});
 
 export function noticesOf(live: Pick<Live, "ledger">): readonly NoticeView[] {
   return live.ledger.administration.notices;

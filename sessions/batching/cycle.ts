@@ -1,5 +1,5 @@
 /** The end of a cycle: a busy node signs its results together, and sends each peer one batch (load.md, "Batches"). */
-import { type NodeId, type SignedMessage, signMessage } from "../../protocol/model/index.ts";
+import { type NodeId, rule, type SignedMessage, signMessage } from "../../protocol/model/index.ts";
 import {
   BATCH_FULL_BYTES,
   BATCH_PARTS_MAX,
@@ -7,7 +7,7 @@ import {
   PART_BYTES_MAX,
   partOf,
 } from "../../protocol/model/messages/batch.ts";
-import { hasBatches, signed } from "../effects.ts";
+import { signed } from "../effects.ts";
 import { signFinished } from "../evaluation/evaluator.ts";
 import type { Machine } from "../state.ts";
 
@@ -19,7 +19,6 @@ export function endCycle(m: Machine): void {
   batching.isCycleOpen = false;
 }
 
-/** In an older contest the messages stay separate, but the network still writes them together. */
 function sendHeld(m: Machine, to: NodeId, messages: readonly SignedMessage[]): void {
   let group: SignedMessage[] = [];
   let bytes = 0;
@@ -29,7 +28,7 @@ function sendHeld(m: Machine, to: NodeId, messages: readonly SignedMessage[]): v
     bytes = 0;
   };
   for (const message of messages) {
-    const isAlone = !hasBatches(m) || message.body.length > PART_BYTES_MAX;
+    const isAlone = !fitsBatch(m, message);
     if (isAlone) flush();
     group.push(message);
     bytes += message.body.length;
@@ -37,6 +36,15 @@ function sendHeld(m: Machine, to: NodeId, messages: readonly SignedMessage[]): v
   }
   flush();
 }
+
+/** Batches are neither sent nor opened until the manifest is known. */
+export const fitsBatch = rule(({ manifest }: Machine, { body }: SignedMessage): boolean => {
+  return manifest !== null && body.length <= PART_BYTES_MAX;
+});
+
+export const isBatch = rule(({ manifest }: Machine, { kind }: SignedMessage): boolean => {
+  return manifest !== null && kind === "batch";
+});
 
 function packed(m: Machine, group: readonly SignedMessage[]): SignedMessage {
   if (group.length > 1) return signed(m, "batch", { parts: group.map(partOf) });

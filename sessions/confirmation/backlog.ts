@@ -25,8 +25,9 @@ export const FAILURES_MAX = 3;
 const RETRY_MIN_MS = 1000;
 const RETRY_MAX_MS = 600_000;
 
-export function isDue(m: Machine, { ledger, confirming }: Live, submission: LedgerSubmission): boolean {
-  return confirming.isTrusted ? awaitsConfirmation(ledger, submission) : needsCrossCheck(ledger, submission, m.self);
+export function isDue(m: Machine, live: Live, submission: LedgerSubmission): boolean {
+  const { ledger, confirming } = live;
+  return confirming.isTrusted ? awaitsConfirmation(ledger, submission) : needsCrossCheck(live, submission, m.self);
 }
 
 export function canRerun(m: Machine, live: Live, { language, submitter }: LedgerSubmission): boolean {

@@ -4,9 +4,8 @@
  */
 import { isConfirmed, isReviewable, mayScore } from "../../protocol/ledger/confirmation/status.ts";
 import { decisionOn } from "../../protocol/ledger/disputes/challenges.ts";
-import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
-import { type NodeId, RESULT_KIND, supports } from "../../protocol/model/index.ts";
+import { type NodeId, RESULT_KIND, rule } from "../../protocol/model/index.ts";
 import { challengeVerdict } from "../disputes/challenge.ts";
 import { signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
@@ -20,15 +19,15 @@ export function crossCheckersOf(submission: LedgerSubmission): readonly NodeId[]
   return members.filter((member) => !verdict.voters.includes(member));
 }
 
-export function needsCrossCheck(ledger: Ledger, submission: LedgerSubmission, node: NodeId): boolean {
+export const needsCrossCheck = rule(({ ledger }: Live, submission: LedgerSubmission, node: NodeId): boolean => {
   const { manifest } = ledger.basis;
-  // A difference proves nothing unless runs are repeatable, and the verdict names its sandbox.
-  if (!manifest.deterministic || !supports(manifest, "profiles")) return false;
+  // A difference proves nothing unless runs are repeatable.
+  if (!manifest.deterministic) return false;
   if (!isReviewable(ledger, submission) || ledger.excluded.has(node)) return false;
   // A dispute could achieve nothing more.
   if (isConfirmed(submission) || ledger.disputes.open.has(submission.id)) return false;
   return decisionOn(ledger, submission) === undefined && crossCheckersOf(submission).includes(node);
-}
+});
 
 export function disputeDifference(m: Machine, live: Live, submission: LedgerSubmission, finding: Finding): void {
   const { statement, agrees, isExact } = finding;

@@ -1,5 +1,4 @@
 /** Connects the reruns to the machine's events. Its timer runs only at nodes that have a verdict to check. */
-import { hasConfirmations } from "../../protocol/ledger/confirmation/status.ts";
 import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
 import type { Ledger, LedgerChange, LedgerSubmission } from "../../protocol/ledger/state.ts";
 import {
@@ -8,6 +7,7 @@ import {
   type Hash,
   memo,
   type NodeId,
+  rule,
   type SignedMessage,
   type StoredRecord,
   SUBMISSION_BYTES_MAX,
@@ -72,9 +72,9 @@ export function onConfirmationEvent(m: Machine, event: InternalEvent): void {
   else if (event.type === "central-led" && live.confirming.report !== null) live.confirming.report.retryAt = 0;
 }
 
-function confirms(m: Machine, { ledger }: Live): boolean {
-  return hasConfirmations(ledger) && isTrustedJudge(ledger, m.self);
-}
+export const confirms = rule((m: Machine, { ledger }: Live): boolean => {
+  return isTrustedJudge(ledger, m.self);
+});
 
 /** Reads the work from the log: after a restart or a fork, and when this node gains or loses the organizer's trust. */
 function startOver(m: Machine, live: Live): void {

@@ -1,18 +1,13 @@
 /** How far the confirmations are, and whether finalizing should wait for them. */
 import { missedByRejudgings } from "../../protocol/ledger/administration/rejudging.ts";
 import { teamOf } from "../../protocol/ledger/clusters/history.ts";
-import {
-  awaitsConfirmation,
-  confirmationCounts,
-  hasConfirmations,
-  isConfirmed,
-} from "../../protocol/ledger/confirmation/status.ts";
+import { awaitsConfirmation, confirmationCounts, isConfirmed } from "../../protocol/ledger/confirmation/status.ts";
 import { mayCount } from "../../protocol/ledger/facts/finalizing.ts";
 import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
 import { costOf } from "../../protocol/ledger/state.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { ConfirmationCounts } from "../../protocol/model/confirmation-counts.ts";
-import { counted, type Hash } from "../../protocol/model/index.ts";
+import { counted, type Hash, rule } from "../../protocol/model/index.ts";
 import { FALSE_RECEIPT } from "../evaluation/false-receipt.ts";
 import { councilsInForce } from "../recovery/councils.ts";
 import { checkIntervalMs, councilHeardAt, silenceLimitMs } from "../recovery/takeover.ts";
@@ -147,13 +142,13 @@ function namesOf(submissions: readonly LedgerSubmission[]): string {
 }
 
 /** The submissions that a rejudging on new tests has missed, and that count on the scoreboard. */
-export function leftOnOldTests({ ledger }: Live): readonly LedgerSubmission[] {
-  if (!hasConfirmations(ledger) || ledger.administration.finalized !== null) return [];
+export const leftOnOldTests = rule(({ ledger }: Live): readonly LedgerSubmission[] => {
+  if (ledger.administration.finalized !== null) return [];
   const { withdrawn = [] } = ledger.standings.rules;
   return missedByRejudgings(ledger).filter(
     (each) => !each.practice && !withdrawn.includes(each.problem) && !isRuledOn(ledger, each),
   );
-}
+});
 
 function objectionToOldTests(live: Live): Failed | undefined {
   const missed = leftOnOldTests(live);

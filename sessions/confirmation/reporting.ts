@@ -5,8 +5,9 @@ import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import {
   type Hash,
   type NodeId,
-  RESULT_KIND,
   requestIdOf,
+  RESULT_KIND,
+  rule,
   sessionOfTerm,
   type SignedMessage,
   TRUSTED,
@@ -27,7 +28,6 @@ import { profileField } from "../upgrades/own-sandbox.ts";
 import { recordFailure } from "./backlog.ts";
 import { stillDue } from "./reruns.ts";
 import type { Finding } from "./state.ts";
-import { mayAmend } from "../../protocol/ledger/legacy/amendment.ts";
 
 /** Results that change nothing are gathered for this long, because every message may cost a block. */
 const GATHER_MS = 2000;
@@ -36,7 +36,8 @@ const TRIES_ALONE = 3;
 
 export function reportFindings(m: Machine, live: Live): void {
   const { confirming, ledger, chain, leader } = live;
-  for (const [id, finding] of confirming.findings) if (isOutdated(m, live, id, finding)) confirming.findings.delete(id);
+  for (const [id, finding] of confirming.findings)
+    if (isFindingOutdated(m, live, id, finding)) confirming.findings.delete(id);
   if (
     confirming.report !== null &&
     effectiveParts(ledger, confirming.report.message, chain.committed.head).length === 0
@@ -68,11 +69,9 @@ function watchersOf(m: Machine, live: Live): ReadonlySet<NodeId> {
   return new Set(isOverForAll(administration.timeline, m.now) ? sages : []);
 }
 
-function isOutdated(m: Machine, live: Live, id: Hash, { statement, amendment }: Finding): boolean {
-  const submission = stillDue(m, live, id, statement.attempt);
-  if (submission === undefined) return true;
-  return amendment !== undefined && !mayAmend(live.ledger, submission, amendment);
-}
+export const isFindingOutdated = rule((m: Machine, live: Live, id: Hash, { statement }: Finding): boolean => {
+  return stillDue(m, live, id, statement.attempt) === undefined;
+});
 
 function isUrgent({ confirming }: Live): boolean {
   return confirming.isAwaited || [...confirming.findings.values()].some(({ agrees }) => !agrees);
@@ -105,15 +104,16 @@ function signReport(m: Machine, live: Live): void {
   confirming.report = { message, tries: 0, retryAt: 0 };
 }
 
-function changeFor(
-  m: Machine,
-  live: Live,
-  submission: LedgerSubmission,
-  finding: Finding,
-): Pick<CheckedVerdict, "amendment" | "correction"> {
-  if (finding.amendment !== undefined) return { amendment: finding.amendment };
-  return finding.agrees ? {} : { correction: signCorrection(m, live, submission, finding) };
-}
+export const changeFor = rule(
+  (
+    m: Machine,
+    live: Live,
+    submission: LedgerSubmission,
+    finding: Finding,
+  ): Pick<CheckedVerdict, "amendment" | "correction"> => {
+    return finding.agrees ? {} : { correction: signCorrection(m, live, submission, finding) };
+  },
+);
 
 function signCorrection(m: Machine, live: Live, submission: LedgerSubmission, finding: Finding): VerdictCertificate {
   const { id, assignments, language } = submission;

@@ -3,9 +3,8 @@
  * not tell those from sources that went home with their owners while it was offline.
  */
 import { nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
-import { hasConfirmations } from "../../protocol/ledger/confirmation/status.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
-import { type Hash, STORED, supports } from "../../protocol/model/index.ts";
+import { type Hash, rule, STORED } from "../../protocol/model/index.ts";
 import { lastHeardAt, store } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";
 import { checkIntervalMs, councilHeardAt } from "../recovery/takeover.ts";
@@ -20,20 +19,20 @@ const REFUSALS_MAX = 16;
 /** A sage greets the council at each of its checks, and a node that misses this many is out of reach. */
 const MISSED_CHECKS = 3;
 
-export function noteUnanswered(m: Machine, live: Live, submission: LedgerSubmission): void {
-  const { ledger, confirming } = live;
+export const noteUnanswered = rule((m: Machine, live: Live, submission: LedgerSubmission): void => {
+  const { confirming } = live;
   const { id, loggedAt, council } = submission;
-  if (!hasConfirmations(ledger) || !mayCount(submission)) return;
-  if (supports(live.basis.manifest, "deliveredSources")) countRefusal(m, live, submission);
+  if (!mayCount(submission)) return;
+  countRefusal(m, live, submission);
   if (confirming.withheld.has(id)) return;
   const isRecent = m.now - (submission.verdict?.at ?? loggedAt) < STALLED_AFTER * m.timing.deadMs;
   if (!isRecent && !council.some((node) => m.peers.get(node)?.connected === true)) return;
   confirming.withheld.add(id);
   store(m, { key: STORED.withheld + id, value: Uint8Array.of(1) });
-}
+});
 
 /** A request counts against the team only if an honest submitter would have delivered the source. */
-function countRefusal(m: Machine, live: Live, { id, submitter, loggedAt }: LedgerSubmission): void {
+export const countRefusal = rule((m: Machine, live: Live, { id, submitter, loggedAt }: LedgerSubmission): void => {
   const { confirming, recovery, ledger } = live;
   const refusals = confirming.refusals.get(id) ?? 0;
   const isRecent = (at: number | null): boolean => at !== null && m.now - at < MISSED_CHECKS * checkIntervalMs(m);
@@ -43,7 +42,7 @@ function countRefusal(m: Machine, live: Live, { id, submitter, loggedAt }: Ledge
   const node = nodeOf(ledger, submitter);
   if (wasInTouch || isRecent(lastHeardAt(m, node))) confirming.refusals.set(id, refusals + 1);
   else if (ledger.maps.members.has(node)) greet(m, live, [node]);
-}
+});
 
 export function isWithheldByTeam({ confirming, uncollected }: Live, id: Hash): boolean {
   return uncollected.has(id) && (confirming.refusals.get(id) ?? 0) >= REFUSALS_MAX;

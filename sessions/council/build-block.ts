@@ -1,20 +1,20 @@
 /** Builds a block from as much of the leader's queue as fits, with the resulting assignments (protocol.md §6.3). */
-import { CLAIM_MIN_MS } from "../../protocol/ledger/attestation.ts";
 import {
   APPEND_BODIES_MAX,
   BLOCK_BYTES_MAX,
   BLOCK_ENTRIES_MAX,
+  DISPUTE_PANEL,
+  type EntryOf,
   type Hash,
   type Instant,
-  DISPUTE_PANEL,
   type LogEntry,
+  rule,
   type SignedMessage,
   sourceBytesOf,
   type Statement,
-  supports,
   TRUSTED,
 } from "../../protocol/model/index.ts";
-import { chooseCluster, planAssigned } from "../../protocol/ledger/scheduling/scheduler.ts";
+import { planAssigned } from "../../protocol/ledger/scheduling/scheduler.ts";
 import { isOverFor } from "../../protocol/contest/index.ts";
 import { councilByLot } from "../../protocol/ledger/clusters/attendance.ts";
 import { RECEIPT_AGE_MAX_MS } from "../../protocol/ledger/receipts.ts";
@@ -45,7 +45,7 @@ interface Draft {
   readonly entries: LogEntry[];
   readonly bodies: SignedMessage[];
   redraws: boolean;
-  merges: boolean;
+  mayFreeze: boolean;
   bytes: number;
   bodyBytes: number;
   /** Loads are planned on the ledger's own scheduler and then undone, because folding the committed block adds them. */
@@ -67,7 +67,7 @@ export function buildBlock(
     entries: [],
     bodies: [],
     redraws: false,
-    merges: false,
+    mayFreeze: false,
     bytes: 0,
     bodyBytes: 0,
     undo: [],
@@ -76,8 +76,8 @@ export function buildBlock(
   let taken = 0;
   for (const proposal of leading.queue) {
     if (isFull(draft) || draft.entries.length >= entriesMax) break;
-    // A merge can bring a freeze. Only the next block can tell whether this verdict may still be readable.
-    if (proposal.type === "verdict" && draft.merges) break;
+    // A decision can bring a freeze. Only the next block can tell whether this verdict may still be readable.
+    if (proposal.type === "verdict" && draft.mayFreeze) break;
     taken += 1;
     add(m, live, draft, proposal);
   }
@@ -128,7 +128,7 @@ function add(m: Machine, live: Live, draft: Draft, proposal: Proposal): void {
       return;
     case "verdict":
       if (!isAwaited(live, proposal.certificate.statement)) {
-        // A rejudging was cancelled or a freeze was merged meanwhile; the submission may be judged again later.
+        // A rejudging was cancelled or a freeze was logged meanwhile; the submission may be judged again later.
         if (live.leading !== null) abandonVerdict(live.leading, proposal.certificate.statement.submission);
         return;
       }
@@ -138,14 +138,19 @@ function add(m: Machine, live: Live, draft: Draft, proposal: Proposal): void {
       return;
     case "entry":
       draft.entries.push(proposal.entry);
-      draft.merges ||= proposal.entry.type === (live.ledger.facts === null ? "merge" : "order");
-      draft.redraws ||=
-        proposal.entry.type === "map" &&
-        proposal.entry.session === live.ledger.scheduler.session &&
-        supports(live.basis.manifest, "councilByLot");
+      draft.mayFreeze ||= mayBringFreeze(live, proposal.entry);
+      draft.redraws ||= isRedraw(live, proposal.entry);
       draft.bytes += bytesOf(proposal.entry);
   }
 }
+
+export const mayBringFreeze = rule((_live: Live, { type }: LogEntry): boolean => {
+  return type === "order";
+});
+
+export const isRedraw = rule(({ ledger }: Live, entry: LogEntry): boolean => {
+  return entry.type === "map" && entry.session === ledger.scheduler.session;
+});
 
 function hasManyFigures({ testValues, sealed }: Statement): boolean {
   return testValues !== undefined || (sealed?.length ?? 0) > 1024;
@@ -173,15 +178,11 @@ function isAwaited({ ledger }: Live, statement: Statement): boolean {
   return submission !== undefined && isSealedAsRequired(submission, statement);
 }
 
-function addReceipt(
-  m: Machine,
-  live: Live,
-  draft: Draft,
-  proposal: Extract<Proposal, { readonly type: "receipt" }>,
-): void {
+type ProposedReceipt = Extract<Proposal, { readonly type: "receipt" }>;
+
+function addReceipt(m: Machine, live: Live, draft: Draft, proposal: ProposedReceipt): void {
   const { id, submission, message } = proposal;
-  const isNew = supports(live.basis.manifest, "attestations");
-  const at = isNew ? Math.max(proposal.at, draft.at - RECEIPT_AGE_MAX_MS) : proposal.at;
+  const at = receiptTime(live, proposal.at, draft.at);
   // A block adopted from an earlier leader may already contain it.
   if (live.ledger.submissions.has(id)) return;
   const { problem, language } = submission;
@@ -196,32 +197,36 @@ function addReceipt(
     return;
   }
   if (!isPractice) draft.undo.push(countReceipt(live.ledger.limits, { submitter, problem, at }));
-  const sourceBytes = sourceBytesOf(submission);
-  // Even the shortest delay matters if the contest has ended in between.
-  const missesEnd = isPractice && !isOverFor(live.ledger.administration.timeline, submitter, submission.at);
-  const { header } = submission;
-  const isClaimed = isNew && header === undefined && (missesEnd || at - submission.at >= CLAIM_MIN_MS);
-  const claim = isClaimed ? { claimedAt: submission.at } : {};
-  const login = submission.login === undefined ? {} : { login: submission.login.key };
-  draft.entries.push({
-    type: "receipt",
-    submission: id,
-    submitter,
-    problem,
-    language,
-    at,
-    sourceBytes,
-    ...claim,
-    ...login,
-    ...(header && { header }),
-  });
+  draft.entries.push(receiptEntry(live, proposal, at));
   addAttested(live, draft, id, at);
   draft.bodies.push(message);
-  draft.bytes += header === undefined ? ENTRY_BYTES_GUESS : 2 * ENTRY_BYTES_GUESS;
+  draft.bytes += submission.header === undefined ? ENTRY_BYTES_GUESS : 2 * ENTRY_BYTES_GUESS;
   draft.bodyBytes += message.body.length;
   // Practice is assigned a few at a time (administration/background). An attempt beyond the limit waits for the result.
   if (!isPractice && limit?.code !== "too-many") assign(m, live, draft, { id, submitter, problem, language });
 }
+
+/** A receipt has the time of its arrival, unless it has been queued for too long. */
+export const receiptTime = rule((_live: Live, arrivedAt: number, blockAt: number): number => {
+  return Math.max(arrivedAt, blockAt - RECEIPT_AGE_MAX_MS);
+});
+
+export const receiptEntry = rule(
+  (_live: Live, { id, submission, message }: ProposedReceipt, at: number): EntryOf<"receipt"> => {
+    const { problem, language, login, header } = submission;
+    return {
+      type: "receipt",
+      submission: id,
+      submitter: message.signer,
+      problem,
+      language,
+      at,
+      sourceBytes: sourceBytesOf(submission),
+      ...(login && { login: login.key }),
+      ...(header && { header }),
+    };
+  },
+);
 
 function addAssignment(
   m: Machine,
@@ -247,13 +252,10 @@ function assign(
 ): void {
   const { id, problem, language, assignments = [] } = task;
   const { scheduler } = live.ledger;
-  const tried = assignments.filter(({ session }) => session === scheduler.session).map(({ cluster }) => cluster);
   const abstentions = assignments.length === 0 ? undefined : proofOfDecline(live, id);
   const cluster =
     (isStalled ? TRUSTED : reservedClusterFor(live.ledger)) ??
-    (supports(live.basis.manifest, "homeClusters")
-      ? clusterFor(m, live, task, draft.at, abstentions !== undefined)
-      : chooseCluster(scheduler, id, language, tried));
+    clusterToAssign(m, live, task, draft.at, abstentions !== undefined);
   // An assignment in the block that draws the clusters again would be void.
   if (cluster === undefined || draft.redraws) return;
   draft.undo.push(planAssigned(scheduler, id, cluster, costOf(live.ledger, { problem, language })));
@@ -268,3 +270,15 @@ function assign(
     cluster,
   });
 }
+
+export const clusterToAssign = rule(
+  (
+    m: Machine,
+    live: Live,
+    task: Placed & Pick<LedgerSubmission, "id" | "problem">,
+    at: number,
+    declined: boolean,
+  ): number | undefined => {
+    return clusterFor(m, live, task, at, declined);
+  },
+);

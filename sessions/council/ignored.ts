@@ -10,14 +10,14 @@ import { endsAbsence } from "../../protocol/ledger/clusters/attendance.ts";
 import { isRevealLogged } from "../../protocol/ledger/clusters/next-draw.ts";
 import { sessionAt } from "../../protocol/ledger/clusters/session-clock.ts";
 import { openMandateClaim, validateMandateClaim } from "../../protocol/ledger/clusters/mandates.ts";
-import { decodeBody, requestIdOf, type Reveal, type SignedMessage, supports } from "../../protocol/model/index.ts";
+import { decodeBody, requestIdOf, type Reveal, rule, type SignedMessage } from "../../protocol/model/index.ts";
 import { forward, setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
+import { travelsAsFact } from "../unlogged/stamps.ts";
 import { giveUpLeader } from "./distrust.ts";
 import { effectiveParts } from "../../protocol/ledger/confirmation/fold.ts";
 import { expiryOf } from "../guard/expiry.ts";
 import { hasFact } from "../../protocol/ledger/facts/state.ts";
-import { isOrganizersFact } from "../../protocol/result/reading.ts";
 import { mayAdministerSoon } from "../administration/transfers.ts";
 
 export const IGNORED_TIMER = "ignored";
@@ -26,10 +26,9 @@ export const IGNORED_TIMER = "ignored";
 const WATCHED_MAX = 256;
 const REMINDERS = 3;
 
-export function watchRequest(m: Machine, live: Live, message: SignedMessage): void {
+export const watchRequest = rule((m: Machine, live: Live, message: SignedMessage): void => {
   const { ledger, watched } = live;
-  if (!supports(live.basis.manifest, "leaderChecks") || !(ledger.council.includes(m.self) || mayOrder(ledger, m.self)))
-    return;
+  if (!ledger.council.includes(m.self) && !mayOrder(ledger, m.self)) return;
   const id = requestIdOf(message);
   const expiresAt = expiryOf(m, message);
   const known = watched.get(id);
@@ -39,7 +38,7 @@ export function watchRequest(m: Machine, live: Live, message: SignedMessage): vo
   if (watched.has(id) || isFull || !isOpen(m, live, message)) return;
   watched.set(id, { message, since: m.now, term: -1, reminders: 0, expiresAt });
   if (watched.size === 1) setTimer(m, IGNORED_TIMER, m.timing.censorshipMs / REMINDERS);
-}
+});
 
 /** Whether an honest leader would log it now. */
 function isOpen(m: Machine, live: Live, message: SignedMessage): boolean {
@@ -52,7 +51,7 @@ function isOpen(m: Machine, live: Live, message: SignedMessage): boolean {
       true
     );
   if (message.kind === "confirmation") return effectiveParts(ledger, message, live.chain.committed.head).length > 0;
-  if (ledger.facts !== null && isOrganizersFact(message))
+  if (travelsAsFact(live, message))
     return (
       !hasFact(ledger.facts, requestIdOf(message)) &&
       mayOrder(ledger, message.signer) &&

@@ -14,35 +14,33 @@ import {
   type Hash,
   hashOf,
   type Instant,
+  invariant,
   type LeaderCertificate,
   type LogEntry,
   type NodeId,
   requestIdOf,
   roundOfTerm,
+  rule,
   sessionOfTerm,
-  termOf,
   type SignedMessage,
   submissionIdOf,
+  termOf,
   termOfCertificate,
-  supports,
-  invariant,
 } from "../../protocol/model/index.ts";
 import { addLoad, cycleMs } from "../batching/load.ts";
 import { buggify, clearTimer, emit, forward, notify, setTimer, signed } from "../effects.ts";
 import { justificationFor } from "../evidence/justification.ts";
-import { deadNodes } from "../liveness/dead-nodes.ts";
 import { nextRound } from "../election/central-election.ts";
 import { roundBound } from "../election/intervals.ts";
 import { endOf, moveCommitted } from "../../protocol/ledger/chain.ts";
 import { linked } from "../../protocol/ledger/linked-block.ts";
 import { applyCommitted, keepTail } from "../log/following.ts";
-import type { InFlight, Leading, Live, Machine, Proposal, Rival } from "../state.ts";
+import type { InFlight, Leading, Live, Machine, Proposal, Rival, SessionView } from "../state.ts";
 import { majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
 import { councilsInForce, pendingRecovery } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { overallBucket } from "../submissions/rate.ts";
 import { announce, announceMs, announcePending } from "./announcing.ts";
-import { composeCouncil } from "./legacy/composition.ts";
 import { buildBlock } from "./build-block.ts";
 import { BODY_KEY_PREFIX, receiptsIn, requestBodies, sendBodies } from "./bodies.ts";
 import { CLOCK_SKEW_MAX_MS } from "./validate-block.ts";
@@ -129,9 +127,7 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
   leading.status = "opening";
   const { certificate } = leading;
   const before = new Set(endOf(live.chain).councils.flat());
-  // From protocol 3 on a new term keeps the council, and `upkeep.ts` moves to the one that the lot gives.
-  const hasLots = supports(live.basis.manifest, "councilByLot");
-  const council = hasLots ? (councilsInForce(live).at(-1) ?? []) : composeCouncil(m, live, view, deadNodes(m, live));
+  const council = councilOfNewTerm(m, live, view);
   const adopted = receiptsIn(live, live.chain.tail);
   for (const member of new Set([...before, ...council])) {
     if (member === m.self) continue;
@@ -146,7 +142,7 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
   // A certificate has one vote for each member of its cluster's majority.
   const votes = Math.max(1, ...unlogged.map((each) => each.votes.length));
   const leaders = unlogged
-    .slice(0, hasLots && recovery !== null ? 0 : Math.floor(VOTES_PER_BLOCK_MAX / votes))
+    .slice(0, leadersInFirstBlock(live, recovery !== null, votes))
     .map((each): LogEntry => ({ type: "cluster-leader", certificate: each }));
   propose(
     m,
@@ -159,6 +155,16 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
 
 /** The others follow in later blocks. */
 const VOTES_PER_BLOCK_MAX = 3000;
+
+/** A recovery draws the clusters again, so their present leaders are not logged. */
+export const leadersInFirstBlock = rule((_live: Live, isRecovery: boolean, votesEach: number): number => {
+  return isRecovery ? 0 : Math.floor(VOTES_PER_BLOCK_MAX / votesEach);
+});
+
+/** A new term keeps the council, and `upkeep.ts` moves to the one that the lot gives. */
+export const councilOfNewTerm = rule((_m: Machine, live: Live, _view: SessionView): readonly NodeId[] => {
+  return councilsInForce(live).at(-1) ?? [];
+});
 
 export function enqueue(m: Machine, live: Live, proposal: Proposal): void {
   if (live.leading === null) return;
@@ -304,8 +310,8 @@ export function onAppendTimer(m: Machine, live: Live): void {
   const flight = live.leading?.inFlight;
   if (flight === null || flight === undefined) return;
   if (m.now - flight.since >= m.timing.suspectMs / 2 && yieldToPromises(m, live)) return;
-  if (supports(live.basis.manifest, "leaderChecks") && m.now - flight.since > CLOCK_SKEW_MAX_MS) {
-    // The council would refuse the block as backdated now. A new term puts a fresh one on top of it.
+  if (isTooOldToCommit(m, flight)) {
+    // A new term puts a fresh one on top of it.
     standDown(m, live);
     nextRound(m, live, "timeout");
     return;
@@ -315,6 +321,11 @@ export function onAppendTimer(m: Machine, live: Live): void {
   }
   setTimer(m, APPEND_TIMER, appendRetryMs(m, flight));
 }
+
+/** The council would refuse the block as backdated now. */
+export const isTooOldToCommit = rule(({ now }: Machine, { since }: InFlight): boolean => {
+  return now - since > CLOCK_SKEW_MAX_MS;
+});
 
 /**
  * A member has promised a higher term. The others may still be a majority: one suspicious or lying member does not stop
@@ -365,16 +376,16 @@ export function yieldIfDisplaced(m: Machine, live: Live): void {
  * The council of a branch that lost to this one cannot serve until the log has passed what it acknowledged there. A
  * higher term does that at once.
  */
-export function passRivalTerm(m: Machine, live: Live, { chain, history, index }: Rival, openTerm = 0): void {
-  const { ledger } = live;
-  // Without a merge, an election now would change the order of the requests that are being sent again.
-  if (!supports(live.basis.manifest, "merge")) return;
-  const { term } = chain.committed.head;
-  const isOutage = hasRecovery(history) || hasRecovery(ledger.history, index);
-  const nextSession = termOf(sessionOfTerm(term) + 1, 0);
-  const isPlausible = [term, nextSession].some((from) => from <= openTerm && openTerm <= from + OPEN_ROUNDS_MAX);
-  if (isOutage) passTerm(m, live, isPlausible ? openTerm : term);
-}
+export const passRivalTerm = rule(
+  (m: Machine, live: Live, { chain, history, index }: Rival, openTerm: number = 0): void => {
+    const { ledger } = live;
+    const { term } = chain.committed.head;
+    const isOutage = hasRecovery(history) || hasRecovery(ledger.history, index);
+    const nextSession = termOf(sessionOfTerm(term) + 1, 0);
+    const isPlausible = [term, nextSession].some((from) => from <= openTerm && openTerm <= from + OPEN_ROUNDS_MAX);
+    if (isOutage) passTerm(m, live, isPlausible ? openTerm : term);
+  },
+);
 
 /** Nothing proves a term without a committed block, so this bounds the elections that a liar gets from a fork. */
 export const OPEN_ROUNDS_MAX = 8;

@@ -4,9 +4,9 @@ import {
   type append,
   type codec,
   type NodeId,
+  rule,
   type SignedMessage,
   termOfCertificate,
-  supports,
 } from "../../protocol/model/index.ts";
 import { emit, send, signed } from "../effects.ts";
 import { accuse } from "../evidence/accusation.ts";
@@ -33,9 +33,8 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
     send(m, signer, "append-refused", { term: body.term, promised: live.promised, head });
     return ignore("old-term");
   }
-  const isStrict = supports(live.basis.manifest, "leaderChecks");
   if (live.forks.replay !== null) return ignore("switching-branches");
-  if (isStrict && live.ledger.excluded.has(signer)) return ignore("excluded");
+  if (refusesLeader(live, signer)) return ignore("excluded");
   const blocks = parseBlocks(body.blocks);
   if (blocks === undefined) return reject("malformed-block");
   const fork = forkIn(live, blocks);
@@ -45,14 +44,7 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
     noteHead(m, live, signer, (blocks[0]?.block.index ?? 0) - 1);
     return ignore("gap");
   }
-  if (tail === "wrong-previous" && isStrict) {
-    noteHead(m, live, signer, (blocks[0]?.block.index ?? 0) - 1);
-    checkHead(m, live, signer, {
-      index: (blocks[0]?.block.index ?? 0) - 1,
-      hash: (blocks[0] as ParsedBlock).block.previous,
-    });
-    return ignore("other-branch");
-  }
+  if (tail === "wrong-previous") return onOtherBranch(m, live, signer, blocks[0] as ParsedBlock);
   if (tail === "stale") return ignore("stale");
   if (typeof tail === "string") return reject(tail);
   const end = tail.at(-1);
@@ -68,9 +60,7 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
   // The same holds for a block that this node acknowledged on a branch that it has left since.
   if (contradictsAcknowledged(live, end.view.head)) return ignore("forked");
   if (supersedes(live.chain, tail)) {
-    // A leader that kept a block for a minute could otherwise give its friends' late submissions an early time.
-    const isBackdated = isStrict && end.block.at < m.now - CLOCK_SKEW_MAX_MS;
-    const objection = isBackdated ? "backdated" : objectionTo(m, live, tail, body.bodies);
+    const objection = objectionToAppend(m, live, tail, body.bodies);
     if (objection !== undefined) return ignore(objection);
     keepTail(m, live, tail, keepBodies(m, live, body.bodies));
     followTerm(live, body.term);
@@ -81,6 +71,25 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
   send(m, signer, ACK_KIND, ackOf(end));
   return ACCEPT;
 }
+
+export const refusesLeader = rule(({ ledger }: Live, leader: NodeId): boolean => {
+  return ledger.excluded.has(leader);
+});
+
+/** The leader's block follows one that this node does not have, so the log may have forked. */
+export const onOtherBranch = rule((m: Machine, live: Live, leader: NodeId, { block }: ParsedBlock): Validity => {
+  noteHead(m, live, leader, block.index - 1);
+  checkHead(m, live, leader, { index: block.index - 1, hash: block.previous });
+  return ignore("other-branch");
+});
+
+export const objectionToAppend = rule(
+  (m: Machine, live: Live, tail: readonly LinkedBlock[], bodies: readonly SignedMessage[]): string | undefined => {
+    // A leader that kept a block for a minute could otherwise give its friends' late submissions an early time.
+    const isBackdated = (tail.at(-1) as LinkedBlock).block.at < m.now - CLOCK_SKEW_MAX_MS;
+    return isBackdated ? "backdated" : objectionTo(m, live, tail, bodies);
+  },
+);
 
 /** Finds a block that conflicts with a stored one of the same term and index. */
 function forkIn(live: Live, blocks: readonly ParsedBlock[]): readonly [SignedMessage, SignedMessage] | undefined {

@@ -1,6 +1,7 @@
 /** What a central leader looks after between blocks, from protocol 3 on: the council, attendance and waiting tasks. */
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { councilByLot } from "../../protocol/ledger/clusters/attendance.ts";
+import { rule } from "../../protocol/model/index.ts";
 import { assignUnassigned, moveStrandedTasks } from "../evaluation/dispatch.ts";
 import { reportSilentMembers } from "../liveness/attendance.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
@@ -14,7 +15,7 @@ import { enqueue } from "./leading.ts";
 import { needsRedraw } from "./redrawing.ts";
 
 /** Runs with every heartbeat. */
-export function keepUp(m: Machine, live: Live): void {
+export const keepUp = rule((m: Machine, live: Live): void => {
   const { leading } = live;
   if (leading?.status !== "active") return;
   logDepartures(m, live, leading);
@@ -29,7 +30,7 @@ export function keepUp(m: Machine, live: Live): void {
   if (needsRedraw(live.ledger)) redraw(m, live);
   moveStrandedTasks(m, live, leading);
   assignUnassigned(m, live);
-}
+});
 
 /** Proposes the council that the lot gives, once a majority of it has answered: a dead council would stop the log. */
 function followLot(m: Machine, live: Live, leading: Leading): void {

@@ -13,15 +13,15 @@ import {
   later,
   type LeaderCertificate,
   type NodeId,
-  ROUNDS_MAX,
   roundOfTerm,
-  type SignedMessage,
+  ROUNDS_MAX,
+  rule,
   sessionOfTerm,
+  type SignedMessage,
   termOf,
   termOfCertificate,
-  supports,
-  VOTE_KIND,
   type Vote,
+  VOTE_KIND,
 } from "../../protocol/model/index.ts";
 import { forward, emit, notify, publish, sendAll, setTimer, signed } from "../effects.ts";
 import { accuse } from "../evidence/accusation.ts";
@@ -322,8 +322,7 @@ export function learnCentralLeader(
 /** Acts on a checked certificate, received or won. Returns whether it is new. */
 export function onCentralLed(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): boolean {
   if (!supersedesLeader(live, certificate)) return false;
-  const isReelected = live.leader?.leader === certificate.leader && live.leader.session === certificate.session;
-  if (!isReelected || !supports(live.basis.manifest, "leaderChecks")) beginTenure(live, certificate);
+  if (!continuesTenure(live, certificate)) beginTenure(live, certificate);
   live.leader = certificate;
   notify(m, {
     type: "leader-elected",
@@ -336,6 +335,10 @@ export function onCentralLed(m: Machine, live: Live, certificate: LeaderCertific
   if (certificate.session === live.centralElection.session) settle(m, live, certificate, won);
   return true;
 }
+
+export const continuesTenure = rule(({ leader }: Live, certificate: LeaderCertificate): boolean => {
+  return leader?.leader === certificate.leader && leader.session === certificate.session;
+});
 
 function supersedesLeader({ leader, ledger }: Live, certificate: LeaderCertificate): boolean {
   if (leader === null) return true;

@@ -4,9 +4,9 @@ import {
   type LeaderCertificate,
   type NodeId,
   roundOfTerm,
+  rule,
   sessionOfTerm,
   termOfCertificate,
-  supports,
   type Vote,
 } from "../../protocol/model/index.ts";
 import { emit, notify } from "../effects.ts";
@@ -43,11 +43,11 @@ export function standsAfterRecovery(live: Live, node: NodeId): boolean {
   return known?.statement.byMembers === true && isInForce(live, known) && known.statement.council.includes(node);
 }
 
-/** From protocol 3 on a sage may stand while it sits on the council, and in a session without clusters. */
-export function standsAsSage(m: Machine, live: Live, view: SessionView, node: NodeId): boolean {
-  if (m.joining.seats?.wasSage(node) !== true || !supports(live.basis.manifest, "fallback")) return false;
+/** A sage may stand while it sits on the council, and in a session without clusters. */
+export const standsAsSage = rule((m: Machine, live: Live, view: SessionView, node: NodeId): boolean => {
+  if (m.joining.seats?.wasSage(node) !== true) return false;
   return view.drawn.map.clusters.length === 0 || votersOf(live).includes(node);
-}
+});
 
 /**
  * Whether a plain vote would be evidence against this node. A sage cannot be accused of that, and recoveries need its
@@ -108,10 +108,10 @@ export function isAbandoned({ leader, distrust }: Live, node: NodeId): boolean {
 }
 
 /** This node has just given the leader up. It does not elect it again before the other members have had their say. */
-export function isJustGivenUp(m: Machine, { leader, distrust, distrustedTerm, basis }: Live, node: NodeId): boolean {
+export const isJustGivenUp = rule((m: Machine, { leader, distrust, distrustedTerm }: Live, node: NodeId): boolean => {
   if (leader?.leader !== node || termOfCertificate(leader) !== distrustedTerm) return false;
-  return supports(basis.manifest, "leaderChecks") && m.now - distrust.givenUpAt < m.timing.censorshipMs / 2;
-}
+  return m.now - distrust.givenUpAt < m.timing.censorshipMs / 2;
+});
 
 export function isLeaderHeard(m: Machine, live: Live, session: number): boolean {
   if (live.leader === null || live.leader.session !== session) return false;

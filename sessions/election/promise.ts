@@ -15,12 +15,12 @@ import {
   invariant,
   type LogHead,
   roundOfTerm,
+  rule,
   sessionOfTerm,
   STORED,
-  supports,
   termOf,
-  type Vote,
   vote,
+  type Vote,
 } from "../../protocol/model/index.ts";
 import { store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
@@ -81,10 +81,9 @@ export function assumeVotedIn(m: Machine, live: Live, term: number): void {
   m.castVote = { cluster: null, session: sessionOfTerm(term), round: roundOfTerm(term), candidate: m.self, head: null };
 }
 
-export function noteAcknowledged(live: Live, head: LogHead): void {
-  if (!supports(live.basis.manifest, "forkRepair")) return;
+export const noteAcknowledged = rule((live: Live, head: LogHead): void => {
   if (live.acknowledged === null || compareHeads(head, live.acknowledged) > 0) live.acknowledged = head;
-}
+});
 
 /** Normally the stored log shows what was acknowledged. Call this before blocks are removed from it. */
 export function storeAcknowledged(m: Machine, live: Live): void {

@@ -3,7 +3,7 @@
  * before its timeout (protocol.md §6.8). Each abstention is signed by its member, so a cluster leader cannot give up a
  * task alone.
  */
-import { type BodyOf, type SignedMessage, supports } from "../../protocol/model/index.ts";
+import { type BodyOf, rule, type SignedMessage } from "../../protocol/model/index.ts";
 import { judgesOf } from "../../protocol/ledger/clusters/history.ts";
 import { setTimer } from "../effects.ts";
 import { electorate } from "../../protocol/ledger/disputes/quarantine.ts";
@@ -12,7 +12,6 @@ import type { Live, Machine } from "../state.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { placeTask } from "../../protocol/ledger/scheduling/placement.ts";
 import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer } from "./dispatch.ts";
-import { chooseCluster } from "../../protocol/ledger/scheduling/scheduler.ts";
 import { canJudge } from "./task.ts";
 import { enqueue } from "../council/leading.ts";
 import { OTHER_SANDBOX } from "../upgrades/own-sandbox.ts";
@@ -61,13 +60,18 @@ export function countAbstention(m: Machine, live: Live, task: BodyOf<"abstention
 }
 
 /** Hurries if another cluster could take the task, or after the last attempt. The same cluster gets time to recover. */
-function isWorthHurrying(m: Machine, { ledger, basis }: Live, submission: LedgerSubmission): boolean {
-  const { id, assignments, triesFrom, language } = submission;
+function isWorthHurrying(m: Machine, live: Live, submission: LedgerSubmission): boolean {
+  const { ledger, basis } = live;
+  const { assignments, triesFrom } = submission;
   if (assignments.length - triesFrom >= basis.manifest.attemptsMax) return true;
   const { scheduler } = ledger;
   const tried = assignments.filter(({ session }) => session === scheduler.session).map(({ cluster }) => cluster);
-  const next = supports(basis.manifest, "homeClusters")
-    ? placeTask(ledger, submission, m.now, true)
-    : chooseCluster(scheduler, id, language, tried);
+  const next = clusterAfterDecline(m, live, submission);
   return next !== undefined && !tried.includes(next);
 }
+
+export const clusterAfterDecline = rule(
+  ({ now }: Machine, { ledger }: Live, submission: LedgerSubmission): number | undefined => {
+    return placeTask(ledger, submission, now, true);
+  },
+);

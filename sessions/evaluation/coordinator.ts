@@ -12,18 +12,18 @@ import {
   COMMITMENT_SET_KIND,
   commitmentOf,
   type CommitmentSet,
-  equalBytes,
   DISPUTE_PANEL,
+  equalBytes,
   type NodeId,
   PANEL,
   RESULT_KIND,
+  rule,
   type SignedMessage,
   type Statement,
   statement,
   type Submission,
   type Task,
   type VerdictCertificate,
-  supports,
 } from "../../protocol/model/index.ts";
 import { teamOf } from "../../protocol/ledger/clusters/history.ts";
 import { challengeVerdict } from "../disputes/challenge.ts";
@@ -98,7 +98,7 @@ function begin(
   { message, revision }: Assignment,
   submission: Submission,
 ): void {
-  const order = askingOrder(view, task, supports(live.basis.manifest, "homeClusters") ? message.signer : undefined);
+  const order = membersToAsk(live, view, task, message.signer);
   const held: CoordinatedTask = {
     task,
     revision,
@@ -118,6 +118,10 @@ function begin(
   askProbationers(m, live, held);
   setTimer(m, TASK_TIMER_PREFIX + taskId(task), m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
 }
+
+export const membersToAsk = rule((_live: Live, view: SessionView, task: Task, submitter: NodeId): readonly NodeId[] => {
+  return askingOrder(view, task, submitter);
+});
 
 function emptyProgress(): Pick<
   CoordinatedTask,
@@ -372,15 +376,19 @@ function sendVerdict(m: Machine, live: Live, certificate: VerdictCertificate): v
  */
 function reportNoVerdictReason(m: Machine, live: Live, held: CoordinatedTask): void {
   const reason = failureReason(held);
-  const isAtWork = (member: NodeId): boolean =>
-    !held.commitments.has(member) && !held.abstained.has(member) && !live.suspects.has(member);
-  const isBusy = supports(live.basis.manifest, "homeClusters") && [...held.asked.keys()].some(isAtWork);
+  const isBusy = isStillJudged(live, held);
   const report = reason === "" ? "" : `${reason}/${isBusy}`;
   if (held.certificate !== null || held.task.cluster === DISPUTE_PANEL || report === held.noVerdictReason) return;
   held.noVerdictReason = report;
   if (live.leader !== null)
     send(m, live.leader.leader, "hindrance", { ...held.task, reason, ...(isBusy ? { busy: true } : {}) });
 }
+
+export const isStillJudged = rule(({ suspects }: Live, { asked, commitments, abstained }: CoordinatedTask): boolean => {
+  return [...asked.keys()].some(
+    (member) => !commitments.has(member) && !abstained.has(member) && !suspects.has(member),
+  );
+});
 
 /** Skips late members, and resends a finished verdict until it is in the log. */
 export function onTaskTimer(m: Machine, live: Live, id: string): void {

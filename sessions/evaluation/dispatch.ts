@@ -5,15 +5,15 @@
 import {
   type Assignment,
   ASSIGNMENTS_MAX,
-  type Hash,
   DISPUTE_PANEL,
+  type Hash,
   type NodeId,
   requestIdOf,
-  type Task,
+  rule,
   sessionOfTerm,
+  type Task,
   TRUSTED,
   type VerdictCertificate,
-  supports,
 } from "../../protocol/model/index.ts";
 import { judgesOf, mapOf } from "../../protocol/ledger/clusters/history.ts";
 import { clearTimer, send, setTimer } from "../effects.ts";
@@ -34,7 +34,7 @@ import { ASSIGNMENTS_FULL_BYTES } from "../../protocol/model/messages/evaluation
 import { fitsProblem } from "../../protocol/ledger/disputes/finding.ts";
 import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
 import { hasAllowedProfile } from "../../protocol/ledger/profiles.ts";
-import { awaitBody, forgetRequest, queueReassignment } from "../council/state.ts";
+import { forgetRequest, queueReassignment } from "../council/state.ts";
 
 export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
 /** The most bytes that an assignment adds to its submission. */
@@ -89,11 +89,6 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
     case "authority":
       forgetRequest(leading, requestIdOf(change.message));
       return;
-    case "merged":
-      forgetRequest(leading, change.request);
-      for (const id of live.ledger.pending.keys())
-        if (!live.bodies.has(id) && !live.ledger.administration.waiting.has(id)) awaitBody(leading, id);
-      return;
     case "void":
       // A signer was banned or removed as a trusted judge while the verdict waited. Others must be able to settle it.
       if (change.entry === "verdict") leading.settling.clear();
@@ -107,6 +102,7 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
         resumePending(m, live);
       return;
     case "attested":
+    case "merged":
     case "rederived":
     case "started":
     case "admitted":
@@ -188,14 +184,16 @@ function timeLeft(m: Machine, live: Live, { assignments, triesFrom }: LedgerSubm
   const assigned = assignments.at(-1) as Assigned;
   const { scheduler } = live.ledger;
   const load = assigned.session === scheduler.session ? (scheduler.clusters[assigned.cluster]?.load ?? 0) : 0;
-  // Every further attempt adds to the load that made the last one slow.
-  const doublings = supports(live.basis.manifest, "homeClusters")
-    ? Math.min(DOUBLINGS_MAX, Math.max(0, assignments.length - triesFrom - 1))
-    : 0;
-  return Math.max(m.timing.suspectMs, assigned.at + m.timing.assignmentMs * 2 ** doublings + load - m.now);
+  const timeoutMs = attemptTimeoutMs(m, assignments.length - triesFrom);
+  return Math.max(m.timing.suspectMs, assigned.at + timeoutMs + load - m.now);
 }
 
 const DOUBLINGS_MAX = 3;
+
+/** Every further attempt adds to the load that made the last one slow. */
+export const attemptTimeoutMs = rule(({ timing }: Machine, attempts: number): number => {
+  return timing.assignmentMs * 2 ** Math.min(DOUBLINGS_MAX, Math.max(0, attempts - 1));
+});
 
 type Assigned = LedgerSubmission["assignments"][number];
 
@@ -280,13 +278,13 @@ export function onAssignmentTimer(m: Machine, live: Live, id: Hash): void {
     return;
   }
   // The commit sets the timer again. This one is for the case that no cluster can take the task yet.
-  setTimer(
-    m,
-    ASSIGNMENT_TIMER_PREFIX + id,
-    supports(live.basis.manifest, "homeClusters") ? lookAgainMs(m) : m.timing.assignmentMs,
-  );
+  setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, reassignAgainMs(m));
   enqueue(m, live, { type: "assign", id, after: submission.assignments.length });
 }
+
+export const reassignAgainMs = rule((m: Machine): number => {
+  return lookAgainMs(m);
+});
 
 /** A cluster cannot complete its majority, so the organizer's machines judge too. The first verdict counts. */
 export function onStalled(m: Machine, live: Live, { submission: id, attempt }: Task, signer: NodeId): Validity {

@@ -7,15 +7,16 @@ import {
   codec,
   COMMITMENT_KIND,
   commitmentOf,
+  DISPUTE_PANEL,
+  equalBytes,
   type EvaluationOutcome,
   type Event,
   type Hash,
   type JudgeResult,
-  DISPUTE_PANEL,
   type NodeId,
   PANEL,
   parseHash,
-  equalBytes,
+  rule,
   type SignedMessage,
   type Statement,
   type Submission,
@@ -25,13 +26,11 @@ import {
   submissionIdOf,
   type Task,
   verifyMessage,
-  supports,
 } from "../../protocol/model/index.ts";
 import { challengeVerdict } from "../disputes/challenge.ts";
-import { sameFinding } from "../../protocol/ledger/disputes/finding.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import { taskId } from "./task.ts";
-import { clearTimer, emit, hasBatches, isBusy, notify, openCycle, send, sendAll, setTimer } from "../effects.ts";
+import { clearTimer, emit, isBusy, notify, openCycle, send, sendAll, setTimer } from "../effects.ts";
 import type { EvaluationDone, EvaluationJob, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, cachingVerifierOf, type Validity } from "../routing.ts";
 import { isDecidedAlone, isReservedCluster } from "../../protocol/ledger/secrecy/route.ts";
@@ -47,14 +46,13 @@ import {
 import type { UnsignedResult } from "./state.ts";
 import { keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
 import { hashIn } from "../../protocol/ledger/forks.ts";
-import { contradictsDroppedResult } from "./legacy/dropped-results.ts";
 import { silenceLeftMs, timeLeftMs } from "./hung-judges.ts";
 import { signResults } from "./signing.ts";
 import { statementOf } from "./statement.ts";
 import { addJob } from "./task-order.ts";
 import { nextTurn, quickLaneOpensInMs } from "./turns.ts";
 import type { JudgingPause } from "../../protocol/model/judging-turn.ts";
-import { changedLanguages, mustAbstain, OTHER_SANDBOX, profileField } from "../upgrades/own-sandbox.ts";
+import { mustAbstain, OTHER_SANDBOX, profileField } from "../upgrades/own-sandbox.ts";
 import { PENDING_MAX } from "../submissions/admissible.ts";
 import { makeRoomForTask, stopIdleRun } from "./idle.ts";
 import { FALSE_RECEIPT, matchesReceipt } from "./false-receipt.ts";
@@ -292,10 +290,14 @@ export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
 
 function conclude(m: Machine, live: Live, id: string, judged: UnsignedResult): void {
   live.evaluator.finished.set(id, judged);
-  // A trusted judge gets its next task only after this verdict.
-  if (hasBatches(m) && isBusy(m) && !isDecidedAlone(live.ledger, judged.job.task.cluster)) openCycle(m);
+  if (signsAfterCycle(m, live, judged.job.task)) openCycle(m);
   else signFinished(m, live);
 }
+
+/** A busy node signs many results at once. A trusted judge does not, since its next task follows this verdict. */
+export const signsAfterCycle = rule((m: Machine, { ledger }: Live, { cluster }: Task): boolean => {
+  return isBusy(m) && !isDecidedAlone(ledger, cluster);
+});
 
 /** Signs the finished results together, and commits to them. */
 export function signFinished(m: Machine, live: Live): void {
@@ -323,71 +325,53 @@ export function signFinished(m: Machine, live: Live): void {
 }
 
 /** Returns undefined if this node abstains, or has to wait for the log. */
-function statementToSign(m: Machine, live: Live, id: string, judged: UnsignedResult): Statement | undefined {
-  const { job, result, limits, languages } = judged;
-  const digest = parseHash(result.digest);
-  // A judge error is this machine's fault and not the contestant's, so the machine abstains.
-  if (result.verdict === "JE" || digest === undefined) {
-    abstain(m, job, digest === undefined ? "the sandbox gave no digest" : "the judge could not decide");
-    return undefined;
-  }
-  const logged = live.ledger.submissions.get(job.task.submission);
-  const assigned = logged?.assignments[job.task.attempt - 1];
-  if (logged === undefined || assigned === undefined) {
-    postpone(live, id, judged);
-    return undefined;
-  }
-  if (!matchesReceipt(m, logged, job.submitter, job.submission)) {
-    abstain(m, job, FALSE_RECEIPT);
-    return undefined;
-  }
-  // A leader that names other test data or another task than the log could make an honest evaluator sign a wrong
-  // result.
-  if (!isAssigned(job, assigned)) {
-    abstain(m, job, "the log assigns another task");
-    return undefined;
-  }
-  const { language } = job.submission;
-  if (mustAbstain(m, live, job.task, [language, ...languages])) {
-    abstain(m, job, OTHER_SANDBOX, true);
-    return undefined;
-  }
-  const found = {
-    ...statementOf(job.task, result, digest, live.basis.manifest.deterministic),
-    ...profileField(m, live, job.task, language, languages),
-  };
-  const { ledger, chain, basis } = live;
-  const block = supports(basis.manifest, "resultsNameBlock")
-    ? hashIn(ledger.history, assigned.index, chain.committed.head)
-    : undefined;
-  const protectedStatement = protectStatement(m, live, block === undefined ? found : { ...found, block }, limits);
-  if (protectedStatement === undefined) {
-    abstain(m, job, NO_KEY);
-    return undefined;
-  }
-  if (contradictsDroppedResult(live, protectedStatement)) {
-    abstain(m, job, "this machine judged the same task differently before a fork", true);
-    return undefined;
-  }
-  if (
-    changedLanguages(m, live, [language, ...languages]).length > 0 &&
-    wouldConvictUnfairly(live, protectedStatement)
-  ) {
-    abstain(m, job, "the verdict may come from the contest's earlier judge profile");
-    return undefined;
-  }
-  return protectedStatement;
-}
+export const statementToSign = rule(
+  (m: Machine, live: Live, id: string, judged: UnsignedResult): Statement | undefined => {
+    const { job, result, limits, languages } = judged;
+    const digest = parseHash(result.digest);
+    // A judge error is this machine's fault and not the contestant's, so the machine abstains.
+    if (result.verdict === "JE" || digest === undefined) {
+      abstain(m, job, digest === undefined ? "the sandbox gave no digest" : "the judge could not decide");
+      return undefined;
+    }
+    const logged = live.ledger.submissions.get(job.task.submission);
+    const assigned = logged?.assignments[job.task.attempt - 1];
+    if (logged === undefined || assigned === undefined) {
+      postpone(live, id, judged);
+      return undefined;
+    }
+    if (!matchesReceipt(m, logged, job.submitter, job.submission)) {
+      abstain(m, job, FALSE_RECEIPT);
+      return undefined;
+    }
+    // A leader that names other test data or another task than the log could make an honest evaluator sign a wrong
+    // result.
+    if (!isAssigned(job, assigned)) {
+      abstain(m, job, "the log assigns another task");
+      return undefined;
+    }
+    const { language } = job.submission;
+    if (mustAbstain(m, live, job.task, [language, ...languages])) {
+      abstain(m, job, OTHER_SANDBOX, true);
+      return undefined;
+    }
+    const found = {
+      ...statementOf(job.task, result, digest, live.basis.manifest.deterministic),
+      ...profileField(m, live, job.task, language, languages),
+    };
+    const protectedStatement = protectStatement(m, live, withAssigningBlock(live, found, assigned), limits);
+    if (protectedStatement === undefined) abstain(m, job, NO_KEY);
+    return protectedStatement;
+  },
+);
 
-/**
- * A panel gets every evaluator excluded that signed another result. Before protocol 5 the log cannot tell that the
- * sandbox differs, so an upgraded panel member only confirms verdicts that no evaluator contradicts.
- */
-function wouldConvictUnfairly(live: Live, found: Statement): boolean {
-  if (found.cluster !== DISPUTE_PANEL || found.profile !== undefined) return false;
-  const hearing = live.ledger.disputes.open.get(found.submission);
-  return hearing === undefined || hearing.dissents.size > 0 || !sameFinding(hearing.before.statement, found);
-}
+/** After a fork, the same task can be assigned again with other tests. The block tells the two results apart. */
+export const withAssigningBlock = rule(
+  ({ ledger, chain }: Live, found: Statement, { index }: LoggedAssignment): Statement => {
+    const block = hashIn(ledger.history, index, chain.committed.head);
+    return block === undefined ? found : { ...found, block };
+  },
+);
 
 type LoggedAssignment = LedgerSubmission["assignments"][number];
 
@@ -438,12 +422,11 @@ function rememberDone(
   done.set(id, { ...signedResult, submitter, leader, tests: result.tests, compileLog: result.compileLog });
 }
 
-function abstain(m: Machine, job: EvaluationJob, reason: string, isOverloaded = false): void {
-  const busy =
-    isOverloaded && m.manifest !== null && supports(m.manifest, "homeClusters") ? ({ busy: true } as const) : {};
+export const abstain = rule((m: Machine, job: EvaluationJob, reason: string, isOverloaded: boolean = false): void => {
+  const busy = isOverloaded ? ({ busy: true } as const) : {};
   notifyFinished(m, job.task, "abstained", reason);
   send(m, job.leader, "abstention", { ...job.task, reason: publicReason(m, reason).slice(0, 300), ...busy });
-}
+});
 
 function notifyFinished(
   m: Machine,

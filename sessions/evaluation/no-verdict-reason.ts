@@ -1,6 +1,5 @@
 /** Why a submission has no verdict (protocol.md §6.8). Cluster leaders report the reason, and dead letters show it. */
 import { FREE_ATTEMPTS_MAX, isOutOfAttempts } from "../../protocol/ledger/attempts.ts";
-import { hasConfirmations } from "../../protocol/ledger/confirmation/status.ts";
 import { isDeclined } from "../../protocol/ledger/scheduling/placement.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/state.ts";
 import {
@@ -8,9 +7,9 @@ import {
   type codec,
   type EntryOf,
   type NodeId,
+  rule,
   type SignedMessage,
   TRUSTED,
-  supports,
 } from "../../protocol/model/index.ts";
 import type { CoordinatedTask, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -54,38 +53,51 @@ export function onNoVerdictReason(
 }
 
 /** The abstentions that let a task leave its cluster early, if the fold would accept them. */
-export function proofOfDecline(live: Live, id: LedgerSubmission["id"]): readonly SignedMessage[] | undefined {
+export const proofOfDecline = rule((live: Live, id: LedgerSubmission["id"]): readonly SignedMessage[] | undefined => {
   const abstained = live.leading?.abstained.get(id);
   const submission = live.ledger.pending.get(id);
-  if (abstained === undefined || submission === undefined || !supports(live.basis.manifest, "homeClusters"))
-    return undefined;
+  if (abstained === undefined || submission === undefined) return undefined;
   const abstentions = [...abstained.members.values()];
   return isDeclined(live.ledger, submission, abstentions, live.rules.verifier) ? abstentions : undefined;
-}
+});
 
-/**
- * The entry that gives a submission up, if it is time for that. From protocol 3 on a timeout is never enough: the
- * evaluators must have reported that they cannot judge it, and not just that they are busy.
- */
+/** The entry that gives a submission up, if it is time for that. */
 export function deadLetterFor(
-  { basis, ledger, leading }: Live,
+  live: Live,
   submission: LedgerSubmission,
   mayFallBack: boolean,
 ): EntryOf<"dead-letter"> | undefined {
+  const { basis, ledger, leading } = live;
   const { id, assignments, triesFrom } = submission;
   if (isOutOfAttempts(ledger, submission))
     return { type: "dead-letter", submission: id, reason: "it has been judged too many times" };
   if (leading === null || assignments.length - triesFrom < basis.manifest.attemptsMax) return undefined;
   const entry = { type: "dead-letter", submission: id, reason: leading.noVerdictReasons.get(id) ?? "" } as const;
-  if (!supports(basis.manifest, "homeClusters") || assignments.length >= FREE_ATTEMPTS_MAX) return entry;
-  // Cheaters can abstain, to keep a rival without a verdict or their own program away from new tests.
-  const wasOffered = assignments.slice(triesFrom).some(({ cluster }) => cluster === TRUSTED);
-  if (hasConfirmations(ledger) && mayFallBack && !wasOffered) return undefined;
-  const abstained = leading.abstained.get(id);
-  if (abstained?.attempt === assignments.length && abstained.moved) {
-    return abstained.isBusy ? undefined : { ...entry, abstentions: [...abstained.members.values()] };
-  }
-  // If the evaluators only disagree, the organizer's machines can still decide.
-  const isUndecided = mayFallBack && abstained === undefined && !assignments.some(({ cluster }) => cluster === TRUSTED);
-  return entry.reason === "" || leading.stillJudged.has(id) || isUndecided ? undefined : entry;
+  if (assignments.length >= FREE_ATTEMPTS_MAX) return entry;
+  if (mayFallBack && awaitsTrustedJudge(live, submission)) return undefined;
+  return withProof(live, submission, entry, mayFallBack);
 }
+
+/** Cheaters can abstain, to keep a rival without a verdict or their own program away from new tests. */
+export const awaitsTrustedJudge = rule((_live: Live, { assignments, triesFrom }: LedgerSubmission): boolean => {
+  return !assignments.slice(triesFrom).some(({ cluster }) => cluster === TRUSTED);
+});
+
+/** A timeout is never enough. The evaluators must have reported that they cannot judge it even at leisure. */
+export const withProof = rule(
+  (
+    { leading }: Live,
+    { id, assignments }: LedgerSubmission,
+    entry: EntryOf<"dead-letter">,
+    mayFallBack: boolean,
+  ): EntryOf<"dead-letter"> | undefined => {
+    const abstained = leading?.abstained.get(id);
+    if (abstained?.attempt === assignments.length && abstained.moved) {
+      return abstained.isBusy ? undefined : { ...entry, abstentions: [...abstained.members.values()] };
+    }
+    // If the evaluators only disagree, the organizer's machines can still decide.
+    const isUndecided =
+      mayFallBack && abstained === undefined && !assignments.some(({ cluster }) => cluster === TRUSTED);
+    return entry.reason === "" || leading?.stillJudged.has(id) === true || isUndecided ? undefined : entry;
+  },
+);

@@ -3,7 +3,7 @@
  * another attempt would fail like the last one. The submission waits and keeps its attempts, and its submitter learns
  * why. The cluster leader asks members that come back, and a later session draws clusters from the live nodes.
  */
-import { type codec, type NodeId, type shortage, TRUSTED, supports } from "../../protocol/model/index.ts";
+import { type codec, type NodeId, rule, type shortage, TRUSTED } from "../../protocol/model/index.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { mapOf } from "../../protocol/ledger/clusters/history.ts";
 import { electorate } from "../../protocol/ledger/disputes/quarantine.ts";
@@ -14,7 +14,6 @@ import type { Live, Machine } from "../state.ts";
 import type { Shortage } from "../submissions/state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { mayFallBack } from "./fallback.ts";
-import { refillCluster } from "./legacy/refill.ts";
 import { canJudge } from "./task.ts";
 
 export const SHORTAGE_TIMER = "shortage";
@@ -39,15 +38,16 @@ export function watchMachines(m: Machine, live: Live): void {
 export function onShortageTimer(m: Machine, live: Live): void {
   if (live.leading === null) return;
   live.leading.watchesMachines = false;
+  reportShortages(m, live);
+  if (live.ledger.pending.size > 0) watchMachines(m, live);
+}
+
+/** Returns whether any submission waits for machines. */
+export const reportShortages = rule((m: Machine, live: Live): boolean => {
   let looked = 0;
   let lacks = false;
   for (const submission of live.ledger.pending.values()) {
-    // From protocol 3 on a task is not even assigned while its clusters have no leader.
-    const isOut =
-      submission.phase === "assigned"
-        ? submission.assignments.at(-1)?.cluster !== TRUSTED
-        : supports(live.basis.manifest, "fallback");
-    if (!isOut || mayFallBack(m, live, submission)) continue;
+    if (!needsCluster(live, submission) || mayFallBack(m, live, submission)) continue;
     // Usually all members are present, and the first cluster shows it.
     const waits = waitsForMachines(m, live, submission);
     if (!waits && looked === 0 && deadNodes(m, live).size === 0) break;
@@ -55,9 +55,13 @@ export function onShortageTimer(m: Machine, live: Live): void {
     looked += 1;
     if (looked >= NOTIFIED_MAX) break;
   }
-  if (lacks && !supports(live.basis.manifest, "fallback")) refillCluster(m, live);
-  if (live.ledger.pending.size > 0) watchMachines(m, live);
-}
+  return lacks;
+});
+
+/** A task is not even assigned while its clusters have no leader. */
+export const needsCluster = rule((_live: Live, { phase, assignments }: LedgerSubmission): boolean => {
+  return phase !== "assigned" || assignments.at(-1)?.cluster !== TRUSTED;
+});
 
 /** What the best-staffed cluster of this session lacks. Null if there are enough machines, or if it is unknown. */
 export function shortageOf(m: Machine, live: Live, submission: LedgerSubmission): Shortage | null {

@@ -7,52 +7,55 @@
  * over. If it published the tests now, someone could carry them to the lab, and no later decision could take that back.
  * So the laptop first asks the other machines, and leaves the step to a person if one does not answer.
  */
+import { isSettled } from "../../protocol/ledger/administration/latest.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { Doubt, GuardedStep } from "../../protocol/model/doubts.ts";
-import { type NodeId, supports } from "../../protocol/model/index.ts";
+import { type NodeId, rule } from "../../protocol/model/index.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import type { Live, Machine } from "../state.ts";
 import { openArrival } from "./gaps.ts";
 import { isInOwnLog, isMerging, otherOrganizers } from "./reports.ts";
 import { hasSignedOff } from "./signing-off.ts";
-import type { Ledger } from "../../protocol/ledger/state.ts";
 import { HEARD_WITHIN_MS, latelyMs, machineDoubt, needsAllSubmissions } from "./reach.ts";
-import { withOlderDoubts, withOlderWarnings } from "./legacy/doubts.ts";
 
 /** Why this machine must not take the step on its own. Only answers to what it has asked since `since` count. */
 export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: number): readonly Doubt[] {
   // Final results prevail over any extension, and finalizing has already settled any doubt about silent machines.
   if (step === "unfreeze" && isSettled(live.ledger)) return isMerging(m, live) ? [{ type: "merging" }] : [];
+  return [...doubtsAboutOthers(m, live, step, since), ...localDoubts(m, live, step, since)];
+}
+
+function doubtsAboutOthers(m: Machine, live: Live, step: GuardedStep, since: number): readonly Doubt[] {
   const doubts = otherOrganizers(m).flatMap((node) => doubtAboutMachine(m, live, node, step, since) ?? []);
   if (isMerging(m, live) || lacksAcceptedDecision(live.ledger)) doubts.push({ type: "merging" });
-  const own = ownDoubts(m, live);
-  // A later finalization can include any submission, so only an unknown extension can do harm.
-  return [...doubts, ...(live.ledger.facts === null ? withOlderDoubts(m, live, step, since, own) : own)];
+  return doubts;
 }
 
 /** A machine that has handed over is not asked any more, but it has named its last decisions, such as an extension. */
 function lacksAcceptedDecision({ facts }: Ledger): boolean {
-  if (facts === null) return false;
   const { departures, links } = facts.result.authority;
   const handedOver = [...departures.values()].filter(({ head }) => head === undefined);
   return handedOver.some(({ accepts = [] }) => accepts.some((id) => !links.has(id)));
 }
 
-/** Whether the contest is final, and the guard has had its say on that. */
-export function isSettled({ administration: { finalized }, facts }: Ledger): boolean {
-  return finalized !== null && (facts === null || finalized.cleared === true);
-}
+/** A later finalization can include any submission, so only an unknown extension can do harm, whatever the step. */
+export const localDoubts = rule((m: Machine, live: Live, _step: GuardedStep, _since: number): readonly Doubt[] => {
+  return ownDoubts(m, live);
+});
 
 /** What is known without asking, for a warning in advance. */
-export function standingDoubts(m: Machine, live: Live): readonly Doubt[] {
-  const isGreeting = supports(live.basis.manifest, "fallback") && m.now > live.basis.startsAt + HEARD_WITHIN_MS;
-  const isSilent = (node: NodeId): boolean => !isHeardWithin(m, node, latelyMs(m)) && !hasSignedOff(m, live, node);
-  const silent = isGreeting ? otherOrganizers(m).filter(isSilent) : [];
+export const standingDoubts = rule((m: Machine, live: Live): readonly Doubt[] => {
+  const silent = silentOrganizers(m, live);
   // A new standby gets its confirmation from the main machine within seconds, which is no reason for a warning.
   const isJoining = silent.length === 0 && openArrival(m)?.type === "standby";
   const own = ownDoubts(m, live).filter(({ type }) => !(isJoining && type === "restored"));
-  const others = live.ledger.facts === null ? withOlderWarnings(m, live, own) : own;
-  return [...silent.map((node) => machineDoubt(live, "silent", node)), ...others];
-}
+  return [...silent.map((node) => machineDoubt(live, "silent", node)), ...own];
+});
+
+export const silentOrganizers = rule((m: Machine, live: Live): readonly NodeId[] => {
+  if (m.now <= live.basis.startsAt + HEARD_WITHIN_MS) return [];
+  return otherOrganizers(m).filter((node) => !isHeardWithin(m, node, latelyMs(m)) && !hasSignedOff(m, live, node));
+});
 
 function doubtAboutMachine(m: Machine, live: Live, node: NodeId, step: GuardedStep, since: number): Doubt | undefined {
   const report = m.guard.reports.get(node);

@@ -2,13 +2,14 @@
  * A signed step can wait for minutes, for example until a dead council is replaced. The contest may be extended
  * elsewhere meanwhile, so the step is offered only while the guard keeps letting it pass.
  */
+import { isSettled } from "../../protocol/ledger/administration/latest.ts";
 import { openOrder } from "../../protocol/ledger/administration/orders.ts";
 import { areAccepted, type GuardedStep, type Overruling } from "../../protocol/model/doubts.ts";
-import type { Hash } from "../../protocol/model/index.ts";
+import { type Hash, rule } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import type { FactStatus } from "../unlogged/rule.ts";
 import type { Clearance, UnloggedFact } from "../unlogged/state.ts";
-import { doubtsAbout, isSettled } from "./doubts.ts";
+import { doubtsAbout } from "./doubts.ts";
 import { guardedStepIn } from "./expiry.ts";
 import { isMerging } from "./reports.ts";
 import { ask, ASK_AGAIN_MS, refusalOf, timeoutMs } from "./waiting.ts";
@@ -52,10 +53,8 @@ export function guardQueued(m: Machine, live: Live, fact: UnloggedFact): FactSta
 }
 
 /** Whether the command only completes a step that a log has already. */
-function isDecided({ ledger }: Live, { heldUntil }: UnloggedFact, step: GuardedStep): boolean {
-  // Before protocol 4, the commands of a losing branch are sent again.
-  if (heldUntil !== undefined) return true;
+export const isDecided = rule(({ ledger }: Live, _fact: UnloggedFact, step: GuardedStep): boolean => {
   if (step === "final-tests") return ledger.secrecy.finalRuns.size > 0;
   const { finalized } = ledger.administration;
   return step === "publish-keys" && isSettled(ledger) && finalized?.withholdKeys !== true;
-}
+});

@@ -1,6 +1,6 @@
 /** An organizer's machine asks other machines whether they have anything that its log lacks. */
 import { hashIn } from "../../protocol/ledger/forks.ts";
-import { type BodyOf, type LogHead, type NodeId, ORDER_KIND, supports } from "../../protocol/model/index.ts";
+import { type BodyOf, type LogHead, type NodeId, ORDER_KIND, rule } from "../../protocol/model/index.ts";
 import { send, sendAll } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";
 import { isFetchingBranch } from "../log/branch-parts.ts";
@@ -10,7 +10,6 @@ import { awaitingReceipt, holdsEarlierTime } from "../submissions/attesting.ts";
 import { holdsDroppedFacts } from "../unlogged/branches.ts";
 import { mayHaveLostMostMembers, openArrival, openGaps } from "./gaps.ts";
 import { unloggedOf } from "../unlogged/set.ts";
-import { awaitsMerge } from "../log/legacy/merging.ts";
 
 type Report = BodyOf<"sync-report">;
 
@@ -19,12 +18,12 @@ export function otherOrganizers(m: Machine): readonly NodeId[] {
   return m.joining.seats?.holders().filter((node) => node !== m.self) ?? [];
 }
 
-export function requestReports(m: Machine, live: Live, nodes: readonly NodeId[]): void {
+export const requestReports = rule((m: Machine, live: Live, nodes: readonly NodeId[]): void => {
   if (nodes.length === 0) return;
   // The greeting makes either side fetch the blocks that it lacks, or notice a fork.
   greet(m, live, nodes);
-  if (supports(live.basis.manifest, "syncReports")) sendAll(m, nodes, "sync-request", { at: m.now });
-}
+  sendAll(m, nodes, "sync-request", { at: m.now });
+});
 
 export function onSyncRequest(m: Machine, live: Live, { at }: BodyOf<"sync-request">, signer: NodeId): Validity {
   if (m.joining.seats?.isHolder(signer) !== true) return ignore("not-a-sage");
@@ -45,9 +44,9 @@ export function unloggedAt(m: Machine, live: Live): Report["unlogged"] {
   return hasSubmissions ? "submissions" : "nothing";
 }
 
-export function isMerging(m: Machine, live: Live): boolean {
-  return live.forks.replay !== null || live.forks.review !== null || isFetchingBranch(m, live) || awaitsMerge(m, live);
-}
+export const isMerging = rule((m: Machine, live: Live): boolean => {
+  return live.forks.replay !== null || live.forks.review !== null || isFetchingBranch(m, live);
+});
 
 function followsSince(m: Machine): Report["followsSince"] {
   if (openArrival(m) !== undefined || m.guard.copiedAt !== null || m.repair !== null) return null;

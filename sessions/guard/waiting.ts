@@ -1,11 +1,12 @@
 /** An irreversible step waits a few seconds for the other machines' reports. Then it is taken, or left to a person. */
+import { isSettled } from "../../protocol/ledger/administration/latest.ts";
 import { areAccepted, type Doubt, type GuardedStep, refusalText } from "../../protocol/model/doubts.ts";
-import { LIVING_MAX } from "../../protocol/model/index.ts";
+import { LIVING_MAX, rule } from "../../protocol/model/index.ts";
 import { type Failed, failed } from "../administration/faults.ts";
 import { notify, setTimer } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";
 import type { Live, Machine } from "../state.ts";
-import { doubtsAbout, isSettled } from "./doubts.ts";
+import { doubtsAbout } from "./doubts.ts";
 import { expectedMembers, mayHaveLostMostMembers } from "./gaps.ts";
 import { otherOrganizers, requestReports } from "./reports.ts";
 import type { WaitingStep } from "./state.ts";
@@ -60,8 +61,7 @@ export function releaseCommands(m: Machine, live: Live): ReadonlyMap<string, Wai
     if (doubts.length === 0 || (each.waitedMs >= ASK_AGAIN_MS && areAccepted(doubts, despite))) {
       waiting.delete(request);
       released.set(request, each);
-    } else if (step === "finalize" && live.ledger.facts !== null && each.waitedMs >= timeoutMs(m)) {
-      // It can be followed by another one. The keys and the frozen verdicts cannot be taken back, so they still wait.
+    } else if (canBeRevised(live, step) && each.waitedMs >= timeoutMs(m)) {
       waiting.delete(request);
       released.set(request, { ...each, hasDoubts: true });
     } else if (each.waitedMs >= timeoutMs(m)) {
@@ -74,6 +74,11 @@ export function releaseCommands(m: Machine, live: Live): ReadonlyMap<string, Wai
   if (waiting.size > 0) setTimer(m, GUARD_TIMER, TICK_MS);
   return released;
 }
+
+/** A finalization can be followed by another one. The keys and the frozen verdicts cannot be taken back. */
+export const canBeRevised = rule((_live: Live, step: GuardedStep): boolean => {
+  return step === "finalize";
+});
 
 /** Called repeatedly while a finalization wants its keys published. */
 export function mayPublishKeys(m: Machine, live: Live, dueSince: number): boolean {

@@ -4,7 +4,7 @@
  */
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { LedgerVerdict } from "../../protocol/ledger/submission.ts";
-import { type NodeId, type SignedMessage, supports, toHex } from "../../protocol/model/index.ts";
+import { type NodeId, rule, type SignedMessage, toHex } from "../../protocol/model/index.ts";
 import { MerkleLog } from "../../protocol/model/merkle-log.ts";
 import { type Checkpoint, verdictLeaf, type VerdictProof } from "../../protocol/model/messages/checkpoint.ts";
 import { send, sendAll } from "../effects.ts";
@@ -31,12 +31,12 @@ function growTree({ ledger, tree, places }: Checkpoints): void {
   }
 }
 
-function ledgerOf({ live }: Machine): Ledger | undefined {
-  return live !== null && supports(live.basis.manifest, "checkpoints") ? live.ledger : undefined;
-}
+export const ledgerToProve = rule(({ live }: Machine): Ledger | undefined => {
+  return live?.ledger;
+});
 
 export function requestCheckpoint(m: Machine): void {
-  const ledger = ledgerOf(m);
+  const ledger = ledgerToProve(m);
   if (ledger === undefined || ledger.verdicts.length === 0) return;
   const known = checkpointsOf(m, ledger);
   // The clock may have been set back since the last request.
@@ -47,7 +47,7 @@ export function requestCheckpoint(m: Machine): void {
 }
 
 export function onCheckpointRequest(m: Machine, wanted: Pick<Checkpoint, "size">, host: NodeId): Validity {
-  const ledger = ledgerOf(m);
+  const ledger = ledgerToProve(m);
   if (!ledger?.administration.seats.isHolder(m.self)) return ignore("not-a-sage");
   const known = checkpointsOf(m, ledger);
   growTree(known);
@@ -63,7 +63,7 @@ export function onCheckpoint(
   _from: NodeId,
   message: SignedMessage,
 ): Validity {
-  const ledger = ledgerOf(m);
+  const ledger = ledgerToProve(m);
   if (!ledger?.administration.seats.isHolder(sage)) return ignore("not-a-sage");
   const { tree, signed } = checkpointsOf(m, ledger);
   if (size <= (signed.get(sage)?.size ?? 0)) return ignore("known");

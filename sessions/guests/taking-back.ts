@@ -4,6 +4,7 @@ import {
   decodeBody,
   encodeMessage,
   later,
+  rule,
   type SignedMessage,
   STORED,
   SUBMISSION_KIND,
@@ -33,11 +34,7 @@ export function takeBack(m: Machine, command: Returned): ParticipantReply {
   if (waiting.length >= QUOTAS.receipt)
     return { type: "failed", code: "outbox-full", reason: "this host is overloaded; try again in a moment" };
   const { submission } = voucher;
-  if (
-    submission !== null &&
-    command.submission !== undefined &&
-    lacks(live.ledger, submission.submission, submission.at)
-  )
+  if (submission !== null && command.submission !== undefined && lacks(live, submission.submission, submission.at))
     store(m, { key: STORED.body + submission.submission, value: encodeMessage(command.submission) });
   keepFact(m, command.receipt, { returned: { voucher, start: command.start }, retryAt: later(m.now, GATHER_MS) });
   return { type: "taken-back", isTaken: true };
@@ -66,8 +63,7 @@ function openVoucher(
   { guest, receipt, submission, start }: Returned,
 ): Voucher | undefined {
   const isOfSage = receipt.kind === VOUCHER_KIND && ledger.administration.seats.wasSage(receipt.signer);
-  // From protocol 7 on it would become this sage's own stamp, and a removed machine can sign any date.
-  if (ledger.facts !== null && m.joining.seats?.wasRemoved(receipt.signer) === true) return undefined;
+  if (isFromRemovedSage(m, receipt)) return undefined;
   const body = isOfSage ? codec.decode(voucherShape, receipt.body, VOUCHER_BYTES_MAX) : undefined;
   if (body?.guest !== guest || body.submission?.submission !== (submission && submissionIdOf(submission)))
     return undefined;
@@ -79,3 +75,8 @@ function openVoucher(
     message === undefined || (message.kind === kind && message.signer === guest && isSigned(message));
   return isSigned(receipt) && isOfGuest(submission, SUBMISSION_KIND) && isOfGuest(start, START_KIND) ? body : undefined;
 }
+
+/** A voucher becomes this sage's own stamp, and a removed machine can sign any date. */
+export const isFromRemovedSage = rule(({ joining }: Machine, { signer }: SignedMessage): boolean => {
+  return joining.seats?.wasRemoved(signer) === true;
+});

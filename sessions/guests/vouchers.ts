@@ -3,15 +3,7 @@
  * submissions, and the sage merges those as it would the losing branch of a fork (guests.md, "Guests").
  */
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
-import type { Ledger } from "../../protocol/ledger/state.ts";
-import {
-  codec,
-  type Hash,
-  type NodeId,
-  type SignedMessage,
-  signMessage,
-  supports,
-} from "../../protocol/model/index.ts";
+import { codec, type Hash, type NodeId, rule, type SignedMessage, signMessage } from "../../protocol/model/index.ts";
 import { VOUCHER_KIND, voucherShape } from "../../protocol/model/messages/voucher.ts";
 import { lacksSource } from "../administration/collecting.ts";
 import { mayAdministerSoon } from "../administration/transfers.ts";
@@ -36,21 +28,17 @@ export interface IssuedVoucher<Signed = SignedMessage> extends HeldCopy {
 }
 
 /** Whether this node can put a submission back at the time of its voucher. */
-export function takesVouchers(m: Machine, live: Live): boolean {
-  return supports(live.basis.manifest, "merge") && mayAdministerSoon(m, live, m.self);
-}
+export const takesVouchers = rule((m: Machine, live: Live): boolean => {
+  return mayAdministerSoon(m, live, m.self);
+});
 
 /** Whether the log lacks the submission, or has it at a later time that can still be corrected. */
-export function lacks(
-  { submissions, administration, basis, facts }: Ledger,
-  submission: Hash,
-  at: number | null,
-): boolean {
-  const logged = submissions.get(submission);
-  if (logged === undefined) return true;
-  if (facts !== null) return at !== null && earliestStamp(facts, submission) > Math.max(at, basis.startsAt);
-  return at !== null && administration.finalized === null && logged.at > Math.max(at, basis.startsAt);
-}
+export const lacks = rule(
+  ({ ledger: { submissions, facts }, basis }: Live, submission: Hash, at: number | null): boolean => {
+    if (!submissions.has(submission)) return true;
+    return at !== null && earliestStamp(facts, submission) > Math.max(at, basis.startsAt);
+  },
+);
 
 /** The copies that are in the log, but whose source this sage does not have. */
 export function wantedSources(m: Machine, copies: readonly HeldCopy[]): readonly Hash[] {
@@ -71,7 +59,7 @@ export function compareCopies(
   const displayName = ledger.maps.guests.get(guest)?.displayName;
   const missing = copies.flatMap(({ submission, at }) => {
     if (submission === null) return isSage && at !== null && displayName === undefined ? [null] : [];
-    return lacks(ledger, submission, isSage ? at : null) ? [submission] : [];
+    return lacks(live, submission, isSage ? at : null) ? [submission] : [];
   });
   if (displayName === undefined || !isSage || !mayOrder(ledger, m.self)) return { missing, receipts: [] };
   const startedAt = ledger.administration.timeline.starts?.[guest] ?? null;

@@ -3,36 +3,38 @@
  * list.
  */
 import {
-  STORED,
   type Admission,
   admission,
   authorities,
   AUTHORITIES_BYTES_MAX,
   AUTHORITIES_KIND,
-  AUTHORITY_BYTES_MAX,
+  type Authority,
   authority,
+  AUTHORITY_BYTES_MAX,
   codec,
   decodeMessage,
   DISPLAY_NAME_CHARACTERS_MAX,
   encodeMessage,
   EPOCH_SERIALS,
-  type Authority,
-  MANIFEST_KIND,
+  type Manifest,
   manifest as manifestShape,
   MANIFEST_BYTES_MAX,
+  MANIFEST_KIND,
+  MEMBER_LIST_BYTES_MAX,
+  memberListCertificate,
+  type MemberListCertificate,
+  type MessageKind,
   type NodeId,
   openManifest,
   REGISTER_BYTES_MAX,
   type Rejection,
   REMOVAL_KIND,
-  MEMBER_LIST_BYTES_MAX,
-  type MemberListCertificate,
-  memberListCertificate,
+  rule,
   Seats,
   type SignedMessage,
+  STORED,
   verifyMessage,
   welcome,
-  type MessageKind,
 } from "../../protocol/model/index.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { revealFits } from "../../protocol/ledger/clusters/beacon.ts";
@@ -238,13 +240,18 @@ export function learnManifest(m: Machine, message: SignedMessage): boolean {
   if (m.manifest !== null) return true;
   const opened = openManifest(m.config.verifier, m.contest, message);
   if (opened === undefined) return false;
-  m.manifest = opened;
-  m.manifestMessage = message;
-  m.joining.seats = new Seats(opened);
+  adoptManifest(m, opened, message);
   store(m, { key: MANIFEST_KEY, value: codec.encode(signedManifest, message) });
   emit(m, { type: "manifest-known" });
   notify(m, { type: "contest-known", name: opened.name });
   return true;
+}
+
+function adoptManifest(m: Machine, manifest: Manifest, message: SignedMessage): void {
+  m.manifest = manifest;
+  m.manifestMessage = message;
+  m.rulebook = m.rulebookOf(manifest);
+  m.joining.seats = new Seats(manifest);
 }
 
 const signedManifest = codec.struct({
@@ -290,9 +297,7 @@ export function restoreJoining(m: Machine, key: string, value: Uint8Array): void
       const message = codec.decode(signedManifest, value, MANIFEST_BYTES_MAX + 1024);
       const body = message && codec.decode(manifestShape, message.body, MANIFEST_BYTES_MAX);
       if (message !== undefined && body !== undefined) {
-        m.manifest = body;
-        m.manifestMessage = message;
-        m.joining.seats = new Seats(body);
+        adoptManifest(m, body, message);
       }
       return;
     }
@@ -375,6 +380,11 @@ function forgetAdmission(m: Machine): void {
   for (const key of [ADMISSION_KEY, SIGNED_ADMISSION_KEY]) store(m, { key, value: undefined });
 }
 
+/** A problem that was replaced before the start can be opened only with its first key. */
+export const onKeysKnown = rule((m: Machine, live: Live): void => {
+  announceRevisions(m, live);
+});
+
 export const JOINING_ROUTES = {
   welcome: route("welcome", { handle: onWelcome }),
   rejected: route("rejected", {
@@ -428,8 +438,7 @@ export const JOINING_ROUTES = {
       m.problemKeys = message;
       store(m, { key: PROBLEM_KEYS_KEY, value: codec.encode(signedKeys, message) });
       notifyKeys(m, body);
-      if (m.live !== null && (withholdsStatements(m.manifest) || m.live.ledger.facts !== null))
-        announceRevisions(m, m.live);
+      if (m.live !== null) onKeysKnown(m, m.live);
       return ACCEPT;
     },
   }),

@@ -3,7 +3,7 @@
  * is logged.
  */
 import { isOver } from "../../protocol/contest/index.ts";
-import { type Admission, requestIdOf, type SignedMessage, type NodeId, supports } from "../../protocol/model/index.ts";
+import { type Admission, type NodeId, requestIdOf, rule, type SignedMessage } from "../../protocol/model/index.ts";
 import { send } from "../effects.ts";
 import { enqueueOnce } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
@@ -24,15 +24,15 @@ export function mayComeLate({ ledger, basis }: Live, now: number): boolean {
  * This node's admission, if it came in time but the log cannot take it, because its sage was lost first. Another sage
  * renews it, even after the end.
  */
-export function admissionToRenew({ joining }: Machine, { ledger, basis }: Live): SignedMessage | undefined {
+export const admissionToRenew = rule(({ joining }: Machine, { ledger, basis }: Live): SignedMessage | undefined => {
   const { admission, rejectedBy } = joining;
   if (admission === null || rejectedBy.size > 0) return undefined;
-  if (!basis.manifest.registration.late || !supports(basis.manifest, "delayedAdmissions")) return undefined;
+  if (!basis.manifest.registration.late) return undefined;
   const own = openAdmission(admission);
   const { timeline, seats } = ledger.administration;
   if (own === undefined || isOver(timeline, own.at)) return undefined;
   return own.at < basis.startsAt || !seats.isHolder(admission.signer) ? admission : undefined;
-}
+});
 
 /** Presents this node's signed admission. Returns false if it needs a new one first. */
 export function showAdmission(m: Machine, live: Live): boolean {

@@ -33,6 +33,7 @@ export function newLive(
   return {
     basis,
     roster: value,
+    rulebook: m.rulebook,
     ...genesisOf(
       basis,
       cachingVerifier(m.config.verifier),

@@ -1,5 +1,5 @@
 /** Shows this node's member list to a peer whose log starts from another one (protocol.md §2, "Two member lists"). */
-import { type NodeId, supports } from "../../protocol/model/index.ts";
+import { type NodeId, rule } from "../../protocol/model/index.ts";
 import { send } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 
@@ -12,9 +12,9 @@ export function weightOf({ ledger, forks }: Live): number {
   return FINAL_WEIGHT + [...ledger.submissions.values()].filter(({ practice }) => !practice).length;
 }
 
-export function showOwnList(m: Machine, live: Live, peer: NodeId, isAnswer: boolean): void {
+export const showOwnList = rule((m: Machine, live: Live, peer: NodeId, isAnswer: boolean): void => {
   const { rosterCertificate: certificate } = m;
-  if (certificate === null || !supports(live.basis.manifest, "standbys")) return;
+  if (certificate === null) return;
   send(m, peer, "rival-list", {
     certificate,
     weight: weightOf(live),
@@ -22,4 +22,4 @@ export function showOwnList(m: Machine, live: Live, peer: NodeId, isAnswer: bool
     isAnswer,
     hasLeft: false,
   });
-}
+});

@@ -12,7 +12,7 @@ import {
   type MemberListCertificate,
   type NodeId,
   roundOfTerm,
-  supports,
+  rule,
 } from "../../protocol/model/index.ts";
 import { OPEN_ROUNDS_MAX, passTerm, standDown } from "../council/leading.ts";
 import { notify } from "../effects.ts";
@@ -65,7 +65,7 @@ export function onRivalList(m: Machine, live: Live, body: BodyOf<"rival-list">, 
   if (!body.isAnswer) showOwnList(m, live, signer, true);
   if (isTrusted(m, signer)) passTerm(m, live, body.head.term);
   // Only the organizer's remaining machines can say which side they are on.
-  if (followsRemovedMachine(m, live) && !report.isFromCurrentSage)
+  if (followsRemovedMachine(m) && !report.isFromCurrentSage)
     for (const sage of m.joining.seats?.holders() ?? []) showOwnList(m, live, sage, false);
   return ACCEPT;
 }
@@ -81,33 +81,30 @@ export function onDroppedLog(m: Machine, live: Live, body: BodyOf<"dropped-log">
   return ACCEPT;
 }
 
-function openRivalList(
-  m: Machine,
-  live: Live,
-  certificate: MemberListCertificate,
-): RivalList | "known" | "busy" | "bad-roster" {
-  const { manifest, rosterHash } = live.basis;
-  const { seats } = m.joining;
-  invariant(seats !== null, "a node with a log knows the seats");
-  const hash = memberListHashOf(certificate);
-  if (!supports(manifest, "standbys") || hash === rosterHash) return "known";
-  if (live.forks.replay !== null) return "busy";
-  const list = openMemberList(m.config.verifier, m.contest, manifest, seats, certificate);
-  if (list?.epoch !== 0) return "bad-roster";
-  // A removed machine's list must stay readable, so that its members can come over with their submissions.
-  if (!hasTrustedSigner(m, certificate) && !supports(manifest, "removals")) return "bad-roster";
-  return { certificate, list, hash };
-}
+export const openRivalList = rule(
+  (m: Machine, live: Live, certificate: MemberListCertificate): RivalList | "known" | "busy" | "bad-roster" => {
+    const { manifest, rosterHash } = live.basis;
+    const { seats } = m.joining;
+    invariant(seats !== null, "a node with a log knows the seats");
+    const hash = memberListHashOf(certificate);
+    if (hash === rosterHash) return "known";
+    if (live.forks.replay !== null) return "busy";
+    const list = openMemberList(m.config.verifier, m.contest, manifest, seats, certificate);
+    if (list?.epoch !== 0) return "bad-roster";
+    // A removed machine's list must stay readable, so that its members can come over with their submissions.
+    return { certificate, list, hash };
+  },
+);
 
-function hasTrustedSigner(m: Machine, { votes }: MemberListCertificate): boolean {
+export function hasTrustedSigner(m: Machine, { votes }: MemberListCertificate): boolean {
   return votes.some(({ sage }) => isTrusted(m, sage));
 }
 
 /** Whether a machine that has lost its authority since started this side. A sage speaks for its side itself. */
-function followsRemovedMachine(m: Machine, { basis }: Live): boolean {
-  if (!supports(basis.manifest, "removals") || m.joining.seats?.isHolder(m.self) === true) return false;
+export const followsRemovedMachine = rule((m: Machine): boolean => {
+  if (m.joining.seats?.isHolder(m.self) === true) return false;
   return m.rosterCertificate !== null && !hasTrustedSigner(m, m.rosterCertificate);
-}
+});
 
 /** A contestant that once held a seat, or a laptop that is locked out, must not be able to start the contest afresh. */
 function isTrusted({ joining: { seats } }: Machine, node: NodeId): boolean {
@@ -134,7 +131,7 @@ function losesTo(m: Machine, live: Live, rival: RivalList, report: Report): bool
   // A removed machine's list never prevails, unless the organizer is following it.
   if (!hasTrustedSigner(m, rival.certificate) && !report.isFromCurrentSage) return false;
   // A standby started the contest in its room, and was removed before the rooms met.
-  if (followsRemovedMachine(m, live) && report.isFromCurrentSage) return true;
+  if (followsRemovedMachine(m) && report.isFromCurrentSage) return true;
   return mustGiveWay({ weight: weightOf(live), hash: live.basis.rosterHash }, rival.hash, report);
 }
 

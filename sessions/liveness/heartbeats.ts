@@ -10,9 +10,9 @@ import {
   type LeaderCertificate,
   nextInteger,
   type NodeId,
+  rule,
   termOf,
   termOfCertificate,
-  supports,
 } from "../../protocol/model/index.ts";
 import { mapOf } from "../../protocol/ledger/clusters/history.ts";
 import { emit, notify, peerOf, randomWait, send, sendAll, setTimer } from "../effects.ts";
@@ -41,7 +41,6 @@ import { greet } from "./greeting.ts";
 import { showFence } from "../repair/passing.ts";
 import { noteLeaderHeard, setResting } from "../election/changes.ts";
 import { noteGreeting } from "../recovery/state.ts";
-import { replaceDeadMembers } from "../council/legacy/upkeep.ts";
 
 export const HEARTBEAT_TIMER = "heartbeat";
 export const DISCOVERY_TIMER = "roam";
@@ -60,8 +59,7 @@ export function onHeartbeatTimer(m: Machine, live: Live): void {
   }
   if (live.leading !== null) {
     beatCentral(m, live, view);
-    if (supports(live.basis.manifest, "councilByLot")) keepUp(m, live);
-    else replaceDeadMembers(m, live);
+    keepUp(m, live);
   }
   if (inCluster || live.leading !== null)
     setTimer(m, HEARTBEAT_TIMER, (live.leading === null ? clusterTiming(m, live) : m.timing).heartbeatMs);
@@ -303,16 +301,20 @@ function mayBeDrawn(m: Machine, { ledger }: Live): boolean {
   return (ledger.maps.members.get(m.self)?.capabilities.languages.length ?? 0) > 0;
 }
 
-export function onStatusReply(m: Machine, live: Live, body: BodyOf<"bearings">, signer: NodeId): Validity {
-  // No gossip will bring the blocks that a sage committed while this node was away.
-  const follow = supports(live.basis.manifest, "forkRepair") && isSage(m, signer) ? noteHead : expectHead;
-  if (!checkHead(m, live, signer, body.head)) follow(m, live, signer, body.head.index);
+export const onStatusReply = rule((m: Machine, live: Live, body: BodyOf<"bearings">, signer: NodeId): Validity => {
+  if (!checkHead(m, live, signer, body.head)) followReportedHead(m, live, signer, body.head.index);
   if (body.central !== null) learnCentralLeader(m, live, body.central, signer, null);
   if (body.cluster !== null) learnClusterLeader(m, live, body.cluster, null);
   const isHeard = signer === live.leader?.leader || (live.leader !== null && !mayBeDrawn(m, live));
   if (isHeard && hasNoCluster(m, live)) noteLeaderHeard(m, live);
   return ACCEPT;
-}
+});
+
+/** No gossip will bring the blocks that a sage committed while this node was away. */
+export const followReportedHead = rule((m: Machine, live: Live, peer: NodeId, index: number): void => {
+  if (isSage(m, peer)) noteHead(m, live, peer, index);
+  else expectHead(m, live, peer, index);
+});
 
 /** Connects to the next session's cluster in advance, so that the first votes do not wait for a dial. */
 export function greetNextCluster(m: Machine, live: Live, session: number): void {

@@ -119,7 +119,7 @@ function countingDecisions(
     if (decision === undefined || !EARLY_ACTIONS.has(decision.action.type) || !isGenuine(m, message)) return [];
     return [{ message, decision }];
   });
-  if (facts === null || signed.length === 0) return [];
+  if (signed.length === 0) return [];
   // A machine that has handed over could still sign, but only what its transfer names counts.
   const authority = knownAuthority(
     m,

@@ -10,16 +10,16 @@ import {
   type ListedMember,
   type LogEntry,
   ORDER_KIND,
-  supports,
+  rule,
 } from "../../protocol/model/index.ts";
 import type { Machine } from "../state.ts";
 
 /** A fact is verified before it enters the lobby. */
 const VERIFIED = { verify: () => true };
 
-/** Undefined until the manifest is known, and before protocol 7. Its own start is always the unknown one. */
-export function lobbyLedger({ lobby, manifest, contest, joining }: Machine): Ledger | undefined {
-  if (manifest === null || !supports(manifest, "facts")) return undefined;
+/** Undefined until the manifest is known. Its own start is always the unknown one. */
+export const lobbyLedger = rule(({ lobby, manifest, contest, joining }: Machine): Ledger | undefined => {
+  if (manifest === null) return undefined;
   const transfers = joining.seats?.chain ?? [];
   if (lobby.folded?.facts === lobby.facts.size && lobby.folded.transfers === transfers.length)
     return lobby.folded.ledger;
@@ -35,14 +35,19 @@ export function lobbyLedger({ lobby, manifest, contest, joining }: Machine): Led
     askers.sort((a, b) => (a.id < b.id ? -1 : 1)),
   );
   const apply = (entry: LogEntry, at: number): void => {
-    if (ledger.facts !== null) applyFact(ledger, ledger.facts, entry, { at, index: 0 } as Block, VERIFIED);
+    applyFact(ledger, ledger.facts, entry, { at, index: 0 } as Block, VERIFIED);
   };
   for (const message of transfers) apply({ type: "authority", message }, 0);
   for (const { message, at } of [...lobby.facts.values()].sort((a, b) => a.at - b.at))
     apply({ type: message.kind === ORDER_KIND ? "order" : "question", message }, at);
   lobby.folded = { facts: lobby.facts.size, transfers: transfers.length, ledger };
   return ledger;
-}
+});
+
+/** Whether the contest is known, and has not begun. */
+export const hasLobby = rule(({ live, manifest }: Machine): boolean => {
+  return live === null && manifest !== null;
+});
 
 /** The ledger that has the announcements and questions: the lobby's, until the log has its first block. */
 export function clarificationLedger(m: Machine): Ledger | undefined {
@@ -57,15 +62,15 @@ export function plannedStartOf(m: Machine): Instant | null {
 
 /** Null unless the organizer has set a start since the contest was created. It may equal the manifest's again. */
 export function decidedStartOf(m: Machine): Instant | null {
-  const decided = m.lobby.facts.size === 0 ? undefined : lobbyLedger(m)?.facts?.result.decided;
+  const decided = m.lobby.facts.size === 0 ? undefined : lobbyLedger(m)?.facts.result.decided;
   const action = decided?.inForce.get("schedule")?.action;
   return action?.type === "schedule" ? (action.startsAt as Instant) : null;
 }
 
 /** The length that was decided before the start. Undefined if there is none, or if the log has caught up with it. */
 export function earlyDurationOf(m: Machine): number | undefined {
-  if (m.lobby.facts.size === 0 || m.live?.ledger.facts?.result.decided.inForce.has("extend") === true) return undefined;
-  const action = lobbyLedger(m)?.facts?.result.decided.inForce.get("extend")?.action;
+  if (m.lobby.facts.size === 0 || m.live?.ledger.facts.result.decided.inForce.has("extend") === true) return undefined;
+  const action = lobbyLedger(m)?.facts.result.decided.inForce.get("extend")?.action;
   return action?.type === "extend" ? action.durationMs : undefined;
 }
 

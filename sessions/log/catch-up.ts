@@ -1,20 +1,20 @@
 /** Filling gaps in the log by range (protocol.md §5): from peers' memory, or from their stores. */
 import {
   AUTHORITIES_KIND,
-  STORED,
-  type Committed,
   codec,
   committed,
-  type LogHead,
+  type Committed,
   encodeBody,
   LOG_RANGE_BYTES_MAX,
+  type LogHead,
   type logRange,
   type logRequest,
   memo,
   nextInteger,
   type NodeId,
+  rule,
   signMessage,
-  supports,
+  STORED,
   type StoredRecord,
 } from "../../protocol/model/index.ts";
 import { forward, notify, send, setTimer } from "../effects.ts";
@@ -213,12 +213,15 @@ function answer(m: Machine, live: Live, to: NodeId, from: number, bodies: readon
   if (tail && live.castVote?.candidate === to) sendBodies(m, live, to, receiptsIn(live, live.chain.tail));
   // A recovery may be signed by a seat's new holder, whose transfer the log has only after it.
   const hasRecovery = live.ledger.history.recoveries.some(({ index }) => index >= from);
-  // Both sides of a fork must know who was removed, or they would choose different branches.
-  const hasRemoval = supports(live.basis.manifest, "removals") && (m.joining.seats?.formerHolders().length ?? 0) > 0;
-  if (hasRecovery || hasRemoval) sendTransfers(m, to);
+  if (hasRecovery || knowsRemoval(m)) sendTransfers(m, to);
   const range = { from, committed: groups, tail: blocks, head };
   forward(m, to, signMessage(m.config.signer, m.contest, "log-range", encodedRange(range)));
 }
+
+/** Both sides of a fork must know who was removed, or they would choose different branches. */
+export const knowsRemoval = rule(({ joining }: Machine): boolean => {
+  return (joining.seats?.formerHolders().length ?? 0) > 0;
+});
 
 /** Sends every transfer that this node knows of. */
 export function sendTransfers(m: Machine, to: NodeId): void {

@@ -7,8 +7,8 @@ import {
   invariant,
   LOG_RANGE_BYTES_MAX,
   type LogEntry,
+  rule,
   type SignedMessage,
-  supports,
 } from "../../protocol/model/index.ts";
 import { type Fact, FACTS_MAX } from "../../protocol/model/messages/merge.ts";
 import { encodeCertificate } from "../../protocol/ledger/certificates/member-list.ts";
@@ -18,7 +18,7 @@ import { turnAt } from "../unlogged/branches.ts";
 import { keepFact, unloggedOf } from "../unlogged/set.ts";
 import type { DroppedBranch } from "../unlogged/state.ts";
 
-const GROUPS_MAX = 4096;
+export const GROUPS_MAX = 4096;
 /** Room for the fields beside the blocks. */
 const FRAME_BYTES = 256;
 /** All the dropped blocks that a node keeps, which it also has in memory. That is about 100,000 submissions. */
@@ -40,7 +40,7 @@ export function keepDropped(m: Machine, left: LeftBranch): void {
   const { committed, rest, awaited } = divide(m, left, LOG_RANGE_BYTES_MAX);
   if (committed.length === 0) return;
   const openTerm = old.acknowledged?.term ?? 0;
-  const hasOpenTerm = supports(old.basis.manifest, "droppedTerms") && openTerm > old.chain.committed.head.term;
+  const hasOpenTerm = endsInOpenTerm(old);
   const isBystander = !hasOpenTerm && !tookPart(m, left);
   // The leader sees only the first part, which may end in an earlier term.
   const namesTerm = hasOpenTerm || rest !== undefined;
@@ -51,6 +51,11 @@ export function keepDropped(m: Machine, left: LeftBranch): void {
   });
   keep(m, old, message, { fork, awaited, isBystander, rest });
 }
+
+/** Whether this node has acknowledged a block of a later term than the last committed one. */
+export const endsInOpenTerm = rule(({ acknowledged, chain }: Live): boolean => {
+  return (acknowledged?.term ?? 0) > chain.committed.head.term;
+});
 
 /** The same for a log that began with another member list. Call this before replacing the list. */
 export function keepDroppedLog(m: Machine, left: LeftBranch): void {
@@ -78,15 +83,18 @@ function divide(
   left: LeftBranch,
   bytesMax: number,
 ): Pick<DroppedBranch, "rest" | "awaited"> & { readonly committed: readonly Committed[] } {
-  const hasParts = supports(left.old.basis.manifest, "longBranches");
-  const groupsMax = hasParts && buggify(m, "small-branch-parts") ? 3 : GROUPS_MAX;
-  const [committed = [], ...others] = inParts(withinQuota(m, left.groups), groupsMax, bytesMax);
-  const parts = hasParts ? others : [];
+  const [committed = [], ...parts] = splitBranch(m, withinQuota(m, left.groups), bytesMax);
   const kept = [committed, ...parts].flat();
   if (kept.length < left.groups.length) notify(m, { type: "fact-refused", fact: "branch" });
   const end = endOfGroups(parts.flat());
-  return { committed, rest: end && { end, parts }, awaited: awaitedOf(left, kept) };
+  return { committed, rest: end && { end, parts }, awaited: awaitedOf(left.old, left, kept) };
 }
+
+export const splitBranch = rule(
+  (m: Machine, groups: readonly Committed[], bytesMax: number): readonly Committed[][] => {
+    return inParts(groups, buggify(m, "small-branch-parts") ? 3 : GROUPS_MAX, bytesMax);
+  },
+);
 
 function withinQuota(m: Machine, groups: readonly Committed[]): readonly Committed[] {
   let bytes = 0;
@@ -99,7 +107,7 @@ function withinQuota(m: Machine, groups: readonly Committed[]): readonly Committ
   return groups;
 }
 
-function inParts(groups: readonly Committed[], groupsMax: number, bytesMax: number): readonly Committed[][] {
+export function inParts(groups: readonly Committed[], groupsMax: number, bytesMax: number): readonly Committed[][] {
   const parts: Committed[][] = [[]];
   let bytes = FRAME_BYTES;
   for (const group of groups) {
@@ -125,14 +133,15 @@ export function endOfGroups(groups: readonly Committed[]): Hash | undefined {
 }
 
 /** A merge keeps the order of the facts, so once the last ones have arrived, so have the others. */
-function awaitedOf({ old, facts, groups }: LeftBranch, shown: readonly Committed[]): readonly Fact[] {
-  if (!supports(old.basis.manifest, "merge")) return [];
-  const cutAt = parseBlocks(groups[shown.length]?.blocks ?? [])?.[0]?.block.at ?? Number.POSITIVE_INFINITY;
-  // Submitters send their submissions again, so the arrival of those says nothing about the commands between them.
-  const lastOf = (type: Fact["type"]): readonly Fact[] =>
-    facts.filter((fact) => fact.type === type && fact.at < cutAt).slice(-FACTS_MAX / 2);
-  return [...lastOf("signed"), ...lastOf("receipt")];
-}
+export const awaitedOf = rule(
+  (_old: Live, { facts, groups }: LeftBranch, shown: readonly Committed[]): readonly Fact[] => {
+    const cutAt = parseBlocks(groups[shown.length]?.blocks ?? [])?.[0]?.block.at ?? Number.POSITIVE_INFINITY;
+    // Submitters send their submissions again, so the arrival of those says nothing about the commands between them.
+    const lastOf = (type: Fact["type"]): readonly Fact[] =>
+      facts.filter((fact) => fact.type === type && fact.at < cutAt).slice(-FACTS_MAX / 2);
+    return [...lastOf("signed"), ...lastOf("receipt")];
+  },
+);
 
 function tookPart(m: Machine, { old, groups }: LeftBranch): boolean {
   const isOwnOrGuests = (entry: LogEntry): boolean => {

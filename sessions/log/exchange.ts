@@ -121,7 +121,7 @@ function isLogged({ facts, administration, maps }: Ledger, message: SignedMessag
   const admission = openAdmission(message);
   if (admission !== undefined) return takesPart(maps, admission.node);
   const id = requestIdOf(message);
-  return administration.requests.has(id) || (facts !== null && hasFact(facts, id));
+  return administration.requests.has(id) || hasFact(facts, id);
 }
 
 /** The facts that the log does not have, or has without an organizer's stamp for their time on the other branch. */
@@ -137,7 +137,7 @@ export function isMissing(ledger: Ledger, fact: Fact): boolean {
 
 function lacksTime({ facts: book, basis }: Ledger, fact: Fact): boolean {
   const id = stampedId(fact);
-  if (id === undefined || book === null) return false;
+  if (id === undefined) return false;
   const marks = book.result.marks.get(id) ?? [];
   return !marks.some(({ at, councilAt = at }) => councilAt <= Math.max(fact.at, basis.startsAt));
 }

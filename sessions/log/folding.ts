@@ -1,7 +1,8 @@
 /** How a node advances its ledger: by folding blocks into it, unless the driver supplies a faster way. */
 import { applyBlock } from "../../protocol/ledger/fold.ts";
 import type { LinkedBlock } from "../../protocol/ledger/linked-block.ts";
-import { type Ledger, type LedgerBasis, type LedgerChange, newLedger } from "../../protocol/ledger/state.ts";
+import { newLedger } from "../../protocol/ledger/new-ledger.ts";
+import type { Ledger, LedgerBasis, LedgerChange } from "../../protocol/ledger/state.ts";
 import type { StoredRecord, Verifier } from "../../protocol/model/index.ts";
 
 export interface Folding {

@@ -7,16 +7,13 @@ import { chooseBranch } from "../../protocol/ledger/fork-choice.ts";
 import {
   type Branch,
   branchOf,
-  finalizeCommandsOf,
   type Fork,
   hashIn,
   hasRecovery,
-  type LogHistory,
   newLogHistory,
   recordBlock,
 } from "../../protocol/ledger/forks.ts";
 import { parseBlocks, type ParsedBlock } from "../../protocol/ledger/linked-block.ts";
-import type { Ledger } from "../../protocol/ledger/state.ts";
 import {
   type BodyOf,
   type Committed,
@@ -25,8 +22,8 @@ import {
   type LogHead,
   type NodeId,
   type Recovery,
+  rule,
   STORED,
-  supports,
 } from "../../protocol/model/index.ts";
 import { isInFuture } from "../clock/doubt.ts";
 import { emit, notify, send, setTimer, store } from "../effects.ts";
@@ -57,6 +54,7 @@ export function forkAt(m: Machine, { ledger, basis, rules }: Live, index: number
     index,
     common: ledger.history,
     manifest: basis.manifest,
+    rulebook: ledger.rulebook,
     contest: m.contest,
     verifier: rules.verifier,
     seats,
@@ -74,17 +72,15 @@ export function checkHead(
   return own !== undefined && own !== hash && suspectFork(m, live, peer, index);
 }
 
-/** Something from this peer does not fit the log at this index or before. Returns false in contests without forks. */
-export function suspectFork(m: Machine, live: Live, peer: NodeId, index: number): boolean {
+/** Something from this peer does not fit the log at this index or before.  Returns whether that is looked into. */
+export const suspectFork = rule((m: Machine, live: Live, peer: NodeId, index: number): boolean => {
   const { forks, chain } = live;
-  if (!supports(live.basis.manifest, "forkRepair")) return false;
-  const isDeciding = forks.review?.claimant !== undefined;
   const isPaused = m.now < (forks.pausedUntil.get(peer) ?? 0);
-  if (forks.probe !== null || forks.replay !== null || isDeciding || isPaused || peer === m.self) return true;
+  if (forks.probe !== null || forks.replay !== null || isPaused || peer === m.self) return true;
   forks.probe = { peer, from: 0, back: STEP_BACK, requests: 0, rival: null };
   request(m, forks.probe, Math.min(index, chain.committed.head.index) - STEP_BACK);
   return true;
-}
+});
 
 function request(m: Machine, probe: ForkProbe, from: number): void {
   probe.from = Math.max(0, from);
@@ -135,7 +131,7 @@ export function onProbeAnswer(m: Machine, live: Live, range: BodyOf<"log-range">
   const hasOtherStart = found === "earlier" || (range.head.index === -1 && range.head.hash !== live.basis.rosterHash);
   if (hasOtherStart && probe.from === 0) showOwnList(m, live, signer, false);
   endProbe(m, live);
-  if (probe.rival !== null) decide(m, live, probe.rival, signer);
+  if (probe.rival !== null) decideFork(m, live, probe.rival, signer);
   return true;
 }
 
@@ -146,10 +142,10 @@ function readRival(
   groups: readonly Committed[],
 ): { readonly rival: Rival | null; readonly last: number } | "earlier" | "invalid" {
   // The lot and the late joiners of the other branch are checked after a switch, when there is a ledger for it.
-  const { verifier, contest, allowsDroppedVotes, carriesFacts = false, startOfTerm } = live.rules;
+  const { verifier, contest, rulebook, startOfTerm } = live.rules;
   let rival = before;
   const isRecovery = (found: Recovery): boolean => live.rules.isRecovery(found, (rival?.index ?? 0) - 1);
-  const rules = { verifier, contest, isRecovery, allowsDroppedVotes, carriesFacts, startOfTerm, isCouncil: () => true };
+  const rules = { verifier, contest, rulebook, isRecovery, startOfTerm, isCouncil: () => true };
   let last = -1;
   for (const group of groups) {
     const blocks = parseBlocks(group.blocks);
@@ -200,45 +196,22 @@ function chainBefore(live: Live, { block, message }: ParsedBlock, group: readonl
   });
 }
 
-function decide(m: Machine, live: Live, rival: Rival, peer: NodeId): void {
+export const decideFork = rule((m: Machine, live: Live, rival: Rival, peer: NodeId): void => {
   const fork = forkAt(m, live, rival.index);
-  const switches = losesTo(m, live, rival, new Set());
-  // A submission or an extension can overtake a `finalize`, which is then logged but void. Only a fold shows that.
-  const unchecked = mayBeVoid(fork) ? finalizeCommandsOf(fork, rival.history) : [];
-  const needsFold =
-    unchecked.length > 1 || (unchecked.length === 1 && losesTo(m, live, rival, new Set(unchecked)) !== switches);
-  if (needsFold) emit(m, { type: "finality-claimed", rival, peer });
-  else conclude(m, live, rival, peer, switches);
+  const ours = describeBranch(m, fork, { history: live.ledger.history, chain: live.chain });
+  const switches = chooseBranch(fork, ours, describeBranch(m, fork, rival)) === "theirs";
+  concludeFork(m, live, rival, peer, switches);
+});
+
+function describeBranch(
+  m: Machine,
+  fork: Fork,
+  { history, chain: { committed } }: Pick<Rival, "history" | "chain">,
+): Branch {
+  return { ...branchOf(fork, history, committed.head), isMisdated: isInFuture(m, committed.at) };
 }
 
-/** `theirs` is the ledger that the rival's blocks lead to. */
-export function decideAfterFold(m: Machine, live: Live, rival: Rival, peer: NodeId, theirs: Ledger): void {
-  const voids = voidFinalizationsIn(forkAt(m, live, rival.index), theirs);
-  conclude(m, live, rival, peer, losesTo(m, live, rival, voids));
-}
-
-/** Whether the choice depends on a `finalize` that the fold may have refused. That is so only in protocol 6. */
-function mayBeVoid({ manifest }: Fork): boolean {
-  return supports(manifest, "fullerFinal") && !supports(manifest, "facts");
-}
-
-function voidFinalizationsIn(fork: Fork, { history, administration }: Ledger): ReadonlySet<Hash> {
-  if (!mayBeVoid(fork)) return new Set();
-  const applied = new Set(administration.orders.map(({ id }) => id));
-  return new Set(finalizeCommandsOf(fork, history).filter((id) => !applied.has(id)));
-}
-
-function losesTo(m: Machine, live: Live, rival: Rival, theirVoids: ReadonlySet<Hash>): boolean {
-  const fork = forkAt(m, live, rival.index);
-  const describe = (history: LogHistory, { committed }: Chain, voids: ReadonlySet<Hash>): Branch => ({
-    ...branchOf(fork, history, committed.head, voids),
-    isMisdated: isInFuture(m, committed.at),
-  });
-  const ours = describe(live.ledger.history, live.chain, voidFinalizationsIn(fork, live.ledger));
-  return chooseBranch(fork.manifest, ours, describe(rival.history, rival.chain, theirVoids)) === "theirs";
-}
-
-function conclude(m: Machine, live: Live, rival: Rival, peer: NodeId, switches: boolean): void {
+export function concludeFork(m: Machine, live: Live, rival: Rival, peer: NodeId, switches: boolean): void {
   report(m, live, rival, switches);
   if (switches) emit(m, { type: "branch-lost", rival });
   else {
@@ -248,24 +221,18 @@ function conclude(m: Machine, live: Live, rival: Rival, peer: NodeId, switches: 
 }
 
 /** A peer has switched to this node's branch and shows what it dropped. */
-export function onDroppedBlocks(
-  m: Machine,
-  live: Live,
-  { committed, openTerm, end }: BodyOf<"dropped-blocks">,
-  peer: NodeId,
-): Validity {
-  const found =
-    !supports(live.basis.manifest, "forkRepair") || live.forks.replay !== null
-      ? "invalid"
-      : readRival(live, null, committed);
-  if (typeof found === "string" || found.rival === null) return ignore("no-fork");
-  report(m, live, found.rival, false);
-  // The next part follows the message's last group, even if only the review can verify that one.
-  const groups = committed.slice(committed.indexOf(found.rival.groups[0] as Committed));
-  const rival = end === undefined ? found.rival : { ...found.rival, groups, rest: { peer, end } };
-  emit(m, { type: "blocks-dropped", rival, openTerm });
-  return ACCEPT;
-}
+export const onDroppedBlocks = rule(
+  (m: Machine, live: Live, { committed, openTerm, end }: BodyOf<"dropped-blocks">, peer: NodeId): Validity => {
+    const found = live.forks.replay !== null ? "invalid" : readRival(live, null, committed);
+    if (typeof found === "string" || found.rival === null) return ignore("no-fork");
+    report(m, live, found.rival, false);
+    // The next part follows the message's last group, even if only the review can verify that one.
+    const groups = committed.slice(committed.indexOf(found.rival.groups[0] as Committed));
+    const rival = end === undefined ? found.rival : { ...found.rival, groups, rest: { peer, end } };
+    emit(m, { type: "blocks-dropped", rival, openTerm });
+    return ACCEPT;
+  },
+);
 
 function report(m: Machine, live: Live, { index, history }: Rival, switched: boolean): void {
   const { forks } = live;

@@ -1,6 +1,6 @@
 /** What a node believes and holds back while the facts of a losing branch are on their way into the log. */
 import type { LogHistory } from "../../protocol/ledger/forks.ts";
-import type { Hash } from "../../protocol/model/index.ts";
+import { type Hash, rule } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { hasFact } from "../../protocol/ledger/facts/state.ts";
 import { decisionIn } from "../../protocol/result/reading.ts";
@@ -25,20 +25,12 @@ export function believedCouncils(m: Machine, { forks: { droppedCouncils } }: Liv
   return droppedCouncils !== null && m.now < droppedCouncils.until ? droppedCouncils.councils : [];
 }
 
-/** Sent now, the submission would get a late time until the merge, and might be judged without its freeze. */
-export function isBeingMerged(m: Machine, live: Live, submission: Hash): boolean {
-  const { expected } = live.forks;
-  if (live.ledger.facts !== null) return holdsFreeze(m, live);
-  return expected !== null && m.now < expected.until && expected.submissions.has(submission);
-}
-
 /** Whether this node has seen a freeze that the log lacks. A submission that it sent now might not be encrypted. */
-function holdsFreeze({ requests }: Machine, { ledger }: Live): boolean {
-  if (ledger.facts === null) return false;
+export const isBeingMerged = rule(({ requests }: Machine, { ledger }: Live, _submission: Hash): boolean => {
   for (const [id, { message, clearance }] of requests) {
     const type =
       clearance?.type === "forced" && !hasFact(ledger.facts, id) ? decisionIn(message)?.action.type : undefined;
     if (type === "freeze" || type === "extend") return true;
   }
   return false;
-}
+});

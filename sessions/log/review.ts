@@ -7,14 +7,22 @@ import { applyBlock } from "../../protocol/ledger/fold.ts";
 import { forkWindowMs, hasCouncilOf, isFresh, type LogHistory } from "../../protocol/ledger/forks.ts";
 import { genesisOf } from "../../protocol/ledger/genesis.ts";
 import { parseBlocks } from "../../protocol/ledger/linked-block.ts";
-import type { Block, BodyOf, Committed, Hash, NodeId, StoredRecord } from "../../protocol/model/index.ts";
+import {
+  type Block,
+  type BodyOf,
+  type Committed,
+  type Hash,
+  type NodeId,
+  rule,
+  type StoredRecord,
+} from "../../protocol/model/index.ts";
 import { mayAdministerSoon, mayMerge } from "../administration/transfers.ts";
 import { accuseForkers } from "../evidence/forkers.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { BranchRest, FoldedBranch, Live, Machine, Replay, Rival } from "../state.ts";
 import { acceptOffer, beginFetch, requestPart, reviewsBranches } from "./branch-parts.ts";
 import { bytesOfGroups, DROPPED_BYTES_MAX, endOfGroups } from "./dropped.ts";
-import { decideAfterFold, forkAt } from "./forks.ts";
+import { forkAt } from "./forks.ts";
 import { beginReplay, continueReplay } from "./replay.ts";
 import { salvage } from "./salvage.ts";
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
@@ -39,13 +47,7 @@ export function reviewBranch(m: Machine, live: Live, rival: Rival): void {
   forks.review = beginReview(m, live, rival);
 }
 
-/** Any node folds a branch whose `finalize` would decide the fork. If it is busy, a later probe tries again. */
-export function checkFinality(m: Machine, live: Live, rival: Rival, claimant: NodeId): void {
-  const { forks } = live;
-  if (forks.review === null && forks.replay === null) forks.review = { ...beginReview(m, live, rival), claimant };
-}
-
-function beginReview(m: Machine, live: Live, rival: Rival): Replay {
+export function beginReview(m: Machine, live: Live, rival: Rival): Replay {
   const first = parseBlocks(rival.groups[0]?.blocks ?? [])?.[0]?.block.index ?? rival.index;
   return beginReplay(m, live, "review", rival, first);
 }
@@ -72,17 +74,13 @@ export function onReviewRead(m: Machine, live: Live, read: string, records: read
   for (const rival of forks.toReview.splice(0)) reviewBranch(m, live, rival);
 }
 
-function finishReview(m: Machine, live: Live, review: Replay): void {
-  const { rival, own, fresh, claimant } = review;
-  if (claimant !== undefined) {
-    foldRival(m, fresh, rival);
-    return decideAfterFold(m, live, rival, claimant, fresh.ledger);
-  }
+export const finishReview = rule((m: Machine, live: Live, review: Replay): void => {
+  const { rival, own, fresh } = review;
   accuseForkers(m, live, [own, rival.groups], []);
   const branch = { index: rival.index, fresh, blocks: foldRival(m, fresh, rival) };
   if (rival.rest === undefined) salvageFolded(m, live, branch);
   else beginFetch(m, live, branch, rival.rest);
-}
+});
 
 export function onDroppedPart(
   m: Machine,
@@ -163,7 +161,7 @@ export function reviewOtherLog(
 }
 
 /** Applies every rule that a follower of the branch would. Returns its blocks, up to the first invalid one. */
-function foldRival(
+export function foldRival(
   m: Machine,
   fresh: Live,
   rival: { readonly index: number; readonly groups: readonly Committed[] },

@@ -2,17 +2,18 @@
 import { encodeCertificate } from "../../protocol/ledger/certificates/member-list.ts";
 import { hasCouncilOf, hasRecovery, isFresh } from "../../protocol/ledger/forks.ts";
 import { parseBlocks } from "../../protocol/ledger/linked-block.ts";
-import { STORED, type StoredRecord } from "../../protocol/model/index.ts";
+import { rule, STORED, type StoredRecord } from "../../protocol/model/index.ts";
+import type { Fact } from "../../protocol/model/messages/merge.ts";
 import { mayMerge } from "../administration/transfers.ts";
 import { dropFuturePromise } from "../clock/stepping.ts";
 import { standDown } from "../council/leading.ts";
 import { emit, notify } from "../effects.ts";
-import { rememberDroppedResults } from "../evaluation/legacy/dropped-results.ts";
 import { accuseForkers } from "../evidence/forkers.ts";
 import { continueJoining } from "../joining/joining.ts";
 import type { Live, Machine, Replay, Rival } from "../state.ts";
 import { onCommitted, tailKey } from "./following.ts";
 import { forkAt } from "./forks.ts";
+import type { LostBranch } from "./lost-branch.ts";
 import { beginReplay, continueReplay } from "./replay.ts";
 import { salvage } from "./salvage.ts";
 import { markReviewed } from "./review.ts";
@@ -58,11 +59,7 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
   carryOver(old, fresh);
   dropFuturePromise(m, fresh);
   markReviewed(fresh, old.ledger.history, old.chain.committed.head.hash);
-  rememberDroppedResults(m, old, fresh, blocks);
-  replaceLive(m, old, fresh);
-  storeAcknowledged(m, fresh);
-  // What matters in the dropped blocks is stored before they are deleted.
-  const facts = salvage(m, fresh, { index, ledger: old.ledger, blocks, isBelieved, isOwn: true });
+  const facts = leaveBranch(m, old, fresh, { index, ledger: old.ledger, blocks, isBelieved, isOwn: true });
   const outage = bookToStamp(m, fresh) && outageOf(m, fresh, { index, ledger: old.ledger, isBelieved }, rival.history);
   if (outage !== undefined) reopenOutage(m, outage);
   const left = { old, fork: index, groups: own, facts };
@@ -81,6 +78,13 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
   notify(m, { type: "board-changed", index: fresh.chain.committed.head.index });
   continueJoining(m);
 }
+
+/** What matters in the dropped blocks is stored before they are deleted. Returns the facts that the log lacks. */
+export const leaveBranch = rule((m: Machine, old: Live, fresh: Live, branch: LostBranch): readonly Fact[] => {
+  replaceLive(m, old, fresh);
+  storeAcknowledged(m, fresh);
+  return salvage(m, fresh, branch);
+});
 
 /** Each module says what it keeps from the old branch. */
 function carryOver(old: Live, fresh: Live): void {

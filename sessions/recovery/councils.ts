@@ -1,15 +1,16 @@
 /** Which councils elect and commit after the sages have appointed a new one (protocol.md §5). */
 import {
-  STORED,
   codec,
   equalBytes,
   type Instant,
   type NodeId,
-  RECOVERY_BYTES_MAX,
   type Recovery,
   recovery as recoveryShape,
+  RECOVERY_BYTES_MAX,
   type RecoveryStatement,
   recoveryStatement,
+  rule,
+  STORED,
 } from "../../protocol/model/index.ts";
 import { send } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
@@ -45,11 +46,11 @@ export function pendingRecovery(live: Live): Recovery | null {
  * Whether this sage is about to replace a failing council with itself. A recovery holds only on top of the block that
  * it names, so that council could otherwise stay in office by committing an empty block every second.
  */
-export function isOverruling({ self, now, timing }: Machine, live: Live): boolean {
+export const isOverruling = rule(({ self, now, timing }: Machine, live: Live): boolean => {
   const { known, signed } = live.recovery;
-  if (known?.statement.overrules !== true || !isInForce(live, known) || live.rules.carriesFacts !== true) return false;
+  if (known?.statement.overrules !== true || !isInForce(live, known)) return false;
   return known.statement.council.every((node) => node === self) && now - (signed?.at ?? 0) < timing.recoveryMs / 2;
-}
+});
 
 /** Whose majorities elect and commit from the end of this node's log on. */
 export function councilsInForce(live: Live): readonly (readonly NodeId[])[] {

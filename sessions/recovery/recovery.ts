@@ -8,6 +8,7 @@
  * A sage signs one statement per head, and another only after four times the timeout. The log would fork if the earlier
  * council had only been unreachable for the sages all that time.
  */
+import { isByRemovedSages } from "../../protocol/ledger/log-rules.ts";
 import {
   codec,
   later,
@@ -17,7 +18,7 @@ import {
   RECOVERY_VOTE_KIND,
   type RecoveryStatement,
   recoveryStatement,
-  supports,
+  rule,
 } from "../../protocol/model/index.ts";
 import { notify, publish, sendAll, setTimer, signed, store } from "../effects.ts";
 import { standDown } from "../council/leading.ts";
@@ -26,13 +27,11 @@ import { isSage, sagesOf } from "../joining/joining.ts";
 import { sayHello } from "../liveness/heartbeats.ts";
 import { noteHead } from "../log/catch-up.ts";
 import type { Live, Machine } from "../state.ts";
-import { isByFormerSages } from "../../protocol/ledger/certificates/recovery.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { checkReplacement, countMemberVote, hearsCouncil, scheduleMemberPoll } from "./by-members.ts";
 import { isInForce, isNewRecovery, RECOVERY_KEY, RECOVERY_TIMER, sameStatement, SIGNED_KEY } from "./councils.ts";
 import { checkForTakeover, checkIntervalMs, takeoverCauseOf } from "./takeover.ts";
 import { stopFollowing } from "../council/watches.ts";
-import { isCouncilLost, olderCheckIntervalMs, replaceLostCouncil } from "./legacy/sages.ts";
 import { isFutureAttempt, leaveFutureBlocks } from "../log/future.ts";
 
 /** A sage signs another statement for the same head after this many timeouts. */
@@ -42,16 +41,16 @@ export function startWatching(m: Machine, live: Live): void {
   scheduleMemberPoll(m, live);
   if (!isSage(m, m.self)) return;
   live.recovery.watchedSince = m.now;
-  setTimer(m, RECOVERY_TIMER, intervalMs(m, live));
+  setTimer(m, RECOVERY_TIMER, watchIntervalMs(m));
 }
 
-function intervalMs(m: Machine, live: Live): number {
-  return supports(live.basis.manifest, "fallback") ? checkIntervalMs(m) : olderCheckIntervalMs(m);
-}
+export const watchIntervalMs = rule((m: Machine): number => {
+  return checkIntervalMs(m);
+});
 
 export function onRecoveryTimer(m: Machine, live: Live): void {
   if (!sagesOf(m).includes(m.self)) return;
-  setTimer(m, RECOVERY_TIMER, intervalMs(m, live));
+  setTimer(m, RECOVERY_TIMER, watchIntervalMs(m));
   leaveFutureBlocks(m, live);
   if (m.now < live.basis.startsAt) {
     live.recovery.watchedSince = m.now;
@@ -61,21 +60,27 @@ export function onRecoveryTimer(m: Machine, live: Live): void {
   if (known !== null && isInForce(live, known)) {
     sendAll(m, known.statement.council, "recovery", known);
   }
-  const hasTakeovers = supports(live.basis.manifest, "fallback");
-  if (hasTakeovers) checkReplacement(m, live);
-  const proposal = hasTakeovers
-    ? checkForTakeover(m, live, m.joining.seats?.holders() ?? [])
-    : replaceLostCouncil(m, live);
+  const proposal = lookAtCouncil(m, live);
   if (proposal !== undefined) propose(m, live, proposal);
 }
 
-function propose(m: Machine, live: Live, proposal: Omit<RecoveryStatement, "attempt" | "base">): void {
+type RecoveryProposal = Omit<RecoveryStatement, "attempt" | "base">;
+
+export const lookAtCouncil = rule((m: Machine, live: Live): RecoveryProposal | undefined => {
+  checkReplacement(m, live);
+  return checkForTakeover(m, live, m.joining.seats?.holders() ?? []);
+});
+
+/** A sage that needs no other vote has nothing to wait for if the council that it named has failed too. */
+export const mayRecoverAgainAtOnce = rule(({ joining, self }: Machine): boolean => {
+  return joining.seats?.areMajority([self]) === true;
+});
+
+function propose(m: Machine, live: Live, proposal: RecoveryProposal): void {
   const { signed: before, known } = live.recovery;
   const { head } = live.chain.committed;
   const again = before !== null && before.statement.base.hash === head.hash;
-  // A sage that needs no other vote has nothing to wait for if the council that it named has failed too.
-  const needsVotes = m.joining.seats?.areMajority([m.self]) !== true || !supports(live.basis.manifest, "standbys");
-  if (again && needsVotes && m.now - before.at < m.timing.recoveryMs * SIGN_AGAIN) {
+  if (again && !mayRecoverAgainAtOnce(m) && m.now - before.at < m.timing.recoveryMs * SIGN_AGAIN) {
     // The vote is still open, and the others may have missed it.
     sendAll(m, others(m), RECOVERY_VOTE_KIND, before.statement);
     return;
@@ -135,11 +140,10 @@ export function onRecoveryVote(
   return ACCEPT;
 }
 
-function agrees(m: Machine, live: Live, { overrules }: RecoveryStatement): boolean {
-  if (!supports(live.basis.manifest, "fallback")) return isCouncilLost(m, live);
+export const agrees = rule((m: Machine, live: Live, { overrules }: RecoveryStatement): boolean => {
   const cause = takeoverCauseOf(m, live);
   return overrules === true ? cause === "failing" : cause !== undefined;
-}
+});
 
 function conclude(m: Machine, live: Live): void {
   const { signed: own, votes } = live.recovery;
@@ -169,8 +173,7 @@ export function onRecovery(m: Machine, live: Live, body: Recovery, from: NodeId)
   const { seats } = m.joining;
   if (seats === null || !live.rules.isCouncil(body.statement.council)) return ignore("unknown-seats");
   // That machine may simply not have heard of its removal.
-  if (supports(live.basis.manifest, "removals") && isByFormerSages(body, live.ledger.administration.seats, seats))
-    return ignore("former-sage");
+  if (isByRemovedSages(live.ledger, body, seats)) return ignore("former-sage");
   // A thief could otherwise take over again and again, and its removal would never be logged.
   if (body.votes.every(({ sage }) => body.statement.byMembers !== true && seats.wasRemoved(sage)))
     return ignore("former-sage");

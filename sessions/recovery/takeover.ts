@@ -8,6 +8,7 @@ import {
   nextInteger,
   type NodeId,
   type RecoveryStatement,
+  rule,
   sessionOfTerm,
 } from "../../protocol/model/index.ts";
 import { isLongBreakUnverified, mayBeAhead, mayOverrule } from "../clock/doubt.ts";
@@ -178,9 +179,7 @@ function statementOf(
   const { maps, administration } = live.ledger;
   const answered = (node: NodeId): boolean => isHeardWithin(m, node, sinceMs);
   const answering = sages.filter(answered).sort().slice(0, 15);
-  // A failing council may commit another block at any moment, and a second sage that has taken it could not vote.
-  const actsAlone = cause === "failing" && live.rules.carriesFacts === true && m.joining.seats?.areMajority([m.self]);
-  const council = actsAlone === true ? [m.self] : answering;
+  const council = takesOverAlone(m, cause) ? [m.self] : answering;
   const members = [...maps.members.keys()].filter(answered);
   // The organizer can always finalize, even where the sages may not run the contest alone.
   const mayRun =
@@ -189,3 +188,8 @@ function statementOf(
   const living = [...new Set([...answering, ...members])].slice(0, LIVING_MAX).sort();
   return { council, living, ...(cause === "failing" ? { overrules: true } : {}) };
 }
+
+/** A failing council may commit another block at any moment, and a second sage that has taken it could not vote. */
+export const takesOverAlone = rule(({ joining, self }: Machine, cause: TakeoverCause): boolean => {
+  return cause === "failing" && joining.seats?.areMajority([self]) === true;
+});

@@ -9,7 +9,7 @@ import type { ReviewReason } from "./state.ts";
 
 export function onReviewEvent(m: Machine, event: InternalEvent): void {
   const ledger = m.live?.ledger;
-  if (event.type !== "block-committed" || ledger?.facts == null || !mayOrder(ledger, m.self)) return;
+  if (event.type !== "block-committed" || ledger === undefined || !mayOrder(ledger, m.self)) return;
   const { told } = m.review;
   const mayHaveDecisions = event.changes.some(({ type }) => type === "ordered" || type === "rederived");
   const found = {

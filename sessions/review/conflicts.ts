@@ -6,7 +6,7 @@ import { countedDecisions } from "../../protocol/result/result.ts";
 
 export function openConflicts(ledger: Ledger): readonly Conflict[] {
   const conflicts = conflictsOf(ledger);
-  if (ledger.facts === null || conflicts.length === 0) return [];
+  if (conflicts.length === 0) return [];
   const discards = countedDecisions(ledger.facts.result).filter(({ action }) => action.type === "discard");
   const seen = new Set(discards.flatMap(({ replaces }) => replaces));
   return conflicts.flatMap(({ inForce, overruled: all }) => {

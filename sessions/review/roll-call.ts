@@ -6,7 +6,7 @@ import { endOf, ownTimeline, withOvertime } from "../../protocol/contest/index.t
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { teamOf } from "../../protocol/ledger/clusters/history.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import { codec, LIVING_MAX, type NodeId, STORED } from "../../protocol/model/index.ts";
+import { codec, LIVING_MAX, type NodeId, rule, STORED } from "../../protocol/model/index.ts";
 import { INSTANT_MAX } from "../../protocol/model/messages/manifest.ts";
 import { lastHeardAt, store } from "../effects.ts";
 import { greet } from "../liveness/greeting.ts";
@@ -24,12 +24,12 @@ export function restoreRoll({ review }: Machine, value: Uint8Array | undefined):
   if (stored !== undefined) review.roll = { endsAt: stored.endsAt, unheard: new Set(stored.unheard) };
 }
 
-/** Undefined while the contest runs, before protocol 7, and at other machines than the organizer's. */
-function pastEnd(m: Machine, { ledger }: Live): number | undefined {
-  if (ledger.facts === null || !mayOrder(ledger, m.self)) return undefined;
+/** Undefined while the contest runs, and at other machines than the organizer's. */
+export const pastEnd = rule((m: Machine, { ledger }: Live): number | undefined => {
+  if (!mayOrder(ledger, m.self)) return undefined;
   const endsAt = endOf(withOvertime(ledger.facts.result.timeline));
   return endsAt !== null && endsAt <= m.now ? endsAt : undefined;
-}
+});
 
 /** Called every few seconds. */
 export function callRoll(m: Machine, live: Live): void {

@@ -6,7 +6,7 @@ import { summaryOf } from "../../protocol/ledger/facts/notes.ts";
 import { distantStamps, finalizationsOf, outagesOf } from "../../protocol/ledger/facts/reports.ts";
 import type { FactBook } from "../../protocol/ledger/facts/state.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import { type Hash, hashOfText, type NodeId } from "../../protocol/model/index.ts";
+import { type Hash, hashOfText, type NodeId, rule } from "../../protocol/model/index.ts";
 import { outageKey } from "../../protocol/result/facts.ts";
 import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
 import { type AdminCommandView, decisionView, heldCommandsOf } from "../organizing-view.ts";
@@ -76,12 +76,12 @@ function listed<Source, Item>(all: readonly Source[], itemOf: (each: Source) => 
   return { total: all.length, items: all.slice(0, LISTED_MAX).map(itemOf) };
 }
 
-/** Null before the start, and in a contest from before protocol 7. */
-export function reviewOf(m: Machine): ResultsReview | null {
+/** Null before the start. */
+export const reviewOf = rule((m: Machine): ResultsReview | null => {
   const { live } = m;
-  const book = live?.ledger.facts;
-  if (live === null || book == null) return null;
+  if (live === null) return null;
   const { ledger } = live;
+  const book = ledger.facts;
   const submissionOf = (id: Hash): ReviewedSubmission => reviewed(ledger, book, id);
   const outages = outagesOf(ledger).filter(({ submissions, isRejected }) => isRejected || submissions.length > 0);
   return {
@@ -114,7 +114,7 @@ export function reviewOf(m: Machine): ResultsReview | null {
     held: heldCommandsOf(m),
     finalizations: finalizationsOf(ledger).map(summaryOf),
   };
-}
+});
 
 function periodOf(kind: "outage" | "clock", machine: NodeId, from: number, until: number): MachinePeriod {
   return { id: hashOfText(`${kind}/${outageKey(machine, from)}`).slice(0, 8), machine, from, until };

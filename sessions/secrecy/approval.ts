@@ -1,5 +1,5 @@
 /** A machine that joined with the judges' invite asks the sages to trust it, and a sage logs the order for it. */
-import { type Action, type BodyOf, type Hash, type NodeId, supports } from "../../protocol/model/index.ts";
+import { type Action, type BodyOf, type Hash, type NodeId, rule, Seats } from "../../protocol/model/index.ts";
 import { recoveryKeyFor } from "../../protocol/model/recovery-key.ts";
 import { isJudgeToken, judgeProofOf, judgeTokenOf, publicIdOf } from "../../protocol/model/secrecy.ts";
 import { openOrder } from "../../protocol/ledger/administration/orders.ts";
@@ -20,7 +20,7 @@ export function holdRecoverySecret(m: Machine, secret: Uint8Array): void {
 }
 
 /** Undefined unless this node is a sage. */
-export function judgeTokenFor(m: Machine): string | undefined {
+export const judgeTokenFor = rule((m: Machine): string | undefined => {
   const recoveryKey = m.joining.seats?.recoveryKey;
   if (recoveryKey !== undefined && recoveryKey !== m.manifest?.recoveryKey) {
     // A machine that is locked out knows every secret but the new key, and must not return as a trusted judge.
@@ -30,11 +30,10 @@ export function judgeTokenFor(m: Machine): string | undefined {
   }
   const root = m.secrets.rootKeys.get(m.manifest?.problems[0]?.id ?? "");
   const isLocked = m.manifest?.problems[0]?.rootKeyHash !== undefined;
-  const hasConfirmations = m.manifest !== null && supports(m.manifest, "confirmations");
-  if (!isLocked && !hasConfirmations) return undefined;
+  if (m.manifest === null) return undefined;
   const secret = isLocked ? root : m.secrets.inviteSecret;
   return secret && judgeTokenOf(secret);
-}
+});
 
 /** Returns whether this node is still waiting for the order. */
 export function requestApproval(m: Machine): boolean {
@@ -59,11 +58,16 @@ export function onJudgeRequest(m: Machine, { name, proof }: BodyOf<"judge-reques
   // Half of the room is left for the organizer's own orders.
   if (!hasRoomForRequest(m, "automatic") || mayMissRemoval(m)) return putOff(m, signer, name);
   m.secrets.applicants.delete(signer);
-  const invite = supports(m.manifest ?? {}, "invitedJudges") ? { invite: m.joining.seats.keyReplacements } : {};
+  const invite = inviteField(m, m.joining.seats);
   submitRequest(m, signAdminCommand(m, { type: "judge", node: signer, trusted: true, name, ...invite }));
   notify(m, { type: "judges-changed" });
   return ACCEPT;
 }
+
+/** An approval names the invite behind it, so that it outranks neither a removal nor a new recovery key. */
+export const inviteField = rule((_m: Machine, { keyReplacements }: Seats): Pick<JudgeAction, "invite"> => {
+  return { invite: keyReplacements };
+});
 
 /** A judge that was removed before the start is known only to that sage, until its order is logged. */
 function mayMissRemoval(m: Machine): boolean {

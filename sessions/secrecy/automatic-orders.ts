@@ -1,6 +1,6 @@
 /** Orders that a sage gives without being asked: final tests after the end, and keys when they are no longer secret. */
 import { endOf, withOvertime } from "../../protocol/contest/index.ts";
-import { type Action, type Hash, ORDER_KIND } from "../../protocol/model/index.ts";
+import { type Action, type Hash, ORDER_KIND, rule } from "../../protocol/model/index.ts";
 import { OPENED_VERDICTS_MAX } from "../../protocol/model/messages/secrecy.ts";
 import { resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
 import { isSecretLevel, sourceKeysOf } from "../../protocol/model/secrecy.ts";
@@ -14,7 +14,6 @@ import { channelFor, testsKeyFor } from "./keyring.ts";
 import { unheardResume } from "../administration/unheard-resume.ts";
 import { mayPublishKeys, mayStartFinalTests } from "../guard/waiting.ts";
 import { stopWithholdingFinalTests } from "../guard/state.ts";
-import { awaitsMerge } from "../log/legacy/merging.ts";
 import { isSealed } from "../../protocol/ledger/submission.ts";
 import { openRuling, sealRuling } from "../../protocol/model/sealed-ruling.ts";
 import { resultKeyFor } from "./readable.ts";
@@ -27,13 +26,8 @@ const STAGGER = 2;
 export function sendAutomaticCommand(m: Machine, live: Live): void {
   const rank = live.ledger.administration.seats.holders().indexOf(m.self);
   if (rank < 0 || m.clock.check?.isWaiting === true || m.repair !== null || m.secrets.rootKeys.size === 0) return;
-  if (awaitsMerge(m, live) || [...m.requests.values()].some(({ message }) => message.kind === ORDER_KIND)) return;
-  // A machine that this one has removed may have finalized or unfrozen the contest.
-  if (
-    live.ledger.facts !== null &&
-    m.joining.seats?.chain.some((each) => live.ledger.administration.seats.awaits(each))
-  )
-    return;
+  if ([...m.requests.values()].some(({ message }) => message.kind === ORDER_KIND)) return;
+  if (mayLackCommands(m, live)) return;
   const action = dueActions(m, live).find((each) => validateAdminCommand(live.ledger, each, m.now) === undefined);
   m.secrets.orderDueSince = action === undefined ? null : (m.secrets.orderDueSince ?? m.now);
   if (action?.type !== "final-tests") stopWithholdingFinalTests(m.guard);
@@ -47,6 +41,11 @@ export function sendAutomaticCommand(m: Machine, live: Live): void {
   if (action.type === "publish-keys" && !mayPublishKeys(m, live, turnAt)) return;
   submitRequest(m, signAdminCommand(m, action));
 }
+
+/** A machine that this one has removed may have finalized or unfrozen the contest. */
+export const mayLackCommands = rule(({ joining }: Machine, { ledger }: Live): boolean => {
+  return joining.seats?.chain.some((each) => ledger.administration.seats.awaits(each)) === true;
+});
 
 export function allowFinalTests(m: Machine, forMs: number): void {
   m.secrets.finalTestsAllowedUntil = m.now + forMs;
@@ -66,20 +65,20 @@ function dueActions(m: Machine, live: Live): readonly Action[] {
 }
 
 /** A team that shows its source to no one must not keep the others from getting their final verdicts. */
-function isAsFarAsItGets({ now }: Machine, { ledger, uncollected }: Live, run: Hash): boolean {
+export const isAsFarAsItGets = rule(({ now }: Machine, { ledger, uncollected }: Live, run: Hash): boolean => {
   const rejudging = ledger.administration.rejudgings.get(run);
-  if (rejudging?.status !== "judging" || ledger.facts === null) return rejudging?.status === "judged";
+  if (rejudging?.status !== "judging") return rejudging?.status === "judged";
   if (now < rejudging.at + FINAL_TESTS_DELAY_MS) return false;
   const { submissions, results } = rejudging;
   return submissions.every(({ id, phase }) => results.has(id) || (phase === "accepted" && uncollected.has(id)));
-}
+});
 
 /**
  * A ruling on a frozen verdict is encrypted with that verdict's key, which depends on how often the problem's keys were
  * changed before the receipt. That can differ on the other side of a fork, so the ruling is given again for this one.
  */
 function misencryptedRulings(m: Machine, { ledger }: Live): readonly Action[] {
-  return [...(ledger.facts?.result.decided.inForce.values() ?? [])].flatMap(({ action }): Action[] => {
+  return [...ledger.facts.result.decided.inForce.values()].flatMap(({ action }): Action[] => {
     if (action.type !== "override" || action.ruling.type !== "sealed") return [];
     const { box } = action.ruling;
     const submission = ledger.submissions.get(action.submission);
@@ -128,10 +127,10 @@ function finalTests(m: Machine, live: Live): readonly Action[] {
 }
 
 /** Another run would get no further, and would keep the organizer from finalizing. */
-function lacksOnlyHiddenSources({ ledger, uncollected }: Live, problem: string): boolean {
-  if (ledger.facts === null || testsAt(ledger, problem).finalTests !== undefined) return false;
+export const lacksOnlyHiddenSources = rule(({ ledger, uncollected }: Live, problem: string): boolean => {
+  if (testsAt(ledger, problem).finalTests !== undefined) return false;
   return pretested(ledger, problem).every(({ id }) => uncollected.has(id));
-}
+});
 
 export function finalTestsOrder(
   m: Machine,

@@ -1,11 +1,10 @@
 /** One timer drives all that secrecy asks of a node. It runs only at nodes that have something to do. */
-import { type Hash, supports } from "../../protocol/model/index.ts";
+import { type Hash, rule } from "../../protocol/model/index.ts";
 import { JUDGE_TASKS_MAX } from "../../protocol/model/messages/secrecy.ts";
 import { nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
 import { isTrustedJudge, keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
 import { isReservedCluster } from "../../protocol/ledger/secrecy/route.ts";
 import type { LedgerChange } from "../../protocol/ledger/state.ts";
-import { freezeOnSchedule } from "../administration/legacy/freezes.ts";
 import { hasWorkInHand } from "../confirmation/state.ts";
 import { sendAll, setTimer } from "../effects.ts";
 import type { InternalEvent, Live, Machine } from "../state.ts";
@@ -27,25 +26,25 @@ export function onSecrecyTimer(m: Machine): void {
 }
 
 /** Carries them out. Each element says whether that duty continues. */
-function duties(m: Machine, live: Live): readonly boolean[] {
+export const duties = rule((m: Machine, live: Live): readonly boolean[] => {
   const { ledger, basis } = live;
-  if (!supports(basis.manifest, "secrecy")) return [];
   const hasLocks = basis.manifest.problems.some(({ rootKeyHash }) => rootKeyHash !== undefined);
   const isSage = hasLocks && ledger.administration.seats.isHolder(m.self);
   if (isSage) sendAutomaticCommand(m, live);
   expireJudges(m, live);
   const isLeading = live.leading !== null && keepsSecrets(ledger);
+  return [isSage, isLeading, ...watchKeysAndJudges(m, live)];
+});
+
+export const watchKeysAndJudges = rule((m: Machine, live: Live): readonly boolean[] => {
   return [
-    isSage,
-    isLeading,
-    freezeOnSchedule(m, live, m.timing.deadMs / 2),
     requestKeys(m, live),
     reportStatus(m, live),
     watchJudges(m, live),
     watchPanels(m, live),
     reportPanelWork(m, live),
   ];
-}
+});
 
 /** The leader needs the report to hand out tasks, and the sages show it to the organizer. */
 export function reportStatus(m: Machine, live: Live): boolean {
@@ -60,8 +59,7 @@ export function reportStatus(m: Machine, live: Live): boolean {
     .map((id) => {
       const [submission, attempt] = id.split("/");
       const task = { submission: submission as Hash, attempt: Number(attempt) };
-      const isLong = evaluator.paused.has(id) && supports(basis.manifest, "longTasks");
-      return isLong ? { ...task, long: true as const } : task;
+      return isLongTask(live, id) ? { ...task, long: true as const } : task;
     });
   const receivers = new Set([...(leader === null ? [] : [leader.leader]), ...ledger.administration.seats.holders()]);
   sendAll(m, receivers, "judge-status", {
@@ -73,6 +71,11 @@ export function reportStatus(m: Machine, live: Live): boolean {
   });
   return true;
 }
+
+/** The leader then sends further tasks for the quick lane. */
+export const isLongTask = rule(({ evaluator }: Live, task: string): boolean => {
+  return evaluator.paused.has(task);
+});
 
 /** Called after the other submodules have handled the event. */
 export function onSecrecyEvent(m: Machine, event: InternalEvent): void {

@@ -4,6 +4,7 @@ import {
   type EvaluationRequest,
   hashOfText,
   type NodeId,
+  rule,
   sourceFilesOf,
   type Statement,
   type Submission,
@@ -30,7 +31,6 @@ import { channelFor, entryOf, sourceKeyFor, testsKeyFor } from "./keyring.ts";
 import { isFull } from "../../protocol/contest/index.ts";
 import { hasTestValues } from "../../protocol/model/messages/manifest.ts";
 import { verdictAlone } from "../../protocol/model/feedback.ts";
-import { awaitsMerge } from "../log/legacy/merging.ts";
 
 /** This node's own submission as it travels: encrypted for the problem's judges, if it has any. */
 export function sealOwnSubmission(m: Machine, plain: Submission): Submission {
@@ -52,7 +52,7 @@ export function programOf(m: Machine, submitter: NodeId, body: Submission): Prog
  * Trusted judges and panels are asked by the central leader. While tests are secret they run only what their own log
  * assigns, because even the duration of a run tells something about the tests.
  */
-export function mayAskDirectly(m: Machine, live: Live, task: Task, signer: NodeId): Validity | undefined {
+export const mayAskDirectly = rule((m: Machine, live: Live, task: Task, signer: NodeId): Validity | undefined => {
   if (live.leader?.leader !== signer) return ignore("not-the-leader");
   const { ledger, basis } = live;
   const problem = ledger.submissions.get(task.submission)?.problem;
@@ -65,8 +65,8 @@ export function mayAskDirectly(m: Machine, live: Live, task: Task, signer: NodeI
   const isOnPanel = assigned.jury?.includes(m.self) ?? isTrustedJudge(ledger, m.self);
   if (assigned.session !== task.session || assigned.cluster !== task.cluster || !isOnPanel)
     return ignore("not-assigned");
-  return ledger.pending.has(task.submission) && !awaitsMerge(m, live) ? undefined : ignore("not-pending");
-}
+  return ledger.pending.has(task.submission) ? undefined : ignore("not-pending");
+});
 
 /** Every judge reaches this result for a source that does not decrypt. */
 export const UNREADABLE_SOURCE = {

@@ -23,7 +23,7 @@ export function outageAround({ stamping, now }: Machine, at: number): Outage | u
  */
 export function outageSince(m: Machine, ledgers: readonly Ledger[], since: number, splitBy: number = m.now): Outage {
   const stamps = [
-    ...ledgers.flatMap(({ facts }) => [...(facts?.result.outages.values() ?? [])]),
+    ...ledgers.flatMap(({ facts }) => [...facts.result.outages.values()]),
     ...unloggedOf(m, "stamp", m.self).flatMap(({ message }) => stampIn(message) ?? []),
   ];
   const noticed = stamps.flatMap(({ by, outage }) => (by === m.self && outage !== undefined ? [outage] : []));

@@ -57,7 +57,6 @@ function noteUnlogged({ stamping: { unlogged } }: Machine, items: readonly Stamp
 }
 
 function lastOwnStamp(m: Machine, { ledger }: Live): Hash | null {
-  if (ledger.facts === null) return null;
   const unlogged = unloggedOf(m, "stamp", m.self).flatMap(({ message }) => stampIn(message) ?? []);
   const last = lastFacts(ledger.facts.result.authority, unlogged);
   return last.find(({ type, by }) => type === "stamp" && by === m.self)?.id ?? null;

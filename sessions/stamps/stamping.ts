@@ -6,7 +6,7 @@
  * taken a solution from after the end and dated it to the first minute. Then only its own time is believed.
  */
 import type { FactBook } from "../../protocol/ledger/facts/state.ts";
-import type { Hash, NodeId } from "../../protocol/model/index.ts";
+import { type Hash, type NodeId, rule } from "../../protocol/model/index.ts";
 import type { Outage } from "../../protocol/model/messages/facts.ts";
 import { hasAuthority } from "../../protocol/result/authority.ts";
 import type { CouncilStamp, TeamFact } from "../../protocol/result/facts.ts";
@@ -22,10 +22,9 @@ import { addItem } from "./signing.ts";
 import { isBeingStamped } from "./state.ts";
 
 /** The facts of this contest, if this machine is one that stamps them. */
-export function bookToStamp(m: Machine, live: Live): FactBook | undefined {
-  const { facts } = live.ledger;
-  return facts !== null && mayAdministerSoon(m, live, m.self) ? facts : undefined;
-}
+export const bookToStamp = rule((m: Machine, live: Live): FactBook | undefined => {
+  return mayAdministerSoon(m, live, m.self) ? live.ledger.facts : undefined;
+});
 
 /** A stamp with a wrong time could not be taken back, whereas an outage can be signed later. */
 export function mayStampNow(m: Machine): boolean {

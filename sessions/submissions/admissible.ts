@@ -3,13 +3,13 @@ import { isOverFor, isPaused } from "../../protocol/contest/index.ts";
 import { limitFault } from "../../protocol/ledger/scheduling/limits.ts";
 import {
   countersignatureHolds,
-  submission,
   hasDistinctNames,
   type NodeId,
   type Refusal,
+  rule,
   sourceBytesOf,
   type Submission,
-  supports,
+  submission,
 } from "../../protocol/model/index.ts";
 import { keyIndexOf, sentBytesMax, sourceKeysOf } from "../../protocol/model/secrecy.ts";
 import type { Live, Machine } from "../state.ts";
@@ -34,7 +34,7 @@ interface Circumstances {
   /** It arrives after the end, but has an attested time within the contest. */
   readonly isPunctual?: boolean;
   /**
-   * Since protocol 7: someone took it earlier, perhaps on the other side of a fork. The result decides whether it
+   * Someone took it earlier, perhaps on the other side of a fork. The result decides whether it
    * counts, so the checks that are only a courtesy to its submitter do not apply.
    */
   readonly isStamped?: boolean;
@@ -66,13 +66,13 @@ const PAUSE_SLACK_MS = 2000;
  * Whether a valid submission was on its way when the current pause began. It is attested during the pause, or the queue
  * after the pause could make it late. A false claim gains nothing, because the contest's clock is paused.
  */
-export function isOvertakenByPause(m: Machine, live: Live, body: Submission, submitter: NodeId): boolean {
+export const isOvertakenByPause = rule((m: Machine, live: Live, body: Submission, submitter: NodeId): boolean => {
   const pause = live.ledger.administration.timeline.pauses?.at(-1);
-  if (pause?.until !== null || !supports(live.basis.manifest, "attestedInPause")) return false;
+  if (pause?.until !== null) return false;
   if (body.at > pause.from + PAUSE_SLACK_MS) return false;
   const refusal = validateSubmission(m, live, body, submitter, { at: pause.from - 1 });
   return refusal === undefined || refusal.code === "overloaded";
-}
+});
 
 const TEMPORARY: ReadonlySet<Refusal> = new Set(["overloaded", "not-started", "paused"]);
 
@@ -102,8 +102,8 @@ function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId): Re
   return undefined;
 }
 
-function hasRightHeader(m: Machine, { ledger }: Live, body: Submission, signer: NodeId): boolean {
+export const hasRightHeader = rule((m: Machine, { ledger }: Live, body: Submission, signer: NodeId): boolean => {
   const { header } = body;
-  if (ledger.facts === null || header === undefined) return ledger.facts === null && header === undefined;
+  if (header === undefined) return false;
   return hasMatchingHeader(body, signer) && isHeaderSigned(cachingVerifierOf(m), ledger, header);
-}
+});

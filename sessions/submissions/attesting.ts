@@ -5,7 +5,7 @@
  */
 import { isOverFor } from "../../protocol/contest/index.ts";
 import { keepsVouching } from "../../protocol/ledger/administration/authority.ts";
-import { attestedTime, recentCouncils, validateTime } from "../../protocol/ledger/attestation.ts";
+import { attestedTime, recentCouncils } from "../../protocol/ledger/attestation.ts";
 import {
   type Attestation,
   ATTESTATIONS_MAX,
@@ -16,10 +16,10 @@ import {
   type Instant,
   later,
   type NodeId,
+  rule,
   type SignedMessage,
   STORED,
   submissionIdOf,
-  supports,
 } from "../../protocol/model/index.ts";
 import { isTimeSuspect } from "../clock/doubt.ts";
 import { backOff, forward, notify, signed, store } from "../effects.ts";
@@ -29,10 +29,9 @@ import type { Attested } from "./state.ts";
 import { isPracticeFull, validateSubmission } from "./admissible.ts";
 import { believedCouncils, isBeingMerged } from "../log/merging.ts";
 import { cutOffTime, wasOnCutOffCouncil } from "./cut-off-council.ts";
-import { hasReminders, isRush, logShowsRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
+import { isRush, logShowsRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
 import { holdMsMax } from "./window.ts";
 import { takesAttestedTime } from "../../protocol/ledger/facts/entries.ts";
-import type { LedgerSubmission } from "../../protocol/ledger/state.ts";
 import { submissionIn } from "../../protocol/result/reading.ts";
 import { outageSince } from "../stamps/outages.ts";
 import { bookToStamp, stampArrival, stampInOutage } from "../stamps/stamping.ts";
@@ -54,19 +53,18 @@ const CARRIED_MS = 300_000;
 /** A larger submission is probably late because the links are full, and a copy from each member would add to that. */
 const SHOWN_BYTES_MAX = 256 * 1024;
 
-export function isAttestor({ ledger, basis, chain }: Live, node: NodeId): boolean {
-  if (!supports(basis.manifest, "attestations")) return false;
+export const isAttestor = rule(({ ledger, chain }: Live, node: NodeId): boolean => {
   if (keepsVouching(ledger, node)) return true;
   return ledger.administration.seats.isHolder(node) || chain.committed.councils.flat().includes(node);
-}
+});
 
 /**
- * The organizer's machines whose word on a time counts. From protocol 7 on that does not depend on the log, which may
+ * The organizer's machines whose word on a time counts. That does not depend on the log, which may
  * not have a new standby yet, or may be written by a leader that ignores a removal.
  */
-export function stampers({ joining }: Machine, { ledger }: Live): readonly NodeId[] {
-  return ((ledger.facts !== null && joining.seats) || ledger.administration.seats).holders();
-}
+export const stampers = rule(({ joining }: Machine, { ledger }: Live): readonly NodeId[] => {
+  return (joining.seats ?? ledger.administration.seats).holders();
+});
 
 /** The log can verify that machine's attestation only once it names the machine, but its stamp is sure to follow. */
 export function isStampPromised(m: Machine, live: Live, id: Hash): boolean {
@@ -75,13 +73,12 @@ export function isStampPromised(m: Machine, live: Live, id: Hash): boolean {
 }
 
 /** A sage that has handed over must not promise a time any more, because no one would believe it. */
-function mayAttest(m: Machine, live: Live): boolean {
-  if (live.ledger.facts === null) return isAttestor(live, m.self);
+export const mayAttest = rule((m: Machine, live: Live): boolean => {
   const isReplaced = m.joining.seats?.departureOf(m.self)?.isReplaced === true;
   if (m.joining.seats?.wasSage(m.self) === true && !isReplaced && !stampers(m, live).includes(m.self))
     return live.ledger.maps.members.has(m.self) && live.chain.committed.councils.flat().includes(m.self);
   return isAttestor(live, m.self) || stampers(m, live).includes(m.self);
-}
+});
 
 /** A valid submission has reached this node and is not in the log. `sender` gets the attestation too. */
 export function attest(m: Machine, live: Live, message: SignedMessage, sender?: NodeId): void {
@@ -89,7 +86,7 @@ export function attest(m: Machine, live: Live, message: SignedMessage, sender?: 
   if (!mayAttest(m, live) || live.ledger.submissions.has(id) || isTimeSuspect(m)) return;
   const known = live.attested.get(id);
   if (known?.submission == null && !hasRoom(live, message)) return;
-  const header = live.ledger.facts === null ? undefined : decodeBody("submission", message.body)?.header;
+  const header = decodeBody("submission", message.body)?.header;
   const fact = header && submissionIn(header);
   if (fact !== undefined) stampArrival(m, live, fact);
   const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at: m.now });
@@ -205,30 +202,27 @@ function adoptDroppedProof(m: Machine, live: Live, id: Hash): void {
   if (at !== undefined && at < (provenTime(m, live, id) ?? Number.POSITIVE_INFINITY)) vouchForCouncil(m, live, id, at);
 }
 
-/** From protocol 7 on the sage does not pass such a time off as its own, but names it in an outage. */
-function vouchForCouncil(m: Machine, live: Live, id: Hash, at: number): void {
+/** The sage does not pass such a time off as its own, but names it in an outage. */
+export const vouchForCouncil = rule((m: Machine, live: Live, id: Hash, at: number): void => {
   const { ledger } = live;
-  if (ledger.facts === null) return hold(m, live, id, [signed(m, "attestation", { submission: id, at })]);
   const held = live.attested.get(id)?.submission;
   const header = held ? decodeBody("submission", held.body)?.header : undefined;
   const fact = ledger.facts.result.teamFacts.get(id) ?? (header && submissionIn(header));
   if (fact === undefined || bookToStamp(m, live) === undefined) return;
   const outage = outageSince(m, [ledger], at);
   stampInOutage(m, ledger.facts, fact, { at, isOpen: false, outage: { ...outage, from: Math.min(outage.from, at) } });
-}
+});
 
-/** From protocol 7 on: whether a sage or a council is known to have taken the submission. */
-export function hasStamp(m: Machine, live: Live, id: Hash): boolean {
+/** Whether a sage or a council is known to have taken the submission. */
+export const hasStamp = rule((m: Machine, live: Live, id: Hash): boolean => {
   const { facts } = live.ledger;
-  if (facts === null) return false;
   return facts.result.marks.has(id) || isBeingStamped(m.stamping, id) || provenTime(m, live, id) !== undefined;
-}
+});
 
-/** Whether the log would take an attestation that gives this time to a submission that it has. */
-function takesTime({ ledger }: Live, logged: LedgerSubmission, at: number): boolean {
-  if (ledger.facts === null) return validateTime(ledger, logged, at, "attested") === undefined;
-  return takesAttestedTime(ledger.facts, logged.id, at);
-}
+/** Whether the log would take an attestation that gives this time to the submission. */
+export const takesTime = rule(({ ledger }: Live, id: Hash, at: number): boolean => {
+  return takesAttestedTime(ledger.facts, id, at);
+});
 
 /**
  * A sage's attestation is a proof on its own. A council's is complete only at the submitter, which may leave, so each
@@ -262,9 +256,7 @@ export function overtakesPractice(m: Machine, live: Live, id: Hash, submitter: N
 export function attestedEntry(live: Live, id: Hash, loggedAt: number, now: Instant): EntryOf<"attested"> | undefined {
   const at = provenTime({ now }, live, id);
   if (at === undefined || at >= loggedAt) return undefined;
-  const logged = live.ledger.submissions.get(id);
-  if (logged !== undefined && !takesTime(live, logged, at)) return undefined;
-  if (live.ledger.facts !== null && !takesAttestedTime(live.ledger.facts, id, at)) return undefined;
+  if (!takesTime(live, id, at)) return undefined;
   return { type: "attested", messages: [...(live.attested.get(id)?.attestations.values() ?? [])] };
 }
 
@@ -347,11 +339,14 @@ function offerInRush(m: Machine, live: Live, id: Hash, held: Attested, reminders
     if (held.attempts === SHARE_ATTEMPT && m.outbox.has(id)) shareProof(m, live, held);
   } else if (overtakesPractice(m, live, id, held.submission.signer)) {
     for (const message of [...held.attestations.values(), held.submission]) forward(m, live.leader.leader, message);
-  } else if (hasReminders(live)) {
-    held.isReminded = true;
-    reminders.push(id);
-  } else forward(m, live.leader.leader, held.submission);
+  } else offerById(m, live, id, held, reminders);
 }
+
+/** The leader asks for the submission if it lacks it. */
+export const offerById = rule((_m: Machine, _live: Live, id: Hash, held: Attested, reminders: Hash[]): void => {
+  held.isReminded = true;
+  reminders.push(id);
+});
 
 function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
   const isLogged = live.ledger.submissions.has(id);
@@ -359,17 +354,17 @@ function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
   if (live.leader !== null) for (const message of messages) forward(m, live.leader.leader, message);
   if (!isLogged && m.outbox.has(id) && provenTime(m, live, id) !== undefined) shareProof(m, live, held);
   // A submitter may reach the council and no sage. A council's time is believed only if a sage learns of it soon.
-  if (live.ledger.facts !== null && !isLogged && held.attempts === 1) showToSages(m, live, held);
+  if (!isLogged && held.attempts === 1) showToSages(m, live, held);
   offerToSages(m, live, id, held);
   held.attempts += 1;
   if (isLogged || held.submission === null) held.offers += 1;
   held.retryAt = later(m.now, backOff(m, held.attempts));
 }
 
-function showToSages(m: Machine, { ledger }: Live, { submission }: Attested): void {
+export const showToSages = rule((m: Machine, { ledger }: Live, { submission }: Attested): void => {
   if (submission === null || submission.body.length > SHOWN_BYTES_MAX) return;
   for (const sage of ledger.administration.seats.holders()) if (sage !== m.self) forward(m, sage, submission);
-}
+});
 
 /** The leader can do nothing with the proof of a council that was cut off for long. */
 function offerToSages(m: Machine, live: Live, id: Hash, { attestations }: Attested): void {
@@ -387,19 +382,23 @@ function isDone(m: Machine, live: Live, id: Hash, held: Attested): boolean {
     const body = decodeBody("submission", submission.body);
     if (body === undefined) return true;
     const refusal = validateSubmission(m, live, body, submission.signer, { isStamped: hasStamp(m, live, id) });
-    // Its stamp, its team's admission or the start of its window may be on their way from the same branch.
-    if (live.ledger.facts !== null && m.now - held.since < CARRIED_MS) return false;
+    if (mayBeCarried(m, held)) return false;
     // A late admission may have been dropped in the same fork as the receipt, and is then logged again.
     if (refusal?.code === "not-in-roster") return live.ledger.administration.finalized !== null;
     return refusal?.retryMs === null;
   }
   const cutOffAt = cutOffTime(m, live, id);
-  if (cutOffAt !== undefined && takesTime(live, logged, cutOffAt)) return false;
+  if (cutOffAt !== undefined && takesTime(live, id, cutOffAt)) return false;
   // A proof is offered for as long as the log can take it, because the leader may be out of reach for any time.
   if (provenTime(m, live, id) !== undefined) return attestedEntry(live, id, logged.at, m.now) === undefined;
   const earliest = Math.min(...[...held.attestations.values()].map(timeOf));
   return earliest >= logged.at || held.offers >= OFFERS_MAX;
 }
+
+/** Its stamp, its team's admission or the start of its window may be on their way from the same branch. */
+export const mayBeCarried = rule(({ now }: Machine, { since }: Attested): boolean => {
+  return now - since < CARRIED_MS;
+});
 
 /** The submissions that this node holds and that an honest leader would accept now. */
 export function awaitingReceipt(m: Machine, live: Live): readonly Attested[] {

@@ -3,8 +3,8 @@
  * (protocol.md §6.2). After that, a sage believes its times for as long as it would believe a branch of that council.
  */
 import { attestedTime, recentCouncils } from "../../protocol/ledger/attestation.ts";
-import { councilBackAt, isFresh, type LogHistory } from "../../protocol/ledger/forks.ts";
-import { type Hash, type Instant, type NodeId, supports } from "../../protocol/model/index.ts";
+import { councilBackAt, isFresh, type LoggedRecovery, type LogHistory } from "../../protocol/ledger/forks.ts";
+import { type Hash, type Instant, type NodeId, rule } from "../../protocol/model/index.ts";
 import { forkAt } from "../log/forks.ts";
 import type { Live, Machine } from "../state.ts";
 
@@ -12,30 +12,32 @@ type Councils = LogHistory["councils"];
 
 /** @param matters is asked first, because finding out when a council came back means verifying signatures. */
 function cutOffCouncils(m: Machine, live: Live, matters: (council: Councils[number]) => boolean): Councils {
-  const { ledger, basis } = live;
+  const { ledger } = live;
   const { history } = ledger;
-  // Older logs do not show when a council came back.
-  if (!supports(basis.manifest, "merge")) return [];
-  return [...history.recoveries, ...history.replacements].flatMap(({ index, overrules }) => {
-    if (overrules && ledger.facts !== null) return [];
+  return believedReplacements(live).flatMap(({ index }) => {
     const replaced = history.councils.findLast((council) => council.index < index);
     if (replaced === undefined || recentCouncils(ledger, m.now).includes(replaced) || !matters(replaced)) return [];
     return mayStillDeliver(m, live, index) ? [replaced] : [];
   });
 }
 
+/** A council that the sages overruled was within their reach, so it has no outage to explain its times. */
+export const believedReplacements = rule(({ ledger: { history } }: Live): readonly LoggedRecovery[] => {
+  return [...history.recoveries, ...history.replacements].filter(({ overrules }) => !overrules);
+});
+
 /** A council that is back hands over what it has attested within a few retries. */
 const DELIVERY_MS = 120_000;
 
 /** Whether the council that was replaced at this block is still believed about its time away. */
-export function mayStillDeliver(m: Machine, live: Live, index: number): boolean {
-  const { history, facts } = live.ledger;
+export const mayStillDeliver = rule((m: Machine, live: Live, index: number): boolean => {
+  const { history } = live.ledger;
   const fork = forkAt(m, live, index);
   if (!isFresh(fork, history, live.chain.committed.head, m.now)) return false;
   // This machine may itself have been away when that council came back.
-  if (facts === null || m.stamping.contact.outage !== null) return true;
+  if (m.stamping.contact.outage !== null) return true;
   return m.now - (councilBackAt(fork, history) ?? m.now) <= DELIVERY_MS;
-}
+});
 
 export function wasOnCutOffCouncil(m: Machine, live: Live, node: NodeId): boolean {
   return cutOffCouncils(m, live, ({ council }) => council.includes(node)).length > 0;

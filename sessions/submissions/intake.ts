@@ -3,6 +3,7 @@ import {
   type Hash,
   type NodeId,
   type Refusal,
+  rule,
   type SignedMessage,
   type Submission,
   submissionIdOf,
@@ -17,7 +18,7 @@ import { ACCEPT, type Validity } from "../routing.ts";
 import { hasRoomOverall, takeToken } from "./rate.ts";
 import { isOvertakenByPause, RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
 import { attest, attestedEntry, hasStamp, overtakesPractice } from "./attesting.ts";
-import { hasReminders, isRush } from "./rush.ts";
+import { isRush } from "./rush.ts";
 
 export function onSubmission(
   m: Machine,
@@ -46,8 +47,7 @@ export function onSubmission(
     // A leader that took over without the body gets it back from its submitter.
     if (!live.bodies.has(id) && known.phase !== "settled" && known.phase !== "dead-letter")
       store(m, ...keepBodies(m, live, [message]));
-    // A submitter that sends it again has missed the receipt.
-    if (!inRush || !hasReminders(live))
+    if (hasMissedReceipt(live, inRush))
       send(m, signer, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
     return ACCEPT;
   }
@@ -110,3 +110,8 @@ export function logAttestations(m: Machine, live: Live, id: Hash): void {
   if (logged !== undefined && attestedEntry(live, id, logged.at, m.now) !== undefined)
     enqueue(m, live, { type: "attested", id });
 }
+
+/** Why a submitter sends a logged submission again. In a rush, the copy has more likely been waiting in a queue. */
+export const hasMissedReceipt = rule((_live: Live, inRush: boolean): boolean => {
+  return !inRush;
+});

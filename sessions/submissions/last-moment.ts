@@ -6,7 +6,7 @@ import { endOf, isOverFor, ownTimelineAt } from "../../protocol/contest/index.ts
 import { countReceipt, limitFault } from "../../protocol/ledger/scheduling/limits.ts";
 import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
 import { submissionsBy } from "../../protocol/ledger/submission-index.ts";
-import { decodeBody, type Hash, type NodeId, supports } from "../../protocol/model/index.ts";
+import { decodeBody, type Hash, type NodeId, rule } from "../../protocol/model/index.ts";
 import { forward, sendAll, signed } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
@@ -17,25 +17,26 @@ import { bookToStamp, stamp } from "../stamps/stamping.ts";
 const GRACE_MS = 5000;
 
 /** At a host, when a submission gets its receipt, and again with its verdict. */
-export function objectIfInTime(m: Machine, { ledger, chain }: Live, submission: LedgerSubmission): void {
+export function objectIfInTime(m: Machine, live: Live, submission: LedgerSubmission): void {
+  const { ledger, chain } = live;
   const { id, submitter, practice } = submission;
   const keptAt = m.outbox.get(id)?.keptAt;
-  if (!practice || keptAt === undefined || !hasGrace(ledger, submitter)) return;
+  if (!practice || keptAt === undefined || !hasGrace(live, submitter)) return;
   if (isOverFor(ledger.administration.timeline, submitter, keptAt)) return;
   const attestors = new Set([...ledger.administration.seats.holders(), ...chain.committed.councils.flat()]);
   sendAll(m, attestors, "in-time", { submission: id });
 }
 
-function hasGrace({ basis, maps }: Ledger, submitter: NodeId): boolean {
-  return supports(basis.manifest, "lastMoment") && maps.guests.has(submitter);
-}
+export const hasGrace = rule(({ ledger }: Live, submitter: NodeId): boolean => {
+  return ledger.maps.guests.has(submitter);
+});
 
 /** At an attestor, which signs the contest's last millisecond. A host cannot win a better time than that. */
 export function onInTime(m: Machine, live: Live, id: Hash): Validity {
   const { ledger } = live;
   if (!isAttestor(live, m.self)) return ignore("not-an-attestor");
   const late = arrivalOf(m, live, id);
-  if (late === undefined || !hasGrace(ledger, late.submitter)) return ignore("not-late");
+  if (late === undefined || !hasGrace(live, late.submitter)) return ignore("not-late");
   const end = endOf(ownTimelineAt(ledger.administration.timeline, late.submitter, late.signedAt));
   // The guest's own time must agree, or a rival could make a practice submission count.
   if (end === null || late.signedAt >= end || late.seenAt < end) return ignore("not-late");

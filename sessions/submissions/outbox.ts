@@ -14,6 +14,7 @@ import {
   later,
   type NodeId,
   type refusal,
+  rule,
   type SignedMessage,
   sourceBytesOf,
   sourceFilesOf,
@@ -23,7 +24,6 @@ import {
   SUBMISSION_BYTES_MAX,
   submissionIdOf,
   utcText,
-  supports,
 } from "../../protocol/model/index.ts";
 import type { ErrorDetails } from "../../protocol/model/error-details.ts";
 import { isOverFor, isPaused } from "../../protocol/contest/index.ts";
@@ -46,7 +46,7 @@ import { transferMs } from "../large-messages.ts";
 import { RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
 import { holdBack, ORDER_GAP_MS, queueOf } from "./ordering.ts";
 import { isStampPromised, provenTime, stampers } from "./attesting.ts";
-import { hasReminders, isRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
+import { isRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
 import { advanceWindow, countVerdict, enterWindow, LAST_MOMENTS_MS, passesWindow } from "./window.ts";
 import { signSubmission } from "../../protocol/model/submission-header.ts";
 
@@ -251,13 +251,17 @@ export function deliver(m: Machine, submitter?: NodeId): void {
 
 function retry(m: Machine, live: Live, id: Hash, item: OutboxItem): void {
   for (const receiver of receiversOf(m, live, id, item)) forward(m, receiver, item.message);
-  // The wait is over. A leader that now ignores the submission must not be taken for one that still refuses it.
-  if (item.refusal === "too-fast" && live.ledger.facts !== null) item.refusal = null;
+  endWait(live, item);
   item.attempts += 1;
   item.retryAt = later(m.now, backOff(m, item.attempts) + extraWaitMs(m, item.message));
   const attestAt = later(item.since, ATTEST_AFTER_MS + extraWaitMs(m, item.message));
   if (m.now < attestAt && attestAt < item.retryAt) item.retryAt = attestAt;
 }
+
+/** The wait is over. A leader that now ignores the submission must not be taken for one that still refuses it. */
+export const endWait = rule((_live: Live, item: OutboxItem): void => {
+  if (item.refusal === "too-fast") item.refusal = null;
+});
 
 /** A submission has its receipt, so the next one may go. With a working leader, it needs no attestation yet. */
 export function releaseAfterReceipt(m: Machine, id: Hash): void {
@@ -290,7 +294,7 @@ function receiversOf(m: Machine, live: Live, id: Hash, item: OutboxItem): Readon
 /** Sends the leader a submission once, and after that only its id. */
 function retryInRush(m: Machine, live: Live, id: Hash, item: OutboxItem, reminders: Hash[]): void {
   const leader = live.leader?.leader;
-  if (hasReminders(live) && (item.sentTo === leader || live.ledger.submissions.has(id))) {
+  if (isReminderEnough(live, id, item)) {
     item.isReminded = true;
     reminders.push(id);
   } else if (leader !== undefined) forward(m, leader, item.message);
@@ -300,6 +304,10 @@ function retryInRush(m: Machine, live: Live, id: Hash, item: OutboxItem, reminde
   const isIgnored = item.attempts > PRESENT_ATTEMPTS && item.refusal === null && !live.ledger.submissions.has(id);
   if (isIgnored) for (const member of live.chain.committed.councils.flat()) forward(m, member, item.message);
 }
+
+export const isReminderEnough = rule(({ leader, ledger }: Live, id: Hash, { sentTo }: OutboxItem): boolean => {
+  return sentTo === leader?.leader || ledger.submissions.has(id);
+});
 
 /**
  * One sage's signature proves as much as a whole council's. So in a rush the council is asked only if the sages do not
@@ -331,18 +339,20 @@ const PRESENT_ATTEMPTS = 3;
 /** Almost every receipt comes sooner. */
 const ATTEST_AFTER_MS = 1000;
 
-function needsAttestation(m: Machine, live: Live, id: Hash, { since, refusal, message }: OutboxItem): boolean {
-  const { signer } = message;
-  const { submissions, administration } = live.ledger;
-  if (!supports(live.basis.manifest, "attestations") || submissions.has(id) || refusal === "too-fast") return false;
-  // A sage's attestation outlasts every council.
-  if (isStampPromised(m, live, id)) return false;
-  if (m.stopping !== null) return true;
-  const isLastMoment =
-    !isOverFor(administration.timeline, signer, m.now) &&
-    isOverFor(administration.timeline, signer, m.now + LAST_MOMENTS_MS + extraWaitMs(m, message));
-  return isLastMoment || m.now - since >= ATTEST_AFTER_MS + extraWaitMs(m, message);
-}
+export const needsAttestation = rule(
+  (m: Machine, live: Live, id: Hash, { since, refusal, message }: OutboxItem): boolean => {
+    const { signer } = message;
+    const { submissions, administration } = live.ledger;
+    if (submissions.has(id) || refusal === "too-fast") return false;
+    // A sage's attestation outlasts every council.
+    if (isStampPromised(m, live, id)) return false;
+    if (m.stopping !== null) return true;
+    const isLastMoment =
+      !isOverFor(administration.timeline, signer, m.now) &&
+      isOverFor(administration.timeline, signer, m.now + LAST_MOMENTS_MS + extraWaitMs(m, message));
+    return isLastMoment || m.now - since >= ATTEST_AFTER_MS + extraWaitMs(m, message);
+  },
+);
 
 /** True if it has no receipt. A submission with one is also resent occasionally, in case the leader lost its body. */
 function isWaiting(live: Live, id: Hash, item: OutboxItem): boolean {
@@ -386,14 +396,14 @@ export function onRefusal(m: Machine, live: Live, body: codec.ShapeOf<typeof ref
   // Even a permanent refusal only slows the retries, because an honest leader may accept the submission later.
   item.retryAt = later(m.now, body.retryMs ?? m.timing.retryMaxMs);
   item.attempts = Math.max(1, item.attempts);
-  if (live.ledger.facts !== null && !isStampPromised(m, live, body.submission)) doubtRefusal(m, live, item);
+  if (!isStampPromised(m, live, body.submission)) doubtRefusal(m, live, item);
   return ACCEPT;
 }
 
 /** A dishonest leader could say "wait for an hour". The submitter waits only while its own ledger gives a reason. */
-function doubtRefusal(m: Machine, live: Live, item: OutboxItem): void {
+export const doubtRefusal = rule((m: Machine, live: Live, item: OutboxItem): void => {
   const own = validateSubmission(m, live, item.submission, item.message.signer);
   if (own?.retryMs !== null)
     item.retryAt = later(m.now, Math.min(item.retryAt - m.now, own?.retryMs ?? RETRY_OVERLOADED_MS));
   if (item.refusal === "too-fast" && own === undefined) item.refusal = null;
-}
+});

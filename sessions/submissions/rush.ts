@@ -2,7 +2,7 @@
  * How a node retries during a rush (load.md). On a quiet network a late receipt means that something is lost,
  * so copies go to everyone at once. In a rush it means a queue, which every copy would make longer.
  */
-import { type Hash, supports } from "../../protocol/model/index.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import { SUBMISSIONS_ASKED_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { RUSH_LASTS_MS } from "../batching/load.ts";
 import { backOff, send, setTimer } from "../effects.ts";
@@ -41,11 +41,6 @@ export function sweepWithin(m: Machine, backlog: { timerAt: number }, timer: str
   if (m.now + inMs >= backlog.timerAt) return;
   backlog.timerAt = m.now + inMs;
   setTimer(m, timer, inMs);
-}
-
-/** The leader of an older contest may not know reminders, and gets the submissions themselves. */
-export function hasReminders({ basis }: Live): boolean {
-  return supports(basis.manifest, "reminders");
 }
 
 /** Sends the leader only the ids. It asks for the submissions that it lacks. */

@@ -1,5 +1,5 @@
 /** One submission as its own node sees it: the log, the outbox and the evaluators' reports. */
-import { type Hash, type Instant, DISPUTE_PANEL, toHex, supports } from "../../protocol/model/index.ts";
+import { DISPUTE_PANEL, type Hash, type Instant, rule, toHex } from "../../protocol/model/index.ts";
 import { readsAsOrganizer } from "../administration/reading.ts";
 import { majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
 import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
@@ -19,7 +19,7 @@ import { currentTests } from "./details.ts";
 import { isClosed } from "../administration/windows.ts";
 import { withOverride } from "../../protocol/contest/index.ts";
 import { hasBecomePunctual } from "../../protocol/ledger/grading.ts";
-import { hasConfirmations, isConfirmed, wasRerun } from "../../protocol/ledger/confirmation/status.ts";
+import { isConfirmed, wasRerun } from "../../protocol/ledger/confirmation/status.ts";
 
 export function submissionView(m: Machine, id: Hash): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
@@ -56,12 +56,14 @@ function maySeeDetail(m: Machine, logged: LedgerSubmission): boolean {
   return isGuest ? logged.submitter === m.self : !isHidden(m, logged);
 }
 
-function confirmationOf({ live }: Machine, logged: LedgerSubmission): Pick<SubmissionView, "confirmation"> {
-  if (live === null || logged.verdict === null || !hasConfirmations(live.ledger)) return {};
-  if (wasRerun(logged))
-    return { confirmation: logged.confirmation?.replaced === undefined ? "confirmed" : "corrected" };
-  return isConfirmed(logged) ? {} : { confirmation: "unconfirmed" };
-}
+export const confirmationOf = rule(
+  ({ live }: Machine, logged: LedgerSubmission): Pick<SubmissionView, "confirmation"> => {
+    if (live === null || logged.verdict === null) return {};
+    if (wasRerun(logged))
+      return { confirmation: logged.confirmation?.replaced === undefined ? "confirmed" : "corrected" };
+    return isConfirmed(logged) ? {} : { confirmation: "unconfirmed" };
+  },
+);
 
 /** Like a numbered ticket: its receipt's number, less the submissions that are done. That needs no scan. */
 function placeOf({ live, details }: Machine, { id, index, verdict }: LedgerSubmission): Pick<SubmissionView, "place"> {
@@ -74,7 +76,7 @@ function placeOf({ live, details }: Machine, { id, index, verdict }: LedgerSubmi
 }
 
 /** True if the contest has had no leader for a while, or if this node leads without a quorum. */
-function isLeaderless(m: Machine): boolean {
+export function isLeaderless(m: Machine): boolean {
   const { live, now, timing } = m;
   if (live === null || now < live.basis.startsAt) return false;
   if (live.leading !== null) {
@@ -201,12 +203,11 @@ function viewOfQueued(m: Machine, id: Hash, item: OutboxItem): SubmissionView {
   };
 }
 
-function waitOf(m: Machine, id: Hash, item: OutboxItem): Pick<SubmissionView, "waits" | "attestedAt"> {
+export const waitOf = rule((m: Machine, id: Hash, item: OutboxItem): Pick<SubmissionView, "waits" | "attestedAt"> => {
   const { live } = m;
   const attestedAt = live === null ? undefined : provenTime(m, live, id);
   const time = attestedAt === undefined ? {} : { attestedAt };
   if (live === null) return time;
-  if (!supports(live.basis.manifest, "attestations")) return isLeaderless(m) ? { waits: LEADERLESS } : time;
   const { waiting } = m.outbox.window;
   if (waiting.size > 0 && logShowsRush(m, live)) return attestedAt === undefined ? time : { ...time, waits: BUSY };
   // A leader that has lost its council still sends heartbeats.
@@ -216,7 +217,7 @@ function waitOf(m: Machine, id: Hash, item: OutboxItem): Pick<SubmissionView, "w
     ...time,
     waits: `${LEADERLESS}; ${attestedAt === undefined ? UNATTESTED : "its time is attested, so the wait costs nothing"}`,
   };
-}
+});
 
 const BUSY = "many submissions are ahead of this one; its time is attested, so the wait costs nothing";
 const UNATTESTED = "no sage or council is reachable, so its time counts only if an organizer accepts it";

@@ -2,11 +2,8 @@
  * A node that has left a branch shows its blocks to the sages and the council, who may never have seen them, and who
  * alone can save what is in them (protocol.md §5, "Unlogged facts").
  */
-import { loggedStart } from "../../protocol/ledger/administration/windows.ts";
-import { missingFacts } from "../../protocol/ledger/legacy/merge/facts.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import { type Instant, later, type NodeId, requestIdOf, supports } from "../../protocol/model/index.ts";
-import { START_KIND } from "../../protocol/model/messages/jury.ts";
+import { type Instant, later, type NodeId, rule } from "../../protocol/model/index.ts";
 import type { Fact } from "../../protocol/model/messages/merge.ts";
 import { isBehindAcknowledged } from "../council/validate-block.ts";
 import { forward, randomWait } from "../effects.ts";
@@ -27,36 +24,32 @@ const TURN_MS = 200;
 export const BRANCH_RULE: DeliveryRule = { statusOf, offer, waitMs };
 
 function statusOf(_m: Machine, live: Live, { branch, attempts }: UnloggedFact): FactStatus {
-  if (branch !== undefined && lacksFacts(live.ledger, branch)) return "due";
-  // A sage may decide not to believe the branch's times, and nothing in the log says that it has.
-  const isDoubted =
-    branch !== undefined && live.ledger.facts !== null && lackedFacts(live.ledger, branch.awaited).length > 0;
-  if (isDoubted && attempts < FREQUENT_OFFERS) return "due";
+  if (branch !== undefined && lacksFacts(live, branch)) return "due";
+  if (branch !== undefined && isDoubted(live, branch) && attempts < FREQUENT_OFFERS) return "due";
   if (branch?.isBystander === true) return "settled";
   return attempts < OFFERS_MIN || isKeptOut(live) ? "due" : "settled";
 }
 
-export function holdsDroppedFacts(m: Machine, { ledger }: Live): boolean {
-  return unloggedOf(m, "branch").some(({ branch }) => branch !== undefined && lacksFacts(ledger, branch));
+export function holdsDroppedFacts(m: Machine, live: Live): boolean {
+  return unloggedOf(m, "branch").some(({ branch }) => branch !== undefined && lacksFacts(live, branch));
 }
 
-function lacksFacts(ledger: Ledger, { fork, awaited }: DroppedBranch): boolean {
-  if (ledger.facts !== null) return awaited.some((fact) => isAwaited(ledger, fact));
-  const missing = missingFacts(ledger, awaited);
-  const isMerged = ledger.administration.merges.some((merge) => merge.fork === fork);
-  if (!isMerged) return missing.length > 0;
-  // A sage has ruled on this fork, so a command that failed stays failed, and a later time stays. But it may have seen
-  // only the beginning of the branch.
-  return missing.some((fact) => !hasDealtWith(ledger, fact));
-}
+export const lacksFacts = rule(({ ledger }: Live, { awaited }: DroppedBranch): boolean => {
+  return awaited.some((fact) => isAwaited(ledger, fact));
+});
+
+/** A sage may decide not to believe the branch's times, and nothing in the log says that it has. */
+export const isDoubted = rule(({ ledger }: Live, { awaited }: DroppedBranch): boolean => {
+  return lackedFacts(ledger, awaited).length > 0;
+});
 
 /** Whether the log still needs the fact, or an organizer's stamp for it. */
 function isAwaited(ledger: Ledger, fact: Fact): boolean {
   if (fact.type === "receipt") {
-    const result = ledger.facts?.result;
-    if (ledger.submissions.has(fact.submission)) return result?.unstamped.has(fact.submission) === true;
+    const { result } = ledger.facts;
+    if (ledger.submissions.has(fact.submission)) return result.unstamped.has(fact.submission);
     // Its time is safe now. The blocks cannot supply the source, which a cheater may never show.
-    return result?.marks.has(fact.submission) !== true;
+    return !result.marks.has(fact.submission);
   }
   const { kind, signer } = fact.message;
   // The log may refuse these for good: a removed machine's facts, or a question under a login that was reset.
@@ -64,19 +57,10 @@ function isAwaited(ledger: Ledger, fact: Fact): boolean {
   return isMissing(ledger, fact);
 }
 
-function hasDealtWith({ submissions, administration }: Ledger, fact: Fact): boolean {
-  if (fact.type === "receipt") return submissions.has(fact.submission);
-  if (administration.finalized !== null) return true;
-  const { message, at } = fact;
-  if (message.kind === START_KIND) return loggedStart(administration.timeline, message, at) !== undefined;
-  if (message.kind === "authority") return !administration.seats.awaits(message);
-  return administration.requests.has(requestIdOf(message));
-}
-
 /** This node acknowledged a higher block on the dropped branch, and cannot vote until the log has passed it. */
-function isKeptOut(live: Live): boolean {
-  return isBehindAcknowledged(live) && supports(live.basis.manifest, "merge");
-}
+export const isKeptOut = rule((live: Live): boolean => {
+  return isBehindAcknowledged(live);
+});
 
 function offer(m: Machine, live: Live, { message, branch, attempts }: UnloggedFact): void {
   const { ledger, leader } = live;

@@ -1,7 +1,7 @@
 /** Offers the unlogged facts until the log has settled them (protocol.md §5, "Unlogged facts"). */
 import { openAdmission, validateAdmission } from "../../protocol/ledger/administration/late-admission.ts";
 import { validateAccusation } from "../../protocol/ledger/fold.ts";
-import { decodeBody, type Hash, later } from "../../protocol/model/index.ts";
+import { decodeBody, type Hash, later, rule, type SignedMessage } from "../../protocol/model/index.ts";
 import { mayAdministerSoon } from "../administration/transfers.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { backOff, forward } from "../effects.ts";
@@ -71,11 +71,15 @@ function offerToLeader(m: Machine, { leader }: Live, { message }: UnloggedFact):
   if (leader !== null) forward(m, leader.leader, message);
 }
 
-/** A leader that is the thief's friend would ignore a removal, and so would its council. */
 function offerTransfers(m: Machine, live: Live, fact: UnloggedFact): void {
   offerToLeader(m, live, fact);
-  if (live.ledger.facts !== null) watchRequest(m, live, fact.message);
+  watchRemoval(m, live, fact.message);
 }
+
+/** A leader that is the thief's friend would ignore a removal, and so would its council. */
+export const watchRemoval = rule((m: Machine, live: Live, transfers: SignedMessage): void => {
+  watchRequest(m, live, transfers);
+});
 
 function admissionStatus(m: Machine, live: Live, { message }: UnloggedFact): FactStatus {
   const admission = openAdmission(message);
@@ -88,7 +92,7 @@ function admissionStatus(m: Machine, live: Live, { message }: UnloggedFact): Fac
 }
 
 function stampStatus(m: Machine, live: Live, { message }: UnloggedFact): FactStatus {
-  return live.ledger.facts === null ? "settled" : factStatus(m, live, live.ledger.facts, message);
+  return factStatus(m, live, live.ledger.facts, message);
 }
 
 function transfersStatus(_m: Machine, { ledger }: Live, { message }: UnloggedFact): FactStatus {

@@ -1,12 +1,11 @@
 /** When a command, merge, question, start or dispute is sent, and to whom (protocol.md §5, "Unlogged facts"). */
 import {
   ADMISSION_KIND,
-  type Hash,
   ORDER_KIND,
   QUESTION_KIND,
   requestIdOf,
+  rule,
   type SignedMessage,
-  supports,
 } from "../../protocol/model/index.ts";
 import { backOff, forward } from "../effects.ts";
 import { type DisputeFailed, disputeFailed } from "../disputes/faults.ts";
@@ -15,10 +14,10 @@ import type { Live, Machine } from "../state.ts";
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import type { AdministrationFailure } from "../administration/commands.ts";
 import { type Failed, faulty } from "../administration/faults.ts";
-import { openOrder, validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
+import { openOrder } from "../../protocol/ledger/administration/orders.ts";
 import { openQuestion, validateQuestion } from "../../protocol/ledger/administration/questions.ts";
 import { watchRequest } from "../council/ignored.ts";
-import { mayAdministerSoon, mayMerge } from "../administration/transfers.ts";
+import { mayAdministerSoon } from "../administration/transfers.ts";
 import { sendTransfers } from "../log/catch-up.ts";
 import { validateStartMessage } from "../../protocol/ledger/administration/windows.ts";
 import { START_KIND } from "../../protocol/model/messages/jury.ts";
@@ -29,10 +28,8 @@ import { guardedStepIn, OFFER_INTERVAL_MAX_MS } from "../guard/expiry.ts";
 import { guardQueued } from "../guard/queued.ts";
 import { otherOrganizers } from "../guard/reports.ts";
 import { FINDINGS_KIND, STAMP_KIND } from "../../protocol/model/messages/facts.ts";
-import { isOrganizersFact } from "../../protocol/result/reading.ts";
 import { isBeingStamped } from "../stamps/state.ts";
-import { factStatus } from "./stamps.ts";
-import { nextMergePart } from "../log/legacy/merging.ts";
+import { factStatus, travelsAsFact } from "./stamps.ts";
 
 /** After this many unanswered tries an order also goes to the council, since the leader may be ignoring it. */
 const TRIES_ALONE = 3;
@@ -50,15 +47,13 @@ function statusOf(m: Machine, live: Live, fact: UnloggedFact): FactStatus {
   if (live.ledger.administration.requests.has(id)) {
     // A finalization takes effect with the last of its parts, and its author waits for that.
     const { facts } = live.ledger;
-    const isIncomplete =
-      facts?.result.decided.finalizations.some((each) => each.id === id) === true && !facts.inEffect.has(id);
+    const isIncomplete = facts.result.decided.finalizations.some((each) => each.id === id) && !facts.inEffect.has(id);
     if (isIncomplete && fact.waitingCommands.length > 0) return "held";
     // A node that catches up folds many blocks before it reacts to them, and the reaction has the exact outcome.
     return m.pending.some(({ type }) => type === "block-committed") ? "held" : "settled";
   }
-  const book = live.ledger.facts;
-  if (book !== null && isOrganizersFact(message)) {
-    const status = factStatus(m, live, book, message);
+  if (travelsAsFact(live, message)) {
+    const status = factStatus(m, live, live.ledger.facts, message);
     if (status === "settled" && message.signer === m.self) return faulty(live.ledger, "not-an-organizer", m.now);
     if (status !== "due" || message.signer !== m.self) return status;
     return mayOvertakeRemoval(m, live, message) ? "held" : guardQueued(m, live, fact);
@@ -67,10 +62,12 @@ function statusOf(m: Machine, live: Live, fact: UnloggedFact): FactStatus {
   if (isBeingStamped(m.stamping, id)) return "due";
   const fault = faultOf(m, live, message);
   if (fault !== undefined) return mayBecomeValid(m, fact) ? "held" : fault;
-  if (message.kind === MERGE_KIND) return id === nextMergePart(m) ? "due" : "held";
-  if (mayOvertakeRemoval(m, live, message)) return "held";
-  return isPremature(m, live, fact) ? "held" : guardQueued(m, live, fact);
+  return statusOfValid(m, live, fact);
 }
+
+export const statusOfValid = rule((m: Machine, live: Live, fact: UnloggedFact): FactStatus => {
+  return mayOvertakeRemoval(m, live, fact.message) ? "held" : guardQueued(m, live, fact);
+});
 
 /** A question from the other side of a fork may need its guest's admission or its answer, which come the same way. */
 function mayBecomeValid({ requests }: Machine, { message, isAutomatic }: UnloggedFact): boolean {
@@ -86,45 +83,23 @@ function mayOvertakeRemoval(m: Machine, { basis }: Live, message: SignedMessage)
 }
 
 function offer(m: Machine, live: Live, { message, attempts }: UnloggedFact): void {
-  const { leader, ledger, basis } = live;
+  const { leader, ledger } = live;
   if (leader !== null) {
     // If the log does not name the signer's seat yet, the command is sent with proof of the transfer.
     if (isAdministrative(message) && !mayOrder(ledger, m.self)) sendTransfers(m, leader.leader);
     forward(m, leader.leader, message);
   }
-  if (!isAdministrative(message) || attempts < TRIES_ALONE || !supports(basis.manifest, "leaderChecks")) return;
-  watchRequest(m, live, message);
-  for (const member of ledger.council) if (member !== m.self) forward(m, member, message);
+  if (isAdministrative(message) && attempts >= TRIES_ALONE) involveCouncil(m, live, message);
 }
+
+export const involveCouncil = rule((m: Machine, live: Live, message: SignedMessage): void => {
+  watchRequest(m, live, message);
+  for (const member of live.ledger.council) if (member !== m.self) forward(m, member, message);
+});
 
 export function isAdministrative({ kind }: SignedMessage): boolean {
   return kind === ORDER_KIND || kind === MERGE_KIND || kind === STAMP_KIND || kind === FINDINGS_KIND;
 }
-
-/** Whether a command that a fork dropped would overtake something that came before it. */
-function isPremature(m: Machine, live: Live, { message, heldUntil = 0 }: UnloggedFact): boolean {
-  const action = m.now < heldUntil ? openOrder(message)?.action : undefined;
-  if (action === undefined) return false;
-  // These make the log refuse submissions, so the dropped ones go first.
-  const refuses =
-    action.type === "disqualify" ||
-    action.type === "pause" ||
-    (action.type === "teams" && action.teams.some(({ login }) => login !== undefined));
-  const isUnlogged = (id: Hash): boolean => !live.ledger.submissions.has(id);
-  if (refuses && [...live.attested.keys()].some(isUnlogged)) return true;
-  return AWAITED.has(validateAdminCommand(live.ledger, action, m.now));
-}
-
-const AWAITED: ReadonlySet<AdministrationFailure | undefined> = new Set([
-  "unknown-submission",
-  "not-judged",
-  "unknown-question",
-  "unknown-rejudging",
-  "still-judging",
-  "not-over",
-  "unjudged",
-  "not-final",
-]);
 
 /** Returns why the request has become void. */
 function faultOf(m: Machine, live: Live, message: SignedMessage): Failed | DisputeFailed | undefined {
@@ -147,7 +122,8 @@ function faultOf(m: Machine, live: Live, message: SignedMessage): Failed | Dispu
   return fault === undefined ? undefined : faulty(ledger, fault, m.now);
 }
 
-function validateAuthority(m: Machine, live: Live, message: SignedMessage): AdministrationFailure | undefined {
-  const isEntitled = message.kind === MERGE_KIND ? mayMerge : mayAdministerSoon;
-  return isEntitled(m, live, message.signer) ? undefined : "not-an-organizer";
-}
+export const validateAuthority = rule(
+  (m: Machine, live: Live, message: SignedMessage): AdministrationFailure | undefined => {
+    return mayAdministerSoon(m, live, message.signer) ? undefined : "not-an-organizer";
+  },
+);

@@ -1,6 +1,8 @@
-/** A sage merges the vouchers that guests' browsers have returned (protocol.md §5, "Unlogged facts"). */
-import { missingFacts } from "../../protocol/ledger/legacy/merge/facts.ts";
-import { ADMISSION_KIND, later, requestIdOf } from "../../protocol/model/index.ts";
+/** A sage takes back the vouchers that guests' browsers have returned (protocol.md §5, "Unlogged facts"). */
+import { openAdmission } from "../../protocol/ledger/administration/late-admission.ts";
+import { loggedStart } from "../../protocol/ledger/administration/windows.ts";
+import { takesPart } from "../../protocol/ledger/clusters/history.ts";
+import { ADMISSION_KIND, later, requestIdOf, rule } from "../../protocol/model/index.ts";
 import type { Fact } from "../../protocol/model/messages/merge.ts";
 import { signed } from "../effects.ts";
 import { lacks } from "../guests/vouchers.ts";
@@ -8,25 +10,20 @@ import type { Live, Machine } from "../state.ts";
 import type { DeliveryRule } from "./rule.ts";
 import { dropFact, keepFact, unloggedOf } from "./set.ts";
 import type { ReturnedVoucher } from "./state.ts";
-import type { FactBook } from "../../protocol/ledger/facts/state.ts";
 import { startIn } from "../../protocol/result/reading.ts";
 import { readSource } from "../log/lost-branch.ts";
 import { signItems } from "../stamps/signing.ts";
 import { stamp } from "../stamps/stamping.ts";
-import { nextMergePart, signMerge } from "../log/legacy/merging.ts";
 
-/** A whole class reconnects at once, and what it returns within this time shares one merge. */
+/** A whole class reconnects at once, and what it returns within this time is stamped together. */
 export const GATHER_MS = 1000;
 
-export const VOUCHER_RULE: DeliveryRule = { statusOf: () => "due", offer: mergeAll, waitMs: () => GATHER_MS };
+export const VOUCHER_RULE: DeliveryRule = { statusOf: () => "due", offer: takeAll, waitMs: () => GATHER_MS };
 
-/** The merge is an unlogged fact too, and is stored before the vouchers are deleted. */
-function mergeAll(m: Machine, live: Live): void {
-  const { ledger, catchUp, chain } = live;
+/** What replaces the vouchers is unlogged too, and is stored before the vouchers are deleted. */
+function takeAll(m: Machine, live: Live): void {
   const waiting = unloggedOf(m, "receipt");
-  // Other nodes may still have the log, and an earlier merge may have the same facts.
-  const isBehind = m.repair !== null || catchUp.target > chain.committed.head.index;
-  if (isBehind || nextMergePart(m) !== undefined) {
+  if (mustWaitForLog(m, live)) {
     for (const fact of waiting) fact.retryAt = later(m.now, GATHER_MS);
     return;
   }
@@ -35,18 +32,18 @@ function mergeAll(m: Machine, live: Live): void {
     live,
     waiting.flatMap(({ returned }) => returned ?? []),
   );
-  if (ledger.facts !== null) {
-    takeReturned(m, live, ledger.facts, facts);
-  } else if (facts.length > 0) {
-    const earliest = Math.min(...facts.map(({ at }) => at));
-    const fork = ledger.history.times.findLastIndex((at) => at <= earliest) + 1;
-    for (const part of signMerge(m, fork, facts, null)) keepFact(m, part, { isAutomatic: true });
-  }
+  takeReturned(m, live, facts);
   for (const { message } of waiting) dropFact(m, requestIdOf(message));
 }
 
-/** From protocol 7 on a voucher is as good as a stamp, so this sage repeats it and delivers the submission itself. */
-function takeReturned(m: Machine, live: Live, book: FactBook, facts: readonly Fact[]): void {
+/** Other nodes may still have the log. */
+export const mustWaitForLog = rule((m: Machine, { catchUp, chain }: Live): boolean => {
+  return m.repair !== null || catchUp.target > chain.committed.head.index;
+});
+
+/** A voucher is as good as a stamp, so this sage repeats it and delivers the submission itself. */
+export const takeReturned = rule((m: Machine, live: Live, facts: readonly Fact[]): void => {
+  const book = live.ledger.facts;
   for (const fact of facts) {
     if (fact.type === "receipt") {
       const { submission: id, submitter: team, problem, at, login, practice } = fact;
@@ -59,14 +56,15 @@ function takeReturned(m: Machine, live: Live, book: FactBook, facts: readonly Fa
     keepFact(m, fact.message, { isAutomatic: true });
   }
   signItems(m, live);
-}
+});
 
 function timeOf({ voucher }: ReturnedVoucher): number {
   return voucher.submission?.at ?? voucher.at;
 }
 
 /** Each guest's admission and start come before its submissions, and those are in their original order. */
-function lackedFacts(m: Machine, { ledger, basis }: Live, all: readonly ReturnedVoucher[]): readonly Fact[] {
+function lackedFacts(m: Machine, live: Live, all: readonly ReturnedVoucher[]): readonly Fact[] {
+  const { ledger, basis } = live;
   // With a backup from before the start, the contest has started a second time.
   const inContest = (at: number): number => Math.max(at, basis.startsAt);
   const capabilities = { languages: [], judgeProfile: basis.manifest.judgeProfile, slots: 0 };
@@ -83,7 +81,13 @@ function lackedFacts(m: Machine, { ledger, basis }: Live, all: readonly Returned
     if (submission !== null && !facts.has(submission.submission))
       facts.set(submission.submission, { ...submission, at, council: [m.self] });
   }
-  return [...facts.values()].filter((fact) =>
-    fact.type === "receipt" ? lacks(ledger, fact.submission, fact.at) : missingFacts(ledger, [fact]).length > 0,
-  );
+  return [...facts.values()].filter((fact) => isLacking(live, fact));
+}
+
+function isLacking(live: Live, fact: Fact): boolean {
+  if (fact.type === "receipt") return lacks(live, fact.submission, fact.at);
+  const { maps, administration } = live.ledger;
+  const admission = openAdmission(fact.message);
+  if (admission !== undefined) return !takesPart(maps, admission.node);
+  return loggedStart(administration.timeline, fact.message, fact.at) !== fact.at;
 }

@@ -1,7 +1,7 @@
 /** What a node may judge while its sandbox is not the contest's (protocol.md §7, "Upgrades"). */
 import { profilesAt } from "../../protocol/ledger/profiles.ts";
 import { isDecidedAlone } from "../../protocol/ledger/secrecy/route.ts";
-import { type Statement, supports, type Task } from "../../protocol/model/index.ts";
+import { rule, type Statement, type Task } from "../../protocol/model/index.ts";
 import { mayContinue, profileFor, type SandboxProfiles } from "../../protocol/model/judge-profile.ts";
 import type { Live, Machine } from "../state.ts";
 
@@ -31,32 +31,26 @@ export function changedLanguages(
   return languages.filter((language) => profileFor(own, language) !== profileFor(assigned, language));
 }
 
-function blockOf({ ledger }: Live, { submission, attempt }: Task): number {
+export function blockOf({ ledger }: Live, { submission, attempt }: Task): number {
   return ledger.submissions.get(submission)?.assignments[attempt - 1]?.index ?? Number.POSITIVE_INFINITY;
 }
 
 /** `languages` are those of the submission and, once they are known, of the problem's own programs. */
-export function mustAbstain(m: Machine, live: Live, task: Task, languages: readonly string[]): boolean {
+export const mustAbstain = rule((m: Machine, live: Live, task: Task, languages: readonly string[]): boolean => {
   const index = blockOf(live, task);
-  if (isDecidedAlone(live.ledger, task.cluster) || changedLanguages(m, live, languages, index).length === 0)
-    return false;
-  return m.upgrades.completeAfter === null || index <= m.upgrades.completeAfter;
-}
+  return !isDecidedAlone(live.ledger, task.cluster) && changedLanguages(m, live, languages, index).length > 0;
+});
 
 /**
  * If only the checker's language has changed, the result names the whole sandbox, so that it is compared with no other.
  */
-export function profileField(
-  m: Machine,
-  live: Live,
-  task: Task,
-  language: string,
-  others: readonly string[],
-): Pick<Statement, "profile"> {
-  const { manifest } = live.basis;
-  if (!supports(manifest, "profiles") || !manifest.deterministic) return {};
-  const index = blockOf(live, task);
-  const changed = changedLanguages(m, live, [language, ...others], index);
-  if (changed.length === 0) return { profile: profileFor(profilesAt(live.ledger, index), language) };
-  return { profile: changed.includes(language) ? profileFor(ownProfiles(m), language) : ownProfiles(m).judgeProfile };
-}
+export const profileField = rule(
+  (m: Machine, live: Live, task: Task, language: string, others: readonly string[]): Pick<Statement, "profile"> => {
+    const { manifest } = live.basis;
+    if (!manifest.deterministic) return {};
+    const index = blockOf(live, task);
+    const changed = changedLanguages(m, live, [language, ...others], index);
+    if (changed.length === 0) return { profile: profileFor(profilesAt(live.ledger, index), language) };
+    return { profile: changed.includes(language) ? profileFor(ownProfiles(m), language) : ownProfiles(m).judgeProfile };
+  },
+);

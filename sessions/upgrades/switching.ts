@@ -4,9 +4,9 @@ import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { evaluatorsOf } from "../../protocol/ledger/clusters/cluster-map.ts";
 import { profilesAt } from "../../protocol/ledger/profiles.ts";
 import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
-import { type BodyOf, type NodeId, ORDER_KIND, supports } from "../../protocol/model/index.ts";
+import { type BodyOf, type NodeId, ORDER_KIND, rule } from "../../protocol/model/index.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
-import { publish, sendAll, setTimer, signed } from "../effects.ts";
+import { sendAll, setTimer } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { changedLanguages, hasUsableSandbox, ownProfiles } from "./own-sandbox.ts";
@@ -31,20 +31,14 @@ function hasOtherSandbox(m: Machine, live: Live): boolean {
 export function onUpgradeTimer(m: Machine, live: Live): void {
   if (!hasOtherSandbox(m, live)) return;
   setTimer(m, UPGRADE_TIMER, intervalMs(m, live));
-  const { ledger, basis, chain } = live;
-  const { seats } = ledger.administration;
-  const report = { judgeProfile: ownProfiles(m).judgeProfile, at: m.now };
-  const isMember = ledger.maps.members.has(m.self);
-  if (supports(basis.manifest, "profiles")) {
-    if (isMember) sendAll(m, seats.holders(), "sandbox", report);
-    if (seats.isHolder(m.self)) switchIfDue(m, live);
-    return;
-  }
-  // An older log cannot record the switch, and any machine with the old sandbox would take a new result for a lie.
-  if (isMember) publish(m, signed(m, "sandbox", report));
-  const { upgraded, all } = countMachines(m, live);
-  m.upgrades.completeAfter = upgraded < all ? null : (m.upgrades.completeAfter ?? chain.committed.head.index);
+  reportSandbox(m, live, { judgeProfile: ownProfiles(m).judgeProfile, at: m.now });
 }
+
+export const reportSandbox = rule((m: Machine, live: Live, report: BodyOf<"sandbox">): void => {
+  const { maps, administration } = live.ledger;
+  if (maps.members.has(m.self)) sendAll(m, administration.seats.holders(), "sandbox", report);
+  if (administration.seats.isHolder(m.self)) switchIfDue(m, live);
+});
 
 function switchIfDue(m: Machine, live: Live): void {
   const { upgraded, all } = countMachines(m, live);
@@ -55,13 +49,8 @@ function switchIfDue(m: Machine, live: Live): void {
 }
 
 /** The members that judge and are present, and those of them that have this node's sandbox. */
-function countMachines(m: Machine, live: Live): NonNullable<UpgradeStatus["machines"]> {
-  const { maps, attendance, excluded } = live.ledger;
-  const away = new Set([...attendance.absent.keys(), ...excluded]);
-  // Before protocol 3, only the session's clusters show who is present.
-  const members = supports(live.basis.manifest, "councilByLot")
-    ? evaluatorsOf({ ...maps.manifest, members: [...maps.members.values()], away }).map(({ id }) => id)
-    : [...(live.sessions[0]?.drawn.map.clusterOf ?? maps.members).keys()];
+export function countMachines(m: Machine, live: Live): NonNullable<UpgradeStatus["machines"]> {
+  const members = presentEvaluators(live);
   const hasOwn = (member: NodeId): boolean => {
     const report = m.upgrades.reports.get(member);
     return (
@@ -70,6 +59,11 @@ function countMachines(m: Machine, live: Live): NonNullable<UpgradeStatus["machi
   };
   return { upgraded: members.filter((member) => member === m.self || hasOwn(member)).length, all: members.length };
 }
+
+export const presentEvaluators = rule(({ ledger: { maps, attendance, excluded } }: Live): readonly NodeId[] => {
+  const away = new Set([...attendance.absent.keys(), ...excluded]);
+  return evaluatorsOf({ ...maps.manifest, members: [...maps.members.values()], away }).map(({ id }) => id);
+});
 
 export function onSandboxReport(
   m: Machine,
@@ -84,14 +78,14 @@ export function onSandboxReport(
   return ACCEPT;
 }
 
-export function upgradeStatus(m: Machine): UpgradeStatus | undefined {
+export const upgradeStatus = rule((m: Machine): UpgradeStatus | undefined => {
   const { live } = m;
   if (live === null || !hasOtherSandbox(m, live)) return undefined;
   const { ledger, basis } = live;
   return {
     languages: changedLanguages(m, live, basis.manifest.languages),
-    isJudging: isTrustedJudge(ledger, m.self) || m.upgrades.completeAfter !== null,
-    needs: supports(basis.manifest, "profiles") ? "most" : "all",
+    isJudging: isTrustedJudge(ledger, m.self),
+    needs: "most",
     ...(ledger.administration.seats.isHolder(m.self) ? { machines: countMachines(m, live) } : {}),
   };
-}
+});

@@ -9,6 +9,7 @@ import {
   type NodeId,
   ORDER_KIND,
   type SignedMessage,
+  supports,
 } from "../../protocol/model/index.ts";
 import { clockSpreadMs, hasFacts, nodesFrom } from "../contest/scenario.ts";
 import { keysIn, secretsOfProblem } from "../contest/secrets.ts";
@@ -50,7 +51,7 @@ export const finalTests: CheckerMaker = ({ contest, isHonest, history, excuses }
     );
   };
   const leftMs = (ledger: Ledger): number => {
-    if (ledger.facts === null) return trueClock(ledger).leftMs(contestTime(contest.world.now));
+    if (!supports(ledger.basis.manifest, "facts")) return trueClock(ledger).leftMs(contestTime(contest.world.now));
     const schedule = new Schedule(history, ledger.basis.manifest);
     const mayBeOver = schedule.leastLeftMs(history.nowMs) <= marginMs;
     const surelyLeftMs = Math.min(...schedule.clocks.map((clock) => clock.leftMs(history.nowMs)));

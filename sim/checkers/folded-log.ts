@@ -3,7 +3,8 @@
  * was absent, suspended or busy when a particular block was written.
  */
 import { applyBlock } from "../../protocol/ledger/fold.ts";
-import { type Ledger, type LedgerBasis, type LedgerChange, newLedger } from "../../protocol/ledger/state.ts";
+import { newLedger } from "../../protocol/ledger/new-ledger.ts";
+import type { Ledger, LedgerBasis, LedgerChange } from "../../protocol/ledger/state.ts";
 import { type Block, type Hash, InvariantError, type Verifier } from "../../protocol/model/index.ts";
 
 export class FoldedLog {

@@ -75,7 +75,7 @@ function isOnlyRun(live: ParticipantState["live"]): boolean {
 }
 
 function hasDecision({ live, requests }: ParticipantState, id: Hash | undefined): boolean {
-  return id !== undefined && (live?.ledger.facts?.result.decisions.has(id) === true || requests.has(id));
+  return id !== undefined && (live?.ledger.facts.result.decisions.has(id) === true || requests.has(id));
 }
 
 /** Such a machine has said that it has nothing to add. The signer cannot know if it has been started again since. */

@@ -102,7 +102,7 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
       toRetry: new Set(administration.toRetry),
       claims: new Set(administration.claims),
     },
-    facts: ledger.facts && copyOfFactBook(ledger.facts),
+    facts: copyOfFactBook(ledger.facts),
     disputes: {
       open: mapped(disputes.open, hearingOf),
       heard: [...disputes.heard],

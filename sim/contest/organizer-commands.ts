@@ -1,4 +1,5 @@
 /** Turns each step of an agenda into a command, as an organizer would from what the dashboard shows. */
+import { latestTimeline } from "../../protocol/ledger/administration/latest.ts";
 import type { SageCommand } from "../../sage/index.ts";
 import type { AdminCommand } from "../../sessions/index.ts";
 import { elapsedMs } from "../../protocol/contest/index.ts";
@@ -74,7 +75,7 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
   extend: ({ random }) => ({ type: "extend", byMs: random.between(1000, 20_000) }),
   "end-early": ({ ledger, now }) => {
     // An extension that arrives after the finalization shows only in the result that the next one would have.
-    const { timeline } = ledger.facts?.result ?? ledger.administration;
+    const timeline = latestTimeline(ledger);
     const byMs = elapsedMs(timeline, now) + END_NOTICE_MS - timeline.durationMs;
     return byMs < 0 ? { type: "extend", byMs } : undefined;
   },
@@ -132,9 +133,9 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
     }));
   },
   "correct-clock": ({ ledger: { facts }, random }) => {
-    const last = facts?.result.decided.clockCorrections.at(-1);
+    const last = facts.result.decided.clockCorrections.at(-1);
     if (last !== undefined && last.byMs !== 0) return { ...last, byMs: 0 };
-    const marks = [...(facts?.result.outcomes.keys() ?? [])].flatMap((id) => facts?.result.marks.get(id) ?? []);
+    const marks = [...facts.result.outcomes.keys()].flatMap((id) => facts.result.marks.get(id) ?? []);
     return withAny(random, marks, ({ stamp, at }) => ({
       type: "correct-clock",
       machine: stamp.by,

@@ -1,4 +1,5 @@
 /** The organizers of a simulated contest. They import the roster, follow the agenda, and finalize the contest. */
+import { latestTimeline } from "../../protocol/ledger/administration/latest.ts";
 import type { SageCommand } from "../../sage/index.ts";
 import {
   type AdminCommand,
@@ -325,7 +326,7 @@ export class Organizer {
     const { now } = state;
     const { scenario, world } = this.#at;
     const { finalized } = ledger.administration;
-    const { timeline } = ledger.facts?.result ?? ledger.administration;
+    const timeline = latestTimeline(ledger);
     // An attempt beyond the limit is judged only after the end.
     const awaitsEnd = [...ledger.pending.values()].some(({ heldOut }) => heldOut === "too-many");
     const isClosing = world.now >= 1000 * (scenario.agenda?.closesMs ?? (awaitsEnd ? scenario.safetyMs : Infinity));

@@ -4,10 +4,11 @@
  * because blocks reach nodes at different times; the last node to leave a ledger advances it in place. Nodes cannot
  * observe the difference, and a test checks that.
  */
+import { newLedger } from "../../protocol/ledger/new-ledger.ts";
 import type { Folding, Resumed } from "../../sessions/index.ts";
 import { applyBlock } from "../../protocol/ledger/fold.ts";
 import type { LinkedBlock } from "../../protocol/ledger/linked-block.ts";
-import { type Ledger, type LedgerBasis, type LedgerChange, newLedger } from "../../protocol/ledger/state.ts";
+import type { Ledger, LedgerBasis, LedgerChange } from "../../protocol/ledger/state.ts";
 import { type Hash, InvariantError, type StoredRecord, type Verifier } from "../../protocol/model/index.ts";
 import { copyOfLedger } from "./ledger-copy.ts";
 import { groupsOf } from "./stored-log.ts";

@@ -40,7 +40,7 @@ export const CONFIRMATION_MUTANTS: readonly (readonly [string, string, string, s
   [
     "correction-undone",
     "finalizing brings back the verdicts that corrections replaced",
-    "protocol/ledger/administration/orders.ts",
+    "protocol/ledger/legacy/carrying-out.ts",
     "ledger.disputes.open.clear();",
     "ledger.disputes.open.clear(); for (const s of ledger.submissions.values()) s.verdict = s.confirmation?.replaced ?? s.verdict;",
   ],
@@ -82,7 +82,7 @@ export const CONFIRMATION_MUTANTS: readonly (readonly [string, string, string, s
   [
     "encrypted-board-unbound",
     "while verdicts are encrypted, the fold accepts a `finalize` that was signed for other results",
-    "protocol/ledger/administration/orders.ts",
+    "protocol/ledger/legacy/administration.ts",
     'return verdicts === verdictsHashOf(ledger) ? undefined : "other-board";',
     "return undefined;",
   ],

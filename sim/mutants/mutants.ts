@@ -85,7 +85,7 @@ export const MUTANTS: readonly Mutant[] = [
     "verdict-beside-merge",
     "a readable verdict follows a merged freeze in the same block",
     BUILD_BLOCK,
-    'if (proposal.type === "verdict" && draft.merges) break;',
+    'if (proposal.type === "verdict" && draft.mayFreeze) break;',
     "",
   ),
   ...ORGANIZED_MUTANTS.map((mutant) => one(...mutant)),
@@ -121,7 +121,7 @@ export const MUTANTS: readonly Mutant[] = [
     "loads-ignored",
     "a task goes to its home cluster while another is idle",
     "protocol/ledger/scheduling/placement.ts",
-    "|| !isByLoad ||",
+    "|| !placesByLoad(ledger) ||",
     "|| true ||",
   ),
   one(
@@ -163,8 +163,8 @@ export const MUTANTS: readonly Mutant[] = [
     "tenure-forgotten",
     "a leader's deadlines start over whenever it is elected again",
     CENTRAL_ELECTION,
-    "if (!isReelected ||",
-    "if (true ||",
+    "if (!continuesTenure(live, certificate))",
+    "if (true)",
   ),
   one(
     "receipt-unchecked",
@@ -211,7 +211,7 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "attestation-ignored",
     "an attested submission counts at the time of its receipt",
-    "protocol/ledger/attestation.ts",
+    "protocol/ledger/legacy/times.ts",
     "submission.at = at;",
     "",
   ),

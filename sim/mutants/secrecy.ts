@@ -104,7 +104,7 @@ export const SECRECY_MUTANTS: readonly (readonly [string, string, string, string
     "final-tests-unapplied",
     "the results of the final tests never replace those of the pretests",
     "sessions/secrecy/automatic-orders.ts",
-    '?.status === "judged"',
-    '?.status === "cancelled"',
+    "isAsFarAsItGets(m, live, id))",
+    "false)",
   ],
 ];

@@ -19,8 +19,8 @@ export const UNLOGGED_MUTANTS: readonly (readonly [
     "branch-cut-short",
     "only the first part of a dropped branch is kept",
     "sessions/log/dropped.ts",
-    "hasParts ? others : []",
-    "[]",
+    "withinQuota(m, left.groups), bytesMax);",
+    "withinQuota(m, left.groups), bytesMax).slice(0, 1);",
   ],
   [
     "admission-redated",

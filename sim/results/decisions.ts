@@ -148,9 +148,9 @@ function* wrongClock({ history, schedule, shown }: Evidence): Generator<Finding>
     };
 }
 
-function* lostStarts(history: History, { administration, facts }: Ledger): Generator<Finding> {
+function* lostStarts(history: History, { facts }: Ledger): Generator<Finding> {
   // A start that arrives after a finalization is no reason for another one, unless a submission depends on it.
-  const { timeline } = facts?.result ?? administration;
+  const { timeline } = facts.result;
   const signed = history.starts.filter(({ outcome }) => outcome !== "unsigned");
   for (const [team, starts] of Map.groupBy(signed, (each) => each.team)) {
     const known = starts.filter(

@@ -8,7 +8,7 @@ import {
   layerProblems,
 } from "../../scripts/arrow-rules.ts";
 import { importCircles } from "../../scripts/import-circles.ts";
-import { legacyProblems } from "../../scripts/legacy-boundary.ts";
+import { legacyProblems, versionChecks } from "../../scripts/legacy-boundary.ts";
 
 const table: readonly { id: string; file: string; text: string; problem: RegExp | undefined }[] = [
   { id: "own folder", file: "sessions/a.ts", text: `import { b } from "./b.ts";`, problem: undefined },
@@ -149,14 +149,32 @@ test("arrows: an alias that points at a higher layer is reported, and so is a cy
   assert.equal(importCircles(importGraph(texts))[0]?.length, 3);
 });
 
-test("legacy boundary: only listed files import legacy code, and the list has no others", () => {
-  const imports = new Map([
-    ["sessions/log/salvage.ts", ["sessions/log/legacy/salvage.ts"]],
-    ["sessions/log/legacy/salvage.ts", ["protocol/ledger/legacy/fold.ts", "sessions/state.ts"]],
-    ["sessions/log/exchange.ts", ["sessions/state.ts"]],
-  ]);
-  assert.deepEqual(legacyProblems(imports, ["sessions/log/salvage.ts"]), []);
-  assert.match(legacyProblems(imports, []).join(), /^sessions\/log\/salvage\.ts: imports from a legacy/);
-  const stale = legacyProblems(imports, ["sessions/log/salvage.ts", "sessions/log/exchange.ts"]);
-  assert.match(stale.join(), /^sessions\/log\/exchange\.ts: no longer imports/);
-});
+for (const [what, code, count] of [
+  ["a question about a capability", 'if (supports(manifest, "bans")) ban();', 1],
+  ["a comparison of the number", "if (versionOf(manifest) < 3 || manifest.protocol === 4) wait();", 2],
+  ["a ledger without facts", "if (ledger.facts !== null) show(ledger.facts?.result);", 2],
+  ["each use of a flag", 'const hasLots = supports(manifest, "councilByLot");\nif (hasLots) draw(hasLots);', 2],
+  ["each use of a predicate", 'import { hasBans } from "./bans.ts";\nif (hasBans(a) || hasBans(b)) ban();', 2],
+  [
+    "each use of legacy code",
+    'import { merge, type Merge } from "./legacy/merge.ts";\nmerge(a as Merge); merge(b);',
+    3,
+  ],
+  ["a rule that is a constant", "export const isNew = rule((_m: Machine): boolean => {\n  return true;\n});", 1],
+  ["no rule that does something", "export const isLate = rule((m: Machine): boolean => {\n  return m.now > 0;\n});", 0],
+  ["no comment", '// It asks supports(manifest, "bans").', 0],
+]) {
+  test(`legacy boundary: counts ${what}`, () => {
+    const texts = new Map([
+      [
+        "sessions/bans.ts",
+        'export function hasBans({ basis }: Ledger): boolean {\n  return supports(basis, "bans");\n}',
+      ],
+      ["sessions/log/legacy/merge.ts", 'if (supports(manifest, "merge")) merge();'],
+      ["sessions/some.ts", code],
+    ]);
+    assert.equal(versionChecks(texts).get("sessions/some.ts") ?? 0, count);
+    assert.deepEqual(legacyProblems(texts, count + 1), []);
+    assert.match(legacyProblems(texts, count)[0], /version checks are outside legacy/);
+  });
+}

@@ -11,7 +11,8 @@ import {
   electorate,
   isQuarantined,
 } from "../../protocol/ledger/disputes/quarantine.ts";
-import { type Ledger, type LedgerSubmission, newLedger } from "../../protocol/ledger/state.ts";
+import { newLedger } from "../../protocol/ledger/new-ledger.ts";
+import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
 import { type Hash, hashOf, type Instant, type NodeId, type Statement } from "../../protocol/model/index.ts";
 import { contestOf, STARTS_AT } from "./support/contest.ts";
 

@@ -303,7 +303,7 @@ export class ContestLogBuilder {
       this.#put(`session/body/${id}`, encodeMessage(message));
     }
     for (const step of undo.reverse()) step();
-    if (ledger.facts !== null) {
+    if (supports(ledger.basis.manifest, "facts")) {
       const items = batch.map((message) => ({ fact: submissionIdOf(message), at: this.#at, open: true as const }));
       const message = this.#sign(this.#sage, STAMP_KIND, stamp, { previous: this.#lastStamp, at: this.#at, items });
       this.#lastStamp = requestIdOf(message);
@@ -361,7 +361,7 @@ export class ContestLogBuilder {
     const { ledger } = this.audit;
     this.#at = Math.max(this.#at, endOf(ledger.administration.timeline) ?? 0) + 1000;
     const board = boardHashOf(signedBoardOf(ledger.standings));
-    if (ledger.facts === null) return this.order({ type: "finalize", board });
+    if (!supports(ledger.basis.manifest, "facts")) return this.order({ type: "finalize", board });
     const parts = nextFindings(ledger, ledger.facts).map((part) =>
       this.#sign(this.#sage, FINDINGS_KIND, findings, part),
     );

@@ -7,8 +7,8 @@ import {
   type LogEntry,
   type Manifest,
   type NodeId,
+  rule,
   type Seats,
-  supports,
   type Verifier,
 } from "../../model/index.ts";
 import { lockOutJudges } from "../secrecy/judges.ts";
@@ -28,24 +28,12 @@ export function mayOrder(ledger: Ledger, node: NodeId): boolean {
 }
 
 /**
- * Since protocol 5 a seat's original key can attest and merge after it has lost the seat, so that a replaced laptop can
+ * A seat's original key can attest and merge after it has lost the seat, so that a replaced laptop can
  * contribute what only it knows. That gives it no new power, because it could reclaim the seat.
  */
-export function keepsVouching({ basis, administration }: Ledger, node: NodeId): boolean {
-  return supports(basis.manifest, "standbys") && administration.seats.mayReclaim(node);
-}
-
-/** Whether a command from a losing branch, signed at that time, takes effect without the organizer's confirmation. */
-export function wasAuthorized(ledger: Ledger, signer: NodeId, signedAt: number): boolean {
-  if (!supports(ledger.basis.manifest, "removals") || mayOrder(ledger, signer)) return true;
-  const departure = ledger.administration.seats.departureOf(signer);
-  // It was appointed with a recovery key that has been replaced, or not at all.
-  if (departure === undefined) return false;
-  // A thief can set a machine's clock back.
-  if (ledger.administration.seats.wasRemoved(signer)) return false;
-  // A lost laptop's last extension must survive when its backup is continued.
-  return signedAt <= departure.at;
-}
+export const keepsVouching = rule(({ administration }: Ledger, node: NodeId): boolean => {
+  return administration.seats.mayReclaim(node);
+});
 
 /** The nodes that can read questions and private answers, sorted. */
 export function readersOf({ administration, basis }: Ledger): readonly NodeId[] {

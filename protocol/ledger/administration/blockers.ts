@@ -7,6 +7,7 @@ import type { Hearing } from "../disputes/state.ts";
 import { hasLateFacts, mayCount } from "../facts/finalizing.ts";
 import { failedFinalTests, finalRunsOf, problemsWithPretests } from "../secrecy/final-tests.ts";
 import type { Ledger } from "../state.ts";
+import { latestTimeline } from "./latest.ts";
 import { awaitedDisputes, maySettle } from "./settling.ts";
 import { unansweredOf } from "./state.ts";
 
@@ -22,7 +23,7 @@ export interface Blocker {
 
 /** In the order in which they are best settled. Nothing else matters while teams still compete. */
 export function blockersOf(ledger: Ledger, at: number): readonly Blocker[] {
-  const { timeline } = ledger.facts?.result ?? ledger.administration;
+  const timeline = latestTimeline(ledger);
   if (ledger.administration.finalized !== null && !hasLateFacts(ledger)) return [];
   if (!isOver(timeline, at)) return [{ type: "running", ids: [], canSettle: true }];
   const teams = Object.keys(timeline.extraMs ?? {}) as NodeId[];

@@ -1,5 +1,5 @@
 /** A disqualified team leaves the scoreboard, and its nodes lose every role. */
-import { type NodeId, supports } from "../../model/index.ts";
+import { type NodeId, rule } from "../../model/index.ts";
 import { mandateOf } from "../clusters/mandates.ts";
 import { suspendVotes } from "../disputes/quarantine.ts";
 import type { Ledger } from "../state.ts";
@@ -10,12 +10,11 @@ export function setDisqualified(ledger: Ledger, team: NodeId, reason: string | n
   const { disqualified } = ledger.administration;
   if (reason === null) disqualified.delete(team);
   else disqualified.set(team, reason);
-  if (supports(ledger.basis.manifest, "bans"))
-    for (const node of [team, ...mandateOf(ledger, team).nodes]) setBarred(ledger, node, reason !== null);
+  for (const node of [team, ...mandateOf(ledger, team).nodes]) setBarred(ledger, node, reason !== null);
 }
 
 /** A disqualified node loses every role from the next block on, as a proven liar does. A sage keeps its seat. */
-function setBarred(ledger: Ledger, node: NodeId, isOut: boolean): void {
+export const setBarred = rule((ledger: Ledger, node: NodeId, isOut: boolean): void => {
   const { attendance, excluded, quarantine } = ledger;
   if (isOut && !excluded.has(node) && ledger.maps.members.has(node) && !mayOrder(ledger, node)) {
     attendance.barred.add(node);
@@ -27,4 +26,4 @@ function setBarred(ledger: Ledger, node: NodeId, isOut: boolean): void {
     excluded.delete(node);
     quarantine.suspended.delete(node);
   }
-}
+});

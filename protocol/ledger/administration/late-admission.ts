@@ -2,22 +2,21 @@
  * Admission to a running contest (protocol.md §2 "Late joiners"). This file folds a sage's admission; `late-joiner.ts`
  * gets it logged.
  */
-import { isOver, setTeams } from "../../contest/index.ts";
+import { setTeams } from "../../contest/index.ts";
 import {
   type Admission,
-  ADMISSION_KIND,
   admission as admissionShape,
+  ADMISSION_KIND,
   type Block,
   codec,
   distinctName,
   type EntryOf,
+  MEMBERS_MAX,
   nameKey,
   type NodeId,
   REGISTER_BYTES_MAX,
-  MEMBERS_MAX,
-  MEMBERS_MAX_1,
+  rule,
   type SignedMessage,
-  supports,
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
@@ -32,42 +31,20 @@ export function openAdmission(message: SignedMessage): Admission | undefined {
 }
 
 /** Why the admission is invalid at this position of the log. The signature is checked elsewhere. */
-export function validateAdmission(
-  ledger: Ledger,
-  signer: NodeId,
-  { node, at, role, team }: Admission,
-  now: number,
-): AdmissionError | undefined {
-  const { basis, administration, maps } = ledger;
-  const { late, closesAt } = basis.manifest.registration;
-  if (role === "guest" && !supports(basis.manifest, "guests")) return "malformed";
-  // During the contest, a team's node takes its mandate with a `team-seat` entry.
-  if (team !== undefined) return "closed";
-  if (takesPart(maps, node)) return "known";
-  if (ledger.facts !== null) return validateAsFact(ledger, signer, at);
-  // A node that was admitted before the start and is not on the member list was removed from it, or withdrew.
-  if (!late || at < basis.startsAt || (closesAt !== null && at >= closesAt)) return "closed";
-  if (administration.seats.heldBy(signer).length === 0) return "not-a-sage";
-  const { finalized, timeline } = administration;
-  const wasInTime =
-    supports(basis.manifest, "delayedAdmissions") && !isOver(timeline, at) && at < (finalized?.at ?? Infinity);
-  if (!wasInTime && (finalized !== null || isOver(timeline, now))) return "over";
-  const most = supports(maps.manifest, "guests") ? MEMBERS_MAX : MEMBERS_MAX_1;
-  return maps.members.size + maps.guests.size >= most ? "full" : undefined;
-}
-
-/** The signer has applied the rules of registration by what it knew. That stands, however late the log hears of it. */
-function validateAsFact(
-  { basis, administration, maps }: Ledger,
-  signer: NodeId,
-  at: number,
-): AdmissionError | undefined {
-  const { seats } = administration;
-  if (at < basis.startsAt) return "closed";
-  // A lost laptop may have admitted people before its successor took over.
-  if (!seats.wasSage(signer) || seats.departureOf(signer)?.accepts !== undefined) return "not-a-sage";
-  return maps.members.size + maps.guests.size >= MEMBERS_MAX ? "full" : undefined;
-}
+export const validateAdmission = rule(
+  (ledger: Ledger, signer: NodeId, { node, at, team }: Admission, _now: number): AdmissionError | undefined => {
+    const { basis, administration, maps } = ledger;
+    // During the contest, a team's node takes its mandate with a `team-seat` entry.
+    if (team !== undefined) return "closed";
+    if (takesPart(maps, node)) return "known";
+    // The signer has applied the rules of registration by what it knew. That stands, however late the log hears of it.
+    const { seats } = administration;
+    if (at < basis.startsAt) return "closed";
+    // A lost laptop may have admitted people before its successor took over.
+    if (!seats.wasSage(signer) || seats.departureOf(signer)?.accepts !== undefined) return "not-a-sage";
+    return maps.members.size + maps.guests.size >= MEMBERS_MAX ? "full" : undefined;
+  },
+);
 
 export function applyAdmission(
   ledger: Ledger,

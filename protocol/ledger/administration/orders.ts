@@ -4,7 +4,6 @@ import {
   isOverForAll,
   isPaused,
   newStandings,
-  setTeams,
   signedBoardOf,
   type Board,
   type Team,
@@ -24,52 +23,45 @@ import {
   ORDER_KIND,
   requestIdOf,
   REVISIONS_MAX,
+  rule,
   type SignedMessage,
   toHex,
   unreachable,
   type Verifier,
   verifyMessage,
-  supports,
 } from "../../model/index.ts";
 import { isDecision } from "../../result/reading.ts";
-import { retime, validateTime } from "../attestation.ts";
+import { validateTime } from "../attestation.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
-import { type LedgerSubmission, rescore } from "../submission.ts";
+import { rescore } from "../submission.ts";
 import { takesPart } from "../clusters/history.ts";
 import { outagesOf } from "../facts/reports.ts";
 import { hasLateFacts, mayCount } from "../facts/finalizing.ts";
-import { setDisqualified } from "./disqualification.ts";
 import { mayOrder } from "./authority.ts";
 import { answerable } from "./comments.ts";
+import { isFreezeScheduled, latestTimeline } from "./latest.ts";
 import { applyRejudging, cancelRejudging, replayable, requeue, revive, startRejudging } from "./rejudging.ts";
 import { type LoggedAdminCommand, type AdminCommandError, REQUESTS_MAX, unansweredOf } from "./state.ts";
 import { applySecrecyCommand, validateAgainstSecrecy, validateSecrecyCommand } from "../secrecy/orders.ts";
 import { rotateSourceKey } from "../secrecy/source-keys.ts";
-import { applyLogins, applyTeams, isFinalReset, describedTeamsOf, validateTeams } from "./teams.ts";
-import { applyOverride, validateOverride } from "./overrides.ts";
-import { applyExtraTime, applyRestart, setTimeline, validateExtraTime, validateRestart } from "./windows.ts";
-import { afterExtension, afterUnfreeze, hiddenFrom, isScheduled } from "./hidden-from.ts";
-import { awaitedDisputes, closeDisputes, dismiss, dismissible, mayApply, maySettle } from "./settling.ts";
+import { isFinalReset, describedTeamsOf, validateTeams } from "./teams.ts";
+import { validateOverride } from "./overrides.ts";
+import { validateExtraTime, validateRestart } from "./windows.ts";
+import { hiddenFrom } from "./hidden-from.ts";
+import { awaitedDisputes, closeDisputes, dismissible, mayApply, maySettle } from "./settling.ts";
 import { profilesAt, UPGRADES_MAX } from "../profiles.ts";
-import { applyAdjustment, validateAdjustment } from "./adjustments.ts";
-import { applyWithdrawal, validateWithdrawal } from "./withdrawals.ts";
-import { commandTooNew } from "../legacy/commands.ts";
+import { validateAdjustment } from "./adjustments.ts";
+import { validateWithdrawal } from "./withdrawals.ts";
 
 /** Decodes an admin command. Neither its signature nor its signer's authority is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
   return message.kind === ORDER_KIND ? codec.decode(orderShape, message.body, ORDER_BYTES_MAX) : undefined;
 }
 
-/** From protocol 7 on, most commands are decisions. Earlier releases cannot decode the fields that came with those. */
-function belongsToLog({ facts }: Ledger, { action, decision }: Order): boolean {
-  if (decision !== undefined) return false;
-  if (facts !== null) return !isDecision(action);
-  return (
-    !["durationMs", "from", "until", "isOver", "parts", "cleared", "startsAt", "isEarly"].some(
-      (field) => field in action,
-    ) && action.type !== "discard"
-  );
-}
+/** Most commands are decisions, which `facts/` folds. The others are routine work that belongs to this log alone. */
+export const belongsToLog = rule((_ledger: Ledger, { action, decision }: Order): boolean => {
+  return decision === undefined && !isDecision(action);
+});
 
 export function applyAdminCommand(
   ledger: Ledger,
@@ -98,24 +90,24 @@ export function applyAdminCommand(
 /**
  * Returns why an admin command would be void now. The sender checks this first, and every node checks it in the fold.
  */
-export function validateAdminCommand(ledger: Ledger, action: Action, at: number): AdminCommandError | undefined {
-  const { administration } = ledger;
-  // Contestants' questions must not use up the commands that finalizing needs.
-  const requestsMax = supports(ledger.basis.manifest, "settling") ? 3 * REQUESTS_MAX : REQUESTS_MAX;
-  if (administration.requests.size >= requestsMax) return "too-many";
-  if (administration.finalized !== null && !staysPossible(ledger, action)) return "finalized";
-  return validateAction(ledger, action, at) ?? validateAgainstSecrecy(ledger, action);
-}
+export const validateAdminCommand = rule(
+  (ledger: Ledger, action: Action, at: number): AdminCommandError | undefined => {
+    const { administration } = ledger;
+    // Contestants' questions must not use up the commands that finalizing needs.
+    if (administration.requests.size >= 3 * REQUESTS_MAX) return "too-many";
+    if (administration.finalized !== null && !staysPossible(ledger, action)) return "finalized";
+    return validateAction(ledger, action, at) ?? validateAgainstSecrecy(ledger, action);
+  },
+);
 
-function staysPossible(ledger: Ledger, action: Action): boolean {
+export const staysPossible = rule((ledger: Ledger, action: Action): boolean => {
   if (action.type === "teams") return isFinalReset(ledger, action.teams);
   if (AFTER_FINALIZING.has(action.type)) return true;
-  if (ledger.facts === null) return false;
   // These correct the facts, and take effect with the next finalization.
   if (CORRECTIONS.has(action.type)) return true;
   if (action.type === "override" || action.type === "dismiss") return ledger.facts.late.has(action.submission);
   return SETTLING.has(action.type) && hasLateFacts(ledger);
-}
+});
 
 const CORRECTIONS = new Set<Action["type"]>(["accept-time", "correct-clock", "discard", "reject-outage"]);
 /** What another finalization may need first. */
@@ -131,7 +123,7 @@ const SETTLING = new Set<Action["type"]>([
   "resume",
 ]);
 
-const AFTER_FINALIZING = new Set<Action["type"]>([
+export const AFTER_FINALIZING = new Set<Action["type"]>([
   "notice",
   "message",
   "freeze",
@@ -141,10 +133,8 @@ const AFTER_FINALIZING = new Set<Action["type"]>([
   "switch-sandbox",
 ]);
 
-export function validateAction(ledger: Ledger, action: Action, at: number): AdminCommandError | undefined {
+export const validateAction = rule((ledger: Ledger, action: Action, at: number): AdminCommandError | undefined => {
   const { administration } = ledger;
-  const tooNew = commandTooNew(ledger.basis.manifest, action);
-  if (tooNew !== undefined) return tooNew;
   switch (action.type) {
     case "judge":
     case "open-verdicts":
@@ -174,7 +164,7 @@ export function validateAction(ledger: Ledger, action: Action, at: number): Admi
       if (isOverForAll(administration.timeline, at)) return "over";
       return isPaused(administration.timeline, at) ? "paused" : undefined;
     case "resume":
-      return isPaused((ledger.facts?.result ?? administration).timeline, at) ? undefined : "not-paused";
+      return isPaused(latestTimeline(ledger), at) ? undefined : "not-paused";
     case "freeze":
       return hiddenFrom(ledger, at) === null ? undefined : "frozen";
     case "unfreeze":
@@ -216,11 +206,11 @@ export function validateAction(ledger: Ledger, action: Action, at: number): Admi
     case "schedule":
       return undefined;
     case "finalize":
-      return validateFinalize(ledger, action, at);
+      return validateFinalize(ledger, at);
     default:
       return unreachable(action);
   }
-}
+});
 
 function isProblem(ledger: Ledger, problem: string): boolean {
   return ledger.basis.manifest.problems.some((each) => each.id === problem);
@@ -229,7 +219,7 @@ function isProblem(ledger: Ledger, problem: string): boolean {
 /** A contest can be reopened after its end, but its end cannot be moved into the past. */
 function validateExtension(ledger: Ledger, byMs: number, at: number): AdminCommandError | undefined {
   // The next finalization waits for this end, which a late decision may have moved since the last one.
-  const { timeline } = ledger.facts?.result ?? ledger.administration;
+  const timeline = latestTimeline(ledger);
   const durationMs = timeline.durationMs + byMs;
   return durationMs < 1000 || (byMs < 0 && durationMs < elapsedMs(timeline, at)) ? "too-short" : undefined;
 }
@@ -240,21 +230,19 @@ function validateUnfreeze(ledger: Ledger, at: number): AdminCommandError | undef
   // Unfreezing during the contest would show some contestants what others cannot see, so only a manual freeze may end
   // early.
   const isOver = isOverForAll(administration.timeline, at);
-  return isOver || !isScheduled(ledger.basis.manifest, administration) ? undefined : "not-over";
+  return isOver || !isFreezeScheduled(ledger) ? undefined : "not-over";
 }
 
-function validateRejudging(
-  ledger: Ledger,
-  id: Hash,
-  type: "rejudge-apply" | "rejudge-cancel",
-): AdminCommandError | undefined {
-  const rejudging = ledger.administration.rejudgings.get(id);
-  if (rejudging === undefined) return "unknown-rejudging";
-  if (rejudging.status === "applied" || rejudging.status === "cancelled") return "rejudging-ended";
-  // Final tests that no machine can finish must not cost the results that are there.
-  if (supports(ledger.basis.manifest, "settling") && ledger.secrecy.finalRuns.has(id)) return undefined;
-  return type === "rejudge-apply" && !mayApply(ledger, rejudging) ? "still-judging" : undefined;
-}
+export const validateRejudging = rule(
+  (ledger: Ledger, id: Hash, type: "rejudge-apply" | "rejudge-cancel"): AdminCommandError | undefined => {
+    const rejudging = ledger.administration.rejudgings.get(id);
+    if (rejudging === undefined) return "unknown-rejudging";
+    if (rejudging.status === "applied" || rejudging.status === "cancelled") return "rejudging-ended";
+    // Final tests that no machine can finish must not cost the results that are there.
+    if (ledger.secrecy.finalRuns.has(id)) return undefined;
+    return type === "rejudge-apply" && !mayApply(ledger, rejudging) ? "still-judging" : undefined;
+  },
+);
 
 /** The work that prevents finalizing the contest. */
 export interface Unfinished {
@@ -270,7 +258,7 @@ export interface Unfinished {
 export function unfinished(ledger: Ledger, at: number): Unfinished {
   const { administration, pending } = ledger;
   return {
-    isRunning: !isOverForAll(ledger.facts?.result.timeline ?? administration.timeline, at),
+    isRunning: !isOverForAll(latestTimeline(ledger), at),
     unjudged: [...pending.values()].filter(mayCount).length,
     deadLetters: [...administration.deadLetters.values()].filter(mayCount).length,
     unanswered: unansweredOf(administration).length,
@@ -281,23 +269,12 @@ export function unfinished(ledger: Ledger, at: number): Unfinished {
   };
 }
 
-function validateFinalize(
-  ledger: Ledger,
-  { board, verdicts }: Extract<Action, { readonly type: "finalize" }>,
-  at: number,
-): AdminCommandError | undefined {
+/** The command names its facts, so its scoreboard does not depend on what the log has by the time that it arrives. */
+function validateFinalize(ledger: Ledger, at: number): AdminCommandError | undefined {
   const open = unfinished(ledger, at);
   if (open.isRunning) return "not-over";
   if (open.unjudged + open.deadLetters + open.rejudgings + open.disputes > 0) return "unjudged";
-  if (open.unanswered > 0) return "unanswered";
-  // The command names its facts, so it does not depend on what the log has by the time that it arrives.
-  if (ledger.facts !== null) return undefined;
-  if (!hasEncryptedVerdicts(ledger))
-    return boardHashOf(signedBoardOf(ledger.standings)) === board ? undefined : "other-board";
-  // Only sages can compute a scoreboard with encrypted verdicts. The audit compares its hash once they are open.
-  if (!supports(ledger.basis.manifest, "confirmations")) return undefined;
-  // A command without this hash was signed before the first encrypted verdict was logged.
-  return verdicts === verdictsHashOf(ledger) ? undefined : "other-board";
+  return open.unanswered > 0 ? "unanswered" : undefined;
 }
 
 export function hasEncryptedVerdicts({ secrecy, submissions }: Ledger): boolean {
@@ -332,7 +309,7 @@ export function boardHashOf(board: Board): Hash {
 
 export { hiddenFrom };
 
-export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
+export const carryOut = rule((ledger: Ledger, order: LoggedAdminCommand): void => {
   const { id, by, at, action } = order;
   const { administration } = ledger;
   switch (action.type) {
@@ -345,19 +322,31 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
     case "notice":
       administration.notices.push({ id, by, at, problem: action.problem, text: action.text });
       return;
+    case "accept-time":
+    case "adjust":
     case "correct-clock":
     case "discard":
+    case "dismiss":
+    case "disqualify":
+    case "extend":
+    case "extra-time":
+    case "finalize":
+    case "freeze":
+    case "override":
+    case "pause":
     case "reject-outage":
-      // Only the result reads these.
+    case "restart-window":
+    case "resume":
+    case "teams":
+    case "unfreeze":
+    case "withdraw":
+      // The result decides what these mean, and `facts/` shows that in the ledger.
       return;
     case "schedule":
       // The member list has the start.
       return;
     case "message":
       // Views read messages from the list of commands.
-      return;
-    case "adjust":
-      applyAdjustment(ledger, action);
       return;
     case "answer": {
       const { toAll, asked, content } = action;
@@ -366,38 +355,6 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       if (question !== undefined) administration.questions.set(question.id, question);
       return;
     }
-    case "extend":
-      extend(ledger, action.byMs, at);
-      return;
-    case "override":
-      applyOverride(ledger, order, action);
-      return;
-    case "extra-time":
-      applyExtraTime(ledger, action);
-      return;
-    case "withdraw":
-      applyWithdrawal(ledger, action);
-      return;
-    case "restart-window":
-      applyRestart(ledger, action.node);
-      return;
-    case "pause":
-      administration.pausedFor = action.reason;
-      setTimeline(ledger, { pauses: [...(administration.timeline.pauses ?? []), { from: at, until: null }] });
-      return;
-    case "resume":
-      setTimeline(ledger, {
-        pauses: (administration.timeline.pauses ?? []).map((pause) =>
-          pause.until === null ? { ...pause, until: at } : pause,
-        ),
-      });
-      return;
-    case "freeze":
-      administration.freeze = { type: "on", from: at };
-      return;
-    case "unfreeze":
-      administration.freeze = afterUnfreeze(ledger.basis.manifest, administration, at);
-      return;
     case "rejudge":
       requeue(ledger, { id, by, at, selection: action.selection, reason: action.reason });
       return;
@@ -409,12 +366,6 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       return;
     case "replay":
       for (const submission of replayable(ledger, action.submission)) revive(ledger, submission);
-      return;
-    case "accept-time":
-      retime(ledger, ledger.submissions.get(action.submission) as LedgerSubmission, action.at as Instant);
-      return;
-    case "dismiss":
-      dismiss(ledger, action.submission, at);
       return;
     case "switch-sandbox":
       administration.upgrades = [...administration.upgrades, { ...action, index: ledger.history.times.length - 1 }];
@@ -429,32 +380,10 @@ export function carryOut(ledger: Ledger, order: LoggedAdminCommand): void {
       if (ledger.secrecy.solves.has(problem)) rotateSourceKey(ledger, problem);
       return;
     }
-    case "teams":
-      if (administration.finalized !== null) return applyLogins(ledger, action.teams);
-      applyTeams(ledger, action.teams);
-      setTeams(ledger.standings, teamsOf(ledger));
-      return;
-    case "disqualify":
-      setDisqualified(ledger, action.node, action.out ? action.reason : null);
-      setTeams(ledger.standings, teamsOf(ledger));
-      return;
-    case "finalize": {
-      const { type: _type, verdicts: _verdicts, parts: _parts, ...signed } = action;
-      administration.finalized = { by, at, ...signed };
-      ledger.disputes.open.clear();
-      return;
-    }
     default:
       unreachable(action);
   }
-}
-
-function extend(ledger: Ledger, byMs: number, at: Instant): void {
-  const { administration, basis } = ledger;
-  const extended = { ...administration.timeline, durationMs: administration.timeline.durationMs + byMs };
-  administration.freeze = afterExtension(basis.manifest, administration, extended, at);
-  setTimeline(ledger, extended);
-}
+});
 
 /** The ranked teams. */
 export function teamsOf(ledger: Ledger): readonly Team[] {

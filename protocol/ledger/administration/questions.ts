@@ -6,14 +6,14 @@ import {
   type EntryOf,
   type Hash,
   type Instant,
-  requestIdOf,
+  type NodeId,
   ORDER_BYTES_MAX,
-  QUESTION_KIND,
   type Question,
   question as questionShape,
-  type NodeId,
+  QUESTION_KIND,
+  requestIdOf,
+  rule,
   type SignedMessage,
-  supports,
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
@@ -40,32 +40,33 @@ export function openQuestion(message: SignedMessage): Question | undefined {
   return message.kind === QUESTION_KIND ? codec.decode(questionShape, message.body, ORDER_BYTES_MAX) : undefined;
 }
 
-export function validateQuestion(
-  ledger: Ledger,
-  asker: NodeId,
-  question: Pick<Question, "problem" | "again" | "login" | "print"> & Partial<Pick<Question, "at">>,
-  id?: Hash,
-): QuestionError | undefined {
-  const { administration, basis, maps } = ledger;
-  if (!takesPart(maps, asker)) return "not-in-roster";
-  // It was answered on the other side of a fork, and everyone may need that answer, whatever became of the team.
-  if (id !== undefined && ledger.facts?.earlyAnswers.has(id) === true) return undefined;
-  if (administration.disqualified.has(asker)) return "disqualified";
-  if (!isCurrentLogin(ledger, asker, question.login?.key)) return "login-reset";
-  // A question from a room that was cut off is kept, even if the contest has been finalized meanwhile.
-  const wasInTime = ledger.facts !== null && (question.at ?? Infinity) < (administration.finalized?.at ?? 0);
-  if (administration.finalized !== null && !wasInTime) return "finalized";
-  const { problem, print } = question;
-  if (print === true && !supports(basis.manifest, "printRequests")) return "needs-protocol-7";
-  if (problem !== null && !basis.manifest.problems.some((each) => each.id === problem)) return "unknown-problem";
-  if (administration.requests.size >= REQUESTS_MAX) return "too-many";
-  if (question.again !== null) return isToBeResealed(ledger, asker, question.again) ? undefined : "unknown-question";
-  const open = [...administration.questions.values()].filter(
-    (each) => each.asker === asker && each.answers.length === 0 && each.print === print,
-  ).length;
-  if (open < QUESTIONS_OPEN_MAX) return undefined;
-  return print === true ? "too-many-prints" : "too-many";
-}
+export const validateQuestion = rule(
+  (
+    ledger: Ledger,
+    asker: NodeId,
+    question: Pick<Question, "problem" | "again" | "login" | "print"> & Partial<Pick<Question, "at">>,
+    id?: Hash,
+  ): QuestionError | undefined => {
+    const { administration, basis, maps } = ledger;
+    if (!takesPart(maps, asker)) return "not-in-roster";
+    // It was answered on the other side of a fork, and everyone may need that answer, whatever became of the team.
+    if (id !== undefined && ledger.facts.earlyAnswers.has(id)) return undefined;
+    if (administration.disqualified.has(asker)) return "disqualified";
+    if (!isCurrentLogin(ledger, asker, question.login?.key)) return "login-reset";
+    // A question from a room that was cut off is kept, even if the contest has been finalized meanwhile.
+    const wasInTime = (question.at ?? Infinity) < (administration.finalized?.at ?? 0);
+    if (administration.finalized !== null && !wasInTime) return "finalized";
+    const { problem, print } = question;
+    if (problem !== null && !basis.manifest.problems.some((each) => each.id === problem)) return "unknown-problem";
+    if (administration.requests.size >= REQUESTS_MAX) return "too-many";
+    if (question.again !== null) return isToBeResealed(ledger, asker, question.again) ? undefined : "unknown-question";
+    const open = [...administration.questions.values()].filter(
+      (each) => each.asker === asker && each.answers.length === 0 && each.print === print,
+    ).length;
+    if (open < QUESTIONS_OPEN_MAX) return undefined;
+    return print === true ? "too-many-prints" : "too-many";
+  },
+);
 
 /** Once for each transfer, so that one question cannot fill the log. */
 function isToBeResealed({ administration }: Ledger, asker: NodeId, id: Hash): boolean {
@@ -87,15 +88,15 @@ export function applyQuestion(
   if (fault !== undefined) return { type: "void", entry: "question", fault };
   if (!verifyMessage(verifier, ledger.basis.contest, message) || !isCountersigned(verifier, ledger, message))
     return { type: "void", entry: "question", fault: "forged" };
-  const isCarried = ledger.facts !== null && body.at < block.at - DELIVERY_MS;
+  const isCarried = body.at < block.at - DELIVERY_MS;
   return recordQuestion(ledger, message, body, isCarried ? body.at : block.at);
 }
 
 /** A question from before the start is logged after every transfer of that time, including those that came after it. */
-function transfersKnownTo({ facts, basis, administration: { seats } }: Ledger, { at }: Question): number {
-  if (facts === null || at >= basis.startsAt) return seats.chain.length;
+export const transfersKnownTo = rule(({ basis, administration: { seats } }: Ledger, { at }: Question): number => {
+  if (at >= basis.startsAt) return seats.chain.length;
   return seats.chain.filter(({ body }) => (decodeBody("authority", body)?.at ?? 0) <= at).length;
-}
+});
 
 export function recordQuestion(ledger: Ledger, message: SignedMessage, body: Question, at: number): LedgerChange {
   const id = requestIdOf(message);

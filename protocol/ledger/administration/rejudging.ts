@@ -1,7 +1,7 @@
 /**
  * Rejudging: selects submissions and collects their new verdicts. The old ones stand until the organizer applies them.
  */
-import { type Hash, type Instant, type NodeId, type Selection, supports, type Verdict } from "../../model/index.ts";
+import { type Hash, type Instant, type NodeId, rule, type Selection, type Verdict } from "../../model/index.ts";
 import { recordDone } from "../scheduling/scheduler.ts";
 import { judgedRevision, revisionFor } from "../secrecy/tests.ts";
 import type { Ledger } from "../state.ts";
@@ -47,11 +47,11 @@ export function isErased({ administration }: Ledger, { submitter }: LedgerSubmis
   return administration.teams.get(submitter)?.erased === true;
 }
 
-/** Late work can count in a grade, so it needs the same tests as any other. Older contests judge it only once. */
-export function followsTests({ basis, administration }: Ledger, { practice, heldOut }: LedgerSubmission): boolean {
+/** Late work can count in a grade, so it needs the same tests as any other. */
+export const followsTests = rule(({ administration }: Ledger, { practice, heldOut }: LedgerSubmission): boolean => {
   if (heldOut === "not-finalized") return true;
-  return !practice || (supports(basis.manifest, "lateRejudging") && administration.finalized === null);
-}
+  return !practice || administration.finalized === null;
+});
 
 function isSelected(ledger: Ledger, selection: Selection, submission: LedgerSubmission): boolean {
   if (isErased(ledger, submission) || !followsTests(ledger, submission)) return false;
@@ -84,12 +84,14 @@ export function missedByRejudgings(ledger: Ledger): readonly LedgerSubmission[] 
   return [...missed];
 }
 
-function candidatesOf(ledger: Ledger, { selection, submissions }: Rejudging): Iterable<LedgerSubmission> {
-  if (selection.submission === null) return ledger.submissions.values();
-  // After a fork in protocol 7, the command may have been logged again before its submission had a verdict.
-  const named = ledger.facts === null ? undefined : ledger.submissions.get(selection.submission);
-  return named === undefined ? submissions : [named];
-}
+export const candidatesOf = rule(
+  (ledger: Ledger, { selection, submissions }: Rejudging): Iterable<LedgerSubmission> => {
+    if (selection.submission === null) return ledger.submissions.values();
+    // After a fork, the command may have been logged again before its submission had a verdict.
+    const named = ledger.submissions.get(selection.submission);
+    return named === undefined ? submissions : [named];
+  },
+);
 
 function hasEscaped(ledger: Ledger, { selection, at, results }: Rejudging, submission: LedgerSubmission): boolean {
   // Its evaluators gave no verdict, so the old one stayed.
@@ -170,12 +172,14 @@ export function applyRejudging(ledger: Ledger, id: Hash): void {
 }
 
 /** Whether a later rejudging, on newer tests, has been applied since this result. */
-export function isOutdated(ledger: Ledger, submission: LedgerSubmission, { statement }: LedgerVerdict): boolean {
-  const current = submission.verdict?.statement.attempt ?? 0;
-  if (!supports(ledger.basis.manifest, "lastingRejudgings") || current <= statement.attempt) return false;
-  const revisionOf = (attempt: number): number => submission.assignments[attempt - 1]?.revision ?? 0;
-  return revisionOf(statement.attempt) < revisionOf(current);
-}
+export const isOutdated = rule(
+  (_ledger: Ledger, submission: LedgerSubmission, { statement }: LedgerVerdict): boolean => {
+    const current = submission.verdict?.statement.attempt ?? 0;
+    if (current <= statement.attempt) return false;
+    const revisionOf = (attempt: number): number => submission.assignments[attempt - 1]?.revision ?? 0;
+    return revisionOf(statement.attempt) < revisionOf(current);
+  },
+);
 
 /** The previews of the open rejudgings must not show changes that applying them would skip. */
 function dropOutdatedResults(ledger: Ledger): void {

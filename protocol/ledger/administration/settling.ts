@@ -1,6 +1,6 @@
 /** The commands with which an organizer gives up on work that would otherwise keep the contest from being finalized. */
 import { forget, isOverForAll } from "../../contest/index.ts";
-import { type Hash, type Instant, supports } from "../../model/index.ts";
+import { type Hash, type Instant, rule } from "../../model/index.ts";
 import { mayHaveDisputePanel } from "../disputes/panel.ts";
 import type { Heard, Hearing } from "../disputes/state.ts";
 import { giveBack } from "../scheduling/limits.ts";
@@ -9,9 +9,9 @@ import { judged, type LedgerSubmission } from "../submission.ts";
 import { stopJudging } from "./rejudging.ts";
 import type { Rejudging } from "./state.ts";
 
-export function maySettle({ basis, administration }: Ledger, at: number): boolean {
-  return supports(basis.manifest, "settling") && isOverForAll(administration.timeline, at);
-}
+export const maySettle = rule(({ administration }: Ledger, at: number): boolean => {
+  return isOverForAll(administration.timeline, at);
+});
 
 export function dismissible(ledger: Ledger, id: Hash, at: number): LedgerSubmission | undefined {
   const pending = maySettle(ledger, at) ? ledger.pending.get(id) : undefined;
@@ -29,22 +29,19 @@ export function dismiss(ledger: Ledger, id: Hash, at: number): void {
 }
 
 /** The open disputes that finalizing waits for. */
-export function awaitedDisputes(ledger: Ledger): readonly Hearing[] {
+export const awaitedDisputes = rule((ledger: Ledger): readonly Hearing[] => {
   const open = [...ledger.disputes.open.values()];
-  if (!supports(ledger.basis.manifest, "openPanels")) return open;
   // A dispute holds nothing up once the machines that could hear it have left.
   return open.filter(
     (hearing) => !isRuledOn(ledger, hearing.submission) && mayHaveDisputePanel(ledger, hearing, "present"),
   );
-}
+});
 
 /** Whether the jury has decided what the submission counts for, so that no further verdict is needed. */
-export function isRuledOn({ basis, administration }: Ledger, submission: LedgerSubmission): boolean {
+export const isRuledOn = rule(({ administration }: Ledger, submission: LedgerSubmission): boolean => {
   const isOverridden = (submission.override ?? submission.sealedOverride) !== undefined;
-  return (
-    supports(basis.manifest, "settling") && (isOverridden || administration.disqualified.has(submission.submitter))
-  );
-}
+  return isOverridden || administration.disqualified.has(submission.submitter);
+});
 
 export function closeDisputes({ disputes }: Ledger, at: Instant): void {
   for (const { submission, before, by, reason, dissents, at: openedAt } of disputes.open.values()) {
@@ -56,8 +53,8 @@ export function closeDisputes({ disputes }: Ledger, at: Instant): void {
   disputes.open.clear();
 }
 
-/** Since protocol 7, a rejudging need not wait for a team that hides its source, once that submission is ruled on. */
-export function mayApply(ledger: Ledger, { status, submissions, results }: Rejudging): boolean {
-  if (status !== "judging" || ledger.facts === null) return status === "judged";
+/** A rejudging need not wait for a team that hides its source, once that submission is ruled on. */
+export const mayApply = rule((ledger: Ledger, { status, submissions, results }: Rejudging): boolean => {
+  if (status !== "judging") return status === "judged";
   return submissions.every((each) => results.has(each.id) || (each.phase === "accepted" && isRuledOn(ledger, each)));
-}
+});

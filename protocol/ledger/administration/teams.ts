@@ -11,31 +11,26 @@ import {
   decodeBody,
   distinctName,
   isMessageKind,
+  MEMBERS_MAX,
   MESSAGES,
   nameKey,
   type NodeId,
-  MEMBERS_MAX,
+  rule,
   type SignedMessage,
   type TeamEntry,
   type Verifier,
-  supports,
 } from "../../model/index.ts";
-import { OFFICIAL_FIELDS } from "../../model/messages/teams.ts";
 import { rankedOf, takesPart } from "../clusters/history.ts";
 import { endMandate } from "../clusters/mandates.ts";
 import type { Ledger } from "../state.ts";
 
 export type TeamsError = "no-rosters" | "unknown-node" | "too-many";
 
-export function validateTeams(ledger: Ledger, teams: readonly TeamEntry[]): TeamsError | undefined {
-  const { maps, basis } = ledger;
-  if (!supports(basis.manifest, "teams")) return "no-rosters";
-  if (teams.some(({ erased }) => erased) && !supports(basis.manifest, "erasedTeams")) return "no-rosters";
-  const isOfficial = teams.some((team) => OFFICIAL_FIELDS.some((field) => team[field] !== undefined));
-  if (isOfficial && !supports(basis.manifest, "divisions")) return "no-rosters";
+export const validateTeams = rule((ledger: Ledger, teams: readonly TeamEntry[]): TeamsError | undefined => {
+  const { maps } = ledger;
   if (!teams.every((entry) => fitsParticipant(ledger, entry))) return "unknown-node";
   return maps.members.size + maps.guests.size + teams.length > MEMBERS_MAX ? "too-many" : undefined;
-}
+});
 
 export function fitsParticipant({ maps, administration }: Ledger, { id, enrolled, login }: TeamEntry): boolean {
   // A machine signs with its one key, so it can have no login.
@@ -73,22 +68,15 @@ export function setTeamEntries(ledger: Ledger, newer: ReadonlyMap<NodeId, TeamEn
   maps.guests = guests;
 }
 
-/** Teams that the other side of a fork added miss the final scoreboard, but keep their logins and submissions. */
-export function enrollForPractice(ledger: Ledger, teams: readonly TeamEntry[]): void {
-  const added = teams.filter(({ id, enrolled }) => enrolled === true && !takesPart(ledger.maps, id));
-  if (supports(ledger.basis.manifest, "delayedAdmissions") && validateTeams(ledger, added) === undefined)
-    applyTeams(ledger, added);
-}
-
 export function isNewLogin({ administration }: Ledger, { id, login }: TeamEntry): boolean {
   const known = administration.teams.get(id);
   return known?.enrolled === true && login !== undefined && login !== known.login;
 }
 
 /** Whether the command may follow finalizing. */
-export function isFinalReset(ledger: Ledger, teams: readonly TeamEntry[]): boolean {
-  return supports(ledger.basis.manifest, "finalLogins") && teams.every((team) => isNewLogin(ledger, team));
-}
+export const isFinalReset = rule((ledger: Ledger, teams: readonly TeamEntry[]): boolean => {
+  return teams.every((team) => isNewLogin(ledger, team));
+});
 
 /** After finalizing only the logins change, so the signed scoreboard stays as it is. */
 export function applyLogins(ledger: Ledger, teams: readonly TeamEntry[]): void {

@@ -15,8 +15,8 @@ import {
   type Instant,
   type NodeId,
   requestIdOf,
+  rule,
   type SignedMessage,
-  supports,
 } from "../../model/index.ts";
 import { START_KIND } from "../../model/messages/jury.ts";
 import { isBeforeWindow } from "../../result/outcomes.ts";
@@ -63,7 +63,7 @@ export function validateStartMessage(ledger: Ledger, message: SignedMessage, at:
   const body = message.kind === START_KIND ? decodeBody(START_KIND, message.body) : undefined;
   if (body === undefined) return "not-a-contestant";
   // It happened on the other side of a fork, and the result decides what it means.
-  if (ledger.facts?.result.marks.has(requestIdOf(message)) === true) return undefined;
+  if (ledger.facts.result.marks.has(requestIdOf(message))) return undefined;
   if (!isCurrentLogin(ledger, message.signer, body.login?.key)) return "login-reset";
   const restartedAt = ledger.administration.timeline.restarts?.[message.signer]?.at(-1) ?? -1;
   return (
@@ -123,9 +123,9 @@ export function applyRestart(ledger: Ledger, team: NodeId): void {
 type ExtraTime = Extract<Action, { readonly type: "extra-time" }>;
 
 /** Running the final tests publishes them, unless only trusted judges have them. */
-export function allowsExtraTime({ secrecy, basis: { manifest } }: Ledger): boolean {
-  return secrecy.finalRuns.size === 0 || (supports(manifest, "exams") && isSecretLevel(manifest));
-}
+export const allowsExtraTime = rule(({ secrecy, basis: { manifest } }: Ledger): boolean => {
+  return secrecy.finalRuns.size === 0 || isSecretLevel(manifest);
+});
 
 /** As with the contest's end, time that a team has already used cannot be taken back. */
 export function validateExtraTime(

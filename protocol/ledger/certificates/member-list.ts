@@ -16,6 +16,7 @@ import {
   type Verifier,
   supports,
 } from "../../model/index.ts";
+import { isMemberListTooNew } from "../../model/legacy/manifest.ts";
 import { revealFits } from "../clusters/beacon.ts";
 
 /** Nodes in one process share a parsed member list, its hash and its records if they have the same bytes. */
@@ -38,7 +39,7 @@ export function openMemberList(
   certificate: MemberListCertificate,
 ): MemberList | undefined {
   const value = parseMemberList(certificate.roster);
-  if (value === undefined || !isWellFormed(manifest, value)) return undefined;
+  if (value === undefined || !isWellFormed(manifest, value) || isMemberListTooNew(manifest, value)) return undefined;
   const voters = new Set(certificate.votes.map((vote) => vote.sage));
   if (voters.size !== certificate.votes.length || [...voters].some((voter) => !seats.wasSage(voter))) return undefined;
   const memberListHash = memberListHashOf(certificate);
@@ -96,12 +97,10 @@ function isWellFormed(manifest: Manifest, { members, guests = [], absent, reveal
   // A repeated node would count twice, and another order would give the same list another hash.
   if (![memberIds, guestIds, absent, reveals.map(({ sage }) => sage)].every(isAscending)) return false;
   if (guests.length > 0) {
-    if (!supports(manifest, "guests")) return false;
     // A guest has no node, so a cluster that drew one would never get its result.
     if (new Set([...memberIds, ...guestIds]).size < members.length + guests.length) return false;
   }
   const teams = members.flatMap(({ team }) => team ?? []);
-  if (teams.length > 0 && !supports(manifest, "mandates")) return false;
   // A team with several nodes could outvote the others.
   if (new Set(teams).size < teams.length) return false;
   // A sage that could reveal any number could choose the first clusters.

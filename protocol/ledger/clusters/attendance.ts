@@ -10,6 +10,7 @@ import {
   type Manifest,
   type Instant,
   type NodeId,
+  rule,
   sessionOfTerm,
   type SignedMessage,
   type Verifier,
@@ -133,10 +134,10 @@ export function applyRollCall(ledger: Ledger, living: readonly NodeId[], index: 
  * right after each takeover. So the second time that the sages overrule a council, they keep it for that session, and
  * each further time for one session more. Members that have to replace the sages end that.
  */
-function isKeptBySages({ basis, history }: Ledger, session: number): boolean {
+export const isKeptBySages = rule(({ basis, history }: Ledger, session: number): boolean => {
   const last = history.recoveries.at(-1);
   if (last?.overrules !== true || (history.replacements.at(-1)?.index ?? -1) > last.index) return false;
-  if (!supports(basis.manifest, "facts") || !hasFallback(basis.manifest)) return false;
+  if (!hasFallback(basis.manifest)) return false;
   const sessions = history.recoveries.filter(({ overrules }) => overrules).length - 1;
   return session < (sessionAt(basis, last.at as Instant) ?? 0) + sessions;
-}
+});

@@ -7,8 +7,8 @@ import {
   decodeBody,
   type EntryOf,
   type NodeId,
+  rule,
   type SignedMessage,
-  supports,
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
@@ -17,13 +17,13 @@ import { COUNCIL_MIN, hasFallback, presentCount } from "./attendance.ts";
 import { mapOf } from "./history.ts";
 
 /** Whether the log would record this node's departure now. */
-export function mayDepart(ledger: Ledger, node: NodeId): boolean {
+export const mayDepart = rule((ledger: Ledger, node: NodeId): boolean => {
   const { basis, attendance, maps, administration } = ledger;
-  if (!supports(basis.manifest, "departures") || attendance.absent.has(node)) return false;
+  if (attendance.absent.has(node)) return false;
   // Where the sages may not form the council, one or two contestants would be left in charge of the log.
   if (maps.members.has(node)) return hasFallback(basis.manifest) || presentCount(ledger) > COUNCIL_MIN;
   return administration.seats.isHolder(node) && administration.seats.holders().length > 1;
-}
+});
 
 /** Whether this message would make its signer absent. The caller checks the signature. */
 export function isDueDeparture(ledger: Ledger, { kind, signer, body }: SignedMessage): boolean {

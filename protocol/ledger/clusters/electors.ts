@@ -1,5 +1,5 @@
 /** The members that may replace a dead council without a sage (protocol.md §5, "Recovery"). */
-import { type Block, type NodeId, sessionOfTerm, supports } from "../../model/index.ts";
+import { type Block, type NodeId, rule, sessionOfTerm } from "../../model/index.ts";
 import { ELECTORS_MAX } from "../../model/messages/recovery.ts";
 import type { Electors } from "../certificates/recovery.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
@@ -18,26 +18,22 @@ function currentElectors(ledger: Ledger, index: number): Electors {
 }
 
 /** The electors after the block with this index. Undefined in a contest whose members cannot replace the council. */
-export function electorsAfter(ledger: Ledger, index: number): Electors | undefined {
-  if (!supports(ledger.basis.manifest, "memberRecovery")) return undefined;
+export const electorsAfter = rule((ledger: Ledger, index: number): Electors | undefined => {
   return ledger.history.electors.findLast((each) => each.index <= index) ?? currentElectors(ledger, -1);
-}
+});
 
 /** Nearly all blocks have only these changes, which do not affect the electors. */
 const ROUTINE: ReadonlySet<LedgerChange["type"]> = new Set(["received", "assigned", "settled", "cluster-leader"]);
 
 /** They are kept for every block, because the other branch of a fork may have begun at any of them. */
-export function recordElectors(
-  ledger: Ledger,
-  { index }: Pick<Block, "index">,
-  changes?: readonly LedgerChange[],
-): void {
-  if (!supports(ledger.basis.manifest, "memberRecovery") || changes?.every(({ type }) => ROUTINE.has(type)) === true)
-    return;
-  const last = ledger.history.electors.at(-1);
-  const next = currentElectors(ledger, index);
-  if (last?.present !== next.present || last.order.join() !== next.order.join()) ledger.history.electors.push(next);
-}
+export const recordElectors = rule(
+  (ledger: Ledger, { index }: Pick<Block, "index">, changes?: readonly LedgerChange[]): void => {
+    if (changes?.every(({ type }) => ROUTINE.has(type)) === true) return;
+    const last = ledger.history.electors.at(-1);
+    const next = currentElectors(ledger, index);
+    if (last?.present !== next.present || last.order.join() !== next.order.join()) ledger.history.electors.push(next);
+  },
+);
 
 /** Who is present after the members have named this council. The electors that they passed over did not answer. */
 export function presentAfterReplacement(ledger: Ledger, base: number, council: readonly NodeId[]): readonly NodeId[] {

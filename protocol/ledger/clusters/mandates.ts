@@ -9,10 +9,10 @@ import {
   type BodyOf,
   decodeBody,
   type EntryOf,
-  type NodeId,
   MEMBERS_MAX,
+  type NodeId,
+  rule,
   type SignedMessage,
-  supports,
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
@@ -62,10 +62,10 @@ export function endDeparture({ attendance, maps }: Ledger, node: NodeId, index: 
 }
 
 /** A teammate that replaces a silent holder leaves as many members present as before, so this needs no allowance. */
-export function mayBeMarkedSilent(ledger: Ledger, node: NodeId): boolean {
+export const mayBeMarkedSilent = rule((ledger: Ledger, node: NodeId): boolean => {
   const { holder, silentSince } = mandateOf(ledger, teamOf(ledger.maps, node));
-  return supports(ledger.basis.manifest, "silentMandates") && holder === node && silentSince === undefined;
-}
+  return holder === node && silentSince === undefined;
+});
 
 export function setSilent(ledger: Ledger, node: NodeId, silentSince: number | undefined): void {
   const team = teamOf(ledger.maps, node);

@@ -6,6 +6,7 @@ import {
   type LogHead,
   type NodeId,
   requestIdOf,
+  rule,
   type SignedMessage,
   type Statement,
   TRUSTED,
@@ -29,7 +30,6 @@ import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import { type LedgerSubmission, type LedgerVerdict, rescore, verdictOf } from "../submission.ts";
 import { restsOnFalseReceipt } from "./amendment.ts";
 import { awaitsConfirmation, wasRerun } from "./status.ts";
-import { amend, mayAmend } from "../legacy/amendment.ts";
 
 /**
  * The parts of a confirmation that would take effect now. Signatures are not checked here.
@@ -41,17 +41,17 @@ export function effectiveParts(ledger: Ledger, message: SignedMessage, end?: Log
   return body.verdicts.filter((checked) => isEffective(ledger, message.signer, checked));
 }
 
-export function isEffective(ledger: Ledger, signer: NodeId, checked: CheckedVerdict): boolean {
+export const isEffective = rule((ledger: Ledger, signer: NodeId, checked: CheckedVerdict): boolean => {
   const submission = ledger.submissions.get(checked.submission);
   if (submission === undefined || !awaitsConfirmation(ledger, submission)) return false;
   // A panel or a rejudging has replaced the verdict meanwhile.
   if (submission.verdict?.statement.attempt !== checked.attempt) return false;
   // A contestant can hold a sage's seat.
   if (teamOf(ledger.maps, signer) === submission.submitter) return false;
-  if (checked.amendment !== undefined)
-    return checked.correction === undefined && mayAmend(ledger, submission, checked.amendment);
+  // A team signs what it submits, so a receipt never needs an amendment.
+  if (checked.amendment !== undefined) return false;
   return checked.correction === undefined || isCorrectionOf(ledger, submission, checked.correction.statement);
-}
+});
 
 function isCorrectionOf(ledger: Ledger, submission: LedgerSubmission, statement: Statement): boolean {
   if (statement.submission !== submission.id || statement.cluster !== TRUSTED) return false;
@@ -74,24 +74,27 @@ export function applyConfirmation(
   const submissions = new Set<LedgerSubmission["id"]>();
   for (const checked of effectiveParts(ledger, message)) {
     if (submissions.has(checked.submission)) continue;
-    const submission = ledger.submissions.get(checked.submission) as LedgerSubmission;
-    const { correction, amendment } = checked;
-    if (amendment !== undefined) {
-      // An earlier part may have taken the team's last try at that problem.
-      if (!mayAmend(ledger, submission, amendment)) continue;
-      amend(ledger, submission, amendment, block);
-      continue;
-    }
-    const fault = correction && validateVerdict({ verifier, contest }, correction, [signer], submission.submitter);
-    if (fault !== undefined) {
-      changes.push(voided("confirmation", fault));
-      continue;
-    }
-    submissions.add(submission.id);
-    changes.push(...settle(ledger, submission, checked, signer, block));
+    const part = applyPart(ledger, checked, signer, block, verifier);
+    if (part.isSettled) submissions.add(checked.submission);
+    changes.push(...part.changes);
   }
   return [...changes, { type: "confirmed", request: requestIdOf(message), by: signer, submissions: [...submissions] }];
 }
+
+interface AppliedPart {
+  readonly isSettled: boolean;
+  readonly changes: readonly LedgerChange[];
+}
+
+export const applyPart = rule(
+  (ledger: Ledger, checked: CheckedVerdict, signer: NodeId, block: Block, verifier: Verifier): AppliedPart => {
+    const submission = ledger.submissions.get(checked.submission) as LedgerSubmission;
+    const check = { verifier, contest: ledger.basis.contest };
+    const fault = checked.correction && validateVerdict(check, checked.correction, [signer], submission.submitter);
+    if (fault !== undefined) return { isSettled: false, changes: [voided("confirmation", fault)] };
+    return { isSettled: true, changes: settle(ledger, submission, checked, signer, block) };
+  },
+);
 
 /** Makes the signer's result the verdict, and judges everyone who has signed a result by it. */
 function settle(

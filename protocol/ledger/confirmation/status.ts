@@ -1,15 +1,11 @@
 /** Which verdicts an organizer's machine has vouched for, and which ones still wait for that. */
 import { isFull, isScored, type JudgedSubmission } from "../../contest/index.ts";
 import type { ConfirmationCounts } from "../../model/confirmation-counts.ts";
-import { DISPUTE_PANEL, type NodeId, supports, TRUSTED } from "../../model/index.ts";
+import { DISPUTE_PANEL, type NodeId, rule, TRUSTED } from "../../model/index.ts";
 import { isErased } from "../administration/rejudging.ts";
 import { keepsSecrets } from "../secrecy/judges.ts";
 import type { Ledger } from "../state.ts";
 import { isSealed, type LedgerSubmission } from "../submission.ts";
-
-export function hasConfirmations({ basis }: Ledger): boolean {
-  return supports(basis.manifest, "confirmations");
-}
 
 /** Whether an organizer's machine has signed the verdict in force, or has run it again with the same result. */
 export function isConfirmed(submission: LedgerSubmission): boolean {
@@ -45,12 +41,12 @@ export function isReviewable(ledger: Ledger, submission: LedgerSubmission): bool
 
 /** Such a verdict belongs to work from a room that was cut off, or was given again because a fork had lost it. */
 function cameAfterFinalizing({ facts }: Ledger, { heldOut, practice, verdict }: LedgerSubmission): boolean {
-  if (facts?.final == null) return false;
+  if (facts.final === null) return false;
   return heldOut === "not-finalized" || (!practice && (verdict?.block ?? 0) > facts.final.block);
 }
 
-export function awaitsConfirmation(ledger: Ledger, submission: LedgerSubmission): boolean {
-  if (!hasConfirmations(ledger) || !isReviewable(ledger, submission)) return false;
+export const awaitsConfirmation = rule((ledger: Ledger, submission: LedgerSubmission): boolean => {
+  if (!isReviewable(ledger, submission)) return false;
   // This includes late submissions, because they can count in a grade.
   if (!isConfirmed(submission)) return true;
   // At a secret level the trusted judges hear every dispute anyway.
@@ -59,7 +55,7 @@ export function awaitsConfirmation(ledger: Ledger, submission: LedgerSubmission)
   if (submission.testimony !== undefined) return true;
   // No panel can overturn it, so a dispute asks the organizer's machines for another run.
   return wasRerun(submission) && ledger.disputes.open.has(submission.id);
-}
+});
 
 /**
  * Returns a test of whether another verdict for a submission could change a rank or a grade. Otherwise one team could

@@ -2,51 +2,43 @@
  * Exclusions for wrong results (protocol.md §9). A panel can consist of liars, so from protocol 6 on its convictions
  * are provisional: the log remembers who signed what, until an organizer's machine has run the submission too.
  */
-import type { Hash, NodeId, Statement } from "../../model/index.ts";
+import { type Hash, type NodeId, rule, type Statement } from "../../model/index.ts";
 import { isRuledOn } from "../administration/settling.ts";
 import { hasFallback } from "../clusters/attendance.ts";
 import { teamOf } from "../clusters/history.ts";
-import { hasConfirmations } from "../confirmation/status.ts";
 import { keepsSecrets, wasTrustedJudge } from "../secrecy/judges.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import type { LedgerSubmission } from "../submission.ts";
 import { suspendVotes } from "./quarantine.ts";
 
 /** Remembers each node's first result for an attempt. A second one would be evidence of its own. */
-export function recordTestimony(
-  ledger: Ledger,
-  submission: LedgerSubmission,
-  nodes: readonly NodeId[],
-  statement: Statement,
-): void {
-  if (!hasConfirmations(ledger)) return;
-  const known = submission.testimony ?? [];
-  const recorded = new Set(
-    known.filter((each) => each.statement.attempt === statement.attempt).map(({ node }) => node),
-  );
-  submission.testimony = [
-    ...known,
-    ...nodes.filter((node) => !recorded.has(node)).map((node) => ({ node, statement })),
-  ];
-}
+export const recordTestimony = rule(
+  (_ledger: Ledger, submission: LedgerSubmission, nodes: readonly NodeId[], statement: Statement): void => {
+    const known = submission.testimony ?? [];
+    const recorded = new Set(
+      known.filter((each) => each.statement.attempt === statement.attempt).map(({ node }) => node),
+    );
+    submission.testimony = [
+      ...known,
+      ...nodes.filter((node) => !recorded.has(node)).map((node) => ({ node, statement })),
+    ];
+  },
+);
 
 /** Excludes the nodes whose results differ from a dispute panel's. */
-export function convictByPanel(
-  ledger: Ledger,
-  nodes: readonly NodeId[],
-  submission: Hash,
-  index: number,
-): readonly LedgerChange[] {
-  // At a secret level the panel is a trusted judge.
-  if (!hasConfirmations(ledger) || keepsSecrets(ledger)) return convict(ledger, nodes, index);
-  const { provisional } = ledger.disputes;
-  for (const node of nodes) {
-    const cases = provisional.get(node);
-    if (cases !== undefined) provisional.set(node, [...new Set([...cases, submission])]);
-    else if (mayExclude(ledger, node)) provisional.set(node, [submission]);
-  }
-  return exclude(ledger, nodes, index);
-}
+export const convictByPanel = rule(
+  (ledger: Ledger, nodes: readonly NodeId[], submission: Hash, index: number): readonly LedgerChange[] => {
+    // At a secret level the panel is a trusted judge.
+    if (keepsSecrets(ledger)) return convict(ledger, nodes, index);
+    const { provisional } = ledger.disputes;
+    for (const node of nodes) {
+      const cases = provisional.get(node);
+      if (cases !== undefined) provisional.set(node, [...new Set([...cases, submission])]);
+      else if (mayExclude(ledger, node)) provisional.set(node, [submission]);
+    }
+    return exclude(ledger, nodes, index);
+  },
+);
 
 /** Excludes the nodes for good. */
 export function convict(ledger: Ledger, nodes: readonly NodeId[], index: number): readonly LedgerChange[] {

@@ -1,18 +1,18 @@
 /** Folds disputes: opens hearings, draws their panels, and applies their results (protocol.md §7, §9). */
 import {
   type Block,
+  DISPUTE_PANEL,
   type EntryOf,
   type Hash,
   hashOfText,
   type Instant,
-  DISPUTE_PANEL,
+  type LogHead,
   type NodeId,
+  rule,
   sessionOfTerm,
   TRUSTED,
   type Verifier,
   verifyMessage,
-  supports,
-  type LogHead,
 } from "../../model/index.ts";
 import { isOutdated } from "../administration/rejudging.ts";
 import { isOutOfAttempts } from "../attempts.ts";
@@ -51,17 +51,11 @@ import { taintedVerdicts } from "./reopening.ts";
 const STAND_IN_CHECKS_PERCENT = 20;
 /** How much more often a verdict is checked if the loads chose its cluster instead of the lot. */
 const DIVERTED_CHECKS_FACTOR = 5;
-/**
- * Sages reveal the next session's randomness a few seconds early, so a dispute that is logged this late waits a
- * session.
- */
-const UNKNOWN_LEAD_MS = 30_000;
 
-function unknownLeadMs({ basis: { manifest } }: Ledger): number {
-  return supports(manifest, "councilByLot")
-    ? closingLeadMs(manifest)
-    : Math.min(UNKNOWN_LEAD_MS, manifest.sessionMs / 2);
-}
+/** Sages reveal the next session's randomness early, so a dispute that is logged this late waits a session. */
+export const unknownLeadMs = rule(({ basis: { manifest } }: Ledger): number => {
+  return closingLeadMs(manifest);
+});
 
 function currentSession(ledger: Ledger, at: number): number {
   return Math.max(sessionOfTerm(ledger.term), sessionAt(ledger.basis, at as Instant) ?? 0);
@@ -145,7 +139,7 @@ function drawChecks(ledger: Ledger, session: number, beacon: Hash, at: Instant):
     // Peers check the organizer's machines when they are back.
     const isStandIn = verdict?.statement.cluster === TRUSTED && !keepsSecrets(ledger);
     if (isStandIn && !hasPanelMembers) continue;
-    const isHeldUp = supports(basis.manifest, "homeClusters") && !keepsSecrets(ledger) && wasHeldUp(ledger, submission);
+    const isHeldUp = !keepsSecrets(ledger) && wasHeldUp(ledger, submission);
     // It is not let off because there are too many. It waits for a later session.
     if (isHeldUp && (changes.length >= CHECKS_MAX || disputes.open.size >= HEARINGS_OPEN_MAX)) continue;
     disputes.unchecked.delete(submission);

@@ -2,7 +2,7 @@
  * The panel of a dispute (protocol.md §7). It is drawn by lot from all nodes that can judge and were not involved in
  * the verdict. It is larger than the cluster, and its beacon was unknown when the dispute was logged.
  */
-import { EVALUATORS_MAX, type Hash, hashOfText, type NodeId, supports } from "../../model/index.ts";
+import { EVALUATORS_MAX, type Hash, hashOfText, type ListedMember, type NodeId, rule } from "../../model/index.ts";
 import { judgesOf, mapOf, teamOf } from "../clusters/history.ts";
 import { compareText } from "../clusters/cluster-map.ts";
 import { hasLostMandate } from "../clusters/mandates.ts";
@@ -25,10 +25,7 @@ export function disputeQuorum(size: number, votes: number): number {
 export function mayHaveDisputePanel(ledger: Ledger, challenge: Challenge, among: "all" | "present" = "all"): boolean {
   if (keepsSecrets(ledger)) return true;
   const { evaluators, judgeProfile } = ledger.basis.manifest;
-  const members = supports(ledger.basis.manifest, "openPanels")
-    ? [...ledger.maps.members.values()]
-    : ledger.basis.roster.members;
-  const able = members.filter(
+  const able = panelCandidates(ledger).filter(
     ({ id, role, capabilities }) =>
       !hasLostMandate(ledger, id) &&
       capabilities.judgeProfile === judgeProfile &&
@@ -41,6 +38,11 @@ export function mayHaveDisputePanel(ledger: Ledger, challenge: Challenge, among:
   );
   return others.length >= disputeQuorum(0, challenge.before.voters.length);
 }
+
+/** Late joiners sit on panels too. */
+export const panelCandidates = rule(({ maps }: Ledger): readonly ListedMember[] => {
+  return [...maps.members.values()];
+});
 
 /** Returns the evaluators who may sit on the panel, sorted. */
 function withoutInvolved(ledger: Ledger, evaluators: Iterable<NodeId>, challenge: Challenge): readonly NodeId[] {
@@ -80,7 +82,6 @@ export function drawDisputePanel(
   const { submission, before } = challenge;
   const { statement, voters } = before;
   const judges = judgesOf(ledger.maps, submission.assignments[statement.attempt - 1])?.length ?? voters.length;
-  const cluster = supports(ledger.basis.manifest, "openPanels") ? Math.max(PANEL_SIZE_MIN, judges) : judges;
   const evaluators = mapOf(ledger.maps, session)?.map.clusterOf.keys() ?? [];
   const members = withoutInvolved(ledger, evaluators, challenge)
     .map((node) => ({
@@ -88,8 +89,13 @@ export function drawDisputePanel(
       rank: hashOfText(`${beacon}/jury/${submission.id}/${statement.attempt}/${node}`),
     }))
     .sort((a, b) => compareText(a.rank, b.rank))
-    .slice(0, Math.min(EVALUATORS_MAX, 2 * cluster + 1))
+    .slice(0, panelSize(ledger, judges))
     .map(({ node }) => node);
   const quorum = disputeQuorum(members.length, voters.length);
   return members.length < quorum ? undefined : { members, quorum };
 }
+
+/** For a verdict that this many judges were asked for. A single trusted judge counts as a small cluster. */
+export const panelSize = rule((_ledger: Ledger, judges: number): number => {
+  return Math.min(EVALUATORS_MAX, 2 * Math.max(PANEL_SIZE_MIN, judges) + 1);
+});

@@ -14,9 +14,9 @@ import {
   type Hash,
   type NodeId,
   RESULT_KIND,
+  rule,
   type SignedMessage,
   statement as statementShape,
-  supports,
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
@@ -78,17 +78,23 @@ export function suspendVotes({ quarantine }: Ledger, node: NodeId, index: number
  * better than none. Proven liars do not: the task goes to another cluster or to the organizer's machines instead.
  */
 export function electorate(
-  { quarantine, attendance, maps, excluded, basis }: Ledger,
+  ledger: Ledger,
   members: readonly NodeId[],
   submitter: NodeId,
   index: number,
 ): readonly NodeId[] {
+  const { quarantine, maps } = ledger;
   const others = members.filter((member) => teamOf(maps, member) !== submitter);
   const free = others.filter((member) => !((quarantine.suspended.get(member) ?? Number.POSITIVE_INFINITY) < index));
   if (free.length >= majorityOf(members.length)) return free;
-  if (!supports(basis.manifest, "strictExclusions")) return others.filter((member) => !attendance.barred.has(member));
-  return others.filter((member) => free.includes(member) || !excluded.has(member));
+  return widenedElectorate(ledger, others, free);
 }
+
+export const widenedElectorate = rule(
+  ({ excluded }: Ledger, others: readonly NodeId[], free: readonly NodeId[]): readonly NodeId[] => {
+    return others.filter((member) => free.includes(member) || !excluded.has(member));
+  },
+);
 
 /** The nodes whose results count for a task. A task that is not in the log yet is treated as the newest. */
 export function electorsOf(

@@ -1,7 +1,7 @@
 /** A conviction reopens the past: verdicts that have no majority without the excluded nodes (protocol.md §7). */
-import { DISPUTE_PANEL } from "../../model/index.ts";
+import { DISPUTE_PANEL, rule } from "../../model/index.ts";
 import { majorityOf } from "../certificates/quorum.ts";
-import { hasConfirmations, isConfirmed, isReviewable, mayScore } from "../confirmation/status.ts";
+import { isConfirmed, isReviewable, mayScore } from "../confirmation/status.ts";
 import { keepsSecrets } from "../secrecy/judges.ts";
 import type { Ledger } from "../state.ts";
 import type { LedgerSubmission } from "../submission.ts";
@@ -17,9 +17,9 @@ export interface TaintedVerdict {
 }
 
 /** The unconfirmed verdicts that must be judged again, the most suspicious first. */
-export function taintedVerdicts(ledger: Ledger): readonly TaintedVerdict[] {
+export const taintedVerdicts = rule((ledger: Ledger): readonly TaintedVerdict[] => {
   const { excluded, disputes, basis } = ledger;
-  if (!hasConfirmations(ledger) || excluded.size === 0 || !basis.manifest.deterministic) return [];
+  if (excluded.size === 0 || !basis.manifest.deterministic) return [];
   // Only trusted judges could hear them, and those confirm every verdict anyway.
   if (keepsSecrets(ledger)) return [];
   const tainted: TaintedVerdict[] = [];
@@ -36,7 +36,7 @@ export function taintedVerdicts(ledger: Ledger): readonly TaintedVerdict[] {
   return tainted.sort(
     (a, b) => a.signersLeft - b.signersLeft || Number(mayScore(b.submission)) - Number(mayScore(a.submission)),
   );
-}
+});
 
 function quorumOf({ assignments }: LedgerSubmission, attempt: number): number {
   const assigned = assignments[attempt - 1];

@@ -25,7 +25,7 @@ export function lateDecisions({ result, final }: FactBook): readonly Decision[] 
 
 /** Whether facts have arrived that only another finalization can include. */
 export function hasLateFacts({ facts }: Ledger): boolean {
-  return facts !== null && (facts.late.size > 0 || lateDecisions(facts).length > 0);
+  return facts.late.size > 0 || lateDecisions(facts).length > 0;
 }
 
 /** Whether the submission is on the scoreboard, or would be after another finalization. */

@@ -19,7 +19,6 @@ export function councilTimed(ledger: Ledger, now: number): readonly LedgerSubmis
 
 /** A test in constant time. If it is false, the notes are empty. */
 export function mayHaveNotes({ facts, submissions }: Ledger, now: number): boolean {
-  if (facts === null) return false;
   const { outages, unstamped, decided } = facts.result;
   if (outages.size > 0 || decided.finalizations.length > 1) return true;
   const [oldest] = unstamped;

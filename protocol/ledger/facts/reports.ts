@@ -22,7 +22,6 @@ export interface OutageRecord {
 
 /** In the order of their beginnings. */
 export function outagesOf({ facts }: Ledger): readonly OutageRecord[] {
-  if (facts === null) return [];
   const { outages, authority, decided, outcomes } = facts.result;
   const resting = groupedBy(
     outages.size === 0 ? [] : [...outcomes.values()].filter(({ status }) => status === "counts"),
@@ -49,7 +48,7 @@ export function outagesOf({ facts }: Ledger): readonly OutageRecord[] {
 
 /** The submissions that count on a council's stamp alone: in an outage, or until an organizer's machine sees them. */
 export function restingOnCouncil({ facts }: Ledger): readonly Outcome[] {
-  return [...(facts?.result.outcomes.values() ?? [])].filter(
+  return [...facts.result.outcomes.values()].filter(
     ({ status, time }) => status === "counts" && (time.source === "outage" || time.source === "council"),
   );
 }
@@ -63,7 +62,6 @@ export interface DistantStamp {
 
 /** Where an organizer's machine and the council disagree without an outage. One of the two is wrong, or is lying. */
 export function distantStamps({ facts }: Ledger): readonly DistantStamp[] {
-  if (facts === null) return [];
   const { outcomes, marks, councilStamps, authority } = facts.result;
   return [...outcomes.values()].flatMap(({ fact, time }) => {
     const councilAt = Math.min(...(councilStamps.get(fact.id) ?? []).map(({ at }) => at));
@@ -84,7 +82,6 @@ export interface Conflict {
 }
 
 export function conflictsOf({ facts }: Ledger): readonly Conflict[] {
-  if (facts === null) return [];
   const { inForce, overruled } = facts.result.decided;
   return [...overruled].flatMap(([subject, losers]) => {
     const winner = inForce.get(subject);
@@ -94,7 +91,6 @@ export function conflictsOf({ facts }: Ledger): readonly Conflict[] {
 
 /** The decisions that machines signed without authority, and that the organizer has not looked at. */
 export function ignoredDecisions({ facts }: Ledger): readonly Decision[] {
-  if (facts === null) return [];
   const { decisions, authority } = facts.result;
   const all = [...decisions.values()];
   const ignored = all.filter((decision) => !hasAuthority(authority, decision));
@@ -115,7 +111,6 @@ export interface FinalizationRecord {
 
 /** Every finalization whose facts the log has, the one in force last. */
 export function finalizationsOf({ facts }: Ledger): readonly FinalizationRecord[] {
-  if (facts === null) return [];
   const { result } = facts;
   const complete = result.decided.finalizations.filter((each) => missingFor(result, each).length === 0);
   const sets = complete.map((each) => finalSetOf(result, each));

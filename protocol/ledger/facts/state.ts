@@ -1,5 +1,5 @@
 /** The facts that the log of a protocol 7 contest has carried, and what follows from them. */
-import { type Hash, type Instant, type NodeId, supports } from "../../model/index.ts";
+import type { Hash, Instant, NodeId } from "../../model/index.ts";
 import type { ResultBasis } from "../../result/facts.ts";
 import type { FinalSet } from "../../result/finalization.ts";
 import { copyOfResult, type Result, resultOf } from "../../result/result.ts";
@@ -24,9 +24,7 @@ export interface FactBook {
   ignored: number;
 }
 
-/** Null for a contest of an earlier protocol. */
-export function newFactBook({ manifest, startsAt }: ResultBasis): FactBook | null {
-  if (!supports(manifest, "facts")) return null;
+export function newFactBook({ manifest, startsAt }: ResultBasis): FactBook {
   return {
     result: resultOf({ manifest, startsAt }, []),
     final: null,

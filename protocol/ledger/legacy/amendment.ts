@@ -17,8 +17,8 @@ import { isFiledAs } from "../confirmation/amendment.ts";
 
 /** Only a receipt that an honest council could have logged is allowed, or a false one would get around the rules. */
 export function mayAmend(ledger: Ledger, submission: LedgerSubmission, amendment: Amendment): boolean {
-  // At a secret level, the keys of its results depend on the team and the problem. A signed header cannot be false.
-  if (keepsSecrets(ledger) || ledger.facts !== null || isFiledAs(submission, amendment)) return false;
+  // At a secret level, the keys of its results depend on the team and the problem.
+  if (keepsSecrets(ledger) || isFiledAs(submission, amendment)) return false;
   const { manifest } = ledger.basis;
   const problem = problemOf(ledger, amendment.problem);
   if (problem === undefined || !(problem.languages ?? manifest.languages).includes(amendment.language)) return false;

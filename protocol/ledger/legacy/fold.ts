@@ -17,6 +17,7 @@ import {
   type LogEntry,
 } from "../../model/index.ts";
 import { hiddenFrom } from "../administration/orders.ts";
+import { applyQuestion } from "../administration/questions.ts";
 import { isCurrentLogin, isCountersigned } from "../administration/teams.ts";
 import { isBeforeWindow, setTimeline, validateStartMessage, addLaterStart } from "../administration/windows.ts";
 import { participantIn } from "../clusters/history.ts";
@@ -24,8 +25,9 @@ import { limitFault } from "../scheduling/limits.ts";
 import { protectReceipt } from "../secrecy/freeze.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import { RECEIPT_AGE_MAX_MS, recordReceipt } from "../receipts.ts";
-import { attestedTime, validateTime, retime } from "../attestation.ts";
+import { attestedTime } from "../attestation.ts";
 import { applyMerge } from "./merge/fold.ts";
+import { retime, validateAttestedTime } from "./times.ts";
 
 /** How much earlier than the previous block a receipt may be, to allow for leaders' clocks (§9). */
 const BACKDATED_MAX_MS = 60_000;
@@ -56,6 +58,7 @@ export function applyOlderEntry(
   if (entry.type === "attested") return [applyAttested(ledger, entry, block, verifier)];
   if (entry.type === "start") return [applyStart(ledger, entry, block, verifier)];
   if (entry.type === "merge") return applyMerge(ledger, entry, block, verifier);
+  if (entry.type === "question") return [applyQuestionAtBlock(ledger, entry, block, verifier)];
   return undefined;
 }
 
@@ -97,7 +100,7 @@ function applyAttested(
   if (submission === undefined) return voided("attested", "unknown-submission");
   const at = attestedTime(ledger, submission.id, messages, block.at);
   if (at === undefined) return voided("attested", "not-attested");
-  const fault = validateTime(ledger, submission, at, "attested");
+  const fault = validateAttestedTime(ledger, submission, at);
   if (fault !== undefined) return voided("attested", fault);
   if (!messages.every((message) => verifyMessage(verifier, ledger.basis.contest, message)))
     return voided("attested", "forged");
@@ -117,4 +120,16 @@ function applyStart(ledger: Ledger, { message }: EntryOf<"start">, block: Block,
   if (starts?.[team] === undefined) setTimeline(ledger, { starts: { ...starts, [team]: at } });
   else addLaterStart(ledger, team, at);
   return { type: "started", team, at };
+}
+
+/** A question has the time of its block, however long it was on its way. */
+function applyQuestionAtBlock(
+  ledger: Ledger,
+  entry: EntryOf<"question">,
+  block: Block,
+  verifier: Verifier,
+): LedgerChange {
+  const change = applyQuestion(ledger, entry, block, verifier);
+  if (change.type === "asked") change.question.at = block.at as Instant;
+  return change;
 }

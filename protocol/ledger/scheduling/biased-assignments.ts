@@ -2,12 +2,12 @@
  * Checks that each task of a block went to the cluster that the logged loads require (protocol.md §6.3, §9). A leader
  * builds a block only from the log before it, so every node with that log can check.
  */
-import { type Block, type EntryOf, type LogEntry, TRUSTED, type Verifier, supports } from "../../model/index.ts";
+import { type Block, type EntryOf, type LogEntry, rule, TRUSTED, type Verifier } from "../../model/index.ts";
 import { hasFallback } from "../clusters/attendance.ts";
-import { chooseCluster, planAssigned } from "./scheduler.ts";
+import { planAssigned } from "./scheduler.ts";
 import { costOf, type Ledger } from "../state.ts";
 import { reservedClusterFor } from "../secrecy/route.ts";
-import { isDeclined, type Placement, placementOf } from "./placement.ts";
+import { isDeclined, type Placed, type Placement, placementOf } from "./placement.ts";
 import type { Choice } from "../submission.ts";
 
 type Assignment = EntryOf<"assignment">;
@@ -35,24 +35,10 @@ export function biasedAssignments(
   for (const entry of block.entries) {
     if (entry.type === "receipt") received.set(entry.submission, entry);
     if (entry.type !== "assignment") continue;
-    const pending = ledger.pending.get(entry.submission);
-    const known = pending ?? received.get(entry.submission);
+    const known = ledger.pending.get(entry.submission) ?? received.get(entry.submission);
     // The entry is void in any case.
     if (known === undefined || entry.session !== scheduler.session) continue;
-    // A leader gains nothing by choosing the organizer's machines, so it may do that at any time.
-    const isFallback = entry.cluster === TRUSTED && hasFallback(ledger.basis.manifest);
-    const tried = (pending?.assignments ?? [])
-      .filter((assignment) => assignment.session === scheduler.session)
-      .map((assignment) => assignment.cluster);
-    const declined =
-      pending !== undefined &&
-      entry.abstentions !== undefined &&
-      isDeclined(ledger, pending, entry.abstentions, verifier);
-    const reserved = isFallback ? TRUSTED : reservedClusterFor(ledger);
-    const { cluster: wanted, choice }: Placement =
-      reserved === undefined && supports(ledger.basis.manifest, "homeClusters")
-        ? placementOf(ledger, known, block.at, declined)
-        : { cluster: reserved ?? chooseCluster(scheduler, entry.submission, known.language, tried) };
+    const { cluster: wanted, choice } = requiredPlacement(ledger, entry, known, block.at, verifier);
     if (wanted !== entry.cluster) {
       favours.push({ entry, wanted });
       continue;
@@ -63,3 +49,17 @@ export function biasedAssignments(
   for (const step of undo.reverse()) step();
   return favours;
 }
+
+export const requiredPlacement = rule(
+  (ledger: Ledger, entry: Assignment, task: Placed, at: number, verifier: Verifier): Placement => {
+    // A leader gains nothing by choosing the organizer's machines, so it may do that at any time.
+    const isFallback = entry.cluster === TRUSTED && hasFallback(ledger.basis.manifest);
+    const reserved = isFallback ? TRUSTED : reservedClusterFor(ledger);
+    if (reserved !== undefined) return { cluster: reserved };
+    const { abstentions } = entry;
+    const pending = abstentions && ledger.pending.get(entry.submission);
+    const declined =
+      abstentions !== undefined && pending !== undefined && isDeclined(ledger, pending, abstentions, verifier);
+    return placementOf(ledger, task, at, declined);
+  },
+);

@@ -1,15 +1,15 @@
 /**
- * Which cluster judges a submission, from protocol 3 on (protocol.md §6.3). The session's lot gives every submitter a
- * home cluster. Since protocol 5 the least-loaded cluster gets the task, and the home decides ties. The submission's
+ * Which cluster judges a submission (protocol.md §6.3). The session's lot gives every submitter a
+ * home cluster. The least-loaded cluster gets the task, and the home decides ties. The submission's
  * bytes and the logged cluster leaders play no part, because they could be varied until a friendly cluster comes up.
  */
 import {
   decodeBody,
-  hashOfText,
   DISPUTE_PANEL,
+  hashOfText,
   type NodeId,
+  rule,
   type SignedMessage,
-  supports,
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
@@ -64,8 +64,7 @@ export function placementOf(ledger: Ledger, task: Placed, at: number, declined: 
 function firstPlacement(ledger: Ledger, map: ClusterMap, task: Placed, start: number): Placement {
   const { scheduler, basis } = ledger;
   const home = firstAble(ledger, map, task, start);
-  const isByLoad = supports(basis.manifest, "leastLoaded") && basis.manifest.scheduling !== "lot";
-  if (home === undefined || !isByLoad || scheduler.clusters.length === 1) return { cluster: home };
+  if (home === undefined || !placesByLoad(ledger) || scheduler.clusters.length === 1) return { cluster: home };
   const canJudge = (index: number): boolean => hasMajority(ledger, map, task, index);
   let cluster = leastLoadedFrom(scheduler, task.language, home, canJudge);
   if (cluster !== undefined && basis.placementRule !== undefined) {
@@ -78,6 +77,10 @@ function firstPlacement(ledger: Ledger, map: ClusterMap, task: Placed, start: nu
   const loadOf = (index: number): number => loadMsOf(scheduler.clusters[index] as SchedulerCluster);
   return { cluster, choice: { loadMs: loadOf(cluster), home, homeLoadMs: loadOf(home) } };
 }
+
+export const placesByLoad = rule(({ basis }: Ledger): boolean => {
+  return basis.manifest.scheduling !== "lot";
+});
 
 function hasMajority(ledger: Ledger, map: ClusterMap, task: Placed, cluster: number): boolean {
   const members = map.clusters[cluster] ?? [];
@@ -138,11 +141,13 @@ export function isDeclined(
  * Whether a leader could have brought the task to the cluster that judged it, by holding it up for a minute or until
  * the next session. A dispute panel checks every such verdict.
  */
-export function wasHeldUp({ basis }: Ledger, { verdict, assignments, loggedAt, practice }: LedgerSubmission): boolean {
-  const assigned = assignments[(verdict?.statement.attempt ?? 0) - 1];
-  if (assigned === undefined || assigned.cluster >= DISPUTE_PANEL || practice) return false;
-  return loggedAt < sessionStart(basis, assigned.session) || assigned.at - loggedAt >= MOVE_AFTER_MS;
-}
+export const wasHeldUp = rule(
+  ({ basis }: Ledger, { verdict, assignments, loggedAt, practice }: LedgerSubmission): boolean => {
+    const assigned = assignments[(verdict?.statement.attempt ?? 0) - 1];
+    if (assigned === undefined || assigned.cluster >= DISPUTE_PANEL || practice) return false;
+    return loggedAt < sessionStart(basis, assigned.session) || assigned.at - loggedAt >= MOVE_AFTER_MS;
+  },
+);
 
 /** Whether the loads, which timing can influence, took the task away from the cluster that the lot gives. */
 export function wasDiverted({ assignments, practice }: LedgerSubmission): boolean {

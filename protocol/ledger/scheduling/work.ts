@@ -1,5 +1,5 @@
 /** How much judging each member has given and used, and how fast its machine is (protocol.md §6.3). */
-import type { NodeId } from "../../model/index.ts";
+import { type NodeId, rule } from "../../model/index.ts";
 import { nodeOf } from "../clusters/mandates.ts";
 import type { Ledger, Work } from "../state.ts";
 
@@ -32,24 +32,20 @@ export function isInDebt(ledger: Ledger, submitter: NodeId): boolean {
 /**
  * @param tookMs from assignment to verdict; undefined if the task shared its cluster, which says nothing about speed
  */
-export function recordWork(
-  ledger: Ledger,
-  submitter: NodeId,
-  voters: readonly NodeId[],
-  costMs: number,
-  tookMs: number | undefined,
-): void {
-  const measured = tookMs === undefined ? undefined : Math.floor((100 * costMs) / Math.max(1, tookMs));
-  for (const voter of voters) {
-    const { givenMs, usedMs, speedPercent } = workOf(ledger, voter);
-    const sample = Math.min(SPEED_MAX, Math.max(SPEED_MIN, measured ?? speedPercent));
-    ledger.work.set(voter, {
-      givenMs: givenMs + costMs,
-      usedMs,
-      speedPercent: Math.round((7 * speedPercent + sample) / 8),
-    });
-  }
-  const payer = nodeOf(ledger, submitter);
-  const { givenMs, usedMs, speedPercent } = workOf(ledger, payer);
-  ledger.work.set(payer, { givenMs, usedMs: usedMs + costMs * voters.length, speedPercent });
-}
+export const recordWork = rule(
+  (ledger: Ledger, submitter: NodeId, voters: readonly NodeId[], costMs: number, tookMs: number | undefined): void => {
+    const measured = tookMs === undefined ? undefined : Math.floor((100 * costMs) / Math.max(1, tookMs));
+    for (const voter of voters) {
+      const { givenMs, usedMs, speedPercent } = workOf(ledger, voter);
+      const sample = Math.min(SPEED_MAX, Math.max(SPEED_MIN, measured ?? speedPercent));
+      ledger.work.set(voter, {
+        givenMs: givenMs + costMs,
+        usedMs,
+        speedPercent: Math.round((7 * speedPercent + sample) / 8),
+      });
+    }
+    const payer = nodeOf(ledger, submitter);
+    const { givenMs, usedMs, speedPercent } = workOf(ledger, payer);
+    ledger.work.set(payer, { givenMs, usedMs: usedMs + costMs * voters.length, speedPercent });
+  },
+);

@@ -3,15 +3,7 @@
  * then does it get the problem's keys, because a key cannot be taken back. Panels are drawn from the solvers. A team's
  * solve makes a solver of whichever node holds its mandate.
  */
-import {
-  type Block,
-  hashOfText,
-  type Instant,
-  DISPUTE_PANEL,
-  type NodeId,
-  TRUSTED,
-  supports,
-} from "../../model/index.ts";
+import { type Block, DISPUTE_PANEL, hashOfText, type Instant, type NodeId, rule, TRUSTED } from "../../model/index.ts";
 import { CLUSTER_SIZE_MIN } from "../clusters/cluster-map.ts";
 import { absentIn, beaconOf, mapOf } from "../clusters/history.ts";
 import { sessionStart } from "../clusters/session-clock.ts";
@@ -52,14 +44,12 @@ function isFullScore(ledger: Ledger, { problem }: LedgerSubmission, verdict: Led
 }
 
 /** Frozen submissions are left out: a new solver would reveal a solve that the scoreboard hides. */
-function mayMakeSolver(ledger: Ledger, submission: LedgerSubmission): boolean {
+export const mayMakeSolver = rule((ledger: Ledger, submission: LedgerSubmission): boolean => {
   const { practice, sealed, submitter, problem } = submission;
   // A team may sign in on a node later.
-  const mayJudge =
-    ledger.maps.members.has(submitter) ||
-    (supports(ledger.basis.manifest, "mandates") && ledger.administration.teams.get(submitter)?.enrolled === true);
+  const mayJudge = ledger.maps.members.has(submitter) || ledger.administration.teams.get(submitter)?.enrolled === true;
   return !practice && sealed !== true && mayJudge && hasPanels(ledger, problem);
-}
+});
 
 /** At a secret level every dispute panel consists of trusted judges. */
 export function isSignedByTrustedJudge({ statement }: LedgerVerdict): boolean {
@@ -83,11 +73,11 @@ export function recordSolves(ledger: Ledger, changes: readonly LedgerChange[], b
 }
 
 /** A solver that competes again must not read its rivals' next sources. */
-function revokeSolve(ledger: Ledger, change: LedgerChange): void {
+export const revokeSolve = rule((ledger: Ledger, change: LedgerChange): void => {
   const action = change.type === "ordered" && change.fault === null ? change.order.action : undefined;
   const overridden = action?.type === "override" ? ledger.submissions.get(action.submission) : undefined;
   const submission = change.type === "heard" ? change.submission : overridden;
-  if (submission === undefined || !supports(ledger.basis.manifest, "revokedSolves")) return;
+  if (submission === undefined) return;
   const { id, problem, submitter, override, verdict } = submission;
   const solves = ledger.secrecy.solves.get(problem);
   const solve = solves?.get(submitter);
@@ -95,7 +85,7 @@ function revokeSolve(ledger: Ledger, change: LedgerChange): void {
   if (override === undefined && isFullScore(ledger, submission, verdict)) return;
   solves?.set(submitter, { ...solve, isRevoked: true });
   rotateSourceKey(ledger, problem);
-}
+});
 
 export function isSolver(ledger: Ledger, node: NodeId, problem: string): boolean {
   return ledger.maps.members.has(node) && hasSolved(ledger, contestantOf(ledger, node), problem);

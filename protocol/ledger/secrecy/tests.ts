@@ -1,6 +1,6 @@
 /** Which locked bundles hold a problem's tests, in each revision. Starting the final tests is a revision too. */
 import { isOverFor } from "../../contest/index.ts";
-import { type ProblemEntry, supports } from "../../model/index.ts";
+import { type ProblemEntry, rule } from "../../model/index.ts";
 import type { LockedBundle } from "../../model/messages/manifest.ts";
 import type { Ledger } from "../state.ts";
 import type { LedgerSubmission } from "../submission.ts";
@@ -21,13 +21,13 @@ export function currentRevision({ administration }: Ledger, problem: string): nu
 }
 
 /** A team that takes the contest after the final tests gets the pretests until its time is over, as the others did. */
-export function revisionFor(ledger: Ledger, { problem, submitter }: LedgerSubmission, at: number): number {
+export const revisionFor = rule((ledger: Ledger, { problem, submitter }: LedgerSubmission, at: number): number => {
   const { revisions, timeline } = ledger.administration;
   const current = currentRevision(ledger, problem);
   const areFinal = revisions.get(problem)?.at(-1)?.sealedBundle === null;
-  if (!areFinal || !supports(ledger.basis.manifest, "exams")) return current;
+  if (!areFinal) return current;
   return isOverFor(timeline, submitter, at) ? current : current - 1;
-}
+});
 
 export function testsAt(ledger: Ledger, problem: string, revision = currentRevision(ledger, problem)): LockedTests {
   if (revision === 0) return problemOf(ledger, problem) ?? {};

@@ -59,3 +59,15 @@ const SETTINGS: readonly (readonly [Capability, isUsed: (manifest: Manifest) => 
 export function settingTooNew(manifest: Manifest): string | undefined {
   return SETTINGS.find(([capability, isUsed]) => !supports(manifest, capability) && isUsed(manifest))?.[2];
 }
+
+/** Whether the member list has guests or teams' nodes, although the contest's version has none. */
+export function isMemberListTooNew(
+  manifest: Pick<Manifest, "protocol">,
+  list: {
+    readonly members: readonly { readonly team?: string | undefined }[];
+    readonly guests?: readonly unknown[] | undefined;
+  },
+): boolean {
+  if ((list.guests?.length ?? 0) > 0 && !supports(manifest, "guests")) return true;
+  return !supports(manifest, "mandates") && list.members.some(({ team }) => team !== undefined);
+}

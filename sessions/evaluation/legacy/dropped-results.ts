@@ -3,7 +3,7 @@
  * tests or encryption, a second result would be evidence against an honest evaluator. It abstains instead.
  */
 import { sameFinding } from "../../../protocol/ledger/disputes/finding.ts";
-import { type Block, type Statement, supports } from "../../../protocol/model/index.ts";
+import type { Block, Statement } from "../../../protocol/model/index.ts";
 import type { Live, Machine } from "../../state.ts";
 import { taskId } from "../task.ts";
 import { keepDroppedResult } from "../../log/state.ts";
@@ -12,7 +12,6 @@ import { keepDroppedResult } from "../../log/state.ts";
 const DROPPED_RESULTS_MAX = 20_000;
 
 export function rememberDroppedResults(m: Machine, old: Live, fresh: Live, dropped: readonly Block[]): void {
-  if (supports(old.basis.manifest, "resultsNameBlock")) return;
   const logged = dropped
     .flatMap(({ entries }) => entries)
     .flatMap((entry) => (entry.type === "verdict" ? [entry.certificate] : []))

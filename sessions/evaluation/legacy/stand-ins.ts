@@ -6,7 +6,7 @@
 import { bySortition, CLUSTER_SIZE_MIN, evaluatorsOf } from "../../../protocol/ledger/clusters/cluster-map.ts";
 import { beaconOf } from "../../../protocol/ledger/clusters/history.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
-import { type NodeId, supports, DEAD_MAX } from "../../../protocol/model/index.ts";
+import { type NodeId, DEAD_MAX } from "../../../protocol/model/index.ts";
 import { deadNodes } from "../../liveness/dead-nodes.ts";
 import type { Live, Machine } from "../../state.ts";
 
@@ -30,8 +30,7 @@ function deadMembers(m: Machine, live: Live): readonly NodeId[] {
   return [...deadNodes(m, live)].filter((id) => members.has(id));
 }
 
-/** The members that the next session's map names as dead. From protocol 3 on, the log itself says who is absent. */
+/** The members that the next session's map names as dead. */
 export function namedDead(m: Machine, live: Live, session: number): readonly NodeId[] {
-  if (supports(live.basis.manifest, "councilByLot")) return [];
   return leftOut(live.ledger, session, deadMembers(m, live)).slice(0, DEAD_MAX);
 }

@@ -3,11 +3,15 @@
  * makes up for those whose meaning depended on their time.
  */
 import { elapsedMs } from "../../../protocol/contest/index.ts";
-import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
+import { openOrder, validateAdminCommand } from "../../../protocol/ledger/administration/orders.ts";
 import type { SignedFact } from "../../../protocol/model/messages/merge.ts";
-import { requestIdOf } from "../../../protocol/model/index.ts";
+import { type Hash, requestIdOf, type SignedMessage } from "../../../protocol/model/index.ts";
+import type { AdministrationFailure } from "../../administration/commands.ts";
 import { signAdminCommand, submitRequest } from "../../administration/requests.ts";
 import type { Live, Machine } from "../../state.ts";
+import { deliverFacts } from "../../unlogged/delivery.ts";
+import { keepFact } from "../../unlogged/set.ts";
+import type { UnloggedFact } from "../../unlogged/state.ts";
 
 /** A command that ends the contest now must still be valid when it is logged. */
 const END_SLACK_MS = 10_000;
@@ -28,7 +32,39 @@ export function resendCommands(m: Machine, live: Live, facts: readonly SignedFac
     durationMs += byMs ?? (action?.type === "extend" ? action.byMs : 0);
     if (isSigner && byMs !== undefined && byMs !== 0) submitRequest(m, signAdminCommand(m, { type: "extend", byMs }));
     const endsOldPause = action?.type === "resume" && actions.slice(0, place).some((each) => each?.type === "pause");
-    if (byMs === undefined && !endsOldPause && !m.requests.has(requestIdOf(message)))
-      submitRequest(m, message, undefined, true);
+    if (byMs === undefined && !endsOldPause && !m.requests.has(requestIdOf(message))) resend(m, message);
   }
 }
+
+/** A command that a fork dropped waits at most this long for the submissions before it to be judged again. */
+const HELD_MAX_MS = 300_000;
+
+function resend(m: Machine, message: SignedMessage): void {
+  keepFact(m, message, { isAutomatic: false, heldUntil: m.now + HELD_MAX_MS });
+  deliverFacts(m);
+}
+
+/** Whether a command that a fork dropped would overtake something that came before it. */
+export function isPremature(m: Machine, live: Live, { message, heldUntil = 0 }: UnloggedFact): boolean {
+  const action = m.now < heldUntil ? openOrder(message)?.action : undefined;
+  if (action === undefined) return false;
+  // These make the log refuse submissions, so the dropped ones go first.
+  const refuses =
+    action.type === "disqualify" ||
+    action.type === "pause" ||
+    (action.type === "teams" && action.teams.some(({ login }) => login !== undefined));
+  const isUnlogged = (id: Hash): boolean => !live.ledger.submissions.has(id);
+  if (refuses && [...live.attested.keys()].some(isUnlogged)) return true;
+  return AWAITED.has(validateAdminCommand(live.ledger, action, m.now));
+}
+
+const AWAITED: ReadonlySet<AdministrationFailure | undefined> = new Set([
+  "unknown-submission",
+  "not-judged",
+  "unknown-question",
+  "unknown-rejudging",
+  "still-judging",
+  "not-over",
+  "unjudged",
+  "not-final",
+]);

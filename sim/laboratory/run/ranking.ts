@@ -14,9 +14,7 @@ export function rankingGauge({ contest }: Watched): Gauge {
   /** A cartel adds submissions of its own, and its times stand until a sage has stamped them. */
   const isProvisional = (): boolean => {
     const shown = scenario.cartel === undefined ? undefined : shownBySage();
-    return (
-      shown !== undefined && (lacksVerdicts() || shown.pending.size + (shown.facts?.result.unstamped.size ?? 0) > 0)
-    );
+    return shown !== undefined && (lacksVerdicts() || shown.pending.size + shown.facts.result.unstamped.size > 0);
   };
   return {
     isWaiting: isProvisional,

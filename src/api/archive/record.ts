@@ -1,6 +1,7 @@
 /** What training needs to know of an archived contest. */
 import type { NodeId } from "../../../protocol/model/ids.ts";
 import { teamDetailsOf } from "../../../protocol/contest/index.ts";
+import { supports } from "../../../protocol/model/index.ts";
 import { pointsOf } from "../handlers/node-info.ts";
 import type { ArchivedContest, UnpackedProblems } from "./archived-contest.ts";
 import { editorialOf, openedIn, pageOf, titlesIn } from "./problem-pages.ts";
@@ -80,7 +81,7 @@ export function recordOf(contest: ArchivedContest): ContestRecord {
     blocks: contest.blocks,
     head: head.hash,
     asOf: resultsAgeOf(contest.ledger).asOf,
-    ...(contest.ledger.facts !== null && {
+    ...(supports(contest.ledger.basis.manifest, "facts") && {
       councilTimed: councilTimed(contest.ledger, Number.POSITIVE_INFINITY).map(({ id }) => id),
       finalizations: finalizationsOf(contest.ledger).map(summaryOf),
     }),

@@ -9,6 +9,7 @@ import {
   newLogHistory,
   recordBlock,
 } from "../../../protocol/ledger/forks.ts";
+import { ledgerRulebookOf } from "../../../protocol/ledger/legacy/rulebook.ts";
 import { hashOfText } from "../../../protocol/model/index.ts";
 import { contest, forged, idsOf, sign, signersNamed, verifier } from "../../support/signers.ts";
 
@@ -56,6 +57,7 @@ function side(blocks, { common = [], departure, protocol = 6 } = {}) {
     index: FORK,
     common: history,
     manifest: { protocol, sessionMs: 20_000, organizer: organizer.id },
+    rulebook: ledgerRulebookOf({ protocol }),
     contest,
     verifier,
     seats,
@@ -218,7 +220,7 @@ test("history: it keeps no repeated council and no needless return, and a result
     [3, {}, { index: 1 }, undefined, true],
   ])
     assert.equal(
-      namesItsBlock({ history, basis: { manifest: { protocol } } }, { block: named.hash }, assignment, head),
+      namesItsBlock({ history, rulebook: ledgerRulebookOf({ protocol }) }, { block: named.hash }, assignment, head),
       expected,
     );
 });

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { evidenceHolds } from "../../../protocol/ledger/certificates/evidence.ts";
+import { ledgerRulebookOf } from "../../../protocol/ledger/legacy/rulebook.ts";
 import { linkBlock, parseBlock } from "../../../protocol/ledger/linked-block.ts";
 import { encodeBody, hashOf, nobleVerifier, signMessage } from "../../../protocol/model/index.ts";
 import { signerOf } from "../../sessions/support/contest.ts";
@@ -11,8 +12,15 @@ const [candidate, voter, liar, outsider] = [0, 1, 2, 3].map((index) => signerOf(
 const council = [candidate.id, voter.id, liar.id].sort();
 const head = { index: 4, term: 5, hash: hashOf(new Uint8Array([2])) };
 const view = { head, councils: [council], term: 5, leader: liar.id, at: 0, base: head.hash, recovered: 0 };
-const protocol2 = { verifier: nobleVerifier, contest, isCouncil: () => true, isRecovery: () => false };
-const protocol3 = { ...protocol2, allowsDroppedVotes: true };
+const checks = {
+  verifier: nobleVerifier,
+  contest,
+  isCouncil: () => true,
+  isRecovery: () => false,
+  startOfTerm: () => 0,
+};
+const protocol2 = { ...checks, rulebook: ledgerRulebookOf({ protocol: 2 }) };
+const protocol3 = { ...checks, rulebook: ledgerRulebookOf({ protocol: 3 }) };
 
 const sign = (signer, kind, body) => signMessage(signer, contest, kind, encodeBody(kind, body));
 const ballot = { cluster: null, session: 0, round: 7, candidate: candidate.id, head };

@@ -2,6 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { chooseBranch } from "../../../protocol/ledger/fork-choice.ts";
+import { ledgerRulebookOf } from "../../../protocol/ledger/legacy/rulebook.ts";
+
+const contestOf = (manifest) => ({ manifest, rulebook: ledgerRulebookOf(manifest) });
 
 const manifest = { protocol: 6, sessionMs: 20_000 };
 const WINDOW = 100_000;
@@ -60,7 +63,7 @@ for (const [row, situation, winning, losing] of ROWS) {
     // The last row would favor the loser.
     const [winner, loser] = [branch("b", winning), branch("a", losing)];
     assert.deepEqual(
-      [chooseBranch(manifest, winner, loser), chooseBranch(manifest, loser, winner)],
+      [chooseBranch(contestOf(manifest), winner, loser), chooseBranch(contestOf(manifest), loser, winner)],
       ["ours", "theirs"],
     );
   });
@@ -79,18 +82,24 @@ for (const [situation, winning, losing] of [
   test(`fork table: protocol 7: ${situation}: both sides choose the same branch`, () => {
     const [winner, loser] = [branch("b", winning), branch("a", losing)];
     const newest = { ...manifest, protocol: 7 };
-    assert.deepEqual([chooseBranch(newest, winner, loser), chooseBranch(newest, loser, winner)], ["ours", "theirs"]);
+    assert.deepEqual(
+      [chooseBranch(contestOf(newest), winner, loser), chooseBranch(contestOf(newest), loser, winner)],
+      ["ours", "theirs"],
+    );
   });
 }
 
 test("fork table: nothing else differs, or only a takeover's time before protocol 5: the lower hash wins", () => {
   const [low, high] = [branch("a", takeover()), branch("b", takeover({ at: 20 }))];
   const older = { ...manifest, protocol: 4 };
-  assert.deepEqual([chooseBranch(older, low, high), chooseBranch(older, high, low)], ["ours", "theirs"]);
+  assert.deepEqual(
+    [chooseBranch(contestOf(older), low, high), chooseBranch(contestOf(older), high, low)],
+    ["ours", "theirs"],
+  );
 });
 
 test("fork table: an old council invents a branch: a node keeps what it has followed for long", () => {
-  assert.equal(chooseBranch(manifest, branch("b", long), branch("a", long)), "ours");
+  assert.equal(chooseBranch(contestOf(manifest), branch("b", long), branch("a", long)), "ours");
   const members = branch("b", { ...replacement({ councilBackAt: 5 }), ...long });
-  assert.equal(chooseBranch(manifest, members, branch("a", { times: [11] })), "ours");
+  assert.equal(chooseBranch(contestOf(manifest), members, branch("a", { times: [11] })), "ours");
 });

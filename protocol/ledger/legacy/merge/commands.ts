@@ -1,11 +1,12 @@
 /** Admin commands from the losing branch of a fork. Each takes effect as of its original time. */
-import { type Action, type Instant, requestIdOf } from "../../../model/index.ts";
+import { type Action, type Instant, type NodeId, requestIdOf, supports, type TeamEntry } from "../../../model/index.ts";
 import type { Decision, SignedFact } from "../../../model/messages/merge.ts";
-import { wasAuthorized } from "../../administration/authority.ts";
+import { mayOrder } from "../../administration/authority.ts";
 import { carryOut, openOrder, validateAdminCommand } from "../../administration/orders.ts";
 import type { AdminCommandError, LoggedAdminCommand } from "../../administration/state.ts";
-import { enrollForPractice } from "../../administration/teams.ts";
+import { applyTeams, validateTeams } from "../../administration/teams.ts";
 import { applyRestart } from "../../administration/windows.ts";
+import { takesPart } from "../../clusters/history.ts";
 import { type Ledger, type LedgerChange, voided } from "../../state.ts";
 import type { DeferredCommand, MergeDraft } from "./state.ts";
 
@@ -170,3 +171,22 @@ const REDUNDANT: Partial<Record<Action["type"], AdminCommandError>> = {
   replay: "no-dead-letter",
   "publish-keys": "published",
 };
+
+/** Whether a command from a losing branch, signed at that time, takes effect without the organizer's confirmation. */
+function wasAuthorized(ledger: Ledger, signer: NodeId, signedAt: number): boolean {
+  if (!supports(ledger.basis.manifest, "removals") || mayOrder(ledger, signer)) return true;
+  const departure = ledger.administration.seats.departureOf(signer);
+  // It was appointed with a recovery key that has been replaced, or not at all.
+  if (departure === undefined) return false;
+  // A thief can set a machine's clock back.
+  if (ledger.administration.seats.wasRemoved(signer)) return false;
+  // A lost laptop's last extension must survive when its backup is continued.
+  return signedAt <= departure.at;
+}
+
+/** Teams that the other side of a fork added miss the final scoreboard, but keep their logins and submissions. */
+function enrollForPractice(ledger: Ledger, teams: readonly TeamEntry[]): void {
+  const added = teams.filter(({ id, enrolled }) => enrolled === true && !takesPart(ledger.maps, id));
+  if (supports(ledger.basis.manifest, "delayedAdmissions") && validateTeams(ledger, added) === undefined)
+    applyTeams(ledger, added);
+}

@@ -1,0 +1,102 @@
+/** Before protocol 7, a command changes the ledger directly, at the time of its block. */
+import { setTeams } from "../../contest/index.ts";
+import { type Instant, supports } from "../../model/index.ts";
+import { afterExtension, afterUnfreeze, type Freeze, frozenSince } from "../../result/freeze.ts";
+import { applyAdjustment } from "../administration/adjustments.ts";
+import type { LoggedAdminCommand } from "../administration/commands.ts";
+import { setDisqualified } from "../administration/disqualification.ts";
+import { teamsOf } from "../administration/orders.ts";
+import { applyOverride } from "../administration/overrides.ts";
+import { dismiss } from "../administration/settling.ts";
+import { applyLogins, applyTeams } from "../administration/teams.ts";
+import { applyExtraTime, applyRestart, setTimeline } from "../administration/windows.ts";
+import { applyWithdrawal } from "../administration/withdrawals.ts";
+import type { Ledger } from "../state.ts";
+import type { LedgerSubmission } from "../submission.ts";
+import { retime } from "./times.ts";
+
+/** Returns false if the command is carried out as in protocol 7. */
+export function carryOutDirectly(ledger: Ledger, order: LoggedAdminCommand): boolean {
+  const { by, at, action } = order;
+  const { administration } = ledger;
+  // oxlint-disable-next-line typescript/switch-exhaustiveness-check
+  switch (action.type) {
+    case "adjust":
+      applyAdjustment(ledger, action);
+      return true;
+    case "extend":
+      extend(ledger, action.byMs, at);
+      return true;
+    case "override":
+      applyOverride(ledger, order, action);
+      return true;
+    case "extra-time":
+      applyExtraTime(ledger, action);
+      return true;
+    case "withdraw":
+      applyWithdrawal(ledger, action);
+      return true;
+    case "restart-window":
+      applyRestart(ledger, action.node);
+      return true;
+    case "pause":
+      administration.pausedFor = action.reason;
+      setTimeline(ledger, { pauses: [...(administration.timeline.pauses ?? []), { from: at, until: null }] });
+      return true;
+    case "resume":
+      setTimeline(ledger, {
+        pauses: (administration.timeline.pauses ?? []).map((pause) =>
+          pause.until === null ? { ...pause, until: at } : pause,
+        ),
+      });
+      return true;
+    case "freeze":
+      administration.freeze = { type: "on", from: at };
+      return true;
+    case "unfreeze":
+      administration.freeze = freezeAfterUnfreeze(ledger, at);
+      return true;
+    case "accept-time":
+      retime(ledger, ledger.submissions.get(action.submission) as LedgerSubmission, action.at as Instant);
+      return true;
+    case "dismiss":
+      dismiss(ledger, action.submission, at);
+      return true;
+    case "teams":
+      if (administration.finalized !== null) {
+        applyLogins(ledger, action.teams);
+        return true;
+      }
+      applyTeams(ledger, action.teams);
+      setTeams(ledger.standings, teamsOf(ledger));
+      return true;
+    case "disqualify":
+      setDisqualified(ledger, action.node, action.out ? action.reason : null);
+      setTeams(ledger.standings, teamsOf(ledger));
+      return true;
+    case "finalize": {
+      const { type: _type, verdicts: _verdicts, parts: _parts, ...signed } = action;
+      administration.finalized = { by, at, ...signed };
+      ledger.disputes.open.clear();
+      return true;
+    }
+    default:
+      return false;
+  }
+}
+
+function extend(ledger: Ledger, byMs: number, at: Instant): void {
+  const { administration, basis } = ledger;
+  const extended = { ...administration.timeline, durationMs: administration.timeline.durationMs + byMs };
+  // Before protocol 5, an earlier end could start the freeze in the past.
+  const hasBegun = frozenSince(basis.manifest, administration, at) !== null;
+  if (hasBegun || supports(basis.manifest, "scheduledFreeze"))
+    administration.freeze = afterExtension(basis.manifest, administration, extended, at);
+  setTimeline(ledger, extended);
+}
+
+/** Before protocol 5, an early unfreeze also lifted the scheduled freeze. */
+function freezeAfterUnfreeze({ basis: { manifest }, administration }: Ledger, at: Instant): Freeze {
+  if (supports(manifest, "scheduledFreeze")) return afterUnfreeze(manifest, administration, at);
+  return { type: "off", from: frozenSince(manifest, administration, at) ?? at, at };
+}
