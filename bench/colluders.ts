@@ -25,19 +25,19 @@ function total(results: readonly Harm[], key: Exclude<keyof Harm, "broken">): nu
 }
 
 process.stdout.write(
-  "| organizer | nodes | colluders | attacks | honest submissions | moved or misjudged | cheats that gained time |" +
-    " of all these, outside a named outage | wrong ranks | for the jury |\n|---|---|---|---|---|---|---|---|---|---|\n",
+  "| organizer | nodes | colluders | contests | attacks | honest submissions | moved or misjudged | cheats that gained time |" +
+    " of all these, outside a named outage | wrong ranks | for the jury |\n|---|---|---|---|---|---|---|---|---|---|---|\n",
 );
 for (const situation of SITUATIONS.filter((each) => positionals.length === 0 || positionals.includes(each))) {
   for (const nodes of values.nodes.split(",").map(Number)) {
     for (const percent of [10, 25, 50, 90]) {
       const results = seeds.map((seed) => playColluders({ seed, nodes, percent, situation, protocol }));
       const keys = ["attacks", "honest", "harmed", "backdated", "unexplained", "wrongRanks", "forJury"] as const;
-      const cells = [situation, nodes, `${percent} %`, ...keys.map((key) => total(results, key))];
+      const cells = [situation, nodes, `${percent} %`, seeds.length, ...keys.map((key) => total(results, key))];
       process.stdout.write(`| ${cells.join(" | ")} |\n`);
       for (const [index, { broken }] of results.entries()) {
         if (broken === undefined) continue;
-        process.stderr.write(`MISSED in seed ${seeds[index]}: ${broken}\n`);
+        process.stderr.write(`MISSED in seed ${seeds[index]} of that row: ${broken}\n`);
         process.exitCode = 1;
       }
     }

@@ -4,6 +4,7 @@
  */
 import { type Board, type BoardCell, boardOf } from "../../protocol/contest/index.ts";
 import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
+import { rankedOf } from "../../protocol/ledger/clusters/history.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { type Hash, type Manifest, type NodeId, PANEL, supports } from "../../protocol/model/index.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
@@ -31,11 +32,16 @@ interface Counted {
 export const scores: CheckerMaker = (context) =>
   scoresBy(context, (ledger) => ({
     teams: new Set(ledger.standings.teams.keys()),
-    requiredTeams: [...ledger.standings.teams.keys()],
+    requiredTeams: [...ledger.standings.teams.keys(), ...contestantsOf(ledger)],
     attempts: countedAttempts(ledger),
     adjustments: new Map(Object.entries(ledger.standings.rules.adjustments ?? {})),
     faults: [],
   }));
+
+/** Until a finalization names the teams, everyone who is admitted and not disqualified has a row. */
+function contestantsOf({ maps, administration: { finalized, disqualified } }: Ledger): readonly NodeId[] {
+  return finalized === null ? rankedOf(maps).flatMap(({ id }) => (disqualified.has(id) ? [] : id)) : [];
+}
 
 /** @param countedIn gets the time from which the node hides submissions, and the node's own time */
 export function scoresBy(

@@ -28,9 +28,9 @@ function removeStandby(s, { hasLog = true } = {}) {
   s.world.hosts[0].receive(s.id(0), "direct", s.sign(0, "authorities", { messages: [removal] }));
 }
 
-for (const when of ["before", "after"]) {
-  test(`removal: a standby finalizes its room ${when} it is removed: the contest runs on, with that room's work`, () => {
-    const s = cutOffStandby();
+for (const [protocol, when] of [[6, "after"], [7, "before"], [7, "after"]]) {
+  test(`removal: protocol ${protocol}: a standby finalizes its room ${when} it is removed: the contest runs on, with that room's work`, () => {
+    const s = cutOffStandby({ protocol });
     const [end, id] = [s.end(), s.submit(3)];
     if (when === "after") removeStandby(s);
     s.until(90);
@@ -151,8 +151,9 @@ test("removal: the standby was online: nothing is in doubt after it is switched 
   assert.equal(attempt(s, "finalize"), "ordered");
 });
 
-test("removal: the hall has logged that standby's command, and is finalized: a third room does not undo it", () => {
-  const s = begin({ ...ROOMS, sages: 3, appointed: { 1: "standby", 2: "standby" }, participants: 4, councilSize: 3 });
+for (const protocol of [6, 7])
+test(`removal: protocol ${protocol}: the hall has logged that standby's command, and is finalized: a third room does not undo it`, () => {
+  const s = begin({ ...ROOMS, protocol, sages: 3, appointed: { 1: "standby", 2: "standby" }, participants: 4, councilSize: 3 });
   const inThirdRoom = s.near.at(-1);
   s.cutUntil(220, [2, inThirdRoom]);
   s.cutUntil(60, [0]);

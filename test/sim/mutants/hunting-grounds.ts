@@ -289,6 +289,7 @@ const FAMILIES = {
     feedback: "verdict",
     workload: work(4, 2, 4000, 500, 3000),
   }),
+  "late-joiner-unlisted": () => ({ ...ONE_CLUSTER, guests: [{ comesMs: 6000, submissions: [] }] }),
   "fold-differs": scored({ type: "icpc" }, "program"),
   "penalty-forgotten": scored({ type: "icpc" }, "program"),
   "penalty-unranked": scored({ type: "icpc" }, "program"),
@@ -340,12 +341,8 @@ const ORGANIZED = {
   "merge-drops-overrides": inOutage("override"),
   "merge-drops-starts": (scenario) => forks(scenario) && scenario.manifest.windowMs !== undefined,
   "merge-wipes-scoreboard": forks,
-  "late-joiner-unlisted": forks,
   "merge-invents-reason": inOutage("extend"),
   "rival-term-unpassed": (scenario) => forks(scenario) && scenario.sessionMs > scenario.livenessMs,
-  "freeze-backdated": ({ freezeMs, agenda }) => freezeMs > 5000 && agenda.closesMs !== null,
-  "scheduled-freeze-lost": ({ freezeMs, agenda }) =>
-    freezeMs !== undefined && agenda.closesMs !== null && agenda.steps.some(({ type }) => type === "unfreeze"),
   "seat-for-every-node": sharesSeat,
   "reset-keeps-seat": ({ teamNodes = {}, agenda }) =>
     Object.values(teamNodes).some(({ isLockedOut }) => isLockedOut) &&
@@ -366,11 +363,9 @@ const ONE_MACHINE = {
     evaluators === "all" &&
     participants === 3 &&
     sessionMs > 60_000,
-  "lost-data-ignored": ({ mishap }) => ["damaged", "rolled-back"].includes(mishap.type) && mishap.downMs < 1000,
   "list-kept-from-node": (world) => hitsSage("damaged", world) && world.mishap.lostShare === 0.3,
   "leader-jump-unnoticed": ({ mishap }) =>
     mishap.victim === "leader" && mishap.byMs === 20_000 && mishap.downMs === null,
-  "own-clock-believed": (world) => hitsSage("wrong-clock", world) && world.mishap.byMs > 60_000,
 };
 
 /** These leave out a duty that today's protocol does not have. */

@@ -31,6 +31,7 @@ const ONLY_ORGANIZED = new Set([
   "replaced-council-forgotten",
   "attendance-believed",
   "lock-out-ends-removal",
+  "removed-commands-merged",
   "merge-gives-up",
   "trusted-clock-doubted",
 ]);

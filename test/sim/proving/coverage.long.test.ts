@@ -8,8 +8,8 @@ import { action } from "../../../protocol/model/messages/orders.ts";
 const SEEDS_MIN = 30;
 /** The search stops as soon as everything was seen, so this is only reached when the test fails. */
 const SEEDS_MAX = 400;
-/** `upgrades.long.test.ts` has upgrades. */
-const UNDRAWN = new Set(["switch-sandbox"]);
+/** `upgrades.long.test.ts` has upgrades. No campaign moves the start, which `lobby.test.ts` does. */
+const UNDRAWN = new Set(["switch-sandbox", "schedule"]);
 const WANTED = [
   ...action.types.filter((type) => !UNDRAWN.has(type)).map((type) => `command: ${type}`),
   ...logEntry.types.map((type) => `${type} committed`),
