@@ -4,7 +4,11 @@ import { test } from "node:test";
 import { ROOMS, stopCleanly } from "./rooms.ts";
 import { begin } from "./script.ts";
 
-for (const [protocol, shower] of [[6, "the standby"], [7, "the standby"], [7, "a node that outlives it"]]) {
+for (const [protocol, shower] of [
+  [6, "the standby"],
+  [7, "the standby"],
+  [7, "a node that outlives it"],
+]) {
   test(`clean stops: protocol ${protocol}: the council moves to another room, and ${shower} shows the old one's log: its times count`, () => {
     const timing = { heartbeatMs: 1000, suspectMs: 3000, deadMs: 7500, recoveryMs: 30_000 };
     // With this seed, the times count only if the sage's council is believed.

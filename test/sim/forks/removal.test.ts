@@ -28,7 +28,11 @@ function removeStandby(s, { hasLog = true } = {}) {
   s.world.hosts[0].receive(s.id(0), "direct", s.sign(0, "authorities", { messages: [removal] }));
 }
 
-for (const [protocol, when] of [[6, "after"], [7, "before"], [7, "after"]]) {
+for (const [protocol, when] of [
+  [6, "after"],
+  [7, "before"],
+  [7, "after"],
+]) {
   test(`removal: protocol ${protocol}: a standby finalizes its room ${when} it is removed: the contest runs on, with that room's work`, () => {
     const s = cutOffStandby({ protocol });
     const [end, id] = [s.end(), s.submit(3)];
@@ -152,22 +156,29 @@ test("removal: the standby was online: nothing is in doubt after it is switched 
 });
 
 for (const protocol of [6, 7])
-test(`removal: protocol ${protocol}: the hall has logged that standby's command, and is finalized: a third room does not undo it`, () => {
-  const s = begin({ ...ROOMS, protocol, sages: 3, appointed: { 1: "standby", 2: "standby" }, participants: 4, councilSize: 3 });
-  const inThirdRoom = s.near.at(-1);
-  s.cutUntil(220, [2, inThirdRoom]);
-  s.cutUntil(60, [0]);
-  s.until(22);
-  s.order({ type: "notice", problem: null, text: "The laptop is offline." }, 1);
-  removeStandby(s);
-  s.submit(inThirdRoom);
-  s.until(200);
-  s.order({ type: "finalize", force: true });
-  const { finalized } = s.ledger().administration;
-  s.until(280);
-  s.assertRepaired();
-  assert.deepEqual(s.ledger().administration.finalized, finalized);
-});
+  test(`removal: protocol ${protocol}: the hall has logged that standby's command, and is finalized: a third room does not undo it`, () => {
+    const s = begin({
+      ...ROOMS,
+      protocol,
+      sages: 3,
+      appointed: { 1: "standby", 2: "standby" },
+      participants: 4,
+      councilSize: 3,
+    });
+    const inThirdRoom = s.near.at(-1);
+    s.cutUntil(220, [2, inThirdRoom]);
+    s.cutUntil(60, [0]);
+    s.until(22);
+    s.order({ type: "notice", problem: null, text: "The laptop is offline." }, 1);
+    removeStandby(s);
+    s.submit(inThirdRoom);
+    s.until(200);
+    s.order({ type: "finalize", force: true });
+    const { finalized } = s.ledger().administration;
+    s.until(280);
+    s.assertRepaired();
+    assert.deepEqual(s.ledger().administration.finalized, finalized);
+  });
 
 test("removal: the standby had started a fuller contest of its own: its room comes over with its work", () => {
   const s = begin({ sages: 2, appointed: { 1: "standby" }, participants: 2 }, (early) => {
