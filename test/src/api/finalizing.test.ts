@@ -7,7 +7,7 @@ async function isSentDuringWarmUp(wish) {
   let wasWarmingUp;
   const node = {
     isWarmingUp: true,
-    state: { live: null },
+    state: { live: null, rulebook: new Map() },
     command(_command, onReply) {
       wasWarmingUp = node.isWarmingUp;
       onReply({ type: "ordered" }, true);
