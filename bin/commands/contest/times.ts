@@ -22,10 +22,10 @@ export function registerTimes(contest: Command): void {
   withSharedOptions(contest.command("times"))
     .description("list the submission times that rest on contestants' machines, reject them, or correct a wrong clock")
     .addOption(
-      new Option("--reject <id>", "count this outage's submissions from five seconds before your machines got them").conflicts([
-        "correct",
-        "undo",
-      ]),
+      new Option(
+        "--reject <id>",
+        "count this outage's submissions from five seconds before your machines got them",
+      ).conflicts(["correct", "undo"]),
     )
     .addOption(
       new Option("--correct <id>", "correct a listed clock, or with --by that of the machine of this name").conflicts(

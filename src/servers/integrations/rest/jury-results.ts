@@ -89,7 +89,8 @@ export const JURY_RESULT_ROUTES: readonly Route[] = [
     method: "POST",
     path: "/jury/outages/{id}/rejections",
     id: "rejectOutage",
-    summary: "Counts an outage's submissions from five seconds before the organizer's machines got them. `undo` takes that back",
+    summary:
+      "Counts an outage's submissions from five seconds before the organizer's machines got them. `undo` takes that back",
     scope: "jury",
     request: change,
     reply: Made,
