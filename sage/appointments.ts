@@ -28,9 +28,9 @@ export interface Appointment {
   readonly to: NodeId;
   readonly addresses: readonly string[];
   readonly now: number;
-  /** Since protocol 6, when a person removes a machine: the end of this machine's log. */
+  /** When a person removes a machine: the end of this machine's log. */
   readonly head?: LogHead | undefined;
-  /** Since protocol 7, in the same case: the last facts that count of the other machines. */
+  /** In the same case: the last facts that count of the other machines. */
   readonly accepts?: readonly Hash[] | undefined;
 }
 

@@ -62,7 +62,7 @@ export interface SageTiming {
   readonly revealLeadMs: number;
 }
 
-/** Since protocol 7: the last facts that count of a machine that loses its seat. The node adds them to a command. */
+/** The last facts that count of a machine that loses its seat. The node adds them to a command. */
 export type Accepted = readonly Hash[] | undefined;
 
 export type SageCommand =

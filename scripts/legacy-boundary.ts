@@ -4,7 +4,7 @@
  */
 
 /** Old protocols get no new rules, so this should only fall. A new difference belongs in a rulebook. */
-const VERSION_CHECKS_MAX = 57;
+const VERSION_CHECKS_MAX = 56;
 
 /** The simulator models older contests on purpose, and the table of versions defines the questions. */
 const NOT_COUNTED = /\/legacy\/|^sim\/|^compat\/|^protocol\/model\/protocol-versions\.ts$/;

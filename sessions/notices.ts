@@ -154,7 +154,7 @@ export type Notice =
   | { readonly type: "fork"; readonly index: number; readonly switched: boolean; readonly cause: "partition" | "lie" }
   /** Facts from the losing branch are in the log. `decisions` counts what an organizer should look at. */
   | ({ readonly type: "fork-merged" } & MergeSummary)
-  /** At an organizer, from protocol 7 on: facts have arrived that a person should look at. */
+  /** At an organizer: facts have arrived that a person should look at. */
   | { readonly type: "review-needed"; readonly reason: ReviewReason }
   /** The blocks from this index on were replaced. Anything derived from the log must be built again. */
   | { readonly type: "log-replaced"; readonly from: number }

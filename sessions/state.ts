@@ -19,41 +19,46 @@ import type {
   MemberListCertificate,
   NodeId,
   RandomState,
-  Recovery,
-  RecoveryStatement,
   Reveal,
   Rulebook,
-  Seats,
   SignedMessage,
   Statement,
   StoredRecord,
   Vote,
 } from "../protocol/model/index.ts";
-import type { TeamProof } from "../protocol/model/messages/mandates.ts";
 import type { SessionMap } from "../protocol/ledger/clusters/history.ts";
 import type { ParticipantCommand, ParticipantReply } from "./commands.ts";
 import type { Batching } from "./batching/load.ts";
 import type { ClockState } from "./clock/state.ts";
 import type { ParticipantConfig } from "./config.ts";
 import type { Confirming } from "./confirmation/state.ts";
+import type { Distrust, Presented } from "./council/deadlines.ts";
 import type { Leading } from "./council/state.ts";
+import type { InternalEvent } from "./event-types.ts";
+import type { Joining } from "./joining/state.ts";
+import type { BranchRest, CatchUp, ForkProbe, RecentLog, Rival } from "./log/fetched.ts";
+import type { RecoveryState } from "./recovery/watch.ts";
 import type { Election } from "./election/state.ts";
 import type { CoordinatedTask, Evaluator, DeputyTask } from "./evaluation/state.ts";
 import type { Chain } from "../protocol/ledger/chain.ts";
 import type { LogHistory } from "../protocol/ledger/forks.ts";
-import type { LinkedBlock, LogRules } from "../protocol/ledger/linked-block.ts";
+import type { LogRules } from "../protocol/ledger/linked-block.ts";
 import type { Stopping } from "./stopping/state.ts";
-import type { Ledger, LedgerBasis, LedgerChange } from "../protocol/ledger/state.ts";
+import type { Ledger, LedgerBasis } from "../protocol/ledger/state.ts";
 import type { Guard } from "./guard/state.ts";
 import type { Lobby } from "./lobby/state.ts";
 import type { Guests } from "./guests/state.ts";
 import type { Folding } from "./log/folding.ts";
-import type { ElectionScope, Notice } from "./notices.ts";
+import type { Notice } from "./notices.ts";
 import type { Repair } from "./repair/state.ts";
 import type { Timing } from "./timing.ts";
 import type { Secrets } from "./secrecy/state.ts";
 
 export type { ClockState } from "./clock/state.ts";
+export type { Distrust, Presented } from "./council/deadlines.ts";
+export type { InternalEvent } from "./event-types.ts";
+export type { BranchRest, CatchUp, ForkProbe, RecentLog, Rival } from "./log/fetched.ts";
+export type { RecoveryState } from "./recovery/watch.ts";
 export type { InFlight, Leading, Proposal } from "./council/state.ts";
 export type { CastVote, Election, ElectionRole } from "./election/state.ts";
 export type {
@@ -164,26 +169,6 @@ export interface Machine {
   readonly upgrades: Upgrades;
   /** Null until the member list is known. @owner joining/ */
   live: Live | null;
-}
-
-export interface Joining {
-  /** Selects the sage to ask next. */
-  attempt: number;
-  rejectedBy: Set<NodeId>;
-  /** The current holders of the sages' seats. Null until the manifest is known. */
-  seats: Seats | null;
-  /** This node's signed withdrawal, kept until the sages have confirmed it. */
-  withdrawal: SignedMessage | null;
-  /** The sages that may not know this node's admission, until they answer. */
-  readonly resendTo: Set<NodeId>;
-  /** The signed admission, which a late joiner shows to the leader. */
-  admission: SignedMessage | null;
-  /** True if the owner chose a new name and the sages refused it. */
-  isNameRefused?: boolean;
-  /** Set while the owner is signed in as a team. The driver sets it again after a restart. */
-  teamProof?: TeamProof | null;
-  /** The team's other nodes that have reported to this one as the mandate's holder, the latest first. */
-  teammates?: readonly { readonly node: NodeId; readonly proof: TeamProof }[];
 }
 
 export interface Peer {
@@ -316,64 +301,7 @@ export interface Live {
   awaitedSources: number;
 }
 
-/** council/distrust */
-export interface Distrust {
-  /** Council members, each with the last term whose leader it abandoned. */
-  readonly by: Map<NodeId, number>;
-  /** The last term whose leader a majority of a council abandoned, or −1. */
-  abandonedTerm: number;
-  /**
-   * The first of the leader's consecutive terms in this session. Its deadlines run for the whole tenure, or it could
-   * escape them all by having itself elected again every few seconds.
-   */
-  tenure: number;
-  /** When this node last gave a leader up. */
-  givenUpAt: number;
-  /** When to look for overdue verdicts next, and which leader was last given up over them, when and how often. */
-  readonly verdicts: { tenure: number; lookAt: number; blamed: NodeId | null; blamedAt: number; objections: number };
-  /** When the council was last the one that the lot gives, or this term began. */
-  readonly lot: { tenure: number; followedAt: Instant };
-  /** The end of the log that the leader has not committed, and since when this node holds it. */
-  stuck: { readonly tenure: number; readonly term: number; readonly end: Hash; readonly since: Instant } | null;
-}
-
-export interface Presented {
-  readonly message: SignedMessage;
-  readonly since: Instant;
-  /** How many receipts the log held then. */
-  readonly after: number;
-  readonly term: number;
-  reminders: number;
-}
-
-/** recovery/ */
-export interface RecoveryState {
-  /** The newest recovery that the sages or the members signed. */
-  known: Recovery | null;
-  /** At a sage, its latest statement and the sages that agree. */
-  signed: { readonly statement: RecoveryStatement; readonly at: Instant } | null;
-  readonly votes: Map<NodeId, Uint8Array>;
-  /** recovery/by-members: each elector's last vote, and for how many polls the council has not answered. */
-  readonly memberVotes: Map<NodeId, { readonly statement: RecoveryStatement; readonly signature: Uint8Array }>;
-  silentPolls: number;
-  /** At a sage: the blocks of the last members' recovery that it has checked, and of the last one without cause. */
-  checkedReplacement?: number;
-  falseReplacement?: number;
-  watchedSince: Instant;
-  /** When a majority of each council last answered. */
-  councilHeardAt: Instant;
-  /** The rest belongs to recovery/takeover. Each time is the last one at which it was so. */
-  lookedAt: Instant;
-  unreachableAt: Instant;
-  /** When this sage last found that the council had neither answered nor committed a block for too long. */
-  silentAt: Instant;
-  lotFollowedAt: Instant;
-  /** Some other node asked this one for the leader. */
-  greetedAt: Instant;
-  rollCall: { readonly at: Instant; readonly head: Hash } | null;
-}
-
-/** log/ */
+/** A replay has a `Live` of its own, so these types cannot be declared in `log/`. */
 export interface Forks {
   probe: ForkProbe | null;
   readonly pausedUntil: Map<NodeId, number>;
@@ -397,32 +325,6 @@ export interface Forks {
   readonly results: Map<string, Statement>;
   /** The first differing block of each fork that this node has verified. */
   readonly seen: number[];
-}
-
-export interface ForkProbe {
-  readonly peer: NodeId;
-  from: number;
-  back: number;
-  requests: number;
-  rival: Rival | null;
-}
-
-/** The other branch of a fork, from its first differing block on. */
-export interface Rival {
-  readonly index: number;
-  readonly chain: Chain;
-  readonly history: LogHistory;
-  /** The peer's last groups before the fork. This node may have stored their blocks in a group that it must delete. */
-  readonly common?: readonly Committed[];
-  readonly groups: Committed[];
-  bytes: number;
-  readonly rest?: BranchRest;
-}
-
-/** A dropped branch continues up to the block `end`, and `peer` has those blocks. */
-export interface BranchRest {
-  readonly peer: NodeId;
-  readonly end: Hash;
 }
 
 /** A losing branch's valid blocks from the fork at `index` on, and the state that they lead to. */
@@ -456,11 +358,6 @@ export interface Replay {
   readonly ownKeys: string[];
 }
 
-export interface RecentLog {
-  readonly groups: { readonly first: number; readonly last: number; readonly body: Uint8Array }[];
-  bytes: number;
-}
-
 export interface SessionView {
   readonly session: number;
   readonly drawn: SessionMap;
@@ -470,58 +367,5 @@ export interface SessionView {
   readonly leaders: Map<number, LeaderCertificate>;
   readonly enteredAt: Instant;
 }
-
-export interface CatchUp {
-  /** The peer that was asked last, until it answers. */
-  asked: NodeId | null;
-  askedAt: Instant;
-  /** The highest index that a peer claims is committed, and that peer. */
-  target: number;
-  /** The index that gossip may still deliver before the timer fires, or −1. */
-  awaited: number;
-  /** Committed messages that came before the ones they follow. */
-  readonly early: Map<number, SignedMessage>;
-  startedFrom: number;
-  /** The last node that spoke of blocks that this one lacks. */
-  claimant: NodeId | null;
-  attempts: number;
-}
-
-/** An event inside a step that other submodules react to. */
-export type InternalEvent =
-  | { readonly type: "manifest-known" }
-  | { readonly type: "roster-known" }
-  | { readonly type: "block-committed"; readonly block: LinkedBlock; readonly changes: readonly LedgerChange[] }
-  /**
-   * `won` is true if this node has just won. Its own certificate from before a restart does not make it the leader
-   * again.
-   */
-  | {
-      readonly type: "cluster-led";
-      readonly certificate: LeaderCertificate;
-      readonly won: boolean;
-      readonly isLogged?: true;
-    }
-  | { readonly type: "own-cluster-led"; readonly certificate: LeaderCertificate }
-  | { readonly type: "central-led"; readonly certificate: LeaderCertificate; readonly won: boolean }
-  /** This node cast its central vote, so it acknowledges and commits nothing from a lower term. */
-  | { readonly type: "promised"; readonly term: number }
-  | { readonly type: "member-died"; readonly member: NodeId; readonly scope: ElectionScope }
-  | { readonly type: "term-opened" }
-  /** Evidence was seen, and is not logged yet. */
-  | { readonly type: "accused"; readonly accused: NodeId }
-  | { readonly type: "tail-adopted" }
-  /** This node has signed something that its store does not have. */
-  | { readonly type: "own-signature-found" }
-  | { readonly type: "panel-work-started" }
-  /** A trusted judge can take more tasks, or fewer. */
-  | { readonly type: "judge-room-changed" }
-  /** The log has forked, and the other branch counts. */
-  | { readonly type: "branch-lost"; readonly rival: Rival }
-  /** These committed blocks are on a branch that does not count. */
-  | { readonly type: "blocks-dropped"; readonly rival: Rival; readonly openTerm?: number | undefined }
-  /** A seat transfer was announced. It may not be logged yet. */
-  | { readonly type: "seat-passed" }
-  | { readonly type: "body-kept"; readonly submission: Hash };
 
 export type Records = Iterable<StoredRecord>;

@@ -1,4 +1,4 @@
-/** What a scoreboard has to say about itself from protocol 7 on: whose word its times rest on, and its revisions. */
+/** What a scoreboard has to say about itself: whose word its times rest on, and its revisions. */
 import { counted, type NodeId } from "../model/index.ts";
 import { minuteText } from "../model/time.ts";
 import type { JudgedSubmission, ScoredProblem, Team } from "./rules.ts";

@@ -51,7 +51,7 @@ export interface LedgerSubmission {
     readonly index: number;
     /** The dispute panel, or null if `cluster` is one of the session's clusters. */
     readonly jury: readonly NodeId[] | null;
-    /** Since protocol 3: the cluster's members at the time, since a session's clusters can be drawn again. */
+    /** The cluster's members at the time, since a session's clusters can be drawn again. */
     readonly members?: readonly NodeId[] | undefined;
     /** Present if the loads decided among several clusters. */
     readonly choice?: Choice | undefined;
@@ -83,13 +83,13 @@ export interface LedgerSubmission {
   /** It counts although it came after the end, because the end was moved on the other side of a fork. */
   afterEnd?: boolean | undefined;
   /**
-   * Since protocol 7: why it is practice although it came in time. `not-finalized` means that it arrived after the
+   * Why it is practice although it came in time. `not-finalized` means that it arrived after the
    * finalization, and that another one would include it.
    */
   heldOut?: "not-started" | "too-many" | "old-login" | "not-finalized" | undefined;
-  /** Since protocol 7: the verdict that the finalization names. It counts even if a fork has lost the certificate. */
+  /** The verdict that the finalization names. It counts even if a fork has lost the certificate. */
   finalFigures?: Figures | undefined;
-  /** Since protocol 7: the decision behind `override` or `sealedOverride`. */
+  /** The decision behind `override` or `sealedOverride`. */
   ruledBy?: Hash | undefined;
   /** The last verdict that an organizer's machine confirmed, and the false one that it replaced, if any. */
   confirmation?: { readonly attempt: number; readonly by: NodeId; readonly replaced: LedgerVerdict | undefined };

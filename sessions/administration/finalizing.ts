@@ -1,4 +1,4 @@
-/** Signs the set of facts that a finalization names, from protocol 7 on. */
+/** Signs the set of facts that a finalization names. */
 import { signedBoardOf } from "../../protocol/contest/index.ts";
 import { boardHashOf } from "../../protocol/ledger/administration/orders.ts";
 import { nextFindings, nextStandings } from "../../protocol/ledger/facts/finalizing.ts";

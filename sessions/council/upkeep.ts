@@ -1,4 +1,4 @@
-/** What a central leader looks after between blocks, from protocol 3 on: the council, attendance and waiting tasks. */
+/** What a central leader looks after between blocks: the council, attendance and waiting tasks. */
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { councilByLot } from "../../protocol/ledger/clusters/attendance.ts";
 import { rule } from "../../protocol/model/index.ts";

@@ -6,6 +6,7 @@ import {
   DISPUTE_KIND,
   type Hash,
   requestIdOf,
+  rule,
   type SignedMessage,
   type Statement,
 } from "../../protocol/model/index.ts";
@@ -18,26 +19,25 @@ import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { sameFinding } from "../../protocol/ledger/disputes/finding.ts";
 import { validateChallenge, openChallenge } from "../../protocol/ledger/disputes/challenges.ts";
-import { changedLanguages } from "../upgrades/own-sandbox.ts";
 import { hasRoomForRequest } from "../unlogged/set.ts";
 
 /** After a verdict is logged, a signed result that contradicts it is sent to the leader until it is logged too. */
-export function challengeVerdict(
-  m: Machine,
-  live: Live,
-  submission: LedgerSubmission,
-  result: { readonly message: SignedMessage; readonly statement: Statement },
-): void {
-  const { verdict } = submission;
-  if (verdict === null || sameFinding(verdict.statement, result.statement)) return;
-  // Before protocol 5 the verdict does not say which sandbox it came from.
-  if (result.statement.profile === undefined && changedLanguages(m, live, [submission.language]).length > 0) return;
-  // Automatic disputes leave half of the room for people's requests.
-  if (!hasRoomForRequest(m, "automatic") || m.requests.has(requestIdOf(result.message))) return;
-  const challenge = openChallenge(result.message);
-  if (challenge !== undefined && validateChallenge(live.ledger, challenge) === undefined)
-    submitRequest(m, result.message);
-}
+export const challengeVerdict = rule(
+  (
+    m: Machine,
+    live: Live,
+    submission: LedgerSubmission,
+    result: { readonly message: SignedMessage; readonly statement: Statement },
+  ): void => {
+    const { verdict } = submission;
+    if (verdict === null || sameFinding(verdict.statement, result.statement)) return;
+    // Automatic disputes leave half of the room for people's requests.
+    if (!hasRoomForRequest(m, "automatic") || m.requests.has(requestIdOf(result.message))) return;
+    const challenge = openChallenge(result.message);
+    if (challenge !== undefined && validateChallenge(live.ledger, challenge) === undefined)
+      submitRequest(m, result.message);
+  },
+);
 
 /** Signs a dispute against a verdict. The caller has already validated it. */
 export function signDispute(m: Machine, submission: Hash, attempt: number, reason: string): SignedMessage {

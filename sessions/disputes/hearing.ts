@@ -3,8 +3,7 @@
  * every panel member, freezes their commitments and gathers their results (protocol.md §6.5, §7). A new leader starts
  * over, and the members resend their results.
  */
-import { DISPUTE_PANEL } from "../../protocol/model/index.ts";
-import { ATTEMPTS_MAX } from "../../protocol/model/messages/evaluation.ts";
+import { DISPUTE_PANEL, rule } from "../../protocol/model/index.ts";
 import { coordinateMembers } from "../evaluation/coordinator.ts";
 import { taskId } from "../evaluation/task.ts";
 import { fetchBody } from "../administration/sources.ts";
@@ -17,10 +16,8 @@ export function pumpHearings(m: Machine, live: Live): void {
   for (const hearing of live.ledger.disputes.open.values()) hearNow(m, live, hearing);
 }
 
-export function hearNow(m: Machine, live: Live, { submission, jury: disputePanel }: Hearing): void {
+export const hearNow = rule((m: Machine, live: Live, { submission, jury: disputePanel }: Hearing): void => {
   if (live.leading?.status !== "active" || disputePanel === null) return;
-  // Before protocol 6, the fold can draw a panel for an attempt that no message can name.
-  if (disputePanel.attempt > ATTEMPTS_MAX) return;
   const { id: of } = submission;
   const task = { submission: of, attempt: disputePanel.attempt, session: disputePanel.session, cluster: DISPUTE_PANEL };
   if (live.tasks.has(taskId(task))) return;
@@ -29,4 +26,4 @@ export function hearNow(m: Machine, live: Live, { submission, jury: disputePanel
   if (message === undefined) fetchBody(m, live, submission);
   // Trusted judges get the task from their queue (sessions/secrecy).
   else if (!keepsSecrets(live.ledger)) coordinateMembers(m, live, { ...task, revision, message }, disputePanel);
-}
+});

@@ -19,7 +19,7 @@ const orders = memo<SessionView["members"], Map<string, readonly NodeId[]>>();
 const ORDERS_MAX = 256;
 
 /**
- * The order in which members are asked (protocol.md §6.4). From protocol 3 on it depends on the submitter instead of
+ * The order in which members are asked (protocol.md §6.4). It depends on the submitter instead of
  * the submission, whose hash the submitter can choose.
  */
 export function askingOrder(view: SessionView, task: Task, submitter?: NodeId): readonly NodeId[] {

@@ -17,7 +17,7 @@ const KEPT_MS = 3 * OFFER_INTERVAL_MAX_MS;
 export function guardedStepIn(message: SignedMessage): GuardedStep | undefined {
   const order = openOrder(message);
   const type = order?.action.type;
-  // From protocol 7 on, a finalization can be followed by another.
+  // A finalization can be followed by another.
   if (type === "finalize" && order?.decision !== undefined) return undefined;
   return type !== undefined && isGuarded(type) ? type : undefined;
 }

@@ -3,6 +3,7 @@ import { mayAmend } from "../../protocol/ledger/legacy/amendment.ts";
 import { untriedCluster } from "../../protocol/ledger/legacy/judging.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { before, type Difference } from "../../protocol/model/legacy/differences.ts";
+import { ATTEMPTS_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { keepersOf } from "../administration/sources.ts";
 import { deliverSources } from "../confirmation/delivery.ts";
 import { confirms } from "../confirmation/duties.ts";
@@ -11,6 +12,7 @@ import { leftOnOldTests } from "../confirmation/progress.ts";
 import { changeFor, isFindingOutdated } from "../confirmation/reporting.ts";
 import { countRefusal, noteUnanswered } from "../confirmation/withheld.ts";
 import { clusterToAssign } from "../council/build-block.ts";
+import { hearNow } from "../disputes/hearing.ts";
 import { clusterAfterDecline } from "../evaluation/abstentions.ts";
 import { isStillJudged, membersToAsk } from "../evaluation/coordinator.ts";
 import { attemptTimeoutMs, reassignAgainMs } from "../evaluation/dispatch.ts";
@@ -56,6 +58,10 @@ export const JUDGING: readonly Difference<SessionRulebook>[] = [
   before("confirmations").replace(leftOnOldTests, () => []),
   before("confirmations").replace(confirmationOf, () => ({})),
   before("confirmations").never(awaitsTrustedJudge),
+  // The fold can draw a panel for an attempt that no message can name.
+  before("confirmations").wrap(hearNow, (newer, m, live, hearing) => {
+    if ((hearing.jury?.attempt ?? 0) <= ATTEMPTS_MAX) newer(m, live, hearing);
+  }),
   before("longTasks").never(isLongTask),
   before("judgeRoll").skip(updateJudgeRoll),
 

@@ -1,4 +1,4 @@
-/** When the sages step in, from protocol 3 on, and what they then sign (protocol.md §5, "Recovery"). */
+/** When the sages step in, and what they then sign (protocol.md §5, "Recovery"). */
 import { isOverForAll } from "../../protocol/contest/index.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { COUNCIL_MIN, councilByLot, hasFallback } from "../../protocol/ledger/clusters/attendance.ts";

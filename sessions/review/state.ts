@@ -1,4 +1,4 @@
-/** What an organizer's machine remembers so that it can tell its owner about the results, from protocol 7 on. */
+/** What an organizer's machine remembers so that it can tell its owner about the results. */
 import type { NodeId } from "../../protocol/model/index.ts";
 
 export interface Review {

@@ -126,7 +126,7 @@ export async function formOf(read: ProblemPackage): Promise<Omit<ProblemForm, "n
     const bytes = sizes.get(file) ?? 0;
     return { path: file, bytes, text: bytes > TYPED_BYTES_MAX ? null : shownText(await tree.read(file, bytes)) };
   };
-  const textOf = async (file: string): Promise<string> =>
+  const readText = async (file: string): Promise<string> =>
     new TextDecoder().decode(toUtf8(await tree.read(file, SOURCE_CHARACTERS_MAX)));
   const rows = [];
   const subtasks = subtasksOf(read);
@@ -146,10 +146,11 @@ export async function formOf(read: ProblemPackage): Promise<Omit<ProblemForm, "n
     signature: read.problem.function === undefined ? null : formatSignature(read.problem.function.signature),
     memoryMiB: memoryMiB === DEFAULT_LIMITS.memoryMiB ? null : memoryMiB,
     subtasks: subtasks.map(({ points }) => points),
-    starter: starter === undefined ? null : { language: starter.language, source: await textOf(starter.file) },
-    generator: generator === undefined ? null : { language: generator.language, source: await textOf(generator.file) },
-    statement: statement === undefined ? "" : await textOf(statement),
-    solution: solution === undefined ? null : { language: solution.language, source: await textOf(solution.file) },
+    starter: starter === undefined ? null : { language: starter.language, source: await readText(starter.file) },
+    generator:
+      generator === undefined ? null : { language: generator.language, source: await readText(generator.file) },
+    statement: statement === undefined ? "" : await readText(statement),
+    solution: solution === undefined ? null : { language: solution.language, source: await readText(solution.file) },
     tests: rows,
   };
 }

@@ -1,6 +1,6 @@
 /** Everything that may still change a contest's results, or that makes them differ from what the tests now say. */
 import { isOverForAll } from "../../contest/index.ts";
-import { type Hash, supports } from "../../model/index.ts";
+import { type Hash, rule } from "../../model/index.ts";
 import { STATEMENT_ONLY } from "../../model/statement-only.ts";
 import { unattestedClaim } from "../attestation.ts";
 import { hasLateFacts } from "../facts/finalizing.ts";
@@ -85,12 +85,12 @@ export function unacceptedClaims(ledger: Ledger): readonly LedgerSubmission[] {
     .filter((each) => unattestedClaim(ledger, each) !== undefined);
 }
 
-/** Those that the organizer could not know of when finalizing. From protocol 7 on they can still be included. */
-export function claimsSinceFinalizing(ledger: Ledger): readonly LedgerSubmission[] {
+/** Those that the organizer could not know of when finalizing. They can still be included. */
+export const claimsSinceFinalizing = rule((ledger: Ledger): readonly LedgerSubmission[] => {
   const { finalized } = ledger.administration;
-  if (finalized === null || !supports(ledger.basis.manifest, "facts")) return [];
+  if (finalized === null) return [];
   return unacceptedClaims(ledger).filter(({ at }) => at > finalized.at);
-}
+});
 
 /** Verdicts that count and come from tests that have been replaced since. An override is the jury's last word. */
 function outdatedVerdicts(ledger: Ledger, rejudged: ReadonlySet<Hash>): readonly Caveat[] {

@@ -45,6 +45,6 @@ export interface LoggedAdminCommand {
   readonly by: NodeId;
   readonly at: Instant;
   readonly action: Action;
-  /** From protocol 7 on, `at` is when it was signed, and this is the time of its block. */
+  /** `at` is when it was signed, and this is the time of its block. */
   readonly loggedAt?: Instant | undefined;
 }

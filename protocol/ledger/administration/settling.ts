@@ -1,12 +1,10 @@
 /** The commands with which an organizer gives up on work that would otherwise keep the contest from being finalized. */
-import { forget, isOverForAll } from "../../contest/index.ts";
+import { isOverForAll } from "../../contest/index.ts";
 import { type Hash, type Instant, rule } from "../../model/index.ts";
 import { mayHaveDisputePanel } from "../disputes/panel.ts";
 import type { Heard, Hearing } from "../disputes/state.ts";
-import { giveBack } from "../scheduling/limits.ts";
 import type { Ledger } from "../state.ts";
-import { judged, type LedgerSubmission } from "../submission.ts";
-import { stopJudging } from "./rejudging.ts";
+import type { LedgerSubmission } from "../submission.ts";
 import type { Rejudging } from "./state.ts";
 
 export const maySettle = rule(({ administration }: Ledger, at: number): boolean => {
@@ -16,16 +14,6 @@ export const maySettle = rule(({ administration }: Ledger, at: number): boolean 
 export function dismissible(ledger: Ledger, id: Hash, at: number): LedgerSubmission | undefined {
   const pending = maySettle(ledger, at) ? ledger.pending.get(id) : undefined;
   return pending?.verdict === null ? pending : ledger.administration.deadLetters.get(id);
-}
-
-export function dismiss(ledger: Ledger, id: Hash, at: number): void {
-  const submission = dismissible(ledger, id, at);
-  if (submission === undefined) return;
-  if (!ledger.administration.deadLetters.delete(id)) stopJudging(ledger, id);
-  submission.phase = "dead-letter";
-  submission.dismissed = true;
-  if (!submission.practice) giveBack(ledger.limits, submission.submitter, submission.problem);
-  forget(ledger.standings, judged(submission));
 }
 
 /** The open disputes that finalizing waits for. */

@@ -94,9 +94,9 @@ export interface Finalized {
   readonly board: Hash;
   /** The organizer keeps the tests and sources secret after the contest. */
   readonly withholdKeys?: true;
-  /** Since protocol 7: the id of the command. */
+  /** The id of the command. */
   readonly id?: Hash;
-  /** Since protocol 7: no other machine of the organizer could have extended the contest, or a person said so. */
+  /** No other machine of the organizer could have extended the contest, or a person said so. */
   readonly cleared?: true;
 }
 

@@ -78,17 +78,6 @@ export const isFinalReset = rule((ledger: Ledger, teams: readonly TeamEntry[]): 
   return teams.every((team) => isNewLogin(ledger, team));
 });
 
-/** After finalizing only the logins change, so the signed scoreboard stays as it is. */
-export function applyLogins(ledger: Ledger, teams: readonly TeamEntry[]): void {
-  for (const { id, revision, login, vault } of teams) {
-    const known = ledger.administration.teams.get(id);
-    if (known === undefined || login === undefined || revision <= known.revision) continue;
-    const { vault: _replaced, ...details } = known;
-    endMandate(ledger, id);
-    ledger.administration.teams.set(id, { ...details, revision, login, ...(vault && { vault }) });
-  }
-}
-
 /** All competing teams with their details, including disqualified ones. */
 export function describedTeamsOf(
   { maps, administration }: Ledger,

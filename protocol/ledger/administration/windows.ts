@@ -84,14 +84,6 @@ export function loggedStart(timeline: Timeline, message: SignedMessage, at: numb
   return timeline.laterStarts?.[message.signer]?.find((start) => start > restartedAt);
 }
 
-/** Each restart opens one window. If a fork leaves two starts for it, the first one counts. */
-export function addLaterStart(ledger: Ledger, team: NodeId, at: Instant): void {
-  const { restarts, laterStarts } = ledger.administration.timeline;
-  const all = [...(laterStarts?.[team] ?? []), at].sort((a, b) => a - b);
-  const firsts = (restarts?.[team] ?? []).flatMap((restartedAt) => all.find((start) => start > restartedAt) ?? []);
-  setTimeline(ledger, { laterStarts: { ...laterStarts, [team]: [...new Set(firsts)] } });
-}
-
 export { isBeforeWindow };
 
 export function mustStartFirst(timeline: Timeline, team: NodeId, at: number): boolean {
@@ -106,18 +98,6 @@ export function validateRestart(ledger: Ledger, team: NodeId, at: number): Resta
   if (timeline.windowMs === undefined) return "no-window";
   if (awaitsStart(timeline, team)) return "no-start";
   return isOver(timeline, at) ? "over" : undefined;
-}
-
-/**
- * A restart takes nothing away: what the team submits until its next start still belongs to the old window. The times
- * are read from the commands, because a merge can add a command or move it to an earlier time.
- */
-export function applyRestart(ledger: Ledger, team: NodeId): void {
-  const { orders, timeline } = ledger.administration;
-  const times = orders.flatMap(({ action, at }) =>
-    action.type === "restart-window" && action.node === team ? [at] : [],
-  );
-  setTimeline(ledger, { restarts: { ...timeline.restarts, [team]: times.sort((a, b) => a - b) } });
 }
 
 type ExtraTime = Extract<Action, { readonly type: "extra-time" }>;
@@ -139,10 +119,6 @@ export function validateExtraTime(
   if (!allowsExtraTime(ledger)) return "final-tests-begun";
   const own = ownTimeline(timeline, node);
   return byMs < 0 && own.durationMs + byMs < elapsedMs(own, at) ? "too-short" : undefined;
-}
-
-export function applyExtraTime(ledger: Ledger, { node, extraMs }: ExtraTime): void {
-  setTimeline(ledger, { extraMs: { ...ledger.administration.timeline.extraMs, [node]: extraMs } });
 }
 
 /** Whether statements and the scoreboard are still withheld from this node or guest. */

@@ -1,5 +1,5 @@
 /**
- * Who is present, and the draws that follow from it (protocol.md §3, §8). From protocol 3 on a leader cannot leave
+ * Who is present, and the draws that follow from it (protocol.md §3, §8). A leader cannot leave
  * anybody out: an absence needs the signatures of a majority of the council, or of the sages, and the member's own
  * signature ends it.
  */

@@ -182,7 +182,7 @@ export function recordInputs(
   entry: EntryOf<"map">,
   council: readonly NodeId[],
   excluded: ReadonlySet<NodeId>,
-  /** From protocol 3 on the log says who is drawn, and the entry must name no one. */
+  /** The log says who is drawn, and the entry must name no one. */
   closed?: { readonly absent: readonly NodeId[]; readonly latecomers: readonly ListedMember[] },
 ): string | undefined {
   const { absent, latecomers = history.latecomers } = closed ?? {};

@@ -1,5 +1,5 @@
 /**
- * The inputs of the next session's draw, from protocol 3 on (protocol.md §3). They are closed before the sages reveal
+ * The inputs of the next session's draw (protocol.md §3). They are closed before the sages reveal
  * the beacon. Otherwise members could leave, return or join, and a leader could bend measured speeds, until the
  * clusters suit them.
  */

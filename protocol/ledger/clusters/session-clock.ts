@@ -19,7 +19,7 @@ export function sessionStart(clock: SessionClock, session: number): Instant {
 }
 
 /**
- * How long before a session the sages reveal its beacon, from protocol 3 on. That leaves the council time to replace
+ * How long before a session the sages reveal its beacon. That leaves the council time to replace
  * several leaders in a row that do not log a reveal.
  */
 export function revealLeadMs({ sessionMs }: SessionClock["manifest"]): number {

@@ -1,5 +1,5 @@
 /**
- * Exclusions for wrong results (protocol.md §9). A panel can consist of liars, so from protocol 6 on its convictions
+ * Exclusions for wrong results (protocol.md §9). A panel can consist of liars, so its convictions
  * are provisional: the log remembers who signed what, until an organizer's machine has run the submission too.
  */
 import { type Hash, type NodeId, rule, type Statement } from "../../model/index.ts";

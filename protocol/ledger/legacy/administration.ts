@@ -12,6 +12,7 @@ import {
 import { before, type Difference } from "../../model/legacy/differences.ts";
 import { OFFICIAL_FIELDS } from "../../model/messages/teams.ts";
 import { keepsVouching } from "../administration/authority.ts";
+import { claimsSinceFinalizing } from "../administration/caveats.ts";
 import type { AdminCommandError } from "../administration/commands.ts";
 import { answerable } from "../administration/comments.ts";
 import { setBarred } from "../administration/disqualification.ts";
@@ -66,6 +67,7 @@ export const ADMINISTRATION: readonly Difference<Ledger["rulebook"]>[] = [
   before("facts").wrap(validateTime, (newer, ledger, submission, at) =>
     ledger.administration.finalized === null ? newer(ledger, submission, at) : "finalized",
   ),
+  before("facts").replace(claimsSinceFinalizing, () => []),
   before("facts").replace(validateAdmission, validateOlderAdmission),
   before("scheduledFreeze").replace(isFreezeScheduled, ({ administration }) => administration.freeze.type === "auto"),
   before("exams").replace(allowsExtraTime, ({ secrecy }) => secrecy.finalRuns.size === 0),

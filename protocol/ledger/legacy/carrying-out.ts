@@ -1,18 +1,20 @@
 /** Before protocol 7, a command changes the ledger directly, at the time of its block. */
-import { setTeams } from "../../contest/index.ts";
-import { type Instant, supports } from "../../model/index.ts";
+import { forget, setRules, setTeams } from "../../contest/index.ts";
+import { type Action, type Hash, type Instant, type NodeId, supports, type TeamEntry } from "../../model/index.ts";
 import { afterExtension, afterUnfreeze, type Freeze, frozenSince } from "../../result/freeze.ts";
 import { applyAdjustment } from "../administration/adjustments.ts";
 import type { LoggedAdminCommand } from "../administration/commands.ts";
 import { setDisqualified } from "../administration/disqualification.ts";
 import { teamsOf } from "../administration/orders.ts";
 import { applyOverride } from "../administration/overrides.ts";
-import { dismiss } from "../administration/settling.ts";
-import { applyLogins, applyTeams } from "../administration/teams.ts";
-import { applyExtraTime, applyRestart, setTimeline } from "../administration/windows.ts";
-import { applyWithdrawal } from "../administration/withdrawals.ts";
+import { stopJudging } from "../administration/rejudging.ts";
+import { dismissible } from "../administration/settling.ts";
+import { applyTeams } from "../administration/teams.ts";
+import { setTimeline } from "../administration/windows.ts";
+import { endMandate } from "../clusters/mandates.ts";
+import { giveBack } from "../scheduling/limits.ts";
 import type { Ledger } from "../state.ts";
-import type { LedgerSubmission } from "../submission.ts";
+import { judged, type LedgerSubmission } from "../submission.ts";
 import { retime } from "./times.ts";
 
 /** Returns false if the command is carried out as in protocol 7. */
@@ -99,4 +101,49 @@ function extend(ledger: Ledger, byMs: number, at: Instant): void {
 function freezeAfterUnfreeze({ basis: { manifest }, administration }: Ledger, at: Instant): Freeze {
   if (supports(manifest, "scheduledFreeze")) return afterUnfreeze(manifest, administration, at);
   return { type: "off", from: frozenSince(manifest, administration, at) ?? at, at };
+}
+
+function dismiss(ledger: Ledger, id: Hash, at: number): void {
+  const submission = dismissible(ledger, id, at);
+  if (submission === undefined) return;
+  if (!ledger.administration.deadLetters.delete(id)) stopJudging(ledger, id);
+  submission.phase = "dead-letter";
+  submission.dismissed = true;
+  if (!submission.practice) giveBack(ledger.limits, submission.submitter, submission.problem);
+  forget(ledger.standings, judged(submission));
+}
+
+/** After finalizing only the logins change, so the signed scoreboard stays as it is. */
+function applyLogins(ledger: Ledger, teams: readonly TeamEntry[]): void {
+  for (const { id, revision, login, vault } of teams) {
+    const known = ledger.administration.teams.get(id);
+    if (known === undefined || login === undefined || revision <= known.revision) continue;
+    const { vault: _replaced, ...details } = known;
+    endMandate(ledger, id);
+    ledger.administration.teams.set(id, { ...details, revision, login, ...(vault && { vault }) });
+  }
+}
+
+function applyWithdrawal(
+  { standings }: Ledger,
+  { problem, out }: Extract<Action, { readonly type: "withdraw" }>,
+): void {
+  const others = standings.rules.withdrawn?.filter((id) => id !== problem) ?? [];
+  setRules(standings, { ...standings.rules, withdrawn: out ? [...others, problem].sort() : others });
+}
+
+/**
+ * A restart takes nothing away: what the team submits until its next start still belongs to the old window. The times
+ * are read from the commands, because a merge can add a command or move it to an earlier time.
+ */
+export function applyRestart(ledger: Ledger, team: NodeId): void {
+  const { orders, timeline } = ledger.administration;
+  const times = orders.flatMap(({ action, at }) =>
+    action.type === "restart-window" && action.node === team ? [at] : [],
+  );
+  setTimeline(ledger, { restarts: { ...timeline.restarts, [team]: times.sort((a, b) => a - b) } });
+}
+
+function applyExtraTime(ledger: Ledger, { node, extraMs }: Extract<Action, { readonly type: "extra-time" }>): void {
+  setTimeline(ledger, { extraMs: { ...ledger.administration.timeline.extraMs, [node]: extraMs } });
 }

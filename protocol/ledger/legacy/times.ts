@@ -1,6 +1,7 @@
 /** Before protocol 7, the log decides when a submission counts (docs/internals/older-contests.md, "Time"). */
 import { isOverFor } from "../../contest/index.ts";
-import { type Block, type EntryOf, type Instant, supports } from "../../model/index.ts";
+import { type Block, type EntryOf, type Instant, type NodeId, supports } from "../../model/index.ts";
+import { setTimeline } from "../administration/windows.ts";
 import { exceedsLimitAt, type RetimeError, validateTime } from "../attestation.ts";
 import { countReceipt } from "../scheduling/limits.ts";
 import type { Ledger } from "../state.ts";
@@ -41,4 +42,12 @@ export function findMisdatedReceipt(
   if (supports(basis.manifest, "facts")) return undefined;
   const earliest = Math.max(termBeganAt - RECEIPT_LAG_MS_MAX, basis.startsAt);
   return block.entries.filter((entry) => entry.type === "receipt").find(({ at }) => at > block.at || at < earliest);
+}
+
+/** Each restart opens one window. If a fork leaves two starts for it, the first one counts. */
+export function addLaterStart(ledger: Ledger, team: NodeId, at: Instant): void {
+  const { restarts, laterStarts } = ledger.administration.timeline;
+  const all = [...(laterStarts?.[team] ?? []), at].sort((a, b) => a - b);
+  const firsts = (restarts?.[team] ?? []).flatMap((restartedAt) => all.find((start) => start > restartedAt) ?? []);
+  setTimeline(ledger, { laterStarts: { ...laterStarts, [team]: [...new Set(firsts)] } });
 }

@@ -14,7 +14,7 @@ export interface SchedulerCluster {
   /** Sum of the expected costs of its unsettled tasks, in ms. */
   load: number;
   tasks: number;
-  /** Since protocol 3. 100 is one slot at the usual speed on each machine. */
+  /** 100 is one slot at the usual speed on each machine. */
   capacity?: number;
 }
 
@@ -29,7 +29,7 @@ export interface Scheduler {
   readonly ties: Ties;
   session: number;
   clusters: SchedulerCluster[];
-  /** Since protocol 3: the block that drew these clusters, and the running total of their capacities. */
+  /** The block that drew these clusters, and the running total of their capacities. */
   drawn: { readonly index: number; readonly at: number };
   shares: readonly number[];
   /** When the last full group of receipts was logged, and when one last filled quickly. Only retries use it. */

@@ -11,7 +11,7 @@ const TEST_MIB_MAX = 32;
 
 type Data = string | Uint8Array;
 
-function textOf(data: Data): string {
+function decodeTestData(data: Data): string {
   if (data.length > TEST_MIB_MAX * 2 ** 20) throw new NotationError(`a function's test can have ${TEST_MIB_MAX} MiB`);
   try {
     return typeof data === "string" ? data : new TextDecoder("utf-8", { fatal: true }).decode(markedToUtf8(data));
@@ -26,7 +26,7 @@ function mistakeOf(read: () => unknown): string | undefined {
 }
 
 export function mistakeInArguments(data: Data, signature: Signature): string | undefined {
-  return mistakeOf(() => parseArguments(textOf(data), signature));
+  return mistakeOf(() => parseArguments(decodeTestData(data), signature));
 }
 
 function hasManyRows(value: Value): boolean {
@@ -39,7 +39,7 @@ function hasManyRows(value: Value): boolean {
 /** `args` say how the result is compared. */
 export function mistakeInResult(data: Data, { result }: Signature, args: readonly string[] = []): string | undefined {
   return mistakeOf(() => {
-    const value = parseValue(textOf(data), result);
+    const value = parseValue(decodeTestData(data), result);
     const { order, absoluteTolerance, relativeTolerance } = parseResultRules(args);
     if (
       order !== "exact" &&

@@ -6,6 +6,7 @@ import { sameFinding } from "../../../protocol/ledger/disputes/finding.ts";
 import { DISPUTE_PANEL, type Statement } from "../../../protocol/model/index.ts";
 import { before, type Difference } from "../../../protocol/model/legacy/differences.ts";
 import { needsCrossCheck } from "../../confirmation/cross-check.ts";
+import { challengeVerdict } from "../../disputes/challenge.ts";
 import { publish, signed } from "../../effects.ts";
 import { abstain, statementToSign } from "../../evaluation/evaluator.ts";
 import { contradictsDroppedResult } from "../../evaluation/legacy/dropped-results.ts";
@@ -32,6 +33,10 @@ export const UPGRADES: readonly Difference<SessionRulebook>[] = [
   }),
   before("profiles").replace(profileField, () => ({})),
   before("profiles").never(needsCrossCheck),
+  // The verdict does not say which sandbox it came from.
+  before("profiles").wrap(challengeVerdict, (newer, m, live, submission, result) => {
+    if (changedLanguages(m, live, [submission.language]).length === 0) newer(m, live, submission, result);
+  }),
   before("profiles").wrap(statementToSign, (newer, m, live, id, judged) => {
     const statement = newer(m, live, id, judged);
     return statement === undefined || abstainsAfterAll(m, live, judged, statement) ? undefined : statement;

@@ -14,12 +14,13 @@ export function sourceReply(files: readonly SourceFile[]): SourceReply {
   return {
     type: "source",
     files: files.flatMap(
-      ({ filename, source }) => previewOfAnswers(source) ?? { filename, text: textOf(source), bytes: source.length },
+      ({ filename, source }) =>
+        previewOfAnswers(source) ?? { filename, text: decodeSource(source), bytes: source.length },
     ),
   };
 }
 
-function textOf(source: Uint8Array): string | null {
+function decodeSource(source: Uint8Array): string | null {
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(source);
   } catch {

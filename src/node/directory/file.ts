@@ -45,7 +45,7 @@ export function listContests(verifier: Verifier, bytes: Uint8Array, source: stri
 export function withEntry(bytes: Uint8Array, source: string, entry: DirectoryEntry): string {
   const content = bytes.length === 0 ? { dikastDirectory: FORMAT, contests: [] } : parse(bytes, source);
   const contests = [...content.contests.filter((other) => fieldOf(other, "contest") !== entry.contest), entry];
-  const text = textOf({ ...content, contests });
+  const text = serializeContent({ ...content, contests });
   if (contests.length > DIRECTORY_ENTRIES_MAX || Buffer.byteLength(text) > DIRECTORY_BYTES_MAX)
     throw new DirectoryError(`${source} is full; remove old contests with \`dikast directory remove\``);
   return text;
@@ -60,7 +60,7 @@ export function withoutEntry(bytes: Uint8Array, source: string, wanted: string):
   const count = content.contests.length - contests.length;
   if (count === 0) throw new DirectoryError(`${source} lists no contest "${wanted}"`);
   if (count > 1) throw new DirectoryError(`"${wanted}" matches ${count} contests in ${source}; use the contest id`);
-  return textOf({ ...content, contests });
+  return serializeContent({ ...content, contests });
 }
 
 /** A file with as many of the entries as every release can read, the first ones first. */
@@ -105,6 +105,6 @@ function fieldOf(entry: unknown, key: string): string {
   return typeof value === "string" ? value : "";
 }
 
-function textOf(content: Content): string {
+function serializeContent(content: Content): string {
   return `${JSON.stringify(content, null, 2)}\n`;
 }

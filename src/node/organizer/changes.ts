@@ -89,12 +89,12 @@ function manifestChanges({ manifest, contest, languages, overrides }: ComparedCo
     if (name === "start" && contest.start.type === "relative") return [];
     if (name === "duration" && contest.settings?.due !== undefined) return [];
     if (name === "sages") return changed(keys[0], others(manifest.sages), others(contest.network.sages));
-    return changed(keys[0], textOf(manifest, row, storedIn), textOf(planned, row, storedIn), remedy);
+    return changed(keys[0], formatSetting(manifest, row, storedIn), formatSetting(planned, row, storedIn), remedy);
   });
 }
 
 /** A field of the manifest, as contest.yaml would spell it. */
-function textOf(manifest: Manifest, row: Setting, field: ManifestField): string {
+function formatSetting(manifest: Manifest, row: Setting, field: ManifestField): string {
   const value = (fieldOf(manifest, field) ?? row.default) as string | number | boolean | string[] | undefined;
   if (Array.isArray(value)) return listOf(value);
   if (row === CONTEST_SETTINGS.freezeDuration)

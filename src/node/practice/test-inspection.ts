@@ -75,9 +75,9 @@ export async function inspectTest(
     exitCode: report.exitCode,
     input: input.text,
     expected: expected.text,
-    output: textOf(report.stdout),
-    errors: textOf(report.stderr),
-    turns: report.turns?.map(({ bytes, ...turn }) => ({ ...turn, text: textOf(bytes) })) ?? null,
+    output: decodeTestFile(report.stdout),
+    errors: decodeTestFile(report.stderr),
+    turns: report.turns?.map(({ bytes, ...turn }) => ({ ...turn, text: decodeTestFile(bytes) })) ?? null,
     checkerMessage: report.judgeMessage || report.remark,
     ...(report.mismatch && { mismatch: report.mismatch }),
     ...(report.call && { call: report.call }),
@@ -91,9 +91,9 @@ async function beginningOf(
   file: string,
 ): Promise<{ text: string; truncated: boolean }> {
   const bytes = await (read?.(file) ?? readPackageFile(directory, file));
-  return { text: textOf(bytes.subarray(0, SHOWN_BYTES_MAX)), truncated: bytes.length > SHOWN_BYTES_MAX };
+  return { text: decodeTestFile(bytes.subarray(0, SHOWN_BYTES_MAX)), truncated: bytes.length > SHOWN_BYTES_MAX };
 }
 
-function textOf(bytes: Uint8Array): string {
+function decodeTestFile(bytes: Uint8Array): string {
   return new TextDecoder().decode(bytes);
 }

@@ -51,7 +51,7 @@ export class DiskWatch {
     // A file system that cannot report its free space is no reason to stop a node.
     const free = await freeBytes().catch(() => Number.POSITIVE_INFINITY);
     const level = levelOf(free, this.#level);
-    this.#text = textOf(level, free, directory);
+    this.#text = diskMessage(level, free, directory);
     if (level === this.#level) return;
     this.#level = level;
     onChange(level, this.#text);
@@ -69,7 +69,7 @@ function levelOf(free: number, before: DiskLevel): DiskLevel {
   return within(DISK_WARN_BYTES, before !== "roomy") ? "low" : "roomy";
 }
 
-function textOf(level: DiskLevel, free: number, directory: string): string {
+function diskMessage(level: DiskLevel, free: number, directory: string): string {
   switch (level) {
     case "roomy":
       return `there is room again on the disk of ${directory}`;

@@ -126,15 +126,15 @@ async function stressTest(
   if (failure !== undefined) {
     const { report } = failure;
     const hasChecker = opened !== undefined && opened.problem.validator.type !== "default";
-    const answers = new Map([[report.id, textOf(failure.answer)]]);
+    const answers = new Map([[report.id, decodeOutput(failure.answer)]]);
     const run = withCheckerNote(testRunOf(report, sandbox, false, answers), opened?.problem);
     return {
       ...tried,
-      stress: { nextSeed, failure: { seed: failure.seed, input: textOf(failure.input), run, hasChecker } },
+      stress: { nextSeed, failure: { seed: failure.seed, input: decodeOutput(failure.input), run, hasChecker } },
     };
   }
   if (fault?.type !== "run") return { ...tried, stress: { nextSeed, ...(fault && { fault }) } };
-  const texts = { input: fault.input && textOf(fault.input), stderr: textOf(fault.stderr) };
+  const texts = { input: fault.input && decodeOutput(fault.input), stderr: decodeOutput(fault.stderr) };
   return { ...tried, stress: { nextSeed, fault: { ...fault, ...texts } } };
 }
 
@@ -187,11 +187,11 @@ function testRunOf(
     virtualMs: cost / profile.costPerVirtualMs,
     memoryBytes,
     exitCode,
-    output: textOf(stdout),
-    errors: textOf(stderr),
+    output: decodeOutput(stdout),
+    errors: decodeOutput(stderr),
     cut: isCut,
     expected: expected.get(id) ?? null,
-    turns: turns?.map(({ bytes, ...turn }) => ({ ...turn, text: textOf(bytes) })) ?? null,
+    turns: turns?.map(({ bytes, ...turn }) => ({ ...turn, text: decodeOutput(bytes) })) ?? null,
     remark: remark === "" ? null : remark,
     ...(report.mismatch && { mismatch: report.mismatch }),
     ...(report.call && { call: report.call }),
@@ -209,7 +209,7 @@ async function answersOf({
   const samples = testsOf(root).filter(({ id }) => id.startsWith("sample/"));
   const answers = samples.map(async ({ id, answerFile }): Promise<readonly [string, string]> => {
     const bytes = await (read?.(answerFile) ?? readPackageFile(directory, answerFile));
-    return [id, textOf(bytes.subarray(0, EXPECTED_BYTES_MAX))];
+    return [id, decodeOutput(bytes.subarray(0, EXPECTED_BYTES_MAX))];
   });
   return new Map(await Promise.all(answers));
 }
@@ -222,7 +222,7 @@ async function runFreely(
   const result = await sandbox.run(freeTask(request), { signal, isTestRun: true });
   const { verdict, virtualMs, memoryBytes, exitCode, stdout, stderr, compileLog, trap, explanation } = result;
   if (verdict === "CE" || verdict === "JE") return { type: "tried", verdict, compileLog, runs: [] };
-  const shown = (bytes: Uint8Array): string => textOf(bytes.subarray(0, FREE_BYTES_MAX));
+  const shown = (bytes: Uint8Array): string => decodeOutput(bytes.subarray(0, FREE_BYTES_MAX));
   const run: TestRun = {
     sample: null,
     verdict,
@@ -245,6 +245,6 @@ async function runFreely(
 /** A run without a problem returns its whole output, which `dikast run` prints. */
 const FREE_BYTES_MAX = LIMITS.outputLimitMiB * 1024 * 1024;
 
-function textOf(bytes: Uint8Array): string {
+function decodeOutput(bytes: Uint8Array): string {
   return new TextDecoder().decode(bytes);
 }

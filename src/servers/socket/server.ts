@@ -83,7 +83,7 @@ function serve(
 
   const onCommand = (id: number, command: Fields): void => {
     const update = (body: unknown): void => send({ id, final: false, body });
-    const type = textOf(command["type"]);
+    const type = stringOrEmpty(command["type"]);
     switch (type) {
       case "subscribe": {
         const unsubscribe = options.node.subscribe((notice) => update({ type: "notice", at: Date.now(), notice }));
@@ -98,7 +98,7 @@ function serve(
         send({ id, final: true, body: { type: "stopping" } });
         return void setImmediate(options.onStop);
       case "call":
-        return void call(id, textOf(command["operation"]), command["request"]);
+        return void call(id, stringOrEmpty(command["operation"]), command["request"]);
       default:
         return void call(id, ALIASES.get(type) ?? type, command, "socket");
     }
@@ -115,6 +115,6 @@ function serve(
 
 const ALIASES: ReadonlyMap<string, string> = new Map(Object.entries(COMMAND_ALIASES));
 
-function textOf(value: unknown): string {
+function stringOrEmpty(value: unknown): string {
   return typeof value === "string" ? value : "";
 }

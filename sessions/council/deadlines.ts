@@ -1,0 +1,31 @@
+/** What a council member remembers in order to replace a leader that does not do its job. */
+import type { Hash, Instant, NodeId, SignedMessage } from "../../protocol/model/index.ts";
+
+export interface Distrust {
+  /** Council members, each with the last term whose leader it abandoned. */
+  readonly by: Map<NodeId, number>;
+  /** The last term whose leader a majority of a council abandoned, or −1. */
+  abandonedTerm: number;
+  /**
+   * The first of the leader's consecutive terms in this session. Its deadlines run for the whole tenure, or it could
+   * escape them all by having itself elected again every few seconds.
+   */
+  tenure: number;
+  /** When this node last gave a leader up. */
+  givenUpAt: number;
+  /** When to look for overdue verdicts next, and which leader was last given up over them, when and how often. */
+  readonly verdicts: { tenure: number; lookAt: number; blamed: NodeId | null; blamedAt: number; objections: number };
+  /** When the council was last the one that the lot gives, or this term began. */
+  readonly lot: { tenure: number; followedAt: Instant };
+  /** The end of the log that the leader has not committed, and since when this node holds it. */
+  stuck: { readonly tenure: number; readonly term: number; readonly end: Hash; readonly since: Instant } | null;
+}
+
+export interface Presented {
+  readonly message: SignedMessage;
+  readonly since: Instant;
+  /** How many receipts the log held then. */
+  readonly after: number;
+  readonly term: number;
+  reminders: number;
+}
