@@ -138,3 +138,4 @@ export { type OutageRecord, outagesOf } from "../protocol/ledger/facts/reports.t
 export { ownOutages } from "./stamps/contact.ts";
 export { START_IS_FIXED } from "./administration/faults.ts";
 export { clarificationLedger, decidedStartOf, earlyBundlesOf } from "./lobby/ledger.ts";
+export { isWithheldByTeam } from "./confirmation/withheld.ts";

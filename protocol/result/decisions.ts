@@ -168,7 +168,8 @@ export function applyDecision({ manifest }: ResultBasis, decided: Decided, decis
     const all = [...(timeline.pauses ?? []), { from: (action.from ?? at) as Instant, until: null }];
     const ended = all.map(({ from, until }) => ({
       from,
-      until: until ?? (Math.max(from, action.until ?? at) as Instant),
+      // An earlier `resume` may have been dated in the future by a wrong clock.
+      until: Math.max(from, until === null ? (action.until ?? at) : Math.min(until, at)) as Instant,
     }));
     decided.timeline = { ...timeline, pauses: joinPauses(ended) };
   } else if (action.type === "freeze") {

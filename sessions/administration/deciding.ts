@@ -143,7 +143,7 @@ function inAbsoluteForm({ now }: Machine, { windows }: Result, { timeline }: Dec
   if (action.type === "resume") {
     // An organizer whose first `resume` is still waiting for the log may give it again.
     const { from = now, until = null } = timeline.pauses?.at(-1) ?? {};
-    return { from, ...(until !== null && { until }), ...action };
+    return { from, ...(until !== null && until < now && { until }), ...action };
   }
   const isOver = action.type === "unfreeze" && isOverForAll(withWindows(timeline, windows), now);
   return isOver ? { ...action, isOver: true } : action;

@@ -56,9 +56,11 @@ import { statusOfValid, validateAuthority } from "../unlogged/requests.ts";
 import { dropFact, keepFact } from "../unlogged/set.ts";
 import type { DroppedBranch } from "../unlogged/state.ts";
 import { mustWaitForLog, takeReturned } from "../unlogged/vouchers.ts";
+import { retryDeadLetters } from "../confirmation/retrying.ts";
 
 export const FORKS: readonly Difference<SessionRulebook>[] = [
   // A sage merges what was valid on the losing branch.
+  before("facts").skip(retryDeadLetters),
   before("facts").replace(salvage, repairFork),
   before("facts").replace(signDecision, mergeDecided),
   before("facts").wrap(onRequest, (newer, m, live, message, signer, from) => {

@@ -33,6 +33,7 @@ import { isInForce, isNewRecovery, RECOVERY_KEY, RECOVERY_TIMER, sameStatement, 
 import { checkForTakeover, checkIntervalMs, takeoverCauseOf } from "./takeover.ts";
 import { stopFollowing } from "../council/watches.ts";
 import { isFutureAttempt, leaveFutureBlocks } from "../log/future.ts";
+import { retryDeadLetters } from "../confirmation/retrying.ts";
 
 /** A sage signs another statement for the same head after this many timeouts. */
 const SIGN_AGAIN = 4;
@@ -60,6 +61,7 @@ export function onRecoveryTimer(m: Machine, live: Live): void {
   if (known !== null && isInForce(live, known)) {
     sendAll(m, known.statement.council, "recovery", known);
   }
+  retryDeadLetters(m, live);
   const proposal = lookAtCouncil(m, live);
   if (proposal !== undefined) propose(m, live, proposal);
 }

@@ -41,11 +41,19 @@ export function stampArrival(m: Machine, live: Live, fact: TeamFact): void {
 /** The log has a new stamp of a council for this fact. */
 export function stampLogged(m: Machine, live: Live, id: Hash): void {
   const book = bookToStamp(m, live);
-  if (book !== undefined && !(mayStampNow(m) && stampIfTimely(m, live, book, id))) m.stamping.late.add(id);
+  if (book === undefined) return;
+  // While this machine catches up, a time that looks recent may be an old lie, which the next blocks will show.
+  const isCatchingUp = m.stamping.contact.outage?.until === null && !isDatedNow(m, book, id);
+  if (isCatchingUp || !mayStampNow(m) || !stampIfTimely(m, live, book, id)) m.stamping.late.add(id);
+}
+
+function isDatedNow({ now }: Machine, { result }: FactBook, id: Hash): boolean {
+  return (result.councilStamps.get(id) ?? []).every(({ at }) => at <= now + COUNCIL_LEAD_MS);
 }
 
 /** Returns false if a council has given the fact a time that this machine cannot vouch for. */
-function stampIfTimely(m: Machine, { ledger }: Live, book: FactBook, id: Hash): boolean {
+function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash): boolean {
+  const { ledger } = live;
   const fact = book.result.teamFacts.get(id);
   if (fact === undefined) return true;
   const { seats } = ledger.administration;
@@ -58,7 +66,8 @@ function stampIfTimely(m: Machine, { ledger }: Live, book: FactBook, id: Hash): 
   const singles = countedMarks(book, id).filter(({ stamp }) => stamp.isSingle === true);
   const known = ownTime(m, book, id);
   const seenAt = Math.min(m.now, known?.at ?? m.now, ...[...own, ...singles].map(({ at }) => at));
-  const times = councilStamps.map(({ at }) => at);
+  const latestAt = latestTimeOf(live, id);
+  const times = councilStamps.map(({ at }) => Math.min(at, latestAt));
   const councilAt = Math.min(seenAt, ...times.filter((at) => at >= seenAt - COUNCIL_LEAD_MS));
   const isTimely = times.every((at) => at >= councilAt);
   if (known === undefined ? isTimely : councilAt < known.earliest) stamp(m, book, fact, { at: seenAt, councilAt });
@@ -72,7 +81,10 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
   for (const id of new Set([...stamping.late, ...unstamped])) {
     const fact = book.result.teamFacts.get(id);
     if (fact === undefined || stampIfTimely(m, live, book, id)) continue;
-    const councilStamps = book.result.councilStamps.get(id)?.toSorted((a, b) => a.at - b.at) ?? [];
+    const latestAt = latestTimeOf(live, id);
+    const councilStamps = (book.result.councilStamps.get(id) ?? [])
+      .map((each) => ({ ...each, at: Math.min(each.at, latestAt) }))
+      .sort((a, b) => a.at - b.at);
     const excused = councilStamps.flatMap((each) => {
       const own = wasAnotherThere(m, book, id, each.at) ? undefined : outageAround(m, each.at);
       const outage = own ?? outageOfReplaced(m, live, each);
@@ -83,6 +95,18 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
     else if (book.result.unstamped.has(id) && !isBeingStamped(stamping, id)) stamp(m, book, fact, { at: m.now });
   }
   stamping.late.clear();
+}
+
+/**
+ * A submission was there by the time of every later block. A council could otherwise date Ann's draft after the outage,
+ * and her solution within it, and she would be scored on her draft.
+ */
+function latestTimeOf({ ledger: { submissions, history } }: Live, id: Hash): number {
+  const first = submissions.get(id)?.block ?? history.times.length;
+  let latestAt = Number.POSITIVE_INFINITY;
+  for (let index = first; index < history.times.length; index += 1)
+    latestAt = Math.min(latestAt, history.times[index] as number);
+  return latestAt;
 }
 
 /**

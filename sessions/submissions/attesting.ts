@@ -76,7 +76,12 @@ export function isStampPromised(m: Machine, live: Live, id: Hash): boolean {
 export const mayAttest = rule((m: Machine, live: Live): boolean => {
   const isReplaced = m.joining.seats?.departureOf(m.self)?.isReplaced === true;
   if (m.joining.seats?.wasSage(m.self) === true && !isReplaced && !stampers(m, live).includes(m.self))
-    return live.ledger.maps.members.has(m.self) && live.chain.committed.councils.flat().includes(m.self);
+    // A submitter that has not heard of the hand-over would take a council member's word for a sage's.
+    return (
+      !live.ledger.administration.seats.isHolder(m.self) &&
+      live.ledger.maps.members.has(m.self) &&
+      live.chain.committed.councils.flat().includes(m.self)
+    );
   return isAttestor(live, m.self) || stampers(m, live).includes(m.self);
 });
 

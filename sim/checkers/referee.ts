@@ -26,6 +26,8 @@ import { longest } from "./one-log.ts";
 import { SeenMaps } from "./seen-maps.ts";
 import { Sometimes } from "./sometimes.ts";
 import { partsOf, withBatchesUnpacked } from "../contest/batches.ts";
+import { EARLY_TERM_MS } from "../../protocol/ledger/linked-block.ts";
+import { contestTime } from "../world/clock.ts";
 
 const NAME = "2-committed-log";
 
@@ -55,6 +57,7 @@ export class Referee {
   readonly #past: Observation[] = [];
   readonly #positions = new Map<Host, Position>();
   /** Two sages that cannot reach each other may each sign one, and so appoint two first councils. */
+  #hasFutureBlock = false;
   readonly #memberLists = new Set<string>();
   readonly #bases = new Map<Hash, LedgerBasis>();
   /** The message kinds that the checkers need. Undefined if one of them needs everything. */
@@ -167,6 +170,8 @@ export class Referee {
   #append(committed: CommittedBlock): void {
     const { index, block } = committed;
     const parent = { index: index - 1, hash: block.previous };
+    // A sage leaves such a block once its clock is set right, just as if a recovery had replaced it.
+    if (this.#isFromFuture(block)) this.context.fork.hasRecovery = this.#hasFutureBlock = true;
     const branch =
       this.#branches.find(({ blocks }) => blocks.length === index && contains(blocks, parent)) ?? this.#fork(parent);
     branch.blocks.push(committed);
@@ -184,6 +189,11 @@ export class Referee {
         replay(own, (checker) => checker.committed?.(committed, folded.ledger as Ledger));
       },
     });
+  }
+
+  #isFromFuture({ at }: CommittedBlock["block"]): boolean {
+    const { scenario, world } = this.context.contest;
+    return scenario.mishap?.type === "wrong-clock" && at > contestTime(world.now) + 2 * EARLY_TERM_MS;
   }
 
   #fork(parent: Position): Branch {
@@ -206,7 +216,11 @@ export class Referee {
     if (one.blocks[0]?.block.previous !== other.blocks[0]?.block.previous) return;
     const index = one.blocks.findIndex((block) => !contains(other.blocks, block));
     const entries = [one, other].flatMap(({ blocks }) => blocks.slice(index)).flatMap(({ block }) => block.entries);
-    if (this.context.contradicted.size === 0 && !entries.some(({ type }) => type === "recovery"))
+    if (
+      this.context.contradicted.size === 0 &&
+      !this.#hasFutureBlock &&
+      !entries.some(({ type }) => type === "recovery")
+    )
       throw new Violation(NAME, `two blocks are committed at index ${index}, and neither branch has a recovery`);
   }
 

@@ -261,7 +261,7 @@ class Browser {
       if (reply.type !== "failed") return;
       this.#crowd.refusals.set(submissionIdOf(message), reply.code);
       // It was too early or rate-limited, and is retried at the next poll.
-      const endsSoon = reply.code === "paused" && hasFacts(this.#place.scenario);
+      const endsSoon = (reply.code === "paused" || reply.code === "not-registered") && hasFacts(this.#place.scenario);
       if (endsSoon || !this.#hasGivenUp) this.#entered = "";
     });
   }

@@ -5,6 +5,7 @@ import {
   type AdminCommand,
   finalTestsOrder,
   heldCommandsOf,
+  isWithheldByTeam,
   leftOnOldTests,
   type ParticipantCommand,
   type ParticipantReply,
@@ -327,8 +328,11 @@ export class Organizer {
     const { scenario, world } = this.#at;
     const { finalized } = ledger.administration;
     const timeline = latestTimeline(ledger);
-    // An attempt beyond the limit is judged only after the end.
-    const awaitsEnd = [...ledger.pending.values()].some(({ heldOut }) => heldOut === "too-many");
+    // An attempt beyond the limit is judged only after the end, and one without a source is dismissed only then.
+    const awaitsEnd = [...ledger.pending.values()].some(
+      ({ id, heldOut, verdict }) =>
+        heldOut === "too-many" || (verdict === null && state.live !== null && isWithheldByTeam(state.live, id)),
+    );
     const isClosing = world.now >= 1000 * (scenario.agenda?.closesMs ?? (awaitsEnd ? scenario.safetyMs : Infinity));
     if (!isClosing && world.now < scenario.safetyMs * 1000) return undefined;
     if ((finalized === null || hasLateFacts(ledger)) && isPaused(timeline, now)) return "resume";

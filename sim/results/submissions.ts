@@ -113,7 +113,8 @@ function* denied(evidence: Evidence, truth: TrueSubmission, ofTeam: readonly Tru
   if (due === undefined || (wasBanned && truth.receipts.every(({ atMs }) => atMs > due.ms + TOLERANCE_MS))) return;
   if (mayBeRejected(history, due.ms) || correctedMs(history, truth).length > 0) return;
   const startsMs = Math.max(...history.announcedStartsMs);
-  const latestMs = Math.max(due.ms, startsMs) + TOLERANCE_MS + rivals.length * rules.submissionIntervalMs;
+  const latestMs =
+    Math.max(due.ms, startsMs, resumedMs(history, due.ms)) + TOLERANCE_MS + rivals.length * rules.submissionIntervalMs;
   const atMs = found.at - EPOCH_MS;
   // The contest's clock stands during a pause.
   const isLate = (clock: ContestClock): boolean => clock.elapsedMs(atMs) - clock.elapsedMs(due.ms) > latestMs - due.ms;
@@ -122,6 +123,16 @@ function* denied(evidence: Evidence, truth: TrueSubmission, ofTeam: readonly Tru
   if (!found.practice || mayExceedLimit || mayBeRefused(evidence, truth)) return;
   if (schedule.isSurelyOpen(truth.team, truth.madeMs, latestMs))
     yield { promise: due.promise, what: `${nameOf(truth)} was in time, and does not count` };
+}
+
+/** A submission from a pause is due when the organizer is told that the pause is over. */
+function resumedMs(history: History, atMs: number): number {
+  const switches = history.signed("pause", "resume");
+  if (switches.findLast(({ givenMs }) => givenMs <= atMs)?.command.type !== "pause") return 0;
+  return (
+    switches.find(({ command, givenMs, outcome }) => command.type === "resume" && givenMs > atMs && outcome === "done")
+      ?.doneMs ?? 0
+  );
 }
 
 /** Whether a machine that has it is still there. */
@@ -215,6 +226,8 @@ export function* falseVerdicts({ history, shown }: Evidence): Generator<Finding>
     // Finalizing ends the confirmations of practice.
     if (each.practice && shown.administration.finalized !== null) continue;
     if (truth === undefined || verdict === undefined || ruledOn.has(each.id)) continue;
+    // No machine can check this one, so finalizing stops for a person.
+    if (truth.verdict === "JE" && shown.administration.finalized === null) continue;
     // A cheater that hides its source from the organizer has no right to any verdict but a rejection.
     if (verdict !== truth.verdict && (truth.isHonest || verdict === "AC"))
       yield { promise: "verdicts", what: `${nameOf(truth)} has ${verdict} instead of ${truth.verdict}` };

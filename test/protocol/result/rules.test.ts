@@ -117,6 +117,12 @@ test("result, rule 4: rejecting an outage does not give a team a new window", ()
   assert.deepEqual(outcomesOf([...facts, rejection], basisWith({ windowMs: 15 * MINUTE })), ["late practice 40"]);
 });
 
+test("result, rule 2: a later resume ends a pause that a wrong clock had prolonged", () => {
+  const early = { ...decision("right", 20, { type: "resume", from: minute(10) }), counter: minute(91) };
+  const facts = [decision("stop", 10, { type: "pause", reason: "" }), decision("wrong", 90, { type: "resume" }), early];
+  assert.deepEqual(resultOf(basisWith({}), facts).timeline.pauses, [{ from: minute(10), until: minute(20) }]);
+});
+
 test("result, rule 5: the organizer can accept a team's own time, and correct a machine's clock", () => {
   const facts = [submission("s", 59), stamp("s", 63)];
   const accepted = { type: "accept-time", submission: "s", at: minute(59) };
