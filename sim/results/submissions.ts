@@ -127,12 +127,8 @@ function* denied(evidence: Evidence, truth: TrueSubmission, ofTeam: readonly Tru
 
 /** A submission from a pause is due when the organizer is told that the pause is over. */
 function resumedMs(history: History, atMs: number): number {
-  const switches = history.signed("pause", "resume");
-  if (switches.findLast(({ givenMs }) => givenMs <= atMs)?.command.type !== "pause") return 0;
-  return (
-    switches.find(({ command, givenMs, outcome }) => command.type === "resume" && givenMs > atMs && outcome === "done")
-      ?.doneMs ?? 0
-  );
+  const pausedMs = history.signed("pause").findLast(({ givenMs }) => givenMs <= atMs)?.givenMs ?? Infinity;
+  return history.signed("resume").find(({ givenMs, outcome }) => givenMs > pausedMs && outcome === "done")?.doneMs ?? 0;
 }
 
 /** Whether a machine that has it is still there. */
