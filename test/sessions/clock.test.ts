@@ -4,6 +4,8 @@ import { mapOf, recordInputs } from "../../protocol/ledger/clusters/history.ts";
 import { type ParticipantState, step } from "../../sessions/index.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../sim/index.ts";
 import { codec, type Instant, signMessage, timeAnswer } from "../../protocol/model/index.ts";
+import { decideTime } from "../../sessions/clock/decision.ts";
+import { loneNode, SAGES } from "./support/lone-node.ts";
 
 /** A contest with a given member list begins 1.5 s after virtual time 0. */
 const BEFORE_START_MICROS = 400_000;
@@ -33,6 +35,24 @@ for (const [who, node, follows] of [
     const at = (state.clock.localMs + 1) as Instant;
     step(state, { type: "message-received", at, from: signer.id, via: "direct", message });
     assert.equal(state.clock.targetMs > YEARS_MS / 2, follows);
+  });
+}
+
+/** The other sage's clock, how much longer it has run without a break, and whether this sage follows it. */
+for (const [offsetMs, steadierMs, follows] of [
+  [-60_000, 0, true],
+  [60_000, 0, false],
+  [60_000, 30_001, true],
+  [-60_000, -30_001, false],
+]) {
+  test(`clock: two sages disagree by ${offsetMs} ms, and the other is ${steadierMs} ms steadier: ${follows ? "" : "not "}followed`, () => {
+    for (const [self, other] of [SAGES.slice(0, 2), SAGES.slice(0, 2).reverse()]) {
+      const { m } = loneNode(self);
+      m.clock.localMs = m.now + 600_000;
+      m.clock.reports.set(other.id, { atMs: m.clock.localMs, offsetMs, steadierMs, correctionMs: 0 });
+      const decision = decideTime(m, { timeSources: [], confirmedMs: null }, true);
+      assert.deepEqual(decision, { offsetMs: follows ? offsetMs : 0, basis: "provisional" });
+    }
   });
 }
 

@@ -81,6 +81,14 @@ describe("sessions: one vote of a session and round", () => {
     assert.equal(voter.candidatesOf(0, 0), 1);
   });
 
+  it("the same candidate asks for the next round: a vote for that round", () => {
+    const voter = new LoneVoter();
+    voter.start(STARTS_AT + 1);
+    voter.ask(1, STARTS_AT + 2, 0, 0);
+    voter.ask(1, STARTS_AT + 303, 0, 1);
+    assert.deepEqual(voter.votes.map(({ round }) => round), [0, 1]);
+  });
+
   it("another candidate, after a restart: no second vote", () => {
     const voter = new LoneVoter();
     voter.start(STARTS_AT + 1);

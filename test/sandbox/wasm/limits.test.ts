@@ -4,63 +4,9 @@ import { test } from "node:test";
 import { STACK_BYTES } from "../../../sandbox/wasm/clang/index.ts";
 import { METER_EXPORT, meterModule } from "../../../sandbox/wasm/meter/index.ts";
 import { WasiEngine } from "../../../sandbox/wasm/runner/wasi-engine.ts";
-import {
-  ERRNO,
-  GuestMemory,
-  OFLAGS,
-  PAGE_BYTES,
-  RIGHTS_WRITE,
-  RunMeter,
-  WASI_MODULE,
-  WasiSystem,
-} from "../../../sandbox/wasm/wasi/index.ts";
+import { ERRNO, OFLAGS, PAGE_BYTES, RunMeter } from "../../../sandbox/wasm/wasi/index.ts";
 import { craft, I32, signed, unsigned } from "./support/assembler.ts";
-
-const LIMITS = { costMax: 10 ** 12, memoryBytesMax: 4 * PAGE_BYTES, stdoutBytesMax: 1000, stderrBytesMax: 100 };
-const MEMORY_BYTES = 2 * PAGE_BYTES;
-const ROOT = 3;
-/** Addresses in the program's memory. */
-const RESULT = 0;
-const IOVECS = 1024;
-const DATA = PAGE_BYTES;
-
-const counter = (value) => new WebAssembly.Global({ value, mutable: true });
-
-/** The system interface as a program sees it, with a writable directory. */
-function programWith(input = {}, limits = LIMITS) {
-  const system = new WasiSystem({
-    input: { args: [], stdin: new Uint8Array(0), writableDirectory: "/out/", ...input },
-    limits,
-    io: undefined,
-  });
-  const exports = {
-    [METER_EXPORT.fuel]: counter("i64"),
-    [METER_EXPORT.stack]: counter("i64"),
-    [METER_EXPORT.stop]: counter("i32"),
-    [METER_EXPORT.pagesMax]: counter("i32"),
-  };
-  const meter = new RunMeter({ exports }, limits, 0);
-  const memory = new WebAssembly.Memory({ initial: MEMORY_BYTES / PAGE_BYTES });
-  system.attach(new GuestMemory(memory), meter);
-  const calls = system.imports()[WASI_MODULE];
-  const words = new Uint32Array(memory.buffer);
-  const withPath = (path) => [DATA, new TextEncoder().encodeInto(path, new Uint8Array(memory.buffer, DATA)).written];
-  const open = (path, flags = 0, rights = 0n) =>
-    calls.path_open(ROOT, 0, ...withPath(path), flags, rights, 0n, 0, RESULT);
-  return {
-    system,
-    calls,
-    open,
-    status: () => meter.statusAfter(undefined).type,
-    create: (path) => open(path, OFLAGS.creat, RIGHTS_WRITE),
-    remove: (path) => calls.path_unlink_file(ROOT, ...withPath(path)),
-    opened: () => words[RESULT],
-    write(fd, length, at = DATA) {
-      words.set([at, length], IOVECS / 4);
-      return calls.fd_write(fd, IOVECS, 1, RESULT);
-    },
-  };
-}
+import { DATA, IOVECS, LIMITS, MEMORY_BYTES, programWith, RESULT } from "./support/system.ts";
 
 /** Runs `step` that many times, and returns the last error number. */
 function repeated(count, step) {

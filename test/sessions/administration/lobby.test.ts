@@ -15,12 +15,13 @@ import {
 } from "../../../protocol/model/index.ts";
 import { revisedKeyOf } from "../../../protocol/model/secrecy.ts";
 import type { SageCommand } from "../../../sage/index.ts";
-import { type AdminCommand, type Notice, type ParticipantCommand, statusOf } from "../../../sessions/index.ts";
+import { type AdminCommand, boardOf, isRegistered, type Notice, type ParticipantCommand, START_IS_FIXED, statusOf } from "../../../sessions/index.ts";
 import { idealKeys } from "../../../sim/index.ts";
 import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
 import { manifestOf, PROFILE, STARTS_AT } from "../support/contest.ts";
 import { TestWorld } from "../support/world.ts";
 import { readableBy } from "./network.ts";
+import { withPlannedStart } from "../../../sessions/core/planned-start.ts";
 
 const MINUTE_MS = 60_000;
 const LATER = STARTS_AT + 2 * MINUTE_MS;
@@ -258,4 +259,26 @@ test("before the start: a contest of protocol 6 takes no decisions", () => {
   assert.match(round.decide(notice("hello")), /starts/);
   round.run(STARTS_AT + 1000);
   assert.deepEqual(round.schedule(ADA), ["running", STARTS_AT, 60 * MINUTE_MS]);
+});
+
+test("before the start: a contestant withdraws while the sage is off, and restarts: she stays out", () => {
+  const round = new Round();
+  assert.equal(boardOf(round.state(ADA)), null);
+  round.world.crash(SAGE);
+  assert.deepEqual(round.ask(ADA, { type: "withdraw" }), [{ type: "withdrawn" }]);
+  round.world.crash(ADA);
+  for (const node of [ADA, SAGE]) round.world.start(node);
+  round.run(STARTS_AT + 5000);
+  assert.deepEqual([ADA, BOB].map((node) => isRegistered(round.state(node))), [false, true]);
+});
+
+test("before the start: a sage has accepted a member list that is not yet signed: only the start cannot be changed", () => {
+  const participant = new Round().state(SAGE);
+  function replyTo(wish, accepted) {
+    const event = { type: "command-received", request: 1, command: { type: "order", wish } };
+    const sage = { ballots: { accepted }, decidedStart: null };
+    return withPlannedStart(participant, sage, event, () => ({ effects: [{ body: "passed on" }] })).effects[0].body;
+  }
+  const schedule = { type: "schedule", startsAt: LATER };
+  assert.deepEqual([replyTo(schedule, {}), replyTo(schedule, null), replyTo(notice("hello"), {})], [START_IS_FIXED, "passed on", "passed on"]);
 });

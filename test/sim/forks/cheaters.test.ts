@@ -23,12 +23,12 @@ function signedAt(s, team, second, verdict = "AC") {
 const leaderOf = (s, node) => s.contest.nodeOf.get(s.state(node).live.leader.leader);
 
 /** The first council attests a new solution with an old time. Every node still runs the honest code. */
-function backdate(s, second) {
+function backdate(s, second, attestors = s.far) {
   const [team] = s.far;
   const message = signedAt(s, team, second);
   const submission = submissionIdOf(message);
   const leader = s.world.hosts[leaderOf(s, team)];
-  for (const member of s.far)
+  for (const member of attestors)
     leader.receive(s.id(member), "direct", s.sign(member, "attestation", { submission, at: EPOCH_MS + second * 1000 }));
   leader.receive(s.id(team), "direct", message);
   return submission;
@@ -45,6 +45,14 @@ test("times: a council backdates while the laptop is in touch", () => {
   const id = backdate(s, 25);
   s.until(175);
   assert.match(s.describe(id), /practice$/);
+});
+
+test("times: the laptop's own attestation is enough for an earlier time", () => {
+  const s = begin(WITH_STANDBY);
+  s.until(151);
+  const id = backdate(s, 25, [0]);
+  s.until(175);
+  assert.equal(s.describe(id), "AC at 25 s");
 });
 
 test("facts: a standby's outage does not excuse a council that the laptop heard all the time", () => {

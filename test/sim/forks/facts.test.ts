@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { conflictsOf, finalizationsOf } from "../../../protocol/ledger/facts/reports.ts";
-import { hasLateFacts, heldCommandsOf, outagesOf, ownOutages } from "../../../sessions/index.ts";
+import { hasLateFacts, heldCommandsOf, outagesOf, ownOutages, reviewOf } from "../../../sessions/index.ts";
 import { attempt, copyLaptop, ROOMS } from "./rooms.ts";
 import { begin } from "./script.ts";
 
@@ -40,6 +40,9 @@ test("facts: the hall is finalized without the other room: a second finalization
   s.assertRepaired();
   assert.deepEqual([s.ledger(3).administration.finalized.board, hasLateFacts(s.ledger(3))], [board, true]);
   assert.equal(s.ledger().submissions.get(id).heldOut, "not-finalized");
+  const { displayName } = s.ledger().maps.members.get(s.id(3));
+  const [{ at, ...late }] = reviewOf(s.state()).late.submissions.items;
+  assert.deepEqual([late, s.seconds(at)], [{ submission: id, displayName, problem: "p0", change: "added" }, 81]);
   assert.deepEqual([attempt(s, "finalize"), attempt(s, "unfreeze")], ["ordered", "ordered"]);
   assert.deepEqual([s.describe(id, 3), hasLateFacts(s.ledger(3))], ["AC at 81 s", false]);
   assert.deepEqual(finalizationsOf(s.ledger(3)).at(-1).added, [id]);
@@ -107,4 +110,18 @@ test("facts: a backup is continued offline while the laptop extends the contest:
   s.command(1, { type: "decide-held", command: extension, decision: "confirm" });
   s.until(305);
   assert.equal(s.end(2), end);
+});
+
+test("facts: the losing room's branch comes in several parts, and its standby is lost: all its work counts", () => {
+  const s = twoRooms();
+  s.state(3).config.buggify = (site) => site === "small-branch-parts";
+  const ids = [1, 2, 3, 4].map((each) => {
+    s.until(80 + 5 * each);
+    return s.submit(3);
+  });
+  s.order({ type: "extend", byMs: 300_000 });
+  s.until(110);
+  s.world.crash(1, "wipe");
+  s.until(300);
+  assert.deepEqual(ids.map((id) => s.describe(id)), [85, 90, 95, 100].map((second) => `AC at ${second} s`));
 });

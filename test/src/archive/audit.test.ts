@@ -18,7 +18,7 @@ import {
 } from "../../../src/archive/index.ts";
 import { FakeSandbox } from "../../../sandbox/fake/index.ts";
 import { storeJudgeRecord } from "../../../src/node/runtime/judge-record.ts";
-import { type Hash, hashOf, sha256 } from "../../../protocol/model/index.ts";
+import { codec, type Hash, hashOf, memberListCertificate, sha256, STORED } from "../../../protocol/model/index.ts";
 import { BundleFiles } from "../../../src/node/bundles/index.ts";
 import { fastSigner, fastVerifier } from "../../../src/node/identity/index.ts";
 import { packContestProblem } from "../../../src/node/packing/index.ts";
@@ -27,6 +27,7 @@ import { readContest } from "../../../problems/packages/index.ts";
 import { ContestLogBuilder, type MadeProblem, MADE_STARTS_AT } from "../../support/contest-maker.ts";
 import { secretKeyFor } from "../../support/keys.ts";
 import { MemoryStore } from "../../support/memory-store.ts";
+import { bundlesIn } from "../../../src/archive/collect.ts";
 
 const EVERYTHING = { sources: true, bundles: true };
 let directory: string;
@@ -179,6 +180,27 @@ test("archive: of another contest than expected: refused", async () => {
   const result = await audit(archive, { contest: hashOf(new Uint8Array()) });
   assert.ok(!result.ok);
   assert.equal(result.fault.code, "other-contest");
+});
+
+test("archive: the node's member list is missing, damaged or not signed: the export names the cause", async () => {
+  const stored = maker.writes.find(({ key }) => key === STORED.roster).value;
+  const certificate = codec.decode(memberListCertificate, stored, stored.length);
+  const unsigned = codec.encode(memberListCertificate, { ...certificate, ballot: certificate.ballot + 1 });
+  for (const [value, cause] of [
+    [undefined, /does not have the contest's member list/],
+    [stored.subarray(1), /member list is damaged/],
+    [unsigned, /member list is invalid/],
+  ])
+    await assert.rejects(auditOfLog({ writes: [...maker.writes, { key: STORED.roster, value }] }), cause);
+});
+
+test("archive: a problem was replaced twice: the bundles of all three versions are wanted, with their revisions", () => {
+  const manifest = maker.writes.find(({ key }) => key === STORED.manifest).value;
+  const revisions = new Map([["majority", [{ sealedBundle: "first" }, { sealedBundle: "second" }]]]);
+  const sealed = bundlesIn(manifest, { revisions }).filter((wanted) => wanted.sealed);
+  assert.deepEqual(sealed.map(({ revision, bundle }) => [revision, bundle]), [
+    [0, maker.audit.ledger.basis.manifest.problems[0].sealedBundle], [1, "first"], [2, "second"],
+  ]);
 });
 
 test("archive: any byte changed: found", async () => {

@@ -67,3 +67,19 @@ for (const comparison of ["bits", "verdicts"])
     assert.equal(await outcomeOf([0, 1_000_000], true), "different");
     assert.equal(await outcomeOf([0, 1_000_000], false), "equal");
   });
+
+test("re-execution: the scoreboard ranks by time or memory: that figure must be true too", async (context) => {
+  const directory = path.join(await temporaryDirectory(context), "sum");
+  await writeTree(directory, PACKAGE);
+  const { problem } = await readPackage(directory);
+  const sources = [{ name: "a.py", bytes: new TextEncoder().encode("# @FAKE@ sum\n") }];
+  const task = { language: "python3", sources, problem, packageDirectory: directory, tests: "all" };
+  const sandbox = new FakeSandbox();
+  const truth = await sandbox.judge(task);
+  const [{ cost, memoryBytes }] = truth.tests;
+  const statement = { ...truth, costMax: cost, memoryBytesMax: memoryBytes + 1 };
+  const byTime = await rerun(sandbox, { task, statement, measure: "time" }, () => "bits");
+  assert.deepEqual([byTime.outcome, byTime.found], ["equal", `AC 1000000 ${truth.digest}`]);
+  const byMemory = await rerun(sandbox, { task, statement, measure: "memory" }, () => "bits");
+  assert.deepEqual([byMemory.outcome, byMemory.found], ["different", `${byTime.found} memory ${memoryBytes}`]);
+});

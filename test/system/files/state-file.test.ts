@@ -74,3 +74,10 @@ test("the check of file errors: finds handlers that ignore the error of a read, 
   ] as const)
     assert.equal(fileErrorProblems("src/a.ts", `import {} from "node:fs";\n${code}`).length, count, code);
 });
+
+test("state files: the file was deleted, and only a damaged spare copy is left: it is absent", async (t) => {
+  const { directory, state, file } = await written(t, { damaged: () => new Error("damaged") });
+  rmSync(file);
+  writeFileSync(`${file}.spare`, "junk");
+  assert.equal(state.read(directory), undefined);
+});

@@ -1,5 +1,6 @@
 /** Who is who in a new list, the teams that a class gives a contest, and the grade book's arithmetic. */
 import assert from "node:assert/strict";
+import { createHmac } from "node:crypto";
 import { test } from "node:test";
 import { cardsHtml } from "../../../../bin/commands/roster/cards.ts";
 import { bookSheet, contestantsIn } from "../../../../src/classroom/rules/grades/index.ts";
@@ -14,6 +15,7 @@ import {
 import { bookOf } from "../../../../src/classroom/store/index.ts";
 import { teamsFor } from "../../../../src/classroom/store/teams.ts";
 import { readRoster } from "../../../../src/classroom/lists/index.ts";
+import { ClassLink } from "../../../../src/classroom/store/link.ts";
 
 async function rowsOf(text) {
   return (await readRoster([{ name: "list.csv", bytes: Buffer.from(text.replaceAll("|", "\n")) }])).rows;
@@ -109,6 +111,25 @@ test("teams: two machines derive the same keys, and a second pass changes nothin
   assert.deepEqual([merged.password, kept], ["", records[1].login]);
   assert.ok(merged.loginKey && reset.loginKey, "their devices are signed out");
   assert.deepEqual(follow(records, false).removed, [records[0].id, records[2].id]);
+});
+
+test("teams: a person's key is derived as in earlier releases, and differs in each contest", async () => {
+  const { registry, record, people } = await classWith("Name|Ann Lee");
+  for (const contest of ["first", "second"]) {
+    const situation = { contest, classId: record.id, takesNewcomers: true, hasDropped: () => false };
+    const expected = createHmac("sha256", people[0].secret).update(`dikast/class/team/${contest}`).digest("hex");
+    assert.equal(teamsFor(registry, [], situation).records[0].login.key, expected);
+  }
+});
+
+test("pseudonyms: a pupil is renamed: a reply that was shown before has the new name", () => {
+  const team = { pseudonym: "Pupil 3F9A61C07B2E", name: "Ann" };
+  const link = new ClassLink({ dataDirectory: "unused", store: { records: () => [team] }, desk: new Map() });
+  const reply = { displayName: team.pseudonym };
+  assert.deepEqual(link.named(reply), { displayName: "Ann" });
+  team.name = "Anne";
+  link.onNotice({ type: "desk-changed" });
+  assert.deepEqual(link.named(reply), { displayName: "Anne" });
 });
 
 test("teams: namesakes keep their numbers in any order, and a visitor cannot take their name", async () => {

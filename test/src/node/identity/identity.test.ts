@@ -15,6 +15,7 @@ import {
   fastSigner,
   fastVerifier,
   hasNativeCrypto,
+  keepSpareKey,
   loadKey,
   loadOrCreateKey,
 } from "../../../../src/node/identity/index.ts";
@@ -116,4 +117,17 @@ test("key file: not a key: refused, not replaced", async (context) => {
     await writeFile(path.join(directory, "key"), text);
     await assert.rejects(loadOrCreateKey(directory), { code: "DIKAST_KEY" });
   }
+});
+
+test("key file: a damaged or missing key comes from its spare copy, but a key that replaces it is kept", async (t) => {
+  const directory = await temporaryDirectory(t);
+  const [own, other] = ["own", "other"].map((name) => toHex(secretKeyFor(name)));
+  async function loadedWith(text) {
+    await writeFile(path.join(directory, "key"), text);
+    return toHex(await loadKey(directory));
+  }
+  await loadedWith(own);
+  await keepSpareKey(directory);
+  for (const damaged of ["", "junk", `0000${own.slice(4)}`]) assert.equal(await loadedWith(damaged), own);
+  assert.equal(await loadedWith(other), other);
 });
