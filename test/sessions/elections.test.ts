@@ -86,7 +86,10 @@ describe("sessions: one vote of a session and round", () => {
     voter.start(STARTS_AT + 1);
     voter.ask(1, STARTS_AT + 2, 0, 0);
     voter.ask(1, STARTS_AT + 303, 0, 1);
-    assert.deepEqual(voter.votes.map(({ round }) => round), [0, 1]);
+    assert.deepEqual(
+      voter.votes.map(({ round }) => round),
+      [0, 1],
+    );
   });
 
   it("another candidate, after a restart: no second vote", () => {

@@ -10,5 +10,8 @@ test("judges: a trusted judge that is away is listed as having left, and a remov
   for (const name of ["gone", "removed"]) away.add(name);
   const view = judgesView(m);
   assert.deepEqual(view.left, [{ node: "gone", name: "gone", state: "trusted", slots: null }]);
-  assert.deepEqual(view.judges.flatMap(({ name, state }) => (state === "sage" ? [] : `${name}: ${state}`)), ["here: trusted", "removed: removed"]);
+  assert.deepEqual(
+    view.judges.flatMap(({ name, state }) => (state === "sage" ? [] : `${name}: ${state}`)),
+    ["here: trusted", "removed: removed"],
+  );
 });

@@ -27,8 +27,12 @@ function afterSubmission(protocol) {
 for (const protocol of [6, PROTOCOL]) {
   test(`vouchers: protocol ${protocol}: a copy is missing if the log lacks it, or has it later than its voucher`, () => {
     const { network, sage, ada, id, at } = afterSubmission(protocol);
-    const isMissing = (submission, time, node = sage) => compareCopies(node, ada, [{ submission, at: time }]).missing.length === 1;
-    assert.deepEqual([null, at, at - 1].map((time) => isMissing(id, time)), [false, false, true]);
+    const isMissing = (submission, time, node = sage) =>
+      compareCopies(node, ada, [{ submission, at: time }]).missing.length === 1;
+    assert.deepEqual(
+      [null, at, at - 1].map((time) => isMissing(id, time)),
+      [false, false, true],
+    );
     assert.equal(isMissing(UNKNOWN, null), true);
     assert.equal(isMissing(id, at - 1, network.state(0)), false, "only a sage can correct a time");
   });

@@ -41,7 +41,12 @@ test("system calls: a descriptor's type, flags and rights: only a stream cannot 
     assert.equal(calls.fd_fdstat_get(fd, IOVECS), ERRNO.success);
     return [view.getUint8(IOVECS), view.getUint16(IOVECS + 2, true), (view.getUint8(IOVECS + 8) & 0x24) === 0x24];
   });
-  assert.deepEqual(described, [[UNKNOWN, 0, false], [FILE, 0, true], [FILE, 1, true], [DIRECTORY, 0, true]]);
+  assert.deepEqual(described, [
+    [UNKNOWN, 0, false],
+    [FILE, 0, true],
+    [FILE, 1, true],
+    [DIRECTORY, 0, true],
+  ]);
 });
 
 test("system calls: reading and seeking move the position, and a read at an offset does not", () => {
@@ -62,7 +67,10 @@ test("system calls: a file replaces standard input, as freopen makes it, and a c
   assert.deepEqual([calls.fd_renumber(file, ROOT), calls.fd_renumber(file, 99)], [ERRNO.notsup, ERRNO.badf]);
   assert.equal(calls.fd_renumber(file, 0), ERRNO.success);
   assert.equal(program.read(0, 2), "01");
-  assert.deepEqual([file, 0, 0].map((fd) => calls.fd_close(fd)), [ERRNO.badf, ERRNO.success, ERRNO.badf]);
+  assert.deepEqual(
+    [file, 0, 0].map((fd) => calls.fd_close(fd)),
+    [ERRNO.badf, ERRNO.success, ERRNO.badf],
+  );
 });
 
 test("system calls: a directory is listed from any entry on", () => {
@@ -78,7 +86,10 @@ test("system calls: a directory is listed from any entry on", () => {
     return entries;
   }
   const all = listedFrom(0n);
-  assert.deepEqual(all.slice(-2), [["a", FILE, all.length - 1], ["b", DIRECTORY, all.length]]);
+  assert.deepEqual(all.slice(-2), [
+    ["a", FILE, all.length - 1],
+    ["b", DIRECTORY, all.length],
+  ]);
   assert.deepEqual(listedFrom(1n), all.slice(1));
 });
 
@@ -101,7 +112,14 @@ const POLLS = {
   "a time on the wall clock": [[{ ns: NEW_YEAR_NS + SECOND_NS, clock: WALL_CLOCK, isAbsolute: true }], [[0, 0, 0]], 1],
   "a time since the start": [[{ ns: SECOND_NS, isAbsolute: true }], [[0, 0, 0]], 1],
   "a time that has passed": [[{ ns: SECOND_NS, clock: WALL_CLOCK, isAbsolute: true }], [[0, 0, 0]], 0],
-  "streams, which are always ready": [[{ kind: 1 }, { ns: SECOND_NS }, { kind: 2 }], [[0, 1, 1], [2, 2, 1]], 0],
+  "streams, which are always ready": [
+    [{ kind: 1 }, { ns: SECOND_NS }, { kind: 2 }],
+    [
+      [0, 1, 1],
+      [2, 2, 1],
+    ],
+    0,
+  ],
 };
 
 for (const [name, [subscriptions, expected, seconds]] of Object.entries(POLLS)) {

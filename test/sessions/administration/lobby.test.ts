@@ -15,7 +15,15 @@ import {
 } from "../../../protocol/model/index.ts";
 import { revisedKeyOf } from "../../../protocol/model/secrecy.ts";
 import type { SageCommand } from "../../../sage/index.ts";
-import { type AdminCommand, boardOf, isRegistered, type Notice, type ParticipantCommand, START_IS_FIXED, statusOf } from "../../../sessions/index.ts";
+import {
+  type AdminCommand,
+  boardOf,
+  isRegistered,
+  type Notice,
+  type ParticipantCommand,
+  START_IS_FIXED,
+  statusOf,
+} from "../../../sessions/index.ts";
 import { idealKeys } from "../../../sim/index.ts";
 import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
 import { manifestOf, PROFILE, STARTS_AT } from "../support/contest.ts";
@@ -269,7 +277,10 @@ test("before the start: a contestant withdraws while the sage is off, and restar
   round.world.crash(ADA);
   for (const node of [ADA, SAGE]) round.world.start(node);
   round.run(STARTS_AT + 5000);
-  assert.deepEqual([ADA, BOB].map((node) => isRegistered(round.state(node))), [false, true]);
+  assert.deepEqual(
+    [ADA, BOB].map((node) => isRegistered(round.state(node))),
+    [false, true],
+  );
 });
 
 test("before the start: a sage has accepted a member list that is not yet signed: only the start cannot be changed", () => {
@@ -280,5 +291,8 @@ test("before the start: a sage has accepted a member list that is not yet signed
     return withPlannedStart(participant, sage, event, () => ({ effects: [{ body: "passed on" }] })).effects[0].body;
   }
   const schedule = { type: "schedule", startsAt: LATER };
-  assert.deepEqual([replyTo(schedule, {}), replyTo(schedule, null), replyTo(notice("hello"), {})], [START_IS_FIXED, "passed on", "passed on"]);
+  assert.deepEqual(
+    [replyTo(schedule, {}), replyTo(schedule, null), replyTo(notice("hello"), {})],
+    [START_IS_FIXED, "passed on", "passed on"],
+  );
 });

@@ -19,6 +19,9 @@ test("newcomers: a machine that has appointed itself shows its transfers to each
     const { m } = loneNode(SAGES[1]);
     m.config = { ...m.config, authorities };
     const { effects } = handleEvent(m, { type: "peer-connected", at: m.now, peer: MEMBERS[0].id });
-    assert.equal(effects.some(({ message }) => message?.kind === AUTHORITIES_KIND), authorities !== undefined);
+    assert.equal(
+      effects.some(({ message }) => message?.kind === AUTHORITIES_KIND),
+      authorities !== undefined,
+    );
   }
 });

@@ -123,5 +123,8 @@ test("facts: the losing room's branch comes in several parts, and its standby is
   s.until(110);
   s.world.crash(1, "wipe");
   s.until(300);
-  assert.deepEqual(ids.map((id) => s.describe(id)), [85, 90, 95, 100].map((second) => `AC at ${second} s`));
+  assert.deepEqual(
+    ids.map((id) => s.describe(id)),
+    [85, 90, 95, 100].map((second) => `AC at ${second} s`),
+  );
 });

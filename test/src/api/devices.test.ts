@@ -48,10 +48,22 @@ test("devices: the last five refusals are kept, at most one a second, and one a 
     await devices.noteRefusal(ADA, { ...HOME, device }, "address");
     return devices.view().teams[0].refusals[0].at === state.now;
   }
-  const attempts = [[0, "a"], [999, "b"], [1, "b"], [59_999, "b"], [1, "b"]];
+  const attempts = [
+    [0, "a"],
+    [999, "b"],
+    [1, "b"],
+    [59_999, "b"],
+    [1, "b"],
+  ];
   for (const [index, attempt] of attempts.entries()) assert.equal(await notedAfter(...attempt), index % 2 === 0);
   for (const device of "cdef") await notedAfter(1000, device);
-  assert.equal(devices.view().teams[0].refusals.map(({ device }) => device).join(""), "fedcb");
+  assert.equal(
+    devices
+      .view()
+      .teams[0].refusals.map(({ device }) => device)
+      .join(""),
+    "fedcb",
+  );
 });
 
 test("devices: the addresses can be corrected, but only in a contest that has limits and is not over", async () => {

@@ -198,9 +198,14 @@ test("archive: a problem was replaced twice: the bundles of all three versions a
   const manifest = maker.writes.find(({ key }) => key === STORED.manifest).value;
   const revisions = new Map([["majority", [{ sealedBundle: "first" }, { sealedBundle: "second" }]]]);
   const sealed = bundlesIn(manifest, { revisions }).filter((wanted) => wanted.sealed);
-  assert.deepEqual(sealed.map(({ revision, bundle }) => [revision, bundle]), [
-    [0, maker.audit.ledger.basis.manifest.problems[0].sealedBundle], [1, "first"], [2, "second"],
-  ]);
+  assert.deepEqual(
+    sealed.map(({ revision, bundle }) => [revision, bundle]),
+    [
+      [0, maker.audit.ledger.basis.manifest.problems[0].sealedBundle],
+      [1, "first"],
+      [2, "second"],
+    ],
+  );
 });
 
 test("archive: any byte changed: found", async () => {

@@ -2,7 +2,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hashOf } from "../../../protocol/model/index.ts";
-import { channelKeyOf, namedSourceKeys, publicIdOf, sealProgram, sharedSecret, testsKeyOf } from "../../../protocol/model/secrecy.ts";
+import {
+  channelKeyOf,
+  namedSourceKeys,
+  publicIdOf,
+  sealProgram,
+  sharedSecret,
+  testsKeyOf,
+} from "../../../protocol/model/secrecy.ts";
 import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
 import { ContestSecrets } from "../../../src/archive/secrets.ts";
 import { ContestLogBuilder } from "../../support/contest-maker.ts";
@@ -30,7 +37,8 @@ test("archive secrets: a given or a published key opens the sources, also those 
   const given = new ContestSecrets(ledger, new Map([["sum", ROOT]]));
   ledger.secrecy.rootKeys.set("sum", ROOT);
   for (const secrets of [given, new ContestSecrets(ledger)]) {
-    for (const keyIndex of [0, 1]) assert.deepEqual(secrets.open(publicIdOf(ADA), sealedFor(ledger, keyIndex)), PROGRAM);
+    for (const keyIndex of [0, 1])
+      assert.deepEqual(secrets.open(publicIdOf(ADA), sealedFor(ledger, keyIndex)), PROGRAM);
     assert.deepEqual([secrets.testsKey("sum", TESTS), secrets.wrongKeys], [testsKeyOf(ROOT, TESTS.content), []]);
   }
 });
@@ -39,7 +47,10 @@ test("archive secrets: another contest's key is named, and opens only what is no
   const ledger = newLedger();
   const secrets = new ContestSecrets(ledger, new Map([["sum", OTHER_ROOT]]));
   assert.deepEqual(secrets.wrongKeys, ["sum"]);
-  assert.deepEqual([secrets.open(publicIdOf(ADA), sealedFor(ledger, 0)), secrets.testsKey("sum", TESTS)], [undefined, undefined]);
+  assert.deepEqual(
+    [secrets.open(publicIdOf(ADA), sealedFor(ledger, 0)), secrets.testsKey("sum", TESTS)],
+    [undefined, undefined],
+  );
   assert.equal(secrets.open(publicIdOf(ADA), { problem: "open", ...PROGRAM }).source, PROGRAM.source);
   ledger.secrecy.publicKeys.set(TESTS.keyHash, Uint8Array.of(2));
   assert.deepEqual(secrets.testsKey("sum", TESTS), Uint8Array.of(2));

@@ -10,12 +10,27 @@ function descending(depth, call) {
   const descend = { type: 1, code: [0x20, 0, 0x04, 0x40, 0x20, 0, 0x41, 1, 0x6b, ...call, 0x0b] };
   const main = { code: [0x41, ...signed(depth), 0x10, 1] };
   const elements = [[0, 0x41, 0, 0x0b, 1, 1]];
-  return wasi(craft({ types: [[[], []], [[I32], []]], functions: [main, descend], table: [1, 0x70, 0, 1], elements }));
+  return wasi(
+    craft({
+      types: [
+        [[], []],
+        [[I32], []],
+      ],
+      functions: [main, descend],
+      table: [1, 0x70, 0, 1],
+      elements,
+    }),
+  );
 }
 
-for (const [kind, call] of [["direct", [0x12, 1]], ["indirect", [0x41, 0, 0x13, 1, 0]]]) {
+for (const [kind, call] of [
+  ["direct", [0x12, 1]],
+  ["indirect", [0x41, 0, 0x13, 1, 0]],
+] as const) {
   test(`meter: ${kind} tail calls take no stack, and each costs the same`, () => {
-    const [one, two, many] = [1, 2, 200_001].map((depth) => new WasiEngine().run(descending(depth, call), NO_INPUT, LIMITS));
+    const [one, two, many] = [1, 2, 200_001].map((depth) =>
+      new WasiEngine().run(descending(depth, call), NO_INPUT, LIMITS),
+    );
     assert.deepEqual(many.status, { type: "exited", code: 0 });
     assert.ok(two.cost > one.cost);
     assert.equal(many.cost - one.cost, 200_000 * (two.cost - one.cost));
@@ -26,6 +41,7 @@ test("meter: a module's custom sections are dropped, except those that the calle
   const sections = ["kept", "else"].flatMap((name) => [0, 7, ...text(name), 1, 2]);
   const module = Uint8Array.from([...craft({ functions: [{ code: [] }] }), ...sections]);
   const metered = new WebAssembly.Module(meterModule(module, { keepCustomSections: ["kept"] }).bytes);
-  const contentsOf = (name) => WebAssembly.Module.customSections(metered, name).map((each) => [...new Uint8Array(each)]);
+  const contentsOf = (name) =>
+    WebAssembly.Module.customSections(metered, name).map((each) => [...new Uint8Array(each)]);
   assert.deepEqual([contentsOf("kept"), contentsOf("else")], [[[1, 2]], []]);
 });

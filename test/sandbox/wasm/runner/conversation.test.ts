@@ -2,7 +2,12 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { DeadlockError } from "../../../../sandbox/wasm/interpreter/program-io.ts";
-import { CONVERSATION_BYTES, ConversationSide, SIDE, startConversation } from "../../../../sandbox/wasm/runner/conversation.ts";
+import {
+  CONVERSATION_BYTES,
+  ConversationSide,
+  SIDE,
+  startConversation,
+} from "../../../../sandbox/wasm/runner/conversation.ts";
 import { WasmRunner } from "../../../../sandbox/wasm/runner/index.ts";
 import { fc } from "../../../support/properties.ts";
 import { craft, I32, signed } from "../support/assembler.ts";
@@ -63,10 +68,16 @@ test("conversation: any amounts, also beyond a pipe's size, arrive whole and in 
 
 const floods = (side) => side.write(new Uint8Array(PIPE_BYTES + 1));
 
-for (const [what, program] of [["read", readAll], ["write more than fits", floods]]) {
+for (const [what, program] of [
+  ["read", readAll],
+  ["write more than fits", floods],
+] as const) {
   test(`conversation: both programs ${what}: the submission is stopped, and the interactor ends normally`, () => {
     const { submission, interactor, endedFirst } = converse(program, program);
-    assert.deepEqual([submission instanceof DeadlockError, interactor instanceof Error, endedFirst], [true, false, "submission"]);
+    assert.deepEqual(
+      [submission instanceof DeadlockError, interactor instanceof Error, endedFirst],
+      [true, false, "submission"],
+    );
   });
 }
 
@@ -93,8 +104,16 @@ const SEND_NEXT = [...INCREMENT, ...transfer(WRITE, 1)];
 function programOf(...code) {
   return wasi(
     craft({
-      types: [[[], []], [[I32, I32, I32, I32], [I32]], [[I32], []]],
-      imports: [["fd_read", 1], ["fd_write", 1], ["proc_exit", 2]],
+      types: [
+        [[], []],
+        [[I32, I32, I32, I32], [I32]],
+        [[I32], []],
+      ],
+      imports: [
+        ["fd_read", 1],
+        ["fd_write", 1],
+        ["proc_exit", 2],
+      ],
       functions: [{ code: code.flat() }],
       data: [[0, ...constant(0), 0x0b, 8, BYTE, 0, 0, 0, 1, 0, 0, 0]],
     }),
@@ -109,20 +128,24 @@ test("conversation: in two threads: each program reads what the other wrote, wit
   const interactor = programOf(SEND_NEXT, transfer(READ, 0), SEND_NEXT, transfer(READ, 0), LOAD, [0x10, EXIT]);
   const said = [];
   const interact = () =>
-    runner.interact(submission, LIMITS, interactor, NO_INPUT, LIMITS, (from, bytes) => said.push(`${from} ${bytes[0]}`));
+    runner.interact(submission, LIMITS, interactor, NO_INPUT, LIMITS, (from, bytes) =>
+      said.push(`${from} ${bytes[0]}`),
+    );
   const first = await interact();
   assert.deepEqual(said, ["judge 1", "submission 2", "judge 3", "submission 4"]);
   assert.deepEqual(first.interactor.status, { type: "exited", code: 4 });
   assert.deepEqual(await interact(), first);
 });
 
+const run = (code) => ({ program: programOf(code), input: NO_INPUT, limits: LIMITS });
+
 test("communication: a manager and an instance run in threads, and both outcomes are reported", async () => {
-  const run = (code) => ({ program: programOf(code), input: NO_INPUT, limits: LIMITS });
   const { manager, instances } = await runner.communicate({
     rules: { instances: 1, io: "standard" },
     manager: run([...constant(0), 0x10, EXIT]),
     submission: run(transfer(READ, 0)),
     transcriptBytesMax: 100,
   });
-  assert.deepEqual([manager, ...instances].map(({ status }) => status), Array(2).fill({ type: "exited", code: 0 }));
+  assert.equal(instances.length, 1);
+  for (const { status } of [manager, ...instances]) assert.deepEqual(status, { type: "exited", code: 0 });
 });

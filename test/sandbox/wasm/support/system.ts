@@ -1,6 +1,14 @@
 /** Calls the sandbox's system interface directly, so that a test needs no compiler. */
 import { METER_EXPORT } from "../../../../sandbox/wasm/meter/index.ts";
-import { GuestMemory, OFLAGS, PAGE_BYTES, RIGHTS_WRITE, RunMeter, WASI_MODULE, WasiSystem } from "../../../../sandbox/wasm/wasi/index.ts";
+import {
+  GuestMemory,
+  OFLAGS,
+  PAGE_BYTES,
+  RIGHTS_WRITE,
+  RunMeter,
+  WASI_MODULE,
+  WasiSystem,
+} from "../../../../sandbox/wasm/wasi/index.ts";
 
 export const LIMITS = { costMax: 10 ** 12, memoryBytesMax: 4 * PAGE_BYTES, stdoutBytesMax: 1000, stderrBytesMax: 100 };
 export const MEMORY_BYTES = 2 * PAGE_BYTES;

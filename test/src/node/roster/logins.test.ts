@@ -28,7 +28,8 @@ async function organizerWith(...teams) {
   const logins = new Logins({ ...options, store });
   const replyKey = new Uint8Array(32).fill(7);
   const secretsIn = ({ box }) => codec.decode(teamSecrets, decryptDeterministic(replyKey, box), 1000);
-  const ask = (password, username = "ada") => logins.signIn(codec.encode(loginRequest, { username, password, replyKey }));
+  const ask = (password, username = "ada") =>
+    logins.signIn(codec.encode(loginRequest, { username, password, replyKey }));
   /** The team's name, "wrong", or the seconds to wait. */
   async function signIn(password, username) {
     const answer = await ask(password, username);
@@ -49,7 +50,7 @@ const ATTEMPTS = {
   "a generated password in capitals, without dashes": [{ password: GENERATED }, ["K7MPX2QA9DNE"], "Ada"],
   "no password for a generated one": [{ password: GENERATED }, [""], "wrong"],
   "a retired login": [{ issue: RETIRED }, ["crème"], "wrong"],
-};
+} as const;
 
 for (const [name, [login, typed, expected]] of Object.entries(ATTEMPTS)) {
   test(`logins: ${name}: ${expected}`, async () => {

@@ -40,13 +40,19 @@ const LEVELS = [
   ["open tests", {}, false],
   ["secret tests", { evaluators: "organizers" }, true],
   ["final tests", { problems: [plainProblem("a"), plainProblem("b", { finalTests: {} })] }, true],
-];
+] as const;
 
 for (const [level, overrides, hasSecrets] of LEVELS) {
   test(`authority: with ${level}, a contestant's node ${hasSecrets ? "cannot" : "can"} become the sage`, async () => {
     for (const role of ["participant", "juror"]) {
       const live = { ledger: { maps: { members: new Map([[HEIR.id, { role }]]) } } };
-      const registrations = { type: "registrations", registrations: [{ node: HEIR.id, role }, { node: STRANGER.id, role: "participant" }] };
+      const registrations = {
+        type: "registrations",
+        registrations: [
+          { node: HEIR.id, role },
+          { node: STRANGER.id, role: "participant" },
+        ],
+      };
       for (const known of [{ live }, { replies: { registrations } }]) {
         const { code } = await authorityAt(SAGE, { overrides, ...known }).authority.transferTo(HEIR.id);
         assert.equal(code, hasSecrets && role === "participant" ? "contestant" : "was asked to transfer");
@@ -59,7 +65,9 @@ test("authority: only a current holder gets the keys and the desk, and only the 
   const { authority, setStandby, passSeat } = authorityAt(SAGE);
   const givenTo = ({ id }) => {
     const credentials = authority.credentialsFor(id);
-    return [credentials?.keys, credentials?.secret?.bytes, authority.deskFor(id), authority.conditionFor(id)].filter(Boolean);
+    return [credentials?.keys, credentials?.secret?.bytes, authority.deskFor(id), authority.conditionFor(id)].filter(
+      Boolean,
+    );
   };
   assert.deepEqual(givenTo(HEIR), []);
   setStandby(true);
@@ -92,6 +100,9 @@ test("seats: giving the seat to a new machine is a takeover, but giving it to th
     const { seats, setStandby, passSeat } = authorityAt(SAGE);
     if (isStandby) setStandby(true);
     passSeat();
-    assert.deepEqual(seats.changes.map(({ type }) => type), [isStandby ? "standby" : "takeover"]);
+    assert.deepEqual(
+      seats.changes.map(({ type }) => type),
+      [isStandby ? "standby" : "takeover"],
+    );
   }
 });
