@@ -163,7 +163,8 @@ const FAMILIES = {
   "guest-among-members": () => ({ participants: 4, guests: range(0, 3).map(() => ({ comesMs: 0, submissions: [] })) }),
   "cluster-vote-not-stored": restarts("vote", false, 1),
   "promise-not-stored": restarts("vote", true, 1),
-  "sources-not-awaited": restarts("append", true, 1000),
+  // A task that has timed out again and again gets more than a minute for its next attempt.
+  "sources-not-awaited": () => ({ ...restarts("append", true, 1000)(), livenessMs: 240_000 }),
   "sealed-head-ignored": () => ({
     ...restarts("committed", true, 1000)(),
     participants: 9,
