@@ -219,6 +219,6 @@ test("times on the scoreboard use the sandbox's rate", () => {
 
 test("output-only: a cell's time is that of the last submission that improved a test", () => {
   const made = [values(10, 10), values(5, 20), values(10, 20)].map((each) => ["ann", each]);
-  const [{ cells }] = boardOf(standingsOf(rulesOf({ outputOnly: { groups: [1, 1] } }), made), null).rows;
+  const [{ cells }] = boardOf(standingsOf(rulesOf({ ...OPTIMIZED, outputOnly: { groups: [1, 1] } }), made), null).rows;
   assert.equal(cells[0].minutes, 1);
 });

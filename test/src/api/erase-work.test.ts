@@ -28,8 +28,14 @@ async function contestWithWork(t, isReadOnly) {
 
 test("erasing work: a program is still being judged: it is erased once it has its verdict", async (t) => {
   const { network, eraseAda, areKept } = await contestWithWork(t, false);
-  const judging = setTimeout(() => network.wait(2000), 50);
-  t.after(() => clearTimeout(judging));
+  // The verdict comes only after the erasure has found the program waiting.
+  const { outbox } = network.state(network.sage);
+  const lookUp = outbox.of.bind(outbox);
+  let judging;
+  outbox.of = (team) => {
+    judging ??= setImmediate(() => network.wait(2000));
+    return lookUp(team);
+  };
   await eraseAda();
   assert.deepEqual(await areKept(), [false, true, false]);
 });
