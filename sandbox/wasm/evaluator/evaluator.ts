@@ -452,7 +452,7 @@ export class Evaluator {
               case "progress":
                 if (!waiting.isHelper) waiting.progress.report(message.progress);
                 return;
-              case "running":
+              case "heartbeat":
                 return waiting.progress.repeat();
               case "test-request":
                 shared?.ask(member, message.request);

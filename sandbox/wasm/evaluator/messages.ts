@@ -70,7 +70,7 @@ export type FromRunProcess =
   | { readonly type: "ready" }
   | { readonly type: "progress"; readonly progress: JudgeProgress }
   /** The job is long, and its current run is still within the real time that its limit allows. */
-  | { readonly type: "running" }
+  | { readonly type: "heartbeat" }
   | { readonly type: "test"; readonly report: TestReport }
   | { readonly type: "compile"; readonly id: number; readonly request: CompileRequest }
   | { readonly type: "test-request"; readonly request: TestRequest }

@@ -50,7 +50,7 @@ function checkGuards(): void {
     giveUp("this machine is too busy, so the program was stopped");
   else if (nowMs - reportedAtMs >= REPORT_EVERY_MS) {
     reportedAtMs = nowMs;
-    send({ type: "running" });
+    send({ type: "heartbeat" });
   }
 }
 
