@@ -3,6 +3,7 @@
  * One compliance suite (`test/compliance/sandbox`) runs against each. Contract: sandbox.md.
  */
 import type { CheckerMessage } from "../protocol/model/checker-messages.ts";
+import type { EarlierPrices } from "../protocol/model/earlier-prices.ts";
 import type { Explanation, StressFault } from "../protocol/model/explanation.ts";
 import type { JudgingPause, JudgingTurn } from "../protocol/model/judging-turn.ts";
 import type { Language } from "../protocol/model/language.ts";
@@ -117,6 +118,8 @@ export interface PackReference {
 export interface JudgeOptions {
   /** The language packs that the submission and the package's programs may use. `withPacks` sets them. */
   readonly packs?: readonly PackReference[] | undefined;
+  /** For `warm`: the prices that the tasks will have. Earlier ones need other interpreters. `withPrices` sets them. */
+  readonly prices?: EarlierPrices | undefined;
   /** Cancels at once: the promise rejects with the signal's reason and nothing of the run is left. */
   readonly signal?: AbortSignal;
   /** The embedded sandbox repeats the last progress twice a minute, so that a long test is not taken for a hang. */

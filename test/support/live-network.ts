@@ -31,6 +31,8 @@ export interface LiveNetworkOptions {
   /** The profile that the contest is made with, if the organizer has language packs that the nodes lack. */
   readonly organizerProfile?: Sandbox["profile"];
   readonly sessionMs?: number;
+  /** Makes the contest of an older release. */
+  readonly protocol?: number;
   /** A further sage, `sage2`: the machine of another organizer. */
   readonly hasSecondSage?: boolean;
   /** The test opens the contest, so `start` returns once all nodes are registered. */
@@ -192,7 +194,12 @@ export class LiveNetwork {
         listen: ["/ip4/127.0.0.1/tcp/0"],
         announce: [],
         nowMs: Date.now(),
-        overrides: { clusterSize, councilSize: 3, ...(sessionMs === undefined ? {} : { sessionMs }) },
+        overrides: {
+          clusterSize,
+          councilSize: 3,
+          ...(sessionMs === undefined ? {} : { sessionMs }),
+          ...(this.#options.protocol === undefined ? {} : { protocol: this.#options.protocol }),
+        },
       });
       return await this.#serve(parts, organized);
     });

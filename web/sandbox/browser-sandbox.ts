@@ -107,7 +107,7 @@ export class BrowserSandbox implements Sandbox {
   }
 
   async warm(languages: readonly Language[], options: JudgeOptions = {}): Promise<void> {
-    await this.#carryOut({ type: "warm", languages }, languages, options);
+    await this.#carryOut({ type: "warm", languages, prices: options.prices }, languages, options);
   }
 
   /** Frees the workers' memory. A later job starts new ones. */

@@ -226,7 +226,7 @@ export class Evaluator {
   async warm(client: string, languages: readonly Language[], options: JobOptions = {}): Promise<void> {
     const run = async (some: readonly Language[]): Promise<void> => {
       if (some.length === 0) return;
-      const job: Job = { type: "warm", languages: some };
+      const job: Job = { type: "warm", languages: some, prices: options.prices };
       // One process builds the machine's cached files, and the others then find them.
       await this.carryOut(client, job, options);
       if (this.#options.workers === 1 || this.#options.shortLived || this.#closed) return;

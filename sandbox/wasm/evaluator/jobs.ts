@@ -1,4 +1,5 @@
 /** Carries out jobs in the calling thread: Node's run thread, or a browser's worker. */
+import type { EarlierPrices } from "../../../protocol/model/earlier-prices.ts";
 import type { Language } from "../../../protocol/model/language.ts";
 import type { CompileOutcome, Runner, Toolchain } from "../../engine.ts";
 import {
@@ -129,20 +130,25 @@ export class JobRunner {
         return { type: "prepare" };
       }
       case "warm":
-        for (const language of job.languages) await this.#warm(language);
+        for (const language of job.languages) await this.#warm(language, job.prices ?? {});
         return { type: "warm" };
     }
   }
 
-  async #warmInterpreter(language: Language): Promise<void> {
+  async #warmInterpreter(language: Language, prices: EarlierPrices): Promise<void> {
     await this.#interpreted.get(language)?.warm();
     const program = firstProgramOf(language);
-    if (program !== undefined) await runFreely(program, this.#engine, COST_PER_VIRTUAL_MS);
+    if (program === undefined) return;
+    // An older contest runs its programs in a second interpreter, and only checks their syntax in the usual one.
+    const { engines } = this.#options.warming;
+    if (language === "python3" && prices.plainPython) engines.python().warmPlain();
+    if (language !== "python3" && prices.plainJavaScript) engines.javascript().warmPlain();
+    await runFreely({ ...program, ...prices }, this.#engine, COST_PER_VIRTUAL_MS);
   }
 
-  async #warm(language: Language): Promise<void> {
+  async #warm(language: Language, prices: EarlierPrices): Promise<void> {
     const sample = sampleOf(language);
-    if (sample === undefined) return await this.#warmInterpreter(language);
+    if (sample === undefined) return await this.#warmInterpreter(language, prices);
     const compiled = await this.#compile({ language, sources: [sample], limits: FREE_RUN_COMPILE_LIMITS });
     if (compiled.type === "compiled") await this.#options.warming.warm(compiled.program);
   }

@@ -1,4 +1,5 @@
 /** Messages between the evaluator and its processes. They are plain data, sent by structured clone. */
+import type { EarlierPrices } from "../../../protocol/model/earlier-prices.ts";
 import type { Language } from "../../../protocol/model/language.ts";
 import type { Problem } from "../../../protocol/model/problem.ts";
 import type { TestOutcome } from "../../judging/index.ts";
@@ -25,7 +26,7 @@ export type Job =
     }
   | { readonly type: "run"; readonly task: RunTask }
   | { readonly type: "prepare"; readonly problem: Problem; readonly packageDirectory: string }
-  | { readonly type: "warm"; readonly languages: readonly Language[] };
+  | { readonly type: "warm"; readonly languages: readonly Language[]; readonly prices?: EarlierPrices | undefined };
 
 export type JobResult =
   | { readonly type: "judge"; readonly result: TurnResult }

@@ -24,6 +24,8 @@ export interface JavaScriptEngine {
   warm(): void;
   /** Prepares the interpreter for `plainJavaScript` now, instead of at its first run. */
   loadPlain(): void;
+  /** As `warm`, for that interpreter. */
+  warmPlain(): void;
   /** Compiles every source without running it. */
   checkSyntax(
     program: JavaScriptProgram,
@@ -65,12 +67,8 @@ export function createJavaScriptEngine(options: InterpreterOptions): JavaScriptE
     run: (program, input, limits, io) =>
       execute({ ...(limits.plainJavaScript ? loadPlain() : current), program, input, limits, io }, runMain),
     loadPlain,
-    warm: () => {
-      const sources = [{ name: "main.js", bytes: new TextEncoder().encode(WARM_SOURCE) }];
-      const program: JavaScriptProgram = { type: "javascript", sources };
-      const job: Job = { ...current, program, input: NO_INPUT, limits: WARM_LIMITS, io: undefined };
-      current.code.warm(WARMING_RUNS, () => void execute(job, runMain));
-    },
+    warm: () => warm(current),
+    warmPlain: () => warm(loadPlain()),
     checkSyntax: (program, limits) => {
       const outcome = execute({ ...current, program, input: NO_INPUT, limits, io: undefined }, checkAll);
       return { outcome, valid: outcome.status.type === "exited" && outcome.status.code === 0 };
@@ -90,6 +88,13 @@ function loadInterpreter(settings: InterpreterSettings, kind: string): Interpret
   const prepared = withQuickCodeOnly(() => prepareJavaScript(cache, settings.meter));
   const code = new LearningModule(prepared.module, { cache, kind, wireHash: prepared.key, ...CODE_KEPT });
   return { prepared, code, settings };
+}
+
+function warm(interpreter: Interpreter): void {
+  const sources = [{ name: "main.js", bytes: new TextEncoder().encode(WARM_SOURCE) }];
+  const program: JavaScriptProgram = { type: "javascript", sources };
+  const job: Job = { ...interpreter, program, input: NO_INPUT, limits: WARM_LIMITS, io: undefined };
+  interpreter.code.warm(WARMING_RUNS, () => void execute(job, runMain));
 }
 
 interface Job extends Interpreter {

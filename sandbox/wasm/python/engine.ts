@@ -42,6 +42,8 @@ export interface PythonEngine {
   warm(): void;
   /** Prepares the interpreter for `plainPython` now, instead of at its first run. */
   loadPlain(): void;
+  /** As `warm`, for that interpreter. */
+  warmPlain(): void;
   /** Compiles every source without running it. @returns the messages of the compiler; empty when all is well. */
   checkSyntax(program: PythonProgram, limits: RunLimits): { readonly outcome: RunOutcome; readonly valid: boolean };
 }
@@ -99,10 +101,11 @@ export function createPythonEngine(options: PythonOptions): PythonEngine {
     ...current,
     run: (program, input, limits, io) => (limits.plainPython ? loadPlain() : current).run(program, input, limits, io),
     loadPlain,
+    warmPlain: () => loadPlain().warm(),
   };
 }
 
-type Engine = Omit<PythonEngine, "loadPlain">;
+type Engine = Omit<PythonEngine, "loadPlain" | "warmPlain">;
 
 function engineOf(build: PythonBuild, options: PythonOptions): Engine {
   const settings = settingsOf(options, "python", build.name);

@@ -5,6 +5,7 @@
  */
 import * as v from "valibot";
 import type { Hash, Instant, Problem } from "../../../protocol/model/index.ts";
+import type { EarlierPrices } from "../../../protocol/model/earlier-prices.ts";
 import { DRAFT_CHARACTERS_MAX, DRAFTS_AT_ONCE } from "../../../protocol/model/guest-draft.ts";
 import { LOGIN_BYTES_MAX } from "../../../protocol/model/login.ts";
 import type { LogReply } from "../handlers/guests.ts";
@@ -42,6 +43,8 @@ interface RunKit {
   readonly problem: Problem;
   readonly profile: string;
   readonly checksAreOff: boolean;
+  /** Hosts of 0.6.0 and earlier omit it. */
+  readonly prices?: EarlierPrices;
   readonly files: readonly { readonly name: string; readonly content: string }[];
 }
 

@@ -2,6 +2,7 @@
 import { createReadStream } from "node:fs";
 import { earlierPricesOf } from "../../../protocol/model/earlier-prices.ts";
 import type { JudgeOptions, JudgeProfile, PackReference, Sandbox } from "../../../sandbox/index.ts";
+import { withPrices } from "../../../sandbox/judging/index.ts";
 import {
   openPack,
   packProfileOf,
@@ -104,15 +105,11 @@ export class ContestPacks {
       ...options,
       packs: await this.#use(languages, options.signal),
     });
-    const prices = earlierPricesOf(manifest);
-    return {
+    const withContestPacks: Sandbox = {
       profile: { ...own.profile, languages: LANGUAGES.filter(has) },
       judge: async (task, options) =>
-        await own.judge(
-          { ...task, ...prices },
-          await needing([task.language, ...programLanguagesOf(task.problem)], options),
-        ),
-      run: async (task, options) => await own.run({ ...task, ...prices }, await needing(runLanguagesOf(task), options)),
+        await own.judge(task, await needing([task.language, ...programLanguagesOf(task.problem)], options)),
+      run: async (task, options) => await own.run(task, await needing(runLanguagesOf(task), options)),
       prepare: async (problem, directory, options) =>
         await own.prepare(problem, directory, await needing(programLanguagesOf(problem), options)),
       warm: async (languages, options) => await own.warm(languages, await needing(languages, options)),
@@ -121,6 +118,7 @@ export class ContestPacks {
       unload: async () => await own.unload?.(),
       close: () => own.close(),
     };
+    return withPrices(withContestPacks, earlierPricesOf(manifest));
   };
 
   async #use(languages: readonly Language[], signal: AbortSignal | undefined): Promise<readonly PackReference[]> {

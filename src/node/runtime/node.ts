@@ -150,6 +150,7 @@ export class RunningNode {
       library,
       sandbox,
       () => this.manifest()?.checkedRuns !== false || this.practice.areTestsReleased(),
+      () => this.manifest(),
     );
     this.#results = new StoredResults(machine);
     const hasAutomatic = hasAutomaticSlots(options.settings);

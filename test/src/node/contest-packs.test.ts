@@ -39,6 +39,7 @@ async function nodeWith(t, { entry: change = {}, profile = PROFILE, protocol = 3
       profile,
       run: async (task, options) => (["python3", "javascript"].includes(task.language) ? task : options.packs),
       judge: async (task) => task,
+      warm: async (_languages, options) => options.prices,
       unload: async () => "unloaded",
     }),
     profile,
@@ -111,6 +112,7 @@ test("contest packs: only a contest before protocol 7 charges JavaScript like Qu
     const sandbox = await (await nodeWith(t, { protocol })).packs.sandbox();
     assert.equal((await sandbox.judge(task)).plainJavaScript, isPlain);
     assert.equal((await sandbox.run(task)).plainJavaScript, isPlain);
+    assert.equal((await sandbox.warm(["javascript"])).plainJavaScript, isPlain);
   }
 });
 

@@ -4,6 +4,7 @@
  */
 import { hostname } from "node:os";
 import path from "node:path";
+import { PROTOCOL } from "../../../protocol/model/index.ts";
 import { FakeSandbox } from "../../../sandbox/index.ts";
 import { GuestService } from "../../../src/api/service/index.ts";
 import { NodeService } from "../../../src/api/service/index.ts";
@@ -56,6 +57,7 @@ export class Room {
     sessionMs = 600_000,
     sandbox = new FakeSandbox(),
     languages = "python3",
+    protocol = PROTOCOL,
   } = {}): Promise<Room> {
     const folder = await writeFolder({
       ...FILES,
@@ -70,6 +72,7 @@ export class Room {
       sessionMs,
       clusterSize: MACHINES,
       sandbox,
+      protocol,
       isOpenedByHand: true,
     });
     const room = new Room(folder, network);

@@ -1,4 +1,5 @@
 /** One person's training on an archived contest: upsolving, or a virtual participation beside the real teams. */
+import { withPrices } from "../../../../sandbox/judging/index.ts";
 import type { StandingsView, SubmissionView } from "../../../../sessions/index.ts";
 import {
   elapsedMs,
@@ -9,6 +10,7 @@ import {
   replayFrom,
   replayFrozenFrom,
 } from "../../../../protocol/contest/index.ts";
+import { earlierPricesOf } from "../../../../protocol/model/earlier-prices.ts";
 import { type Instant, nobleSigner, type NodeId } from "../../../../protocol/model/index.ts";
 import { type LocalJudge, SubmissionQueue, type TextStore } from "../../../node/practice/queue/index.ts";
 import { ApiError } from "../../client/errors.ts";
@@ -39,7 +41,10 @@ export class TrainingSession {
     this.published = published;
     this.record = published.record;
     this.now = now as () => Instant;
-    this.judge = { sandbox, use: async (id) => await published.open(this.withTests(id).id, "all") };
+    this.judge = {
+      sandbox: async () => withPrices(await sandbox(), earlierPricesOf(this.record.manifest)),
+      use: async (id) => await published.open(this.withTests(id).id, "all"),
+    };
     this.submissions = new SubmissionQueue(store, TRAINEE, this.judge);
     this.#texts = store;
   }

@@ -9,7 +9,7 @@ import { setMaterials } from "../../../../src/archive/index.ts";
 import { boardOf, newStandings, record } from "../../../../protocol/contest/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { eventually } from "../../../support/eventually.ts";
-import { releasedSample } from "../../../support/released.ts";
+import { RELEASES, releasedSample } from "../../../support/released.ts";
 import { sharedSandbox } from "../../../support/sandbox.ts";
 
 const RIGHT = `const [, ...all] = require("fs").readFileSync(0, "utf8").trim().split(/\\s+/).map(BigInt);
@@ -154,4 +154,22 @@ test("training: an archive that was changed: it is refused with the reason", asy
   const bytes = await readFile(archive);
   await writeFile(path.join(directory, "changed"), bytes.fill(0, bytes.length - 60, bytes.length - 50));
   await assert.rejects(openArchivedContest(path.join(directory, "changed"), directory), /checksum does not match/);
+});
+
+test("training: an archive of 0.6.0: JavaScript gets the verdicts and the times that it got in the contest", async (t) => {
+  const directory = await temporaryDirectory(t);
+  const older = await openArchivedContest(path.join(RELEASES, "55a38c2.javascript.dikast-archive"), directory);
+  const training = new Training(older, await temporaryDirectory(t), async () => sandbox, Date.now);
+  const service = new ArchiveService({ training, dataDirectory: "", version: "test", editorPorts: [] });
+  t.after(() => service.close());
+  const [{ submission: accepted }] = older.kept;
+  training.recognize(accepted.submitter);
+  const { files } = await service.call("source", { submission: accepted.id });
+  const [{ filename, text }] = files;
+  const request = { problem: "A", language: accepted.language, filename, source: btoa(text) };
+  const { submission } = await service.call("submit", request);
+  await eventually("the verdict", () => training.submissions.view(submission)?.verdict !== null, 120_000);
+  const [{ result }] = training.submissions.all();
+  const { verdict, costMax } = accepted.statement;
+  assert.deepEqual([result.verdict, Math.max(...result.tests.map(({ cost }) => cost))], [verdict, costMax]);
 });
