@@ -1,4 +1,5 @@
 import { createConnection } from "node:net";
+import type { EarlierPrices } from "../../../protocol/model/earlier-prices.ts";
 import type { Language } from "../../../protocol/model/language.ts";
 import type { Problem } from "../../../protocol/model/problem.ts";
 import { listenLocally, type LocalConnection, socketOf } from "../../../system/platform/index.ts";
@@ -11,6 +12,7 @@ import {
   SandboxError,
   type TestReport,
 } from "../../sandbox.ts";
+import { withPrices } from "../../judging/index.ts";
 import { createEvaluator } from "./create.ts";
 import type { Evaluator } from "./evaluator.ts";
 import { receiveFrames, sendFrame } from "./framing.ts";
@@ -28,12 +30,25 @@ export type HostRequest =
     }
   | { readonly id: number; readonly type: "run"; readonly task: RunTask; readonly isTrial: boolean }
   | { readonly id: number; readonly type: "prepare"; readonly problem: Problem; readonly packageDirectory: string }
-  | { readonly id: number; readonly type: "warm"; readonly languages: readonly Language[] }
+  | {
+      readonly id: number;
+      readonly type: "warm";
+      readonly languages: readonly Language[];
+      readonly prices?: EarlierPrices | undefined;
+    }
   | { readonly id: number; readonly type: "cancel" };
+
+/**
+ * Both sides of a connection say this since 0.7.0. Release 0.6.0 has the same judge profile, but only the plain price
+ * of JavaScript: its nodes never ask for `plainJavaScript`, and its evaluator always charges it.
+ */
+export interface KnownPrices {
+  readonly hasNodePrices?: true;
+}
 
 export type HostReply =
   /** The first message of every connection. */
-  | { readonly type: "hello"; readonly profile: JudgeProfile }
+  | ({ readonly type: "hello"; readonly profile: JudgeProfile } & KnownPrices)
   | { readonly type: "progress"; readonly id: number; readonly progress: JudgeProgress }
   | { readonly type: "test"; readonly id: number; readonly report: TestReport }
   | { readonly type: "result"; readonly id: number; readonly result: unknown }
@@ -105,14 +120,15 @@ function isServed(socketPath: string): Promise<boolean> {
 }
 
 function serveClient(connection: LocalConnection, evaluator: Evaluator, profile: JudgeProfile, client: string): void {
-  const sandbox = new LocalSandbox(evaluator, profile, client, () => Promise.resolve());
+  const own = new LocalSandbox(evaluator, profile, client, () => Promise.resolve());
   const { socket, open, begin, cancel } = connection;
   const reply = (message: HostReply): void => {
     if (!socket.destroyed) sendFrame(socket, message);
   };
   const carryOut = async (
-    request: Exclude<HostRequest, { readonly type: "cancel" }> & Pick<JudgeOptions, "packs">,
+    request: Exclude<HostRequest, { readonly type: "cancel" }> & Pick<JudgeOptions, "packs"> & KnownPrices,
   ): Promise<unknown> => {
+    const sandbox = request.hasNodePrices ? own : withPrices(own, { plainJavaScript: true });
     const common = { signal: begin(request.id), packs: request.packs };
     const onProgress = (progress: JudgeProgress): void => reply({ type: "progress", id: request.id, progress });
     const onTest = (report: TestReport): void => reply({ type: "test", id: request.id, report });
@@ -130,7 +146,7 @@ function serveClient(connection: LocalConnection, evaluator: Evaluator, profile:
         case "prepare":
           return await sandbox.prepare(request.problem, request.packageDirectory, common);
         case "warm":
-          return await sandbox.warm(request.languages, { packs: request.packs });
+          return await sandbox.warm(request.languages, { packs: request.packs, prices: request.prices });
       }
     } finally {
       open.delete(request.id);
@@ -150,5 +166,5 @@ function serveClient(connection: LocalConnection, evaluator: Evaluator, profile:
         }),
     );
   });
-  reply({ type: "hello", profile });
+  reply({ type: "hello", profile, hasNodePrices: true });
 }
