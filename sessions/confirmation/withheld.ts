@@ -22,9 +22,9 @@ const MISSED_CHECKS = 3;
 export const noteUnanswered = rule((m: Machine, live: Live, submission: LedgerSubmission): void => {
   const { confirming } = live;
   const { id, loggedAt, council } = submission;
-  if (!mayCount(submission)) return;
-  countRefusal(m, live, submission);
-  if (confirming.withheld.has(id)) return;
+  // Late work can count in a grade, and a rejudging waits for its source too.
+  if (mayCount(submission) || live.ledger.administration.finalized === null) countRefusal(m, live, submission);
+  if (!mayCount(submission) || confirming.withheld.has(id)) return;
   const isRecent = m.now - (submission.verdict?.at ?? loggedAt) < STALLED_AFTER * m.timing.deadMs;
   if (!isRecent && !council.some((node) => m.peers.get(node)?.connected === true)) return;
   confirming.withheld.add(id);

@@ -248,8 +248,9 @@ export class ContestWorld {
   /** A wrong clock that sets the start, with no machine there to check it, shifts all times alike and harms no one. */
   #wouldShiftContest(): boolean {
     const { mishap, faults, participants } = this.scenario;
-    if (mishap?.type !== "wrong-clock" || faults.length === 0 || participants > 0 || !hasFacts(this.scenario))
-      return false;
+    const isAlone =
+      faults.length > 0 && (participants === 0 || faults.filter(({ type }) => type === "crash").length > 1);
+    if (mishap?.type !== "wrong-clock" || !isAlone || !hasFacts(this.scenario)) return false;
     return this.world.hosts.every((host) => this.stateOf(host)?.live == null);
   }
 

@@ -292,8 +292,10 @@ export class Organizer {
     if (scenario.mishap?.type !== "wrong-clock" || !mayLackHelp(scenario)) return;
     if (world.now < (scenario.safetyMs + REUNION_MS) * 1000) return;
     const aheadMs = state.now - contestTime(world.now);
-    const isFinal = state.live?.ledger.administration.finalized != null;
-    if (!isFinal && (aheadMs > WATCH_ERROR_MS || aheadMs < -LOST_TIME_MS_MAX)) return;
+    // If no machine with the right time can outvote it, the organizer has to continue with the wrong one.
+    const isStuck =
+      state.live?.ledger.administration.finalized != null || world.now >= (scenario.safetyMs + 6 * REUNION_MS) * 1000;
+    if (!isStuck && (aheadMs > WATCH_ERROR_MS || aheadMs < -LOST_TIME_MS_MAX)) return;
     world.after(0, () => world.command(node, { type: "trust-clock", clock: "contest" } as ParticipantCommand));
   }
 

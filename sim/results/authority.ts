@@ -53,10 +53,15 @@ export function isUnauthorized({ contest, confirmed }: History, { node, givenMs,
   return node === contest.scenario.removal?.removed && givenMs > removedMs && !isConfirmed;
 }
 
-/** Whether it rests on the word of a machine that the organizer then removed without having heard of it. */
+/**
+ * Whether it rests on the word of a machine that the organizer then removed, or took the seat back from, without having
+ * heard of it.
+ */
 export function restsOnRemoved(history: History, node: number, toldMs: number, witnesses: readonly number[]): boolean {
   const { scenario, organizer } = history.contest;
   const { removal } = scenario;
+  const isSuccessor = (witness: number): boolean => witness >= scenario.sages && history.successors.has(witness);
+  if (history.reclaimsMs.length > 0 && witnesses.some(isSuccessor)) return true;
   if (removal === undefined || organizer.removedMs === Infinity || !witnesses.includes(removal.removed)) return false;
   return !hadReached(history, { node, doneMs: toldMs }, removal.by, organizer.removedMs);
 }

@@ -83,6 +83,8 @@ export class History {
   readonly confirmed = new Set<Hash>();
   /** When a sage took its seat back from a machine that may not have heard of it. */
   readonly reclaimsMs: number[] = [];
+  /** The machines that a seat was handed to. */
+  readonly successors = new Set<number | undefined>();
   /** Whether an organizer's machine has dated something by a wrong clock, which no other machine could correct. */
   hasUsedWrongClock = false;
   readonly #requests = new Map<string, OpenRequest>();
@@ -199,7 +201,10 @@ export class History {
   }
 
   #noteNotice(host: Host, notice: Notice): void {
-    if (notice.type === "authority-passed") this.#noteSeatsChanged();
+    if (notice.type === "authority-passed") {
+      this.successors.add(this.contest.nodeOf.get(notice.to));
+      this.#noteSeatsChanged();
+    }
     if (notice.type === "roster") this.announcedStartsMs.add(notice.startsAt - EPOCH_MS);
     if (notice.type !== "submission-accepted" && notice.type !== "submission-attested") return;
     const submission = this.submissions.get(notice.submission);

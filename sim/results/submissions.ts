@@ -222,10 +222,24 @@ export function* falseVerdicts({ history, shown }: Evidence): Generator<Finding>
     // Finalizing ends the confirmations of practice.
     if (each.practice && shown.administration.finalized !== null) continue;
     if (truth === undefined || verdict === undefined || ruledOn.has(each.id)) continue;
+    if (shown.administration.finalized !== null && isAfterSolving(history, shown, each)) continue;
     // No machine can check this one, so finalizing stops for a person.
     if (truth.verdict === "JE" && shown.administration.finalized === null) continue;
     // A cheater that hides its source from the organizer has no right to any verdict but a rejection.
     if (verdict !== truth.verdict && (truth.isHonest || verdict === "AC"))
       yield { promise: "verdicts", what: `${nameOf(truth)} has ${verdict} instead of ${truth.verdict}` };
   }
+}
+
+/** Such a verdict is not on the scoreboard, so finalizing does not wait for its confirmation. */
+function isAfterSolving(
+  history: History,
+  { standings }: Ledger,
+  { id, submitter, problem, at }: LedgerSubmission,
+): boolean {
+  const earlier = standings.submissions.get(submitter)?.filter((each) => each.id !== id && each.at < at) ?? [];
+  const isSolved = earlier.some(
+    (each) => each.problem === problem && history.submissions.get(each.id)?.verdict === "AC",
+  );
+  return isSolved && standings.rules.type === "icpc";
 }

@@ -22,7 +22,6 @@ import { isOpenFor } from "../../result/outcomes.ts";
 import { findingsIn, stampIn, startIn, submissionIn } from "../../result/reading.ts";
 import { addFact, type Changed } from "../../result/result.ts";
 import { keepsVouching } from "../administration/authority.ts";
-import { COUNCIL_LEAD_MS } from "../../result/times.ts";
 import { hiddenFrom } from "../administration/hidden-from.ts";
 import { isCountersigned } from "../administration/teams.ts";
 import { isContestant } from "../administration/windows.ts";
@@ -35,11 +34,15 @@ import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import { addEarlyAnswers, followAuthority, IGNORED_MAX, mayHaveDecided } from "./decisions.ts";
 import { outcomeIn, showOutcome, showOutcomes, showRules } from "./showing.ts";
 import { earliestStamp, type FactBook, hasFact } from "./state.ts";
+import { COUNCIL_LEAD_MS } from "../../result/times.ts";
 
 /** An honest team needs one, or two after a split, and the same again for each restart. */
 const STARTS_MAX = 8;
 /** An honest log has one for the receipt, and perhaps one for each council that attested it. */
 export const COUNCIL_STAMPS_MAX = 6;
+
+/** A submission normally reaches the leader within this time. */
+const DELIVERY_MS = 1000;
 
 export function isHeaderSigned(verifier: Verifier, { basis: { contest } }: Ledger, header: SignedMessage): boolean {
   const body = openHeader(header);
@@ -80,7 +83,7 @@ export function addReceipt(
   const latestAt = Math.max(entry.at, fact.signedAt, at);
   const receipt = { ...entry, submitter: team, problem: problem.id, at: latestAt, practice, council: ledger.council };
   // A leader that dates a rival's receipt ten minutes late must not make that team wait for ten minutes.
-  const pacedAt = Math.min(entry.at, fact.signedAt + COUNCIL_LEAD_MS);
+  const pacedAt = Math.min(entry.at, fact.signedAt + DELIVERY_MS);
   const submission = recordReceipt(ledger, { ...receipt, pacedAt }, block);
   protectReceipt(ledger, submission, hiddenFrom(ledger, Math.max(block.at, latestAt)));
   showOutcome(ledger, book, submission);
