@@ -136,10 +136,10 @@ function solutionIn(folder: string, file: string): Solution | undefined {
   const found = statSync(whole, { throwIfNoEntry: false });
   if (language === undefined || found?.isFile() !== true || found.size > SOURCE_BYTES_MAX) return undefined;
   const name = file.split(path.sep).join("/");
-  return { name, language, text: textOf(readFileSync(whole), name), group: null, problem: null };
+  return { name, language, text: decodeOrWarn(readFileSync(whole), name), group: null, problem: null };
 }
 
-function textOf(bytes: Uint8Array, name: string): string {
+function decodeOrWarn(bytes: Uint8Array, name: string): string {
   const decoded = decodeText(bytes);
   if (decoded.type === "text") return decoded.text;
   process.stderr.write(`${printable(name)} ${decoded.reason}; comparing the readable parts\n`);
@@ -175,7 +175,7 @@ async function solutionsOf(archive: string, keyFile: string | undefined): Promis
       return {
         name,
         language: submission.language,
-        text: files.map(({ file }) => textOf(readFileSync(file), name)).join("\n"),
+        text: files.map(({ file }) => decodeOrWarn(readFileSync(file), name)).join("\n"),
         group: submission.submitter,
         problem: submission.problem,
       };

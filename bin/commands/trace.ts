@@ -61,7 +61,7 @@ Examples:
           prefix === undefined ? last : byPrefix(submissions, (each) => each.submission, prefix, "submission");
         const { trace } = await api.call("trace", { submission });
         if (options.json === true) printJson({ type: "trace", ...trace });
-        else print(textOf(trace));
+        else print(formatTrace(trace));
       });
     });
 }
@@ -71,7 +71,7 @@ function wordsOf(name: TraceSpan["name"], attempt: number | null): string {
   return name === "assign" ? `assigns it again (attempt ${attempt})` : `${WORDS[name]} (attempt ${attempt})`;
 }
 
-function textOf({ submission, spans, silent, choices = [] }: Trace): string {
+function formatTrace({ submission, spans, silent, choices = [] }: Trace): string {
   const { problem, language, verdict } = submission;
   const begun = spans[0]?.from ?? 0;
   const whole = spans.reduce((latest, { to }) => Math.max(latest, to), begun) - begun;

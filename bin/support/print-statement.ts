@@ -55,7 +55,7 @@ export function printStatement(
   const { label, name, files } = statement;
   print(styled("bold", `${printable(label)}  ${printable(name)}`));
   print(forTerminal(`${limitsText(statement)}\n`));
-  const text = textOf(statement, language);
+  const text = statementAsText(statement, language);
   print(isTerminal() ? forTerminal(withLongLines(text)) : text);
   for (const sample of samples) {
     print(styled("bold", `\nSample ${printable(sample.name)}`));
@@ -69,7 +69,7 @@ export function printStatement(
     print(`\n${counted(attachments.length, "attachment")}: dikast statement ${printable(label)} --out DIR`);
 }
 
-function textOf({ label, files }: SerializedStatement, language: string | undefined): string {
+function statementAsText({ label, files }: SerializedStatement, language: string | undefined): string {
   const found = statementFiles(files.map((file) => file.path));
   const languages = [...new Set(found.map((each) => each.language))];
   const wanted = language ?? (languages.includes("en") ? "en" : languages[0]);

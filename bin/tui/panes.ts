@@ -52,14 +52,14 @@ const TEXTS: Readonly<Record<Tab, (view: View) => string>> = {
   Messages: messagesText,
 };
 
-function forProblem({ problem, data, directory, works }: View, textOf: (problem: ProblemView) => string): string {
+function forProblem({ problem, data, directory, works }: View, render: (problem: ProblemView) => string): string {
   const atStart = `At the start, each problem gets a folder in ${printable(directory)}. Save a solution there, and its tests run here.`;
   if (data.status.window?.isClosed === true)
     return `The problems open when your own time starts.${data.status.window.mayStart ? " Press b to begin." : ""}\n\n${atStart}`;
   if (problem === undefined) return `The organizer has not sent the problems yet.\n\n${atStart}`;
   if (problem.state !== "open") return `${styled("bold", problemTitle(problem))}: ${stateText(problem)}\n\n${atStart}`;
   const fault = works.get(problem.id)?.fault;
-  return `${fault === undefined ? "" : `${styled("red", printable(fault))}\n\n`}${textOf(problem)}`;
+  return `${fault === undefined ? "" : `${styled("red", printable(fault))}\n\n`}${render(problem)}`;
 }
 
 function testsText({ works, directory }: View, problem: ProblemView): string {

@@ -108,7 +108,7 @@ class ShellState {
   assign(command: ShellCommand): void {
     for (const word of command.words) {
       const [first, ...others] = word;
-      const [, name = "", value = ""] = /^([A-Za-z_][A-Za-z0-9_]*)=(.*)$/s.exec(textOf(first)) ?? [];
+      const [, name = "", value = ""] = /^([A-Za-z_][A-Za-z0-9_]*)=(.*)$/s.exec(partText(first)) ?? [];
       this.#variables.set(name, this.valueOf([{ type: "text", text: value }, ...others], command));
     }
   }
@@ -205,7 +205,7 @@ function plain(word: Word): string {
   return word.map((part) => (part.type === "text" ? part.text : part.type === "folder" ? "." : "$")).join("");
 }
 
-function textOf(part: Part | undefined): string {
+function partText(part: Part | undefined): string {
   return part?.type === "text" ? part.text : "";
 }
 

@@ -20,7 +20,7 @@ import type { PackageFile, ProblemFiles, RenderedProblem, RenderedSample, Render
 import { namesOf } from "./names.ts";
 import { SamplePlaces } from "./sample-places.ts";
 import { samplesOf } from "./samples.ts";
-import { textOf } from "./text.ts";
+import { decodeStatementFile } from "./text.ts";
 import { wordsOf } from "./words.ts";
 
 export type { PackageFile, ProblemFiles, RenderedProblem, RenderedSample, RenderedStatement };
@@ -68,7 +68,7 @@ function statement(
   const budget = new Budget();
   const bytes = problem.files.find((file) => file.path === path)?.bytes ?? new Uint8Array();
   if (bytes.length > SOURCE_BYTES_MAX) budget.warn("only the first 1 MiB of the statement is shown");
-  const { nodes, title } = parse(textOf(bytes.subarray(0, SOURCE_BYTES_MAX)), type, {
+  const { nodes, title } = parse(decodeStatementFile(bytes.subarray(0, SOURCE_BYTES_MAX)), type, {
     name,
     images: new Images(problem.id, folder, problem.files, budget),
     samples: new SamplePlaces(samples, budget),

@@ -2,7 +2,7 @@
 import { parse } from "yaml";
 import { yamlExcess } from "../../system/yaml/index.ts";
 import type { PackageFile } from "./model.ts";
-import { textOf } from "./text.ts";
+import { decodeStatementFile } from "./text.ts";
 
 const BYTES_MAX = 256 * 1024;
 
@@ -11,7 +11,7 @@ export function namesOf(files: readonly PackageFile[]): ReadonlyMap<string, stri
   if (file === undefined || file.bytes.length > BYTES_MAX) return new Map();
   let document: unknown;
   try {
-    const text = textOf(file.bytes);
+    const text = decodeStatementFile(file.bytes);
     if (yamlExcess(text) !== undefined) return new Map();
     document = parse(text, { logLevel: "silent", uniqueKeys: false });
   } catch {

@@ -3,7 +3,7 @@
  * that are judged.
  */
 import type { PackageFile, RenderedSample } from "./model.ts";
-import { textOf } from "./text.ts";
+import { decodeStatementFile } from "./text.ts";
 
 const FOLDER = "data/sample/";
 /** A page shows samples for reading; whole files are among the attachments' downloads. */
@@ -34,7 +34,7 @@ function byName(a: string, b: string): number {
 function sample(path: string, files: ReadonlyMap<string, Uint8Array>): RenderedSample {
   const name = path.slice(FOLDER.length);
   const interaction = files.get(`${path}.interaction`);
-  if (interaction !== undefined) return { type: "interaction", name, turns: turnsOf(textOf(interaction)) };
+  if (interaction !== undefined) return { type: "interaction", name, turns: turnsOf(decodeStatementFile(interaction)) };
   const input = first(path, INPUTS, files);
   const answer = first(path, ANSWERS, files);
   return { type: "run", name, input: input.text, answer: answer.text, cut: input.cut || answer.cut };
@@ -48,7 +48,7 @@ function first(
   const bytes =
     endings.map((ending) => files.get(path + ending)).find((each) => each !== undefined) ?? new Uint8Array();
   const cut = bytes.length > SHOWN_BYTES_MAX;
-  return { text: textOf(cut ? startOf(bytes) : bytes), cut };
+  return { text: decodeStatementFile(cut ? startOf(bytes) : bytes), cut };
 }
 
 /** Up to the last whole line, or at least the last whole character. */

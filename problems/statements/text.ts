@@ -3,7 +3,7 @@
  * one character or two.
  */
 
-export function textOf(bytes: Uint8Array): string {
+export function decodeStatementFile(bytes: Uint8Array): string {
   return decoded(bytes).replaceAll(/\r\n?/g, "\n").normalize("NFC");
 }
 

@@ -66,8 +66,8 @@ export async function blamePrompt(
   answer: Uint8Array,
   validate: (output: Uint8Array) => Promise<Pick<TestOutcome, "verdict">>,
 ): Promise<Pick<TestOutcome, "remark" | "mismatch"> | undefined> {
-  if (output.length > TEXT_BYTES_MAX || !WORDING.test(textOf(output))) return undefined;
-  const prompts = await promptsIn(textOf(sources[0]?.bytes), language, textOf(output));
+  if (output.length > TEXT_BYTES_MAX || !WORDING.test(decodePrefix(output))) return undefined;
+  const prompts = await promptsIn(decodePrefix(sources[0]?.bytes), language, decodePrefix(output));
   const quiet = withoutPrompts(prompts, output, answer);
   // A checker that fails on this made-up output must not change the verdict.
   const second = quiet && (await validate(quiet.output).catch(() => undefined));
@@ -88,8 +88,8 @@ function withoutPrompts(
   output: Uint8Array,
   answer: Uint8Array,
 ): WithoutPrompts | undefined {
-  const expected = textOf(answer);
-  let text = textOf(output);
+  const expected = decodePrefix(answer);
+  let text = decodePrefix(output);
   let shown: string | undefined;
   for (const prompt of prompts) {
     if (find(expected, prompt, 0) !== undefined) continue;
@@ -105,6 +105,6 @@ function withoutPrompts(
   return shown === undefined ? undefined : { output: new TextEncoder().encode(text), prompt: `"${shown}"` };
 }
 
-function textOf(bytes: Uint8Array | undefined): string {
+function decodePrefix(bytes: Uint8Array | undefined): string {
   return new TextDecoder().decode(bytes?.subarray(0, TEXT_BYTES_MAX));
 }

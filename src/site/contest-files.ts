@@ -11,7 +11,7 @@ import {
   problemIn,
   referenceSolutionsOf,
   solutionOf,
-  textOf,
+  readProblemText,
 } from "../api/archive/index.ts";
 import type { ProblemPage } from "../api/views/index.ts";
 import { toBase64 } from "../../protocol/model/base64.ts";
@@ -45,7 +45,7 @@ export async function writeContest(
   const testsByDirectory = new Map<string, DataName>();
   for (const { id, hasTests } of record.problems) {
     const page = await pageOf(unpacked, id);
-    const addresses = await writeShownFiles(data, page, (await textOf(unpacked, id)).files);
+    const addresses = await writeShownFiles(data, page, (await readProblemText(unpacked, id)).files);
     const opened = openedIn(unpacked, id);
     const tests = await writeTests(data, opened, hasTests);
     testsByDirectory.set(opened.directory, tests);

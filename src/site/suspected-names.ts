@@ -2,7 +2,7 @@
 import { createReadStream } from "node:fs";
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
-import { editorialOf, filesOf, openedIn, pageOf, referenceSolutionsOf, textOf } from "../api/archive/index.ts";
+import { editorialOf, filesOf, openedIn, pageOf, referenceSolutionsOf, readProblemText } from "../api/archive/index.ts";
 import type { SiteRemark } from "../api/operations/website.ts";
 import type { ProblemPage } from "../api/views/index.ts";
 import { ifMissing } from "../../system/files/index.ts";
@@ -35,7 +35,7 @@ async function* textsOf({ record, unpacked, submissions }: Publication): AsyncGe
     const page = await pageOf(unpacked, id);
     const { label } = page;
     yield ["statement", label, [page.name, ...proseOf(page), ...Object.values(page.starters ?? {})]];
-    for (const { path: file, bytes } of (await textOf(unpacked, id)).files)
+    for (const { path: file, bytes } of (await readProblemText(unpacked, id)).files)
       if (page.attachments.some((each) => each.file === file)) yield ["statement", label, [file, decoded(bytes)]];
     const { problem, directory } = openedIn(unpacked, id);
     for (const file of testsOf(problem.root).flatMap(({ inputFile, answerFile }) => [inputFile, answerFile])) {

@@ -10,7 +10,7 @@ import {
   languageOf,
   plainName,
   SOURCE_BYTES_MAX,
-  textOf,
+  decodeDroppedFile,
 } from "../../web/editor/files.ts";
 
 const bytes = (...parts: readonly (string | readonly number[])[]): Uint8Array =>
@@ -30,7 +30,7 @@ const TEXTS = [
 ] as const;
 
 for (const { id, file, text } of TEXTS) {
-  test(`dropped file: ${id}: ${text === null ? "refused" : "read"}`, () => assert.equal(textOf(file), text));
+  test(`dropped file: ${id}: ${text === null ? "refused" : "read"}`, () => assert.equal(decodeDroppedFile(file), text));
 }
 
 test("dropped file: its name becomes one that the protocol takes", () => {

@@ -23,7 +23,7 @@ export function plainName(name: string): string {
 }
 
 /** Decodes UTF-8, UTF-16 with a BOM, or else Windows-1252. Returns null for binary data. */
-export function textOf(bytes: Uint8Array): string | null {
+export function decodeDroppedFile(bytes: Uint8Array): string | null {
   const text = decoded(bytes);
   return text === null || text.includes("\0") ? null : text.replace(/\r\n?/g, "\n");
 }

@@ -10,7 +10,7 @@ import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import type { CodeEditor } from "./code-editor.ts";
 import { otherLanguageOfFile } from "../../protocol/model/other-languages.ts";
-import { FILES_MAX, languageOf, plainName, SOURCE_BYTES_MAX, type SourceFile, textOf } from "./files.ts";
+import { FILES_MAX, languageOf, plainName, SOURCE_BYTES_MAX, type SourceFile, decodeDroppedFile } from "./files.ts";
 import { takeSource } from "./open-source.ts";
 import type { Workbench } from "./workbench.ts";
 import { afterEnd } from "../state/classroom.ts";
@@ -258,7 +258,7 @@ async function readFiles(files: readonly File[], bytesMax: number): Promise<read
   }
   const read: SourceFile[] = [];
   for (const file of files) {
-    const text = file.size > bytesMax ? undefined : textOf(new Uint8Array(await file.arrayBuffer()));
+    const text = file.size > bytesMax ? undefined : decodeDroppedFile(new Uint8Array(await file.arrayBuffer()));
     if (text === undefined) toast(words.tooLarge(file.name, bytes(bytesMax)), { tone: "bad" });
     else if (text === null) toast(words.notText(file.name), { tone: "bad" });
     else read.push({ name: plainName(file.name), text });

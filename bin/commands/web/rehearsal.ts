@@ -77,14 +77,14 @@ function eventOf(line: Line): RehearsalEvent | undefined {
     case "ready":
       return said("all participants are registered, and leaders are elected");
     case "left-out":
-      return said(`${textOf(line, "submission")} was skipped: ${textOf(line, "reason")}`);
+      return said(`${stringField(line, "submission")} was skipped: ${stringField(line, "reason")}`);
     case "boards":
       return said(line["equal"] === true ? "all scoreboards match" : "the scoreboards differ");
     case "audit":
       return line["passed"] === true ? undefined : said("the audit of the rehearsal's archive failed");
     case "result": {
       const asExpected = line["asExpected"] === true;
-      const what = `${textOf(line, "problem")}/${textOf(line, "submission")}: ${textOf(line, "verdict") || "no verdict"}`;
+      const what = `${stringField(line, "problem")}/${stringField(line, "submission")}: ${stringField(line, "verdict") || "no verdict"}`;
       const expected = Array.isArray(line["expected"]) ? line["expected"].join(" or ") : "";
       return { type: "judged", text: asExpected ? what : `${what}, expected ${expected}`, asExpected };
     }
@@ -93,7 +93,7 @@ function eventOf(line: Line): RehearsalEvent | undefined {
   }
 }
 
-function textOf(line: Line, key: string): string {
+function stringField(line: Line, key: string): string {
   const value = line[key];
   return typeof value === "string" ? value : "";
 }

@@ -34,13 +34,13 @@ export function readSettings(map: YamlMap, warn: Warn): StatedSettings {
 export function textsOf(map: YamlMap, rows: readonly Pick<Setting, "keys">[]): Readonly<Record<string, string>> {
   const entries = rows.flatMap(({ keys }) => {
     const value = map.get(...keys);
-    return value === undefined ? [] : [[keys[0], textOf(value)] as const];
+    return value === undefined ? [] : [[keys[0], formatFlowValue(value)] as const];
   });
   return Object.fromEntries(entries);
 }
 
 /** No setting nests deeper than one list or map. */
-function textOf(value: YamlValue): string {
+function formatFlowValue(value: YamlValue): string {
   if (value.isList) return `[${value.list().map(scalar).join(", ")}]`;
   if (!value.isMap) return scalar(value);
   const entries = value.map().entries();

@@ -161,7 +161,7 @@ export class Generation {
       return await this.generate({ program, args, files });
     }
     const call = args.length === 0 ? "" : ` with the arguments "${args.join(" ").slice(0, 200)}"`;
-    return failed(run, call, textOf(run.stderr) || (run.trap ?? ""), path);
+    return failed(run, call, decodeLogTail(run.stderr) || (run.trap ?? ""), path);
   }
 
   /** The answer to a test. @throws PackageError that names the solution and the test. */
@@ -221,7 +221,7 @@ export class Generation {
     return (test) => {
       const report = reports.find(({ id }) => input.ownInput !== undefined || id === test);
       if (report?.verdict === "AC") return report;
-      const log = report === undefined ? "" : `${report.remark}\n${textOf(report.stderr)}`;
+      const log = report === undefined ? "" : `${report.remark}\n${decodeLogTail(report.stderr)}`;
       return failed({ ...result, verdict: report?.verdict ?? result.verdict }, ` on the test ${test}`, log, path);
     };
   }
@@ -292,6 +292,6 @@ function failed({ verdict, compileLog }: Ended, where: string, log: string, file
   return cannotGenerate(details === "" ? what : `${what}: ${details}`, { file });
 }
 
-function textOf(stderr: Uint8Array): string {
+function decodeLogTail(stderr: Uint8Array): string {
   return new TextDecoder().decode(stderr.subarray(-LOG_CHARACTERS_MAX));
 }

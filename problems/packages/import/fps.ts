@@ -52,17 +52,17 @@ export async function readFps(path: string): Promise<{ readonly position: string
 
 function readItem(item: XmlElement, id: string, position: string): Draft {
   const draft = new Draft(id);
-  const textOf = (name: string): string => child(item, name)?.text ?? "";
-  const title = textOf("title");
+  const childText = (name: string): string => child(item, name)?.text ?? "";
+  const title = childText("title");
   draft.name = title || undefined;
-  draft.source = textOf("source") || undefined;
+  draft.source = childText("source") || undefined;
   const time = amountOf(child(item, "time_limit"), MS_PER_UNIT, position);
   draft.timeMs = time && secondsToMs(time / 1_000);
   draft.memoryMiB = amountOf(child(item, "memory_limit"), MIB_PER_UNIT, position);
   checkElements(draft, item, position);
   const samples = testsOf(item, "sample").filter(({ input, answer }) => input !== "" || answer !== "");
   const tests = testsOf(item, "test");
-  const remote = textOf("remote_oj") === "" ? "" : `, because another judge ("${textOf("remote_oj")}") runs them`;
+  const remote = childText("remote_oj") === "" ? "" : `, because another judge ("${childText("remote_oj")}") runs them`;
   if (samples.length + tests.length === 0) unsupported(`"${title}" has no tests${remote}`, position);
   (tests.length > 0 ? draft.examples : draft.samples).push(...samples);
   draft.tests = tests.length > 0 ? tests : samples;
@@ -72,14 +72,14 @@ function readItem(item: XmlElement, id: string, position: string): Draft {
     ["spj", "hustoj"],
     ["tpj", "hydro"],
   ] as const) {
-    if (textOf(name) === "") continue;
+    if (childText(name) === "") continue;
     const language = child(item, name)?.attributes["language"] ?? "C";
     const isPython = /^python3?$/i.test(language);
     if (!isPython && !/^c(?:\+\+)?$/i.test(language))
       unsupported(`the checker of "${title}" is not in C, C++ or Python`, position);
-    const reason = isPython ? whyPythonFails(textOf(name)) : undefined;
+    const reason = isPython ? whyPythonFails(childText(name)) : undefined;
     if (reason !== undefined) unsupported(`the checker of "${title}" ${reason}`, position);
-    draft.checker = { convention, source: textOf(name), headers: new Map(), isPython, description: `<${name}>` };
+    draft.checker = { convention, source: childText(name), headers: new Map(), isPython, description: `<${name}>` };
   }
   for (const [index, { attributes, raw }] of children(item, "solution").entries()) {
     const language = languageNamed(attributes["language"] ?? "");

@@ -69,7 +69,7 @@ function sampleSettings(root: TestGroup, files: readonly ShownFile[]): readonly 
 }
 
 /** Converts text files to UTF-8, and returns other files unchanged. */
-function textOf(file: string, bytes: Uint8Array, constants: Constants | undefined): Uint8Array {
+function normalizeShownFile(file: string, bytes: Uint8Array, constants: Constants | undefined): Uint8Array {
   if (STATEMENT.test(file)) return constantsInFile(toUtf8(bytes), constants);
   return file.startsWith("data/sample/") ? markedToUtf8(bytes) : bytes;
 }
@@ -86,7 +86,7 @@ async function filesIn(
     const bytes = await readFile(path.join(directory, name)).catch(ifMissing(undefined));
     if (bytes === undefined) continue;
     if (bytes.length > FILE_BYTES_MAX) onTooLarge(name);
-    else files.push({ path: name, bytes: textOf(name, new Uint8Array(bytes), constants) });
+    else files.push({ path: name, bytes: normalizeShownFile(name, new Uint8Array(bytes), constants) });
   }
   for (const folder of SHOWN) {
     const entries = await readdir(path.join(directory, folder), { recursive: true, withFileTypes: true }).catch(
@@ -102,7 +102,7 @@ async function filesIn(
       }
       total += size;
       const bytes = new Uint8Array(await readFile(name));
-      files.push({ path: relative, bytes: textOf(relative, bytes, constants) });
+      files.push({ path: relative, bytes: normalizeShownFile(relative, bytes, constants) });
     }
   }
   return files;

@@ -1,7 +1,7 @@
 /** Text-mode commands. Each reads its arguments and returns its output. */
 import { BREAK, element, formatted, type Html, lineOf, paragraphs, plainText } from "../html.ts";
 import { linkTo } from "../links.ts";
-import { textOf } from "../text.ts";
+import { decodeStatementFile } from "../text.ts";
 import type { LatexParser, Terminators } from "./parser.ts";
 import { imageAttributes, share, widthAttributes } from "./sizes.ts";
 
@@ -302,7 +302,7 @@ function included(latex: LatexParser): Html[] {
   const file = latex.images.file(name) ?? latex.images.file(`${name}.tex`);
   if (file === undefined) latex.budget.warn(`the file ${name}, which the statement includes, is not in the package`);
   else {
-    const text = textOf(file.bytes);
+    const text = decodeStatementFile(file.bytes);
     if (latex.budget.expand("input", text.length)) latex.reader.push(text);
   }
   return [];
@@ -313,7 +313,7 @@ function listing(latex: LatexParser): Html[] {
   const name = latex.reader.argument().trim();
   const file = latex.images.file(name);
   if (file === undefined) latex.budget.warn(`the file ${name}, which the statement shows, is not in the package`);
-  return file === undefined ? [] : [element("pre", [textOf(file.bytes).trimEnd()])];
+  return file === undefined ? [] : [element("pre", [decodeStatementFile(file.bytes).trimEnd()])];
 }
 
 const images: Readonly<Record<string, Command>> = {
@@ -367,7 +367,7 @@ const samples: Readonly<Record<string, Command>> = {
     const known = latex.samples.named(name);
     if (known !== undefined) return known;
     if (input !== undefined && output !== undefined)
-      return exampleTable(latex, textOf(input.bytes), textOf(output.bytes));
+      return exampleTable(latex, decodeStatementFile(input.bytes), decodeStatementFile(output.bytes));
     latex.budget.warn(`the sample ${name} is not in the package`);
     return [];
   },

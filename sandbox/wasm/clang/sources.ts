@@ -47,7 +47,7 @@ export function latin1(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
 }
 
-function textOf(sources: readonly SourceFile[]): string {
+function joinSources(sources: readonly SourceFile[]): string {
   const all = sources.map(({ bytes }) => latin1(bytes));
   return all.join("\n").replace(/\\\r?\n/g, "");
 }
@@ -97,7 +97,7 @@ function usesQuadruples(text: string): boolean {
 }
 
 export function needsOf(sources: readonly SourceFile[]): Needs {
-  const text = textOf(sources);
+  const text = joinSources(sources);
   return {
     isAlone: sources.length === 1,
     catches: CATCHES.test(text),

@@ -52,7 +52,7 @@ const WRONG_SIGNATURE =
 export function compileUnitsC(session: Session, program: ProgramSources): UnitOutcome {
   const attempt = (texts: readonly string[]): UnitOutcome =>
     compileEach(session, program, texts, (unit) => compileFittedC(session, unit, program.needs));
-  const originals = program.sources.map(textOf);
+  const originals = program.sources.map(sourceAsLatin1);
   const ways = [true, false].map((sizes) => originals.map((text) => widerC(text, sizes) ?? text));
   const distinct = [...new Map([...ways, originals].map((texts) => [texts.join("\0"), texts])).values()];
   let outcome: UnitOutcome = { ok: false, bytes: new Uint8Array(0) };
@@ -93,12 +93,12 @@ function compiled(
   return { ok: true, bytes: Buffer.concat([Buffer.from(warning), withOriginalPlaces(bytes, program, texts)]) };
 }
 
-const textOf = ({ bytes }: SourceFile): string => latin1(bytes);
+const sourceAsLatin1 = ({ bytes }: SourceFile): string => latin1(bytes);
 
 /** Compiles a C++ program's units, with the integer sizes of other judges if possible. */
 export function compileUnits(session: Session, program: ProgramSources): UnitOutcome {
   const { sources, needs } = program;
-  const originals = sources.map(textOf);
+  const originals = sources.map(sourceAsLatin1);
   const fits = originals.some(saysLong);
   let outcome: UnitOutcome = { ok: false, bytes: new Uint8Array(0) };
   for (const [index, way] of wordings(originals).entries()) {
@@ -143,7 +143,10 @@ function compileEach(
 const OWN_HEADER = /^\.\/(?=[^-])/gm;
 
 function withOriginalPlaces(log: Uint8Array, { sources }: ProgramSources, texts: readonly string[]): Uint8Array {
-  return sources.reduce((each, source, at) => withOwnPlaces(each, source.name, textOf(source), texts[at] ?? ""), log);
+  return sources.reduce(
+    (each, source, at) => withOwnPlaces(each, source.name, sourceAsLatin1(source), texts[at] ?? ""),
+    log,
+  );
 }
 
 /**
@@ -219,7 +222,7 @@ function fallbacks(
     return names.size === before ? undefined : withPrologue(usual, names);
   };
   const rewrite = (change: (source: string, log: string) => string | undefined) => (log: Uint8Array) => {
-    const source = textOf(current(session, unit));
+    const source = sourceAsLatin1(current(session, unit));
     const changed = change(source, Buffer.from(log).toString("latin1"));
     if (changed === undefined) return undefined;
     session.setSource({ name: unit.name, bytes: Buffer.from(changed, "latin1") });
@@ -253,7 +256,7 @@ function fallbacks(
       return withPrologue(usual, names);
     },
     (log) => {
-      const macros = needs.includesEverything ? [] : clashingMacros(log, textOf(unit));
+      const macros = needs.includesEverything ? [] : clashingMacros(log, sourceAsLatin1(unit));
       fill += macros.map((name) => `#undef ${name}\n`).join("");
       return macros.length === 0 ? undefined : withPrologue(usual, names);
     },

@@ -115,12 +115,12 @@ function boot(module: WebAssembly.Module, guest: string, meter: MeterPort): Snap
     js.free(call);
   }
   const start = js.evaluate(new TextEncoder().encode(guest), "node:internal", 0);
-  if (js.isException(start)) fail(js.textOf(js.value("qjs_get_exception")));
+  if (js.isException(start)) fail(js.boundedText(js.value("qjs_get_exception")));
   const list = new Uint8Array(Uint32Array.of(host).buffer);
   const internal = js.withBytes(list, (address) => js.value("qjs_call", start, js.undefined, 1, address));
   if (js.isException(internal)) {
     const thrown = js.value("qjs_get_exception");
-    fail(`${js.textOf(thrown)} ${js.textOf(js.property(thrown, "stack"))}`);
+    fail(`${js.boundedText(thrown)} ${js.boundedText(js.property(thrown, "stack"))}`);
   }
   js.free(start, host);
   js.call("qjs_run_gc");

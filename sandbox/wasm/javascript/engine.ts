@@ -237,7 +237,7 @@ function checkAll({ job, js, internal, account }: Running): RunStatus {
     if (js.compiles(module ? bytes : commonJs(bytes), name, module ? EVALUATE.module : EVALUATE.script)) continue;
     const thrown = js.value("qjs_get_exception");
     const stack = js.property(thrown, "stack");
-    account.write(2, new TextEncoder().encode(`${js.textOf(thrown)}\n${js.textOf(stack)}`), undefined);
+    account.write(2, new TextEncoder().encode(`${js.boundedText(thrown)}\n${js.boundedText(stack)}`), undefined);
     return { type: "exited", code: 1 };
   }
   return { type: "exited", code: 0 };

@@ -72,7 +72,7 @@ export function hostCall(js: QuickJs, host: JavaScriptHost, letter: number, coun
       if (second === undefined || third === undefined) return js.undefined;
       const result = js.evaluate(
         copyOfText(js, host, first),
-        js.textOf(second),
+        js.boundedText(second),
         js.call("qjs_get_bool", third) === 0 ? EVALUATE.script : EVALUATE.module,
       );
       if (!js.isException(result)) return result;
@@ -85,14 +85,14 @@ export function hostCall(js: QuickJs, host: JavaScriptHost, letter: number, coun
     case "exit":
       return host.exit(js.numberOf(first));
     case "file": {
-      const bytes = host.file(js.textOf(first));
+      const bytes = host.file(js.boundedText(first));
       if (bytes === undefined) return js.undefined;
       host.charge(bytes.length * FUEL_PER_BYTE);
       return js.newBytes(bytes);
     }
     case "isModule":
       return js.value(
-        js.isModule(second === undefined ? "" : js.textOf(second), copyOfText(js, host, first))
+        js.isModule(second === undefined ? "" : js.boundedText(second), copyOfText(js, host, first))
           ? "qjs_get_true"
           : "qjs_get_false",
       );
@@ -107,7 +107,7 @@ export function hostCall(js: QuickJs, host: JavaScriptHost, letter: number, coun
       return js.undefined;
     case "store": {
       if (second === undefined || third === undefined) return js.undefined;
-      const path = js.textOf(first);
+      const path = js.boundedText(first);
       const append = js.call("qjs_get_bool", third) !== 0;
       const stored = host.store(path, copyOf(js, host, second), append);
       return js.value(stored ? "qjs_get_true" : "qjs_get_false");

@@ -101,7 +101,7 @@ export class QuickJs {
   }
 
   /** For names and messages: what exceeds the bound is cut. */
-  textOf(value: Value): string {
+  boundedText(value: Value): string {
     return this.withTextOf(value, (bytes) => decoder.decode(bytes.subarray(0, TEXT_BYTES_MAX)));
   }
 

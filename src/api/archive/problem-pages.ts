@@ -26,7 +26,7 @@ export function titlesIn({ manifest, problems, statements }: UnpackedProblems): 
   );
 }
 
-export async function textOf(contest: UnpackedProblems, id: string): Promise<ProblemText> {
+export async function readProblemText(contest: UnpackedProblems, id: string): Promise<ProblemText> {
   const { problem, directory } = openedIn(contest, id);
   const entry = contest.manifest.problems.find((each) => each.id === id);
   return await problemTextOf(
@@ -40,12 +40,12 @@ export async function pageOf(contest: UnpackedProblems, id: string): Promise<Pro
   const { problem } = openedIn(contest, id);
   // The editor beside an output-only problem runs any language.
   const languages = (problem.outputOnly ? undefined : problem.languages) ?? contest.manifest.languages;
-  return await renderPage(await textOf(contest, id), languages);
+  return await renderPage(await readProblemText(contest, id), languages);
 }
 
 /** Null if the archive has none. */
 export async function editorialOf(contest: UnpackedProblems, id: string): Promise<ProblemPage | null> {
   const files = await editorialFiles(contest, id);
-  const page = await renderPage({ ...(await textOf(contest, id)), id: id + EDITORIAL, files }, []);
+  const page = await renderPage({ ...(await readProblemText(contest, id)), id: id + EDITORIAL, files }, []);
   return page.statements.length === 0 ? null : page;
 }

@@ -2,7 +2,7 @@
 import process from "node:process";
 import type { ShownFile } from "../../../problems/packages/shown/index.ts";
 import { sendToEditors } from "../handlers/editor.ts";
-import { EDITORIAL, textOf } from "./problem-pages.ts";
+import { EDITORIAL, readProblemText } from "./problem-pages.ts";
 import { editorialFiles } from "./solutions.ts";
 import type { Training } from "./training.ts";
 import { TrainingService } from "./training/index.ts";
@@ -32,7 +32,7 @@ export class ArchiveService extends TrainingService {
     if (isEditorial && isCompeting) return undefined;
     const files = isEditorial
       ? await editorialFiles(contest, name.slice(0, -EDITORIAL.length))
-      : (await textOf(contest, this.#training.problem(name).id)).files;
+      : (await readProblemText(contest, this.#training.problem(name).id)).files;
     return files.find((file) => file.path === path);
   }
 }

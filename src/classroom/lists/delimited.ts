@@ -23,7 +23,11 @@ const DELIMITERS = ["\t", ";", ",", "|"];
 const SAMPLE_LINES = 50;
 
 /** `encoding` is set if the file is not Unicode, so that its code page had to be chosen or guessed. */
-export function textOf(name: string, bytes: Uint8Array, chosen?: string): { text: string; encoding: string | null } {
+export function decodeList(
+  name: string,
+  bytes: Uint8Array,
+  chosen?: string,
+): { text: string; encoding: string | null } {
   const decoded = decodeText(bytes);
   if (decoded.type === "text") return { text: unfenced(plainText(decoded.text)), encoding: null };
   const encoding = bytes.includes(0) ? undefined : (chosen ?? likelyEncoding(bytes));

@@ -3,7 +3,7 @@ import { boundedLists, ROSTER_FILE_BYTES_MAX, ROSTER_TEAMS_MAX, type RosterRow }
 import { nameKey } from "../../../protocol/model/index.ts";
 import { usernameKey } from "../../../protocol/model/login.ts";
 import { type ClassList, classListOf, type Layout } from "./class-list.ts";
-import { COLUMNS_MAX, delimitedLines, type Line, textOf } from "./delimited.ts";
+import { COLUMNS_MAX, delimitedLines, type Line, decodeList } from "./delimited.ts";
 import { type DomjudgeFile, domjudgeFileOf, domjudgeRows } from "./domjudge.ts";
 import { RosterError } from "./errors.ts";
 import { countHeadings } from "./headings.ts";
@@ -63,7 +63,7 @@ export async function readRoster(files: readonly RosterFile[], options: RosterOp
       addList(name, sheet?.lines ?? [], names, sheet?.name);
       continue;
     }
-    const decoded = textOf(name, bytes, options.encoding);
+    const decoded = decodeList(name, bytes, options.encoding);
     encoding ??= decoded.encoding;
     if (decoded.encoding !== null && options.encoding === undefined)
       notes.push(

@@ -105,7 +105,7 @@ export function Warnings() {
       )}
       {warnings.value.map((each, index) => (
         <li key={index} class={`message tone-${toneOf(each)}`}>
-          {textOf(each)}
+          {warningText(each)}
         </li>
       ))}
     </ul>
@@ -215,7 +215,7 @@ function listed(names: readonly string[]): string {
   return names.slice(0, NAMES_MAX).join(", ") + (rest > 0 ? ` +${rest}` : "");
 }
 
-function textOf(each: Warning): string {
+function warningText(each: Warning): string {
   const words = dashboardTexts().warnings;
   switch (each.type) {
     case "leaderless":

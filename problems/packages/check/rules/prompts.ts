@@ -37,9 +37,13 @@ export async function promptsInAnswers({
   const solution = submissions.find(({ path, language }) => path.startsWith("accepted/") && language === "python3");
   const [file, test] = [solution?.files[0], testsOf(problem.root)[0]];
   if (file === undefined || test === undefined || problem.validator.type === "interactive") return [];
-  const textOf = async (name: string): Promise<string> =>
+  const readTextFile = async (name: string): Promise<string> =>
     (await stat(join(directory, name))).size > FILE_BYTES_MAX ? "" : await readFile(join(directory, name), "utf8");
-  const [source, input, answer] = await Promise.all([textOf(file), textOf(test.inputFile), textOf(test.answerFile)]);
+  const [source, input, answer] = await Promise.all([
+    readTextFile(file),
+    readTextFile(test.inputFile),
+    readTextFile(test.answerFile),
+  ]);
   const { prompts, others } = await textsIn(source);
   const otherText = [...others, input].join("\n");
   return prompts

@@ -20,7 +20,7 @@ export async function checkWeakTests({ tests, tree, package: read }: PackageSubj
   // With a grader, the submission does not write the output.
   if (validator.type !== "default" || includes !== undefined) return;
   const sizes = new Map(tree.below("data").map(({ path, sizeBytes }) => [path, sizeBytes]));
-  const textOf = async (file: string): Promise<string | null> =>
+  const readIfSmall = async (file: string): Promise<string | null> =>
     (sizes.get(file) ?? Infinity) > FILE_BYTES_MAX
       ? null
       : new TextDecoder().decode(await tree.read(file, FILE_BYTES_MAX));
@@ -29,8 +29,8 @@ export async function checkWeakTests({ tests, tree, package: read }: PackageSubj
     compared.push({
       file: answerFile,
       isSample: id.startsWith("sample/"),
-      input: await textOf(inputFile),
-      answer: await textOf(answerFile),
+      input: await readIfSmall(inputFile),
+      answer: await readIfSmall(answerFile),
       isCaseSensitive: args.includes("case_sensitive"),
       comparesLines: args.includes("line_by_line") || args.includes("space_change_sensitive"),
       tolerance: args.includes("float_tolerance") ? Number(args[args.indexOf("float_tolerance") + 1]) : null,

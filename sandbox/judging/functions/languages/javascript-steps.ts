@@ -113,12 +113,13 @@ function rootOf(node: SyntaxNode): SyntaxNode {
 
 /** `block` gets the names that `let` declares, and `hoisted` those of `var`. */
 function collect(node: SyntaxNode, text: string, uses: Uses, block: Set<string>, hoisted: Set<string>): void {
-  const textOf = ({ from, to }: SyntaxNode): string => text.slice(from, to);
+  const nodeText = ({ from, to }: SyntaxNode): string => text.slice(from, to);
   const children = childrenOf(node);
-  if (node.name === "VariableDefinition" || node.name === "TypeDefinition") block.add(textOf(node));
-  if (node.name === "VariableName" || (node.name === "Property" && children.length === 1)) uses.reads.add(textOf(node));
-  if (node.name === "PropertyName" || node.name === "PropertyDefinition") uses.properties.add(textOf(node));
-  noteChanges(node, children, textOf, uses);
+  if (node.name === "VariableDefinition" || node.name === "TypeDefinition") block.add(nodeText(node));
+  if (node.name === "VariableName" || (node.name === "Property" && children.length === 1))
+    uses.reads.add(nodeText(node));
+  if (node.name === "PropertyName" || node.name === "PropertyDefinition") uses.properties.add(nodeText(node));
+  noteChanges(node, children, nodeText, uses);
   if (!SCOPES.includes(node.name)) {
     for (const child of children) collect(child, text, uses, children[0]?.name === "var" ? hoisted : block, hoisted);
     return;
@@ -126,7 +127,7 @@ function collect(node: SyntaxNode, text: string, uses: Uses, block: Set<string>,
   const [inner, local] = [noUses(), new Set<string>()];
   const isFunction = children.some(({ name }) => name === "ParamList");
   for (const child of children) {
-    if (child.name === "VariableDefinition" && node.name.endsWith("Declaration")) block.add(textOf(child));
+    if (child.name === "VariableDefinition" && node.name.endsWith("Declaration")) block.add(nodeText(child));
     else collect(child, text, inner, local, isFunction ? local : hoisted);
   }
   merge(uses, inner, local);
@@ -135,27 +136,27 @@ function collect(node: SyntaxNode, text: string, uses: Uses, block: Set<string>,
 function noteChanges(
   node: SyntaxNode,
   children: readonly SyntaxNode[],
-  textOf: (node: SyntaxNode) => string,
+  nodeText: (node: SyntaxNode) => string,
   uses: Uses,
 ): void {
   const [first, second] = children;
   if (first === undefined || second === undefined) return;
   const assign = (target: SyntaxNode): void => {
     if (target.name === "MemberExpression") {
-      uses.stores.add(textOf(rootOf(target)));
+      uses.stores.add(nodeText(rootOf(target)));
       uses.mutates = true;
-    } else if (target.firstChild === null) uses.assigns.add(textOf(target));
+    } else if (target.firstChild === null) uses.assigns.add(nodeText(target));
     else childrenOf(target).forEach(assign);
   };
   if (node.name === "AssignmentExpression" || (node.name === "PostfixExpression" && second.name === "ArithOp"))
     assign(first);
-  if (node.name === "UnaryExpression" && ["++", "--", "delete"].includes(textOf(first))) assign(second);
+  if (node.name === "UnaryExpression" && ["++", "--", "delete"].includes(nodeText(first))) assign(second);
   if (node.name !== "CallExpression" || first.name !== "MemberExpression") return;
   const [, extended] = childrenOf(second);
-  if (extended !== undefined && EXTENDERS.includes(textOf(first))) uses.stores.add(textOf(rootOf(extended)));
-  const isCommand = node.parent?.name === "ExpressionStatement" || MUTATORS.includes(textOf(first.lastChild!));
-  if (isCommand && !OUTSIDE_WORLD.includes(textOf(rootOf(first))) && textOf(first.lastChild!) !== "forEach") {
-    uses.commands.add(textOf(rootOf(first)));
+  if (extended !== undefined && EXTENDERS.includes(nodeText(first))) uses.stores.add(nodeText(rootOf(extended)));
+  const isCommand = node.parent?.name === "ExpressionStatement" || MUTATORS.includes(nodeText(first.lastChild!));
+  if (isCommand && !OUTSIDE_WORLD.includes(nodeText(rootOf(first))) && nodeText(first.lastChild!) !== "forEach") {
+    uses.commands.add(nodeText(rootOf(first)));
     uses.mutates = true;
   }
 }

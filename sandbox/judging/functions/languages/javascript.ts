@@ -39,24 +39,24 @@ function moduleOf({ statement, value }: Step, text: string): string | undefined 
 }
 
 function ownerOf(step: Step, name: string, text: string): Owner | undefined {
-  const textOf = (node: SyntaxNode | null | undefined): string => (node ? text.slice(node.from, node.to) : "");
+  const nodeText = (node: SyntaxNode | null | undefined): string => (node ? text.slice(node.from, node.to) : "");
   const { statement, target, declares } = step;
   const definition = step.value ?? statement;
   const isPackage = moduleOf(step, text)?.startsWith(".") === false;
-  const isResult = definition.name === "CallExpression" && textOf(definition.firstChild) === name;
+  const isResult = definition.name === "CallExpression" && nodeText(definition.firstChild) === name;
   if (isPackage || isResult) return undefined;
-  if (declares.has(name) || textOf(target) === name) return { step, holder: name, definition };
+  if (declares.has(name) || nodeText(target) === name) return { step, holder: name, definition };
   const exported = childrenOf(statement.getChild("ExportGroup"));
-  const alias = exported.findIndex((each, at) => each.name === "as" && textOf(exported[at + 1]) === name);
-  if (alias > 0) return { step, holder: `({ ${name}: ${textOf(exported[alias - 1])} })`, definition };
-  const holder = target === undefined ? [...declares][0] : textOf(target);
+  const alias = exported.findIndex((each, at) => each.name === "as" && nodeText(exported[at + 1]) === name);
+  if (alias > 0) return { step, holder: `({ ${name}: ${nodeText(exported[alias - 1])} })`, definition };
+  const holder = target === undefined ? [...declares][0] : nodeText(target);
   if (holder === undefined || !/^[\p{ID_Continue}$.]+$/u.test(holder)) return undefined;
   if (holder.endsWith(`.${name}`))
     return { step, holder: holder.slice(0, -name.length - 1).replace(/\.prototype$/, ""), definition };
-  if (holder === "module.exports" && textOf(definition.getChild("VariableDefinition")) === name)
+  if (holder === "module.exports" && nodeText(definition.getChild("VariableDefinition")) === name)
     return { step, holder: `({ ${name}: ${holder} })`, definition };
   const members = childrenOf(definition.getChild("ClassBody") ?? definition);
-  const member = members.find((each) => textOf(each.getChild("PropertyDefinition")) === name);
+  const member = members.find((each) => nodeText(each.getChild("PropertyDefinition")) === name);
   return member && { step, holder, definition: member };
 }
 

@@ -118,7 +118,7 @@ export function withoutGenerated(row: TestRow): TestRow {
   return isGenerated ? { ...row, answer: EMPTY } : row;
 }
 
-export async function textOf(file: File): Promise<string | null> {
+export async function readUploadedText(file: File): Promise<string | null> {
   const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));
   return decoded.type === "refused" ? null : withPlainLineEnds(decoded.text);
 }
@@ -138,7 +138,7 @@ export async function rowsOf(files: readonly Dropped[]): Promise<{ rows: TestRow
     const file = byPath.get(path);
     byPath.delete(path);
     if (file === undefined) return EMPTY;
-    return { type: "dropped", file, text: file.size > TYPED_BYTES_MAX ? null : await textOf(file) };
+    return { type: "dropped", file, text: file.size > TYPED_BYTES_MAX ? null : await readUploadedText(file) };
   };
   const rows = [];
   for (const { name, input, answer } of tests)

@@ -6,7 +6,7 @@ import { isLanguage, languageOfFile } from "../../../../protocol/model/language.
 import { CodeEditor } from "../../../editor/code-editor.ts";
 import { toast } from "../../../parts/announce.tsx";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
-import { edit, type Form, textOf, withoutGenerated } from "./form.ts";
+import { edit, type Form, readUploadedText, withoutGenerated } from "./form.ts";
 import { call } from "../../../node.ts";
 import { messageOf } from "../state.ts";
 
@@ -40,7 +40,7 @@ export function ProgramEditor({ form, kind, children }: ProgramEditorProps) {
     return () => editor.close();
   }, [language, loads]);
   const load = async (chosen: File): Promise<void> => {
-    const loaded = chosen.size > SOURCE_BYTES_MAX ? null : await textOf(chosen);
+    const loaded = chosen.size > SOURCE_BYTES_MAX ? null : await readUploadedText(chosen);
     if (loaded === null) return toast(text.notSource(chosen.name), { tone: "bad" });
     change({ source: loaded, language: languageOfFile(chosen.name) ?? language });
     setLoads((count) => count + 1);
