@@ -192,7 +192,8 @@ function withAnswers(best: number[], { outputOnly }: ScoredProblem, { testValues
   if (outputOnly === undefined || testValues?.length !== outputOnly.groups.reduce((sum, size) => sum + size, 0))
     return 0;
   for (const [index, points] of testValues.entries()) best[index] = Math.max(best[index] ?? 0, points ?? 0);
-  let [from, total] = [0, 0];
+  let from = 0;
+  let total = 0;
   for (const size of outputOnly.groups) total += Math.min(...best.slice(from, (from += size)));
   return total;
 }

@@ -49,7 +49,8 @@ export function signTogether(
   const subtree = (from: number, to: number): Uint8Array => {
     if (to - from === 1) return leafOf(saltOf(from), digests[from] as Uint8Array);
     const middle = (from + to) >> 1;
-    const [left, right] = [subtree(from, middle), subtree(middle, to)];
+    const left = subtree(from, middle);
+    const right = subtree(middle, to);
     for (let index = from; index < to; index += 1) paths[index]?.push(index < middle ? right : left);
     return branchOf(left, right);
   };

@@ -58,14 +58,16 @@ export function numberWithoutUnit(text: string): number | undefined {
 export function expectedDuration(text: string): string {
   const [, first, second] = /^(\d{1,5}):([0-5]\d)$/.exec(normalize(text)) ?? [];
   if (first === undefined) return `a duration such as ${DURATION_EXAMPLES}`;
-  const [larger, smaller] = [Number(first), Number(second)];
+  const larger = Number(first);
+  const smaller = Number(second);
   return `a duration with units: ${larger}h${smaller}m for hours or ${larger}m${smaller}s for minutes`;
 }
 
 /** Writes a duration so that `parseDurationMs` reads it back: `1h30m`. */
 export function formatDurationText(ms: number): string {
   const units = { d: DAY, h: HOUR, m: MINUTE, s: SECOND, ms: 1 };
-  let [text, rest] = ["", ms];
+  let text = "";
+  let rest = ms;
   for (const [name, unitMs] of Object.entries(units)) {
     if (rest >= unitMs) text += `${Math.floor(rest / unitMs)}${name}`;
     rest %= unitMs;

@@ -102,7 +102,9 @@ class Inflater {
   }
 
   #dynamicCodes(): readonly [Code, Code] {
-    const [literals, distances, listed] = [this.#bits(5) + 257, this.#bits(5) + 1, this.#bits(4) + 4];
+    const literals = this.#bits(5) + 257;
+    const distances = this.#bits(5) + 1;
+    const listed = this.#bits(4) + 4;
     const ofLengths = new Uint8Array(LENGTH_ORDER.length);
     for (const symbol of LENGTH_ORDER.slice(0, listed)) ofLengths[symbol] = this.#bits(3);
     const code = codeOf(ofLengths);

@@ -121,7 +121,8 @@ function unmarkedEncoding(bytes: Uint8Array): Encoding | undefined {
 
 /** The position of the first byte that is not valid UTF-8. */
 function firstInvalidByte(bytes: Uint8Array): number {
-  let [good, bad] = [0, bytes.length];
+  let good = 0;
+  let bad = bytes.length;
   while (good + 1 < bad) {
     const middle = (good + bad) >> 1;
     if (decodeAs(bytes.subarray(0, middle), "utf-8", true) === undefined) bad = middle;

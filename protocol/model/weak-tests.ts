@@ -42,7 +42,8 @@ function passes(output: string | null, { answer, isCaseSensitive, comparesLines,
     /\d/.test(got) &&
     /\d/.test(expected) &&
     Math.abs(Number(got) - Number(expected)) <= tolerance * Math.max(1, Math.abs(Number(expected)));
-  const [got, expected] = [partsOf(output), partsOf(answer)];
+  const got = partsOf(output);
+  const expected = partsOf(answer);
   return (
     got.length === expected.length && got.every((part, at) => part === expected[at] || isNear(part, expected[at]!))
   );

@@ -10,9 +10,16 @@ export interface ZipEntry {
   readonly read: () => Uint8Array | undefined;
 }
 
-const [LOCAL, CENTRAL, END] = [0x04034b50, 0x02014b50, 0x06054b50];
-const [LOCAL_BYTES, CENTRAL_BYTES, END_BYTES] = [30, 46, 22];
-const [STORED, DEFLATED] = [0, 8];
+const LOCAL = 0x04034b50;
+const CENTRAL = 0x02014b50;
+const END = 0x06054b50;
+
+const LOCAL_BYTES = 30;
+const CENTRAL_BYTES = 46;
+const END_BYTES = 22;
+
+const STORED = 0;
+const DEFLATED = 8;
 const IN_ZIP64 = 0xffffffff;
 const ENTRIES_MAX = 5_000;
 const DAMAGED = "is damaged or incomplete";
@@ -38,7 +45,8 @@ export function zipEntries(zip: Uint8Array, decompress = inflate): readonly ZipE
 /** @throws RangeError if an offset points outside the archive. */
 function entriesOf(zip: Uint8Array, decompress: typeof inflate): readonly ZipEntry[] | string {
   const view = viewOf(zip);
-  const [u16, u32] = [(at: number) => view.getUint16(at, true), (at: number) => view.getUint32(at, true)];
+  const u16 = (at: number) => view.getUint16(at, true);
+  const u32 = (at: number) => view.getUint32(at, true);
   let end = zip.length - END_BYTES;
   while (u32(end) !== END) end -= 1;
   // In Zip64, the locator before the end points to a longer record.
@@ -49,7 +57,9 @@ function entriesOf(zip: Uint8Array, decompress: typeof inflate): readonly ZipEnt
   let at = isWide ? u32(u32(end - 12) + 48) : u32(end + 16);
   for (let left = count; left > 0; left--) {
     if (u32(at) !== CENTRAL) return DAMAGED;
-    const [method, checksum, extra] = [u16(at + 10), u32(at + 16), at + CENTRAL_BYTES + u16(at + 28)];
+    const method = u16(at + 10);
+    const checksum = u32(at + 16);
+    const extra = at + CENTRAL_BYTES + u16(at + 28);
     const name = new TextDecoder().decode(zip.subarray(at + CENTRAL_BYTES, extra)).replaceAll("\\", "/");
     if ((u16(at + 8) & 1) === 1) return "is protected by a password";
     if (method !== STORED && method !== DEFLATED) return 'uses an unusual compression method; choose "Deflate"';
@@ -83,7 +93,8 @@ export function zipOf(
     for (const [index, value] of values.entries())
       view[bytes === 2 ? "setUint16" : "setUint32"](at + bytes * index, value, true);
   };
-  let [local, central] = [0, start];
+  let local = 0;
+  let central = start;
   for (const { name, bytes, deflated } of named) {
     // Version 2.0, names in UTF-8, the method, and midnight on 1 January 2000.
     write(local + 4, 2, [20, 0x800, DEFLATED, 0, 0x2821]);

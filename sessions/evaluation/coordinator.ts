@@ -300,7 +300,9 @@ function advance(m: Machine, live: Live, held: CoordinatedTask): void {
     return;
   }
   const isOut = (member: NodeId): boolean => isLate(m, live, member, held.asked.get(member)?.heardAt ?? m.now);
-  let [fresh, unrevealed, working] = [0, 0, 0];
+  let fresh = 0;
+  let unrevealed = 0;
+  let working = 0;
   for (const member of held.asked.keys()) {
     if (!electors.includes(member)) continue;
     const committed = held.commitments.get(member);

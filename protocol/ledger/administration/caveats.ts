@@ -103,7 +103,8 @@ function outdatedVerdicts(ledger: Ledger, rejudged: ReadonlySet<Hash>): readonly
   return [...administration.revisions].flatMap(([problem, revisions]) => {
     const current = revisions.findLastIndex(({ sealedBundle }) => sealedBundle && !harmless.has(sealedBundle)) + 1;
     const haveFinalTestsRun = testsAt(ledger, problem).finalTests === undefined;
-    let [replaced, stale] = [0, 0];
+    let replaced = 0;
+    let stale = 0;
     for (const each of submissions.values()) {
       if (each.problem !== problem || each.dismissed || each.override !== undefined || rejudged.has(each.id)) continue;
       if (isErased(ledger, each)) continue;

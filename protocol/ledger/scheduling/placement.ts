@@ -176,7 +176,8 @@ function homeOf(map: ClusterMap, shares: readonly number[], submitter: NodeId): 
     const place = own * members.length + members.indexOf(submitter);
     point = Math.floor(((2 * place + 1 + places) * total) / (2 * places)) % total;
   }
-  let [low, high] = [0, shares.length - 1];
+  let low = 0;
+  let high = shares.length - 1;
   while (low < high) {
     const middle = (low + high) >> 1;
     if ((shares[middle] as number) > point) high = middle;

@@ -15,7 +15,8 @@ export interface ResultRules {
 /** Reads a test's `output_validator_args`. @throws NotationError */
 export function parseResultRules(args: readonly string[]): ResultRules {
   let order: ResultOrder = "exact";
-  let [absoluteTolerance, relativeTolerance] = [0, 0];
+  let absoluteTolerance = 0;
+  let relativeTolerance = 0;
   for (let index = 0; index < args.length; index += 1) {
     const arg = args[index] ?? "";
     if (arg === "any_order" || arg === "any_order_nested") order = arg;
@@ -58,7 +59,8 @@ export function isSameResult(got: Value, expected: Value, rules: ResultRules): b
     const mayPair = isTolerant && levels > 0 && hasRowsOfFloats(a) && a.length <= PAIRED_ROWS_MAX;
     return mayPair && canPair([...a.children()], [...b.children()], fits);
   };
-  const [gotBytes, expectedBytes] = [got.bytes(), expected.bytes()];
+  const gotBytes = got.bytes();
+  const expectedBytes = expected.bytes();
   if (gotBytes.length !== expectedBytes.length) return false;
   if (gotBytes.every((byte, at) => byte === expectedBytes[at])) return true;
   const levels = freeLevelsOf(rules);
@@ -97,7 +99,8 @@ function sorted(original: Value, freeLevels: number): Value {
 
 function compare(a: Value, b: Value): number {
   if (a.isScalar && !isText(a.kind)) {
-    const [x, y] = [a.scalar()!, b.scalar()!];
+    const x = a.scalar()!;
+    const y = b.scalar()!;
     if (Number.isNaN(x) || Number.isNaN(y)) return Number(Number.isNaN(x)) - Number(Number.isNaN(y));
     return x < y ? -1 : Number(x > y);
   }

@@ -18,7 +18,9 @@ export function formatValue(value: Value, room = Infinity): string {
   }
   const isMap = value.kind === "map";
   const pieces: string[] = [];
-  let [text, length, index] = ["", 0, 0];
+  let text = "";
+  let length = 0;
+  let index = 0;
   for (const child of value.children()) {
     const followsKey = isMap && index % 2 === 1;
     if (index > 0 && length >= room && !followsKey) {

@@ -93,7 +93,8 @@ export function parseSignature(text: string): Signature {
 
 function splitOutsideBrackets(text: string, separator: string): string[] {
   const parts: string[] = [];
-  let [depth, start] = [0, 0];
+  let depth = 0;
+  let start = 0;
   for (let at = 0; at < text.length; at += 1) {
     if ("[(<".includes(text.charAt(at))) depth += 1;
     else if ("])>".includes(text.charAt(at))) depth -= 1;

@@ -197,7 +197,9 @@ class Reader {
 
   /** A tree is written level by level. Nulls at the end are dropped, so that equal trees have equal encodings. */
   #tree(type: ValueType): number {
-    let [places, count, size] = [1, 0, this.output.size];
+    let places = 1;
+    let count = 0;
+    let size = this.output.size;
     this.#items(this.#open(type), (index) => {
       if (this.#takeNull()) return this.output.scalar("int", 0);
       if (index >= places) this.#fail(`element ${index} of the tree has no parent`);
@@ -231,7 +233,8 @@ class Reader {
     this.#at += label.length;
     let pos = Number(this.#scalar("int"));
     if (pos === -1) return;
-    const [first, output] = [this.#first, this.output];
+    const first = this.#first;
+    const output = this.output;
     if (first !== undefined && kindOf(first.type) !== "ListNode")
       this.#fail("pos needs a linked list as the first argument");
     const length = output.intAt(first?.place ?? place);
