@@ -3,8 +3,9 @@
  * or a file of sessions/. Only the owner may assign to the field or to anything inside it, or call a method that
  * changes it. Other modules read it, and call the owner's functions.
  *
- * The check reads text. It follows `m`, `live` and the like, and names that are bound directly to one of their fields.
- * It does not follow an element that was taken out of a collection, or a field that is passed to another function.
+ * The check reads text. It follows `m`, `live`, other parameters of those types, and names that are bound directly to
+ * one of their fields. It does not follow an element that was taken out of a collection and given a name, a field that
+ * is passed to another function, or an assignment by destructuring.
  */
 
 const STATE_FILES = ["sessions/state.ts", "sessions/council/state.ts"];
@@ -45,18 +46,47 @@ const ROOT_NAMES: Readonly<Record<string, Root>> = {
 };
 const ROOT = String.raw`(?<![\w.])(?:${Object.keys(ROOT_NAMES).join("|")})\??(?:\.live\??)?(?:\.leading\??)?`;
 const MUTATORS = "add|clear|delete|fill|pop|push|reverse|set|shift|sort|splice|unshift";
+/** A step into a value: a property, an element, or a lookup that returns an element. */
+const STEP = String.raw`\s*\??\.(?:(?:get|at)\([^()\n]*\)|\w+)|\[[^\]\n]*\]`;
+const ASSIGNMENT = String.raw` (?:[-+*/%&|^]|\*\*|<<|>>>?|\?\?|\|\||&&)?=[ \n]`;
 /** What follows the name of something that is being changed. */
-const CHANGE = String.raw`(?:\??\.\w+|\[[^\]\n]*\])*(?: (?:[-+*]|\?\?|\|\||&&)?=[ \n]|\??\.(?:${MUTATORS})\()`;
+const CHANGE = String.raw`(?:${STEP})*(?:${ASSIGNMENT}|\+\+|--|\s*\??\.(?:${MUTATORS})\()`;
 /** Assigning to the local name itself changes nothing. */
-const INNER_CHANGE = String.raw`(?=[.?[])${CHANGE}`;
+const INNER_CHANGE = String.raw`(?=\s*[.?[])${CHANGE}`;
 
 /** `m.live?.leading` is a `Leading`. */
 function rootNamed(path: string): Root | undefined {
   return ROOT_NAMES[path.replaceAll("?", "").split(".").at(-1) ?? ""];
 }
 
+/** A top-level function or declaration. A local name lasts until its end. */
+const SCOPE = /^\S[\s\S]*?(?:^\}.*$|(?![\s\S]))/gm;
+
+/** Rewrites the code so that every change has the form `path = value`, on the same line as before. */
+function normalize(text: string): string {
+  return text
+    .replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, (comment) => comment.replace(/[^\n]/g, " "))
+    .replace(/(?<=[\w)\]])!(?=[.[])/g, "")
+    .replace(/\(([\w.?]+) as \w+\)(?=\.)/g, "$1")
+    .replace(/(?:\bdelete |\+\+|--)(\w[\w.?]*)/g, "$1 = ")
+    .replace(/Object\.assign\(([\w.?]+), \{ ([^{}\n]*) \}\)/g, (call, target: string, fields: string) => {
+      if (rootNamed(target) === undefined) return call;
+      return [...fields.matchAll(/(?:^|, )(\w+)/g)].map(([, field]) => `${target}.${field} = 0;`).join(" ");
+    })
+    .replace(SCOPE, withUsualRootNames);
+}
+
+function withUsualRootNames(scope: string): string {
+  let renamed = scope;
+  for (const [, name = "", root] of scope.matchAll(/\b(\w+): (Machine|Live|Leading)[,)]/g)) {
+    const usual = Object.keys(ROOT_NAMES).find((each) => ROOT_NAMES[each] === root) ?? name;
+    if (!(name in ROOT_NAMES)) renamed = renamed.replace(new RegExp(String.raw`(?<![\w.])${name}\b`, "g"), usual);
+  }
+  return renamed;
+}
+
 export function writesIn(text: string): readonly Write[] {
-  const code = text.replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, (comment) => comment.replace(/[^\n]/g, " "));
+  const code = normalize(text);
   const lineAt = (offset: number): number => code.slice(0, offset).split("\n").length;
   const writes: Write[] = [];
   const direct = new RegExp(
@@ -67,8 +97,7 @@ export function writesIn(text: string): readonly Write[] {
     const root = rootNamed(found[1] ?? found[3] ?? "");
     writes.push({ field: `${root}.${found[2] ?? found[4]}`, line: lineAt(found.index) });
   }
-  // A local name lasts until the end of its top-level function.
-  for (const { 0: scope, index } of code.matchAll(/^\S[\s\S]*?(?:^\}.*$|(?![\s\S]))/gm)) {
+  for (const { 0: scope, index } of code.matchAll(SCOPE)) {
     for (const [name, field] of aliasesIn(scope)) {
       const change = new RegExp(String.raw`(?<![\w.])${name}${INNER_CHANGE}|Object\.assign\(${name}\b`, "g");
       for (const found of scope.matchAll(change)) writes.push({ field, line: lineAt(index + found.index) });

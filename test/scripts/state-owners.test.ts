@@ -45,6 +45,18 @@ for (const [field, code] of [
   ["Live.forks", inFunction("seen.push(1);", "{ forks: { seen } }: Live")],
   ["Leading.queued", inFunction("live.leading?.queued.add(id);")],
   ["Machine.live", inFunction("m.live = null;")],
+  ["Live.promised", inFunction("live.promised++;")],
+  ["Live.promised", inFunction("--m.live.promised;")],
+  ["Live.promised", inFunction("live.promised |= 1;")],
+  ["Live.promised", inFunction("m.live!.promised = 1;")],
+  ["Live.promised", inFunction("(m.live as Live).promised = 1;")],
+  ["Live.promised", inFunction("Object.assign(live, { promised: 0 });")],
+  ["Live.promised", inFunction("other.promised = 1;", "other: Live")],
+  ["Live.forks", inFunction("delete live.forks.listWeight;")],
+  ["Live.forks", inFunction("const { forks } = live;\n  delete forks.listWeight;")],
+  ["Live.forks", inFunction("live.forks\n    .seen.push(1);")],
+  ["Live.forks", inFunction("live.forks.fetches.get(peer)!.parts = [];")],
+  ["Leading.queued", inFunction("live.leading!.queued.add(id);")],
 ]) {
   test(`state owners: ${JSON.stringify(code)}: a write to ${field} from elsewhere`, () => {
     const problems = problemsOf(code);
@@ -56,9 +68,15 @@ for (const [field, code] of [
 test("state owners: reads, comments, shared fields and the owner's own writes pass", () => {
   const reads = "if (live.promised === 1 || live.promised >= 2) m.effects.push(live.forks.seen.at(0));";
   assert.deepEqual(problemsOf(inFunction(`// live.promised = 1;\n  ${reads}`)), []);
+  assert.deepEqual(problemsOf(inFunction("return live.promised <= 1 || live.promised !== 2;")), []);
   assert.deepEqual(problemsOf(inFunction("live.promised = 1;"), "sessions/election/promise.ts"), []);
   assert.deepEqual(problemsOf(inFunction("live.forks.probe = null;"), "sessions/log/review.ts"), []);
   assert.equal(problemsOf(inFunction("live.promised = 1;"), "sessions/election/central-voter.ts").length, 1);
+});
+
+test("state owners: a write after a chain over several lines: the problem names its line", () => {
+  const [problem] = problemsOf(inFunction("live.forks.seen\n    .map(String)\n    .join();\n  live.promised++;"));
+  assert.match(problem, /doubts\.ts:5:/);
 });
 
 test("state owners: a field needs an owner that exists", () => {
