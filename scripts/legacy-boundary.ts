@@ -4,12 +4,14 @@
  */
 
 /** Old protocols get no new rules, so this should only fall. A new difference belongs in a rulebook. */
-const VERSION_CHECKS_MAX = 56;
+const VERSION_CHECKS_MAX = 58;
 
-/** The simulator models older contests on purpose, and the table of versions defines the questions. */
-const NOT_COUNTED = /\/legacy\/|^sim\/|^compat\/|^protocol\/model\/protocol-versions\.ts$/;
+/** The simulator models older contests on purpose, and the other two files define the questions. */
+const NOT_COUNTED = /\/legacy\/|(?:^|\/)sim\/|^compat\/|^protocol\/model\/(?:protocol-versions|rulebook)\.ts$/;
 
 const IMPORT = /^(?:import|export) (?:type )?\{([^}]*)\} from "([^"]*)";/gm;
+/** What is left once the named imports are removed: `import *`, `export *`, and a module that is only loaded. */
+const WHOLE_LEGACY_MODULE = /\b(?:from |import[ (])"\.[^"]*\/legacy\//g;
 const COMMENT = /\/\*[\s\S]*?\*\/|(?<![:"])\/\/.*/g;
 
 /** A question about a capability, about the number itself, or about whether the ledger has facts. */
@@ -18,6 +20,8 @@ const QUESTION = new RegExp(
     String.raw`(?<![\w.])supports\((?!language)`,
     String.raw`\bversionOf\((?!records)`,
     String.raw`\b(?:manifest|invite)\??\.protocol [=!<>]`,
+    String.raw`\bprotocol(?: \?\? 1\))? [=!<>]=* (?:\d|PROTOCOL)`,
+    String.raw`\bCAPABILITIES[.[]|\brulebook\.(?:size|has|get)\b`,
     String.raw`\bfacts(?: [=!]==? null|\?\.)`,
   ].join("|"),
   "g",
@@ -48,7 +52,7 @@ export function versionChecks(texts: ReadonlyMap<string, string>): ReadonlyMap<s
   const counts = new Map<string, number>();
   for (const [file, text] of counted) {
     const code = text.replace(COMMENT, "").replace(IMPORT, "");
-    let count = (code.match(QUESTION)?.length ?? 0) + (code.match(EMPTY_RULE)?.length ?? 0);
+    let count = [QUESTION, EMPTY_RULE, WHOLE_LEGACY_MODULE].flatMap((pattern) => code.match(pattern) ?? []).length;
     // The question in the definition stands for one of the uses.
     for (const name of [...namesIn(code, PREDICATE), ...namesIn(code, FLAG)]) {
       const definitions = name.startsWith("#") ? 2 : 1;
