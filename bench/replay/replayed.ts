@@ -1,8 +1,14 @@
 /** Puts a published contest's teams and verdicts into a ledger, and reads its scoreboard and its event feed. */
-import { type Board, boardOf, type Medals, setTeams, type TeamDetails } from "../../protocol/contest/index.ts";
-import { applyAdjustment } from "../../protocol/ledger/administration/adjustments.ts";
+import {
+  type Board,
+  boardOf,
+  type Medals,
+  setRules,
+  setTeams,
+  type TeamDetails,
+} from "../../protocol/contest/index.ts";
 import { teamsOf } from "../../protocol/ledger/administration/orders.ts";
-import { applyTeams } from "../../protocol/ledger/administration/teams.ts";
+import { setTeamEntries } from "../../protocol/ledger/administration/teams.ts";
 import { plannedLedger } from "../../protocol/ledger/planned.ts";
 import { type LedgerSubmission, rescore } from "../../protocol/ledger/submission.ts";
 import type { ContestId, Hash, Instant, Manifest, NodeId, Verdict } from "../../protocol/model/index.ts";
@@ -40,25 +46,21 @@ export function replayed({ manifest, teams, submissions, medals }: PublishedCont
   readonly feed: ReadFeed;
 } {
   const ledger = plannedLedger(NO_HASH as ContestId, plainManifest(idOf(-1), { ...manifest, startsAt: STARTS_AT }), []);
-  applyTeams(
-    ledger,
-    teams.map(({ deductedMicros: _deducted, ...details }, team) => ({
-      id: idOf(team),
-      revision: 1,
-      displayName: `Team ${team}`,
-      ...details,
-    })),
-  );
+  const entries = teams.map(({ deductedMicros: _deducted, ...details }, team) => ({
+    id: idOf(team),
+    revision: 1,
+    displayName: `Team ${team}`,
+    ...details,
+  }));
+  setTeamEntries(ledger, new Map(entries.map((entry) => [entry.id, entry])));
   setTeams(ledger.standings, teamsOf(ledger));
-  for (const [team, { deductedMicros = 0 }] of teams.entries())
-    if (deductedMicros !== 0)
-      applyAdjustment(ledger, {
-        type: "adjust",
-        node: idOf(team),
-        pointsMicros: -deductedMicros,
-        penaltyMinutes: 0,
-        reason: "deducted",
-      });
+  const deductions = teams.flatMap(({ deductedMicros = 0 }, team) =>
+    deductedMicros === 0
+      ? []
+      : [[idOf(team), { pointsMicros: -deductedMicros, penaltyMinutes: 0, reason: "deducted" }] as const],
+  );
+  if (deductions.length > 0)
+    setRules(ledger.standings, { ...ledger.standings.rules, adjustments: Object.fromEntries(deductions) });
   for (const [index, published] of submissions.entries()) {
     const submission = logged(published, idOf(published.team), index);
     ledger.submissions.set(submission.id, submission);

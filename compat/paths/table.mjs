@@ -84,7 +84,10 @@ export const MOVED_MODULES = {
   "sessions/clock": ["protocol/ledger/clusters/session-clock"],
   "sessions/clusters/beacon": ["protocol/ledger/clusters/beacon"],
   "sessions/clusters/cluster-map": ["protocol/ledger/clusters/cluster-map"],
-  "sessions/clusters/history": ["protocol/ledger/clusters/history"],
+  "sessions/clusters/history": [
+    "protocol/ledger/clusters/history",
+    "protocol/ledger/legacy/maps: genesisCouncil, recordRefill",
+  ],
   "sessions/context": ["sessions/effects"],
   "sessions/council/composition": ["sessions/council/legacy/composition"],
   "sessions/council/cut": ["sessions/council/build-block", "sessions/council/build-block: buildBlock as cutBlock"],
@@ -104,7 +107,10 @@ export const MOVED_MODULES = {
   "sessions/evaluation/dropped-results": ["sessions/evaluation/legacy/dropped-results"],
   "sessions/evaluation/hindrance": ["sessions/evaluation/no-verdict-reason"],
   "sessions/evaluation/refill": ["sessions/evaluation/legacy/refill"],
-  "sessions/evaluation/scheduler": ["protocol/ledger/scheduling/scheduler"],
+  "sessions/evaluation/scheduler": [
+    "protocol/ledger/scheduling/scheduler",
+    "protocol/ledger/legacy/scheduler: chooseCluster, refillClusters",
+  ],
   "sessions/evaluation/stand-ins": ["sessions/evaluation/legacy/stand-ins"],
   "sessions/evaluation/standby": ["sessions/evaluation/deputy"],
   "sessions/evaluation/verdict-certificate": ["protocol/ledger/certificates/verdict"],
@@ -244,10 +250,22 @@ export const MOVED_MODULES = {
   "src/contest-making/uploads": ["src/setup/uploads"],
   "src/contest-making/view": ["src/setup/view"],
   "src/contest-making/yaml-edit": ["src/setup/yaml-edit"],
+  "src/ledger/administration/teams": [
+    "protocol/ledger/administration/teams",
+    "protocol/ledger/legacy/carrying-out: applyTeams",
+  ],
+  "src/ledger/administration/windows": [
+    "protocol/ledger/administration/windows",
+    "protocol/ledger/legacy/times: setTimeline",
+  ],
   "src/ledger/certificates/roster": [
     "protocol/ledger/certificates/member-list",
     "protocol/ledger/certificates/member-list: openMemberList as openRoster, parseMemberList as parseRoster",
     "protocol/ledger/certificates/member-list: memberListHashOf as rosterHashOf",
+  ],
+  "src/ledger/clusters/history": [
+    "protocol/ledger/clusters/history",
+    "protocol/ledger/legacy/maps: genesisCouncil, recordRefill",
   ],
   "src/ledger/clusters/team-seats": ["protocol/ledger/clusters/mandates"],
   "src/ledger/disputes/jury": [
@@ -256,6 +274,10 @@ export const MOVED_MODULES = {
     "protocol/ledger/disputes/panel: drawDisputePanel as drawJury",
   ],
   "src/ledger/grading": ["protocol/ledger/grading", "src/classroom/rules/results/index: resultsIn"],
+  "src/ledger/scheduling/scheduler": [
+    "protocol/ledger/scheduling/scheduler",
+    "protocol/ledger/legacy/scheduler: chooseCluster, refillClusters",
+  ],
   "src/ledger/state": ["protocol/ledger/state", "protocol/ledger/new-ledger"],
   "src/model/letter-box": ["protocol/model/sealed-box"],
   "src/model/messages/guest-receipt": ["protocol/model/messages/voucher"],

@@ -228,7 +228,7 @@ export const emptyLedger = rule(({ basis, rulebook }: Pick<Ledger, "basis" | "ru
     excluded: new Set(),
     submissions: new Map(),
     pending: new Map(),
-    scheduler: newScheduler("placed"),
+    scheduler: newScheduler(),
     standings: newStandings(scoringRules(basis), participantsOf(basis.roster)),
     lastReceipts: new Map(),
     receipts: 0,

@@ -1,7 +1,7 @@
 /**
  * Creates what a node knows about catching up and about forks, and has the changes that other modules may make to it.
  */
-import { type Hash, type Instant, invariant, type NodeId, type Statement, STORED } from "../../protocol/model/index.ts";
+import { type Hash, type Instant, invariant, type NodeId, STORED } from "../../protocol/model/index.ts";
 import type { CatchUp, Forks, Live, Replay } from "../state.ts";
 
 export function newCatchUp(): CatchUp {
@@ -46,16 +46,6 @@ export function restoreSeenFork({ forks }: Live, key: string): void {
 /** The losing branches that this node has looked at will be looked at again if they are shown to it. */
 export function forgetReviews({ forks }: Live): void {
   forks.reviewed.clear();
-}
-
-/** Stops waiting for a merge once the log has all of its submissions. */
-export function noteMerged({ forks, ledger }: Live): void {
-  if (forks.expected === null) return;
-  if ([...forks.expected.submissions].every((id) => ledger.submissions.has(id))) forks.expected = null;
-}
-
-export function keepDroppedResult({ forks }: Live, name: string, statement: Statement): void {
-  forks.results.set(name, statement);
 }
 
 export function noteReportedWeight({ forks }: Live, member: NodeId, list: Hash, weight: number): void {

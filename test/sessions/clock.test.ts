@@ -62,7 +62,7 @@ test("cluster maps: of a session that no contest has slept until: none, and none
   assert.ok(maps);
   assert.equal(mapOf(maps, 9_000_000), undefined);
   const entry = { type: "map", session: 9_000_000, epoch: 0, reveals: [], dead: [] } as const;
-  assert.equal(recordInputs(maps, entry, [], new Set()), "too-far");
+  assert.equal(recordInputs(maps, entry, { absent: [], latecomers: [], excluded: new Set() }), "too-far");
   assert.ok(mapOf(maps, 20_000) !== undefined);
 });
 

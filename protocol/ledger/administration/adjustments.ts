@@ -1,5 +1,4 @@
 /** The jury adds to or deducts from a team's total. Each command replaces the team's previous adjustment. */
-import { setRules } from "../../contest/index.ts";
 import type { Action } from "../../model/index.ts";
 import { rankedOf } from "../clusters/history.ts";
 import type { Ledger } from "../state.ts";
@@ -11,12 +10,4 @@ export function validateAdjustment({ basis, maps }: Ledger, action: AdjustAction
   if (!rankedOf(maps).some(({ id }) => id === action.node)) return "unknown-node";
   const unused = basis.manifest.rules.type === "icpc" ? action.pointsMicros : action.penaltyMinutes;
   return unused === 0 ? undefined : "bad-adjustment";
-}
-
-export function applyAdjustment({ standings }: Ledger, action: AdjustAction): void {
-  const { node, pointsMicros, penaltyMinutes, reason } = action;
-  const { [node]: _replaced, ...others } = standings.rules.adjustments ?? {};
-  const isRemoved = pointsMicros === 0 && penaltyMinutes === 0;
-  const adjustments = isRemoved ? others : { ...others, [node]: { pointsMicros, penaltyMinutes, reason } };
-  setRules(standings, { ...standings.rules, adjustments });
 }

@@ -38,16 +38,6 @@ export function fitsParticipant({ maps, administration }: Ledger, { id, enrolled
   return takesPart(maps, id) && login === undefined;
 }
 
-export function applyTeams(ledger: Ledger, teams: readonly TeamEntry[]): void {
-  const { administration } = ledger;
-  const newer = new Map<NodeId, TeamEntry>();
-  for (const team of teams) {
-    const known = newer.get(team.id) ?? administration.teams.get(team.id);
-    if (team.revision > (known?.revision ?? 0)) newer.set(team.id, team);
-  }
-  setTeamEntries(ledger, newer);
-}
-
 export function setTeamEntries(ledger: Ledger, newer: ReadonlyMap<NodeId, TeamEntry>): void {
   const { maps, administration } = ledger;
   // Several ledgers of one process may share these maps.

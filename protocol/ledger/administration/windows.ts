@@ -6,7 +6,6 @@ import {
   isOverForAll,
   isPaused,
   ownTimeline,
-  setRules,
   type Timeline,
 } from "../../contest/index.ts";
 import {
@@ -40,11 +39,6 @@ export type StartError =
 
 export function isContestant({ maps }: Ledger, node: NodeId): boolean {
   return competes(maps.members.get(node)) || maps.guests.has(node);
-}
-
-export function setTimeline(ledger: Ledger, change: Partial<Timeline>): void {
-  ledger.administration.timeline = { ...ledger.administration.timeline, ...change };
-  setRules(ledger.standings, { ...ledger.standings.rules, ...ledger.administration.timeline });
 }
 
 export function validateStart(ledger: Ledger, team: NodeId, at: number): StartError | undefined {

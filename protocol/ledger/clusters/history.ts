@@ -55,11 +55,9 @@ export interface MapHistory {
 }
 
 /** A verdict from a session older than this many logged maps is void, because its task was reassigned long ago. */
-const ANCHORS_MAX = 64;
+export const ANCHORS_MAX = 64;
 
 const NO_NODES: ReadonlySet<NodeId> = new Set();
-/** At least this many nodes remain, or all of a smaller member list. */
-const LEFT_MIN = 3;
 /**
  * Inputs are reused for this many sessions. Then nodes reported dead are drawn again; otherwise a map of dead nodes
  * only would never be replaced.
@@ -67,12 +65,11 @@ const LEFT_MIN = 3;
 const INPUTS_SERVE = 2;
 
 /** Pure results shared by all machines of a process: the simulator runs thousands of them. Emptied when full. */
-const SHARED_MAX = 64;
+export const SHARED_MAX = 64;
 const sharedMaps = new Map<string, SessionMap>();
 const sharedMembers = new WeakMap<MemberList, ReadonlyMap<NodeId, ListedMember>>();
 /** Interns language sets. Most clusters have the same one, and there are few possible combinations. */
 const languageSets = new Map<string, ReadonlySet<string>>();
-const sharedCouncils = new Map<string, readonly NodeId[]>();
 
 export function newMapHistory(
   contest: Hash,
@@ -141,51 +138,23 @@ export function admitMember(history: MapHistory, member: ListedMember, at: numbe
   history.latecomers = [...history.latecomers, member];
 }
 
-/**
- * Records inputs that refill the current session's only cluster, replacing absent members with others. The beacon stays
- * the same and no more nodes leave than join, so the leader has no more choice than with the next session's inputs.
- * Returns an error code if they are invalid.
- */
-export function recordRefill(
-  history: MapHistory,
-  entry: EntryOf<"map">,
-  council: readonly NodeId[],
-  excluded: ReadonlySet<NodeId>,
-): string | undefined {
-  const { session } = entry;
-  const before = mapOf(history, session)?.map.clusters;
-  // Otherwise the next session's inputs are already logged, and it is about to begin.
-  if (before === undefined || anchorFor(history, session) !== history.anchors.at(-1)) return "not-newer";
-  if (entry.epoch !== history.roster.epoch || entry.reveals.length > 0) return "not-a-refill";
-  const fault = validateDeadList(history, entry.dead, council);
-  if (fault !== undefined) return fault;
-  const beacon = beaconOf(history, session) as Hash;
-  history.anchors.push(
-    anchorOf(session, beacon, history.latecomers, entry.dead, barredFrom(history, entry.dead, excluded)),
-  );
-  const after = mapOf(history, session)?.map.clusters ?? [];
-  const old = new Set(before.flat());
-  const drawn = new Set(after.flat());
-  const come = [...drawn].filter((node) => !old.has(node)).length;
-  const gone = [...old].filter((node) => !drawn.has(node)).length;
-  if (before.length <= 1 && after.length === 1 && come > 0 && gone <= come) {
-    if (history.anchors.length > ANCHORS_MAX) history.anchors.shift();
-    return undefined;
-  }
-  history.anchors.pop();
-  return "not-a-refill";
+/** Who takes part in a session's draw, beside the member list. */
+interface Participation {
+  readonly absent: readonly NodeId[];
+  readonly latecomers: readonly ListedMember[];
+  readonly excluded: ReadonlySet<NodeId>;
 }
 
 /** Records logged inputs. Returns an error code if they are invalid. */
-export function recordInputs(
-  history: MapHistory,
-  entry: EntryOf<"map">,
-  council: readonly NodeId[],
-  excluded: ReadonlySet<NodeId>,
-  /** The log says who is drawn, and the entry must name no one. */
-  closed?: { readonly absent: readonly NodeId[]; readonly latecomers: readonly ListedMember[] },
-): string | undefined {
-  const { absent, latecomers = history.latecomers } = closed ?? {};
+export function recordInputs(history: MapHistory, entry: EntryOf<"map">, drawn: Participation): string | undefined {
+  const fault = validateInputs(history, entry);
+  if (fault !== undefined) return fault;
+  // The log says who is drawn, so the entry must name no one.
+  if (entry.dead.length > 0) return "dead-not-confirmed";
+  return addAnchor(history, entry, drawn);
+}
+
+export function validateInputs(history: MapHistory, entry: EntryOf<"map">): string | undefined {
   const newest = history.anchors.at(-1) as Anchor;
   if (entry.session <= newest.session) return "not-newer";
   if (entry.session - newest.session > SLEEP_SESSIONS_MAX) return "too-far";
@@ -196,39 +165,20 @@ export function recordInputs(
       return "bad-reveal";
     }
   }
-  if (absent !== undefined && entry.dead.length > 0) return "dead-not-confirmed";
-  const fault = absent === undefined ? validateDeadList(history, entry.dead, council) : undefined;
-  if (fault !== undefined) return fault;
-  if (!isSortedSet(entry.reveals.map((shown) => shown.sage))) return "unsorted";
-  const beacon = nextBeacon(beaconAt(newest, entry.session - 1), entry.reveals);
-  const barred = absent === undefined ? barredFrom(history, entry.dead, excluded) : excluded;
-  history.anchors.push(anchorOf(entry.session, beacon, latecomers, absent ?? entry.dead, barred));
-  if (history.anchors.length > ANCHORS_MAX) history.anchors.shift();
   return undefined;
 }
 
-/**
- * The council acknowledges this entry, so a leader that reports most of it, or almost everyone, as dead is itself cut
- * off.
- */
-function validateDeadList(
+/** Refuses unsorted reveals, because their order would give the leader a choice of beacons. */
+export function addAnchor(
   history: MapHistory,
-  named: readonly NodeId[],
-  council: readonly NodeId[],
-): string | undefined {
-  const dead = new Set(named);
-  const absent = council.filter((member) => dead.has(member)).length;
-  if (absent * 2 >= council.length || history.members.size - dead.size < Math.min(LEFT_MIN, history.members.size))
-    return "too-many-dead";
-  return isSortedSet(named) ? undefined : "unsorted";
-}
-
-/**
- * The excluded nodes. If too few are left to outvote anyone, liars evaluate too: a majority of three is better than no
- * verdict.
- */
-function barredFrom(history: MapHistory, dead: readonly NodeId[], excluded: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
-  return history.members.size - new Set([...dead, ...excluded]).size < LEFT_MIN ? NO_NODES : excluded;
+  { session, reveals }: EntryOf<"map">,
+  { absent, latecomers, excluded }: Participation,
+): "unsorted" | undefined {
+  if (!isSortedSet(reveals.map((shown) => shown.sage))) return "unsorted";
+  const beacon = nextBeacon(beaconAt(history.anchors.at(-1) as Anchor, session - 1), reveals);
+  history.anchors.push(anchorOf(session, beacon, latecomers, absent, excluded));
+  if (history.anchors.length > ANCHORS_MAX) history.anchors.shift();
+  return undefined;
 }
 
 /** Returns undefined for a session that is older than the retained history, or implausibly far in the future. */
@@ -272,28 +222,10 @@ function absentAt(anchor: Anchor, session: number): ReadonlySet<NodeId> {
   return session - anchor.session < INPUTS_SERVE ? anchor.away : anchor.excluded;
 }
 
-/**
- * The council that elects the first central leader, drawn from the nodes that were present when the member list was
- * signed.
- */
-export function genesisCouncil(history: MapHistory): readonly NodeId[] {
-  const [first] = history.anchors;
-  if (first === undefined) return [];
-  const known = sharedCouncils.get(first.beacon);
-  if (known !== undefined) return known;
-  const everybody = history.roster.members.map((member) => member.id);
-  const there = everybody.filter((id) => !first.away.has(id));
-  const present = there.length < LEFT_MIN ? everybody : there;
-  const council = bySortition(first.beacon, present).slice(0, history.manifest.councilSize).toSorted();
-  if (sharedCouncils.size >= SHARED_MAX) sharedCouncils.clear();
-  sharedCouncils.set(first.beacon, council);
-  return council;
-}
-
 /** The maximum number of sessions without logged inputs. Only a wrong clock can exceed it. */
 const SLEEP_SESSIONS_MAX = 100_000;
 
-function anchorFor(history: MapHistory, session: number): Anchor | undefined {
+export function anchorFor(history: MapHistory, session: number): Anchor | undefined {
   const found = history.anchors.findLast((anchor) => anchor.session <= session);
   return found === undefined || session - found.session > SLEEP_SESSIONS_MAX ? undefined : found;
 }
@@ -310,7 +242,7 @@ function beaconAt(anchor: Anchor, session: number): Hash {
 }
 
 /** Excluded nodes are left out permanently, and dead ones for as long as these inputs are used. */
-function anchorOf(
+export function anchorOf(
   session: number,
   beacon: Hash,
   latecomers: readonly ListedMember[],
@@ -341,7 +273,7 @@ function languagesOf(history: MapHistory, cluster: readonly NodeId[]): ReadonlyS
   return known;
 }
 
-function isSortedSet(names: readonly string[]): boolean {
+export function isSortedSet(names: readonly string[]): boolean {
   return names.every((name, index) => index === 0 || (names[index - 1] as string) < name);
 }
 

@@ -32,14 +32,14 @@ export function isRevealLogged({ nextDraw }: Ledger, { session, sage }: Reveal):
 
 /** A further map for the same session can only add reveals. Returns the code of what is wrong with the entry. */
 export function recordDraw(ledger: Ledger, entry: EntryOf<"map">): string | undefined {
-  const { nextDraw, maps, council } = ledger;
+  const { nextDraw, maps } = ledger;
   const excluded = new Set([...ledger.excluded, ...(nextDraw.withoutMandate ?? [])]);
   if (entry.session !== nextDraw.session) return "too-early";
   const added = entry.reveals.filter((reveal) => !isRevealLogged(ledger, reveal));
   if (nextDraw.reveals !== null && added.length === 0) return "not-newer";
   const reveals = [...(nextDraw.reveals ?? []), ...added].sort((a, b) => (a.sage < b.sage ? -1 : 1));
   const replaced = nextDraw.reveals === null ? undefined : maps.anchors.pop();
-  const fault = recordInputs(maps, { ...entry, reveals }, council, excluded, nextDraw);
+  const fault = recordInputs(maps, { ...entry, reveals }, { ...nextDraw, excluded });
   if (fault === undefined) ledger.nextDraw = { ...nextDraw, reveals };
   else if (replaced !== undefined) maps.anchors.push(replaced);
   return fault;

@@ -2,20 +2,18 @@
 import { forget, setRules, setTeams } from "../../contest/index.ts";
 import { type Action, type Hash, type Instant, type NodeId, supports, type TeamEntry } from "../../model/index.ts";
 import { afterExtension, afterUnfreeze, type Freeze, frozenSince } from "../../result/freeze.ts";
-import { applyAdjustment } from "../administration/adjustments.ts";
 import type { LoggedAdminCommand } from "../administration/commands.ts";
 import { setDisqualified } from "../administration/disqualification.ts";
 import { teamsOf } from "../administration/orders.ts";
 import { applyOverride } from "../administration/overrides.ts";
 import { stopJudging } from "../administration/rejudging.ts";
 import { dismissible } from "../administration/settling.ts";
-import { applyTeams } from "../administration/teams.ts";
-import { setTimeline } from "../administration/windows.ts";
+import { setTeamEntries } from "../administration/teams.ts";
 import { endMandate } from "../clusters/mandates.ts";
 import { giveBack } from "../scheduling/limits.ts";
 import type { Ledger } from "../state.ts";
 import { judged, type LedgerSubmission } from "../submission.ts";
-import { retime } from "./times.ts";
+import { retime, setTimeline } from "./times.ts";
 
 /** Returns false if the command is carried out as in protocol 7. */
 export function carryOutDirectly(ledger: Ledger, order: LoggedAdminCommand): boolean {
@@ -23,9 +21,6 @@ export function carryOutDirectly(ledger: Ledger, order: LoggedAdminCommand): boo
   const { administration } = ledger;
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check
   switch (action.type) {
-    case "adjust":
-      applyAdjustment(ledger, action);
-      return true;
     case "extend":
       extend(ledger, action.byMs, at);
       return true;
@@ -146,4 +141,14 @@ export function applyRestart(ledger: Ledger, team: NodeId): void {
 
 function applyExtraTime(ledger: Ledger, { node, extraMs }: Extract<Action, { readonly type: "extra-time" }>): void {
   setTimeline(ledger, { extraMs: { ...ledger.administration.timeline.extraMs, [node]: extraMs } });
+}
+
+export function applyTeams(ledger: Ledger, teams: readonly TeamEntry[]): void {
+  const { administration } = ledger;
+  const newer = new Map<NodeId, TeamEntry>();
+  for (const team of teams) {
+    const known = newer.get(team.id) ?? administration.teams.get(team.id);
+    if (team.revision > (known?.revision ?? 0)) newer.set(team.id, team);
+  }
+  setTeamEntries(ledger, newer);
 }

@@ -19,7 +19,7 @@ import {
 import { hiddenFrom } from "../administration/orders.ts";
 import { applyQuestion } from "../administration/questions.ts";
 import { isCurrentLogin, isCountersigned } from "../administration/teams.ts";
-import { isBeforeWindow, setTimeline, validateStartMessage } from "../administration/windows.ts";
+import { isBeforeWindow, validateStartMessage } from "../administration/windows.ts";
 import { participantIn } from "../clusters/history.ts";
 import { limitFault } from "../scheduling/limits.ts";
 import { protectReceipt } from "../secrecy/freeze.ts";
@@ -27,7 +27,7 @@ import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import { RECEIPT_AGE_MAX_MS, recordReceipt } from "../receipts.ts";
 import { attestedTime } from "../attestation.ts";
 import { applyMerge } from "./merge/fold.ts";
-import { addLaterStart, retime, validateAttestedTime } from "./times.ts";
+import { addLaterStart, retime, setTimeline, validateAttestedTime } from "./times.ts";
 
 /** How much earlier than the previous block a receipt may be, to allow for leaders' clocks (§9). */
 const BACKDATED_MAX_MS = 60_000;

@@ -1,5 +1,5 @@
 /** How older contests schedule tasks, and fold verdicts, disputes and confirmations. */
-import { EVALUATORS_MAX, type Hash } from "../../model/index.ts";
+import { EVALUATORS_MAX, type Hash, supports } from "../../model/index.ts";
 import { before, type Difference } from "../../model/legacy/differences.ts";
 import { isOutOfAttempts, mayAssignAgain } from "../attempts.ts";
 import { applyPart, isEffective } from "../confirmation/fold.ts";
@@ -14,14 +14,14 @@ import { namesItsBlock } from "../forks.ts";
 import { hasAllowedProfile } from "../profiles.ts";
 import { requiredPlacement } from "../scheduling/biased-assignments.ts";
 import { type Placed, placesByLoad, wasHeldUp } from "../scheduling/placement.ts";
-import { chooseCluster, newScheduler } from "../scheduling/scheduler.ts";
 import { recordWork } from "../scheduling/work.ts";
 import { reservedClusterFor } from "../secrecy/route.ts";
 import { mayMakeSolver, revokeSolve } from "../secrecy/solvers.ts";
 import { currentRevision, revisionFor } from "../secrecy/tests.ts";
-import { emptyLedger, type Ledger } from "../state.ts";
+import type { Ledger } from "../state.ts";
 import type { LedgerSubmission } from "../submission.ts";
 import { amend, mayAmend } from "./amendment.ts";
+import { chooseByHash, chooseCluster } from "./scheduler.ts";
 
 /** Sages reveal the next session's randomness a few seconds early. */
 const UNKNOWN_LEAD_MS = 30_000;
@@ -79,15 +79,15 @@ export const JUDGING: readonly Difference<Ledger["rulebook"]>[] = [
   before("homeClusters").skip(recordWork),
   before("homeClusters").never(deservesRetry),
   before("councilByLot").replace(assignedMembers, () => undefined),
-  before("placedTies").wrap(emptyLedger, (newer, seed) => ({ ...newer(seed), scheduler: newScheduler("hashed") })),
 ];
 
 /** Before protocol 3, a task goes to the least-loaded cluster, if possible one that has not had it in this session. */
 export function untriedCluster(
-  { scheduler }: Ledger,
+  { scheduler, basis }: Ledger,
   id: Hash,
   { language, assignments = [] }: Placed,
 ): number | undefined {
   const tried = assignments.filter(({ session }) => session === scheduler.session).map(({ cluster }) => cluster);
-  return chooseCluster(scheduler, id, language, tried);
+  const choose = supports(basis.manifest, "placedTies") ? chooseCluster : chooseByHash;
+  return choose(scheduler, id, language, tried);
 }

@@ -5,16 +5,17 @@ import { before, type Difference } from "../../model/legacy/differences.ts";
 import { isKeptBySages } from "../clusters/attendance.ts";
 import { mayDepart } from "../clusters/departures.ts";
 import { electorsAfter, recordElectors } from "../clusters/electors.ts";
-import { genesisCouncil, mapOf, recordInputs, recordRefill } from "../clusters/history.ts";
+import { mapOf } from "../clusters/history.ts";
 import { mayBeMarkedSilent } from "../clusters/mandates.ts";
 import { afterEntries, applyCarried, foldEntry, openBlock, scheduledTime, validateAccusation } from "../fold.ts";
 import { checkedLink, justifies } from "../linked-block.ts";
 import { firstCouncil, isByRemovedSages, isValidCouncil, logRulesOf } from "../log-rules.ts";
-import { refillClusters } from "../scheduling/scheduler.ts";
 import { applyMap, applyRecovery, beginClusters, refit, resetSchedule, validateMapTime } from "../session.ts";
 import { emptyLedger, type Ledger, type LedgerChange, voided } from "../state.ts";
 import { applyOlderEntry } from "./fold.ts";
+import { genesisCouncil, recordNamedInputs, recordRefill } from "./maps.ts";
 import { runDeferred } from "./merge/commands.ts";
+import { refillClusters } from "./scheduler.ts";
 
 export const LOG: readonly Difference<Ledger["rulebook"]>[] = [
   // The log itself decides what counts and when, and a fork is repaired by a merge.
@@ -77,7 +78,7 @@ function applyNamedMap(ledger: Ledger, entry: EntryOf<"map">, block: Block): Led
   const { basis, maps, council, excluded } = ledger;
   const isCurrent = entry.session === sessionOfTerm(block.term);
   if (isCurrent && basis.manifest.registration.fillsClusters === true) return applyRefill(ledger, entry);
-  const fault = validateMapTime(ledger, entry, block) ?? recordInputs(maps, entry, council, excluded);
+  const fault = validateMapTime(ledger, entry, block) ?? recordNamedInputs(maps, entry, council, excluded);
   return fault === undefined ? { type: "map", session: entry.session } : voided("map", fault);
 }
 

@@ -1,7 +1,6 @@
 /** Before protocol 7, the log decides when a submission counts (docs/internals/older-contests.md, "Time"). */
-import { isOverFor } from "../../contest/index.ts";
+import { isOverFor, setRules, type Timeline } from "../../contest/index.ts";
 import { type Block, type EntryOf, type Instant, type NodeId, supports } from "../../model/index.ts";
-import { setTimeline } from "../administration/windows.ts";
 import { exceedsLimitAt, type RetimeError, validateTime } from "../attestation.ts";
 import { countReceipt } from "../scheduling/limits.ts";
 import type { Ledger } from "../state.ts";
@@ -50,4 +49,9 @@ export function addLaterStart(ledger: Ledger, team: NodeId, at: Instant): void {
   const all = [...(laterStarts?.[team] ?? []), at].sort((a, b) => a - b);
   const firsts = (restarts?.[team] ?? []).flatMap((restartedAt) => all.find((start) => start > restartedAt) ?? []);
   setTimeline(ledger, { laterStarts: { ...laterStarts, [team]: [...new Set(firsts)] } });
+}
+
+export function setTimeline(ledger: Ledger, change: Partial<Timeline>): void {
+  ledger.administration.timeline = { ...ledger.administration.timeline, ...change };
+  setRules(ledger.standings, { ...ledger.standings.rules, ...ledger.administration.timeline });
 }

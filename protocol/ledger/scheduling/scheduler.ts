@@ -2,7 +2,7 @@
  * Which cluster gets a task: the least pending expected cost among the clusters that have a leader and the language
  * (protocol.md §6.3). A fold of the log, so that anyone can check every choice.
  */
-import { type Hash, hashOfText, invariant, type NodeId } from "../../model/index.ts";
+import type { Hash, NodeId } from "../../model/index.ts";
 import { LeastLoaded } from "./least-loaded.ts";
 
 export interface SchedulerCluster {
@@ -18,15 +18,7 @@ export interface SchedulerCluster {
   capacity?: number;
 }
 
-/**
- * How ties between equally loaded clusters are broken. `placed` takes the first cluster at or after the index given by
- * the submission's hash. `hashed` (protocol 1) takes the least hash of submission and cluster, which costs one hash per
- * cluster.
- */
-export type Ties = "placed" | "hashed";
-
 export interface Scheduler {
-  readonly ties: Ties;
   session: number;
   clusters: SchedulerCluster[];
   /** The block that drew these clusters, and the running total of their capacities. */
@@ -53,16 +45,13 @@ export type PlacementRule = (
   task: { readonly submitter: NodeId; readonly home: number; readonly able: readonly number[] },
 ) => number;
 
-/** Counts as this many failed attempts, so that the cluster is chosen only if no other is left. */
-const UNFIT = 1_000_000;
 /** Bounds the load's sum to a safe integer for millions of tasks. */
 const COST_MAX = 1_000_000_000;
 /** Added to the load of an unfit cluster. It exceeds every sum of costs, and is still a safe integer. */
 const UNFIT_LOAD = 2 ** 52;
 
-export function newScheduler(ties: Ties = "placed"): Scheduler {
+export function newScheduler(): Scheduler {
   return {
-    ties,
     session: -1,
     clusters: [],
     drawn: { index: -1, at: 0 },
@@ -94,15 +83,6 @@ export function resetClusters(scheduler: Scheduler, session: number, languages: 
   scheduler.byLanguage.clear();
 }
 
-/** Adds members to the current session's clusters, which keep their tasks and elect their leaders again. */
-export function refillClusters(scheduler: Scheduler, languages: readonly ReadonlySet<string>[]): void {
-  scheduler.clusters = languages.map((each, index) => {
-    const { load = 0, tasks = 0 } = scheduler.clusters[index] ?? {};
-    return { languages: each, led: false, fit: true, load, tasks };
-  });
-  scheduler.byLanguage.clear();
-}
-
 export function markLed(scheduler: Scheduler, cluster: number): void {
   const entry = scheduler.clusters[cluster];
   if (entry === undefined) return;
@@ -121,7 +101,7 @@ function weigh({ byLanguage }: Scheduler, index: number, cluster: SchedulerClust
   for (const [language, loads] of byLanguage) loads.set(index, weightOf(cluster, language));
 }
 
-function weightOf({ languages, led, fit, load, capacity }: SchedulerCluster, language: string): number {
+export function weightOf({ languages, led, fit, load, capacity }: SchedulerCluster, language: string): number {
   // Being led plays no part here, because the central leader decides when to log a cluster's leader.
   if (capacity !== undefined)
     return fit && languages.has(language) ? loadMsOf({ load, capacity }) : Number.POSITIVE_INFINITY;
@@ -142,7 +122,7 @@ export function setShares(scheduler: Scheduler, shares: readonly number[]): void
   scheduler.byLanguage.clear();
 }
 
-function loadsFor({ clusters, byLanguage }: Scheduler, language: string): LeastLoaded {
+export function loadsFor({ clusters, byLanguage }: Scheduler, language: string): LeastLoaded {
   let loads = byLanguage.get(language);
   if (loads === undefined) {
     loads = new LeastLoaded(clusters.map((cluster) => weightOf(cluster, language)));
@@ -167,79 +147,6 @@ export function leastLoadedFrom(
   }
   for (const [index, load] of skipped) loads.set(index, load);
   return found;
-}
-
-/**
- * The least loaded cluster, preferring those not in `tried`. Undefined if no cluster with a leader has the language.
- */
-export function chooseCluster(
-  scheduler: Scheduler,
-  submission: Hash,
-  language: string,
-  tried: readonly number[],
-): number | undefined {
-  if (scheduler.ties === "hashed") return chooseByHash(scheduler, submission, language, tried);
-  const { clusters } = scheduler;
-  if (clusters.length === 0) return undefined;
-  const loads = loadsFor(scheduler, language);
-  const place = placeOf(submission, clusters.length);
-  if (tried.length === 0) return loads.find(place);
-  const again = new Map<number, number>();
-  for (const index of tried) if (index < clusters.length) again.set(index, (again.get(index) ?? 0) + 1);
-  for (const index of again.keys()) loads.set(index, Number.POSITIVE_INFINITY);
-  const other = loads.find(place);
-  for (const index of again.keys()) loads.set(index, weightOf(clusters[index] as SchedulerCluster, language));
-  const left = [...again.keys(), ...(other === undefined ? [] : [other])].filter(
-    (index) => loads.loadOf(index) !== Number.POSITIVE_INFINITY,
-  );
-  const rankOf = (index: number): readonly [number, number, number] => {
-    const { fit, load } = clusters[index] as SchedulerCluster;
-    return [(again.get(index) ?? 0) + (fit ? 0 : UNFIT), load, (index - place + clusters.length) % clusters.length];
-  };
-  return left.toSorted((a, b) => {
-    const first = rankOf(a);
-    const second = rankOf(b);
-    return first[0] - second[0] || first[1] - second[1] || first[2] - second[2];
-  })[0];
-}
-
-/** Uses 48 bits of the hash, so that all clusters are equally likely. */
-function placeOf(submission: Hash, clusters: number): number {
-  return Number.parseInt(submission.slice(0, 12), 16) % clusters;
-}
-
-/** The rule of protocol 1. */
-function chooseByHash(
-  scheduler: Scheduler,
-  submission: Hash,
-  language: string,
-  tried: readonly number[],
-): number | undefined {
-  let best: { readonly index: number; readonly again: number; readonly load: number } | undefined;
-  let bestRank: Hash | undefined;
-  for (const [index, cluster] of scheduler.clusters.entries()) {
-    if (!cluster.led || !cluster.languages.has(language)) continue;
-    const again = tried.filter((each) => each === index).length + (cluster.fit ? 0 : UNFIT);
-    const order = best === undefined ? -1 : again - best.again || cluster.load - best.load;
-    if (order > 0) continue;
-    if (order < 0) {
-      best = { index, again, load: cluster.load };
-      bestRank = undefined;
-    } else {
-      invariant(best !== undefined, "a tie needs two");
-      bestRank ??= tieRank(submission, best.index);
-      const rank = tieRank(submission, index);
-      if (rank < bestRank) {
-        best = { index, again, load: cluster.load };
-        bestRank = rank;
-      }
-    }
-  }
-  return best?.index;
-}
-
-function tieRank(submission: Hash, cluster: number): Hash {
-  return hashOfText(`${submission}/${cluster}`);
 }
 
 export function expectedCost(scheduler: Scheduler, problem: string, language: string, firstGuessMs: number): number {

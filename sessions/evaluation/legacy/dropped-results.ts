@@ -6,7 +6,7 @@ import { sameFinding } from "../../../protocol/ledger/disputes/finding.ts";
 import type { Block, Statement } from "../../../protocol/model/index.ts";
 import type { Live, Machine } from "../../state.ts";
 import { taskId } from "../task.ts";
-import { keepDroppedResult } from "../../log/state.ts";
+import { keepDroppedResult } from "../../log/legacy/resending.ts";
 
 /** The newest ones are kept. A fork's tasks are assigned again within minutes. */
 const DROPPED_RESULTS_MAX = 20_000;

@@ -53,3 +53,9 @@ export function awaitsMerge(m: Machine, { forks: { expected } }: Live): boolean 
   for (const { message } of m.requests.values()) if (message.kind === MERGE_KIND) return true;
   return false;
 }
+
+/** Stops waiting for a merge once the log has all of its submissions. */
+export function noteMerged({ forks, ledger }: Live): void {
+  if (forks.expected === null) return;
+  if ([...forks.expected.submissions].every((id) => ledger.submissions.has(id))) forks.expected = null;
+}

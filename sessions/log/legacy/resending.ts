@@ -5,7 +5,7 @@
 import { elapsedMs } from "../../../protocol/contest/index.ts";
 import { openOrder, validateAdminCommand } from "../../../protocol/ledger/administration/orders.ts";
 import type { SignedFact } from "../../../protocol/model/messages/merge.ts";
-import { type Hash, requestIdOf, type SignedMessage } from "../../../protocol/model/index.ts";
+import { type Hash, requestIdOf, type SignedMessage, type Statement } from "../../../protocol/model/index.ts";
 import type { AdministrationFailure } from "../../administration/commands.ts";
 import { signAdminCommand, submitRequest } from "../../administration/requests.ts";
 import type { Live, Machine } from "../../state.ts";
@@ -68,3 +68,8 @@ const AWAITED: ReadonlySet<AdministrationFailure | undefined> = new Set([
   "unjudged",
   "not-final",
 ]);
+
+/** A result that this node signed on a branch that it has left. */
+export function keepDroppedResult({ forks }: Live, name: string, statement: Statement): void {
+  forks.results.set(name, statement);
+}

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fc } from "../../support/properties.ts";
+import { chooseByHash, chooseCluster } from "../../../protocol/ledger/legacy/scheduler.ts";
 import {
-  chooseCluster,
   learnCost,
   expectedCost,
   markFit,
@@ -115,11 +115,11 @@ test("scheduler: any loads, languages and clusters that had the task: the choice
 });
 
 test("scheduler: contests of protocol 1: ties are broken by the hash of task and cluster, as their logs have it", () => {
-  const scheduler = newScheduler("hashed");
+  const scheduler = newScheduler();
   resetClusters(scheduler, 0, [new Set(["cpp"]), new Set(["cpp"]), new Set(["cpp"])]);
   for (const index of [0, 1, 2]) markLed(scheduler, index);
   const byHash = [0, 1, 2].map((index) => [hashOf(new TextEncoder().encode(`${id(5)}/${index}`)), index] as const);
-  assert.equal(chooseCluster(scheduler, id(5), "cpp", []), byHash.toSorted(([a], [b]) => (a < b ? -1 : 1))[0]?.[1]);
+  assert.equal(chooseByHash(scheduler, id(5), "cpp", []), byHash.toSorted(([a], [b]) => (a < b ? -1 : 1))[0]?.[1]);
 });
 
 test("scheduler: ties: idle clusters share the work", () => {

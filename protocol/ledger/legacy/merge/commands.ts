@@ -4,10 +4,10 @@ import type { Decision, SignedFact } from "../../../model/messages/merge.ts";
 import { mayOrder } from "../../administration/authority.ts";
 import { carryOut, openOrder, validateAdminCommand } from "../../administration/orders.ts";
 import type { AdminCommandError, LoggedAdminCommand } from "../../administration/state.ts";
-import { applyTeams, validateTeams } from "../../administration/teams.ts";
+import { validateTeams } from "../../administration/teams.ts";
 import { takesPart } from "../../clusters/history.ts";
 import { type Ledger, type LedgerChange, voided } from "../../state.ts";
-import { applyRestart } from "../carrying-out.ts";
+import { applyRestart, applyTeams } from "../carrying-out.ts";
 import type { DeferredCommand, MergeDraft } from "./state.ts";
 
 export function mergeCommand(

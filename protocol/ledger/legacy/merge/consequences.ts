@@ -9,12 +9,13 @@ import {
   hiddenFrom,
 } from "../../administration/hidden-from.ts";
 import type { Freeze, LoggedAdminCommand } from "../../administration/state.ts";
-import { isBeforeWindow, setTimeline } from "../../administration/windows.ts";
+import { isBeforeWindow } from "../../administration/windows.ts";
 import { countReceipt, giveBack, limitFault } from "../../scheduling/limits.ts";
 import { sealLater } from "../../secrecy/freeze.ts";
 import type { Ledger, LedgerChange } from "../../state.ts";
 import { judged, type LedgerSubmission, rescore } from "../../submission.ts";
 import type { Merge } from "./state.ts";
+import { setTimeline } from "../times.ts";
 
 function plannedTimeline({ administration, basis }: Ledger): Timeline {
   const { extraMs: _, ...current } = administration.timeline;

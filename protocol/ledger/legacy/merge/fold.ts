@@ -22,14 +22,14 @@ import { applyAuthority, keepsVouching, mayOrder } from "../../administration/au
 import { admit, openAdmission } from "../../administration/late-admission.ts";
 import { hiddenFrom } from "../../administration/orders.ts";
 import { openQuestion, recordQuestion } from "../../administration/questions.ts";
-import { isContestant, loggedStart, restartBefore, setTimeline } from "../../administration/windows.ts";
+import { isContestant, loggedStart, restartBefore } from "../../administration/windows.ts";
 import { participantIn, takesPart } from "../../clusters/history.ts";
 import { recordReceipt } from "../../receipts.ts";
 import { sealLater } from "../../secrecy/freeze.ts";
 import { problemOf } from "../../secrecy/tests.ts";
 import { type Ledger, type LedgerChange, voided } from "../../state.ts";
 import { type LedgerSubmission, rescore } from "../../submission.ts";
-import { addLaterStart } from "../times.ts";
+import { addLaterStart, setTimeline } from "../times.ts";
 import { decideCommand, mergeCommand } from "./commands.ts";
 import { mergeFreeze, mergeTimeline, reclassify, setPractice } from "./consequences.ts";
 import type { MergeDraft } from "./state.ts";
