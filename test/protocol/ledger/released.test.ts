@@ -9,7 +9,7 @@ import { test } from "node:test";
 import { auditArchive } from "../../../src/archive/index.ts";
 import type { Board } from "../../../protocol/contest/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
-import { releasedSample } from "../../support/released.ts";
+import { RELEASED_COMMITS, releasedSample } from "../../support/released.ts";
 
 const RECORDED = [
   { commit: "85cd43f", boardHash: "24e28e314bc34d7edef8f287a4b11800386d33ca40b0777e16af0e85e6fdf56e" },
@@ -17,7 +17,15 @@ const RECORDED = [
   { commit: "23db08c", boardHash: "991939bc608e18cb4bfc3a076272193a577573f929f3edbddc727395ab015d51" },
   { commit: "7d256bc", boardHash: "794e944249d499be865e69eaca343fb8cbdae76933f068d4166d3fd9f78ae7e0" },
   { commit: "780ddfc", boardHash: "991e7720a38d8f20d5d31555b904c21fa5f4fab67d6a9bc197f6ab8e1d55a021" },
+  { commit: "55a38c2", boardHash: "9eafa593a144b6cbe7e72216c899327b806d21dba7f2d7679762db6941b18de6" },
 ] as const;
+
+test("ledger: every release has a recorded log", () => {
+  assert.deepEqual(
+    RECORDED.map(({ commit }) => commit),
+    RELEASED_COMMITS,
+  );
+});
 
 for (const { commit, boardHash } of RECORDED) {
   test(`ledger: the log recorded by ${commit}: every check holds, and the board is the one it showed`, async () => {

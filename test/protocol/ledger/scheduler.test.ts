@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fc } from "../../support/properties.ts";
-import { chooseByHash, chooseCluster } from "../../../protocol/ledger/legacy/scheduler.ts";
+import { untriedCluster } from "../../../protocol/ledger/legacy/judging.ts";
+import { chooseCluster } from "../../../protocol/ledger/legacy/scheduler.ts";
 import {
   learnCost,
   expectedCost,
@@ -115,11 +116,13 @@ test("scheduler: any loads, languages and clusters that had the task: the choice
 });
 
 test("scheduler: contests of protocol 1: ties are broken by the hash of task and cluster, as their logs have it", () => {
-  const scheduler = newScheduler();
-  resetClusters(scheduler, 0, [new Set(["cpp"]), new Set(["cpp"]), new Set(["cpp"])]);
-  for (const index of [0, 1, 2]) markLed(scheduler, index);
-  const byHash = [0, 1, 2].map((index) => [hashOf(new TextEncoder().encode(`${id(5)}/${index}`)), index] as const);
-  assert.equal(chooseByHash(scheduler, id(5), "cpp", []), byHash.toSorted(([a], [b]) => (a < b ? -1 : 1))[0]?.[1]);
+  const scheduler = schedulerOf(["cpp"], ["cpp"], ["cpp"]);
+  const chosenIn = (manifest, task) => untriedCluster({ scheduler, basis: { manifest } }, task, { language: "cpp" });
+  for (const task of [1, 2, 3, 4, 5, 6].map(id)) {
+    const ranks = [0, 1, 2].map((index) => hashOf(new TextEncoder().encode(`${task}/${index}`)));
+    assert.equal(chosenIn({}, task), ranks.indexOf(ranks.reduce((least, rank) => (rank < least ? rank : least))));
+    assert.equal(chosenIn({ protocol: 2 }, task), chooseCluster(scheduler, task, "cpp", []));
+  }
 });
 
 test("scheduler: ties: idle clusters share the work", () => {
