@@ -39,6 +39,7 @@ import { believeCouncils } from "./merging.ts";
 import { type LostBranch, readSource } from "./lost-branch.ts";
 import { recentCouncils } from "../../protocol/ledger/attestation.ts";
 import { receiptOf } from "../../protocol/ledger/receipts.ts";
+import { affectsRanking } from "../../protocol/result/decisions.ts";
 
 /** Returns the facts that the log lacks. */
 export function takeFacts(m: Machine, live: Live, branch: LostBranch, lost: FactBook): readonly Fact[] {
@@ -194,13 +195,17 @@ export function outageOf(
 /** The facts that an organizer's machine stamped over there come with their stamps. */
 function stampFound(m: Machine, book: FactBook, lost: FactBook, facts: readonly Fact[], outage: Outage): void {
   const authority = knownAuthority(m, lost.result, []);
+  // Otherwise a removed machine's extension would still count for its own room.
+  const wasMisled = [...lost.result.decisions.values()].some(
+    (each) => affectsRanking(each.action) && !hasAuthority(authority, each),
+  );
   for (const found of facts) {
     const id = stampedId(found);
     const fact = id && lost.result.teamFacts.get(id);
     if (fact === undefined) continue;
     const marks = lost.result.marks.get(fact.id) ?? [];
     if (marks.some(({ stamp }) => stamp.isSingle !== true && hasAuthority(authority, stamp))) continue;
-    const isOpen = lost.result.councilStamps.get(fact.id)?.some((each) => each.isOpen) === true;
+    const isOpen = !wasMisled && lost.result.councilStamps.get(fact.id)?.some((each) => each.isOpen) === true;
     stampInOutage(m, book, fact, { at: found.at, isOpen, outage });
   }
 }

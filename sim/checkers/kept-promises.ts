@@ -195,8 +195,9 @@ export const keptPromises: CheckerMaker = ({ contest, isHonest, contradicted, fo
   return {
     name: NAME,
     noticed({ index }, given) {
-      const { sages, mishap } = contest.scenario;
-      if (sages === 1 && losesData(mishap) && excuses("old-copy", contest.mishap.victim?.index === index))
+      const { sages, mishap, faults } = contest.scenario;
+      const isAlone = sages === 1 || (index < sages && faults.length > 0);
+      if (isAlone && losesData(mishap) && excuses("old-copy", contest.mishap.victim?.index === index))
         contradicted.add(index);
       const notice = given as typeof given | SageNotice;
       if (index !== victim || notice.type !== "roster-signed") return;

@@ -204,7 +204,9 @@ function* outOfOrder({ history, shown }: Evidence, ofTeam: readonly TrueSubmissi
       yield { promise: "own-work", what: `${nameOf(truth)} counts ${gainMs} ms before the team's previous one` };
     const allowed = shown.basis.manifest.problems.find(({ id }) => id === truth.problem)?.submissionsMax ?? Infinity;
     const mayHaveBeenRefused = found.practice && ofTeam.length > allowed;
-    if (!mayHaveBeenRefused && !mayRestOnRemoved(history, truth.node, truth.madeMs)) latest.set(truth.problem, found);
+    const mayBeDisbelieved =
+      mayBeRejected(history, truth.madeMs) || mayRestOnRemoved(history, truth.node, truth.madeMs);
+    if (!mayHaveBeenRefused && !mayBeDisbelieved) latest.set(truth.problem, found);
   }
 }
 

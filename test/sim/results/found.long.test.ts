@@ -17,6 +17,8 @@ const SEEDS = [
   ["a cheater shows its source only for its first verdict", 93_150_220, "mixed"],
   ["a council member has just given the seat back", 93_170_590, "mixed"],
   ["a wrong clock dates a resume in the future", 93_170_647, "mixed"],
+  ["a removed machine has extended the contest in its own room", 93_501_317, "hardest"],
+  ["a cheater hides late work from a rejudging", 93_500_440, "hardest"],
 ] as const;
 
 for (const [situation, seed, worlds] of SEEDS) {
