@@ -163,7 +163,10 @@ export function applyDecision({ manifest }: ResultBasis, decided: Decided, decis
     decided.timeline = { ...timeline, restarts: { ...timeline.restarts, [action.node]: times } };
   } else if (action.type === "pause") {
     decided.pausedFor = action.reason;
-    decided.timeline = { ...timeline, pauses: joinPauses([...(timeline.pauses ?? []), { from: at, until: null }]) };
+    decided.timeline = {
+      ...timeline,
+      pauses: joinPauses(timeline.startsAt, [...(timeline.pauses ?? []), { from: at, until: null }]),
+    };
   } else if (action.type === "resume") {
     const all = [...(timeline.pauses ?? []), { from: (action.from ?? at) as Instant, until: null }];
     const ended = all.map(({ from, until }) => ({
@@ -171,7 +174,7 @@ export function applyDecision({ manifest }: ResultBasis, decided: Decided, decis
       // An earlier `resume` may have been dated in the future by a wrong clock.
       until: Math.max(from, until === null ? (action.until ?? at) : Math.min(until, at)) as Instant,
     }));
-    decided.timeline = { ...timeline, pauses: joinPauses(ended) };
+    decided.timeline = { ...timeline, pauses: joinPauses(timeline.startsAt, ended) };
   } else if (action.type === "freeze") {
     if (frozenSince(manifest, decided, at) === null) decided.freeze = { type: "on", from: at };
   } else if (action.type === "unfreeze") {
@@ -200,9 +203,15 @@ function takeSubject({ inForce, overruled }: Decided, decision: Decision): void 
 }
 
 /** If each room was paused for a while, the clock stands for as long as either was. */
-function joinPauses(pauses: readonly Pause[]): readonly Pause[] {
+function joinPauses(startsAt: Instant, pauses: readonly Pause[]): readonly Pause[] {
+  // A machine with a wrong clock may have paused yesterday, which must not make the contest a day longer.
+  const sinceStart = (at: Instant): Instant => Math.max(at, startsAt) as Instant;
+  const clipped = pauses.map(({ from, until }) => ({
+    from: sinceStart(from),
+    until: until === null ? null : sinceStart(until),
+  }));
   const joined: Pause[] = [];
-  for (const pause of pauses.toSorted((a, b) => a.from - b.from)) {
+  for (const pause of clipped.toSorted((a, b) => a.from - b.from)) {
     const last = joined.at(-1);
     if (last === undefined || (last.until !== null && last.until < pause.from)) joined.push(pause);
     else if (last.until !== null && (pause.until === null || pause.until > last.until))

@@ -42,7 +42,14 @@ export class Schedule {
       choices = certain.has(decision) ? taken : [...choices, ...taken];
     }
     return [...this.#history.announcedStartsMs].flatMap((startsMs) =>
-      choices.map((commands) => new ContestClock(this.#manifest, startsMs, commands)),
+      choices.map(
+        (commands) =>
+          new ContestClock(
+            this.#manifest,
+            startsMs,
+            commands.map(({ at, action }) => ({ at: Math.max(at, startsMs), action })),
+          ),
+      ),
     );
   }
 

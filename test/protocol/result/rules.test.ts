@@ -123,6 +123,11 @@ test("result, rule 2: a later resume ends a pause that a wrong clock had prolong
   assert.deepEqual(resultOf(basisWith({}), facts).timeline.pauses, [{ from: minute(10), until: minute(20) }]);
 });
 
+test("result, rule 2: a pause counts only from the start", () => {
+  const facts = [decision("stop", -600, { type: "pause", reason: "" }), decision("go", 10, { type: "resume" })];
+  assert.deepEqual(resultOf(basisWith({}), facts).timeline.pauses, [{ from: minute(0), until: minute(10) }]);
+});
+
 test("result, rule 5: the organizer can accept a team's own time, and correct a machine's clock", () => {
   const facts = [submission("s", 59), stamp("s", 63)];
   const accepted = { type: "accept-time", submission: "s", at: minute(59) };
