@@ -1,6 +1,7 @@
 /** A submission counts at the time when a sage or a council first attested it (protocol.md §6.2). */
 import { isOverFor, isPaused } from "../contest/index.ts";
 import { decodeBody, type Hash, type Instant, type NodeId, rule, type SignedMessage } from "../model/index.ts";
+import { COUNCIL_LEAD_MS } from "../result/times.ts";
 import { keepsVouching } from "./administration/authority.ts";
 import { majorityOf } from "./certificates/quorum.ts";
 import { councilByLot } from "./clusters/attendance.ts";
@@ -39,6 +40,13 @@ export function attestedTime(
 export const timeOfSage = rule(({ basis }: Ledger, at: number): number => {
   return Math.max(at, basis.startsAt);
 });
+
+type Council = Ledger["history"]["councils"][number];
+
+/** The same council, but `attestedTime` takes no time from it that is clearly before this one. */
+export function attestingSince(council: Council, since: number): Council {
+  return { ...council, at: Math.max(council.at, since - COUNCIL_LEAD_MS + CLOCK_SLACK_MS) };
+}
 
 const COUNCIL_ATTESTS_MS = 600_000;
 

@@ -168,13 +168,7 @@ export function applyDecision({ manifest }: ResultBasis, decided: Decided, decis
       pauses: joinPauses(timeline.startsAt, [...(timeline.pauses ?? []), { from: at, until: null }]),
     };
   } else if (action.type === "resume") {
-    const all = [...(timeline.pauses ?? []), { from: (action.from ?? at) as Instant, until: null }];
-    const ended = all.map(({ from, until }) => ({
-      from,
-      // An earlier `resume` may have been dated in the future by a wrong clock.
-      until: Math.max(from, until === null ? (action.until ?? at) : Math.min(until, at)) as Instant,
-    }));
-    decided.timeline = { ...timeline, pauses: joinPauses(timeline.startsAt, ended) };
+    decided.timeline = { ...timeline, pauses: afterResume(timeline, action, at) };
   } else if (action.type === "freeze") {
     if (frozenSince(manifest, decided, at) === null) decided.freeze = { type: "on", from: at };
   } else if (action.type === "unfreeze") {
@@ -200,6 +194,19 @@ function takeSubject({ inForce, overruled }: Decided, decision: Decision): void 
   const unknown = [...(overruled.get(subject) ?? []), before].filter(isUnknown);
   if (unknown.length === 0) overruled.delete(subject);
   else overruled.set(subject, unknown);
+}
+
+/**
+ * An earlier `resume` may have been dated in the future by a wrong clock, so this one can also shorten a pause that has
+ * ended. But its own clock may be the wrong one, so it leaves alone the pauses before the one that it names.
+ */
+function afterResume({ startsAt, pauses = [] }: Timeline, action: ActionOf<"resume">, at: Instant): readonly Pause[] {
+  const named = (action.from ?? at) as Instant;
+  const ended = [...pauses, { from: named, until: null }].map(({ from, until }) => {
+    if (until !== null && until < named) return { from, until };
+    return { from, until: Math.max(from, until === null ? (action.until ?? at) : Math.min(until, at)) as Instant };
+  });
+  return joinPauses(startsAt, ended);
 }
 
 /** If each room was paused for a while, the clock stands for as long as either was. */

@@ -27,15 +27,20 @@ export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: nu
 
 function doubtsAboutOthers(m: Machine, live: Live, step: GuardedStep, since: number): readonly Doubt[] {
   const doubts = otherOrganizers(m).flatMap((node) => doubtAboutMachine(m, live, node, step, since) ?? []);
-  if (isMerging(m, live) || lacksAcceptedDecision(live.ledger)) doubts.push({ type: "merging" });
+  for (const node of predecessorsWithUnloggedFacts(live.ledger)) doubts.push(machineDoubt(live, "ahead", node));
+  if (isMerging(m, live)) doubts.push({ type: "merging" });
   return doubts;
 }
 
-/** A machine that has handed over is not asked any more, but it has named its last decisions, such as an extension. */
-function lacksAcceptedDecision({ facts }: Ledger): boolean {
+/**
+ * A machine that has handed over is not asked any more, but it has named its last decisions, such as an extension.
+ * Before the start it also names its planned approvals of judges, which are lost for good if it is then switched off.
+ */
+function predecessorsWithUnloggedFacts({ facts, basis }: Ledger): readonly NodeId[] {
   const { departures, links } = facts.result.authority;
-  const handedOver = [...departures.values()].filter(({ head }) => head === undefined);
-  return handedOver.some(({ accepts = [] }) => accepts.some((id) => !links.has(id)));
+  return [...departures].flatMap(([node, { at, head, accepts = [] }]) =>
+    head === undefined && at >= basis.startsAt && accepts.some((id) => !links.has(id)) ? [node] : [],
+  );
 }
 
 /** A later finalization can include any submission, so only an unknown extension can do harm, whatever the step. */

@@ -37,7 +37,7 @@ import { hold, isAttestor } from "../submissions/attesting.ts";
 import { keepFact } from "../unlogged/set.ts";
 import { believeCouncils } from "./merging.ts";
 import { type LostBranch, readSource } from "./lost-branch.ts";
-import { recentCouncils } from "../../protocol/ledger/attestation.ts";
+import { attestingSince, recentCouncils } from "../../protocol/ledger/attestation.ts";
 import { receiptOf } from "../../protocol/ledger/receipts.ts";
 import { affectsRanking } from "../../protocol/result/decisions.ts";
 
@@ -52,7 +52,12 @@ export function takeFacts(m: Machine, live: Live, branch: LostBranch, lost: Fact
   const outage = book && outageOf(m, live, branch);
   if (book !== undefined) admitStrangers(m, live, branch, facts);
   if (book !== undefined && outage !== undefined) {
-    believeCouncils(m, live, recentCouncils(branch.ledger, branch.blocks.at(-1)?.at ?? m.now));
+    const councils = recentCouncils(branch.ledger, branch.blocks.at(-1)?.at ?? m.now);
+    believeCouncils(
+      m,
+      live,
+      councils.map((council) => attestingSince(council, outage.from)),
+    );
     stampFound(m, book, lost, facts, outage);
   }
   for (const fact of facts) {

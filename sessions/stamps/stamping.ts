@@ -15,7 +15,7 @@ import { COUNCIL_LEAD_MS, type Mark, notBeforeOwnTime } from "../../protocol/res
 import { knownDecisions } from "../administration/deciding.ts";
 import { mayAdministerSoon } from "../administration/entitled.ts";
 import { isTimeSuspect } from "../clock/doubt.ts";
-import { mayStillDeliver } from "../submissions/cut-off-council.ts";
+import { believedReplacements, mayStillDeliver } from "../submissions/cut-off-council.ts";
 import type { Live, Machine } from "../state.ts";
 import { IN_FLIGHT_MS, outageAround, outageSince, timeBefore } from "./outages.ts";
 import { addItem } from "./signing.ts";
@@ -44,7 +44,8 @@ export function stampLogged(m: Machine, live: Live, id: Hash): void {
   if (book === undefined) return;
   // While this machine catches up, a time that looks recent may be an old lie, which the next blocks will show.
   const isCatchingUp = m.stamping.contact.outage?.until === null && !isDatedNow(m, book, id);
-  if (isCatchingUp || !mayStampNow(m) || !stampIfTimely(m, live, book, id)) m.stamping.late.add(id);
+  if (isCatchingUp || !mayStampNow(m) || !stampIfTimely(m, live, book, id, latestTimesIn(live)))
+    m.stamping.late.add(id);
 }
 
 function isDatedNow({ now }: Machine, { result }: FactBook, id: Hash): boolean {
@@ -52,8 +53,7 @@ function isDatedNow({ now }: Machine, { result }: FactBook, id: Hash): boolean {
 }
 
 /** Returns false if a council has given the fact a time that this machine cannot vouch for. */
-function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash): boolean {
-  const { ledger } = live;
+function stampIfTimely(m: Machine, { ledger }: Live, book: FactBook, id: Hash, latestTimeOf: LatestTimes): boolean {
   const fact = book.result.teamFacts.get(id);
   if (fact === undefined) return true;
   const { seats } = ledger.administration;
@@ -66,7 +66,7 @@ function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash): boolea
   const singles = countedMarks(book, id).filter(({ stamp }) => stamp.isSingle === true);
   const known = ownTime(m, book, id);
   const seenAt = Math.min(m.now, known?.at ?? m.now, ...[...own, ...singles].map(({ at }) => at));
-  const latestAt = latestTimeOf(live, id);
+  const latestAt = latestTimeOf(fact);
   const times = councilStamps.map(({ at }) => Math.min(at, latestAt));
   const councilAt = Math.min(seenAt, ...times.filter((at) => at >= seenAt - COUNCIL_LEAD_MS));
   const isTimely = times.every((at) => at >= councilAt);
@@ -78,12 +78,14 @@ function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash): boolea
 export function stampLate(m: Machine, live: Live, book: FactBook): void {
   const { stamping } = m;
   const unstamped = [...book.result.unstamped].filter((id) => !isBeingStamped(stamping, id));
+  const latestTimeOf = latestTimesIn(live);
   for (const id of new Set([...stamping.late, ...unstamped])) {
     const fact = book.result.teamFacts.get(id);
-    if (fact === undefined || stampIfTimely(m, live, book, id)) continue;
-    const latestAt = latestTimeOf(live, id);
+    if (fact === undefined || stampIfTimely(m, live, book, id, latestTimeOf)) continue;
+    const latestAt = latestTimeOf(fact);
+    // The team's own time can lie before the outage, so the time that the council gave is tried too.
     const councilStamps = (book.result.councilStamps.get(id) ?? [])
-      .map((each) => ({ ...each, at: Math.min(each.at, latestAt) }))
+      .flatMap((each) => (latestAt < each.at ? [{ ...each, at: latestAt }, each] : [each]))
       .sort((a, b) => a.at - b.at);
     const excused = councilStamps.flatMap((each) => {
       const own = wasAnotherThere(m, book, id, each.at) ? undefined : outageAround(m, each.at);
@@ -97,16 +99,25 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
   stamping.late.clear();
 }
 
+type LatestTimes = (fact: TeamFact) => number;
+
 /**
  * A submission was there by the time of every later block. A council could otherwise date Ann's draft after the outage,
- * and her solution within it, and she would be scored on her draft.
+ * and her solution within it, and she would be scored on her draft. A block that is dated before her own time proves
+ * nothing more than that time, or one empty block could move all earlier submissions out of the outage.
+ *
+ * The function reads each block once, and is valid until the log grows.
  */
-function latestTimeOf({ ledger: { submissions, history } }: Live, id: Hash): number {
-  const first = submissions.get(id)?.block ?? history.times.length;
-  let latestAt = Number.POSITIVE_INFINITY;
-  for (let index = first; index < history.times.length; index += 1)
-    latestAt = Math.min(latestAt, history.times[index] as number);
-  return latestAt;
+function latestTimesIn({ ledger: { submissions, history } }: Live): LatestTimes {
+  const { times } = history;
+  // Element n is the earliest time among the last n blocks.
+  const earliest = [Number.POSITIVE_INFINITY];
+  return ({ id, signedAt }) => {
+    const count = Math.max(0, times.length - (submissions.get(id)?.block ?? times.length));
+    while (earliest.length <= count)
+      earliest.push(Math.min(earliest.at(-1) as number, times[times.length - earliest.length] as number));
+    return Math.max(earliest[count] as number, signedAt);
+  };
 }
 
 /**
@@ -124,9 +135,9 @@ function wasAnotherThere(m: Machine, book: FactBook, id: Hash, at: number): bool
 /** A council that a sage gave up for dead may have gone on attesting, long after that sage was back in touch. */
 function outageOfReplaced(m: Machine, live: Live, { at, council }: CouncilStamp): Outage | undefined {
   const { history } = live.ledger;
-  for (const { index, overrules } of [...history.recoveries, ...history.replacements]) {
+  for (const { index } of believedReplacements(live, m.timing.recoveryMs)) {
     const replaced = history.councils.findLast((each) => each.index < index)?.council;
-    if (overrules || replaced?.join() !== council.join()) continue;
+    if (replaced?.join() !== council.join()) continue;
     if (!mayStillDeliver(m, live, index)) continue;
     const outage = outageSince(m, [live.ledger], timeBefore(live.ledger, index, m.now));
     if (at >= outage.from) return outage;

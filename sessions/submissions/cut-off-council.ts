@@ -2,10 +2,11 @@
  * A council that was replaced during an outage keeps attesting, and the log accepts its word for only ten minutes
  * (protocol.md §6.2). After that, a sage believes its times for as long as it would believe a branch of that council.
  */
-import { attestedTime, recentCouncils } from "../../protocol/ledger/attestation.ts";
+import { attestedTime, attestingSince, recentCouncils } from "../../protocol/ledger/attestation.ts";
 import { councilBackAt, isFresh, type LoggedRecovery, type LogHistory } from "../../protocol/ledger/forks.ts";
 import { type Hash, type Instant, type NodeId, rule } from "../../protocol/model/index.ts";
 import { forkAt } from "../log/forks.ts";
+import { outageSince, timeBefore } from "../stamps/outages.ts";
 import type { Live, Machine } from "../state.ts";
 
 type Councils = LogHistory["councils"];
@@ -14,16 +15,35 @@ type Councils = LogHistory["councils"];
 function cutOffCouncils(m: Machine, live: Live, matters: (council: Councils[number]) => boolean): Councils {
   const { ledger } = live;
   const { history } = ledger;
-  return believedReplacements(live).flatMap(({ index }) => {
+  return believedReplacements(live, m.timing.recoveryMs).flatMap((replacement) => {
+    const { index } = replacement;
     const replaced = history.councils.findLast((council) => council.index < index);
     if (replaced === undefined || recentCouncils(ledger, m.now).includes(replaced) || !matters(replaced)) return [];
-    return mayStillDeliver(m, live, index) ? [replaced] : [];
+    return mayStillDeliver(m, live, index) ? [attestingSince(replaced, cutOffSince(m, live, replacement))] : [];
   });
 }
 
-/** A council that the sages overruled was within their reach, so it has no outage to explain its times. */
-export const believedReplacements = rule(({ ledger: { history } }: Live): readonly LoggedRecovery[] => {
-  return [...history.recoveries, ...history.replacements].filter(({ overrules }) => !overrules);
+/**
+ * A council is believed only about its time away. It could otherwise pretend to be cut off for ten minutes, and then
+ * date a solution to any time since it took office. Only a sage knows when it lost touch, so members set no limit.
+ */
+export const cutOffSince = rule((m: Machine, { ledger }: Live, { index, at }: LoggedRecovery): number => {
+  if (!ledger.administration.seats.isHolder(m.self)) return 0;
+  return outageSince(m, [ledger], timeBefore(ledger, index, m.now), at).from;
+});
+
+/**
+ * A council that the sages overruled within their reach has no outage to explain its times. But they also overrule one
+ * that they hear and cannot reach, as happens when a link fails in one direction. That council never learns of it.
+ */
+export const believedReplacements = rule(({ ledger }: Live, recoveryMs: number): readonly LoggedRecovery[] => {
+  const { history, facts } = ledger;
+  // Every takeover causes a short outage of its own.
+  const wasOutOfReach = ({ at, voters }: LoggedRecovery): boolean =>
+    [...facts.result.outages.values()].some(
+      ({ by, outage }) => outage && voters.includes(by) && outage.from <= at - 2 * recoveryMs && at <= outage.until,
+    );
+  return [...history.recoveries, ...history.replacements].filter((each) => !each.overrules || wasOutOfReach(each));
 });
 
 /** A council that is back hands over what it has attested within a few retries. */

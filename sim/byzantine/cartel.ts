@@ -111,6 +111,8 @@ class Cartel {
         return this.#invent();
       case "future-block":
         return this.#commit([], this.#now + attack.byMs);
+      case "past-block":
+        return this.#commitAt([], contestTime(attack.toMs * 1000));
       case "future-term":
         return this.#electFor(this.#now + attack.byMs);
       case "keep-busy":
@@ -293,6 +295,10 @@ class Cartel {
 
   /** Commits a block that no honest member of the council has seen. Its time is moved up to that of the last one. */
   #commit(entries: readonly LogEntry[], at: number, source?: SignedMessage): boolean {
+    return this.#commitAt(entries, Math.max(at, this.#power()?.live.ledger.blockAt ?? at), source);
+  }
+
+  #commitAt(entries: readonly LogEntry[], at: number, source?: SignedMessage): boolean {
     const power = this.#power();
     if (power === undefined) return false;
     const { leader, live, seated } = power;
@@ -302,7 +308,7 @@ class Cartel {
       index: head.index + 1,
       term: first?.type === "term" ? termOfCertificate(first.certificate) : head.term,
     };
-    const content = { ...place, previous: head.hash, at: Math.max(at, live.ledger.blockAt), entries };
+    const content = { ...place, previous: head.hash, at, entries };
     const block = this.#sign(leader.id, "block", content);
     const ack = { ...place, hash: hashOf(block.body) };
     for (const host of new Set([leader, ...seated])) {

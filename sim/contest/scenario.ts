@@ -115,6 +115,8 @@ export type PlannedAttack = {
   /** The next submission of a rival is logged with a later time. */
   | { readonly type: "postdate"; readonly byMs: number }
   | { readonly type: "future-block" | "future-term"; readonly byMs: number }
+  /** An empty block is dated `toMs`, although the log has later ones. */
+  | { readonly type: "past-block"; readonly toMs: number }
   /** Receipts in a rival's name. */
   | { readonly type: "invent" }
   | { readonly type: "censor" | "keep-busy" | "shun-sages" | "strike"; readonly forMs: number }

@@ -128,6 +128,16 @@ test("result, rule 2: a pause counts only from the start", () => {
   assert.deepEqual(resultOf(basisWith({}), facts).timeline.pauses, [{ from: minute(0), until: minute(10) }]);
 });
 
+test("result, rule 2: a resume by a clock that is behind leaves the earlier pauses alone", () => {
+  const facts = [
+    decision("stop", 10, { type: "pause", reason: "" }),
+    decision("go", 30, { type: "resume", from: minute(10) }),
+    decision("stop again", 40, { type: "pause", reason: "" }),
+    { ...decision("behind", 5, { type: "resume", from: minute(40) }), counter: minute(41) },
+  ];
+  assert.deepEqual(resultOf(basisWith({}), facts).timeline.pauses, [{ from: minute(10), until: minute(30) }]);
+});
+
 test("result, rule 5: the organizer can accept a team's own time, and correct a machine's clock", () => {
   const facts = [submission("s", 59), stamp("s", 63)];
   const accepted = { type: "accept-time", submission: "s", at: minute(59) };

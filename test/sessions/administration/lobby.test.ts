@@ -15,6 +15,7 @@ import {
 } from "../../../protocol/model/index.ts";
 import { revisedKeyOf } from "../../../protocol/model/secrecy.ts";
 import type { SageCommand } from "../../../sage/index.ts";
+import { doubtsAbout } from "../../../sessions/guard/doubts.ts";
 import {
   type AdminCommand,
   boardOf,
@@ -162,6 +163,20 @@ test("before the start: a question waits for a sage that is offline", () => {
   round.wait(6000);
   assert.equal(replies.at(-1)?.type, "asked");
   assert.deepEqual(round.texts(SAGE), ["anyone?"]);
+});
+
+test("before the start: a sage that plans a judge, hands over and is switched off does not hold up the secrets", () => {
+  const heirs = new Set<number>();
+  const round = new Round(1, {}, heirs);
+  round.decide({ type: "judge", node: idealKeys(1).signer(50).id, trusted: true, name: "judge" });
+  round.ask(SAGE, { type: "transfer", to: round.state(CYD).self, addresses: [] });
+  round.world.crash(SAGE);
+  heirs.add(CYD);
+  round.world.crash(CYD);
+  round.world.start(CYD);
+  round.run(STARTS_AT + 40_000);
+  const heir = round.state(CYD);
+  assert.deepEqual(doubtsAbout(heir, heir.live, "final-tests", heir.now), []);
 });
 
 test("before the start: after a transfer, earlier decisions hold and the new sage reads the open questions", () => {
