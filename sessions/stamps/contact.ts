@@ -47,7 +47,13 @@ export function restoreContact(m: Machine, value: Uint8Array | undefined): void 
 
 /** Call this when the contest's log is opened, and when this node may have become an organizer's machine. */
 export function startWatchingContact(m: Machine, live: Live): void {
-  if (bookToStamp(m, live) !== undefined && m.stamping.contact.poll === null) setTimer(m, CONTACT_TIMER, 0);
+  const book = bookToStamp(m, live);
+  if (book === undefined || m.stamping.contact.poll !== null) return;
+  setTimer(m, CONTACT_TIMER, 0);
+  // This machine may have been stopped before it could look at the last stamps that came late.
+  const sinceAt = live.chain.committed.at - AFTERMATH_MS;
+  for (const [id, stamps] of book.result.councilStamps)
+    if (stamps.length > 1 && stamps.some(({ at }) => at >= sinceAt)) m.stamping.late.add(id);
 }
 
 export function onContactTimer(m: Machine, live: Live): void {

@@ -20,6 +20,7 @@ import type { Live, Machine } from "../state.ts";
 import { IN_FLIGHT_MS, outageAround, outageSince, timeBefore } from "./outages.ts";
 import { addItem } from "./signing.ts";
 import { isBeingStamped } from "./state.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 
 /** The facts of this contest, if this machine is one that stamps them. */
 export const bookToStamp = rule((m: Machine, live: Live): FactBook | undefined => {
@@ -137,7 +138,9 @@ function outageOfReplaced(m: Machine, live: Live, { at, council }: CouncilStamp)
   const { history } = live.ledger;
   for (const { index } of believedReplacements(live, m.timing.recoveryMs)) {
     const replaced = history.councils.findLast((each) => each.index < index)?.council;
-    if (replaced?.join() !== council.join()) continue;
+    // The same signatures can be a majority of two councils, and the log names the first.
+    const shared = replaced?.filter((member) => council.includes(member)) ?? [];
+    if (replaced === undefined || shared.length < majorityOf(replaced.length)) continue;
     if (!mayStillDeliver(m, live, index)) continue;
     const outage = outageSince(m, [live.ledger], timeBefore(live.ledger, index, m.now));
     if (at >= outage.from) return outage;

@@ -48,7 +48,7 @@ export function onSubmission(
     if (!live.bodies.has(id) && known.phase !== "settled" && known.phase !== "dead-letter")
       store(m, ...keepBodies(m, live, [message]));
     if (hasMissedReceipt(live, inRush))
-      send(m, signer, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
+      send(m, sender ?? signer, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
     return ACCEPT;
   }
   if (leading.queued.has(id)) {

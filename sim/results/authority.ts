@@ -69,7 +69,8 @@ export function restsOnRemoved(history: History, node: number, toldMs: number, w
 /** Whether the node may have had only a machine that was then removed to give it a time. */
 export function mayRestOnRemoved(history: History, node: number, atMs: number): boolean {
   const { removal } = history.contest.scenario;
-  if (removal === undefined || history.contact.held(node, removal.by, atMs, atMs + TOLERANCE_MS)) return false;
+  if (removal === undefined || history.contact.held(node, removal.by, atMs - TOLERANCE_MS, atMs + TOLERANCE_MS))
+    return false;
   return restsOnRemoved(history, node, atMs, [removal.removed]);
 }
 

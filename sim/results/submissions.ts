@@ -106,7 +106,7 @@ function* denied(evidence: Evidence, truth: TrueSubmission, ofTeam: readonly Tru
       yield { promise: "receipts", what: `${nameOf(truth)} is lost` };
     return;
   }
-  const due = dueTime(history, truth);
+  const due = dueTime(history, truth, rivals.length * rules.submissionIntervalMs);
   const wasBanned = bansOf(history, truth).some(
     ({ command, givenMs }) => command.out && givenMs <= (due?.ms ?? 0) + TOLERANCE_MS,
   );
@@ -155,12 +155,17 @@ function mayBeRefused({ history, schedule, shown }: Evidence, truth: TrueSubmiss
 /**
  * The time that the team can rely on: when it sent the submission while it could reach the organizer, or else the time
  * of its receipt. A submission that reached no one has only the time that it claims.
+ * @param waitMs how long the rules can make it wait at its own node
  */
-function dueTime(history: History, truth: TrueSubmission): { ms: number; promise: Finding["promise"] } | undefined {
+function dueTime(
+  history: History,
+  truth: TrueSubmission,
+  waitMs: number,
+): { ms: number; promise: Finding["promise"] } | undefined {
   const seen = truth.handovers.find(({ node, atMs, organizers }) =>
     organizers.some(
       (each) =>
-        history.contact.held(node, each, atMs - TOLERANCE_MS, atMs + TOLERANCE_MS) &&
+        history.contact.held(node, each, atMs - TOLERANCE_MS, atMs + waitMs + TOLERANCE_MS) &&
         !isLostWithDisk(history, each, atMs) &&
         !restsOnRemoved(history, each, atMs, [each]),
     ),

@@ -83,7 +83,11 @@ function validatePublication(
 /** Why secrecy forbids one of the ordinary orders. */
 export function validateAgainstSecrecy(ledger: Ledger, action: Action): AdminCommandError | undefined {
   const isSecret = isSecretLevel(ledger.basis.manifest);
-  if (action.type === "extend") return ledger.secrecy.finalRuns.size > 0 ? "final-tests-begun" : undefined;
+  if (action.type === "extend") {
+    // An extension from another room can arrive after the final tests, and the organizer must be able to end it.
+    const takesBack = action.byMs < 0 && ledger.facts.result.decided.moves.length > 0;
+    return ledger.secrecy.finalRuns.size > 0 && !takesBack ? "final-tests-begun" : undefined;
+  }
   if (action.type === "finalize") {
     if (action.withholdKeys !== undefined && !isSecret) return "no-secrets";
     return problemsWithPretests(ledger).length > 0 ? "final-tests-due" : undefined;

@@ -21,6 +21,10 @@ const SEEDS = [
   ["a council member has just given the seat back", 93_170_590, "mixed"],
   ["a wrong clock dates a resume in the future", 93_170_647, "mixed"],
   ["a removed machine has extended the contest in its own room", 93_501_317, "hardest"],
+  ["a guest's new host has missed a receipt", 93_501_731, "hardest"],
+  ["two councils share the members that attest", 93_501_809, "hardest"],
+  ["the sage crashes right after a late attestation", 93_501_996, "hardest"],
+  ["an extension arrives after the final tests", 93_600_188, "mixed"],
   ["a cheater hides late work from a rejudging", 93_500_440, "hardest"],
 ] as const;
 
