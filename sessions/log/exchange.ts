@@ -144,7 +144,7 @@ export function isMissing(ledger: Ledger, fact: Fact): boolean {
 function lacksTime({ facts: book, basis }: Ledger, fact: Fact): boolean {
   const id = stampedId(fact);
   if (id === undefined) return false;
-  const marks = book.result.marks.get(id) ?? [];
+  const marks = book.result.marks.get(id)?.filter(({ stamp }) => hasAuthority(book.result.authority, stamp)) ?? [];
   return !marks.some(({ at, councilAt = at }) => councilAt <= Math.max(fact.at, basis.startsAt));
 }
 

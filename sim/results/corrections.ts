@@ -13,7 +13,7 @@ function mayBeInForce<Type extends "reject-outage" | "correct-clock">(
 }
 
 /** The earlier times that a correction may have given to this submission. */
-export function correctedMs(history: History, { madeMs }: TrueSubmission): readonly number[] {
+export function correctedMs(history: History, { madeMs }: Pick<TrueSubmission, "madeMs">): readonly number[] {
   return mayBeInForce(history, "correct-clock").flatMap(({ from, until, byMs }) => {
     const earliestMs = from - EPOCH_MS + byMs;
     return byMs < 0 && earliestMs <= madeMs && madeMs <= until - EPOCH_MS + TOLERANCE_MS ? earliestMs : [];

@@ -14,6 +14,7 @@ import {
 import type { History } from "./history.ts";
 import { type Finding, TOLERANCE_MS } from "./promises.ts";
 import type { Evidence } from "./submissions.ts";
+import { correctedMs } from "./corrections.ts";
 
 type Value = string | number | boolean | null;
 
@@ -161,7 +162,8 @@ function* lostStarts(history: History, { facts }: Ledger): Generator<Finding> {
     const pressedMs = Math.min(...starts.map(({ givenMs }) => givenMs));
     const startMs = (timeline.starts?.[team] ?? Infinity) - EPOCH_MS;
     if (startMs === Infinity && hasLoginReset(history, team)) continue;
-    if (startMs < pressedMs - TOLERANCE_MS || startMs > Math.max(toldMs, ...history.announcedStartsMs) + TOLERANCE_MS)
+    const earliestMs = Math.min(pressedMs, ...correctedMs(history, { madeMs: pressedMs }));
+    if (startMs < earliestMs - TOLERANCE_MS || startMs > Math.max(toldMs, ...history.announcedStartsMs) + TOLERANCE_MS)
       yield { promise: "outages", what: `a window that was opened at ${pressedMs} ms runs from ${startMs} ms` };
   }
 }

@@ -40,20 +40,23 @@ test("a result that comes after its task has moved on still counts", () => {
 });
 
 test("a dead letter that no signed abstentions justify is retried in the next session", () => {
-  play({ sessionMs: 15_000, workload: [work(5000, 1, 60_000)] }, ({ contest, world, until, notices }) => {
-    until(6);
-    const { submission } = contest.taken[0];
-    const { leading } = world.hosts.map((host) => contest.stateOf(host).live).find((live) => live.leading !== null);
-    const giveUp = { type: "entry", entry: { type: "dead-letter", submission, reason: "too slow" } };
-    for (const proposal of [{ type: "assign", id: submission }, { type: "assign", id: submission }, giveUp]) {
-      leading.queue.push(proposal);
-      until(world.now / 1_000_000 + 2);
-    }
-    assert.deepEqual([notices("dead-letter").length, notices("dead-letter-retried").length], [1, 0]);
-    until(200);
-    assert.deepEqual([notices("dead-letter").length, notices("dead-letter-retried").length], [1, 1]);
-    assert.equal(notices("verdict-settled")[0]?.verdict, "AC");
-  });
+  play(
+    { fallback: false, sessionMs: 15_000, workload: [work(5000, 1, 60_000)] },
+    ({ contest, world, until, notices }) => {
+      until(6);
+      const { submission } = contest.taken[0];
+      const { leading } = world.hosts.map((host) => contest.stateOf(host).live).find((live) => live.leading !== null);
+      const giveUp = { type: "entry", entry: { type: "dead-letter", submission, reason: "too slow" } };
+      for (const proposal of [{ type: "assign", id: submission }, { type: "assign", id: submission }, giveUp]) {
+        leading.queue.push(proposal);
+        until(world.now / 1_000_000 + 2);
+      }
+      assert.deepEqual([notices("dead-letter").length, notices("dead-letter-retried").length], [1, 0]);
+      until(200);
+      assert.deepEqual([notices("dead-letter").length, notices("dead-letter-retried").length], [1, 1]);
+      assert.equal(notices("verdict-settled")[0]?.verdict, "AC");
+    },
+  );
 });
 
 test("a dead letter that every evaluator has signed for is not retried", () => {

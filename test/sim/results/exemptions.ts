@@ -17,7 +17,7 @@ const STANDBY = { sages: 2, appointed: { 1: "standby" }, durationMs: 600_000 };
 const cutOff = (side, atMs = 8000) => ({ faults: [{ type: "partition", side, oneWay: false, atMs, forMs: 8000 }] });
 const colluding = (judging) =>
   contest({
-    workload: [...everyone(8000), ...everyone(12_000, "WA"), ...everyone(45_000)],
+    workload: [...everyone(8000, "WA"), ...everyone(12_000), ...everyone(45_000)],
     agenda: agendaOf(35_000),
     plot: { size: 4, attacks: [], judging },
   });

@@ -25,6 +25,7 @@ const SEEDS = [
   ["two councils share the members that attest", 93_501_809, "hardest"],
   ["the sage crashes right after a late attestation", 93_501_996, "hardest"],
   ["an extension arrives after the final tests", 93_600_188, "mixed"],
+  ["only a removed machine has stamped a receipt of the losing branch", 93_600_356, "mixed"],
   ["a cheater hides late work from a rejudging", 93_500_440, "hardest"],
 ] as const;
 
