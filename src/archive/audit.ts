@@ -54,6 +54,7 @@ import {
 } from "../../protocol/model/judge-profile.ts";
 import { BundleAudit, problemDirectory } from "./bundle-audit.ts";
 import { bundlesIn, packBundlesIn } from "./collect.ts";
+import { checkFinalBoard, remarksOnFinalVerdicts } from "./final-results.ts";
 import { Fault } from "./fault.ts";
 import { ArchiveError, type ArchiveRecord, readArchive, RECORD, type RecordName } from "./format.ts";
 import { MaterialAudit } from "./materials.ts";
@@ -263,6 +264,10 @@ class ArchiveAudit {
     this.#secrets = secrets;
     this.#contents = auditedContest(this.#log);
     if (isSecretLevel(manifest)) this.#checkSecrets(manifest, this.#contents, secrets);
+    // In older contests the fold has compared the scoreboards.
+    else if (this.#log.ledger.facts.final !== null && this.#log.ledger.secrecy.sealed.size === 0)
+      checkFinalBoard(this.#contents);
+    this.#remarks.push(...remarksOnFinalVerdicts(this.#log.ledger));
     this.#bundles = new BundleAudit({
       directory: this.#options.directory,
       manifest,
@@ -281,11 +286,8 @@ class ArchiveAudit {
   }
 
   /** The fold cannot check a final scoreboard while verdicts are encrypted, so that is done here. */
-  #checkSecrets(
-    manifest: Manifest,
-    { submissions, finalized, boardHash }: AuditedContest,
-    secrets: ContestSecrets,
-  ): void {
+  #checkSecrets(manifest: Manifest, contents: AuditedContest, secrets: ContestSecrets): void {
+    const { submissions } = contents;
     const locked = manifest.problems.filter(({ id }) => secrets.sourceKey(id) === undefined).map(({ label }) => label);
     if (locked.length > 0)
       this.#remarks.push(
@@ -293,8 +295,7 @@ class ArchiveAudit {
       );
     const encrypted = submissions.filter(({ statement }) => statement !== null && isConcealed(statement)).length;
     if (encrypted > 0) this.#remarks.push(`verdicts that are still encrypted: ${encrypted}`);
-    else if (finalized !== null && finalized.board !== boardHash)
-      throw new Fault("board", "the organizer finalized another scoreboard than the log gives");
+    else checkFinalBoard(contents);
     const alone = submissions.filter(({ voters }) => voters.length === 1).length;
     if (alone > 0) this.#remarks.push(`verdicts signed by one trusted judge: ${alone} of ${submissions.length}`);
   }

@@ -357,14 +357,13 @@ export class ContestLogBuilder {
     this.#commit([{ type: "order", message }]);
   }
 
-  finalize(): void {
+  /** An organizer that lies can sign another scoreboard, or other verdicts than the log has. */
+  finalize(otherBoard?: Hash, findingsOf = nextFindings): void {
     const { ledger } = this.audit;
     this.#at = Math.max(this.#at, endOf(ledger.administration.timeline) ?? 0) + 1000;
-    const board = boardHashOf(signedBoardOf(ledger.standings));
+    const board = otherBoard ?? boardHashOf(signedBoardOf(ledger.standings));
     if (!supports(ledger.basis.manifest, "facts")) return this.order({ type: "finalize", board });
-    const parts = nextFindings(ledger, ledger.facts).map((part) =>
-      this.#sign(this.#sage, FINDINGS_KIND, findings, part),
-    );
+    const parts = findingsOf(ledger, ledger.facts).map((part) => this.#sign(this.#sage, FINDINGS_KIND, findings, part));
     for (const message of parts) this.#commit([{ type: "fact", message }]);
     this.order({ type: "finalize", board, parts: parts.map(requestIdOf), cleared: true });
   }

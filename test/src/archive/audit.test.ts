@@ -19,6 +19,11 @@ import {
 import { FakeSandbox } from "../../../sandbox/fake/index.ts";
 import { storeJudgeRecord } from "../../../src/node/runtime/judge-record.ts";
 import { codec, type Hash, hashOf, memberListCertificate, sha256, STORED } from "../../../protocol/model/index.ts";
+import { nextFindings } from "../../../protocol/ledger/facts/finalizing.ts";
+import { boardHashOf } from "../../../protocol/ledger/administration/orders.ts";
+import { signedBoardOf } from "../../../protocol/contest/index.ts";
+import { namedSourceKeys } from "../../../protocol/model/secrecy.ts";
+import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
 import { BundleFiles } from "../../../src/node/bundles/index.ts";
 import { fastSigner, fastVerifier } from "../../../src/node/identity/index.ts";
 import { packContestProblem } from "../../../src/node/packing/index.ts";
@@ -134,6 +139,40 @@ for (const [what, lie] of Object.entries({
     });
     assert.match((await auditOfLog(made)).audited.remarks.join(), /does not match its receipt/);
   });
+
+const ROOT = secretKeyFor("root");
+const SECRET_PROBLEM = plainProblem("sum", {
+  rootKeyHash: hashOf(ROOT),
+  secretTests: { bundle: hashOf(ROOT), content: hashOf(ROOT), keyHash: hashOf(ROOT) },
+  ...namedSourceKeys(ROOT, () => fastSigner(ROOT).id),
+});
+
+for (const manifest of [{ evaluators: "organizers", problems: [SECRET_PROBLEM] }, { evaluators: "all" }]) {
+  test(`archive: judged by ${manifest.evaluators}: the organizer has finalized another scoreboard: the audit fails`, async () => {
+    const outcomes = [];
+    for (const board of [undefined, hashOf(Uint8Array.of(1))]) {
+      const made = new ContestLogBuilder({ participants: 5, submissions: 0, perBlock: 1, manifest });
+      made.finalize(board);
+      const result = await auditOfLog(made);
+      outcomes.push(result.ok ? "valid" : result.fault.code);
+    }
+    assert.deepEqual(outcomes, ["valid", "board"]);
+  });
+}
+
+test("archive: the organizer has finalized a wrong answer as accepted: the audit names the submission", async () => {
+  const [made, claimed] = ["WA", "AC"].map(
+    (verdict) => new ContestLogBuilder({ participants: 5, submissions: 1, perBlock: 1, verdict: () => verdict }),
+  );
+  const { ledger } = claimed.audit;
+  made.finalize(boardHashOf(signedBoardOf(ledger.standings)), () => nextFindings(ledger, ledger.facts));
+  const [id] = ledger.submissions.keys();
+  const { remarks } = (await auditOfLog(made)).audited;
+  assert.ok(
+    remarks.includes(`final verdicts that the log lacks or contradicts: 1 (${id.slice(0, 8)})`),
+    remarks.join(),
+  );
+});
 
 test("archive: a late submission has a false receipt: that is only remarked on, because the scoreboard is right", async () => {
   const made = new ContestLogBuilder({ ...ONE_SUBMISSION, submissions: 0, receiptLanguage: "cpp" });
