@@ -1,8 +1,10 @@
 /** Who reviews a dispute, and whose results count (protocol.md §7, §9). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setDisqualified } from "../../protocol/ledger/administration/disqualification.ts";
 import { mapOf } from "../../protocol/ledger/clusters/history.ts";
 import { validateChallenge, type SignedChallenge } from "../../protocol/ledger/disputes/challenges.ts";
+import { drawDisputePanels } from "../../protocol/ledger/disputes/fold.ts";
 import { drawDisputePanel, disputeQuorum } from "../../protocol/ledger/disputes/panel.ts";
 import {
   addFault,
@@ -16,8 +18,8 @@ import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
 import { type Hash, hashOf, type Instant, type NodeId, type Statement } from "../../protocol/model/index.ts";
 import { contestOf, STARTS_AT } from "./support/contest.ts";
 
-function ledgerOf(nodes: number): Ledger {
-  const { contest, manifest, roster: memberList, rosterHash: memberListHash } = contestOf(nodes);
+function ledgerOf(nodes: number, overrides = {}): Ledger {
+  const { contest, manifest, roster: memberList, rosterHash: memberListHash } = contestOf(nodes, overrides);
   return newLedger({ contest, manifest, roster: memberList, rosterHash: memberListHash, startsAt: STARTS_AT });
 }
 
@@ -169,4 +171,54 @@ test("quarantine: two faults bar from later tasks on; a jury that agrees takes o
   assert.deepEqual(clearFault(ledger, a, hash("two"), 9), [{ type: "released", node: a, index: 9 }]);
   assert.ok(!isQuarantined(ledger, a));
   assert.deepEqual(electorate(ledger, members, e, 10), [a, c, d]);
+});
+
+test("disqualification: the node's results stop counting even in earlier tasks, until it is reinstated", () => {
+  const ledger = ledgerOf(5);
+  const members = ledger.basis.roster.members.map(({ id }) => id);
+  const [cheater, liar, ...others] = members;
+  suspendVotes(ledger, cheater, 7);
+  setDisqualified(ledger, cheater, "cheating");
+  assert.deepEqual([electorate(ledger, members, "guest", 0), [...ledger.excluded]], [[liar, ...others], [cheater]]);
+
+  ledger.excluded.add(liar);
+  for (const reason of ["cheating", null]) for (const node of [cheater, liar]) setDisqualified(ledger, node, reason);
+  assert.deepEqual([isQuarantined(ledger, cheater), [...ledger.excluded]], [false, [liar]], "a proven liar stays out");
+});
+
+function drawAfter(change, manifest = {}) {
+  const ledger = ledgerOf(9, { checksPercent: 100, ...manifest });
+  const submission = settled(ledger);
+  submission.verdict.at = STARTS_AT - 75_000;
+  submission.loggedAt = STARTS_AT;
+  ledger.disputes.unchecked.add(submission);
+  change(submission, ledger);
+  const changes = drawDisputePanels(ledger, 0, { index: 3, at: STARTS_AT + 2000 });
+  if (changes.some(({ type }) => type === "disputed")) return "checked";
+  return ledger.disputes.unchecked.has(submission) ? "waits" : "let off";
+}
+
+const none = () => {};
+
+const heldUp = (submission) => (submission.loggedAt -= 1);
+
+test("spot checks: a verdict is drawn only by a beacon that was unknown at the time, and only if it is still open to doubt", () => {
+  assert.deepEqual(
+    [none, ({ verdict }) => (verdict.at += 1)].map((change) => drawAfter(change)),
+    ["checked", "waits"],
+  );
+  assert.equal(
+    drawAfter(heldUp, { checksPercent: 0 }),
+    "checked",
+    "a leader may have waited for a cluster that suits it",
+  );
+  for (const manifest of [{ checksPercent: 0 }, { deterministic: false }])
+    assert.equal(drawAfter(none, manifest), "let off");
+  for (const change of [
+    ({ verdict }, { disputes }) => disputes.decided.set(verdict, { outcome: "upheld" }),
+    (submission) => (submission.rejudging = hash("rejudging")),
+    (submission) => (submission.confirmation = { attempt: 1 }),
+    (_, { administration }) => (administration.finalized = {}),
+  ])
+    assert.equal(drawAfter(change), "let off", String(change));
 });

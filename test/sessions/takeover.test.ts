@@ -1,7 +1,10 @@
-/** When a sage gives the council up, and what it then proposes. */
+/** When a sage or the members give the council up, and what they then propose. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { electorsAfter } from "../../protocol/ledger/clusters/electors.ts";
+import { hashOfText } from "../../protocol/model/index.ts";
 import { peerOf } from "../../sessions/effects.ts";
+import { checkReplacement, countMemberVote, onMemberPoll } from "../../sessions/recovery/by-members.ts";
 import {
   checkForTakeover,
   checkIntervalMs,
@@ -201,4 +204,90 @@ test("takeover: it needs enough sages, and without a fallback three members or t
     [{ fallback: false, durationMs: 1000 }, [], true],
   ])
     assert.equal(afterRollCall(0, answering, manifest).look(2500) !== undefined, proposes);
+});
+
+const POLL_MS = LIMIT / 4;
+const ELECTORS = electorsAfter(loneNode(MEMBERS[0]).live.ledger, -1).order;
+
+/** The last member of the lot, in a contest whose council is the first three. */
+function elector() {
+  const node = loneNode(MEMBERS.find(({ id }) => id === ELECTORS.at(-1)));
+  const { m, live, sent } = node;
+  live.chain.committed = { ...live.chain.committed, councils: [ELECTORS.slice(0, 3)], at: m.now };
+  /** Returns the councils that it votes for in that many polls. */
+  function poll(count, answering) {
+    return Array.from({ length: count }, () => {
+      m.now += POLL_MS;
+      for (const id of answering) peerOf(m, id).heardAt = m.now;
+      onMemberPoll(m, live);
+      return sent().find(({ kind }) => kind === "recovery-vote")?.council;
+    });
+  }
+  return { ...node, poll };
+}
+
+const votesIn = (polls) => polls.filter((vote) => vote !== undefined).length;
+
+test("members' takeover: it comes later than a sage's, and names the first members of the lot that answer", () => {
+  const { poll } = elector();
+  const answering = [ELECTORS[1], ...ELECTORS.slice(4)];
+  assert.equal(votesIn(poll(5, answering)), 0);
+  assert.deepEqual(
+    poll(1, answering).map((vote) => new Set(vote)),
+    [new Set(answering.slice(0, 3))],
+  );
+  assert.equal(
+    votesIn([...poll(1, ELECTORS), ...poll(5, answering)]),
+    0,
+    "an answer of the council starts the count again",
+  );
+});
+
+test("members' takeover: there is no vote for fewer than three, nor from an excluded or a damaged node", () => {
+  const [lonely, excluded, damaged] = [elector(), elector(), elector()];
+  excluded.live.ledger.excluded.add(excluded.m.self);
+  excluded.live.ledger.history.electors.length = 0;
+  damaged.m.repair = {};
+  const others = ELECTORS.slice(3);
+  assert.deepEqual(
+    [lonely.poll(6, [others[0]]), excluded.poll(6, others), damaged.poll(6, others)].map(votesIn),
+    [0, 0, 0],
+  );
+});
+
+test("members' takeover: it takes a majority of the electors, for the same council on top of the same block", () => {
+  const { live } = elector();
+  const { head } = live.chain.committed;
+  const statement = { attempt: 6, base: head, council: members.slice(3, 6), byMembers: true };
+  const vote = (voter, changes) => countMemberVote(live, { ...statement, ...changes }, voter, new Uint8Array(64));
+  for (const voter of [...members.slice(0, 4), members[0], sages[0]]) assert.equal(vote(voter), undefined);
+  for (const changes of [{ attempt: 7 }, { council }, { base: { ...head, hash: hashOfText("other") } }])
+    assert.equal(vote(members[4], changes), undefined);
+  assert.deepEqual(
+    vote(members[4]).votes.map(({ sage }) => sage),
+    members.slice(0, 5),
+  );
+});
+
+function isReplacementReported({ agoMs = 0, watchedMs = LIMIT, answering = 2 }) {
+  const { m, live, hear, notices } = watching();
+  const { history } = live.ledger;
+  history.councils.push({ index: 0, council }, { index: 5, council: members.slice(3, 6) });
+  history.replacements.push({ index: 5, at: m.now - agoMs, voters: members.slice(3) });
+  live.recovery.watchedSince = m.now - watchedMs;
+  hear(council.slice(0, answering));
+  checkReplacement(m, live);
+  checkReplacement(m, live);
+  const isReported = live.recovery.falseReplacement === 5;
+  assert.deepEqual(notices(), isReported ? [{ type: "false-recovery", voters: members.slice(3) }] : []);
+  return isReported;
+}
+
+test("members' takeover: a sage reports its voters once, and only if it has heard the old council all along", () => {
+  assert.deepEqual([{}, { agoMs: POLL_MS - 1 }].map(isReplacementReported), [true, true]);
+  assert.deepEqual([{ agoMs: POLL_MS }, { watchedMs: LIMIT - 1 }, { answering: 1 }].map(isReplacementReported), [
+    false,
+    false,
+    false,
+  ]);
 });

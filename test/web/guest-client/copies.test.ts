@@ -1,8 +1,11 @@
-/** The bounds of the copies that a browser keeps of its logged submissions. */
+/** The copies that a browser keeps of its logged submissions, and how it gives them back to a host that lost them. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setImmediate as settled } from "node:timers/promises";
+import { CopyKeeper, returnSources } from "../../../src/guest-client/giving-back.ts";
 import { newKey } from "../../../src/guest-client/key.ts";
 import { GuestStore } from "../../../src/guest-client/store.ts";
+import { NodeError } from "../../../src/guest-client/transport.ts";
 
 function browser(quota = Number.POSITIVE_INFINITY) {
   const items = new Map();
@@ -46,4 +49,83 @@ test("copies: the next pupil at a shared computer has none of them", () => {
   submit("one", 100);
   store.saveKey(newKey());
   assert.deepEqual(store.copies.own(), []);
+});
+
+const NOTHING_LOST = { missing: [], receipts: [], name: null, sources: [] };
+
+/** Its browser has one logged submission. `reply` answers each comparison, and `log` records what was done. */
+function keeperOf(t, reply) {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const { store, submit } = browser();
+  submit("one", 4);
+  const log = [];
+  const host = {
+    sealed: (bytes) => bytes,
+    ask: async (operation) => log.push(operation) && { ...NOTHING_LOST, ...reply(store, operation) },
+  };
+  const outbox = {
+    presentAgain: async () =>
+      log.push(
+        `present ${store
+          .unlogged()
+          .map(({ id }) => id)
+          .join()}`,
+      ),
+  };
+  const keeper = new CopyKeeper(store, outbox, (name) => log.push(`name ${name}`));
+  keeper.compare(host);
+  async function doneAfter(ms) {
+    t.mock.timers.tick(ms);
+    await settled();
+    return log.splice(0);
+  }
+  return { store, keeper, doneAfter };
+}
+
+test("giving back: a lost submission is presented again, until the host has it and has vouched for it", async (t) => {
+  const replies = [{ missing: ["one"], name: "Ann" }, { receipts: [{ submission: "one", at: 7, receipt: "signed" }] }];
+  const { store, keeper, doneAfter } = keeperOf(t, () => replies.shift());
+  keeper.compare();
+  assert.deepEqual(await doneAfter(0), ["compare-copies", "name Ann", "present one"]);
+  assert.deepEqual([await doneAfter(1499), await doneAfter(1), await doneAfter(60_000)], [[], ["compare-copies"], []]);
+  assert.deepEqual([store.copies.find("one").at, store.copies.find("one").receipt], [7, "signed"]);
+  for (const expected of [["compare-copies"], []]) {
+    keeper.onPhase("running");
+    assert.deepEqual(await doneAfter(0), expected, "only a new phase is a reason to compare again");
+  }
+});
+
+test("giving back: someone else signs in during the request: the reply is not applied to her", async (t) => {
+  const { doneAfter } = keeperOf(t, (store) => {
+    store.saveKey(newKey());
+    return { missing: ["one"], name: "Ann" };
+  });
+  assert.deepEqual([await doneAfter(0), await doneAfter(60_000)], [["compare-copies"], []]);
+});
+
+for (const [code, attempts] of [
+  ["away", 3],
+  ["DIKAST_GUEST_UNKNOWN", 1],
+]) {
+  test(`giving back: the host fails with ${code}: it gets ${attempts} of the requests`, async (t) => {
+    const { doneAfter } = keeperOf(t, () => {
+      throw new NodeError(code, "no");
+    });
+    const asked = [];
+    for (const ms of [0, 1500, 2250, 60_000]) asked.push(...(await doneAfter(ms)));
+    assert.equal(asked.length, attempts);
+  });
+}
+
+test("giving back: a source counts as returned even if the host refuses the submission, but not if it is away", async () => {
+  const { store, submit } = browser();
+  submit("one", 4);
+  const isReturned = (code, id = "one") =>
+    returnSources({ sealed: (bytes) => bytes, ask: () => Promise.reject(new NodeError(code, "no")) }, store.copies, [
+      id,
+    ]);
+  assert.deepEqual(
+    await Promise.all([isReturned("DIKAST_DISQUALIFIED"), isReturned("away"), isReturned("away", "dropped")]),
+    [true, false, true],
+  );
 });

@@ -72,10 +72,13 @@ test("damage: an earlier release's files get a spare, and other files are left a
   for (const name of others) assert.deepEqual(copiesOf(file(name)), ['{"age":"old"}', null]);
 
   const { directory } = await addContest(root, "two");
-  const files = [file("guests.json"), file("homemade.json"), file("preferences.json"), `${directory}/guests.json`];
+  const files = [
+    ...["guests.json", "homemade.json", "made.json.json", "preferences.json"].map((name) => file(name)),
+    `${directory}/guests.json`,
+  ];
   for (const each of files) setCopies(each, "junk", NEW);
   await start({}, directory);
-  assert.deepEqual(files.map(read), ["junk", "junk", NEW, NEW], "a second contest repairs only what it shares");
+  assert.deepEqual(files.map(read), ["junk", "junk", "junk", NEW, NEW], "a second contest repairs only what it shares");
 });
 
 test("damage: the key comes back from its spare", async (t) => {

@@ -22,4 +22,28 @@ test("bundles: a peer has it: each chunk is fetched once, and a bundle that no o
   assert.deepEqual(progress, ["1 of 3", "2 of 3", "3 of 3"]);
   const [sent, received] = await Promise.all([owner, fetcher].map(({ files }) => Array.fromAsync(files.chunks(id))));
   assert.ok(Buffer.concat(sent).equals(Buffer.concat(received)));
+
+  await t.test(
+    "the peer has no chunk yet: it is asked again after a pause, and sends the index only once",
+    async () => {
+      const later = await owner.files.add(randomStream(1));
+      const holding = await owner.files.holding(later);
+      const askedAtMs = [];
+      let indexes = 0;
+      t.mock.method(owner.files, "holding", async () => {
+        askedAtMs.push(performance.now());
+        return {
+          index: holding.index,
+          get encodedIndex() {
+            indexes += 1;
+            return holding.encodedIndex;
+          },
+          has: () => askedAtMs.length > 3,
+          read: (chunk) => holding.read(chunk),
+        };
+      });
+      assert.deepEqual([await fetchBundle(later, options), indexes], [true, 1]);
+      assert.ok(askedAtMs[3] - askedAtMs[2] >= 100, askedAtMs.join());
+    },
+  );
 });
