@@ -12,11 +12,11 @@
  */
 export const EXEMPTIONS = {
   // The judge of results.
-  refused: "The rules may refuse a team that is disqualified, has an old login, has no window or is at its limit.",
+  refused: "The rules may refuse or hold up a team that is banned, has an old login, has no window or is at its limit.",
   "unheard-end": "A room that has not heard of an early end may continue to submit.",
   "unheard-freeze": "A room that has not heard of a freeze may read its verdicts.",
   "concurrent-decisions": "Of decisions that did not know of each other, or were never reported done, any may win.",
-  "disowned-decisions": "A removal or a reclaimed seat may take back what its signer had not seen.",
+  "disowned-decisions": "A removal or a reclaimed seat may take back decisions and times that its signer had not seen.",
   "unlogged-removal": "A removed machine's decision may show until the log has the removal.",
   "hidden-source": "A cheater that hides its source may get any rejection.",
   "final-practice": "Practice is not confirmed once the contest is final.",
@@ -37,6 +37,9 @@ export const PREMISES = {
   "in-touch": ["promises.md", "must be in touch with the council"],
   "times-corrected": ["internals/results.md", "one decision rejects an outage"],
   "right-clock": ["internals/results.md", "its times stand until the organizer corrects them"],
+  paused: ["internals/threat-model.md", "waits until the log has the `resume`"],
+  uncheckable: ["internals/threat-model.md", "no sandbox can check stands until finalizing"],
+  "off-the-board": ["promises.md", "final scoreboard"],
   reruns: ["promises.md", "must run every verdict again"],
   overruled: ["promises.md", "asks before it starts the final tests"],
   "no-sign": ["promises.md", "a sign of what it missed"],
