@@ -5,6 +5,7 @@ import { OPENED_VERDICTS_MAX } from "../../protocol/model/messages/secrecy.ts";
 import { resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
 import { isSecretLevel, sourceKeysOf } from "../../protocol/model/secrecy.ts";
 import { hiddenFrom, validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
+import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
 import { finalRunsOf, pretested, problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
 import { problemOf, testsAt } from "../../protocol/ledger/secrecy/tests.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
@@ -111,7 +112,9 @@ function finalTests(m: Machine, live: Live): readonly Action[] {
   const { ledger, basis } = live;
   const end = endOf(withOvertime(ledger.administration.timeline));
   const delayMs = Math.min(FINAL_TESTS_DELAY_MS, basis.manifest.sessionMs / 4);
-  if (end === null || certainNow(m) < end + delayMs || ledger.administration.finalized !== null) return [];
+  if (end === null || certainNow(m) < end + delayMs) return [];
+  // Late facts, such as tests that were replaced in another room, need final tests before they can be finalized.
+  if (ledger.administration.finalized !== null && !hasLateFacts(ledger)) return [];
   // After an outage, the organizer may still want to give the lost time back. Once the tests have begun, that is moot.
   if (ledger.secrecy.finalRuns.size === 0 && m.now >= (m.secrets.finalTestsAllowedUntil ?? Infinity)) return [];
   // The organizer has one session to decide whether the teams get their time back.

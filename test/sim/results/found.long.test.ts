@@ -27,6 +27,7 @@ const SEEDS = [
   ["an extension arrives after the final tests", 93_600_188, "mixed"],
   ["only a removed machine has stamped a receipt of the losing branch", 93_600_356, "mixed"],
   ["a cheater hides late work from a rejudging", 93_500_440, "hardest"],
+  ["another room adds final tests to a contest that is already final", 93_601_855, "mixed"],
 ] as const;
 
 for (const [situation, seed, worlds] of SEEDS) {
