@@ -36,6 +36,16 @@ export function storeCompliance(name: string, make: (context: TestContext) => Pr
     await store.close();
   });
 
+  test(`store ${name}: a read of one record returns the first key with that prefix`, async (context) => {
+    const store = await make(context);
+    await store.write(["a", "a/1", "b/1"].map((key) => ({ key, value: bytes(key) })));
+    const first = (from: string) => store.read({ from, to: `${from}~`, countMax: 1 });
+    assert.deepEqual(await first("a"), [{ key: "a", value: bytes("a") }]);
+    assert.deepEqual(await first("b"), [{ key: "b/1", value: bytes("b/1") }]);
+    assert.deepEqual(await first("c"), []);
+    await store.close();
+  });
+
   test(`store ${name}: a read after writes that were not awaited: sees them`, async (context) => {
     const store = await make(context);
     const writes = [...Array(20).keys()].map((n) => store.write([{ key: `${n % 3}`, value: bytes(`${n}`) }]));

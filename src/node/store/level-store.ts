@@ -54,6 +54,10 @@ export class LevelStore implements Store {
     const records: StoredRecord[] = [];
     let bytes = 0;
     try {
+      // Each judge looks up the source of every submission, and an iterator costs half as much again as this.
+      const isLookup = range.countMax === 1 && range.keysOnly !== true && range.to.startsWith(`${range.from}~`);
+      const found: Uint8Array | undefined = isLookup ? await this.#level.get(range.from) : undefined;
+      if (found !== undefined) return [recordOf(range.from, found)];
       const asked = {
         gte: range.from,
         lt: range.to,
@@ -62,8 +66,7 @@ export class LevelStore implements Store {
         highWaterMarkBytes: Math.min(READ_AHEAD_BYTES, range.bytesMax ?? READ_AHEAD_BYTES),
       };
       for await (const [key, value = NOTHING] of this.#level.iterator(asked)) {
-        // It is already a copy. A plain array is returned because a Buffer's methods behave differently.
-        records.push({ key, value: new Uint8Array(value.buffer, value.byteOffset, value.length) });
+        records.push(recordOf(key, value));
         bytes += value.length;
         if (range.bytesMax !== undefined && bytes >= range.bytesMax) break;
       }
@@ -153,6 +156,11 @@ export class LevelStore implements Store {
     this.#waiting = this.#waiting.slice(count);
     return batch;
   }
+}
+
+/** The value is already a copy. It becomes a plain array because a Buffer's methods behave differently. */
+function recordOf(key: string, value: Uint8Array): StoredRecord {
+  return { key, value: new Uint8Array(value.buffer, value.byteOffset, value.length) };
 }
 
 /** @throws NativeCodeError */
