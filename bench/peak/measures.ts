@@ -101,7 +101,7 @@ export async function step(contest: Contest, perSecond: number, seconds: number)
     isSustained: unjudged.size === 0 && percentile(receiptMs, 1) <= WAIT_MS_MAX && sent.length >= perSecond * seconds,
     unjudged: unjudged.size,
     receiptMs: { median: percentile(receiptMs, 0.5), max: percentile(receiptMs, 1) },
-    verdictMs: { median: percentile(verdictMs, 0.5), max: percentile(verdictMs, 1) },
+    verdictMs: { median: percentile(verdictMs, 0.5), p95: percentile(verdictMs, 0.95), max: percentile(verdictMs, 1) },
     cpuMsPerVerdict: usedPer(verdictMs.filter(Number.isFinite).length),
     cores,
   };
