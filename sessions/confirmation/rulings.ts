@@ -7,7 +7,7 @@
  */
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
-import { isRuledOn, maySettle } from "../../protocol/ledger/administration/settling.ts";
+import { isRuledOn, maySettle, SOURCE_WITHHELD } from "../../protocol/ledger/administration/settling.ts";
 import { isConfirmed } from "../../protocol/ledger/confirmation/status.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { type Action, type Hash, ORDER_KIND } from "../../protocol/model/index.ts";
@@ -15,8 +15,6 @@ import { overrideActionOf } from "../administration/overriding.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import type { Live, Machine } from "../state.ts";
 import { isWithheldByTeam } from "./withheld.ts";
-
-export const SOURCE_WITHHELD = "The team's machine did not deliver the source, so its verdict cannot be checked.";
 
 /** Remembers the overrides that a sage has given automatically, whichever sage that was. */
 export function noteRuling({ confirming }: Live, { id, override }: LedgerSubmission): void {

@@ -46,3 +46,6 @@ export const mayApply = rule((ledger: Ledger, { status, submissions, results }: 
   if (status !== "judging") return status === "judged";
   return submissions.every((each) => results.has(each.id) || (each.phase === "accepted" && isRuledOn(ledger, each)));
 });
+
+/** The reason of a ruling that a sage gives automatically, without having seen the program. */
+export const SOURCE_WITHHELD = "The team's machine did not deliver the source, so its verdict cannot be checked.";

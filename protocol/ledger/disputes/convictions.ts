@@ -3,7 +3,7 @@
  * are provisional: the log remembers who signed what, until an organizer's machine has run the submission too.
  */
 import { type Hash, type NodeId, rule, type Statement } from "../../model/index.ts";
-import { isRuledOn } from "../administration/settling.ts";
+import { isRuledOn, SOURCE_WITHHELD } from "../administration/settling.ts";
 import { hasFallback } from "../clusters/attendance.ts";
 import { teamOf } from "../clusters/history.ts";
 import { keepsSecrets, wasTrustedJudge } from "../secrecy/judges.ts";
@@ -77,7 +77,8 @@ export function acquitAtFinalization(ledger: Ledger, index: number): readonly Le
   for (const [node, cases] of ledger.disputes.provisional) {
     for (const id of cases) {
       const submission = ledger.submissions.get(id) as LedgerSubmission;
-      const juryAgrees = submission.override?.verdict === submission.verdict?.statement.verdict;
+      const { override, verdict } = submission;
+      const juryAgrees = override?.reason !== SOURCE_WITHHELD && override?.verdict === verdict?.statement.verdict;
       const isUnproven = submission.practice || isRuledOn(ledger, submission);
       if (isUnproven && !juryAgrees) changes.push(...acquit(ledger, node, id, index));
     }

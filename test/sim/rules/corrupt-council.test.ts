@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { confirmationProgress } from "../../../sessions/index.ts";
-import { SOURCE_WITHHELD } from "../../../sessions/confirmation/rulings.ts";
+import { SOURCE_WITHHELD } from "../../../protocol/ledger/administration/settling.ts";
 import { CorruptCouncil } from "../../../sim/byzantine/corrupt-council.ts";
 import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
 import { sourceOf } from "../../../sim/contest/judge.ts";
