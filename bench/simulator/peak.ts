@@ -40,6 +40,8 @@ const STALL_AT_MICROS = FROM_MICROS + seconds * 100_000;
 const STALL_MICROS = 3_000_000;
 const KILL_AT_MICROS = FROM_MICROS + seconds * 500_000;
 const RECOVERY_MICROS = 10_000_000;
+/** A guest's page keeps a submission that a busy host has turned away, and sends it again. */
+const BUSY_RETRY_MICROS = 1_000_000;
 const SLOTS = 8;
 const COST_MS = 300;
 /** A prime, so that consecutive submissions come from contestants that are far apart. */
@@ -97,6 +99,7 @@ function measure(): { readonly isMet: boolean } {
     };
   }
   const judged = new Set<string>();
+  const delayed = new Set<number>();
   let refused = 0;
   world.observers.push({
     noticed(host, given) {
@@ -115,7 +118,7 @@ function measure(): { readonly isMet: boolean } {
       }
     },
   });
-  const submit = (serial: number): void => {
+  const submit = (serial: number, since: number = world.now): void => {
     const contestant = (serial * STRIDE) % contestants;
     const node = 1 + (contestant < nodes ? contestant : contestant % HOSTS);
     if (world.hosts[node]?.status !== "up") return world.after(1_000_000, () => submit(serial));
@@ -129,7 +132,6 @@ function measure(): { readonly isMet: boolean } {
       const { message } = signSubmission({ signer, contest: contest.contest, manifest: { protocol: PROTOCOL } }, body);
       command = { type: "present", message };
     }
-    const since = world.now;
     let isAnswered = false;
     const host = world.hosts[node];
     const { incarnation } = host;
@@ -141,7 +143,10 @@ function measure(): { readonly isMet: boolean } {
       const reply = body as ParticipantReply;
       isAnswered = true;
       if (reply.type === "submitted") waiting[node]?.set(reply.submission, since);
-      else refused += 1;
+      else if (reply.type === "failed" && reply.code === "host-busy") {
+        delayed.add(serial);
+        world.after(BUSY_RETRY_MICROS, () => submit(serial, since));
+      } else refused += 1;
     });
   };
   contest.begin();
@@ -160,6 +165,7 @@ function measure(): { readonly isMet: boolean } {
     nodes,
     submissions: total,
     refused,
+    delayedByHosts: delayed.size,
     receipts: receiptMs.length,
     judged: judged.size,
     receiptMs: { median: percentile(receiptMs, 0.5), p99: percentile(receiptMs, 0.99), max: slowestMs },
