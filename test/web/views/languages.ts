@@ -124,7 +124,9 @@ test("page: languages: in a pseudo-language, a contestant's views show no text o
   const { stage, page, visit } = await openIn(t, "de");
   const body = await pseudoLanguage();
   await page.route("**/assets/*.js", async (route) => {
-    const response = await route.fetch({ maxRetries: 2 });
+    // If these connections stayed open, they would fill the server's limit, and it would drop the page's own.
+    const headers = { ...route.request().headers(), connection: "close" };
+    const response = await route.fetch({ headers, maxRetries: 2 });
     await route.fulfill((await response.text()).includes("Zeitlimit") ? { response, body } : { response });
   });
   await page.goto(stage.address);
