@@ -1,5 +1,6 @@
 /** What the organizer, the scoreboard and an auditor are told about the facts. Older contests have none of this. */
 import type { Hash, NodeId } from "../../model/index.ts";
+import type { Finding } from "../../model/messages/facts.ts";
 import { hasAuthority } from "../../result/authority.ts";
 import { actionInForce, compareDecisions } from "../../result/decisions.ts";
 import { type Decision, outageKey } from "../../result/facts.ts";
@@ -118,8 +119,7 @@ export function finalizationsOf({ facts }: Ledger): readonly FinalizationRecord[
     const before: FinalSet | undefined = sets[place - 1];
     const ids = [...submissions.keys()];
     const isKnown = (id: Hash): boolean => before?.submissions.has(id) === true;
-    const isChanged = (id: Hash): boolean =>
-      JSON.stringify(before?.submissions.get(id)) !== JSON.stringify(submissions.get(id));
+    const isChanged = (id: Hash): boolean => differ(before?.submissions.get(id), submissions.get(id));
     return {
       finalization,
       added: ids.filter((id) => !isKnown(id)),
@@ -130,4 +130,11 @@ export function finalizationsOf({ facts }: Ledger): readonly FinalizationRecord[
       ),
     };
   });
+}
+
+/** A finalization does not name a verdict that is still encrypted, so the next one does not change it by naming it. */
+function differ(before: Finding | undefined, after: Finding | undefined): boolean {
+  if (before?.at !== after?.at) return true;
+  if (before?.figures === undefined || after?.figures === undefined) return false;
+  return JSON.stringify(before.figures) !== JSON.stringify(after.figures);
 }

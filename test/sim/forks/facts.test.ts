@@ -49,6 +49,18 @@ test("facts: the hall is finalized without the other room: a second finalization
   assert.equal(attempt(s, "finalize"), "failed");
 });
 
+test("facts: the scoreboard is unfrozen between two finalizations: the second changes no frozen verdict", () => {
+  const s = twoRooms();
+  s.order({ type: "freeze" });
+  const [, late] = [s.submit(2), s.submit(3)];
+  s.until(130);
+  assert.equal(attempt(s, "finalize"), "ordered");
+  s.until(280);
+  assert.deepEqual([attempt(s, "unfreeze"), attempt(s, "finalize")], ["ordered", "ordered"]);
+  const { added, changed } = finalizationsOf(s.ledger()).at(-1);
+  assert.deepEqual({ added, changed }, { added: [late], changed: [] });
+});
+
 test("facts: both rooms are finalized: one more finalization has the work of both", () => {
   const s = twoRooms();
   const ids = [s.submit(2), s.submit(3)];
