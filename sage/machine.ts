@@ -55,8 +55,10 @@ import {
 import {
   KEYS_TIMER,
   OPEN_TIMER,
+  isAlone,
   isOpeningDue,
   isPostponed,
+  mayLackPostponement,
   plannedStartOf,
   releaseKeys,
   RESCHEDULE_TIMER,
@@ -136,6 +138,8 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     carriers: new Map(),
     closed: false,
     decidedStart: null,
+    guestSeenAt: Number.NEGATIVE_INFINITY,
+    aloneAt: Number.NEGATIVE_INFINITY,
     openInMs: null,
     listenUntil: 0 as Instant,
     proposingSince: null,
@@ -250,8 +254,10 @@ function onTimer(s: Sage, timer: string): void {
   switch (timer) {
     case OPEN_TIMER:
       if (plannedStartOf(s) === null) return;
+      if (isAlone(s)) s.aloneAt = s.now;
       // A scheduled start waits for the first participant.
-      if (!hasParticipants(s) || isListening(s) || !isOpeningDue(s)) setTimer(s, OPEN_TIMER, s.timing.syncMs);
+      if (!hasParticipants(s) || isListening(s) || !isOpeningDue(s) || mayLackPostponement(s))
+        setTimer(s, OPEN_TIMER, s.timing.syncMs);
       else open(s, null);
       return;
     case BALLOT_TIMER:
@@ -328,6 +334,9 @@ function onCommand(s: Sage, command: SageCommand): SageReply {
       return { type: "opening" };
     case "registrations":
       return { type: "registrations", registrations: registrationsOf(s) };
+    case "guest-waiting":
+      s.guestSeenAt = s.now;
+      return { type: "done" };
     case "follow-member-list":
       followMemberList(s, command.certificate);
       scheduleContest(s);

@@ -19,6 +19,8 @@ export function setSageClock(s: Sage, now: Instant, doubtMs: number): void {
   if (now < s.now) {
     s.listenUntil = Math.max(0, s.listenUntil + now - s.now) as Instant;
     for (const [node, at] of s.heardAt) if (at > now) s.heardAt.set(node, now);
+    s.aloneAt = Math.min(s.aloneAt, now);
+    s.guestSeenAt = Math.min(s.guestSeenAt, now);
     s.revealed = 0;
   }
   s.now = now;
@@ -39,6 +41,29 @@ export function isPostponed({ decidedStart, timing, now }: Sage): boolean {
   // Twice the lead allows for the clock of another sage that is a little ahead.
   return decidedStart !== null && now < decidedStart - 2 * timing.closeLeadMs;
 }
+
+/** A waiting page reports at least this often, even in a background tab. */
+const GUEST_SILENCE_MS = 90_000;
+/** Nodes that connect exchange the decisions about the start within this time. */
+const EXCHANGE_MS = 3000;
+
+/** Whether no other machine and no guest has been in touch lately. */
+export function isAlone({ guestSeenAt, heardAt, now, self, timing }: Sage): boolean {
+  if (now - guestSeenAt <= GUEST_SILENCE_MS) return false;
+  for (const [node, at] of heardAt) if (node !== self && now - at <= timing.absentMs) return false;
+  return true;
+}
+
+/**
+ * Another of the organizer's machines may have moved the start without this one's knowledge. Suppose that the round
+ * is postponed to tomorrow while the standby is asleep, and the standby wakes up tonight without a network. If it
+ * started the round at the old time, everyone would follow its member list, and the round would be over before they
+ * came. Waiting for someone costs nothing, because no one could compete on this machine in the meantime.
+ */
+export const mayLackPostponement = rule((s: Sage): boolean => {
+  const isOnlyMachine = s.seats.holders().length + s.seats.formerHolders().length === 1;
+  return !isOnlyMachine && s.now - s.aloneAt < EXCHANGE_MS;
+});
 
 export function scheduleOpening(s: Sage): void {
   const startsAt = plannedStartOf(s);

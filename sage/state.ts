@@ -90,6 +90,10 @@ export interface Sage {
   decidedStart: number | null;
   /** The delay from proposing the member list to the start, if a command or the node count opened the contest. */
   openInMs: number | null;
+  /** When a guest's page last waited for the start at this machine. */
+  guestSeenAt: number;
+  /** When the start was last due while this machine reached no one. */
+  aloneAt: number;
   /** Until this time the sage waits to learn of an existing member list, and does not propose one. */
   listenUntil: Instant;
   /** True while its node may have forgotten a member list that it signed. The sage keeps listening until then. */

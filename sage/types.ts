@@ -95,6 +95,8 @@ export type SageCommand =
       readonly head?: LogHead | undefined;
       readonly accepts?: Accepted;
     }
+  /** A guest's page is waiting for the start at this machine. */
+  | { readonly type: "guest-waiting" }
   /** Admits teams of the organizer's roster as guests, whatever the registration policy, or renames known teams. */
   | { readonly type: "enroll"; readonly teams: readonly { readonly id: NodeId; readonly displayName: string }[] }
   | { readonly type: "ban"; readonly node: NodeId; readonly reason: string };

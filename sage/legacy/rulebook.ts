@@ -3,7 +3,7 @@ import { MEMBERS_MAX_1, nameKey, withoutJoiners } from "../../protocol/model/ind
 import { before, type Difference, rulebooksFrom } from "../../protocol/model/legacy/differences.ts";
 import { mayGoAhead } from "../member-list-agreement.ts";
 import { admissionTime, nameConflict, refusalOf, refuse, registerForTeam } from "../registration.ts";
-import { leadMsOf } from "../schedule.ts";
+import { leadMsOf, mayLackPostponement } from "../schedule.ts";
 import type { Sage } from "../state.ts";
 import { onGoodbye } from "../stopped.ts";
 
@@ -30,6 +30,7 @@ const DIFFERENCES: readonly Difference<Sage["rulebook"]>[] = [
   }),
   before("mandates").skip(registerForTeam),
   before("delayedAdmissions").replace(admissionTime, ({ now }) => now),
+  before("facts").never(mayLackPostponement),
   before("departures").skip(onGoodbye),
   // Only a majority of the sages can start the contest, so there is no one else to wait for.
   before("standbys").replace(mayGoAhead, () => true),

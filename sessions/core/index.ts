@@ -58,6 +58,7 @@ const SAGE_COMMANDS: ReadonlySet<string> = new Set([
   "registrations",
   "ban",
   "enroll",
+  "guest-waiting",
   "transfer",
   "give-back",
   "reclaim",

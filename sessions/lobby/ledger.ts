@@ -9,6 +9,7 @@ import {
   type Instant,
   type ListedMember,
   type LogEntry,
+  type Manifest,
   ORDER_KIND,
   rule,
 } from "../../protocol/model/index.ts";
@@ -18,7 +19,8 @@ import type { Machine } from "../state.ts";
 const VERIFIED = { verify: () => true };
 
 /** Undefined until the manifest is known. Its own start is always the unknown one. */
-export const lobbyLedger = rule(({ lobby, manifest, contest, joining }: Machine): Ledger | undefined => {
+export const lobbyLedger = rule((m: Machine): Ledger | undefined => {
+  const { lobby, manifest, joining } = m;
   if (manifest === null) return undefined;
   const transfers = joining.seats?.chain ?? [];
   if (lobby.folded?.facts === lobby.facts.size && lobby.folded.transfers === transfers.length)
@@ -29,20 +31,28 @@ export const lobbyLedger = rule(({ lobby, manifest, contest, joining }: Machine)
     const { node: id, displayName, capabilities, region } = admission;
     return [{ id, displayName, role: "participant", capabilities, region }];
   });
-  const ledger = plannedLedger(
-    contest,
-    { ...manifest, startsAt: null },
-    askers.sort((a, b) => (a.id < b.id ? -1 : 1)),
-  );
-  const apply = (entry: LogEntry, at: number): void => {
-    applyFact(ledger, ledger.facts, entry, { at, index: 0 } as Block, VERIFIED);
-  };
-  for (const message of transfers) apply({ type: "authority", message }, 0);
-  for (const { message, at } of [...lobby.facts.values()].sort((a, b) => a.at - b.at))
-    apply({ type: message.kind === ORDER_KIND ? "order" : "question", message }, at);
+  askers.sort((a, b) => (a.id < b.id ? -1 : 1));
+  const ledger = foldLobby(m, { ...manifest, startsAt: null }, askers);
   lobby.folded = { facts: lobby.facts.size, transfers: transfers.length, ledger };
   return ledger;
 });
+
+function foldLobby({ contest, joining, lobby }: Machine, manifest: Manifest, members: readonly ListedMember[]): Ledger {
+  const ledger = plannedLedger(contest, manifest, members);
+  const apply = (entry: LogEntry, at: number): void => {
+    applyFact(ledger, ledger.facts, entry, { at, index: 0 } as Block, VERIFIED);
+  };
+  for (const message of joining.seats?.chain ?? []) apply({ type: "authority", message }, 0);
+  for (const { message, at } of [...lobby.facts.values()].sort((a, b) => a.at - b.at))
+    apply({ type: message.kind === ORDER_KIND ? "order" : "question", message }, at);
+  return ledger;
+}
+
+/** The contest as it is planned now, with these members: its start, its length and the announcements so far. */
+export function plannedContestOf(m: Machine, manifest: Manifest, members: readonly ListedMember[]): Ledger {
+  if (m.lobby.facts.size === 0) return plannedLedger(m.contest, manifest, members);
+  return foldLobby(m, { ...manifest, startsAt: plannedStartOf(m) }, members);
+}
 
 /** Whether the contest is known, and has not begun. */
 export const hasLobby = rule(({ live, manifest }: Machine): boolean => {

@@ -65,6 +65,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     const isRegistered = guestNameOf(node.state, caller) !== undefined;
     if (clock !== undefined && isRegistered)
       node.command({ type: "guest-clock", guest: caller, at: clock } as ParticipantCommand, () => {});
+    if (state.live === null) node.command({ type: "guest-waiting" }, () => {});
     const note = async (): Promise<void> => {
       if (!report.hasUndelivered)
         await noteDelivered(node, caller, device, { since: lastOutageEnd(node), heardAt: report.heardAt });

@@ -1,10 +1,9 @@
 /** A running node as the integrations server sees it. */
 import { statfs } from "node:fs/promises";
-import { isCollected, logOf, testsOf } from "../../../sessions/index.ts";
+import { isCollected, logOf, plannedContestOf, testsOf } from "../../../sessions/index.ts";
 import type { NodeService } from "../../api/service/index.ts";
 import type { Appearance } from "../../../protocol/contest/index.ts";
 import { mayOrder } from "../../../protocol/ledger/administration/authority.ts";
-import { plannedLedger } from "../../../protocol/ledger/planned.ts";
 import { testsAt } from "../../../protocol/ledger/secrecy/tests.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
 import { type Hash, type ProblemLimits, type ListedMember, type SourceFile } from "../../../protocol/model/index.ts";
@@ -65,6 +64,7 @@ export class NodeBackend implements ToolsBackend {
     this.version = version;
     node.subscribe(({ type }) => {
       if (REGISTERING.has(type)) this.#readRegistered();
+      if (type === "lobby-changed") this.#planned = undefined;
       // A problem's tests and limits may have been replaced.
       if (type === "contest-changed" || type === "problem-changed") this.#asked.clear();
     });
@@ -153,7 +153,7 @@ export class NodeBackend implements ToolsBackend {
     const manifest = this.#node.manifest();
     if (manifest === null) return null;
     if (this.#planned?.manifest !== manifest)
-      this.#planned = { manifest, ledger: plannedLedger(this.#node.contest, manifest, this.#registered) };
+      this.#planned = { manifest, ledger: plannedContestOf(this.#node.state, manifest, this.#registered) };
     return this.#planned.ledger;
   }
 

@@ -27,6 +27,8 @@ import {
 } from "../../../sessions/index.ts";
 import { idealKeys } from "../../../sim/index.ts";
 import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
+import { feedOf, viewOf } from "../../../src/clics/index.ts";
+import { NodeBackend } from "../../../src/servers/integrations/node-backend.ts";
 import { manifestOf, PROFILE, STARTS_AT } from "../support/contest.ts";
 import { TestWorld } from "../support/world.ts";
 import { readableBy } from "./network.ts";
@@ -310,4 +312,88 @@ test("before the start: a sage has accepted a member list that is not yet signed
     [replyTo(schedule, {}), replyTo(schedule, null), replyTo(notice("hello"), {})],
     [START_IS_FIXED, "passed on", "passed on"],
   );
+});
+
+/** The second sage misses a postponement, and is switched on after the old start without a network. */
+function afterMissedPostponement() {
+  const round = new Round(2);
+  const { network, hosts } = round.world;
+  round.world.crash(PARTNER);
+  round.decide({ type: "schedule", startsAt: LATER });
+  round.run(STARTS_AT + 10_000);
+  network.cut({ side: Uint8Array.from(hosts, ({ index }) => Number(index === PARTNER)), oneWay: false });
+  round.world.start(PARTNER);
+  round.wait(50_000);
+  return round;
+}
+
+test("before the start: a sage that missed a postponement and reaches no one does not start at the old time", () => {
+  const round = afterMissedPostponement();
+  round.world.network.healAll();
+  round.run(LATER - 15_000);
+  for (const node of [ADA, SAGE, PARTNER]) assert.deepEqual(round.schedule(node), ["waiting", LATER, 60 * MINUTE_MS]);
+});
+
+test("before the start: a sage that is alone starts once a guest waits there", () => {
+  const round = afterMissedPostponement();
+  round.ask(PARTNER, { type: "guest-waiting" });
+  round.wait(15_000);
+  assert.deepEqual(round.schedule(PARTNER), ["running", STARTS_AT, 60 * MINUTE_MS]);
+});
+
+test("before the start: a sage whose partner is lost starts on time for the contestants", () => {
+  const round = new Round(2);
+  round.world.crash(SAGE);
+  round.run(STARTS_AT + 8000);
+  assert.deepEqual(round.schedule(ADA), ["running", STARTS_AT, 60 * MINUTE_MS]);
+});
+
+test("before the start: a successor missed a postponement: it hears of it from the first contestant who comes", () => {
+  const heirs = new Set<number>();
+  const round = new Round(1, {}, heirs);
+  round.decide({ type: "schedule", startsAt: LATER });
+  round.ask(SAGE, { type: "transfer", to: round.state(CYD).self, addresses: [] });
+  heirs.add(CYD);
+  round.world.crash(CYD);
+  round.world.start(CYD);
+  round.wait(10_000);
+  for (const node of [ADA, BOB, CYD, SAGE]) round.world.crash(node);
+  // Its data is now like that of a backup from before the postponement.
+  const { disk } = round.host(CYD);
+  const kept = disk.read().filter(([key]) => !key.startsWith(STORED.lobby));
+  disk.wipe();
+  disk.write(kept.map(([key, value]) => ({ key, value })));
+  disk.sync(1);
+  round.world.start(CYD);
+  round.run(STARTS_AT + 40_000);
+  round.world.start(ADA);
+  round.run(LATER - 15_000);
+  for (const node of [ADA, CYD]) assert.deepEqual(round.schedule(node), ["waiting", LATER, 60 * MINUTE_MS]);
+  round.run(LATER + 5000);
+  assert.deepEqual(round.schedule(ADA), ["running", LATER, 60 * MINUTE_MS]);
+});
+
+test("before the start: the Contest API has the new start, the new length and the announcements", () => {
+  const round = new Round();
+  const state = round.state(ADA);
+  const listeners = [];
+  round.onNotice((index, each) => index === ADA && listeners.forEach((listener) => listener(each)));
+  const node = {
+    state,
+    contest: state.contest,
+    manifest: () => state.manifest,
+    status: () => ({ clock: { offsetMs: round.now - Date.now() } }),
+    archived: { appearance: async () => null },
+    subscribe: (listener) => listeners.push(listener),
+  };
+  const backend = new NodeBackend({ node, service: {}, version: "1" });
+  const shown = () => {
+    const events = [...feedOf(viewOf({ ...backend.contest(), role: "public", version: "2026-01" }))];
+    const { start_time: start, duration } = events[0].data;
+    return [Date.parse(start), duration, ...events.flatMap(({ data }) => data.text ?? [])];
+  };
+  assert.deepEqual(shown(), [STARTS_AT, "1:00:00.000"]);
+  const wishes = [{ type: "schedule", startsAt: LATER }, notice("late"), { type: "extend", byMs: MINUTE_MS }] as const;
+  for (const wish of wishes) round.decide(wish);
+  assert.deepEqual(shown(), [LATER, "1:01:00.000", "late"]);
 });
