@@ -16,6 +16,7 @@ export function viewsOf(m: sessions.ParticipantState): unknown {
     sessions.boardOf(m),
     sessions.boardOf(m, true),
     sessions.standingsView(m),
+    sessions.standingsView(m, m.self),
     submissions,
     submissions.map(({ submission }) => [sessions.proofView(m, submission), sessions.testsOf(m, submission)]),
     sessions.ordersOf(m),

@@ -18,7 +18,6 @@ import {
   hashOf,
   type Instant,
   type Manifest,
-  nobleVerifier,
   REGISTER_BYTES_MAX,
   type Register,
   register,
@@ -34,6 +33,7 @@ import {
   welcome,
 } from "../../protocol/model/index.ts";
 import { manifestOf, PROFILE, signerOf, STARTS_AT } from "../sessions/support/contest.ts";
+import { verifier } from "../support/signers.ts";
 
 const SAGE = signerOf(1000);
 const [ada, bea, cyd] = [signerOf(1), signerOf(2), signerOf(3)] as [Signer, Signer, Signer];
@@ -55,7 +55,7 @@ class OneSage {
     this.contest = contestIdOf(manifest);
     this.state = createSage({
       signer: SAGE,
-      verifier: nobleVerifier,
+      verifier,
       seed: 7n,
       manifest,
       addresses: [],

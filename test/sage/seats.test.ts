@@ -12,17 +12,16 @@ import {
   type Hash,
   hashOf,
   nameKey,
-  nobleSigner,
-  nobleVerifier,
   EPOCH_SERIALS,
   Seats,
   type SignedMessage,
   signMessage,
 } from "../../protocol/model/index.ts";
+import { fastSigner, fastVerifier } from "../../src/node/identity/fast-crypto.ts";
 import { secretKeyFor } from "../support/keys.ts";
 
 const contest = hashOf(new TextEncoder().encode("seats")) as ContestId;
-const signers = ["a", "b", "c", "d", "e"].map((name) => nobleSigner(secretKeyFor(`seat ${name}`)));
+const signers = ["a", "b", "c", "d", "e"].map((name) => fastSigner(secretKeyFor(`seat ${name}`)));
 const [a, b, c, d, e] = signers as [
   (typeof signers)[0],
   (typeof signers)[0],
@@ -37,7 +36,7 @@ function passed(by: typeof a, seat: typeof a, serial: number, to: typeof a): Sig
   return signMessage(by, contest, AUTHORITY_KIND, body);
 }
 
-const apply = (seats: Seats, message: SignedMessage): boolean => seats.apply(message, nobleVerifier, contest);
+const apply = (seats: Seats, message: SignedMessage): boolean => seats.apply(message, fastVerifier, contest);
 
 test("seats: handed on and back: the holder changes, what former holders signed still counts", () => {
   const seats = new Seats(manifest);

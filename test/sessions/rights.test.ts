@@ -200,7 +200,11 @@ function sampleOf(kind, role, receiver = "follower") {
 /** The effects are not carried out, so no other node learns of the message. */
 function deliver(receiver, message) {
   const event = { type: "message-received", at: network.now, from: message.signer, via: "direct", message };
-  return handleEvent(stateOf(receiver), event);
+  const result = handleEvent(stateOf(receiver), event);
+  // This checks the node's invariants, and makes the step part of the recorded run.
+  const host = network.world.hosts.find(({ id }) => id === signers[receiver].id);
+  network.world.stepped(host, event, result.effects, result.validity);
+  return result;
 }
 
 const forged = (message) => ({ ...message, signature: new Uint8Array(64).fill(1) });

@@ -8,7 +8,8 @@ import {
   handleEvent,
 } from "../../../sessions/index.ts";
 import type { Instant } from "../../../protocol/model/index.ts";
-import { contestOf, nobleVerifier, PROFILE, signerOf, STARTS_AT } from "../support/contest.ts";
+import { verifier } from "../../support/signers.ts";
+import { contestOf, PROFILE, signerOf, STARTS_AT } from "../support/contest.ts";
 
 test("observers: from a sage's answer on: problems can be fetched, the member list is asked for every few seconds", () => {
   const { message, contest } = contestOf(3);
@@ -16,7 +17,7 @@ test("observers: from a sage's answer on: problems can be fetched, the member li
   const observer = createParticipant({
     contest,
     signer: self,
-    verifier: nobleVerifier,
+    verifier,
     seed: 5n,
     secretBytes: (length) => new Uint8Array(length),
     letterBox: { seal: (_to, text) => text, open: (box) => box },

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { SageReply } from "../../../sage/index.ts";
 import type { Notice, ParticipantConfig, ParticipantState } from "../../../sessions/index.ts";
-import { nobleVerifier, type Signer } from "../../../protocol/model/index.ts";
+import type { Signer } from "../../../protocol/model/index.ts";
+import { verifier } from "../../support/signers.ts";
 import { contestOf, PROFILE, signerOf, STARTS_AT } from "../support/contest.ts";
 import { TestWorld } from "../support/world.ts";
 
@@ -23,7 +24,7 @@ class Registration {
       return {
         contest,
         signer,
-        verifier: nobleVerifier,
+        verifier,
         seed: 5n,
         secretBytes: (length) => new Uint8Array(length),
         role: signer === SAGE ? "sage" : "participant",
@@ -39,7 +40,7 @@ class Registration {
     };
     const sage = {
       signer: SAGE,
-      verifier: nobleVerifier,
+      verifier,
       seed: 7n,
       manifest,
       addresses: [],

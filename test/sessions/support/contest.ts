@@ -5,8 +5,6 @@ import {
   hashOf,
   type Instant,
   type Manifest,
-  nobleSigner,
-  nobleVerifier,
   type MemberList,
   type MemberListCertificate,
   memberList,
@@ -14,6 +12,7 @@ import {
   signManifest,
 } from "../../../protocol/model/index.ts";
 import { plainManifest, plainProblem } from "../../../sim/contest/plain-manifest.ts";
+import { fastSigner } from "../../../src/node/identity/fast-crypto.ts";
 
 export const STARTS_AT = 1_800_000_000_000 as Instant;
 export const PROFILE = hashOf(new TextEncoder().encode("profile"));
@@ -22,7 +21,7 @@ export const PROFILE = hashOf(new TextEncoder().encode("profile"));
 export function signerOf(number: number): Signer {
   const secret = new Uint8Array(32);
   new DataView(secret.buffer).setUint32(28, number + 1);
-  return nobleSigner(secret);
+  return fastSigner(secret);
 }
 
 export function manifestOf(overrides: Partial<Manifest> = {}): Manifest {
@@ -67,5 +66,3 @@ export function contestOf(size: number, overrides: Partial<Manifest> = {}, evalu
   };
   return { signers, manifest, message, contest, roster: agreed, rosterHash: hashOf(encoded), certificate };
 }
-
-export { nobleVerifier };

@@ -1,6 +1,7 @@
 /** A network of participants whose steps can be read as a transcript. */
 import type { ParticipantConfig, ParticipantState } from "../../../sessions/index.ts";
-import { type Effect, type Event, hashOf, type JudgeResult, nobleVerifier } from "../../../protocol/model/index.ts";
+import { type Effect, type Event, hashOf, type JudgeResult } from "../../../protocol/model/index.ts";
+import { fastVerifier } from "../../../src/node/identity/fast-crypto.ts";
 import { contestOf, PROFILE } from "./contest.ts";
 import { TestWorld } from "./world.ts";
 
@@ -13,7 +14,7 @@ export function configOf(contest: Contest, index: number): ParticipantConfig {
   return {
     contest: contest.contest,
     signer,
-    verifier: nobleVerifier,
+    verifier: fastVerifier,
     seed: BigInt(index + 7),
     secretBytes: (length) => new Uint8Array(length).fill(index),
     role: "participant",

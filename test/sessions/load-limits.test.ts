@@ -1,0 +1,208 @@
+/** What keeps a node's traffic and memory bounded under load (load.md). */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { hashOfText } from "../../protocol/model/index.ts";
+import { heavySubmitters } from "../../sessions/evaluation/turns.ts";
+import { forgetLargeMessages, isStillOnItsWay, transferMs } from "../../sessions/large-messages.ts";
+import { PENDING_MAX } from "../../sessions/submissions/admissible.ts";
+import { Backlog } from "../../sessions/submissions/backlog.ts";
+import { beginDetail, forgetDetail, heardDetail } from "../../sessions/submissions/details.ts";
+import { onReminder, onResend } from "../../sessions/submissions/reminders.ts";
+import {
+  advanceWindow,
+  countVerdict,
+  enterWindow,
+  passesWindow,
+  verdictsPerSecond,
+  WINDOW_MIN,
+} from "../../sessions/submissions/window.ts";
+import { plainProblem } from "../../sim/contest/plain-manifest.ts";
+import { sign } from "../support/signers.ts";
+import { STARTS_AT } from "./support/contest.ts";
+import { lead } from "./support/leading.ts";
+import { loneNode, MEMBERS, SAGES } from "./support/lone-node.ts";
+
+const [SELF, PEER, OTHER] = MEMBERS;
+const ENDS_AT = STARTS_AT + 3_600_000;
+const OUTPUT_ONLY = { problems: [plainProblem("hello"), plainProblem("answers", { outputOnly: true })] };
+const messageOf = (bytes, kind = "submission") => ({ kind, body: { length: bytes }, signature: new Uint8Array(1) });
+
+test("large messages: only those over 128 kB that can carry an output-only problem's answers take time", () => {
+  const { m } = loneNode(SELF, OUTPUT_ONLY);
+  for (const kind of ["submission", "submissions", "append", "ask"])
+    assert.deepEqual([transferMs(m, messageOf(131_072, kind)), transferMs(m, messageOf(131_073, kind))], [0, 53]);
+  assert.equal(transferMs(m, messageOf(1e6, "log-range")), 0);
+  assert.equal(transferMs(loneNode(SELF).m, messageOf(1e6)), 0);
+});
+
+/** Sends the message, and moves the clock on until it may be sent again. */
+function pauseAfter(m, message) {
+  const sentAt = m.now;
+  assert.equal(isStillOnItsWay(m, PEER.id, message), false);
+  while (isStillOnItsWay({ ...m, largeMessages: new Map(m.largeMessages) }, PEER.id, message)) m.now += 100;
+  return m.now - sentAt;
+}
+
+test("large messages: the pause before a repetition doubles four times", () => {
+  const { m } = loneNode(SELF, OUTPUT_ONLY);
+  const pauses = Array.from({ length: 6 }, () => pauseAfter(m, messageOf(250_000)));
+  assert.deepEqual(pauses, [200, 400, 800, 1600, 3200, 3200]);
+  forgetLargeMessages(m);
+  assert.equal(pauseAfter(m, messageOf(250_000)), 200);
+});
+
+test("large messages: up to four others on the link make the pause longer, and 256 are remembered", () => {
+  for (const [others, pauseMs] of [
+    [1, 300],
+    [5, 600],
+  ]) {
+    const { m } = loneNode(SELF, OUTPUT_ONLY);
+    for (const { id } of MEMBERS.slice(2, 2 + others)) isStillOnItsWay(m, id, messageOf(250_000));
+    assert.equal(pauseAfter(m, messageOf(250_000)), pauseMs);
+  }
+  const { m } = loneNode(SELF, OUTPUT_ONLY);
+  const isHeldBack = (number) => isStillOnItsWay(m, PEER.id, messageOf(250_000 + number));
+  for (let number = 0; number <= 256; number += 1) isHeldBack(number);
+  assert.deepEqual([isHeldBack(1), isHeldBack(0)], [true, false]);
+});
+
+/** A host whose window is full, with three more submissions waiting. They are named by their numbers. */
+function fullWindow(manifest = {}) {
+  const node = loneNode(SELF, manifest);
+  for (let number = 0; number < WINDOW_MIN + 3; number += 1) enterWindow(node.m, number);
+  const waiting = () => {
+    advanceWindow(node.m, node.live);
+    return [...node.m.outbox.window.waiting];
+  };
+  return { ...node, waiting };
+}
+
+test("a host's window: a place is free after a refusal, or three seconds after a receipt, and no one overtakes", () => {
+  const { m, live, waiting } = fullWindow();
+  const refuse = (number, refusal) => m.outbox.set(number, { message: messageOf(1), refusal });
+  refuse(0, "overloaded");
+  live.ledger.submissions.set(1, {});
+  assert.deepEqual(waiting(), [128, 129, 130]);
+  refuse(2, "too-fast");
+  m.now += 2999;
+  assert.deepEqual(waiting(), [129, 130]);
+  m.now += 1;
+  assert.deepEqual(waiting(), [130]);
+  m.outbox.delete(3);
+  enterWindow(m, 131);
+  assert.deepEqual(waiting(), [131]);
+});
+
+test("a host's window: it grows with recent verdicts", () => {
+  const { m, waiting } = fullWindow();
+  for (let count = 0; count < 3; count += 1) countVerdict(m);
+  assert.equal(verdictsPerSecond(m), 1);
+  m.now += 1500;
+  assert.deepEqual([verdictsPerSecond(m), waiting()], [2 / 3, [130]]);
+  m.now += 1500;
+  assert.equal(verdictsPerSecond(m), 0);
+});
+
+for (const [situation, passes, { now = STARTS_AT, ageMs = 0, isAttestedBySage, change = () => {} }] of [
+  ["it has waited for almost 80 s", false, { ageMs: 79_999 }],
+  ["it has waited for 80 s", true, { ageMs: 80_000, isAttestedBySage: true }],
+  ["the host is stopping", true, { change: (m) => (m.stopping = {}) }],
+  ["submissions must be some time apart", true, { change: (m) => (m.manifest.rules.submissionIntervalMs = 1) }],
+  ["the sage is silent", true, { change: (m) => (m.outbox.sage.isSilent = true) }],
+  ["a member leads", false, { change: (m) => (m.live.leader = { leader: PEER.id }) }],
+  ["a sage leads", true, { change: (m) => (m.live.leader = { leader: SAGES[0].id }) }],
+  ["more than three seconds are left", false, { now: ENDS_AT - 3001 }],
+  ["three seconds are left", true, { now: ENDS_AT - 3000 }],
+  ["three seconds are left, and it is attested", false, { now: ENDS_AT - 3000, isAttestedBySage: true }],
+  ["it is practice", false, { now: ENDS_AT }],
+] as const)
+  test(`a host's window: it is full, and ${situation}: the submission ${passes ? "passes" : "waits"}`, () => {
+    const { m, live, waiting } = fullWindow();
+    m.now = now;
+    change(m);
+    const item = { since: now - ageMs, isAttestedBySage, message: { signer: PEER.id } };
+    assert.deepEqual([passesWindow(m, live, 0, item), passesWindow(m, live, 129, item)], [true, passes]);
+    assert.deepEqual(waiting(), passes ? [128, 130] : [128, 129, 130]);
+  });
+
+test("reminders: the leader asks for the submissions and sources that it lacks, as far as it has room", () => {
+  const { m, live, sent } = loneNode(SELF);
+  const [queued, logged, sourceless, first, second] = ["a", "b", "c", "d", "e"].map((name) => hashOfText(name));
+  const remind = (submissions, from = PEER.id) => {
+    const { code } = onReminder(m, live, { submissions }, PEER.id, from);
+    return [code, ...sent().map((message) => message.submissions ?? message.kind)];
+  };
+  assert.deepEqual(remind([first], OTHER.id), ["not-mine"]);
+  assert.deepEqual(remind([first]), ["ok", "bearings"]);
+
+  const leading = lead(live);
+  leading.queued.add(queued);
+  for (const id of [logged, sourceless]) for (const map of ["submissions", "pending"]) live.ledger[map].set(id, {});
+  live.bodies.set(logged, {});
+  assert.deepEqual(remind([queued]), ["ok"]);
+  assert.deepEqual(remind([first, logged, sourceless, second]), ["ok", "bearings", [sourceless, first, second]]);
+  leading.queue.length = PENDING_MAX - 3;
+  assert.deepEqual(remind([first, second]), ["ok", [first]]);
+});
+
+test("reminders: each is good for one copy, and only the leader gets it", () => {
+  const { m, live, take } = loneNode(SELF);
+  const [own, held, other] = [1, 2, 3].map((at) => sign(SELF, "time-request", { at }));
+  m.outbox.set("own", { message: own, isReminded: true });
+  m.outbox.set("other", { message: other });
+  live.attested.set("held", { submission: held, isReminded: true });
+  const resend = ({ id }) => {
+    const { code } = onResend(m, live, { submissions: ["own", "unknown", "other", "held"] }, id);
+    return [code, ...take("send").map(({ message }) => message)];
+  };
+  assert.deepEqual(resend(PEER), ["not-leading"]);
+  live.leader = { leader: PEER.id };
+  assert.deepEqual([resend(OTHER), resend(PEER), resend(PEER)], [["not-leading"], ["ok", own, held], ["ok"]]);
+});
+
+const by = (signer, bytes) => ({ ...messageOf(bytes), signer });
+
+test("backlog: its totals and its index by submitter follow every change", () => {
+  const backlog = new Backlog((message) => message);
+  const totals = () => [backlog.size, backlog.submissions, backlog.bytes, [...backlog.submitters()].join()];
+  backlog.set(1, by("ann", 1)).set(1, by("ann", 1)).set(2, by("ann", 10)).set(3, by("bob", 100)).set(4, null);
+  assert.deepEqual(totals(), [4, 3, 111, "ann,bob"]);
+  backlog.set(3, null).delete(1);
+  assert.deepEqual([totals(), [...backlog.of("ann").keys()]], [[3, 1, 10, "ann"], [2]]);
+  backlog.clear();
+  assert.deepEqual(totals(), [0, 0, 0, ""]);
+});
+
+test("details: a node keeps those of 1,000 own and 5,000 guests' submissions, and all that are in its outbox", () => {
+  const { m } = loneNode(SELF);
+  m.outbox.set("own 0", { message: messageOf(1) });
+  m.detailUsage.changed = new Set();
+  for (let number = 0; number <= 5000; number += 1) beginDetail(m, `guest ${number}`, PEER.id);
+  for (let number = 0; number <= 1000; number += 1) beginDetail(m, `own ${number}`, m.self);
+  assert.deepEqual([...m.detailUsage.changed], ["guest 0", "own 1"]);
+  assert.deepEqual([m.details.size, m.detailUsage.own.count, m.detailUsage.guests.count], [6000, 1000, 5000]);
+});
+
+test("details: beyond 16 MB the oldest are dropped, but never the newest", () => {
+  const { m } = loneNode(SELF);
+  const verdict = { voters: [PEER.id], statement: { attempt: 1 } };
+  const report = (id, bytes) => {
+    beginDetail(m, id, m.self);
+    // A test counts as 128 bytes and its id.
+    heardDetail(m, id, verdict, PEER.id, { attempt: 1, tests: [{ id: "ab" }], compileLog: { length: bytes - 130 } });
+    return [...m.details.keys()];
+  };
+  report("first", 2 ** 23);
+  assert.deepEqual(report("second", 2 ** 23), ["first", "second"]);
+  assert.deepEqual(report("third", 130), ["second", "third"]);
+  assert.deepEqual(report("fourth", 2 ** 25), ["fourth"]);
+  heardDetail(m, "fourth", null, OTHER.id, { attempt: 2, tests: null, compileLog: "early" });
+  assert.equal(m.detailUsage.earlyBytes, 1029);
+  forgetDetail(m, "fourth");
+  assert.deepEqual([m.detailUsage.own, m.detailUsage.earlyBytes], [{ count: 0, bytes: 0 }, 0]);
+});
+
+test("turns: from 128 long jobs on, a submitter with four of them must wait", () => {
+  const jobs = [...Array(121).keys(), "ann", "ann", "ann", "bob", "bob", "bob", "bob"];
+  assert.deepEqual([heavySubmitters(jobs), heavySubmitters(jobs.slice(1))], [new Set(["bob"]), new Set()]);
+});
