@@ -4,7 +4,7 @@ import type { Command } from "commander";
 import { askProcess } from "../../src/host/control-client.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
 import { ask, withApi } from "../support/api.ts";
-import { lastSageWarning } from "../support/last-sage.ts";
+import { stoppedSageNote } from "../support/last-sage.ts";
 import { dependentsWarning } from "../support/network.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { print, printable, printJson, printNote } from "../support/output.ts";
@@ -28,6 +28,7 @@ export function registerStop(program: Command): void {
       const mayAsk = options.json !== true && options.yes !== true;
       if (warnings.length > 0 && mayAsk && (await confirm("Stop it anyway?")) === false)
         return print("the node keeps running");
+      await Promise.all(stopped.map(noteLastSage));
       if ((options.all === true || isIdle) && (await askProcess(root, { type: "stop" })) !== undefined) {
         if (options.json === true) printJson({ type: "stopping" });
         else print("dikast is stopping");
@@ -51,13 +52,19 @@ async function untilRunning(root: string, countMax: number): Promise<void> {
   while (count() > countMax && performance.now() < deadline) await delay(POLL_MS);
 }
 
+/** This is no reason to ask: nothing is lost, and released scripts stop a sage during registration. */
+async function noteLastSage(options: SharedOptions): Promise<void> {
+  const successors = await withApi(options, async (api) => await api.call("successors", {})).catch(() => undefined);
+  const note = stoppedSageNote(successors);
+  if (note !== null) printNote(`${note}\n`);
+}
+
 /** A node that cannot answer, such as one that is still starting, must not be impossible to stop. */
 export async function warningsAbout(options: SharedOptions): Promise<readonly string[]> {
   const warnings: (string | null)[] = [];
   await withApi(options, async (api) => {
     const { network } = await api.call("connections", {});
     warnings.push(network && dependentsWarning(network));
-    warnings.push(lastSageWarning(await api.call("successors", {}).catch(() => undefined)));
     if (!(await api.call("is-last-judge", {})).isLast) return;
     const name = printable((await api.call("status", {})).status.name ?? "this contest");
     warnings.push(`this is the last trusted judge of ${name}; its submissions will wait until one is online again`);

@@ -21,3 +21,9 @@ export function lastSageWarning(successors: SuccessorsReply | undefined): string
   const offer = transferOffer(successors);
   return `this is the last sage: while it is off, ${WHILE_OFF}${offer === null ? "" : `; ${offer}`}`;
 }
+
+/** The warning for a sage that is already stopping, when it is too late for a transfer. */
+export function stoppedSageNote(successors: SuccessorsReply | undefined): string | null {
+  const warning = lastSageWarning(successors && { ...successors, nodes: [] });
+  return warning === null ? null : `${warning}. The registrations are kept until you start it again.`;
+}

@@ -4,7 +4,7 @@ import type { Served } from "../../../src/host/contest-run.ts";
 import type { Follow } from "../../../src/host/follow.ts";
 import type { RunningNode } from "../../../src/node/runtime/index.ts";
 import { commandLine } from "../../../system/platform/index.ts";
-import { lastSageWarning } from "../../support/last-sage.ts";
+import { stoppedSageNote } from "../../support/last-sage.ts";
 import { otherTerminal, print, printNote } from "../../support/output.ts";
 
 export function followAuthority(node: RunningNode, { service, stopped }: Served, follow: Follow): void {
@@ -15,10 +15,9 @@ export function followAuthority(node: RunningNode, { service, stopped }: Served,
   });
   const terminal = otherTerminal.getStore();
   const explain = async (): Promise<void> => {
-    // It is too late for a transfer.
-    const warning = lastSageWarning({ ...(await service.ask("successors", {})), nodes: [] });
-    if (warning === null) return;
-    const say = (): void => printNote(`${warning}. The registrations are kept until you start it again.\n`);
+    const note = stoppedSageNote(await service.ask("successors", {}));
+    if (note === null) return;
+    const say = (): void => printNote(`${note}\n`);
     if (terminal === undefined) say();
     else otherTerminal.run(terminal, say);
   };
