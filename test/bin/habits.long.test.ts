@@ -3,7 +3,7 @@
  * before submitting.
  */
 import assert from "node:assert/strict";
-import { readdir, writeFile } from "node:fs/promises";
+import { readdir, rename, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
 import { lineOf, run, type Running, start } from "../support/command.ts";
@@ -121,4 +121,22 @@ test("habits: another name, a second contest in the same directories, a test run
   await stopped(again);
   const fresh = await lineOf(daemon(t, ...sageAgain, "--new"), "ready", WAIT_MS);
   assert.notEqual(fresh["invite"], invite);
+});
+
+test("habits: two folders keep the name from `contest new`: each is a contest, and a moved one continues", async (t) => {
+  const directory = await temporaryDirectory(t);
+  const at = (name) => path.join(directory, name);
+  const files = Object.fromEntries(Object.entries(PACKAGE).map(([name, content]) => [`hello/${name}`, content]));
+  const contestOf = async (folder) => {
+    const sage = daemon(t, "sage", "--contest", at(folder), "--data-dir", at("sage"), "--json");
+    const { contest } = await lineOf(sage, "ready", WAIT_MS);
+    await stopped(sage);
+    return contest;
+  };
+  for (const folder of ["week1", "week2"])
+    await writeTree(at(folder), { ...files, "contest.yaml": "name: My first contest\nproblems: [hello]\n" });
+  const first = await contestOf("week1");
+  assert.notEqual(await contestOf("week2"), first);
+  await rename(at("week1"), at("monday"));
+  assert.equal(await contestOf("monday"), first);
 });

@@ -1,6 +1,7 @@
 /** Decides which contest in a data directory a sage serves, and in which folder. */
 import path from "node:path";
 import { statOf } from "../../../system/files/index.ts";
+import { CONTEST_SETTINGS } from "../../../protocol/contest/settings/index.ts";
 import { openManifest } from "../../../protocol/model/index.ts";
 import { contestsIn, contestsNamed, freePlace, type Invite, placeOfContest } from "../../../src/node/config/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
@@ -42,9 +43,18 @@ export async function sageFolder(root: string, { contest, joined, isNew }: SageC
   const name = found?.isDirectory() === true ? await nameIn(source) : undefined;
   for (const { directory, source: from } of served) {
     const isIt = name === undefined ? from === null : (await nameOf(directory)) === name;
-    if (isIt) return { directory, source };
+    if (isIt && !(await isNamesake(name, source, from ?? null))) return { directory, source };
   }
   return fresh;
+}
+
+/**
+ * `contest new` gives every contest the same name. So `week2` is not a copy of `week1` just because neither has been
+ * renamed. If `week1` is gone, it may have been moved.
+ */
+async function isNamesake(name: string | undefined, source: string, from: string | null): Promise<boolean> {
+  if (name !== CONTEST_SETTINGS.name.initial || from === null) return false;
+  return path.basename(from) !== path.basename(source) && (await statOf(from)) !== undefined;
 }
 
 async function nameIn(folder: string): Promise<string | undefined> {

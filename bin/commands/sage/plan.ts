@@ -28,7 +28,7 @@ import type { Follow } from "../../../src/host/follow.ts";
 import { noticeLine } from "../../support/notices.ts";
 import { NodeNames } from "../../support/console/names.ts";
 import { NodeConsole } from "../../support/console/index.ts";
-import type { DaemonOptions } from "../../support/options.ts";
+import { type DaemonOptions, rootDirectory } from "../../support/options.ts";
 import { CommandError, print, printable, printJson, printNoticeJson, printNote, styled } from "../../support/output.ts";
 import { askAsNewcomer } from "../../../src/node/sages/index.ts";
 import { printGuests } from "../../support/guests-address.ts";
@@ -300,8 +300,15 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Ser
   follow((notice) => output.onNotice(notice));
   // A standby or a replacement learns only from the other machines whether the contest has begun.
   const when = node.organized?.authorities === undefined ? "When everyone has joined" : "Unless it has already begun";
+  const root = rootOf(node.settings.dataDirectory);
+  const start = commandLine([
+    "dikast",
+    "contest",
+    "start",
+    ...(root === rootDirectory({}) ? [] : ["--data-dir", root]),
+  ]);
   if (node.status().startsAt === null && node.status().phase !== "running" && node.status().phase !== "ended")
-    output.say(`${when}, start the contest with: dikast contest start (or dikast open)\n`);
+    output.say(`${when}, start the contest with: ${start}\n`);
 }
 
 /** Events that an organizer always sees. Votes, leaders and verdicts need --verbose. */
