@@ -223,6 +223,9 @@ export function noticeLine(
       if (notice.change === "message") return "the jury has written to some teams; see `dikast clarify list`";
       // A judge with the invite is approved automatically, so no person may have done this.
       if (notice.change === "judge") return "the trusted judges have changed: dikast judges list";
+      // A pupil's first sign-in can cause this one.
+      if (notice.change === "teams") return "the list of teams has changed";
+      if (notice.change === "extend") return styled("bold", `${name(notice.by)} moved the end of the contest`);
       return styled("bold", `${name(notice.by)} changed the contest: ${notice.change}`);
     case "window-opened":
       return `${name(notice.team)} pressed Start`;

@@ -89,7 +89,17 @@ export interface Terminal {
 /** Set while this process runs a contest for a command in another terminal. */
 export const otherTerminal = new AsyncLocalStorage<Terminal>();
 
+const CLEAR_LINE = "\r\u001b[K";
+
+/** The terminals whose last line is a `Progress`. Several contests share a terminal, so any output clears that line. */
+const withProgress = new WeakSet<object>();
+
+function currentTerminal(): object {
+  return otherTerminal.getStore() ?? process;
+}
+
 function write(stream: "stdout" | "stderr", text: string): void {
+  if (withProgress.delete(currentTerminal()) && !text.startsWith(CLEAR_LINE)) write("stderr", CLEAR_LINE);
   const other = otherTerminal.getStore();
   if (other === undefined) process[stream].write(text);
   else other.write(stream, text);
@@ -176,12 +186,13 @@ export class Progress {
 
   show(text: string): void {
     if (!isTerminal("stderr")) return;
-    printNote(`\r\u001b[K${text}`);
+    printNote(CLEAR_LINE + text);
+    withProgress.add(currentTerminal());
     this.#shown = true;
   }
 
   clear(): void {
-    if (this.#shown) printNote("\r\u001b[K");
+    if (this.#shown) printNote(CLEAR_LINE);
     this.#shown = false;
   }
 }

@@ -6,6 +6,7 @@ import { type ClockStatus, milestones } from "../../bin/support/console/mileston
 import { NodeNames, type ConsoleNode } from "../../bin/support/console/names.ts";
 import { personalLine } from "../../bin/support/console/people.ts";
 import { noticeLine, plainNames } from "../../bin/support/notices.ts";
+import { otherTerminal, print, Progress } from "../../bin/support/output.ts";
 import type { Notice } from "../../sessions/index.ts";
 import { hashOf, type Instant, type NodeId } from "../../protocol/model/index.ts";
 
@@ -205,4 +206,14 @@ test("window: a recovered contest had only guests: its start has a date, and no 
 test("window: a judge is approved automatically: no one is said to have changed the contest", () => {
   const line = noticeLine({ type: "contest-changed", by: "sage", change: "judge" }, plainNames);
   assert.match(line, /^the trusted judges have changed/);
+});
+
+test("window: one contest shows its time left, and another prints a line: the line does not follow the time", () => {
+  let printed = "";
+  otherTerminal.run({ isTerminal: true, write: (_stream, text) => (printed += text) }, () => {
+    new Progress().show("5 h left");
+    print("Ada registered");
+    print("Ben registered");
+  });
+  assert.equal(printed, "\r\u001B[K5 h left\r\u001B[KAda registered\nBen registered\n");
 });

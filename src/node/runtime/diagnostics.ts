@@ -56,15 +56,7 @@ export async function checkReadiness(node: CheckedNode, parts: NodeParts): Promi
   const { machine, network, packs: contestPacks, rejection } = parts;
   const { settings } = node;
   const manifest = machine.manifest();
-  const { role, phase } = machine.status();
-  const problems = node.problems();
-  const packs = contestPacks.progress();
-  const toFetch = [...problems, ...packs].reduce(
-    (sum, { chunksDone, chunksTotal }) => sum + chunksTotal - chunksDone,
-    0,
-  );
-  const connected = network.peers().filter((peer) => peer.connected);
-  const sages = new Set(node.sages().map(({ id }) => id));
+  const { role } = machine.status();
   const expectation = {
     profile: node.state.live?.ledger.administration.upgrades.at(-1)?.judgeProfile ?? manifest?.judgeProfile ?? null,
     languages: manifest?.languages ?? LANGUAGES,
@@ -81,6 +73,17 @@ export async function checkReadiness(node: CheckedNode, parts: NodeParts): Promi
     if (isLoaded) await unloading;
     return check;
   };
+  // This can take most of a minute, during which the contest may start, so the other checks come after it.
+  const judging = isReserveJudge ? await isolationCheck() : await judgeCheck();
+  const { phase } = machine.status();
+  const problems = node.problems();
+  const packs = contestPacks.progress();
+  const toFetch = [...problems, ...packs].reduce(
+    (sum, { chunksDone, chunksTotal }) => sum + chunksTotal - chunksDone,
+    0,
+  );
+  const connected = network.peers().filter((peer) => peer.connected);
+  const sages = new Set(node.sages().map(({ id }) => id));
   return readinessOf([
     runtimeCheck(expectation.slots),
     await diskCheck(settings.dataDirectory, toFetch * BUNDLE_CHUNK_BYTES),
@@ -89,6 +92,6 @@ export async function checkReadiness(node: CheckedNode, parts: NodeParts): Promi
     node.reachability(),
     registrationCheck(role, phase, { ...machine.registration(), rejection }),
     bundlesCheck(problems, packs),
-    isReserveJudge ? await isolationCheck() : await judgeCheck(),
+    judging,
   ]);
 }
