@@ -11,6 +11,8 @@ const PAGES = [
   ...[...LAYERS, "compat"].map((folder) => `${folder}/README.md`),
   "README.md",
   "CONTRIBUTING.md",
+  "CHANGELOG.md",
+  "SECURITY.md",
 ].sort();
 const FOLDERS = ["bench", "compat", "docs", "examples", "scripts", "test", ...LAYERS].join("|");
 /** Matches `src/node/` and `sessions/machine.ts`, but not patterns or placeholders such as `bench/NAME.ts`. */
