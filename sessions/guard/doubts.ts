@@ -10,7 +10,8 @@
 import { isSettled } from "../../protocol/ledger/administration/latest.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { Doubt, GuardedStep } from "../../protocol/model/doubts.ts";
-import { type NodeId, rule } from "../../protocol/model/index.ts";
+import { type Hash, type NodeId, rule } from "../../protocol/model/index.ts";
+import { knownAuthority } from "../administration/deciding.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import type { Live, Machine } from "../state.ts";
 import { openArrival } from "./gaps.ts";
@@ -27,7 +28,7 @@ export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: nu
 
 function doubtsAboutOthers(m: Machine, live: Live, step: GuardedStep, since: number): readonly Doubt[] {
   const doubts = otherOrganizers(m).flatMap((node) => doubtAboutMachine(m, live, node, step, since) ?? []);
-  for (const node of predecessorsWithUnloggedFacts(live.ledger)) doubts.push(machineDoubt(live, "ahead", node));
+  for (const node of predecessorsWithUnloggedFacts(m, live.ledger)) doubts.push(machineDoubt(live, "ahead", node));
   if (isMerging(m, live)) doubts.push({ type: "merging" });
   return doubts;
 }
@@ -35,11 +36,19 @@ function doubtsAboutOthers(m: Machine, live: Live, step: GuardedStep, since: num
 /**
  * A machine that has handed over is not asked any more, but it has named its last decisions, such as an extension.
  * Before the start it also names its planned approvals of judges, which are lost for good if it is then switched off.
+ *
+ * The hand-over itself may not be logged yet. And a last notice can reach the log before the extension that precedes
+ * it, so the whole chain of decisions has to be there.
  */
-function predecessorsWithUnloggedFacts({ facts, basis }: Ledger): readonly NodeId[] {
-  const { departures, links } = facts.result.authority;
+function predecessorsWithUnloggedFacts(m: Machine, { facts, basis }: Ledger): readonly NodeId[] {
+  const { departures, links } = knownAuthority(m, facts.result, []);
+  const hasGap = (last: Hash): boolean => {
+    let link = links.get(last);
+    while (link?.type === "decision" && link.previous !== null) link = links.get(link.previous);
+    return link === undefined;
+  };
   return [...departures].flatMap(([node, { at, head, accepts = [] }]) =>
-    head === undefined && at >= basis.startsAt && accepts.some((id) => !links.has(id)) ? [node] : [],
+    head === undefined && at >= basis.startsAt && accepts.some(hasGap) ? [node] : [],
   );
 }
 

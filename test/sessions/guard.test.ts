@@ -2,6 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { reasonOf } from "../../protocol/model/doubts.ts";
+import { departuresOf } from "../../protocol/ledger/facts/decisions.ts";
+import { AUTHORITY_KIND, encodeBody, hashOfText, signMessage } from "../../protocol/model/index.ts";
+import { addLink } from "../../protocol/result/authority.ts";
+import { changeDepartures } from "../../protocol/result/result.ts";
 import { doubtsAbout } from "../../sessions/guard/doubts.ts";
 import { onSyncReport, onSyncRequest } from "../../sessions/guard/reports.ts";
 import { holdForReports, mayPublishKeys, mayStartFinalTests, releaseCommands } from "../../sessions/guard/waiting.ts";
@@ -100,4 +104,30 @@ test("guard: a report goes only to a sage, and says if its machine is merging or
   m.guard.copiedAt = 3;
   live.forks.review = {};
   assert.deepEqual(reportTo(LAPTOP), [[7, "commands", null, 3]]);
+});
+
+test("guard: a predecessor has named its last decision: the step waits until the log has the whole chain", () => {
+  const { m, live } = loneNode(LAPTOP, { sages: [LAPTOP, OTHER].map(({ id }) => ({ id, addresses: [] })) });
+  const [extension, notice] = ["extension", "notice"].map((name) => hashOfText(name));
+  const transfer = {
+    seat: OTHER.id,
+    serial: 1,
+    to: LAPTOP.id,
+    addresses: [],
+    at: m.now,
+    roster: null,
+    accepts: [notice],
+  };
+  const message = signMessage(OTHER, m.contest, AUTHORITY_KIND, encodeBody(AUTHORITY_KIND, transfer));
+  const { result } = live.ledger.facts;
+  const doubts = () => doubtsAbout(m, live, "final-tests", m.now).map(({ type }) => type);
+  const log = (id, previous) => addLink(result.authority, { type: "decision", id, by: OTHER.id, at: m.now, previous });
+
+  assert.ok(m.joining.seats.apply(message, m.config.verifier, m.contest));
+  assert.deepEqual(doubts(), ["ahead"], "the hand-over is not logged yet");
+  changeDepartures(result, departuresOf(m.joining.seats));
+  log(notice, extension);
+  assert.deepEqual(doubts(), ["ahead"], "the extension is missing");
+  log(extension, null);
+  assert.deepEqual(doubts(), []);
 });
