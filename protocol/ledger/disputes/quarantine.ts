@@ -66,11 +66,17 @@ function release(ledger: Ledger, node: NodeId, index: number): readonly LedgerCh
 }
 
 /** A proven lie suspends the node permanently. */
-export function suspendVotes({ quarantine }: Ledger, node: NodeId, index: number): void {
+export function suspendVotes(ledger: Ledger, node: NodeId, index: number): void {
+  const { quarantine } = ledger;
   quarantine.faults.delete(node);
   quarantine.trials.delete(node);
-  if (!quarantine.suspended.has(node)) quarantine.suspended.set(node, index);
+  if (!quarantine.suspended.has(node)) quarantine.suspended.set(node, lastTrustedBlock(ledger, index));
 }
+
+/** A leader could otherwise put a friend's task into the very block that excludes its accomplices. */
+export const lastTrustedBlock = rule((_ledger: Ledger, excludedIn: number): number => {
+  return excludedIn - 1;
+});
 
 /**
  * The members whose results count for a task assigned in block `index`: all except the submitter and those suspended

@@ -7,7 +7,7 @@ import { awaitsConfirmation } from "../confirmation/status.ts";
 import { convict, convictByPanel, recordTestimony } from "../disputes/convictions.ts";
 import { unknownLeadMs } from "../disputes/fold.ts";
 import { panelCandidates, panelSize } from "../disputes/panel.ts";
-import { widenedElectorate } from "../disputes/quarantine.ts";
+import { lastTrustedBlock, widenedElectorate } from "../disputes/quarantine.ts";
 import { taintedVerdicts } from "../disputes/reopening.ts";
 import { assignedMembers, deservesRetry } from "../fold.ts";
 import { namesItsBlock } from "../forks.ts";
@@ -54,6 +54,7 @@ export const JUDGING: readonly Difference<Ledger["rulebook"]>[] = [
   before("strictExclusions").replace(widenedElectorate, ({ attendance }, others) =>
     others.filter((member) => !attendance.barred.has(member)),
   ),
+  before("strictExclusions").replace(lastTrustedBlock, (_ledger, excludedIn) => excludedIn),
   before("profiles").replace(hasAllowedProfile, (_ledger, _submission, { profile }) => profile === undefined),
   before("resultsNameBlock").replace(namesItsBlock, (_ledger, { block }) => block === undefined),
 

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { objectionTo } from "../../../sessions/council/validate-block.ts";
 import { convict } from "../../../protocol/ledger/disputes/convictions.ts";
+import { electorate } from "../../../protocol/ledger/disputes/quarantine.ts";
 import { submissionIdOf } from "../../../protocol/model/index.ts";
 import { begin } from "../forks/script.ts";
 import { range } from "./liars.ts";
@@ -36,6 +37,20 @@ test("exclusion: the same while the sage is offline: the next draw gives the ver
 
 test("exclusion: protocol 6 keeps its rule, by which the excluded complete the majority", () => {
   assert.deepEqual(judge(shortOfJudges({ protocol: 6 })), ["AC", true]);
+});
+
+test("exclusion: a task is assigned in the block that excludes a node: that node counts only in protocol 6", () => {
+  for (const protocol of [6, 7]) {
+    const { s, author, excluded } = shortOfJudges({ protocol });
+    const members = [
+      excluded[0],
+      ...range(1, 5)
+        .map(s.id)
+        .filter((id) => !excluded.includes(id) && id !== s.id(author)),
+    ];
+    const electors = electorate(s.ledger(), members, s.id(author), s.state().live.chain.committed.head.index);
+    assert.equal(electors.includes(excluded[0]), protocol === 6);
+  }
 });
 
 function objection(s, entries, bodies = []) {
