@@ -38,6 +38,9 @@ export type AdminCommandError =
   | "other-board"
   | "unknown-submission"
   | "not-earlier"
+  | "no-times"
+  | "before-start"
+  | "in-future"
   | "too-many";
 
 export interface LoggedAdminCommand {

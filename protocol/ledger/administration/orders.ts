@@ -38,6 +38,7 @@ import { takesPart } from "../clusters/history.ts";
 import { outagesOf } from "../facts/reports.ts";
 import { hasLateFacts, mayCount } from "../facts/finalizing.ts";
 import { mayOrder } from "./authority.ts";
+import { validateClockCorrection } from "./clock-corrections.ts";
 import { answerable } from "./comments.ts";
 import { isFreezeScheduled, latestTimeline } from "./latest.ts";
 import { applyRejudging, cancelRejudging, replayable, requeue, revive, startRejudging } from "./rejudging.ts";
@@ -201,7 +202,7 @@ export const validateAction = rule((ledger: Ledger, action: Action, at: number):
       return outage === undefined || outage.isRejected === action.out ? "nothing-selected" : undefined;
     }
     case "correct-clock":
-      return administration.seats.wasSage(action.machine) ? undefined : "unknown-node";
+      return validateClockCorrection(ledger, action, at);
     case "discard":
     case "schedule":
       return undefined;

@@ -3,6 +3,7 @@ import { isFull, isScored, type JudgedSubmission } from "../../contest/index.ts"
 import type { ConfirmationCounts } from "../../model/confirmation-counts.ts";
 import { DISPUTE_PANEL, type NodeId, rule, TRUSTED } from "../../model/index.ts";
 import { isErased } from "../administration/rejudging.ts";
+import { hasLateFacts } from "../facts/finalizing.ts";
 import { keepsSecrets } from "../secrecy/judges.ts";
 import type { Ledger } from "../state.ts";
 import { isSealed, type LedgerSubmission } from "../submission.ts";
@@ -39,6 +40,17 @@ export function isReviewable(ledger: Ledger, submission: LedgerSubmission): bool
   return submission.verdict !== null && submission.rejudging === null;
 }
 
+/**
+ * Finalizing does not wait for Ann's second solution if her first one is confirmed. But if the organizer then rejects
+ * the outage in which she sent the first, the next finalization rests on the second. Until then, the scoreboard keeps
+ * the figures that were finalized.
+ */
+function mayMatterAgain(ledger: Ledger, submission: LedgerSubmission): boolean {
+  const { finalFigures, verdict, rejudging } = submission;
+  if (finalFigures === undefined || verdict === null || rejudging !== null || isConfirmed(submission)) return false;
+  return !isErased(ledger, submission) && hasLateFacts(ledger);
+}
+
 /** Such a verdict belongs to work from a room that was cut off, or was given again because a fork had lost it. */
 function cameAfterFinalizing({ facts }: Ledger, { heldOut, practice, verdict }: LedgerSubmission): boolean {
   if (facts.final === null) return false;
@@ -46,7 +58,7 @@ function cameAfterFinalizing({ facts }: Ledger, { heldOut, practice, verdict }: 
 }
 
 export const awaitsConfirmation = rule((ledger: Ledger, submission: LedgerSubmission): boolean => {
-  if (!isReviewable(ledger, submission)) return false;
+  if (!isReviewable(ledger, submission)) return mayMatterAgain(ledger, submission);
   // This includes late submissions, because they can count in a grade.
   if (!isConfirmed(submission)) return true;
   // At a secret level the trusted judges hear every dispute anyway.
@@ -62,6 +74,8 @@ export const awaitsConfirmation = rule((ledger: Ledger, submission: LedgerSubmis
  * hold up the results for hours by resubmitting a slow solution. The test is valid until the ledger changes.
  */
 export function createRelevanceTest(ledger: Ledger): (submission: LedgerSubmission) => boolean {
+  // The standings are still those of the last finalization, so they do not show what the next one rests on.
+  if (hasLateFacts(ledger)) return () => true;
   const { administration, standings } = ledger;
   const solutionsByTeam = new Map<NodeId, readonly JudgedSubmission[]>();
   return (submission) => {

@@ -6,7 +6,7 @@ import { resultNoteLines } from "../../../protocol/contest/index.ts";
 import { caveatsOf } from "../../../protocol/ledger/administration/caveats.ts";
 import { resultNotesOf } from "../../../protocol/ledger/facts/notes.ts";
 import { begin } from "../forks/script.ts";
-import { finalize, wait } from "./liars.ts";
+import { finalize, lie, range, wait } from "./liars.ts";
 
 const SHORT = { durationMs: 100_000 };
 const review = (s, node = 0) => reviewOf(s.state(node));
@@ -75,6 +75,46 @@ test("review: a clock is corrected after finalizing: the next finalization moves
   assert.deepEqual([s.describe(id), review(s).disagreements], ["AC at 80 s", []]);
   assert.equal(finalize(s), "ordered");
   assert.deepEqual([s.describe(id), s.ledger().administration.finalized.withholdKeys], ["AC at 20 s", true]);
+});
+
+test("review: a correction would give impossible times, or change none: it is refused", () => {
+  const s = begin({ durationMs: 200_000, participants: 3 });
+  s.submit(1);
+  wait(s, 2);
+  const until = s.state().now;
+  function correct(byMs, from = 0) {
+    const wish = { type: "correct-clock", machine: s.id(0), from, until, byMs, reason: "" };
+    const replies = s.command(0, { type: "order", wish });
+    wait(s, 1);
+    return replies.at(-1).code ?? replies.at(-1).type;
+  }
+  assert.deepEqual(
+    [correct(3_600_000), correct(-3_600_000), correct(1000, until), correct(1000), correct(0)],
+    ["in-future", "before-start", "no-times", "ordered", "ordered"],
+  );
+});
+
+test("review: a late decision makes a skipped verdict decisive: it is confirmed before the next finalization", () => {
+  const s = begin({ ...SHORT, participants: 5, clusterSize: 5 });
+  const solution = s.submit(1);
+  wait(s, 20);
+  // The sage has not run the second submission when the organizer finalizes, and need not, because the first is right.
+  const { slots } = s.state();
+  s.state().slots = 0;
+  const stopLying = lie(s, range(1, 5));
+  const wrong = s.submit(1, "WA");
+  s.until(110);
+  stopLying();
+  const finalVerdict = () => s.ledger().submissions.get(wrong).finalFigures.verdict;
+  assert.deepEqual([finalize(s), finalVerdict()], ["ordered", "AC"]);
+  s.state().slots = slots;
+
+  const [{ at }] = s.ledger().facts.result.marks.get(solution);
+  s.order({ type: "correct-clock", machine: s.id(0), from: at, until: at, byMs: 90_000, reason: "" });
+  const first = finalize(s);
+  wait(s, 10);
+  assert.deepEqual([first, finalVerdict()], ["confirming", "AC"]);
+  assert.deepEqual([finalize(s), finalVerdict()], ["ordered", "WA"]);
 });
 
 test("review: the council's stamp is far from the sage's: the offered correction settles that", () => {

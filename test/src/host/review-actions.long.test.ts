@@ -230,9 +230,9 @@ describe("the organizer's review", { concurrency: 2, skip: NO_BROWSER }, () => {
     await page.getByRole("button", { name: "Undo" }).click();
     await until("it is undone", async () => (await w.review()).corrections.length === 0);
 
-    await command(laptop, "contest", "times", "--correct", "spare", "--by=-1h");
+    await command(laptop, "contest", "times", "--correct", "spare", "--by=-10s");
     const [{ id, seconds }] = (await w.rest("/jury/results")).clock_corrections;
-    assert.equal(seconds, -3600);
+    assert.equal(seconds, -10);
     await w.rest(`/jury/clocks/${id}/corrections`, { undo: true });
     assert.deepEqual((await w.review()).corrections, []);
 
