@@ -2,6 +2,7 @@
  * The state of one node. Each field has an owner, which is a folder or a file of sessions/. Other modules read the
  * field, and change it only through the owner's functions. `npm run check` enforces that (scripts/state-owners.ts).
  */
+import type { CutOffCouncil } from "../protocol/ledger/attestation.ts";
 import type {
   Admission,
   Block,
@@ -41,7 +42,6 @@ import type { RecoveryState } from "./recovery/watch.ts";
 import type { Election } from "./election/state.ts";
 import type { CoordinatedTask, Evaluator, DeputyTask } from "./evaluation/state.ts";
 import type { Chain } from "../protocol/ledger/chain.ts";
-import type { LogHistory } from "../protocol/ledger/forks.ts";
 import type { LogRules } from "../protocol/ledger/linked-block.ts";
 import type { Stopping } from "./stopping/state.ts";
 import type { Ledger, LedgerBasis } from "../protocol/ledger/state.ts";
@@ -320,7 +320,7 @@ export interface Forks {
   /** log/merging */
   expected: { readonly until: number; readonly submissions: ReadonlySet<Hash> } | null;
   /** log/merging */
-  droppedCouncils: { readonly until: number; readonly councils: LogHistory["councils"] } | null;
+  droppedCouncils: { readonly until: number; readonly councils: readonly CutOffCouncil[] } | null;
   /** evaluation/legacy/dropped-results */
   readonly results: Map<string, Statement>;
   /** The first differing block of each fork that this node has verified. */

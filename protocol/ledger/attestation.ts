@@ -19,7 +19,7 @@ export function attestedTime(
   submission: Hash,
   messages: Iterable<SignedMessage>,
   now: number,
-  councils = recentCouncils(ledger, now),
+  councils: readonly Council[] = recentCouncils(ledger, now),
 ): number | undefined {
   const times = new Map<NodeId, number>();
   for (const { kind, signer, body } of messages) {
@@ -43,9 +43,14 @@ export const timeOfSage = rule(({ basis }: Ledger, at: number): number => {
 
 type Council = Ledger["history"]["councils"][number];
 
+export interface CutOffCouncil extends Council {
+  /** The beginning of the outage that makes it believed. Older contests have no outages. */
+  readonly since?: number;
+}
+
 /** The same council, but `attestedTime` takes no time from it that is clearly before this one. */
-export function attestingSince(council: Council, since: number): Council {
-  return { ...council, at: Math.max(council.at, since - COUNCIL_LEAD_MS + CLOCK_SLACK_MS) };
+export function attestingSince(council: Council, since: number): CutOffCouncil {
+  return { ...council, since, at: Math.max(council.at, since - COUNCIL_LEAD_MS + CLOCK_SLACK_MS) };
 }
 
 const COUNCIL_ATTESTS_MS = 600_000;

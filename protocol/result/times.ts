@@ -22,7 +22,8 @@ export interface Stamps {
 
 /**
  * - organizer: an organizer's machine had it at that time, or at most five seconds later.
- * - outage: only a council says so, and an outage of an organizer's machine names its stamp.
+ * - outage: only a council says so, and an outage of an organizer's machine names its stamp. That includes a true time
+ *   at which only that council took the contest to be open.
  * - council: no organizer's machine has stamped it yet, so the time is provisional.
  * - accepted: the organizer has accepted the time that the team claims.
  */
@@ -64,7 +65,8 @@ function stampedTime(context: Context, fact: TeamFact): BelievedTime | undefined
 
   const seenAt = Math.min(...marks.map((mark) => mark.at));
   let at = seenAt;
-  let wasOpen = false;
+  let isSeenOpen = false;
+  const openIn: string[] = [];
   const inOutages: { readonly at: number; readonly outage: string }[] = [];
   for (const councilStamp of councilStamps) {
     const claimed = notBeforeOwnTime(fact, councilStamp.at, seenAt);
@@ -72,7 +74,7 @@ function stampedTime(context: Context, fact: TeamFact): BelievedTime | undefined
   }
   for (const mark of marks) {
     const claimed = Math.min(mark.at, notBeforeOwnTime(fact, mark.councilAt ?? mark.at, seenAt));
-    const outage = outageNaming(decided, mark);
+    const outage = outageNaming(decided, mark, marks);
     if (claimed >= seenAt - COUNCIL_LEAD_MS) at = Math.min(at, claimed);
     else if (outage !== undefined) inOutages.push({ at: claimed, outage });
     else {
@@ -80,12 +82,17 @@ function stampedTime(context: Context, fact: TeamFact): BelievedTime | undefined
       // The flag speaks of the council's time, so it falls with it.
       continue;
     }
-    wasOpen ||= mark.open === true;
+    if (mark.open !== true) continue;
+    if (mark.stamp.outage === undefined) isSeenOpen = true;
+    else if (outage !== undefined) openIn.push(outage);
   }
+  const wasOpen = isSeenOpen || openIn.length > 0;
   const [earliest] = inOutages.sort((a, b) => a.at - b.at || (a.outage < b.outage ? -1 : 1));
-  return earliest !== undefined && earliest.at < at
-    ? { ...earliest, source: "outage", wasOpen }
-    : { at, source: "organizer", wasOpen };
+  if (earliest !== undefined && earliest.at < at) return { ...earliest, source: "outage", wasOpen };
+  // Suppose that the organizer ends the contest at 10:30, and a council pretends not to have heard of that. It logs a
+  // solution at 10:45 and shows it at once. The time is true, but only that council says that the contest was open.
+  const [outage] = isSeenOpen ? [] : openIn.sort();
+  return outage === undefined ? { at, source: "organizer", wasOpen } : { at, source: "outage", outage, wasOpen };
 }
 
 /**
@@ -116,11 +123,19 @@ export function isInOutage({ stamp: { outage }, councilAt }: Mark): boolean {
   return outage !== undefined && councilAt !== undefined && outage.from <= councilAt && councilAt <= outage.until;
 }
 
-function outageNaming(decided: Decided, mark: Mark): string | undefined {
+/**
+ * Undefined if the mark names its time in no outage, or the organizer has rejected that time. After a power cut, the
+ * laptop and its standby both name the same council's stamp, and rejecting either outage must be enough.
+ */
+function outageNaming(decided: Decided, mark: Mark, ofSameFact: readonly Mark[]): string | undefined {
   const { by, outage } = mark.stamp;
   if (outage === undefined || !isInOutage(mark)) return undefined;
-  const key = outageKey(by, outage.from);
-  return actionInForce(decided, "reject-outage", key)?.out === true ? undefined : key;
+  const isRefused = ofSameFact.some(({ stamp }) => isRejected(decided, stamp) && isInOutage({ ...mark, stamp }));
+  return isRefused ? undefined : outageKey(by, outage.from);
+}
+
+function isRejected(decided: Decided, { by, outage }: StampHeader): boolean {
+  return outage !== undefined && actionInForce(decided, "reject-outage", outageKey(by, outage.from))?.out === true;
 }
 
 /** A machine with a wrong clock was also wrong about whether the contest was open. */

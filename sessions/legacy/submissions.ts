@@ -49,7 +49,7 @@ export const SUBMISSIONS: readonly Difference<SessionRulebook>[] = [
   before("facts").never(mayBeCarried),
 
   // A sage passes the time of a cut-off council off as its own, even if it has overruled that council.
-  before("facts").replace(vouchForCouncil, (m, live, id, at) =>
+  before("facts").replace(vouchForCouncil, (m, live, id, { at }) =>
     hold(m, live, id, [signed(m, "attestation", { submission: id, at })]),
   ),
   before("facts").replace(believedReplacements, ({ ledger: { history } }) => [

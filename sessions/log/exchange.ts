@@ -173,14 +173,21 @@ function carry(m: Machine, live: Live, message: SignedMessage): void {
 export function outageOf(
   m: Machine,
   live: Live,
-  branch: Pick<LostBranch, "index" | "ledger" | "isBelieved">,
+  branch: Pick<LostBranch, "index" | "ledger" | "isBelieved" | "isOwn">,
   rival?: LogHistory,
 ): Outage | undefined {
-  const { index, ledger, isBelieved } = branch;
+  const { index, ledger, isBelieved, isOwn } = branch;
   const forkedAt = Math.min(timeBefore(ledger, index, m.now), timeBefore(live.ledger, index, m.now));
   const { seats } = ledger.administration;
+  // A thief could take over an old block in secret, and date a friend's solution as the council of that branch. A
+  // takeover on a branch that this machine has followed was real, even if its signer has been stolen since.
+  const isTrustedOn = (history: LogHistory, node: NodeId): boolean =>
+    isOwn || history !== ledger.history || m.joining.seats?.isLockedOut(node) !== true;
   const isSplit = (history: LogHistory): boolean =>
-    [...history.recoveries, ...history.replacements].some((each) => each.index >= index && !each.overrules) ||
+    history.replacements.some((each) => each.index >= index && !each.overrules) ||
+    history.recoveries.some(
+      (each) => each.index >= index && !each.overrules && each.voters.some((node) => isTrustedOn(history, node)),
+    ) ||
     hasCouncilOf(
       history,
       index,

@@ -1,5 +1,5 @@
 /** What a node believes and holds back while the facts of a losing branch are on their way into the log. */
-import type { LogHistory } from "../../protocol/ledger/forks.ts";
+import type { CutOffCouncil } from "../../protocol/ledger/attestation.ts";
 import { type Hash, rule } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { hasFact } from "../../protocol/ledger/facts/state.ts";
@@ -17,11 +17,11 @@ export function mergeWaitMs(m: Machine): number {
  * This sage believes the times of a losing branch. A council that only that branch had may have attested submissions
  * which never got a receipt there, and the log cannot verify that proof. For a short time, the sage therefore does.
  */
-export function believeCouncils(m: Machine, { forks }: Live, councils: LogHistory["councils"]): void {
+export function believeCouncils(m: Machine, { forks }: Live, councils: readonly CutOffCouncil[]): void {
   forks.droppedCouncils = { until: m.now + mergeWaitMs(m), councils };
 }
 
-export function believedCouncils(m: Machine, { forks: { droppedCouncils } }: Live): LogHistory["councils"] {
+export function believedCouncils(m: Machine, { forks: { droppedCouncils } }: Live): readonly CutOffCouncil[] {
   return droppedCouncils !== null && m.now < droppedCouncils.until ? droppedCouncils.councils : [];
 }
 

@@ -59,8 +59,9 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
   carryOver(old, fresh);
   dropFuturePromise(m, fresh);
   markReviewed(fresh, old.ledger.history, old.chain.committed.head.hash);
-  const facts = leaveBranch(m, old, fresh, { index, ledger: old.ledger, blocks, isBelieved, isOwn: true });
-  const outage = bookToStamp(m, fresh) && outageOf(m, fresh, { index, ledger: old.ledger, isBelieved }, rival.history);
+  const branch = { index, ledger: old.ledger, blocks, isBelieved, isOwn: true };
+  const facts = leaveBranch(m, old, fresh, branch);
+  const outage = bookToStamp(m, fresh) && outageOf(m, fresh, branch, rival.history);
   if (outage !== undefined) reopenOutage(m, outage);
   const left = { old, fork: index, groups: own, facts };
   if (certificate === undefined) keepDropped(m, left);

@@ -124,11 +124,15 @@ function latestTimesIn({ ledger: { submissions, history } }: Live): LatestTimes 
 /**
  * Another of the organizer's machines was in touch at that time, or saw the fact while this one was still away. It has
  * named whatever it had missed itself, so this machine's absence excuses nothing more.
+ *
+ * That includes a predecessor. A machine that takes the seat at 11:00 has been away since the start, and a council
+ * could use that moment to date a solution to the first minute. A removed machine may have lied, so it is left out.
  */
 function wasAnotherThere(m: Machine, book: FactBook, id: Hash, at: number): boolean {
-  const { departures } = book.result.authority;
-  const isOther = (by: NodeId): boolean => by !== m.self && !departures.has(by);
-  if ([...book.inTouch].some(([by, until]) => isOther(by) && at < until - IN_FLIGHT_MS)) return true;
+  for (const [by, { until, stamp }] of book.inTouch) {
+    if (by === m.self || m.joining.seats?.wasRemoved(by) === true) continue;
+    if (hasAuthority(book.result.authority, stamp) && at < until - IN_FLIGHT_MS) return true;
+  }
   const backAt = m.stamping.contact.outage?.until ?? m.now;
   return countedMarks(book, id).some((mark) => mark.stamp.by !== m.self && mark.at < backAt - COUNCIL_LEAD_MS);
 }

@@ -28,12 +28,11 @@ import type { Live, Machine } from "../state.ts";
 import type { Attested } from "./state.ts";
 import { isPracticeFull, validateSubmission } from "./admissible.ts";
 import { believedCouncils, isBeingMerged } from "../log/merging.ts";
-import { cutOffTime, wasOnCutOffCouncil } from "./cut-off-council.ts";
+import { type CouncilProof, cutOffProof, cutOffTime, earliestProof, wasOnCutOffCouncil } from "./cut-off-council.ts";
 import { isRush, logShowsRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
 import { holdMsMax } from "./window.ts";
 import { takesAttestedTime } from "../../protocol/ledger/facts/entries.ts";
 import { submissionIn } from "../../protocol/result/reading.ts";
-import { outageSince } from "../stamps/outages.ts";
 import { bookToStamp, stampArrival, stampInOutage } from "../stamps/stamping.ts";
 import { isBeingStamped } from "../stamps/state.ts";
 
@@ -198,24 +197,24 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
 
 /** A sage turns the proof of a cut-off or a losing branch's council into its own, which the log can verify. */
 function adoptDroppedProof(m: Machine, live: Live, id: Hash): void {
-  const cutOffAt = live.ledger.administration.seats.isHolder(m.self) ? cutOffTime(m, live, id) : undefined;
-  if (cutOffAt !== undefined) vouchForCouncil(m, live, id, cutOffAt);
-  const councils = believedCouncils(m, live);
-  const held = live.attested.get(id);
-  if (councils.length === 0 || held === undefined) return;
-  const at = attestedTime(live.ledger, id, held.attestations.values(), m.now, councils) as Instant | undefined;
-  if (at !== undefined && at < (provenTime(m, live, id) ?? Number.POSITIVE_INFINITY)) vouchForCouncil(m, live, id, at);
+  const ofReplaced = live.ledger.administration.seats.isHolder(m.self) ? cutOffProof(m, live, id) : undefined;
+  if (ofReplaced !== undefined) vouchForCouncil(m, live, id, ofReplaced);
+  const ofDropped = earliestProof(m, live, id, believedCouncils(m, live));
+  if (ofDropped !== undefined) vouchForCouncil(m, live, id, ofDropped);
 }
 
-/** The sage does not pass such a time off as its own, but names it in an outage. */
-export const vouchForCouncil = rule((m: Machine, live: Live, id: Hash, at: number): void => {
+/**
+ * The sage does not pass such a time off as its own, but names it in the outage that makes the council believed. With
+ * an outage for each submission, the organizer could not reject a pretended split with one decision.
+ */
+export const vouchForCouncil = rule((m: Machine, live: Live, id: Hash, { at, council }: CouncilProof): void => {
   const { ledger } = live;
   const held = live.attested.get(id)?.submission;
   const header = held ? decodeBody("submission", held.body)?.header : undefined;
   const fact = ledger.facts.result.teamFacts.get(id) ?? (header && submissionIn(header));
   if (fact === undefined || bookToStamp(m, live) === undefined) return;
-  const outage = outageSince(m, [ledger], at);
-  stampInOutage(m, ledger.facts, fact, { at, isOpen: false, outage: { ...outage, from: Math.min(outage.from, at) } });
+  const outage = { from: council.since ?? at, until: m.now };
+  stampInOutage(m, ledger.facts, fact, { at: Math.max(at, outage.from), isOpen: false, outage });
 });
 
 /** Whether a sage or a council is known to have taken the submission. */

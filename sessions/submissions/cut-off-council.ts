@@ -2,14 +2,14 @@
  * A council that was replaced during an outage keeps attesting, and the log accepts its word for only ten minutes
  * (protocol.md §6.2). After that, a sage believes its times for as long as it would believe a branch of that council.
  */
-import { attestedTime, attestingSince, recentCouncils } from "../../protocol/ledger/attestation.ts";
-import { councilBackAt, isFresh, type LoggedRecovery, type LogHistory } from "../../protocol/ledger/forks.ts";
+import { attestedTime, attestingSince, type CutOffCouncil, recentCouncils } from "../../protocol/ledger/attestation.ts";
+import { councilBackAt, isFresh, type LoggedRecovery } from "../../protocol/ledger/forks.ts";
 import { type Hash, type Instant, type NodeId, rule } from "../../protocol/model/index.ts";
 import { forkAt } from "../log/forks.ts";
 import { outageSince, timeBefore } from "../stamps/outages.ts";
 import type { Live, Machine } from "../state.ts";
 
-type Councils = LogHistory["councils"];
+type Councils = readonly CutOffCouncil[];
 
 /** @param matters is asked first, because finding out when a council came back means verifying signatures. */
 function cutOffCouncils(m: Machine, live: Live, matters: (council: Councils[number]) => boolean): Councils {
@@ -63,15 +63,33 @@ export function wasOnCutOffCouncil(m: Machine, live: Live, node: NodeId): boolea
   return cutOffCouncils(m, live, ({ council }) => council.includes(node)).length > 0;
 }
 
-/** The time that such a council has attested, if the log has no earlier one and could verify no earlier proof. */
+export interface CouncilProof {
+  readonly at: Instant;
+  readonly council: CutOffCouncil;
+}
+
+/** The earliest time that one of these councils has attested, unless the log could verify one that is as early. */
+export function earliestProof(m: Machine, live: Live, id: Hash, councils: Councils): CouncilProof | undefined {
+  let earliest: CouncilProof | undefined;
+  for (const council of councils) {
+    const at = timeBy(m, live, id, [council]) as Instant;
+    if (at < (earliest?.at ?? timeBy(m, live, id))) earliest = { at, council };
+  }
+  return earliest;
+}
+
+/** What a replaced council has attested, if the log has no earlier time and could verify no earlier proof. */
+export function cutOffProof(m: Machine, live: Live, id: Hash): CouncilProof | undefined {
+  const loggedAt = live.ledger.submissions.get(id)?.at ?? Infinity;
+  const isEarlier = (council: CutOffCouncil): boolean =>
+    timeBy(m, live, id, [council]) < Math.min(timeBy(m, live, id), loggedAt);
+  return earliestProof(m, live, id, cutOffCouncils(m, live, isEarlier));
+}
+
 export function cutOffTime(m: Machine, live: Live, id: Hash): Instant | undefined {
-  const { ledger, attested } = live;
-  const timeBy = (councils?: Councils): number =>
-    attestedTime(ledger, id, attested.get(id)?.attestations.values() ?? [], m.now, councils) ?? Infinity;
-  const councils = cutOffCouncils(
-    m,
-    live,
-    (council) => timeBy([council]) < Math.min(timeBy(), ledger.submissions.get(id)?.at ?? Infinity),
-  );
-  return councils.length === 0 ? undefined : (timeBy(councils) as Instant);
+  return cutOffProof(m, live, id)?.at;
+}
+
+function timeBy({ now }: Machine, { ledger, attested }: Live, id: Hash, councils?: Councils): number {
+  return attestedTime(ledger, id, attested.get(id)?.attestations.values() ?? [], now, councils) ?? Infinity;
 }

@@ -208,7 +208,7 @@ export function addOrganizerFact(
   if (isIgnored) book.ignored += 1;
   // A stamp that comes late may be from another branch, whose council this log knows nothing of.
   if (fact.type === "stamp" && fact.inTouchAt !== undefined && Math.abs(block.at - fact.at) <= COUNCIL_LEAD_MS)
-    book.inTouch.set(fact.by, fact.inTouchAt);
+    book.inTouch.set(fact.by, { until: fact.inTouchAt, stamp: fact });
   const { timeline } = result;
   const changed = addFact(result, fact);
   // It may have been the missing link between a removal and earlier stamps.

@@ -1,6 +1,6 @@
 /** The facts that the log of a protocol 7 contest has carried, and what follows from them. */
 import type { Hash, Instant, NodeId } from "../../model/index.ts";
-import type { ResultBasis } from "../../result/facts.ts";
+import type { ChainLink, ResultBasis } from "../../result/facts.ts";
 import type { FinalSet } from "../../result/finalization.ts";
 import { copyOfResult, type Result, resultOf } from "../../result/result.ts";
 import type { LoggedAdminCommand } from "../administration/commands.ts";
@@ -19,7 +19,7 @@ export interface FactBook {
   /** Answers that were logged before their question or submission, by its id. */
   readonly earlyAnswers: Map<Hash, readonly LoggedAdminCommand[]>;
   /** For each of the organizer's machines, until when it has followed this log and has named what it had missed. */
-  readonly inTouch: Map<NodeId, number>;
+  readonly inTouch: Map<NodeId, { readonly until: number; readonly stamp: ChainLink }>;
   /** How many stamps and decisions had no authority when they were logged. */
   ignored: number;
 }

@@ -121,6 +121,8 @@ export class Seats {
   /** The machines that a message has dismissed by name or locked out, and when. */
   readonly #dismissedAt = new Map<NodeId, number>();
   readonly #changes: SeatChange[] = [];
+  /** The machines that lost their authority, or had lost it already, when the recovery key was replaced. */
+  readonly #hadFormerKey = new Set<NodeId>();
   #recovery: { readonly key: NodeId; readonly seat: NodeId } | undefined;
   /** The organizer's original key, once another machine has replaced the recovery key. */
   #lockedOut: NodeId | undefined;
@@ -216,6 +218,11 @@ export class Seats {
     // A machine that continues a standby's backup dismisses that standby in the same step.
     const wasRestored = this.#changes.some((change) => change.at === departure.at && change.node !== node);
     return this.#dismissedAt.get(node) === departure.at && !wasRestored;
+  }
+
+  /** Whether the organizer has replaced the recovery key, and so has declared that this machine may be stolen. */
+  isLockedOut(node: NodeId): boolean {
+    return this.#hadFormerKey.has(node) && !this.isHolder(node);
   }
 
   /** The public part of the current recovery key. */
@@ -331,6 +338,7 @@ export class Seats {
       const isNamed = standby === false && node === to;
       // A stolen laptop is usually replaced first, and locked out afterwards.
       const isLockedOut = recoveryKey !== undefined && this.#ever.get(node)?.has(seat) === true;
+      if (isLockedOut) this.#hadFormerKey.add(node);
       if (isNamed || isLockedOut) this.#dismissedAt.set(node, at);
       if (before.includes(node) && head !== undefined) this.#changes.push({ type: "removal", node, at });
       if (before.includes(node) || isNamed || isLockedOut)

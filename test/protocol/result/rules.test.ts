@@ -101,6 +101,20 @@ test("result, rule 4: rejecting an outage keeps a draft before a solution from t
   assert.deepEqual(outcomesOf([...facts, ...timely, rejection]), ["draft counts 39.92", "solution counts 39.95"]);
 });
 
+test("result, rule 4: two machines name the same stamp: rejecting either outage is enough", () => {
+  const byStandby = stamp("s", 40, { by: "standby", councilAt: 25, outage: [21, 40] });
+  const rejection = decision("no", 45, { type: "reject-outage", machine: "laptop", from: minute(20), out: true });
+  assert.deepEqual(outcomesOf([submission("s", 25), found("s", 25), byStandby, rejection]), ["s counts 39.92"]);
+});
+
+test("result, rule 4: only a council took the contest to be open: that rests on its outage, however true the time", () => {
+  const facts = [decision("end", 30, endsAt(30)), submission("s", 39.95), found("s", 39.95)];
+  const { status, time } = resultOf(basisWith(), facts).outcomes.get("s");
+  assert.deepEqual([status, time.source, time.outage], ["counts", "outage", `laptop/${minute(20)}`]);
+  const rejection = decision("no", 45, { type: "reject-outage", machine: "laptop", from: minute(20), out: true });
+  assert.deepEqual(outcomesOf([...facts, rejection]), ["s practice 39.95"]);
+});
+
 test("result, rule 4: a stamp from after the outage is not believed", () => {
   const late = stamp("s", 50, { councilAt: 42, outage: [20, 40] });
   assert.deepEqual(outcomesOf([submission("s", 42), councilStamp("s", 42), late]), ["s counts 50"]);
