@@ -7,6 +7,7 @@ import { eventually } from "../../support/eventually.ts";
 import { fc } from "../../support/properties.ts";
 import { connectEngine, isOrphan, ownerLabel } from "../../../sandbox/docker/engine-client.ts";
 import { encodeMessage, MessageReader, OutputReader } from "../../../sandbox/docker/messages.ts";
+import { SandboxError } from "../../../sandbox/sandbox.ts";
 
 test("docker: a message in any pieces: the parts that were sent", () => {
   const cuts = fc.array(fc.nat(60), { maxLength: 12 });
@@ -32,7 +33,7 @@ test("docker: a message in any pieces: the parts that were sent", () => {
 });
 
 test("docker: a large output in small pieces: each byte is copied once, not with every piece", () => {
-  const all = Buffer.from(encodeMessage(["exited", 0, Buffer.alloc(64 * 2 ** 20)]));
+  const all = Buffer.from(encodeMessage(["exited", 0, Buffer.alloc(4 * 2 ** 20)]));
   const reader = new MessageReader(2 ** 30);
   const copied = Buffer.concat.bind(Buffer);
   let bytes = 0;
@@ -44,7 +45,7 @@ test("docker: a large output in small pieces: each byte is copied once, not with
   try {
     let read: readonly Buffer[] | undefined;
     for (let at = 0; at < all.length; at += 32_768) read = reader.add(all.subarray(at, at + 32_768));
-    assert.equal(read?.[2]?.length, 64 * 2 ** 20);
+    assert.equal(read?.[2]?.length, 4 * 2 ** 20);
   } finally {
     Buffer.concat = copied;
   }
@@ -88,7 +89,16 @@ test("docker: an engine that accepts and never answers: a sentence after seconds
     for (const socket of sockets) socket.destroy();
     server.close();
   });
-  await assert.rejects(connectEngine(), { code: "DIKAST_SANDBOX_NO_ENGINE" });
+  context.mock.timers.enable({ apis: ["setTimeout"] });
+  const refused = assert.rejects(connectEngine(), {
+    code: "DIKAST_SANDBOX_NO_ENGINE",
+    message: `no Docker engine answers at ${process.env["DOCKER_HOST"]}: start one, or set DOCKER_HOST, or use --sandbox wasm, which needs no engine`,
+    cause: new SandboxError("DIKAST_SANDBOX_SILENT", "the container engine has not answered for 10 s"),
+  });
+  await once(server, "connection");
+  context.mock.timers.tick(10_000);
+  context.mock.timers.reset();
+  await refused;
   await eventually("no connection is left", () => [...sockets].every(({ destroyed }) => destroyed));
 });
 

@@ -15,7 +15,7 @@ export function signed(value: number | bigint): number[] {
 }
 
 export const text = (value: string): number[] => [value.length, ...new TextEncoder().encode(value)];
-const vector = (items: readonly (readonly number[])[]): number[] => [...unsigned(items.length), ...items.flat()];
+export const vector = (items: readonly (readonly number[])[]): number[] => [...unsigned(items.length), ...items.flat()];
 
 export const I32 = 0x7f;
 export const I64 = 0x7e;
@@ -42,6 +42,8 @@ export interface Crafted {
   readonly start?: number;
   readonly elements?: readonly (readonly number[])[];
   readonly data?: readonly (readonly number[])[];
+  /** Adds the section that `memory.init` and `data.drop` need. */
+  readonly countsData?: boolean;
 }
 
 function section(id: number, content: readonly number[] | undefined): number[] {
@@ -62,7 +64,12 @@ export function craft(module: Crafted): Uint8Array {
       [0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0],
       section(
         1,
-        vector(types.map(([params, results]) => [0x60, params.length, ...params, results.length, ...results])),
+        vector(
+          types.map(([params, results]) => [
+            0x60,
+            ...[params, results].flatMap((list) => [...unsigned(list.length), ...list]),
+          ]),
+        ),
       ),
       section(
         2,
@@ -86,8 +93,17 @@ export function craft(module: Crafted): Uint8Array {
       ),
       section(8, module.start === undefined ? undefined : [module.start]),
       section(9, optional(module.elements)),
+      section(12, module.countsData ? [module.data?.length ?? 0] : undefined),
       section(10, vector(bodies)),
       section(11, optional(module.data)),
     ].flat(),
   );
+}
+
+/** A module of exactly these sections, each given as its id and its content. It need not be valid. */
+export function fromSections(
+  ...sections: readonly (readonly [id: number, ...content: readonly unknown[]])[]
+): Uint8Array {
+  const parts = sections.flatMap(([id, ...content]) => section(id, content.flat(Infinity) as number[]));
+  return Uint8Array.from([0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0, ...parts]);
 }

@@ -21,11 +21,11 @@ export const DATA = PAGE_BYTES;
 const counter = (value) => new WebAssembly.Global({ value, mutable: true });
 
 /** The system interface as a program sees it, with a writable directory. */
-export function programWith(input = {}, limits = LIMITS) {
+export function programWith(input = {}, limits = LIMITS, io?) {
   const system = new WasiSystem({
     input: { args: [], stdin: new Uint8Array(0), writableDirectory: "/out/", ...input },
     limits,
-    io: undefined,
+    io,
   });
   const exports = {
     [METER_EXPORT.fuel]: counter("i64"),
@@ -44,6 +44,9 @@ export function programWith(input = {}, limits = LIMITS) {
   const textAt = (at, length) => Buffer.from(memory.buffer, at, length).toString();
   return {
     system,
+    meter,
+    exports,
+    memory,
     view: new DataView(memory.buffer),
     withPath,
     textAt,
