@@ -57,6 +57,7 @@ import { PENDING_MAX } from "../submissions/admissible.ts";
 import { makeRoomForTask, stopIdleRun } from "./idle.ts";
 import { FALSE_RECEIPT, matchesReceipt } from "./false-receipt.ts";
 import { collect } from "../administration/collecting.ts";
+import { keepForUnheardHosts } from "../guests/hosts.ts";
 
 export const EVALUATION_TIMER_PREFIX = "evaluation/";
 /** Takes the place of a task's id in the name of a timer. */
@@ -488,5 +489,7 @@ export function sendDetail(
       .map(({ id, verdict, cost, memoryBytes }) => ({ id, verdict, cost, memoryBytes })),
     compileLog: compileLog.toWellFormed().slice(0, 16_384),
   };
-  send(m, logged.submitter, "detail", protectDetail(m, live, logged, detail));
+  const body = protectDetail(m, live, logged, detail);
+  send(m, logged.submitter, "detail", body);
+  if (live.ledger.maps.guests.has(logged.submitter)) keepForUnheardHosts(m, body);
 }

@@ -3,6 +3,8 @@
  * fail over. Messages for a guest go to all hosts.
  */
 import {
+  type BodyOf,
+  encodeBody,
   type Hosting,
   type NodeId,
   type SignedMessage,
@@ -12,7 +14,7 @@ import {
   supports,
 } from "../../protocol/model/index.ts";
 import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
-import { publish, setTimer, signed } from "../effects.ts";
+import { publish, send, setTimer, signed } from "../effects.ts";
 import { isSage } from "../joining/joining.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Machine } from "../state.ts";
@@ -25,6 +27,9 @@ const STRANGER_MS = 1_000;
 const SILENT_MS_MAX = 4 * REPORT_INTERVAL_MS;
 /** A contest needs only a few hosts, and each receives every guest's messages. */
 const HOSTS_MAX = 32;
+/** Limits on the test results that are kept for hosts that this node has not heard yet. */
+const SENT_DETAILS_MAX = 256;
+const SENT_DETAILS_BYTES_MAX = 4 * 1024 * 1024;
 
 /** `pages` is empty when the node stops serving guests. */
 export function serveGuests(m: Machine, pages: readonly string[]): void {
@@ -63,9 +68,39 @@ export function onHosting(m: Machine, { at, pages, admission: word }: Hosting, s
   forgetSilent(m);
   if (known === undefined && hosts.size >= HOSTS_MAX) return ignore("too-many");
   hosts.set(signer, { pages, at, heardAt: m.now });
+  if (known !== undefined) return ACCEPT;
   // A new host is told at once where the others are.
-  if (known === undefined && m.guests.pages.length > 0) announceHosting(m);
+  if (m.guests.pages.length > 0) announceHosting(m);
+  sendMissedDetails(m, signer);
   return ACCEPT;
+}
+
+/**
+ * A guest's test results are sent once, to the hosts that the judge knows. Suppose that a judge restarts, and judges
+ * Ann's program before her host's next announcement. Without this copy, she would never see which test failed.
+ */
+export function keepForUnheardHosts(m: Machine, detail: BodyOf<"detail">): void {
+  const { sentDetails, hosts } = m.guests;
+  sentDetails.push({ detail, bytes: encodeBody("detail", detail).length, at: m.now, hosts: new Set(hosts.keys()) });
+  forgetOldDetails(m);
+}
+
+function sendMissedDetails(m: Machine, host: NodeId): void {
+  forgetOldDetails(m);
+  for (const { detail, hosts } of m.guests.sentDetails) {
+    // A host that keeps leaving and returning gets each one only once.
+    if (!hosts.has(host)) send(m, host, "detail", detail);
+    hosts.add(host);
+  }
+}
+
+function forgetOldDetails({ guests: { sentDetails }, now }: Machine): void {
+  let bytes = 0;
+  const newestToDrop = sentDetails.findLastIndex((each) => {
+    bytes += each.bytes;
+    return bytes > SENT_DETAILS_BYTES_MAX || now - each.at > SILENT_MS_MAX;
+  });
+  sentDetails.splice(0, Math.max(newestToDrop + 1, sentDetails.length - SENT_DETAILS_MAX));
 }
 
 /** True if the node is on the member list, is a sage or a trusted judge, or shows an admission that a sage signed. */

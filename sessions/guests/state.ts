@@ -1,5 +1,5 @@
 /** A node's state about guests and their hosts. */
-import type { Hash, Instant, NodeId, SignedMessage } from "../../protocol/model/index.ts";
+import type { BodyOf, Hash, Instant, NodeId, SignedMessage } from "../../protocol/model/index.ts";
 import type { MerkleLog } from "../../protocol/model/merkle-log.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 
@@ -8,6 +8,8 @@ export interface Guests {
   pages: readonly string[];
   /** The other nodes that serve guests. */
   readonly hosts: Map<NodeId, GuestHost>;
+  /** The test results that this node has recently sent to guests, oldest first. See `hosts.ts`. */
+  readonly sentDetails: SentDetail[];
   /** The admissions of guests who registered here, until the log or the member list has them. */
   readonly admissions: Map<NodeId, SignedMessage>;
   /** Commands that wait for a sage's answer, by guest. */
@@ -35,10 +37,19 @@ export interface GuestHost {
   readonly heardAt: Instant;
 }
 
+export interface SentDetail {
+  readonly detail: BodyOf<"detail">;
+  readonly bytes: number;
+  readonly at: Instant;
+  /** The hosts that it was sent to. */
+  readonly hosts: Set<NodeId>;
+}
+
 export function newGuests(): Guests {
   return {
     pages: [],
     hosts: new Map(),
+    sentDetails: [],
     admissions: new Map(),
     registering: new Map(),
     attempt: 0,

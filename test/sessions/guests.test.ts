@@ -60,6 +60,21 @@ test("a guest's submission: kept, judged, on every board; tests and progress rea
   assert.equal(network.submission(2, id).tests, null, "no other node hears of them");
 });
 
+test("a judge that has missed a host's announcement sends the test results after the next one", () => {
+  const { network, guest } = contestWithGuests();
+  for (const { state } of network.machines) {
+    state.guests.hosts.delete(network.machines[0].signer.id);
+    state.guests.hosts.delete(network.machines[1].signer.id);
+  }
+  const message = submissionBy(network, guest, "first");
+  present(network, 0, message);
+  const tests = () => [0, 1].map((host) => network.submission(host, submissionIdOf(message)).tests?.length);
+  network.wait(3000);
+  assert.ok(tests().includes(undefined));
+  network.wait(15_000);
+  assert.deepEqual(tests(), [1, 1]);
+});
+
 test("the same message at two hosts is one submission; a host that was killed resumes it", () => {
   const { network, guest } = contestWithGuests();
   const message = submissionBy(network, guest, "twice");

@@ -38,7 +38,8 @@ const POLL_INTERVAL_MS = 500;
 const PLACE_MS = 20;
 /** Test results and compiler output arrive from an evaluator shortly after the verdict, unless it has gone offline. */
 const DETAILS_POLL_INTERVAL_MS = 25;
-const DETAILS_TIMEOUT_MS = 5_000;
+/** An evaluator that has only just started sends them after this host's next announcement, within 15 seconds. */
+const DETAILS_TIMEOUT_MS = 20_000;
 
 const CHANGES_STANDINGS: ReadonlySet<string> = new Set<Trigger>([
   "submission-accepted",

@@ -133,8 +133,6 @@ test("secrecy, real nodes: evaluators: solvers: a dispute, a hand-over, and test
   // A guest that polls for long runs into the host's rate limit, so the waiting is done at the host.
   await until("the host knows of the freeze", () => network.node("p3").status().frozen);
   await until("the guest sees the freeze", async () => (await guest.ask("status", {}, () => {})).status.frozen);
-  // A judge sends details only to the hosts that it knows, and the spare machine has missed the first announcement.
-  await until("the spare machine knows the host", () => network.node("spare").state.guests.hosts.size > 0);
   const source = Buffer.from(`${RIGHT}# LATER-SOURCE\n`).toString("base64");
   const { submission } = await guest.ask(
     "submit",
