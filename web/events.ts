@@ -42,6 +42,14 @@ export function onEvent(listener: Listener): () => void {
   return () => listeners.delete(listener);
 }
 
+/**
+ * A request can be dropped while the event stream stays up, and then no `hello` comes to repeat it. This calls `repeat`
+ * after a pause that grows with `failures`, unless the stream is down by then.
+ */
+export function retryLater(repeat: () => unknown, failures: number): ReturnType<typeof setTimeout> {
+  return setTimeout(() => connection.peek() === "open" && repeat(), 1000 * Math.min(2 ** failures, 30));
+}
+
 /** Call once at startup. */
 export function startEvents(): void {
   if (import.meta.site) {

@@ -1,6 +1,6 @@
 /** An operation's latest reply as a signal. It is loaded on first use, and again when the node reports a change. */
 import { signal } from "@preact/signals";
-import { onEvent } from "./events.ts";
+import { onEvent, retryLater } from "./events.ts";
 import { call, isUnreachable, type Name, type ReplyOf, type RequestOf } from "./node.ts";
 
 export interface Resource<T> {
@@ -32,18 +32,23 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
   let isNeeded = false;
   let isStale = false;
   let isEarly = false;
+  let failures = 0;
+  let retry: ReturnType<typeof setTimeout> | undefined;
   const closed = new AbortController();
 
   const read = async (): Promise<void> => {
     do {
       isStale = false;
       missed = [];
+      clearTimeout(retry);
       try {
         const reply = await call(name, typeof request === "function" ? request() : request, closed.signal);
         answer.value = missed.reduce((value, change) => change(value), reply);
         fault.value = null;
+        failures = 0;
       } catch (error) {
-        if (!isUnreachable(error)) fault.value = error instanceof Error ? error.message : String(error);
+        if (isUnreachable(error)) retry = retryLater(reload, failures++);
+        else fault.value = (error as Error).message;
       }
     } while (isStale);
   };
@@ -99,6 +104,7 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
     amend,
     close: () => {
       stop();
+      clearTimeout(retry);
       closed.abort();
     },
   };

@@ -3,9 +3,9 @@
  * queues it until a leader accepts it.
  */
 import { signal } from "@preact/signals";
-import type { Hash, Language } from "../../protocol/model/index.ts";
+import type { Hash, Language, NodeId } from "../../protocol/model/index.ts";
 import { base64Of, isSame, type SourceFile } from "../editor/files.ts";
-import { onEvent } from "../events.ts";
+import { onEvent, retryLater } from "../events.ts";
 import { call, isUnreachable } from "../node.ts";
 import { oneTabAtATime } from "../tabs.ts";
 import { contestNow, reloadSubmissions, status } from "./contest.ts";
@@ -47,8 +47,9 @@ export async function submit(problem: string, language: Language, files: readonl
     return await send(problem, language, files);
   } catch (error) {
     isQueued = isUnreachable(error);
-    if (isQueued) return null;
-    throw error;
+    if (!isQueued) throw error;
+    retryLater(deliverAll, 0);
+    return null;
   } finally {
     clearTimeout(timer);
     inFlight.delete(at);
@@ -80,25 +81,21 @@ async function send(problem: string, language: Language, files: readonly SourceF
 /** The request may have reached the node even though its reply was lost. */
 const CLOCKS_DIFFER_MS = 2000;
 
-async function isThere({ problem, files, at }: Waiting, node: Parameters<typeof ownOf>[0]): Promise<boolean> {
-  for (const { submission, sentAt } of await ownOf(node, problem)) {
-    if (sentAt === null || sentAt < at - CLOCKS_DIFFER_MS) continue;
-    const source = await call("source", { submission });
+async function isThere({ problem, files, at }: Waiting, node: NodeId): Promise<boolean> {
+  const { submissions } = await call("submissions", { of: node, countMax: 100 });
+  for (const each of submissions) {
+    if (each.problem !== problem || each.sentAt === null || each.sentAt < at - CLOCKS_DIFFER_MS) continue;
+    const source = await call("source", { submission: each.submission });
     const known = source.files.map(({ filename, text }) => ({ name: filename, text: text ?? "" }));
     if (isSame(known, files)) return true;
   }
   return false;
 }
 
-async function ownOf(node: NonNullable<ReturnType<typeof status.peek>>["node"], problem: string) {
-  const { submissions } = await call("submissions", { of: node, countMax: 100 });
-  return submissions.filter((each) => each.problem === problem);
-}
-
-async function deliver(node: Parameters<typeof ownOf>[0]): Promise<void> {
+async function deliver(): Promise<void> {
   // Only one tab delivers at a time, so nothing is sent twice.
   await oneTabAtATime("dikast-outbox", async () => {
-    const contest = (await call("status", {})).status.contest;
+    const { contest, node } = (await call("status", {})).status;
     for (const each of waiting.peek()) {
       if (each.contest !== contest || inFlight.has(each.at)) continue;
       if (!(await isThere(each, node))) {
@@ -110,18 +107,12 @@ async function deliver(node: Parameters<typeof ownOf>[0]): Promise<void> {
   });
 }
 
-const RETRY_FIRST_MS = 1_000;
-const RETRY_MAX_MS = 30_000;
 let retry: ReturnType<typeof setTimeout> | undefined;
 
-/**
- * A node that just restarted may refuse at first. Retries until the queue is empty or the node is unreachable again.
- */
-function deliverAll(node: Parameters<typeof ownOf>[0], pauseMs: number): void {
+/** A node that just restarted may refuse at first. Retries until the queue is empty or the event stream is lost. */
+function deliverAll(failures = 0): void {
   clearTimeout(retry);
-  deliver(node).catch((error: unknown) => {
-    if (!isUnreachable(error)) retry = setTimeout(() => deliverAll(node, Math.min(2 * pauseMs, RETRY_MAX_MS)), pauseMs);
-  });
+  deliver().catch(() => (retry = retryLater(() => deliverAll(failures + 1), failures)));
 }
 
 addEventListener("beforeunload", (event) => void (waitingHere().length > 0 && event.preventDefault()));
@@ -129,5 +120,5 @@ addEventListener("beforeunload", (event) => void (waitingHere().length > 0 && ev
 onEvent((event) => {
   if (event.type !== "hello" || event.state !== "contest" || event.node === null || waiting.peek().length === 0) return;
   // If the node is lost again, the next hello retries.
-  deliverAll(event.node, RETRY_FIRST_MS);
+  deliverAll();
 });

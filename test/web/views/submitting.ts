@@ -47,6 +47,28 @@ test(
   },
 );
 
+test("page: a request is dropped while the event stream stays up: it is repeated", options, async (t) => {
+  const judged = { phase: "settled", verdict: "WA", compileLog: "", tests: [], sentAt: 0 };
+  const { page, count } = await openProblem(t, {
+    submit: { type: "submitted", submission: hashOf(2) },
+    submissions: { type: "submissions", submissions: [submissionView(1, judged)] },
+    source: { type: "source", files: [] },
+  });
+  const dropOnce = async (name: string) =>
+    await page.route(`**/node/${name}`, async (route) => await route.abort("connectionreset"), { times: 1 });
+  await t.test("a submission", async () => {
+    await dropOnce("submit");
+    await page.getByRole("button", { name: "Submit", exact: true }).click();
+    await eventually("the node has the submission", () => count("submit") === 1, 30_000);
+  });
+  await t.test("a view's data", async () => {
+    await dropOnce("disputes");
+    await page.getByRole("tab", { name: "Submissions (1)" }).click();
+    await page.locator(".mine > li > a").getByText("Wrong answer").click();
+    await eventually("the node is asked", () => count("disputes") === 1, 30_000);
+  });
+});
+
 test("page: a file in a forbidden language is refused, and the error does not follow the user", options, async (t) => {
   const { page } = await openProblem(t);
   await page.getByRole("button", { name: "Add files" }).click();
@@ -150,11 +172,19 @@ test("page: on Android, where the Notification constructor throws, the page keep
   page.on("pageerror", (error) => errors.push(error));
   await page.reload();
   await page.locator(".cm-content").waitFor();
-  for (let number = 1; number <= 7; number += 1) {
-    const notice = { type: "notice-posted", id: hashOf(number), problem: null, text: `**Number** ${number}` };
-    stage.emit({ type: "notice", at: Date.now(), notice: notice as never });
-  }
-  await page.locator(".toast").getByText("Announcement: Number 7").waitFor();
+  // The editor can appear before the reloaded page has its own event stream, and it misses the events until then.
+  await eventually(
+    "the page shows the last announcement",
+    async () => {
+      if (await page.locator(".toast").getByText("Announcement: Number 7").first().isVisible()) return true;
+      for (let number = 1; number <= 7; number += 1) {
+        const notice = { type: "notice-posted", id: hashOf(number), problem: null, text: `**Number** ${number}` };
+        stage.emit({ type: "notice", at: Date.now(), notice: notice as never });
+      }
+      return false;
+    },
+    60_000,
+  );
   assert.deepEqual(errors, []);
 });
 

@@ -1,7 +1,7 @@
 /** An operation's reply for as long as a component is shown. Unlike a `resource`, it stops when the view closes. */
 import { useEffect, useRef, useState } from "preact/hooks";
-import { onEvent } from "../../events.ts";
-import { call, type Name, type ReplyOf, type RequestOf } from "../../node.ts";
+import { onEvent, retryLater } from "../../events.ts";
+import { call, isUnreachable, type Name, type ReplyOf, type RequestOf } from "../../node.ts";
 
 export interface Reply<N extends Name> {
   /** Null until loaded. When the request changes, the last reply stays until the new one arrives. */
@@ -21,6 +21,8 @@ export function useReply<N extends Name>(name: N, request: RequestOf<N>): Reply<
   useEffect(() => {
     const closed = new AbortController();
     let [isReading, isStale] = [false, false];
+    let failures = 0;
+    let retry: ReturnType<typeof setTimeout> | undefined;
     const read = async (): Promise<void> => {
       isStale = true;
       if (isReading) return;
@@ -28,10 +30,15 @@ export function useReply<N extends Name>(name: N, request: RequestOf<N>): Reply<
       while (isStale && !closed.signal.aborted) {
         isStale = false;
         const asked = wanted.current;
-        await call(name, asked, closed.signal).then(
-          (value) => setState({ value, request: asked, fault: null }),
-          (error: Error) => closed.signal.aborted || setState((last) => ({ ...last, fault: error.message })),
-        );
+        clearTimeout(retry);
+        try {
+          setState({ value: await call(name, asked, closed.signal), request: asked, fault: null });
+          failures = 0;
+        } catch (error) {
+          if (closed.signal.aborted) break;
+          setState((last) => ({ ...last, fault: (error as Error).message }));
+          if (isUnreachable(error)) retry = retryLater(read, failures++);
+        }
       }
       isReading = false;
     };
