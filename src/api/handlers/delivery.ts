@@ -14,7 +14,7 @@ import type { WorkFile } from "../../../protocol/model/work-file.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import { authorOf, saveDrafts } from "./guest-drafts.ts";
 import { nameOf } from "./jury.ts";
-import { isReplacedLogin } from "./logins.ts";
+import { assertNotErased, isReplacedLogin } from "./logins.ts";
 import { askMachine } from "./machine.ts";
 import type { ServiceNode, ServiceOptions } from "./node-info.ts";
 import { recordVisit, visitsOf } from "./presence.ts";
@@ -32,6 +32,7 @@ const workFile = v.object({
 
 /** @throws ApiError */
 export async function presentForAuthor(node: ServiceNode, message: SignedMessage, signal: AbortSignal): Promise<void> {
+  assertNotErased(node, message.signer);
   if (isNewWorkOfOldLogin(node, message)) throw new ApiError("DIKAST_LOGIN_RESET", LOGIN_RESET);
   await askMachine({ node, signal }, { type: "present", message });
 }

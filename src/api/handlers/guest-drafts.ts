@@ -9,7 +9,7 @@ import { isCurrentLogin, LOGIN_RESET } from "../../../protocol/ledger/administra
 import { guestDraft, includesEdits, parseDraft } from "../../../protocol/model/guest-draft.ts";
 import { countersignatureHolds, type NodeId, verifyMessage } from "../../../protocol/model/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
-import { isReplacedLogin } from "./logins.ts";
+import { ERASED, isReplacedLogin } from "./logins.ts";
 import type { ServiceNode } from "./node-info.ts";
 
 const FOLDER = "guest-drafts";
@@ -74,7 +74,7 @@ export async function saveDrafts(
   if (waiting >= WAITING_MAX) throw new ApiError("DIKAST_GUEST_PACE", "this host is busy with other drafts");
   await inTurn(async () => {
     const { drafts: before = [], isErased = false } = fileOf(guest).read(directory) ?? {};
-    if (isErased) throw new ApiError("DIKAST_NOT_A_GUEST", "the organizers have erased this contestant");
+    if (isErased) throw new ApiError("DIKAST_NOT_A_GUEST", ERASED);
     const drafts = added.reduce((all, signed) => withDraft(all, signed, now), before);
     const growth = sizeOf(drafts) - sizeOf(before);
     const total = (bytesByDirectory.get(directory) ?? (await bytesIn(directory))) + growth;

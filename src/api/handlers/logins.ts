@@ -3,6 +3,8 @@ import { counted, type Hash, type NodeId } from "../../../protocol/model/index.t
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
 
+export const ERASED = "the organizers have erased this contestant";
+
 export interface Unlocked {
   /** A vault opens with the password's key, and an organizer's reply with the request's `replyKey`. */
   readonly from: "vault" | "organizer";
@@ -22,8 +24,19 @@ export function latestLoginOf({ state, organizing }: ServiceNode, team: NodeId):
 
 /** Whether a reset or an erasure has replaced the login with this key. The first login has no key. */
 export function isReplacedLogin(node: ServiceNode, team: NodeId, key: NodeId | undefined): boolean {
+  // Someone who joined with the entry code has no login that could be replaced.
+  if (isErased(node, team)) return true;
   const latest = latestLoginOf(node, team);
   return latest !== undefined && latest !== key;
+}
+
+function isErased({ organizing }: ServiceNode, team: NodeId): boolean {
+  return organizing.roster.recordOf(team)?.isErased === true;
+}
+
+/** Browsers and files still hold signed work, which anyone can deliver, even with a receipt. @throws ApiError */
+export function assertNotErased(node: ServiceNode, team: NodeId): void {
+  if (isErased(node, team)) throw new ApiError("DIKAST_NOT_A_GUEST", ERASED);
 }
 
 /** @throws ApiError */

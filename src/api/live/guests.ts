@@ -20,7 +20,7 @@ import {
   toBase64,
   unseal,
 } from "../handlers/guests.ts";
-import { hasLoginsAt, unlock } from "../handlers/logins.ts";
+import { assertNotErased, hasLoginsAt, unlock } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
 import { testRunAt } from "../handlers/node-info.ts";
 import { ownGrades } from "../handlers/own-grades.ts";
@@ -114,6 +114,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     const message = decodeMessage(unseal(node, request.sealed));
     // A start that arrived hours later would run down its author's time unnoticed.
     if (message === undefined || message.kind === START_KIND) throw malformed("this message cannot be delivered");
+    assertNotErased(node, message.signer);
     admit(message.signer);
     const receipt = request.receipt === null ? undefined : decodeMessage(request.receipt);
     const returned = { type: "return-receipt", guest: message.signer, submission: message, start: undefined } as const;

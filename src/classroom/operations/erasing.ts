@@ -93,7 +93,9 @@ export async function finishErasing({ options: { root }, opener }: ClassHost): P
 async function eraseIn(node: RunningNode): Promise<void> {
   const { classLink, roster } = node.organizing;
   await classLink.follow();
-  const teams = (await roster.teams()).flatMap((team) => (team.isErased === true ? [team.id] : []));
+  const erased = (await roster.teams()).flatMap((team) => (team.isErased === true ? [team.id] : []));
+  // Before the start, an erasure or a reset drops the whole team, so nothing says whose drafts and addresses these are.
+  const teams = [...erased, ...roster.droppedKeys()];
   await eraseNotes(node, teams);
   await saveGrades(node, false);
   await eraseWork({ node, dataDirectory: node.settings.dataDirectory }, teams);

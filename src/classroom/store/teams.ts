@@ -126,7 +126,9 @@ function withoutLogin(team: TeamRecord, { canSignOut }: Situation): TeamRecord {
   return { ...team, login };
 }
 
-function erased({ id, login, pseudonym }: TeamRecord, person: string): TeamRecord {
+/** What decides the ranking stays, so that an erasure moves no one else on the scoreboard. */
+function erased({ id, login, pseudonym, unofficial, division, hidden }: TeamRecord, person: string): TeamRecord {
   const name = `Erased ${id.slice(-6)}`;
-  return { id, name, ...defaultDetails(name, null), login, person, pseudonym, isErased: true };
+  const details = { ...defaultDetails(name, null), unofficial, ...officialOf({ division, hidden }) };
+  return { id, name, ...details, login, person, pseudonym, isErased: true };
 }

@@ -141,6 +141,15 @@ export class Roster {
     return this.#options.store.hasDropped(id);
   }
 
+  /** The keys that were removed or replaced, and that the log does not have. They can never sign in again. */
+  droppedKeys(): readonly NodeId[] {
+    const { machine, store } = this.#options;
+    const maps = machine.participant.live?.ledger.maps;
+    return [...store.all().keys()].filter(
+      (id) => store.hasDropped(id) && !maps?.guests.has(id) && !maps?.members.has(id),
+    );
+  }
+
   /** The teams with logins, as a file that can be imported again. Null if there are none. */
   async file(): Promise<string | null> {
     const rows = (await this.teams()).flatMap(({ login, ...team }) =>

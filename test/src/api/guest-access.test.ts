@@ -55,7 +55,7 @@ test("guest sessions: a reset ends the old login's at once, and the new login's 
     const teams = new Map([[ANN.id, { login: logged }]]);
     const node = {
       state: { live: { ledger: { administration: { teams } } } },
-      organizing: { logins: { newerKeyOf: () => newer } },
+      organizing: { logins: { newerKeyOf: () => newer }, roster: { recordOf: () => null } },
     };
     return both.map((session) => sessions.isReset(session, node));
   };

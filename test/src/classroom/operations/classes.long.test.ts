@@ -4,7 +4,11 @@ import { mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promise
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
+import { draftsOf } from "../../../../src/api/handlers/guest-drafts.ts";
 import { readRegistry } from "../../../../src/classroom/store/index.ts";
+import { deliverAll, queueLost } from "../../../../src/guest-client/courier.ts";
+import { GuestMemory } from "../../../../src/guest-client/index.ts";
+import { undeliveredWork } from "../../../../src/guest-client/undelivered.ts";
 import { contestsIn } from "../../../../src/node/config/index.ts";
 import { KEY_END, openStore } from "../../../../src/node/store/index.ts";
 import {
@@ -32,12 +36,13 @@ async function laptop(t) {
   const port = await freePort();
   const run = async (...args) => (await command(teacher, ...args))[0];
   const start = async () => await teacher.start(["web", "--guests", `127.0.0.1:${port}`], "page");
-  const signIn = async (contest, { username, password }) => {
-    const guest = await guestAt(`http://127.0.0.1:${port}`, contest, newStorage());
+  const address = `http://127.0.0.1:${port}`;
+  const signIn = async (contest, { username, password }, storage = newStorage()) => {
+    const guest = await guestAt(address, contest, storage);
     await (password === undefined ? guest.register(username, null) : guest.signIn(username, password));
     return guest;
   };
-  return { at, teacher, run, start, signIn };
+  return { at, address, teacher, run, start, signIn };
 }
 
 async function solve(guest, salt = "") {
@@ -296,6 +301,65 @@ test("classes: a deleted contest is restored: the old logins are refused before 
   });
   await t.test("no other organizer's machine is missed", async () => {
     assert.doesNotMatch((await teacher.ok("status", "--contest", contest)).stdout, /do not answer/);
+  });
+});
+
+test("classes: erased pupils' drafts and programs do not come back from browsers or files", async (t) => {
+  const lesson = await lessonOf(t, "collect_drafts: true");
+  const { at, address, teacher, run, start, signIn, contest, importList, open } = lesson;
+  const [al, bo, cy] = await importList("9A", "Al Lee,S1001", "Bo Ray,S1002", "Cy Fox,S1003");
+  const erase = async (name) => await run("class", "erase", name, "--yes");
+  const type = async (guest) => {
+    const drafts = guest.drafts();
+    drafts.collect("sum", { language: "python3", files: [{ name: "a.py", text: "" }], isSubmitted: false }, Date.now());
+    await guest.sendDrafts(drafts);
+    assert.equal(storedDrafts(guest).length, 1);
+  };
+  const storedDrafts = (guest) => draftsOf(teacher.known(contest).directory, guest.id);
+
+  await t.test("before the start", async () => {
+    const guest = await signIn(contest, cy);
+    await type(guest);
+    await erase(cy.username);
+    assert.deepEqual(storedDrafts(guest), []);
+  });
+
+  await open();
+  const [lab, home] = [newStorage(), newStorage()];
+  const guests = [await signIn(contest, al, lab), await signIn(contest, bo)];
+  const visitor = await signIn(contest, { username: "Vic" }, home);
+  for (const guest of [...guests, visitor]) await type(guest);
+  await run("backup", at("backup"));
+  await solve(guests[0]);
+  await until("Al's browser has the receipt", async () => [...lab.items.values()].join().includes('"receipt"'));
+  await teacher.kill("SIGTERM");
+  await visitor.call("submit", programOf("AC"));
+  const file = JSON.stringify(undeliveredWork(new GuestMemory(home), contest, visitor.id));
+  await run("contest", "delete", contest, "--yes");
+  await erase(al.username);
+  await run("restore", at("backup"), "--contest", contest, "--continue");
+  await erase("Vic");
+  await start();
+  await teacher.ask(null, "continue", { contest });
+  await until("the host answers", async () => (await answerTo(guests[1])) === "in");
+
+  await t.test("a file that someone without a login had saved", async () => {
+    const { submissions, refusals } = await teacher.call(contest, "import-work", { file });
+    assert.deepEqual([submissions, refusals], [0, ["the organizers have erased this contestant"]]);
+    assert.equal(await answerTo(visitor), "DIKAST_LOGIN_RESET");
+  });
+  await t.test("a shared browser with a receipt that the restored log lacks", async () => {
+    const memory = new GuestMemory(lab);
+    await queueLost(address, memory, contest);
+    await deliverAll(address, memory);
+    const refusals = memory.unloggedIn(contest).map(({ view }) => view.refusal);
+    assert.deepEqual(refusals, ["the organizers have erased this contestant"]);
+  });
+  await t.test("only the other pupil's draft is left", () => {
+    assert.deepEqual(
+      [...guests, visitor].map((guest) => storedDrafts(guest).length),
+      [0, 1, 0],
+    );
   });
 });
 

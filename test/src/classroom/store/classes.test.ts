@@ -113,6 +113,22 @@ test("teams: two machines derive the same keys, and a second pass changes nothin
   assert.deepEqual(follow(records, false).removed, [records[0].id, records[2].id]);
 });
 
+test("teams: erasing a hidden or unofficial pupil changes no one else's rank, and drops her seat", async () => {
+  const { registry, record, people } = await classWith("Name|Ann Lee");
+  const situation = {
+    contest: "c",
+    classId: record.id,
+    takesNewcomers: true,
+    hasStarted: true,
+    hasDropped: () => false,
+  };
+  const [team] = teamsFor(registry, [], situation).records;
+  registry.people.set(people[0].id, { id: people[0].id, revision: 1, mergedInto: null });
+  const given = { ...team, hidden: true, unofficial: true, division: "Juniors", seat: "14", externalId: "S1" };
+  const [{ hidden, unofficial, division, seat, externalId }] = teamsFor(registry, [given], situation).records;
+  assert.deepEqual([hidden, unofficial, division, seat, externalId], [true, true, "Juniors", undefined, undefined]);
+});
+
 test("teams: a person's key is derived as in earlier releases, and differs in each contest", async () => {
   const { registry, record, people } = await classWith("Name|Ann Lee");
   for (const contest of ["first", "second"]) {
