@@ -125,8 +125,16 @@ export class Machine {
 
   async ok(...args) {
     const ran = await this.command(args);
-    assert.equal(ran.code, 0, ran.stderr);
+    assert.equal(ran.code, 0, ran.stderr + this.#exits());
     return ran;
+  }
+
+  /** Why the processes that were not killed have ended. Their logs are deleted with the test's folder. */
+  #exits() {
+    return this.processes
+      .filter(({ process: child }) => (child.exitCode ?? child.signalCode) !== null)
+      .map((each) => `\nits process ended with ${each.process.exitCode ?? each.process.signalCode}: ${each.stderr()}`)
+      .join("");
   }
 
   known(contest) {
@@ -135,7 +143,10 @@ export class Machine {
 
   /** Calls an operation over the contest's socket, as the commands do. */
   async call(contest, operation, request = {}) {
-    const api = await connectApi(this.known(contest)?.directory ?? path.join(this.root, "nowhere"));
+    const directory = this.known(contest)?.directory ?? path.join(this.root, "nowhere");
+    const api = await connectApi(directory).catch((error) => {
+      throw Object.assign(error, { message: error.message + this.#exits() });
+    });
     return await api.call(operation, request).finally(() => api.close());
   }
 
