@@ -40,6 +40,7 @@ export interface EvaluatorOptions {
   readonly lazy: boolean;
   readonly shortLived?: boolean;
   readonly lowPriority: boolean;
+  readonly isOnlyJudge?: boolean;
   readonly releaseAfterMs: number | undefined;
   readonly stackMibMax: number | undefined;
 }
@@ -498,11 +499,11 @@ export class Evaluator {
   }
 
   async #spawn({ stackMibMax }: Pick<EvaluatorOptions, "stackMibMax"> = this.#options): Promise<RunChild> {
-    const { cacheDirectory, residentMibMax, lowPriority } = this.#options;
+    const { cacheDirectory, residentMibMax, lowPriority, isOnlyJudge } = this.#options;
     const child: RunChild = new Child({
       entry: "./run-process",
       execArgv: RUN_PROCESS_FLAGS,
-      arguments: [cacheDirectory, String(residentMibMax), lowPriority ? "low" : "normal"],
+      arguments: [cacheDirectory, String(residentMibMax), lowPriority ? "low" : "normal", isOnlyJudge ? "only" : ""],
       cacheDirectory,
       stackMibMax,
     });

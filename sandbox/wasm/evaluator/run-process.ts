@@ -17,11 +17,13 @@ import { RunWatch } from "./run-watch.ts";
  */
 const WALL_FACTOR = 20;
 const WALL_EXTRA_MS = 30_000;
+/** Abstaining helps only if another judge can take over. Without one, the guard only has to end a hang. */
+const ONLY_JUDGE_FACTOR = 20;
 const WATCH_MS = 250;
 /** A node takes its sandbox for hung after a silence of more than a minute, and one test can take much longer. */
 const REPORT_EVERY_MS = 30_000;
 
-const [cacheDirectory = "", residentMibMax = "0", priority] = process.argv.slice(2);
+const [cacheDirectory = "", residentMibMax = "0", priority, judge] = process.argv.slice(2);
 const residentBytesMax = Number(residentMibMax) * 1024 * 1024;
 
 process.on("disconnect", () => process.exit(0));
@@ -46,7 +48,8 @@ function checkGuards(): void {
   const nowMs = performance.now();
   const run = watch.look(nowMs);
   if (run === undefined) return;
-  if (run.forMs > (run.costMax / COST_PER_VIRTUAL_MS) * WALL_FACTOR + WALL_EXTRA_MS)
+  const usualMs = (run.costMax / COST_PER_VIRTUAL_MS) * WALL_FACTOR + WALL_EXTRA_MS;
+  if (run.forMs > (judge === "only" ? usualMs * ONLY_JUDGE_FACTOR : usualMs))
     giveUp("this machine is too busy, so the program was stopped");
   else if (nowMs - reportedAtMs >= REPORT_EVERY_MS) {
     reportedAtMs = nowMs;

@@ -9,7 +9,9 @@ import { createConnection, createServer } from "node:net";
 import { getPriority, tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import { openSandbox } from "../../../../bin/commands/judging/sandbox-choice.ts";
 import type { RunTask } from "../../../../sandbox/sandbox.ts";
 import { receiveFrames, sendFrame } from "../../../../sandbox/wasm/evaluator/framing.ts";
 import { connectEvaluator, createWasmSandbox, serveEvaluator } from "../../../../sandbox/wasm/evaluator/index.ts";
@@ -69,6 +71,27 @@ async function until(what: string, holds: () => boolean): Promise<void> {
   }
   assert.fail(`never: ${what}`);
 }
+
+test("evaluator: a command's sandbox hardly gets the processor: it waits, and gives the verdict", async () => {
+  const sandbox = await openSandbox("wasm", 1);
+  try {
+    await sandbox.run(task(ECHO));
+    const [{ pid }] = runProcesses(process.pid);
+    let hasEnded = false;
+    const running = sandbox.run(task(ENDLESS, "", 100)).finally(() => (hasEnded = true));
+    // A node's sandbox gives up on this run after 42 s.
+    for (const endMs = Date.now() + 50_000; Date.now() < endMs; await delay(4)) {
+      if (hasEnded) break;
+      process.kill(pid, "SIGSTOP");
+      await delay(600);
+      if (!hasEnded) process.kill(pid, "SIGCONT");
+    }
+    const { verdict, compileLog } = await running;
+    assert.equal(verdict, "TLE", compileLog);
+  } finally {
+    await sandbox.close();
+  }
+});
 
 test("evaluator: cancelled while running: rejects with the reason, the next job runs, no process is left", async () => {
   const sandbox = await createWasmSandbox({ workers: 1, cacheDirectory });
