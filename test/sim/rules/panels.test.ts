@@ -97,6 +97,25 @@ test("panels: a trusted judge's signature alone is a proof", () => {
   assert.deepEqual(finding, { quorum: 1, members: 1, fault: undefined });
 });
 
+test("probation: an evaluator errs twice where no panel can be drawn, and three correct results release it", () => {
+  const s = begin({ participants: 5, clusterSize: 5, redundancy: 5, reruns: "none" });
+  const judge = (count) => {
+    for (let done = 0; done < count; done += 1) {
+      s.submit(1);
+      wait(s, 1);
+    }
+    return s.notices.flatMap(({ type, seenBy }) =>
+      seenBy === 0 && /^(quarantined|released)$/.test(type) ? [type] : [],
+    );
+  };
+  const { cluster, leaders } = s.state(1).live.sessions[0];
+  const faulty = range(2, 5).find((node) => node !== s.leader() && s.id(node) !== leaders.get(cluster).leader);
+  const stopLying = lie(s, [faulty]);
+  assert.deepEqual([judge(1), judge(1)], [[], ["quarantined"]]);
+  stopLying();
+  assert.deepEqual([judge(2), judge(1)], [["quarantined"], ["quarantined", "released"]]);
+});
+
 test("standings: one team's part and the changes agree with the whole, and hide a rival's frozen verdict", () => {
   const s = begin({ participants: 3 });
   const early = s.submit(1);
