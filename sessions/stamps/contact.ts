@@ -4,7 +4,8 @@
  */
 import { endOf, isOverForAll, withOvertime } from "../../protocol/contest/index.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
-import { codec, type NodeId, STORED } from "../../protocol/model/index.ts";
+import type { FactBook } from "../../protocol/ledger/facts/state.ts";
+import { codec, type Hash, type NodeId, STORED } from "../../protocol/model/index.ts";
 import { INSTANT_MAX } from "../../protocol/model/messages/manifest.ts";
 import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
 import { lastHeardAt, setTimer, store } from "../effects.ts";
@@ -14,7 +15,7 @@ import type { Live, Machine } from "../state.ts";
 import { IN_FLIGHT_MS } from "./outages.ts";
 import { recountUnlogged, signStamp } from "./signing.ts";
 import { bookToStamp, mayStampNow, stampLate } from "./stamping.ts";
-import { type Contact, CONTACT_TIMER } from "./state.ts";
+import { type Contact, CONTACT_TIMER, isBeingStamped } from "./state.ts";
 import type { Outage } from "../../protocol/model/messages/facts.ts";
 import { stampIn } from "../../protocol/result/reading.ts";
 import { unloggedOf } from "../unlogged/set.ts";
@@ -52,8 +53,22 @@ export function startWatchingContact(m: Machine, live: Live): void {
   setTimer(m, CONTACT_TIMER, 0);
   // This machine may have been stopped before it could look at the last stamps that came late.
   const sinceAt = live.chain.committed.at - AFTERMATH_MS;
-  for (const [id, stamps] of book.result.councilStamps)
-    if (stamps.length > 1 && stamps.some(({ at }) => at >= sinceAt)) m.stamping.late.add(id);
+  for (const [id, stamps] of book.result.councilStamps) {
+    const isRecentlyRetimed = stamps.length > 1 && stamps.some(({ at }) => at >= sinceAt);
+    if (isRecentlyRetimed || mayHaveMissed(m, book, id)) m.stamping.late.add(id);
+  }
+}
+
+/**
+ * Suppose that the sage comes back from an outage, and Ann sends it her submission again. It stamps that with the
+ * present time, then finds her earlier receipt in the log, and crashes before it has named the receipt in its outage.
+ * The submission has a stamp, so nothing else would make the sage look at it again.
+ */
+function mayHaveMissed(m: Machine, { result }: FactBook, id: Hash): boolean {
+  const hasLoggedStamp = result.marks.get(id)?.some(({ stamp }) => stamp.by === m.self) === true;
+  if (!hasLoggedStamp && !isBeingStamped(m.stamping, id)) return false;
+  const awaySince = m.stamping.contact.inTouchAt - IN_FLIGHT_MS;
+  return (result.councilStamps.get(id) ?? []).some(({ at }) => at >= awaySince);
 }
 
 export function onContactTimer(m: Machine, live: Live): void {
