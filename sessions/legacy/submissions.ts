@@ -24,7 +24,12 @@ import {
   takesTime,
   vouchForCouncil,
 } from "../submissions/attesting.ts";
-import { believedReplacements, cutOffSince, mayStillDeliver } from "../submissions/cut-off-council.ts";
+import {
+  believedReplacements,
+  councilsOfLostBranch,
+  cutOffSince,
+  mayStillDeliver,
+} from "../submissions/cut-off-council.ts";
 import { hasMissedReceipt } from "../submissions/intake.ts";
 import { hasGrace } from "../submissions/last-moment.ts";
 import { doubtRefusal, endWait, isReminderEnough, needsAttestation } from "../submissions/outbox.ts";
@@ -56,6 +61,7 @@ export const SUBMISSIONS: readonly Difference<SessionRulebook>[] = [
     ...history.recoveries,
     ...history.replacements,
   ]),
+  before("facts").replace(councilsOfLostBranch, () => []),
   before("facts").replace(cutOffSince, () => 0),
   before("facts").replace(mayStillDeliver, (m, live, index) =>
     isFresh(forkAt(m, live, index), live.ledger.history, live.chain.committed.head, m.now),

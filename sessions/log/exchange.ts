@@ -51,8 +51,9 @@ export function takeFacts(m: Machine, live: Live, branch: LostBranch, lost: Fact
   const book = bookToStamp(m, live);
   const outage = book && outageOf(m, live, branch);
   if (book !== undefined) admitStrangers(m, live, branch, facts);
+  const councils = recentCouncils(branch.ledger, branch.blocks.at(-1)?.at ?? m.now);
+  if (book === undefined && branch.isOwn) believeCouncils(m, live, councils);
   if (book !== undefined && outage !== undefined) {
-    const councils = recentCouncils(branch.ledger, branch.blocks.at(-1)?.at ?? m.now);
     believeCouncils(
       m,
       live,

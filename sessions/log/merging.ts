@@ -16,6 +16,7 @@ export function mergeWaitMs(m: Machine): number {
 /**
  * This sage believes the times of a losing branch. A council that only that branch had may have attested submissions
  * which never got a receipt there, and the log cannot verify that proof. For a short time, the sage therefore does.
+ * A member that has left the branch remembers its councils too, so that it knows which proofs to show to the sage.
  */
 export function believeCouncils(m: Machine, { forks }: Live, councils: readonly CutOffCouncil[]): void {
   forks.droppedCouncils = { until: m.now + mergeWaitMs(m), councils };

@@ -6,6 +6,7 @@ import { attestedTime, attestingSince, type CutOffCouncil, recentCouncils } from
 import { councilBackAt, isFresh, type LoggedRecovery } from "../../protocol/ledger/forks.ts";
 import { type Hash, type Instant, type NodeId, rule } from "../../protocol/model/index.ts";
 import { forkAt } from "../log/forks.ts";
+import { believedCouncils } from "../log/merging.ts";
 import { outageSince, timeBefore } from "../stamps/outages.ts";
 import type { Live, Machine } from "../state.ts";
 
@@ -59,8 +60,18 @@ export const mayStillDeliver = rule((m: Machine, live: Live, index: number): boo
   return m.now - (councilBackAt(fork, history) ?? m.now) <= DELIVERY_MS;
 });
 
+/**
+ * The councils of a losing branch. Suppose that the lab elects a new council during a split, and it attests Ann's
+ * submission just before the rooms meet. The winning log has never heard of that council, so only a sage can use her
+ * proof.
+ */
+export const councilsOfLostBranch = rule((m: Machine, live: Live): Councils => {
+  return believedCouncils(m, live);
+});
+
 export function wasOnCutOffCouncil(m: Machine, live: Live, node: NodeId): boolean {
-  return cutOffCouncils(m, live, ({ council }) => council.includes(node)).length > 0;
+  const hasNode = ({ council }: CutOffCouncil): boolean => council.includes(node);
+  return councilsOfLostBranch(m, live).some(hasNode) || cutOffCouncils(m, live, hasNode).length > 0;
 }
 
 export interface CouncilProof {
@@ -86,8 +97,9 @@ export function cutOffProof(m: Machine, live: Live, id: Hash): CouncilProof | un
   return earliestProof(m, live, id, cutOffCouncils(m, live, isEarlier));
 }
 
+/** A time that this node can prove to a sage, but not to the log. */
 export function cutOffTime(m: Machine, live: Live, id: Hash): Instant | undefined {
-  return cutOffProof(m, live, id)?.at;
+  return (cutOffProof(m, live, id) ?? earliestProof(m, live, id, councilsOfLostBranch(m, live)))?.at;
 }
 
 function timeBy({ now }: Machine, { ledger, attested }: Live, id: Hash, councils?: Councils): number {

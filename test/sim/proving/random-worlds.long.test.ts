@@ -34,8 +34,7 @@ describe("simulator: random worlds, long", () => {
         const result = runScenario(scenario);
         if (runScenario(scenario).traceHash !== result.traceHash) failed.push(`seed ${seed}: another trace hash`);
         for (const [state, count] of Object.entries(result.sometimes)) seen.set(state, (seen.get(state) ?? 0) + count);
-        if (result.failure !== undefined)
-          failed.push(`dikast sim replay ${seed} --worlds faults: ${result.failure.what}`);
+        if (result.failure !== undefined) failed.push(`drawScenario(${seed}): ${result.failure.what}`);
       }
       assert.deepEqual(failed, []);
     });

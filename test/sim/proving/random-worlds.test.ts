@@ -23,7 +23,7 @@ describe("simulator: random worlds", () => {
     // The recorded runs show that each of them repeats exactly.
     it(`seed ${seed}: every invariant holds`, () => {
       const { failure } = runScenario(drawScenario(seed));
-      assert.equal(failure, undefined, `dikast sim replay ${seed} --worlds faults: ${failure?.what}`);
+      assert.equal(failure, undefined, `drawScenario(${seed}): ${failure?.what}`);
     });
   }
 

@@ -5,6 +5,7 @@ import { scenarioOf } from "../../../bench/colluders/contest.ts";
 import { submissionIdOf } from "../../../protocol/model/index.ts";
 import { EPOCH_MS, results, runScenario } from "../../../sim/index.ts";
 import { campaignScenario } from "../../../sim/randomized/campaign.ts";
+import { drawScenario } from "../../../sim/randomized/generate.ts";
 import { begin } from "../forks/script.ts";
 import { contest, everyone, plotOf } from "./attacks.ts";
 
@@ -28,6 +29,7 @@ const SEEDS = [
   ["only a removed machine has stamped a receipt of the losing branch", 93_600_356, "mixed"],
   ["a cheater hides late work from a rejudging", 93_500_440, "hardest"],
   ["another room adds final tests to a contest that is already final", 93_601_855, "mixed"],
+  ["a council that only the losing branch had has attested a submission", 93_602_067, "mixed"],
 ] as const;
 
 for (const [situation, seed, worlds] of SEEDS) {
@@ -35,6 +37,10 @@ for (const [situation, seed, worlds] of SEEDS) {
     assert.equal(runScenario(campaignScenario(seed, worlds, 7)).failure, undefined);
   });
 }
+
+test("found by a campaign: the sage crashes between its own stamp and naming an earlier receipt", () => {
+  assert.equal(runScenario(drawScenario(10_012)).failure, undefined);
+});
 
 for (const [situation, seed, percent] of [
   ["cheaters make a dead letter of an honest solution", 7, 50],
