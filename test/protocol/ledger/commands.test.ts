@@ -119,7 +119,7 @@ test("commands: what they name must exist, and they must change something", () =
     [{ type: "accept-time", submission: judged.id, at: minute(0) - 1 }, "not-started"],
     [{ type: "switch-sandbox", judgeProfile: UNKNOWN }],
     [{ type: "switch-sandbox", judgeProfile: PROFILE }, "nothing-selected"],
-    [{ type: "correct-clock", machine: SAGE.id }],
+    [{ type: "correct-clock", machine: SAGE.id, byMs: 0 }],
     [{ type: "correct-clock", machine: ANN.id }, "unknown-node"],
     [{ type: "reject-outage", machine: SAGE.id, from: 0, out: true }, "nothing-selected"],
     [{ type: "discard" }],
@@ -165,6 +165,30 @@ test("commands: the clock can be paused while anyone competes, and no end moves 
   assertRefusals(log.at(90), [[PAUSE, "over"]]);
   log.at(80).order(PAUSE);
   assertRefusals(log, [[PAUSE, "paused"], [{ type: "resume" }]]);
+});
+
+test("commands: a clock's correction must cover some of its stamps, and move none a minute beyond the start or now", () => {
+  const log = newLog().at(30);
+  const items = [10, 20].map((minutes) => ({ fact: hashOfText(`${minutes}`), at: minute(minutes) }));
+  log.addStandby();
+  log.carry(sign(SAGE, "stamp", { previous: null, at: log.now, items }), "fact");
+  const correction = (byMs, more = {}) => ({
+    type: "correct-clock",
+    machine: SAGE.id,
+    from: minute(10),
+    until: minute(20),
+    byMs,
+    ...more,
+  });
+  assertRefusals(log.at(25), [
+    [correction(11 * MINUTE)],
+    [correction(11 * MINUTE + 1), "in-future"],
+    [correction(-11 * MINUTE)],
+    [correction(-11 * MINUTE - 1), "before-start"],
+    [correction(1, { machine: STANDBY.id }), "no-times"],
+    [correction(1, { from: minute(11), until: minute(19) }), "no-times"],
+  ]);
+  assertRefusals(log.at(31), [[correction(12 * MINUTE)]]);
 });
 
 test("commands: a manual freeze can be lifted at any time, and the scheduled one only after the end", () => {

@@ -84,7 +84,7 @@ test("assignments: a leader that chooses another cluster than the loads do is ex
   ]);
   assert.deepEqual(
     [outcomes(log.commit(biased)), log.ledger.quarantine.suspended.get(SAGE.id)],
-    [["not-least-loaded"], 2],
+    [["not-least-loaded"], 1],
   );
   assert.deepEqual([toSages(true), toSages(false)], ["assigned", "not-least-loaded"]);
 });
@@ -327,7 +327,7 @@ test("evidence: it excludes a member once, and only with proof", () => {
     ],
     ["no-proof", "excluded", "excluded-already", "not-in-roster", "not-in-roster", "a-sage"],
   );
-  assert.deepEqual([...log.ledger.quarantine.suspended], [[ANN.id, 2]]);
+  assert.deepEqual([...log.ledger.quarantine.suspended], [[ANN.id, 1]]);
   assert.deepEqual(
     ["double-ack", "hidden-block", "fork"].map((offence) => accuse(newLog({ protocol: 2 }), ANN, true, offence)),
     ["old-protocol", "old-protocol", "no-proof"],

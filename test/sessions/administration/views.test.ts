@@ -463,7 +463,8 @@ const FAILURES = `
   no-dead-letter unknown-node unknown-submission not-earlier unjudged unanswered cannot-settle other-board no-secrets
   wrong-key contestant unknown-judge still-frozen not-final published open-tests final-tests-begun final-tests-due
   no-reason not-judged not-overridden bad-points wrongly-sealed no-window not-a-contestant started-already no-start
-  no-restarts no-withdrawals needs-protocol-7 bad-adjustment too-many-prints start-paused too-many`;
+  no-restarts no-withdrawals needs-protocol-7 bad-adjustment too-many-prints start-paused too-many
+  no-times before-start in-future`;
 
 test("refusals: each code has a sentence of its own", () => {
   const { ledger } = loggedNode().live;
