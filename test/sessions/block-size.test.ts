@@ -31,9 +31,9 @@ function nextBlock(queue, manifest = {}) {
 }
 
 const queueOf = (length) => [receipt("first"), verdict(), entry(), verdict(), ...many(length - 4, () => entry())];
+const start = (length) => nextBlock(queueOf(length)).types.slice(0, 4);
 
 test("block size: in a long queue, verdicts overtake receipts, but nothing else", () => {
-  const start = (length) => nextBlock(queueOf(length)).types.slice(0, 4);
   assert.deepEqual(start(APPEND_BODIES_MAX), ["receipt", "verdict", "question", "verdict"]);
   assert.deepEqual(start(APPEND_BODIES_MAX + 1), ["verdict", "receipt", "question", "verdict"]);
 });

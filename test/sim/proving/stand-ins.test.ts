@@ -22,6 +22,8 @@ function deserted(seed: number, late: readonly ReturnType<typeof work>[]): Conte
     clusterSize: 3,
     councilSize: 3,
     sessionMs: 20_000,
+    // Slow heartbeats only save processor time.
+    timing: { heartbeatMs: 600, suspectMs: 1800, deadMs: 2500 },
     disputers: "wronged",
     evaluatorRoles: Object.fromEntries(COLLUDERS.map((node) => [node, "colluding" as const])),
     workload: [...Array.from({ length: 40 }, (_, index) => work(5000 + index * 2000, STAYING + (index % 9))), ...late],
