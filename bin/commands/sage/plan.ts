@@ -307,8 +307,11 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Ser
     "start",
     ...(root === rootDirectory({}) ? [] : ["--data-dir", root]),
   ]);
-  if (node.status().startsAt === null && node.status().phase !== "running" && node.status().phase !== "ended")
-    output.say(`${when}, start the contest with: ${start}\n`);
+  if (node.status().startsAt === null && node.status().phase !== "running" && node.status().phase !== "ended") {
+    output.say(`${when}, start the contest with:\n`);
+    // `say` would break a long command, which could then not be copied.
+    print(`  ${start}\n`);
+  }
 }
 
 /** Events that an organizer always sees. Votes, leaders and verdicts need --verbose. */
