@@ -21,7 +21,7 @@ function agreementOf(self) {
 
 export function loggedNode(signer = SAGE, overrides = {}, { size = 6, ...config } = {}) {
   const manifest = manifestWith(overrides);
-  const list = memberListWith(size);
+  const list = memberListWith(size, manifest.judgeProfile);
   const m = createParticipant({
     contest,
     signer,

@@ -112,9 +112,11 @@ export function manifestWith(overrides) {
   });
 }
 
-export function memberListWith(size) {
+export function memberListWith(size, judgeProfile = PROFILE) {
   const guests = [GUS, GWEN].map(({ id }, index) => ({ id, displayName: `guest ${index}` }));
-  return { ...memberListOf(MEMBERS.slice(0, size)), guests };
+  const list = memberListOf(MEMBERS.slice(0, size));
+  const members = list.members.map((each) => ({ ...each, capabilities: { ...each.capabilities, judgeProfile } }));
+  return { ...list, members, guests };
 }
 
 export function newLog(overrides = {}, size = 6) {
