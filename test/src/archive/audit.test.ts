@@ -51,11 +51,21 @@ async function* streamOf(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   for (let from = 0; from < bytes.length; from += 10_000) yield bytes.subarray(from, from + 10_000);
 }
 
+/** Most audits here are of the same archive with one byte changed, so each signature is verified only once. */
+const verified = new Map<string, boolean>();
+const verifier = {
+  verify(digest, signature, signer) {
+    const key = Buffer.concat([digest, signature]).toString("hex") + signer;
+    if (!verified.has(key)) verified.set(key, fastVerifier.verify(digest, signature, signer));
+    return verified.get(key);
+  },
+};
+
 let audits = 0;
 async function audit(bytes: Uint8Array, options: Partial<AuditOptions> = {}): Promise<AuditResult> {
   audits += 1;
   const own = path.join(directory, `audit ${audits}`);
-  const result = await auditArchive(streamOf(bytes), { verifier: fastVerifier, directory: own, ...options });
+  const result = await auditArchive(streamOf(bytes), { verifier, directory: own, ...options });
   await rm(own, { recursive: true, force: true });
   return result;
 }

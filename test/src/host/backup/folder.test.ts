@@ -19,8 +19,10 @@ import { forgottenRecord } from "../../../../protocol/model/forgotten.ts";
 import { keptBackupIn, saveMembership } from "../../../../src/node/config/index.ts";
 import { MACHINE, openStore, section } from "../../../../src/node/store/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
+import { useQuickKeys } from "./laptop.ts";
 
 async function laptop(t) {
+  useQuickKeys(t);
   const directory = await temporaryDirectory(t);
   const [root, stick] = [path.join(directory, "data"), path.join(directory, "USB stick")];
   await Promise.all([mkdir(root), mkdir(stick)]);

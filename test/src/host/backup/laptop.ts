@@ -1,6 +1,8 @@
 /** A data directory with real stores, bundles and classes, but without nodes. */
+import crypto from "node:crypto";
 import { fstatSync, statSync } from "node:fs";
 import { mkdir, open } from "node:fs/promises";
+import { syncBuiltinESMExports } from "node:module";
 import path from "node:path";
 import { keyOf } from "../../../../src/host/key.ts";
 import { hashOfText } from "../../../../protocol/model/index.ts";
@@ -9,7 +11,20 @@ import { freePlace, saveMembership } from "../../../../src/node/config/index.ts"
 import { openStore } from "../../../../src/node/store/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 
+const { scrypt } = crypto;
+
+/** Deriving a key from a passphrase is slow on purpose. details.test.ts checks the real parameters. */
+export function useQuickKeys(t) {
+  crypto.scrypt = (passphrase, salt, length, _options, done) => scrypt(passphrase, salt, length, { N: 2 }, done);
+  syncBuiltinESMExports();
+  t.after(() => {
+    crypto.scrypt = scrypt;
+    syncBuiltinESMExports();
+  });
+}
+
 export async function laptop(t) {
+  useQuickKeys(t);
   const directory = await temporaryDirectory(t);
   const at = (...names) => path.join(directory, ...names);
   await Promise.all([mkdir(at("data")), mkdir(at("stick"))]);

@@ -1,0 +1,112 @@
+/** What the API does on a caller's behalf when the machine refuses to finalize. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { refusalText } from "../../../protocol/model/doubts.ts";
+import { ApiError } from "../../../src/api/client/errors.ts";
+import { nodeAddresses } from "../../../src/api/handlers/addresses.ts";
+import {
+  afterConfirmations,
+  afterMissedRejudgings,
+  despiteStoppedJudge,
+  waitForWarmUp,
+} from "../../../src/api/handlers/finalizing.ts";
+import { withMachineNames } from "../../../src/api/handlers/guarded.ts";
+import { ContestLogBuilder } from "../../support/contest-maker.ts";
+import { instantWaits } from "../../support/instant-waits.ts";
+
+const FINALIZE = { type: "finalize" };
+const DONE = { type: "ordered" };
+const refusal = (code, details) => new ApiError(code, "refused", { details });
+
+/** Two verdicts of peers, which no one has confirmed. */
+const { ledger } = new ContestLogBuilder({ participants: 5, submissions: 2, perBlock: 2 }).audit;
+const node = { state: { live: { ledger, rulebook: new Map() } } };
+
+/** A machine that throws these errors in turn, and then obeys. `sent` has the commands that it got. */
+function refusing(...errors) {
+  const sent = [];
+  async function send(command) {
+    sent.push(command);
+    if (errors.length > 0) throw errors.shift();
+    return DONE;
+  }
+  return { send, sent };
+}
+
+test("finalizing: a script's only judge has stopped: it finalizes without confirmations, and is warned", async () => {
+  const { send, sent } = refusing(refusal("DIKAST_UNCONFIRMED", { lacksOnlyJudge: true }));
+  const warning = "2 of 2 verdicts could not be confirmed and may be false: no trusted judge is running";
+  assert.deepEqual(await despiteStoppedJudge(node, FINALIZE, send), { ...DONE, warning });
+  assert.deepEqual(await despiteStoppedJudge(node, FINALIZE, send), DONE);
+  assert.deepEqual(sent, [FINALIZE, { ...FINALIZE, skipConfirmations: true }, FINALIZE]);
+});
+
+test("finalizing: a person who can be asked, another command and another refusal get no such help", async () => {
+  const stopped = refusal("DIKAST_UNCONFIRMED", { lacksOnlyJudge: true });
+  for (const [command, error] of [
+    [{ ...FINALIZE, skipConfirmations: false }, stopped],
+    [{ type: "unfreeze" }, stopped],
+    [FINALIZE, refusal("DIKAST_UNCONFIRMED")],
+    [FINALIZE, refusal("DIKAST_UNCONFIRMED", {})],
+    [FINALIZE, Object.assign(new Error("not a refusal"), { details: stopped.details })],
+  ]) {
+    await assert.rejects(despiteStoppedJudge(node, command, refusing(error).send), error);
+    await assert.rejects(afterMissedRejudgings(node, command, refusing(error).send), error);
+  }
+  assert.equal(await afterMissedRejudgings(node, FINALIZE, refusing().send), DONE);
+});
+
+test("finalizing: while verdicts are being confirmed, the command is repeated until it succeeds", async (t) => {
+  const clock = instantWaits(t);
+  const idle = { ledger: { ...ledger, submissions: new Map() } };
+  const context = { node: { state: { self: "sage", live: idle } }, signal: t.signal };
+  const { send, sent } = refusing(refusal("DIKAST_CONFIRMING"), refusal("DIKAST_CONFIRMING"));
+  assert.deepEqual([await afterConfirmations(context, send), sent.length, clock.ms], [DONE, 3, 400]);
+  for (const error of [refusal("DIKAST_UNCONFIRMED"), Object.assign(new Error("other"), { code: "DIKAST_CONFIRMING" })])
+    await assert.rejects(afterConfirmations(context, refusing(error).send), error);
+});
+
+test("finalizing: the caller leaves during a wait: nothing is finalized", async (t) => {
+  instantWaits(t);
+  const gone = new Error("gone");
+  const context = { node: { ...node, isWarmingUp: true }, signal: AbortSignal.abort(gone) };
+  const { send, sent } = refusing(refusal("DIKAST_CONFIRMING"));
+  await assert.rejects(afterConfirmations(context, send), gone);
+  await assert.rejects(waitForWarmUp(context, FINALIZE), gone);
+  await waitForWarmUp(context, { type: "unfreeze" });
+  assert.equal(sent.length, 1);
+});
+
+test("the guard's refusal names a machine as its organizers do", async () => {
+  const desk = new Map([["name/b", { value: "Ben's laptop" }]]);
+  const named = (outcome) => withMachineNames({ organizing: { desk } }, outcome);
+  const given = [
+    { type: "silent", node: "a", name: "a" },
+    { type: "ahead", node: "b", name: "b" },
+    { type: "merging" },
+  ];
+  const doubts = given.with(1, { ...given[1], name: "Ben's laptop" });
+  await assert.rejects(named(Promise.reject(refusal("DIKAST_CUT_OFF", { step: "finalize", doubts: given }))), {
+    code: "DIKAST_CUT_OFF",
+    message: refusalText("finalize", doubts),
+    details: { step: "finalize", doubts },
+  });
+  await assert.rejects(named(Promise.reject(refusal("DIKAST_CUT_OFF", { step: "unfreeze" }))), {
+    details: { step: "unfreeze", doubts: [] },
+  });
+  for (const error of [refusal("DIKAST_OTHER"), refusal("DIKAST_OTHER", {}), new Error("other")])
+    await assert.rejects(named(Promise.reject(error)), error);
+  assert.equal(await named(Promise.resolve(DONE)), DONE);
+});
+
+test("addresses of nodes: they are read as people type them, and a mistake is quoted briefly", () => {
+  assert.deepEqual(nodeAddresses(" 192.0.2.7:9000,192.0.2.8:1\n"), ["/ip4/192.0.2.7/tcp/9000", "/ip4/192.0.2.8/tcp/1"]);
+  for (const [typed, quoted] of [
+    ["", ""],
+    ["? ".repeat(99), "? ".repeat(50)],
+  ])
+    assert.throws(() => nodeAddresses(typed), {
+      code: "DIKAST_API_MALFORMED",
+      message: `"${quoted}" is not a node's address, such as 192.0.2.7:9000`,
+    });
+});

@@ -1,0 +1,450 @@
+/** A host's service for guests: sessions, limits on logins, cached pages, private files and open pages. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
+import { codec, encodeMessage, GUEST_ENTRY_KIND, guestEntry, signMessage } from "../../../protocol/model/index.ts";
+import { Activity } from "../../../src/api/handlers/activity.ts";
+import { Devices } from "../../../src/api/handlers/devices.ts";
+import { presenceAt, visitsOf } from "../../../src/api/handlers/presence.ts";
+import { guestFolderOf } from "../../../src/api/handlers/problem-page.ts";
+import { guestAudience, ownerAudience } from "../../../src/api/service/audiences.ts";
+import { ANYONE } from "../../../src/api/service/events.ts";
+import { servedContests } from "../../../src/api/service/exams.ts";
+import { GuestService, isLargeOperation } from "../../../src/api/service/guest-service.ts";
+import { LoginGate } from "../../../src/api/service/login-gate.ts";
+import { LwwMap } from "../../../src/node/desk/index.ts";
+import { AdministeredContest } from "../../sessions/administration/network.ts";
+import { MemoryStore } from "../../support/memory-store.ts";
+import { signerNamed } from "../../support/signers.ts";
+
+const [ANN, BOB, STRANGER] = ["ann", "bob", "stranger"].map(signerNamed);
+const PAGES = ["http://192.0.2.1:8080"];
+const [HALL, HOME] = ["192.0.2.5", "198.51.100.5"];
+const LIMITED = { oneDevice: true, loginAddresses: "192.0.2.0/24" };
+const PICTURE = { path: "attachments/a.txt", bytes: Uint8Array.of(1) };
+
+/** A running contest with the guests Ann and Bob. */
+function contestWith(windowMs) {
+  const network = new AdministeredContest(3);
+  const { manifest, live } = network.state(0);
+  live.ledger.maps.guests
+    .set(ANN.id, { id: ANN.id, displayName: "Ann" })
+    .set(BOB.id, { id: BOB.id, displayName: "Bob" });
+  if (windowMs !== undefined)
+    for (const each of [manifest, live.ledger.administration.timeline]) each.windowMs = windowMs;
+  return network;
+}
+
+const ORDINARY = contestWith();
+const WINDOWS = contestWith(60_000);
+
+function hostOf(t, registration = {}, network = ORDINARY) {
+  const state = Object.assign(Object.create(network.state(0)), { problemKeys: { body: Uint8Array.of(1) } });
+  const listeners = new Set();
+  const resets = new Map();
+  const node = {
+    id: state.self,
+    contest: network.contest,
+    state,
+    manifest: () => ({ ...state.manifest, registration }),
+    status: () => ({ evaluating: 0, queued: 0, registered: 2 }),
+    problemNamed: () => undefined,
+    statement: t.mock.fn(async (id) => ({ id, name: "Hello", files: [PICTURE] })),
+    command: t.mock.fn(() => () => {}),
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    organizing: {
+      isOrganizer: true,
+      desk: new LwwMap(new MemoryStore(), () => {}),
+      organizers: () => [],
+      roster: { recordOf: () => null },
+      logins: { newerKeyOf: (team) => resets.get(team), areOffered: async () => true },
+    },
+  };
+  const options = { node, dataDirectory: "unused", version: "1", activity: new Activity() };
+  const service = new GuestService(options);
+  service.open(PAGES);
+  t.after(() => service.close());
+  const call = (name, request, session = null, address = HALL) =>
+    service.call(name, request, { signal: t.signal, session, address });
+
+  async function browserOf(guest, device = "desk", address = HALL) {
+    const body = codec.encode(guestEntry, { host: node.id, at: state.now });
+    const entry = Buffer.from(encodeMessage(signMessage(guest, node.contest, GUEST_ENTRY_KIND, body))).toString(
+      "base64",
+    );
+    const { session, ...entered } = await call("enter", { entry, device }, null, address);
+    const events = [];
+    return {
+      session,
+      entered,
+      events,
+      call: (name, request = {}) => call(name, request, session, address),
+      listen() {
+        const stop = service.listen(session, (event) => events.push(event), false, address);
+        t.after(stop);
+        return stop;
+      },
+    };
+  }
+
+  const notify = (notice) => [...listeners].forEach((listener) => listener(notice));
+  return { ...options, options, service, state, listeners, resets, call, browserOf, notify };
+}
+
+const openProblem = async (browser, problem = "hello") => (await browser.call("problem-page", { problem })).page;
+const refusedFor = (message) => ({ code: "DIKAST_LOGIN_REFUSED", status: 403, message });
+
+test("guest service: opening and closing it are announced, and closing ends every session", async (t) => {
+  const { service, node, browserOf, listeners, options } = hostOf(t);
+  const ann = await browserOf(ANN);
+  const isServed = () => [...servedContests].some((each) => each.node === node);
+  service.open(PAGES);
+  assert.deepEqual([service.addresses, service.contest, listeners.size, isServed()], [PAGES, node.contest, 1, true]);
+  service.close();
+  assert.deepEqual([service.addresses, listeners.size, isServed()], [[], 0, false]);
+  const isOff = { code: "DIKAST_GUESTS_OFF", message: "this node does not serve guests" };
+  await assert.rejects(ann.call("status"), isOff);
+  assert.throws(() => ann.listen(), isOff);
+  service.open(PAGES);
+  await assert.rejects(ann.call("status"), { code: "DIKAST_GUEST_UNKNOWN", message: /no session with this host/ });
+  const silent = new GuestService(options, { isAnnounced: false });
+  assert.deepEqual(silent.addresses, []);
+  silent.close();
+  assert.deepEqual(
+    node.command.mock.calls.map(({ arguments: [command] }) => command),
+    [PAGES, PAGES, [], PAGES].map((pages) => ({ type: "serve-guests", pages })),
+  );
+});
+
+test("guest service: only registered keys count as guests, and only reading the problems is a visit", async (t) => {
+  const { service, node, browserOf, call, activity } = hostOf(t);
+  const touch = t.mock.method(activity, "touch").mock;
+  const [ann, bob, stranger] = [await browserOf(ANN), await browserOf(BOB), await browserOf(STRANGER)];
+  assert.deepEqual([ann.entered, stranger.entered.name], [{ type: "entered", isReset: false, name: "Ann" }, null]);
+  assert.deepEqual([service.count, touch.callCount(), presenceAt(node).online], [2, 3, []]);
+  assert.equal((await bob.call("status")).status.node, BOB.id);
+  for (const browser of [ann, stranger]) await openProblem(browser);
+  assert.deepEqual(presenceAt(node).online, [BOB.id, ANN.id]);
+  assert.deepEqual(
+    [ANN, BOB, STRANGER].map(({ id }) => visitsOf(node, id).length),
+    [1, 0, 0],
+  );
+  await assert.rejects(call("status", {}), { code: "DIKAST_GUEST_UNKNOWN" });
+  for (const name of ["order", "made-up"]) await assert.rejects(ann.call(name), /there is no operation/);
+});
+
+test("guest service: it describes its contest for the list at the guests' address", async (t) => {
+  const { service, state, node, browserOf } = hostOf(t);
+  const { hasLogins, ...described } = service.describe();
+  assert.deepEqual([described, await hasLogins()], [{ name: state.manifest.name, stage: "running" }, true]);
+  assert.deepEqual([service.others(), service.takesAnswers, await service.toolchain("c")], [[], false, undefined]);
+  const { session } = await browserOf(ANN);
+  const { startsAt } = state.live.basis;
+  const stages = [-1, 0, 599_999, 600_000].map((ms) => {
+    node.stateNow = () => Object.assign(Object.create(state), { now: startsAt + ms });
+    return [service.describe().stage, service.isLastMinute(session)];
+  });
+  assert.deepEqual(stages, [
+    ["upcoming", false],
+    ["running", false],
+    ["running", true],
+    ["finished", false],
+  ]);
+  node.forBrowsers = { toolchain: async (language) => `files for ${language}` };
+  node.manifest = () => ({ problems: [{}, { outputOnly: {} }] });
+  assert.deepEqual([service.takesAnswers, await service.toolchain("c")], [true, "files for c"]);
+  node.manifest = () => null;
+  assert.equal(service.takesAnswers, false);
+  assert.deepEqual(["present", "status", "made-up"].map(isLargeOperation), [true, false, false]);
+});
+
+test("guest service: a statement is rendered once for everyone, until it fails or its problem is replaced", async (t) => {
+  const { node, browserOf, notify } = hostOf(t);
+  const [ann, bob] = [await browserOf(ANN), await browserOf(BOB)];
+  const reads = node.statement.mock;
+  reads.mockImplementationOnce(() => Promise.reject(new Error("still sealed")));
+  await assert.rejects(openProblem(ann), /still sealed/);
+  assert.deepEqual(await openProblem(ann), await openProblem(bob));
+  assert.deepEqual([(await openProblem(ann, "other")).id, reads.callCount()], ["other", 3]);
+  for (const [type, count] of [
+    ["notice-posted", 3],
+    ["progress", 3],
+    ["problem-replaced", 4],
+  ]) {
+    notify({ type });
+    await openProblem(bob);
+    assert.equal(reads.callCount(), count, type);
+  }
+  for (const browser of [ann, bob]) await browser.call("file", { problem: "hello", path: "a" });
+  assert.equal(reads.callCount(), 6, "other replies are not cached");
+});
+
+test("guest service: with individual windows, the problems and their files are closed until Start", async (t) => {
+  const { browserOf, service, node } = hostOf(t, {}, WINDOWS);
+  const ann = await browserOf(ANN);
+  await assert.rejects(openProblem(ann), { code: "DIKAST_NOT_STARTED", message: /press Start first/ });
+  assert.equal((await ann.call("status")).type, "status");
+  assert.equal(await service.file("hello", PICTURE.path), undefined);
+  assert.equal(await service.file(guestFolderOf(node, "hello"), PICTURE.path), PICTURE);
+  assert.equal(await hostOf(t).service.file("hello", PICTURE.path), PICTURE);
+});
+
+test("limited logins: reading the problems takes the place, and other devices and addresses are refused", async (t) => {
+  const { browserOf, node } = hostOf(t, LIMITED);
+  const early = await browserOf(ANN, "phone");
+  for (const name of ["status", "clarifications"]) await early.call(name);
+  await openProblem(await browserOf(ANN));
+  const [phone, home] = [await browserOf(ANN, "phone"), await browserOf(BOB, "desk", HOME)];
+  const { device, ...refusal } = phone.entered.refusal;
+  assert.deepEqual([early.entered.refusal, refusal], [undefined, { reason: "device", address: HALL }]);
+  const refusals = () => new Devices(node).view().teams.map((team) => team.refusals.map(({ reason }) => reason));
+  const isTied = refusedFor(
+    `this login is tied to another device; ask the organizers to move it here (device ${device}, address ${HALL})`,
+  );
+  for (const name of ["status", "clarifications"]) await assert.rejects(phone.call(name), isTied);
+  assert.deepEqual(refusals(), [[]], "a page that only looks at the results has made no attempt");
+  await assert.rejects(phone.call("present"), isTied);
+  await assert.rejects(openProblem(home), refusedFor(/^logins do not work from this network address/));
+  assert.deepEqual(refusals(), [["device"], ["address"]]);
+
+  assert.equal((await phone.call("hosts")).type, "hosts");
+  for (const name of ["register", "deliver", "save-drafts"])
+    await assert.rejects(phone.call(name), { code: "DIKAST_API_MALFORMED" }, `${name} is not limited`);
+});
+
+test("limited logins: a key without a login sees times and results, but nothing about the problems", async (t) => {
+  const stranger = await hostOf(t, LIMITED).browserOf(STRANGER);
+  assert.equal(stranger.entered.refusal, undefined);
+  await stranger.call("status");
+  for (const name of ["clarifications", "test-detail", "problem-page", "present"])
+    await assert.rejects(stranger.call(name), refusedFor(/^sign in to see this contest's problems/), name);
+});
+
+test("limited logins: a statement's files have an address of their own for each guest", async (t) => {
+  const { browserOf, service, node, resets } = hostOf(t, LIMITED);
+  const [own, other] = [await openProblem(await browserOf(ANN)), await openProblem(await browserOf(BOB))];
+  assert.deepEqual([own.folder.split("~")[1], other.folder.split("~")[1]], [ANN.id, BOB.id]);
+  assert.equal(await service.file(own.folder, PICTURE.path, HALL), PICTURE);
+  for (const address of [HOME, undefined])
+    await assert.rejects(service.file(own.folder, PICTURE.path, address), refusedFor(/network address/));
+  resets.set(ANN.id, "new key");
+  for (const folder of ["hello", guestFolderOf(node, "hello"), own.folder])
+    assert.equal(await service.file(folder, PICTURE.path, HALL), undefined);
+});
+
+const ENDED = { type: "ended", code: "DIKAST_LOGIN_RESET", message: LOGIN_RESET };
+
+test("open pages: they get the events with the class's names, and keep the contest in use until they close", async (t) => {
+  const { browserOf, notify, node, activity, state, listeners } = hostOf(t);
+  node.named = (value) => ({ ...value, isNamed: true });
+  const ann = await browserOf(ANN);
+  const stop = ann.listen();
+  notify({ type: "contest-changed" });
+  assert.deepEqual([activity.idleMs, visitsOf(node, ANN.id).length, ann.entered.isNamed], [0, 1, true]);
+  stop();
+  notify({ type: "contest-changed" });
+  const [hello, { status }, ...notices] = ann.events;
+  assert.deepEqual(hello, {
+    type: "hello",
+    state: "contest",
+    node: ANN.id,
+    version: "1",
+    at: state.now,
+    isNamed: true,
+  });
+  assert.deepEqual([status.node, notices.map(({ notice }) => notice)], [ANN.id, [{ type: "contest-changed" }]]);
+  assert.deepEqual([activity.idleMs > 0, listeners.size], [true, 1]);
+});
+
+test("open pages: a reset ends them with the next event, or within 2 s, and the old login no longer works", async (t) => {
+  t.mock.timers.enable({ apis: ["setInterval"] });
+  const { browserOf, notify, resets } = hostOf(t);
+  const [ann, bob] = [await browserOf(ANN), await browserOf(BOB)];
+  for (const browser of [ann, bob]) browser.listen();
+  t.mock.timers.tick(2000);
+  for (const { events } of [ann, bob]) events.length = 0;
+  resets.set(BOB.id, "new key");
+  t.mock.timers.tick(1999);
+  assert.deepEqual(bob.events, []);
+  t.mock.timers.tick(1);
+  assert.deepEqual([ann.events, bob.events], [[], [ENDED]]);
+  resets.set(ANN.id, "new key");
+  for (const type of ["contest-changed", "contest-changed"]) notify({ type });
+  assert.deepEqual([ann.events, bob.events], [[ENDED], [ENDED]]);
+  await assert.rejects(ann.call("status"), { code: ENDED.code, message: LOGIN_RESET });
+  assert.deepEqual((await browserOf(ANN)).entered, { type: "entered", isReset: true, name: null });
+});
+
+test("open pages: one whose team was released ends with the reason, and a closed one takes no place", async (t) => {
+  t.mock.timers.enable({ apis: ["setInterval"] });
+  const { browserOf, notify, node } = hostOf(t, LIMITED);
+  const [ann, bob] = [await browserOf(ANN), await browserOf(BOB)];
+  ann.listen();
+  bob.listen()();
+  const devices = new Devices(node);
+  for (const { id } of [ANN, BOB]) await devices.move(id, null);
+  t.mock.timers.tick(2000);
+  notify({ type: "contest-changed" });
+  const { type, code, message } = ann.events.at(-1);
+  assert.deepEqual([type, code], ["ended", "DIKAST_LOGIN_REFUSED"]);
+  assert.match(message, /tied to another device/);
+  assert.deepEqual(
+    devices.view().teams.map(({ refusals }) => refusals.length),
+    [1, 0],
+  );
+});
+
+const DESK = { device: "0123456789", address: HALL };
+
+test("login gate: a page is told why it is refused, unless signing in comes first", (t) => {
+  const { options, node } = hostOf(t, LIMITED);
+  const gate = new LoginGate(options);
+  const proxied = { ...DESK, address: "via 192.0.2.1" };
+  assert.deepEqual(gate.refusalOf(ANN.id, proxied), { reason: "proxy", device: "012345", address: proxied.address });
+  assert.throws(() => gate.admit(ANN.id, proxied, "work"), /--trusted-proxies/);
+  assert.equal(new Devices(node).view().teams[0].refusals[0].reason, "proxy");
+  node.organizing.roster.recordOf = () => ({});
+  assert.equal(gate.refusalOf(STRANGER.id, proxied), undefined, "it has a login, but has not registered yet");
+  gate.admit(STRANGER.id, DESK, "work");
+  node.organizing.isOrganizer = false;
+  assert.deepEqual(gate.refusalOf(STRANGER.id, DESK), { reason: "host", device: "012345", address: HALL });
+  assert.throws(() => gate.admit(BOB.id, DESK, "work"), /only at the organizers' address/);
+  assert.equal(new Devices(node).view().teams.length, 1);
+});
+
+for (const [situation, registration, elapsedMs, network, isTaken] of [
+  ["at the start", LIMITED, 0, ORDINARY, true],
+  ["in an exam without other limits", { exam: true }, 0, ORDINARY, true],
+  ["before the start", LIMITED, -1, ORDINARY, false],
+  ["after the end", LIMITED, 600_000, ORDINARY, false],
+  ["before her own window", LIMITED, 0, WINDOWS, false],
+  ["in a contest that limits only addresses", { loginAddresses: HALL }, 0, ORDINARY, false],
+] as const) {
+  test(`login gate: a guest who opens the problems ${situation} ${isTaken ? "takes" : "does not take"} her place`, (t) => {
+    const { options, node, state } = hostOf(t, registration, network);
+    state.now = state.live.basis.startsAt + elapsedMs;
+    new LoginGate(options).admit(ANN.id, DESK, "work");
+    const place = { team: ANN.id, displayName: "Ann", holder: { ...DESK, at: state.now }, refusals: [] };
+    assert.deepEqual(new Devices(node).view().teams, isTaken ? [place] : []);
+  });
+}
+
+test("login gate: during an exam, homework can be delivered but not read", (t) => {
+  const [exam, homework] = [{ exam: true }, {}].map((registration) => hostOf(t, registration));
+  for (const { node } of [exam, homework]) node.organizing.roster = { recordOf: () => ({}), teamsLike: () => [ANN.id] };
+  const gate = new LoginGate(homework.options);
+  gate.admit(ANN.id, DESK, "delivery");
+  assert.throws(
+    () => gate.admit(ANN.id, DESK, "overview"),
+    refusedFor(/^this contest is closed while you take an exam/),
+  );
+});
+
+test("devices: the desk keeps places, refusals and addresses under the keys that released versions read", async (t) => {
+  const { node, state } = hostOf(t, LIMITED);
+  const devices = new Devices(node);
+  const at = state.now;
+  const home = { device: "home", address: HOME };
+  for (const { id } of [ANN, STRANGER]) {
+    await devices.claim(id, DESK);
+    await devices.noteRefusal(id, home, "address");
+  }
+  await devices.setAddresses("192.0.2.0/25");
+  assert.deepEqual(
+    Object.fromEntries(node.organizing.desk.entries().map(({ key, value, by }) => [key, [JSON.parse(value), by]])),
+    {
+      [`device/${ANN.id}`]: [{ holder: { ...DESK, at } }, ""],
+      [`refused/${ANN.id}`]: [[{ ...home, at, reason: "address" }], ""],
+      "login-addresses": ["192.0.2.0/25", ""],
+    },
+  );
+  await node.organizing.desk.writeAll(
+    new Map([
+      ["device/erased", ""],
+      ["my-device/1", ""],
+    ]),
+    "",
+  );
+  const refusals = [{ ...home, at, reason: "address", isAllowed: false }];
+  assert.deepEqual(devices.view(), {
+    areLimited: true,
+    isOneDevice: true,
+    addresses: "192.0.2.0/25",
+    teams: [
+      { team: ANN.id, displayName: "Ann", holder: { ...DESK, at }, refusals },
+      { team: "erased", displayName: "erased", holder: null, refusals: [] },
+    ],
+  });
+  await assert.rejects(devices.move(ANN.id, "phone"), { code: "DIKAST_NOT_FOUND" });
+  await assert.rejects(devices.move(BOB.id, null), { code: "DIKAST_NOT_FOUND" });
+  assert.equal(devices.reasonAgainst(BOB.id, { ...DESK, device: "" }), "device");
+  assert.equal(devices.reasonAgainst(STRANGER.id, { ...DESK, device: "" }), undefined);
+});
+
+test("devices: a place that the team took itself does not exempt it from the addresses, and a reset frees it", async (t) => {
+  const { node, state } = hostOf(t, LIMITED);
+  const devices = new Devices(node);
+  await devices.claim(ANN.id, DESK);
+  await devices.setAddresses(HOME);
+  assert.equal(devices.reasonAgainst(ANN.id, DESK), "address");
+  await devices.setAddresses("");
+  const phone = { device: "phone", address: HOME };
+  assert.equal(devices.reasonAgainst(ANN.id, phone), "device");
+  const { ledger } = state.live;
+  const administration = { ...ledger.administration, teams: new Map([[ANN.id, { login: "new key" }]]) };
+  state.live = { ...state.live, ledger: { ...ledger, administration } };
+  assert.equal(devices.reasonAgainst(ANN.id, phone), undefined);
+  await devices.claim(ANN.id, phone);
+  assert.equal(devices.reasonAgainst(ANN.id, DESK), "device");
+});
+
+test("devices: before the contest is known nothing is limited, and before it starts no one is absent", (t) => {
+  const { node, state } = hostOf(t, { exam: true });
+  const devices = new Devices(node);
+  state.live = null;
+  assert.deepEqual([devices.areLimited, devices.wasAbsent(ANN.id), devices.hasAttended(ANN.id)], [true, false, false]);
+  node.manifest = () => null;
+  assert.deepEqual(devices.view(), { areLimited: false, isOneDevice: false, addresses: "", teams: [] });
+});
+
+test("audiences: the owner's page learns whether its node organizes or only reads, and watches the desk", (t) => {
+  t.mock.method(Date, "now", () => 5);
+  const stopped = [];
+  const organizing = { isOrganizer: false, watch: () => () => stopped.push("desk") };
+  const node = {
+    id: "node",
+    state: {},
+    status: () => "status",
+    subscribe: () => () => stopped.push("notices"),
+    organizing,
+  };
+  const owner = ownerAudience({ node, version: "1" });
+  assert.deepEqual([owner.hello(), owner.roles()], [{ node: "node", version: "1", at: 5 }, ["owner"]]);
+  [node.isReadOnly, organizing.isOrganizer] = [true, true];
+  assert.deepEqual(owner.hello(), { node: "node", version: "1", at: 5, isReadOnly: true, organizes: true });
+  assert.deepEqual([owner.roles(), owner.stateOf(), owner.status()], [["owner", "organizer"], node.state, "status"]);
+  owner.subscribe(() => {})();
+  assert.deepEqual([stopped, owner.volatile, owner.isStatusThrottled], [["desk", "notices"], { clock: null }, false]);
+});
+
+test("audiences: frequent notices are not sent to the owner, and make pages read again only after a delay", (t) => {
+  const { options } = hostOf(t);
+  const [owner, guests] = [ownerAudience(options), guestAudience(options)];
+  const changes = ["board", "problem", "damage", "disk", "battery", "network", "desk"].map((each) => `${each}-changed`);
+  for (const type of ["verdicts-confirmed", "progress", "block-committed", "refused", ...changes])
+    assert.equal(owner.recipientOf({ type }), undefined, type);
+  const delaysOf = (trigger) => [owner.staleDelayMs(trigger), guests.staleDelayMs(trigger)];
+  for (const trigger of ["rejudged", "standings-changed"]) assert.deepEqual(delaysOf(trigger), [300, 150]);
+  const rush = ["latecomer", "died", "returned", "leader-elected", "session-started"];
+  for (const trigger of [...rush, "submission-retimed", "submission-delayed"])
+    assert.deepEqual(delaysOf(trigger), [0, 5000], trigger);
+  assert.deepEqual(guests.volatile, { clock: 0, blocks: 0, head: 0, pending: 0, judged: 0 });
+  assert.deepEqual([guests.isStatusThrottled, guests.status(ANYONE).node], [true, options.node.id]);
+  assert.equal(guests.recipientOf({ type: "verdict-overridden", submission: "unknown" }), undefined);
+  assert.equal(guests.recipientOf({ type: "question-answered", question: "unknown" }), undefined);
+  options.node.subscribeUnfiltered = () => "with the frozen verdicts";
+  assert.equal(guests.subscribe(), "with the frozen verdicts");
+});
