@@ -113,10 +113,14 @@ test("docker: an engine that stalls at any moment: an error after the timeout, a
     await assert.rejects(Container.start(docker, { ...options, timeoutMs: 200 }), { code: "DIKAST_SANDBOX_SILENT" });
     await eventually("no connection is left", () => attached.every(({ destroyed }) => destroyed));
   }
-  // It stalls while a program runs. Before, it must answer in time on a busy machine.
+  // It stalls while a program runs.
   const { docker, attached } = await engine(t, { silent: "/json" });
-  const container = await Container.start(docker, { ...options, timeoutMs: 1_500 });
-  await assert.rejects(container.ask(["run"]), { code: "DIKAST_SANDBOX_RUNNER", message: /has not answered/ });
+  const container = await Container.start(docker, options);
+  t.mock.timers.enable({ apis: ["setTimeout", "setInterval"] });
+  const asking = container.ask(["run"]);
+  for (const _wait of ["the interval of the check", "its timeout"]) t.mock.timers.tick(30_000);
+  t.mock.timers.reset();
+  await assert.rejects(asking, { code: "DIKAST_SANDBOX_RUNNER", message: /has not answered for 30 s/ });
   assert.equal(container.usable, false);
   await container.remove();
   await eventually("no connection is left", () => attached.every(({ destroyed }) => destroyed));

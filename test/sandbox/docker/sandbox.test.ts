@@ -12,7 +12,10 @@ import { createDockerSandbox } from "../../../sandbox/docker/index.ts";
 import { encodeMessage, MessageReader } from "../../../sandbox/docker/messages.ts";
 import { Pool } from "../../../sandbox/docker/pool.ts";
 import { Session } from "../../../sandbox/docker/session.ts";
+import { resultDigest } from "../../../sandbox/judging/index.ts";
 import { eventually } from "../../support/eventually.ts";
+import { writeFolder } from "../../support/folders.ts";
+import { problemWith } from "../../support/test-groups.ts";
 import { virtualTime } from "../../support/virtual-time.ts";
 
 const MIB = 2 ** 20;
@@ -240,7 +243,7 @@ async function withFakeSessions(t, run = async () => {}) {
   await mockEngine(t);
   const compiled = [];
   t.mock.method(Session.prototype, "compile", async (language, [{ bytes }]) => {
-    compiled.push(`${language}:${bytes}`);
+    compiled.push(`${language}:${Buffer.from(bytes).toString()}`);
     await run();
     return { type: "rejected", log: "" };
   });
@@ -320,4 +323,21 @@ test("docker pool: it waits 30 s for an engine that is away, but not for one tha
   await pool.close();
   await assert.rejects(time.until(pool.take(1)), away[0]);
   assert.equal(time.elapsedMs(), 2_000 + 30_500);
+});
+
+test("docker sandbox: judging and preparing use a session too, and a digest leaves out what is measured", async (t) => {
+  const { sandbox, compiled } = await withFakeSessions(t);
+  await using folder = await writeFolder({ "check.c": "checker" });
+  const problem = problemWith([], { validator: { type: "custom", program: { language: "c", files: ["check.c"] } } });
+  await sandbox.prepare(problem, folder.directory);
+  const result = await sandbox.judge({
+    ...taskOf("submission"),
+    problem,
+    packageDirectory: folder.directory,
+    tests: "all",
+  });
+  assert.deepEqual(
+    [compiled, result.verdict, result.digest],
+    [["c:checker", "c:submission"], "CE", resultDigest(result, "verdicts")],
+  );
 });

@@ -301,3 +301,103 @@ test("quick lane: the submission's limit is lowered in every kind of problem, an
   await assert.rejects(runner.communicate({ costs: [45, 45], submission: { limits } }), /too long for the quick lane/);
   assert.equal("communicate" in interrupting({ runner: {} }, "submission", 100).runner, false);
 });
+
+const PASSED = { verdict: "AC", cost: 1, memoryBytes: 2, score: { type: "none" }, remark: "it differs" };
+const WRONG_CALL = { ...PASSED, verdict: "WA", call: {} };
+const CONTINUING = byGrader({ stopOnReject: false });
+
+/** Judges tests that end as given, by their ids. */
+function judgedWith(outcomes, more = {}, task = {}) {
+  const problem = {
+    ...problemWith([], more),
+    root: group("", CONTINUING, group("sample", CONTINUING, ...Object.keys(outcomes))).group,
+  };
+  return judged(problem, task, { schedule: async (needed) => Object.values(outcomes)[needed] });
+}
+
+for (const [what, outcomes, hasHint, task] of [
+  ["a wrong call on a sample", { "sample/1": PASSED, "sample/2": WRONG_CALL }, true],
+  ["a prompt in the output", { "sample/1": { ...PASSED, verdict: "WA", mismatch: { code: "prompt" } } }, true],
+  ["another mismatch", { "sample/1": { ...PASSED, verdict: "WA", mismatch: { code: "token" } } }, false],
+  ["a wrong call on a secret test", { "secret/1": WRONG_CALL }, false],
+  ["a call that the checker rejects", { "sample/1": { ...WRONG_CALL, call: { advice: { code: "rejected" } } } }, false],
+  ["a call that crashes", { "sample/1": { ...WRONG_CALL, verdict: "RE" } }, false],
+  [
+    "a wrong call after another failure",
+    { "sample/0": PASSED, "sample/1": { ...PASSED, verdict: "RE" }, "sample/2": WRONG_CALL },
+    false,
+  ],
+  ["a wrong call in a test run", { "sample/1": WRONG_CALL }, false, { tests: "samples" }],
+] as const) {
+  test(`judge: ${what} gets ${hasHint ? "a" : "no"} hint in the log`, async () => {
+    assert.equal(
+      (await judgedWith(outcomes, {}, task)).compileLog,
+      hasHint ? "hint: on a sample, it differs\nlog" : "log",
+    );
+  });
+}
+
+const worth = (micros) => ({ ...PASSED, score: { type: "score", micros } });
+
+test("judge: a test's score is part of the result only in a scoring problem whose validator scores", async () => {
+  const scores = ["scoring", "pass-fail"].map(async (type) => {
+    const { tests } = await judgedWith({ a: worth(5), b: PASSED }, { type, validatorScore: "optional" });
+    return tests.map((each) => Object.values(each).join(" "));
+  });
+  assert.deepEqual(await Promise.all(scores), [
+    ["a AC 1 2 5", "b AC 1 2"],
+    ["a AC 1 2", "b AC 1 2"],
+  ]);
+});
+
+test("judge: an optimization runs every test even if it could stop early, and has no values in a test run", async () => {
+  const more = { type: "scoring", validatorScore: "required", optimization: { objective: "max" } };
+  const outcomes = { a: worth(4), b: worth(8) };
+  const { scoreMicros, testValues } = await judgedWith(outcomes, more, {
+    earlyStop: { verdicts: { a: ["AC"] }, costMin: 0 },
+  });
+  assert.deepEqual(
+    [scoreMicros, testValues, "testValues" in (await judgedWith(outcomes, more, { tests: "samples" }))],
+    [6, [4, 8], false],
+  );
+});
+
+const isQuiet = async (more) =>
+  (await judged(passFail([], [], more), { language: "python3" })).compiled[0][1].length > 1;
+
+test("judge: Python's prompts are silenced where the problem says so, except in a conversation", async () => {
+  const validator = { type: "interactive", program: { language: "c", files: ["check.c"] } };
+  assert.deepEqual(
+    await Promise.all([{ ignoresPrompts: true }, {}, { ignoresPrompts: true, validator }].map(isQuiet)),
+    [true, false, false],
+  );
+});
+
+test("judge: every answer file is checked with its progress, and only a verification reports them", async () => {
+  const secret = group("secret", byPoints("sum", 90), ...testsOf("secret", "right", "right", "right"));
+  const outputOnly = ["a", "b", "c"].map((name, index) => ({ id: `secret/${index}`, name }));
+  const problem = problemWith([group("sample", byPoints("pass-fail", 0, { ignored: true }), "sample/1"), secret], {
+    type: "scoring",
+    outputOnly,
+  });
+  const sources = Object.entries({ "a.out": "0", "c.out": "42" }).map(([name, text]) => ({
+    name,
+    bytes: Buffer.from(text),
+  }));
+  for (const [verifies, expected] of [
+    [false, "1/3 2/3 3/3"],
+    [true, "WA 1/3 WA 2/3 AC 3/3"],
+  ]) {
+    const events = [];
+    const options = {
+      onTest: ({ verdict }) => events.push(verdict),
+      onProgress: ({ done, total }) => events.push(`${done}/${total}`),
+    };
+    const { verdict, scoreMicros, testValues } = await judged(
+      problem,
+      { language: "text", sources, verifies },
+      options,
+    );
+    assert.deepEqual([verdict, scoreMicros, testValues, events.join(" ")], ["WA", 30, [null, null, 30], expected]);
+  }
+});

@@ -497,3 +497,28 @@ test("run status: the memory may have the whole pages of its limit and of the st
   assert.equal(new RunMeter({ exports }, LIMITS, 3 * PAGE_BYTES - 1).cost, 0);
   assert.equal(exports[METER_EXPORT.pagesMax].value, 6);
 });
+
+test("system answers: a program does not sleep if there is no room for its events", () => {
+  const { calls, view, meter } = programWith();
+  view.setBigUint64(IOVECS + 24, 1_000n, true);
+  assert.deepEqual([calls.poll_oneoff(IOVECS, MEMORY_BYTES - 31, 1, RESULT), meter.cost], [ERRNO.fault, ITEM]);
+});
+
+test("system answers: an absolute time counts from the start, whatever the program has used so far", () => {
+  const { calls, view, meter } = programWith();
+  meter.charge(50_000);
+  new BigUint64Array(view.buffer, IOVECS).set([0n, 0n, 1n, 1_000n, 0n, 1n]);
+  assert.deepEqual([calls.poll_oneoff(IOVECS, DATA, 1, RESULT), meter.cost], [ERRNO.success, 100_000]);
+});
+
+test("run status: a profile has what was used since it began, up to a stop", () => {
+  const { calls, meter } = programWith();
+  meter.charge(5);
+  const memory = new WebAssembly.Memory({ initial: 1 });
+  new Uint8Array(memory.buffer).fill(1);
+  const costs = meter.profile({ exports: { [METER_EXPORT.profile]: memory } }, 2);
+  meter.charge(30);
+  assert.deepEqual(costs(), [30, 0]);
+  calls.proc_exit(0);
+  assert.deepEqual(costs(), [30, 0]);
+});

@@ -1,6 +1,7 @@
 /** Writes that leave either the old file or the new one. `whole-files.long.test.ts` has real kills and full disks. */
 import assert from "node:assert/strict";
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { open } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import {
@@ -9,6 +10,7 @@ import {
   isFile,
   isFolder,
   move,
+  replaceFileNow,
   replaceFileSync,
   writeAll,
   writeAtomic,
@@ -95,3 +97,28 @@ for (const [platform, codes, expected] of [
     );
   });
 }
+
+test("renaming: a single attempt replaces the file at once", async (t) => {
+  const folder = await temporaryDirectory(t);
+  for (const name of ["from", "to"]) writeFileSync(path.join(folder, name), name);
+  replaceFileNow(path.join(folder, "from"), path.join(folder, "to"));
+  assert.deepEqual([readdirSync(folder), readFileSync(path.join(folder, "to"), "utf8")], [["to"], "from"]);
+});
+
+test("atomic write: the file and then its folder are synced, and only a folder that cannot be synced is excused", {
+  skip: process.platform === "win32" && "Windows does not sync folders",
+}, async (t) => {
+  const folder = await temporaryDirectory(t);
+  await using handle = await open(folder);
+  const synced = [];
+  let failure;
+  t.mock.method(Object.getPrototypeOf(handle), "sync", async function () {
+    const isFolderSync = (await this.stat()).isDirectory();
+    synced.push(`${isFolderSync ? "folder" : "file"} ${existsSync(path.join(folder, failure.code))}`);
+    if (isFolderSync) throw failure;
+  });
+  const write = (code) => writeAtomic(path.join(folder, (failure = errorWith(code)).code), "");
+  await write("EINVAL");
+  await assert.rejects(write("EIO"), { code: "EIO" });
+  assert.deepEqual(synced, ["file false", "folder true", "file false", "folder true"]);
+});

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
 import { fileErrorProblems } from "../../../scripts/tidy/file-errors.ts";
-import { stateFile } from "../../../system/files/index.ts";
+import { decodeState, encodeState, stateFile } from "../../../system/files/index.ts";
 
 const SCHEMA = v.object({ port: v.number(), name: v.string() });
 const VALUE = { port: 4711, name: "Zoë" };
@@ -80,4 +80,24 @@ test("state files: the file was deleted, and only a damaged spare copy is left: 
   rmSync(file);
   writeFileSync(`${file}.spare`, "junk");
   assert.equal(state.read(directory), undefined);
+});
+
+test("state files: the checksum and the version come first, and the text may begin with a byte order mark", () => {
+  const content = '{"fileVersion":1,"fileItems":[1]}';
+  const text = `{"fileChecksum":"${hash("sha256", content)}",${content.slice(1)}\n`;
+  assert.deepEqual(
+    [encodeState([1]), decodeState(`\uFEFF${text}`, "a"), decodeState("null", "a")],
+    [text, [1], undefined],
+  );
+  assert.deepEqual(decodeState(encodeState({ name: "\uFEFF" }), "a"), { name: "\uFEFF" });
+});
+
+test("state files: one without a spare is a single file that only its owner reads, and without an error damage is absence", async (t) => {
+  const { directory, state, file } = await written(t, { hasSpare: false });
+  const modes = [statSync(file).mode];
+  state.writeSync(directory, VALUE);
+  modes.push(statSync(file).mode);
+  if (process.platform !== "win32") assert.deepEqual(modes, [0o100600, 0o100600]);
+  writeFileSync(file, "junk");
+  assert.deepEqual([readdirSync(directory), state.read(directory)], [["a.json"], undefined]);
 });

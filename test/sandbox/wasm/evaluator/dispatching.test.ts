@@ -65,11 +65,12 @@ test("evaluator: its processes start once, with its options, and hold this proce
     workers: 2,
     residentMibMax: 999,
     lowPriority: true,
+    isOnlyJudge: true,
   });
   await evaluator.start();
   assert.deepEqual(
     all.map(({ flags: own, args, isHeld }) => [own, args, isHeld]),
-    [0, 1].map(() => [flags.RUN_PROCESS_FLAGS, [machine.cacheDirectory, "999", "low"], false]),
+    [0, 1].map(() => [flags.RUN_PROCESS_FLAGS, [machine.cacheDirectory, "999", "low", "only"], false]),
   );
   const job = await give(running("a"));
   assert.deepEqual([all[1].got, all[1].isHeld], [[{ type: "job", job: running("a"), packs: [] }], true]);
@@ -122,7 +123,7 @@ test("evaluator: a job that is cancelled while its process starts is not sent", 
   machine.onStart = () => {};
   const cancelling = new AbortController();
   await give(running("a"), cancelling);
-  assert.deepEqual([all[0].isHeld, all[0].args.at(-1)], [true, "normal"]);
+  assert.deepEqual([all[0].isHeld, all[0].args.slice(2)], [true, ["normal", ""]]);
   cancelling.abort();
   await all[0].say({ type: "ready" });
   assert.deepEqual(work(), ["()"]);

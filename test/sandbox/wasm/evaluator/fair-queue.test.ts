@@ -49,3 +49,13 @@ test("fair queue: what is not ready holds nothing up, and keeps its place", () =
   );
   assert.deepEqual([queue.shift((item) => item !== "a1"), queue.shift(), queue.shift()], ["a2", "a1", "a3"]);
 });
+
+test("fair queue: removing takes out only what matches, and a client without items is gone", () => {
+  const queue = new FairQueue(9);
+  for (const item of ["a1", "a2", "b1"]) queue.push(item[0], item);
+  assert.deepEqual(
+    queue.remove((item) => item.endsWith("1")),
+    ["a1", "b1"],
+  );
+  assert.deepEqual([queue.isEmpty, queue.shift(), queue.isEmpty], [false, "a2", true]);
+});

@@ -69,6 +69,7 @@ export async function fakeMachine(t, { cores = 4, totalBytes = 16 * GIB } = {}) 
   const machine = {
     cacheDirectory,
     all,
+    pipes: [],
     onStart: (child) => child.emit("message", { type: "ready" }),
     started: (kind) => all.filter((child) => child.kind === kind),
     alive: (kind) => machine.started(kind).filter(({ connected }) => connected),
@@ -80,8 +81,8 @@ export async function fakeMachine(t, { cores = 4, totalBytes = 16 * GIB } = {}) 
   };
   process.env["DIKAST_CONFINE"] = "off";
   delete process.env["NODE_COMPILE_CACHE"];
-  t.mock.method(childProcess, "spawn", (_program, command, options) => {
-    const child = new FakeProcess(command, options);
+  t.mock.method(childProcess, "spawn", (program, command, options) => {
+    const child = Object.assign(new FakeProcess(command, options), { program, stdio: machine.pipes });
     all.push(child);
     queueMicrotask(() => machine.onStart(child));
     return child;

@@ -7,13 +7,14 @@ import { SharedTests } from "../../../../sandbox/wasm/evaluator/shared-tests.ts"
 import { askingSchedule } from "../../../../sandbox/wasm/evaluator/test-requests.ts";
 import { COST_PER_VIRTUAL_MS } from "../../../../sandbox/wasm/meter/index.ts";
 import { packageFiles, writeFolder } from "../../../support/folders.ts";
+import { problemWith } from "../../../support/test-groups.ts";
 
 const PROGRAM = { type: "wasi", module: Uint8Array.of(0) };
 const COMPILED = { type: "outcome", outcome: { type: "compiled", program: PROGRAM, log: "" } };
 const SOURCES = [{ name: "main.c", bytes: Buffer.from("int main() {}") }];
 
 /** Carries out a job. Every program prints its input, and the evaluator's replies come at once. */
-async function carryOut(job, { reply = COMPILED, onTestRequest, onRun } = {}) {
+async function carryOut(job, { reply = COMPILED, onTestRequest, onRun, engines = {} } = {}) {
   const [sent, guarded, warmed, limitsOfRuns] = [[], [], [], []];
   const run = async (_program, { stdin }, limits) => {
     limitsOfRuns.push(limits);
@@ -30,7 +31,7 @@ async function carryOut(job, { reply = COMPILED, onTestRequest, onRun } = {}) {
   const jobs = new JobRunner({
     cacheDirectory: "/nonexistent",
     runner: { run },
-    warming: { engines: {}, warm: async (program) => warmed.push(program) },
+    warming: { engines, warm: async (program) => warmed.push(program) },
     onRun: (costMax) => guarded.push(costMax),
     send(message) {
       sent.push(message);
@@ -198,4 +199,42 @@ test("shared tests: no test is spare in the quick lane, after a pause, after a l
     spareAfter(turn, (_, shared) => shared.end()),
   ];
   assert.deepEqual(counts, [3, 0, 0, 0, 0]);
+});
+
+for (const [language, prices, expected] of [
+  ["python3", undefined, "python warms, python checks main.py"],
+  ["python3", { plainPython: true, plainJavaScript: true }, "python warms, plain python warms, python checks main.py"],
+  ["javascript", undefined, "javascript warms, javascript checks main.js"],
+  [
+    "javascript",
+    { plainPython: true, plainJavaScript: true },
+    "javascript warms, plain javascript warms, javascript checks main.js",
+  ],
+] as const) {
+  test(`jobs: warming ${language} at ${prices ? "the older" : "today's"} prices checks a first program here, and runs it`, async () => {
+    const events = [];
+    const outcome = { status: { type: "exited", code: 0 }, stdout: Buffer.alloc(0), stderr: Buffer.alloc(0) };
+    const engineOf = (name) => () => ({
+      warm: () => events.push(`${name} warms`),
+      warmPlain: () => events.push(`plain ${name} warms`),
+      checkSyntax: ({ sources }) => events.push(`${name} checks ${sources[0].name}`) && { outcome },
+    });
+    const engines = { python: engineOf("python"), javascript: engineOf("javascript") };
+    const { types, guarded, limitsOfRuns } = await carryOut(
+      { type: "warm", languages: [language], prices },
+      { engines },
+    );
+    assert.deepEqual([events.join(", "), types, guarded], [expected, "finished", [60_000 * COST_PER_VIRTUAL_MS, 0]]);
+    assert.deepEqual(
+      limitsOfRuns.map(({ costMax, plainPython }) => [costMax, plainPython]),
+      [[5_000 * COST_PER_VIRTUAL_MS, prices?.plainPython]],
+    );
+  });
+}
+
+test("jobs: preparing a problem warms the runner with its validator", async () => {
+  await using folder = await writeFolder({ "check.c": "" });
+  const problem = problemWith([], { validator: { type: "custom", program: { language: "c", files: ["check.c"] } } });
+  const { types, warmed } = await carryOut({ type: "prepare", problem, packageDirectory: folder.directory });
+  assert.deepEqual([types, warmed], ["compile finished", [PROGRAM]]);
 });

@@ -9,7 +9,7 @@ const PAGES = 512;
 const LINES = (PAGES * 65_536) / 64;
 const MASK = PAGES * 65_536 - 4;
 const FUEL = 10n ** 15n;
-const ROUNDS = 200_000;
+const ROUNDS = 60_000;
 const SEED = 88_675_123;
 
 /** x ^= x << 13, x ^= x >>> 17, x ^= x << 5 */

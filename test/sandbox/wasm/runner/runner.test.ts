@@ -290,3 +290,23 @@ test("conversation: a side can wait for one whose full pipe has room again, or w
   closing.close();
   assert.equal(closing.read(1).next().done, false);
 });
+
+test("engine: a build that explains a run reports a null pointer as such, and what it has observed", () => {
+  const module = doing([int(8), [0x2d, 0, 0, 0x1a]], withStack(0));
+  const { status, observed } = new WasiEngine().run(
+    { ...wasi(module), explains: { build: "profile", files: [] } },
+    NO_INPUT,
+    LIMITS,
+  );
+  assert.deepEqual(
+    [status, observed.stack, "observed" in run(module)],
+    [{ type: "trapped", reason: "null pointer" }, [], false],
+  );
+});
+
+test("engine: an instance that this machine cannot make is an abstention", (t) => {
+  t.mock.method(WebAssembly, "Instance", function () {
+    throw new RangeError("no address space");
+  });
+  assert.deepEqual(run(doing([])).status, { type: "abstained", reason: "no address space" });
+});

@@ -21,15 +21,15 @@ async function upload(t: test.TestContext, bytesPerMs: number, roundTripMs: numb
   return { queueMsMax, share: (seconds * 1_000) / busyUntilMs };
 }
 
-for (const [megabits, roundTripMs] of [
-  [2, 20],
-  [20, 20],
-  [20, 154],
+for (const [megabits, roundTripMs, recorded] of [
+  [2, 20, "queue 131 ms, share 0.907"],
+  [20, 20, "queue 72 ms, share 0.993"],
+  [20, 154, "queue 206 ms, share 0.920"],
 ] as const) {
   test(`pacing: ${megabits} Mbit/s and ${roundTripMs} ms: the line is used, and its queue stays short`, async (t) => {
     const { queueMsMax, share } = await upload(t, megabits * 125, roundTripMs, 20);
-    t.diagnostic(`queue ${Math.round(queueMsMax)} ms, share ${share.toFixed(2)}`);
     assert.ok(queueMsMax <= 2 * roundTripMs + 150, `${queueMsMax} ms`);
     assert.ok(share >= 0.7, `${share}`);
+    assert.equal(`queue ${Math.round(queueMsMax)} ms, share ${share.toFixed(3)}`, recorded);
   });
 }

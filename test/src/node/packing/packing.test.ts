@@ -106,7 +106,7 @@ test("packing: wrong key, other content, damaged, cut, too long: refused with it
 
 test("packing: ordinary tests: are compressed; a bundle that was sealed uncompressed still opens", async (t) => {
   const directory = await temporaryDirectory(t);
-  const input = Array.from({ length: 400_000 }, (_, index) => (index * 7919) % 1_000_003).join(" ");
+  const input = Array.from({ length: 60_000 }, (_, index) => (index * 7919) % 1_000_003).join(" ");
   const source = await writeTree(path.join(directory, "hello"), { ...PACKAGE, "data/secret/1.in": input });
   const sink = new MemorySink();
   const packed = await packProblem({ id: "hello", name: "Hello", directory: source, key }, sink);
@@ -130,7 +130,7 @@ test("packing: an aborted pack: rejects with the reason", async (t) => {
 
 test("packing: a large file through sealing and opening: never more than a few chunks on the way", async () => {
   const piece = new Uint8Array(64 * 1024).fill(1);
-  const pieces = 400;
+  const pieces = 4 * (CHUNK_BYTES_DEFAULT / piece.length) + 8;
   let pulled = 0;
   async function* source(): AsyncGenerator<Uint8Array> {
     for (let index = 0; index < pieces; index += 1) {

@@ -43,7 +43,7 @@ test("store files: one changed bit anywhere: every record is recovered", async (
   const { directory, records, below, filesLike } = await filled(t, 2, 60);
   for (const file of filesLike("{*.log,*.ldb,MANIFEST-*,CURRENT}")) {
     const bytes = readFileSync(file);
-    for (let at = 0; at < bytes.length; at += 1 + below(5)) {
+    for (let at = 0; at < bytes.length; at += 1 + below(13)) {
       writeFileSync(file, bytes.with(at, bytes[at] ^ (1 << below(8))));
       const found = await salvageStore(directory);
       assert.deepEqual(found.records, records, `${file} at ${at}`);

@@ -7,6 +7,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { holderOf, lockDirectory, lockSoon } from "../../../../src/node/store/index.ts";
 import { holderIn } from "../../../../src/node/store/lock.ts";
+import { socketIn } from "../../../../system/platform/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { writeFolder } from "../../../support/folders.ts";
 
@@ -147,4 +148,15 @@ test("lock: the quick look names a living holder, and 0 for another user's", asy
     throw errorWith("EPERM");
   });
   assert.equal(seenWith({}), 0);
+});
+
+test("lock: a dead holder's socket is removed with its lock", {
+  skip: process.platform === "win32" && "a named pipe is not a file",
+}, async (t) => {
+  const { directory, file, system } = await machine(t);
+  const socket = socketIn(directory, "lock-12-ab.sock", "\0lock-12-ab");
+  writeFileSync(socket, "");
+  writeFileSync(file, JSON.stringify({ ...HOLDER, pid: DEAD, answers: "12-ab" }));
+  await (await lockDirectory(directory, system)).release();
+  assert.equal(existsSync(socket), false);
 });

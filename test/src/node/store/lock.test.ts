@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { link, readdir, readFile, writeFile } from "node:fs/promises";
+import { link, readdir, readFile, utimes, writeFile } from "node:fs/promises";
 import { uptime } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
@@ -23,7 +23,7 @@ async function holderProcess(directory: string): Promise<ChildProcess> {
   return child;
 }
 
-test("lock: held by a living process: refused, the process is named", async (context) => {
+test("lock: held by a living process: refused, and the process is named; once that is killed, it heals itself", async (context) => {
   const directory = await temporaryDirectory(context);
   const child = await holderProcess(directory);
   await assert.rejects(lockDirectory(directory), (error) => {
@@ -33,13 +33,6 @@ test("lock: held by a living process: refused, the process is named", async (con
     return true;
   });
   assert.equal(await holderOf(directory), child.pid);
-  child.kill("SIGKILL");
-  await once(child, "exit");
-});
-
-test("lock: its holder was killed: heals itself", async (context) => {
-  const directory = await temporaryDirectory(context);
-  const child = await holderProcess(directory);
   child.kill("SIGKILL");
   await once(child, "exit");
   assert.equal(await holderOf(directory), undefined);
@@ -61,6 +54,7 @@ test("lock: the dead holder's process id was given to another process: heals its
 test("lock: an unreadable lock file: heals itself", async (context) => {
   const directory = await temporaryDirectory(context);
   await writeFile(path.join(directory, "lock"), "{");
+  await utimes(path.join(directory, "lock"), 1, 1);
   await (await lockDirectory(directory)).release();
 });
 
