@@ -1,10 +1,11 @@
 /** When an evaluator starts its processes. */
 import assert from "node:assert/strict";
+import { syncBuiltinESMExports } from "node:module";
 import { test } from "node:test";
-import { createEvaluator } from "../../../../sandbox/wasm/evaluator/create.ts";
+import { createEvaluator, createWasmSandbox } from "../../../../sandbox/wasm/evaluator/create.ts";
 import { Evaluator } from "../../../../sandbox/wasm/evaluator/evaluator.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
-import { fakeMachine } from "./fake-processes.ts";
+import { fakeMachine, settle, watch } from "./fake-processes.ts";
 
 test("evaluator: its processes cannot start: creating it fails and closes it", async (t) => {
   const cacheDirectory = await temporaryDirectory(t);
@@ -14,9 +15,17 @@ test("evaluator: its processes cannot start: creating it fails and closes it", a
   assert.equal(closing.callCount(), 1);
 });
 
-test("evaluator: creating it starts its workers and the compiler that is to be preloaded", async (t) => {
-  const { cacheDirectory, all } = await fakeMachine(t);
-  const { evaluator, profile } = await createEvaluator({ cacheDirectory, workers: 2, preload: "c" });
+test("evaluator: creating it starts its workers and a preloaded compiler, and waits only as long as it is told to", async (t) => {
+  const machine = await fakeMachine(t);
+  const { cacheDirectory, all } = machine;
+  syncBuiltinESMExports();
+  machine.onStart = () => {};
+  const creating = watch(createEvaluator({ cacheDirectory, workers: 2, preload: "c", startWaitMs: 500 }));
+  await machine.pass(499);
+  assert.deepEqual(creating, {});
+  await machine.pass(1);
+  const { evaluator, profile } = creating.value;
+  for (const child of all) await child.say({ type: "ready" });
   await evaluator.close();
   assert.deepEqual(
     all.map(({ kind, connected }) => [kind, connected]),
@@ -41,4 +50,15 @@ test("evaluator: creating it starts its workers and the compiler that is to be p
       "wasi",
     ],
   );
+});
+
+test("embedded sandbox: a lazy one starts a process for its first job, and ends it when it is closed", async (t) => {
+  const { cacheDirectory, all } = await fakeMachine(t);
+  const sandbox = await createWasmSandbox({ cacheDirectory, lazy: true });
+  assert.deepEqual([all, sandbox.profile.sandbox, sandbox.profile.packs], [[], "wasm", undefined]);
+  const run = watch(sandbox.run({ language: "python3" }));
+  await settle();
+  await all[0].say({ type: "finished", result: { type: "run", result: "its result" }, residentBytes: 0 });
+  await sandbox.close();
+  assert.deepEqual([run, all.map(({ connected }) => connected)], [{ value: "its result" }, [false]]);
 });
