@@ -218,6 +218,11 @@ class Fetch {
     const state = this.#active.get(peer);
     const wanted = this.#wantedFrom(peer);
     for (const chunk of wanted) this.#asked.add(chunk);
+    // Each chunk is released only once, because another peer may have been asked for it since.
+    const reserved = new Set(wanted);
+    const release = (chunk: number): void => {
+      if (reserved.delete(chunk)) this.#asked.delete(chunk);
+    };
     try {
       const insist = Date.now() - this.#progressMs > INSIST_MS || this.#sources().length === 1;
       const found = await source.ask(this.#partial.index.id, wanted, { index: false, insist });
@@ -226,10 +231,10 @@ class Fetch {
       this.#lastHave.set(peer, found.have);
       const coming = new Set(found.chunks);
       if (found.chunks.some((chunk) => !wanted.includes(chunk))) return this.#rest(peer);
-      for (const chunk of wanted) if (!coming.has(chunk)) this.#asked.delete(chunk);
+      for (const chunk of wanted) if (!coming.has(chunk)) release(chunk);
       for (const chunk of found.chunks) {
         const good = await this.#partial.put(chunk, await source.chunk());
-        this.#asked.delete(chunk);
+        release(chunk);
         if (!good) return this.#rest(peer);
         this.#progressMs = Date.now();
         const total = this.#partial.index.chunkHashes.length;
@@ -237,7 +242,7 @@ class Fetch {
       }
       return found.chunks.length > 0 ? "some" : "none";
     } finally {
-      for (const chunk of wanted) this.#asked.delete(chunk);
+      for (const chunk of wanted) release(chunk);
     }
   }
 

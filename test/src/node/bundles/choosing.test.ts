@@ -165,6 +165,22 @@ for (const [count, names] of [
   });
 }
 
+test("fetching: no chunk is sent twice, although each peer gives only a few of those that were wanted", async (t) => {
+  const sent = [];
+  const peer = {
+    send(chunk) {
+      sent.push(chunk);
+      return chunk;
+    },
+  };
+  const { fetch } = fetching(t, 30, Object.fromEntries("abcdef".split("").map((name) => [name, peer])));
+  assert.equal(await fetch(), true);
+  assert.deepEqual(
+    sent.toSorted((a, b) => a - b),
+    upTo(30),
+  );
+});
+
 test("fetching: a peer that has everything is spared while one with a part can still give", async (t) => {
   const { fetch, of, wantedFrom } = fetching(t, 40, { part: { has: (chunk) => chunk < 39 }, whole: {} });
   assert.equal(await fetch(), true);
