@@ -110,3 +110,34 @@ test("addresses of nodes: they are read as people type them, and a mistake is qu
       message: `"${quoted}" is not a node's address, such as 192.0.2.7:9000`,
     });
 });
+
+test("finalizing: a rejudging on new tests missed a submission: a script has it rejudged and applied, once", async () => {
+  const [missed] = ledger.submissions.values();
+  const selection = { submission: missed.id };
+  const results = new Map([[missed.id, null]]);
+  const rejudgings = new Map([
+    ["earlier", { status: "applied", at: 2, selection, results }],
+    ["again", { status: "judged" }],
+  ]);
+  const administration = { ...ledger.administration, rejudgings, revisions: new Map([["sum", [{ at: 1 }]]]) };
+  const wishes = [];
+  const own = {
+    state: { live: { ledger: { ...ledger, administration }, rulebook: new Map() } },
+    command: ({ wish }, onReply) => {
+      onReply({ type: "ordered", id: "again" }, wishes.push(wish) > 0);
+      return () => {};
+    },
+  };
+  const unconfirmed = refusal("DIKAST_UNCONFIRMED");
+  for (const [command, error] of [
+    [{ ...FINALIZE, skipConfirmations: false }, unconfirmed],
+    [{ type: "unfreeze" }, unconfirmed],
+    [FINALIZE, refusal("DIKAST_CUT_OFF")],
+  ])
+    await assert.rejects(afterMissedRejudgings(own, command, refusing(error).send), error);
+  assert.equal(await afterMissedRejudgings(own, FINALIZE, refusing(unconfirmed).send), DONE);
+  assert.partialDeepStrictEqual(wishes, [
+    { type: "rejudge", selection, reason: "an earlier rejudging on new tests missed it" },
+    { type: "rejudge-apply", rejudging: "again" },
+  ]);
+});

@@ -1,23 +1,26 @@
 /** A host's service for guests: sessions, limits on logins, cached pages, private files and open pages. */
 import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
 import { test } from "node:test";
 import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
 import { codec, encodeMessage, GUEST_ENTRY_KIND, guestEntry, signMessage } from "../../../protocol/model/index.ts";
+import { sealedBox, sealPayload } from "../../../protocol/model/sealed-box.ts";
 import { Activity } from "../../../src/api/handlers/activity.ts";
 import { Devices } from "../../../src/api/handlers/devices.ts";
 import { presenceAt, visitsOf } from "../../../src/api/handlers/presence.ts";
 import { guestFolderOf } from "../../../src/api/handlers/problem-page.ts";
 import { guestAudience, ownerAudience } from "../../../src/api/service/audiences.ts";
 import { ANYONE } from "../../../src/api/service/events.ts";
-import { servedContests } from "../../../src/api/service/exams.ts";
+import { servedContests, wasAddedByMistake } from "../../../src/api/service/exams.ts";
 import { GuestService, isLargeOperation } from "../../../src/api/service/guest-service.ts";
 import { LoginGate } from "../../../src/api/service/login-gate.ts";
 import { LwwMap } from "../../../src/node/desk/index.ts";
 import { AdministeredContest } from "../../sessions/administration/network.ts";
+import { secretKeyFor } from "../../support/keys.ts";
 import { MemoryStore } from "../../support/memory-store.ts";
 import { signerNamed } from "../../support/signers.ts";
 
-const [ANN, BOB, STRANGER] = ["ann", "bob", "stranger"].map(signerNamed);
+const [ANN, BOB, STRANGER, SELF] = ["ann", "bob", "stranger", "host"].map(signerNamed);
 const PAGES = ["http://192.0.2.1:8080"];
 const [HALL, HOME] = ["192.0.2.5", "198.51.100.5"];
 const LIMITED = { oneDevice: true, loginAddresses: "192.0.2.0/24" };
@@ -447,4 +450,84 @@ test("audiences: frequent notices are not sent to the owner, and make pages read
   assert.equal(guests.recipientOf({ type: "question-answered", question: "unknown" }), undefined);
   options.node.subscribeUnfiltered = () => "with the frozen verdicts";
   assert.equal(guests.subscribe(), "with the frozen verdicts");
+});
+
+test("open pages: a paged one is told so in its greeting", async (t) => {
+  const { browserOf, service } = hostOf(t);
+  const events = [];
+  service.listen((await browserOf(ANN)).session, (event) => events.push(event), true)();
+  assert.equal(events[0].isPaged, true);
+});
+
+const sealedOf = (bytes) => Buffer.from(sealPayload(SELF.id, bytes, randomBytes)).toString("base64");
+
+/** The host can decrypt what `sealedOf` gives. */
+function withLetterBox({ state }) {
+  state.config = { ...state.config, letterBox: sealedBox(secretKeyFor("host"), randomBytes) };
+}
+
+test("guest service: work that another guest left in the browser is refused if its author is tied elsewhere", async (t) => {
+  const host = hostOf(t, LIMITED);
+  withLetterBox(host);
+  await openProblem(await host.browserOf(ANN, "phone"));
+  const sealed = sealedOf(encodeMessage(signMessage(ANN, host.node.contest, "question", Uint8Array.of(0))));
+  const bob = await host.browserOf(BOB);
+  await assert.rejects(bob.call("deliver", { sealed, receipt: null }), refusedFor(/tied to another device/));
+});
+
+test("guest service: a guest's own run waits while the node has something to judge, and the log is served", async (t) => {
+  const host = hostOf(t);
+  withLetterBox(host);
+  const ann = await host.browserOf(ANN);
+  assert.equal((await ann.call("log", { from: 0 })).type, "log");
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const request = { problem: "hello", language: "cpp", files: [{ filename: "a.cpp", source: "" }] };
+  const loads = [
+    { evaluating: 1, queued: 1 },
+    { evaluating: 0, queued: 1 },
+    { evaluating: 0, queued: 0 },
+  ];
+  Object.assign(host.node, { status: () => loads.shift(), testRun: async () => ({ left: loads.length }) });
+  const running = ann.call("sealed-try", { sealed: sealedOf(Buffer.from(JSON.stringify(request))) });
+  for (let polls = 0; polls < 2; polls += 1) {
+    await new Promise(setImmediate);
+    t.mock.timers.tick(100);
+  }
+  assert.deepEqual(await running, { left: 0 });
+});
+
+test("exams: a late joiner who has left the class was added by mistake, unless she has opened the exam", async (t) => {
+  const { node, state } = hostOf(t, { exam: true });
+  Object.assign(node.organizing, {
+    roster: { recordOf: (person) => ({ person }) },
+    classLink: { departureOf: () => "left" },
+  });
+  await new Devices(node).claim(ANN.id, DESK);
+  const { ledger } = state.live;
+  const areMistakes = (guests) => {
+    state.live = { ledger: { ...ledger, basis: { roster: { guests } } } };
+    return [ANN, BOB].map(({ id }) => wasAddedByMistake(node, id));
+  };
+  assert.deepEqual(
+    [areMistakes(undefined), areMistakes([STRANGER, BOB])],
+    [
+      [false, true],
+      [false, false],
+    ],
+  );
+  state.live = null;
+  assert.equal(wasAddedByMistake(node, BOB.id), false);
+});
+
+test("devices: only the latest attempt of a device is listed, and one from another address or for another reason is new", async (t) => {
+  const { node, state } = hostOf(t, LIMITED);
+  const devices = new Devices(node);
+  const listedAfter = async (address, reason) => {
+    state.now += 1000;
+    await devices.noteRefusal(ANN.id, { device: "phone", address }, reason);
+    return devices.view().teams[0].refusals.map((each) => `${each.address} ${each.reason}`);
+  };
+  await listedAfter(HALL, "device");
+  assert.deepEqual(await listedAfter(HALL, "address"), [`${HALL} address`]);
+  assert.deepEqual(await listedAfter(HOME, "address"), [`${HOME} address`, `${HALL} address`]);
 });

@@ -242,3 +242,13 @@ test("earlier states: the log is folded up to a block, also past a repeated or u
   assert.deepEqual([states[4].head, states[1].ledger.blockAt], [made.audit.chain.committed.head.hash, MADE_STARTS_AT]);
   assert.equal(new Set(states.map((past) => past?.head)).size, states.length);
 });
+
+test("exporting submissions: the list has the team's division, and a late one without a verdict is pending", async (t) => {
+  const listOf = async (store) => {
+    const file = await fileIn(t);
+    await exportSubmissions({ store }, file);
+    return textOf((await readZip(readFileSync(file), SUBMISSION_ZIP)).get("submissions.csv"));
+  };
+  assert.match(await listOf(storeOf(frozen)), /,Juniors\b/);
+  assert.match(await listOf(storeOf(made, { [LOG.at(-1).key]: undefined })), /,300,practice-pending\r\n$/);
+});

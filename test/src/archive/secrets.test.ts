@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hashOf } from "../../../protocol/model/index.ts";
+import { resultKeyOf } from "../../../protocol/model/sealed-verdict.ts";
 import {
   channelKeyOf,
   namedSourceKeys,
@@ -54,4 +55,26 @@ test("archive secrets: another contest's key is named, and opens only what is no
   assert.equal(secrets.open(publicIdOf(ADA), { problem: "open", ...PROGRAM }).source, PROGRAM.source);
   ledger.secrecy.publicKeys.set(TESTS.keyHash, Uint8Array.of(2));
   assert.deepEqual(secrets.testsKey("sum", TESTS), Uint8Array.of(2));
+});
+
+test("archive secrets: a frozen verdict gets the key of its own submission, if its problem's key is known", () => {
+  const ledger = newLedger();
+  const [known, open] = ["sum", "open"].map((problem) => ({
+    problem,
+    submitter: publicIdOf(ADA),
+    keyIndex: 1,
+    verdict: null,
+  }));
+  ledger.submissions.set("known", known).set("open", open);
+  for (const id of ["known", "open", "lost"]) ledger.secrecy.sealed.add(id);
+  new ContestSecrets(
+    ledger,
+    new Map([
+      ["sum", ROOT],
+      ["open", ROOT],
+    ]),
+  ).openFrozenVerdicts();
+  const shared = sharedSecret(ADA, ENTRY.spareSourceKeys[0].id);
+  const key = resultKeyOf(channelKeyOf(shared, ledger.basis.contest, "sum", publicIdOf(ADA)), "known");
+  assert.deepEqual([known.resultKey, [...ledger.secrecy.sealed]], [key, ["open", "lost"]]);
 });

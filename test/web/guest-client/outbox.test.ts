@@ -298,3 +298,21 @@ for (const [situation, reply, isTaken, operations, isRepeated] of [
     assert.equal(home.asked.length, Number(isRepeated), "a new comparison replaces the one before");
   });
 }
+
+test("outbox: submissions go again in the order in which they were made, and one that was logged meanwhile stays gone", async (t) => {
+  const { submit, store, outbox, host, home, sent } = await guestOf(t);
+  const first = await submit("a");
+  const second = await submit("b");
+  store.received(first);
+  store.lost(first);
+  home.asked.length = 0;
+  home.answer = () => {
+    store.logged(first);
+    return refuse("DIKAST_FINALIZED");
+  };
+  await outbox.presentAgain(host);
+  assert.deepEqual(
+    [sent().map(({ problem }) => problem), store.unlogged().map(({ id }) => id)],
+    [["a", "b"], [second]],
+  );
+});

@@ -421,3 +421,31 @@ test("deleting a class: those who are in no other class go with it, and undoing 
   deleteClass(registry, club.id);
   assert.deepEqual([...registry.classes.keys()], [b.id, a.id]);
 });
+
+test("editing: a new column is added beside the person's other cells, and the cells that a newcomer lacks are empty", () => {
+  const listed = { headings: ["Name", "Phone"], rows: [["Al", "1"]] };
+  const { registry, a, person } = school([rowOf("Al", { listed }), "Bo"]);
+  const cellsAfter = (name) => changePerson(registry, person(name), {}, { Locker: "7" }).listed.rows;
+  assert.deepEqual(addPerson(registry, a.id, rowOf("Cy")).listed.rows, [["Cy", ""]]);
+  assert.deepEqual([cellsAfter("Al"), cellsAfter("Bo")], [[["Al", "1", "7"]], [["Bo", "7"]]]);
+});
+
+test("deleting a class: a visitor who is in no class stays", () => {
+  const { registry, a } = school(["Al"]);
+  personForTeam(registry, "team", "Visitor");
+  deleteClass(registry, a.id);
+  assert.deepEqual(
+    everyoneIn(registry).map(({ name }) => name),
+    ["Visitor"],
+  );
+});
+
+test("import: namesakes whom nothing tells apart are matched in the order of the class, not of their creation", () => {
+  const { registry, a, save } = school(["Al", "Al"]);
+  const [first, second] = everyoneIn(registry);
+  put(registry.people, { ...first, places: { [a.id]: { ...first.places[a.id], position: 2 } } });
+  assert.deepEqual(
+    save(a, ["Al", "Al"]).people.map(({ id }) => id),
+    [second.id, first.id],
+  );
+});

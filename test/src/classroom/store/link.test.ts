@@ -427,3 +427,17 @@ test("pseudonyms: only whole ones are replaced, and what has none is not copied"
   assert.deepEqual([named.rows, reply.rows[0]], [["Al", "Bo"], pseudonym]);
   assert.equal(named.rest, rest);
 });
+
+test("class link: a newer entry that arrives while the roster is being updated is not overwritten", async (t) => {
+  const { link, desk, roster, personOf } = await laptopOf(t);
+  const al = personOf("Al");
+  const newer = { ...al, name: "Ali", revision: al.revision + 1 };
+  const { mock } = t.mock.method(roster, "rewrite");
+  mock.mockImplementationOnce(async (work) => {
+    await desk.write(`person/${al.id}`, JSON.stringify(newer), "");
+    await work([], false);
+  });
+  await link.follow();
+  await link.follow();
+  assert.deepEqual(personOf("Ali"), newer);
+});

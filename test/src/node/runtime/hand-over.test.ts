@@ -422,3 +422,13 @@ test("requests between sages: every condition of a machine can be reported", asy
     assert.deepEqual(await askForCondition(hostOf(PARTNER.id), contest, SAGE.id), condition);
   }
 });
+
+test("removing: the removal names the block of the log at which the organizer decided it", async (t) => {
+  const { start, setStandby } = hall(t);
+  const { authority, participant, delivered } = await start(SAGE, ORGANIZED);
+  const head = { index: 7, term: 1, hash: hashOfText("block") };
+  participant.live = { basis: { manifest: MANIFEST }, chain: { committed: { head } }, ledger: { facts: {} } };
+  setStandby(HEIR);
+  await authority.remove(HEIR.id);
+  assert.deepEqual(decodeBody("authority", delivered[0].body).head, head);
+});
