@@ -744,3 +744,101 @@ test("relevance: a verdict may score if any of its parts does, or if it is encry
     [true, false, false, false],
   );
 });
+
+test("disputes: at most 64 are open, and a spot check that must be heard waits for room", () => {
+  const log = largeLog();
+  const { open } = log.ledger.disputes;
+  const [disputed, heldUp] = [log.judged(GUS, "WA"), log.submit(GUS)];
+  log.at(3).judge(heldUp, "AC");
+  for (let count = 0; count < 64; count += 1) open.set(`hearing ${count}`, { from: 9 });
+  assert.deepEqual([outcomes(log.dispute(GUS, disputed)), disputedIn(log.beginSession(1))], [["too-many"], []]);
+  open.get("hearing 0").isReopened = true;
+  assert.deepEqual(outcomes(log.dispute(GUS, disputed)), ["disputed"], "a reopened verdict takes no room");
+  for (const count of [0, 1]) open.delete(`hearing ${count}`);
+  assert.deepEqual(disputedIn(log.beginSession(2)), [heldUp]);
+});
+
+test("disputes: a session with too few judges for a panel uses up one of a hearing's chances, and draws no spot check", () => {
+  const log = newLog({ checksPercent: 100 }).at(1);
+  const [disputed] = [0, 1].map(() => log.judged(GUS, "WA"));
+  log.dispute(GUS, disputed);
+  const outsider = MEMBERS.find(({ id }) => !log.judgesOf(disputed).includes(id));
+  log.ledger.quarantine.suspended.set(outsider.id, 0);
+  assert.deepEqual(
+    [1, 2, 3, 4].map((session) => outcomes(log.beginSession(session))),
+    [[], [], [], ["heard"]],
+  );
+});
+
+test("convictions: a node that two panels have convicted returns only when both convictions are withdrawn", () => {
+  const log = largeLog({ scheduling: "lot" });
+  const made = [0, 1].map(() => log.judged(GUS, "WA"));
+  const victims = made[0].verdict.voters;
+  for (const submission of made) log.dispute(GUS, submission);
+  log.beginSession(1);
+  assert.deepEqual(
+    made.map((submission) => outcomes(log.settle(submission, "AC"))),
+    [["heard", "excluded", "excluded"], ["heard"]],
+  );
+  const areExcluded = (submission) =>
+    confirm(log, submission, "WA", { exact: false }) && victims.map((node) => log.ledger.excluded.has(node));
+  assert.deepEqual(made.map(areExcluded), [
+    [true, true],
+    [false, false],
+  ]);
+});
+
+test("convictions: a sage is not excluded where it may have to rescue the contest", () => {
+  const areExcluded = [true, false].map((fallback) => {
+    const log = largeLog({ fallback });
+    const submission = log.submit(GUS);
+    log.assign(submission);
+    const [sage] = log.judgesOf(submission);
+    log.addStandby(signerOf(sage));
+    log.settle(submission, "WA");
+    confirm(log, submission, "AC");
+    return log.ledger.excluded.has(sage);
+  });
+  assert.deepEqual(areExcluded, [false, true]);
+});
+
+test("confirmations: a correction needs its signer's own signature, and a dissent asks for a further run", () => {
+  const log = largeLog();
+  const submission = log.judged(GUS, "WA");
+  const { certificate } = log.blocks.at(-1).entries[0];
+  const correction = { ...certificate, statement: { ...certificate.statement, attempt: 2, cluster: TRUSTED } };
+  assert.deepEqual(outcomes(confirm(log, submission, undefined, { part: { correction } })), [
+    "foreign-evaluator",
+    "foreign-evaluator",
+    "confirmed",
+  ]);
+  confirm(log, submission, "AC", { exact: false });
+  dissent(log, submission, "TLE");
+  assert.equal(awaitsConfirmation(log.ledger, submission), true);
+  confirm(log, submission);
+  assert.deepEqual([awaitsConfirmation(log.ledger, submission), confirmationCounts(log.ledger).corrected], [false, 1]);
+});
+
+test("confirmations: in protocol 6 the signers of a verdict on a false receipt are convicted, whatever they found", () => {
+  const log = largeLog({ protocol: 6 });
+  const submission = log.judged(GUS, "AC");
+  const amendment = { submitter: GWEN.id, problem: "a", language: "cpp" };
+  confirm(log, submission, "AC", { part: { amendment } });
+  assert.equal(submission.submitter, GUS.id, "a part either amends or corrects");
+  confirm(log, submission, undefined, { part: { amendment } });
+  confirm(log, submission, undefined, { exact: false });
+  assert.deepEqual([submission.submitter, excludedIn(log)], [GWEN.id, submission.verdict.voters.toSorted(compareText)]);
+});
+
+test("confirmations: after finalizing, they are due only for work that another finalization would rest on", () => {
+  const log = largeLog();
+  const [final, erased] = [GWEN, GUS].map((team) => log.judged(team, "AC"));
+  log.order(enrolled(GUS, { erased: true }));
+  const late = log.at(61).judged(ANN, "AC", { at: minute(50) });
+  const awaited = () => [final, erased, late].map((submission) => awaitsConfirmation(log.ledger, submission));
+  assert.deepEqual(awaited(), [true, false, true]);
+  log.finalize();
+  assert.deepEqual(awaited(), [false, false, false]);
+  log.order({ type: "accept-time", submission: late.id, at: minute(50), reason: "" });
+  assert.deepEqual(awaited(), [true, false, true]);
+});

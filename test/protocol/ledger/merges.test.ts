@@ -685,3 +685,71 @@ test("a branch's facts: what a sage orders automatically is left for it to order
     automatic,
   );
 });
+
+test("merge: commands on no common subject all take effect, whichever is later", () => {
+  const log = olderLog().at(20);
+  log.order(NOTICE);
+  log.at(30).merge([log.lostCommand(10, NOTICE)]);
+  assert.equal(log.administration.notices.length, 2);
+});
+
+test("merge: a waiting command that fails after all is reported with its own fork", () => {
+  const log = olderLog().at(20);
+  const receipt = log.lostReceipt(ANN, 5);
+  log.merge([], { fork: 0 });
+  log.merge([receipt, log.lostCommand(6, { type: "dismiss", submission: receipt.submission, reason: "" })]);
+  log.judge(log.ledger.submissions.get(receipt.submission), "AC");
+  assert.deepEqual([log.administration.merges[0].failed, failuresOf(log)], [[], ["dismiss: no-dead-letter"]]);
+});
+
+test("merge: a waiting command comes before a new one in the same block since protocol 5", () => {
+  const orders = [4, 5].map((protocol) => {
+    const log = olderLog({ protocol }).at(20);
+    const submission = log.submit(ANN);
+    log.merge([log.lostCommand(6, override(submission, "AC"))]);
+    log.assign(submission);
+    const certificate = log.certificate(log.statement(submission, "WA"), log.judgesOf(submission));
+    const changes = log.commit({ type: "verdict", certificate }, { type: "order", message: log.command(NOTICE) });
+    return changes.slice(1).map(({ order }) => order.action.type);
+  });
+  assert.deepEqual(orders, [
+    ["notice", "override"],
+    ["override", "notice"],
+  ]);
+});
+
+test("merge: a public ruling and a restart apply although they could not be given now, but an extension after final tests fails", () => {
+  const log = olderLog({ ...secretLevel(), windowMs: 20 * MINUTE }).at(1);
+  log.start(ANN);
+  log.order(FREEZE);
+  const frozen = log.judged(ANN, "JE", {}, { sealed: keyOf(1) });
+  log.ledger.secrecy.finalRuns.add(hashOfText("run"));
+  const actions = [override(frozen, "AC"), { type: "restart-window", node: BOB.id, reason: "" }, extend(5)];
+  log.at(20).merge(actions.map((action) => log.lostCommand(10, action)));
+  assert.deepEqual(
+    [failuresOf(log), frozen.override.verdict, log.administration.timeline.restarts],
+    [["extend: final-tests-begun"], "AC", { [BOB.id]: [minute(10)] }],
+  );
+});
+
+test("a branch's facts: an attestation there gives a submission from before the fork with all that is known of it", () => {
+  const log = olderLog(secretLevel()).at(1);
+  log.order(enrolled(GUS, { login: LOGIN.id }));
+  for (const trusted of [true, false]) log.order(trust(trusted));
+  log.order(FREEZE);
+  const { id } = log.at(20).submit(GUS, { login: LOGIN }, { claimedAt: minute(5) });
+  log.commit({ type: "attested", messages: [sign(SAGE, "attestation", { submission: id, at: minute(10) })] });
+  const fact = {
+    type: "receipt",
+    submission: id,
+    submitter: GUS.id,
+    problem: "a",
+    language: "cpp",
+    at: minute(10),
+    council: log.ledger.council,
+  };
+  assert.deepEqual(factsOf(log.ledger, log.blocks.slice(-1), verifier), [
+    { ...fact, claimedAt: minute(5), login: LOGIN.id, sealed: true, keyIndex: 1 },
+  ]);
+  assert.deepEqual([...log.administration.claims], [id]);
+});

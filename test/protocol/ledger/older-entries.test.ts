@@ -504,3 +504,20 @@ test("the first council of protocol 2: it is drawn from those who were present, 
   assert.deepEqual([councilWithout(2), councilWithout(3)], [idsOf(MEMBERS.slice(2, 5)), idsOf(MEMBERS.slice(0, 5))]);
   assert.equal(genesisCouncil(olderLog({ protocol: 2 }).ledger.maps).length, 3);
 });
+
+test("older commands: a resume ends only the open pause, an accepted time counts at once, and a rejudging can be cancelled", () => {
+  const log = olderLog();
+  for (const from of [10, 20]) {
+    log.at(from).order(PAUSE);
+    log.at(from + 1).order({ type: "resume" });
+  }
+  assert.deepEqual(
+    log.administration.timeline.pauses,
+    [10, 20].map((from) => ({ from: minute(from), until: minute(from + 1) })),
+  );
+  const submission = log.at(70).judged(ANN, "AC");
+  log.order({ type: "accept-time", submission: submission.id, at: minute(30), reason: "" });
+  const selection = { submission: submission.id, problem: null, language: null, verdict: null };
+  log.order({ type: "rejudge-cancel", rejudging: log.order({ type: "rejudge", selection, reason: "" }) });
+  assert.deepEqual([log.row(ANN).penaltyMinutes, submission.phase, log.ledger.pending.size], [28, "settled", 0]);
+});

@@ -10,7 +10,14 @@ import {
   onCheckpointRequest,
   requestCheckpoint,
 } from "../../../sessions/guests/checkpoints.ts";
-import { hostsOf, onHosting, onHostingTimer, retimeHosts, serveGuests } from "../../../sessions/guests/hosts.ts";
+import {
+  hostsOf,
+  keepForUnheardHosts,
+  onHosting,
+  onHostingTimer,
+  retimeHosts,
+  serveGuests,
+} from "../../../sessions/guests/hosts.ts";
 import { presentForGuest } from "../../../sessions/guests/presenting.ts";
 import {
   guestNameOf,
@@ -550,4 +557,21 @@ test("taking back: a source that the sage lacks is collected, if it is genuine",
   assert.deepEqual([live.uncollected.size, live.bodies.has(id), live.bodies.has(other)], [1, false, false]);
   takeSourceBack(m, lacking.message);
   assert.deepEqual([live.uncollected.size, live.bodies.has(id)], [0, true]);
+});
+
+const detail = (attempt, compileLog = "") => ({ submission: UNKNOWN, attempt, tests: [], compileLog });
+
+test("hosts: a new one gets the test results of the last minute that it has missed, once, and at most 256", () => {
+  const { m, log, sent } = loggedNode(ANN);
+  const attemptsFor = (signer, more = {}) => announce(m, signer, more) && sent().map(({ attempt }) => attempt);
+  keepForUnheardHosts(m, detail(1));
+  log.now += 1;
+  assert.deepEqual(attemptsFor(BOB), [1]);
+  keepForUnheardHosts(m, detail(2));
+  log.now += 60_000;
+  assert.deepEqual([attemptsFor(BOB, { pages: [] }), attemptsFor(BOB), attemptsFor(CAT)], [[], [], [2]]);
+  for (let attempt = 3; attempt < 260; attempt += 1) keepForUnheardHosts(m, detail(attempt));
+  assert.deepEqual([m.guests.sentDetails.length, m.guests.sentDetails[0].detail.attempt], [256, 4]);
+  for (const kept of m.guests.sentDetails) kept.bytes = 2 ** 20;
+  assert.deepEqual(attemptsFor(SAGE), [256, 257, 258, 259]);
 });

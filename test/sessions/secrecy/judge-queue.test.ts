@@ -495,3 +495,27 @@ test("panels: one loses its task at once if too few members are left, unless its
   held.certificate = null;
   assert.equal(givesUpAfter(0), true);
 });
+
+test("judges: the tasks behind 64 that no free judge can take wait for the next look at the whole line", () => {
+  const { m, live, made, submit, report, watch, asked } = leader();
+  for (let count = 0; count < 65; count += 1) submit(ANN);
+  const sources = made.slice(0, 64).map(({ id }) => [id, live.bodies.get(id)]);
+  for (const [id] of sources) live.bodies.delete(id);
+  assert.deepEqual([watch(), report(JUDGE), watch()], [[], [], ["first 64"]]);
+  live.bodies.set(...sources[63]);
+  onSecrecyEvent(m, { type: "body-kept" });
+  assert.deepEqual(asked(), ["first 63"]);
+});
+
+test("judges: one that declines what a cluster has declined too gets no time to recover, unless that cluster was busy", () => {
+  const proposals = [{}, { isBusy: true }, { moved: false }, { attempt: 1 }].map((change) => {
+    const { leading, submit, report, watch, abstain } = leader({});
+    report(JUDGE);
+    leading.abstained.set(submit(ANN).id, { attempt: 0, moved: true, isBusy: false, ...change });
+    watch();
+    abstain(JUDGE, 0);
+    watch();
+    return leading.queue.length;
+  });
+  assert.deepEqual(proposals, [1, 0, 0, 0]);
+});

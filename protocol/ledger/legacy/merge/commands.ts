@@ -140,7 +140,6 @@ const DERIVED: ReadonlySet<Action["type"]> = new Set(["pause", "resume", "extend
 /** If two commands have the same subject, the later one is in force. */
 function subjectOf(action: Action): string | undefined {
   if (action.type === "override") return `override/${action.submission}`;
-  if (action.type === "adjust") return `adjust/${action.node}`;
   if (action.type === "withdraw") return `withdraw/${action.problem}`;
   if (action.type === "replace") return `tests/${action.problem}`;
   // An invite does not replace a person's decision, however much later it was used.
