@@ -4,21 +4,12 @@
  */
 import { flushCompileCache } from "node:module";
 import { Worker } from "node:worker_threads";
-import { COST_PER_VIRTUAL_MS } from "../meter/index.ts";
 import { threadStackMib, lowerProcessPriority } from "../../../system/platform/index.ts";
 import { ENGINE_STACK_MIB } from "../wasi/index.ts";
 import type { FromRunProcess, ToRunProcess } from "./messages.ts";
 import { RUN_THREAD_HEAP_MIB } from "./process-flags.ts";
-import { RunWatch } from "./run-watch.ts";
+import { RunWatch, wallLimitMs } from "./run-watch.ts";
 
-/**
- * A program is killed after this multiple of its virtual time limit, plus a margin. Only a stalled machine reaches
- * that, and it then abstains.
- */
-const WALL_FACTOR = 20;
-const WALL_EXTRA_MS = 30_000;
-/** Abstaining helps only if another judge can take over. Without one, the guard only has to end a hang. */
-const ONLY_JUDGE_FACTOR = 20;
 const WATCH_MS = 250;
 /** A node takes its sandbox for hung after a silence of more than a minute, and one test can take much longer. */
 const REPORT_EVERY_MS = 30_000;
@@ -48,8 +39,7 @@ function checkGuards(): void {
   const nowMs = performance.now();
   const run = watch.look(nowMs);
   if (run === undefined) return;
-  const usualMs = (run.costMax / COST_PER_VIRTUAL_MS) * WALL_FACTOR + WALL_EXTRA_MS;
-  if (run.forMs > (judge === "only" ? usualMs * ONLY_JUDGE_FACTOR : usualMs))
+  if (run.forMs > wallLimitMs(run.costMax, judge === "only"))
     giveUp("this machine is too busy, so the program was stopped");
   else if (nowMs - reportedAtMs >= REPORT_EVERY_MS) {
     reportedAtMs = nowMs;

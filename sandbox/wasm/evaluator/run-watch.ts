@@ -2,6 +2,8 @@
  * Shared memory through which the watchdog sees the running thread. A message per run would wake two threads for every
  * test.
  */
+import { COST_PER_VIRTUAL_MS } from "../meter/index.ts";
+
 const BEGUN = 0;
 const LAYOUT_BYTES = 16;
 /**
@@ -9,6 +11,20 @@ const LAYOUT_BYTES = 16;
  * does not count.
  */
 export const POLL_INTERVAL_MS_MAX = 1_000;
+
+/**
+ * A program is killed after this multiple of its virtual time limit, plus a margin. Only a stalled machine reaches
+ * that, and it then abstains.
+ */
+const WALL_FACTOR = 20;
+const WALL_EXTRA_MS = 30_000;
+/** Abstaining helps only if another judge can take over. Without one, the guard only has to end a hang. */
+const ONLY_JUDGE_FACTOR = 20;
+
+export function wallLimitMs(costMax: number, isOnlyJudge: boolean): number {
+  const usualMs = (costMax / COST_PER_VIRTUAL_MS) * WALL_FACTOR + WALL_EXTRA_MS;
+  return isOnlyJudge ? usualMs * ONLY_JUDGE_FACTOR : usualMs;
+}
 
 export class RunWatch {
   readonly shared: SharedArrayBuffer;

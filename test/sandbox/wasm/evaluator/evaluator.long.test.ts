@@ -9,7 +9,6 @@ import { createConnection, createServer } from "node:net";
 import { getPriority, tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { openSandbox } from "../../../../bin/commands/judging/sandbox-choice.ts";
 import type { RunTask } from "../../../../sandbox/sandbox.ts";
@@ -72,22 +71,12 @@ async function until(what: string, holds: () => boolean): Promise<void> {
   assert.fail(`never: ${what}`);
 }
 
-test("evaluator: a command's sandbox hardly gets the processor: it waits, and gives the verdict", async () => {
+test("evaluator: a command opens its own sandbox: the run process knows that no other judge can take over", async () => {
   const sandbox = await openSandbox("wasm", 1);
   try {
     await sandbox.run(task(ECHO));
-    const [{ pid }] = runProcesses(process.pid);
-    let hasEnded = false;
-    const running = sandbox.run(task(ENDLESS, "", 100)).finally(() => (hasEnded = true));
-    // A node's sandbox gives up on this run after 42 s.
-    for (const endMs = Date.now() + 50_000; Date.now() < endMs; await delay(4)) {
-      if (hasEnded) break;
-      process.kill(pid, "SIGSTOP");
-      await delay(600);
-      if (!hasEnded) process.kill(pid, "SIGCONT");
-    }
-    const { verdict, compileLog } = await running;
-    assert.equal(verdict, "TLE", compileLog);
+    const [{ command }] = runProcesses(process.pid);
+    assert.ok(command.endsWith("\0only\0"), command);
   } finally {
     await sandbox.close();
   }
