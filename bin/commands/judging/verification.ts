@@ -20,6 +20,7 @@ import {
 } from "../../../problems/packages/index.ts";
 import { areAboutSubtasks, earlyStopFor, lacksRequiredVerdict, stopAt } from "./deciding-tests.ts";
 import { type Judge, mapInParallel } from "./workers.ts";
+import { printable, printNote } from "../../support/output.ts";
 import { canJudgeIn } from "../../../protocol/model/language-table.ts";
 
 export interface SettledPackage {
@@ -63,22 +64,30 @@ export interface Outcome {
 /**
  * Returns the package with a time limit: its own, one measured as the format prescribes (slowest accepted × multiplier,
  * rounded up), or the default if nothing can be measured.
+ * @param onJudgeError is told of each solution that could not be judged, and so does not bound the limit.
  */
 export async function settleTimeLimit(
   found: ProblemPackage,
   sandbox: Judge,
   signal?: AbortSignal,
+  onJudgeError?: (submission: PackageSubmission, reason: string) => void,
 ): Promise<SettledPackage> {
   const stated = found.problem.limits.timeMs;
   if (found.timeLimitSource === "package") {
     return { package: found, timeMs: stated, timeLimitSource: "package", slowestAcceptedMs: undefined };
   }
   const bounding = found.submissions.filter((each) => each.boundsTimeLimit && canRun(each.language, sandbox));
-  const measured = await mapInParallel(bounding, sandbox.jobs, async (each) =>
-    found.format === "legacy"
-      ? await slowestAcceptedMs(sandbox, [await taskOf(found, each, each.language as Language)], signal)
-      : await lowerBoundMs(found, each, sandbox, signal),
-  );
+  const measured = await mapInParallel(bounding, sandbox.jobs, async (each) => {
+    const judge: Judge["judge"] = async (task, options) => {
+      const result = await sandbox.judge(task, options);
+      if (result.verdict === "JE") onJudgeError?.(each, firstError(result.compileLog));
+      return result;
+    };
+    const reporting = { profile: sandbox.profile, judge };
+    return found.format === "legacy"
+      ? await slowestAcceptedMs(reporting, [await taskOf(found, each, each.language as Language)], signal)
+      : await lowerBoundMs(found, each, reporting, signal);
+  });
   const times = measured.filter((ms) => ms !== undefined);
   const slowestMs = times.length === 0 ? undefined : Math.max(...times);
   if (slowestMs === undefined) {
@@ -93,7 +102,7 @@ export async function settleTimeLimit(
 async function lowerBoundMs(
   found: ProblemPackage,
   submission: PackageSubmission,
-  sandbox: Judge,
+  sandbox: Pick<Judge, "judge" | "profile">,
   signal: AbortSignal | undefined,
 ): Promise<number | undefined> {
   const task = measuringTask(await taskOf(runningAllTests(found), submission, submission.language as Language));
@@ -158,7 +167,14 @@ export async function settleContest(
   for (const problem of contest.problems) {
     const measurable = problem.package.timeLimitSource === "default" && problem.package.submissions.length > 0;
     if (measurable) onMeasuring(problem);
-    const settled = measurable ? (await settleTimeLimit(problem.package, sandbox)).package : problem.package;
+    // Unlike `verify`, the callers do not judge the solutions afterwards, so nothing else would show the error.
+    const warn = ({ path }: PackageSubmission, reason: string): void => {
+      const effect = `the time limit of ${problem.id} may be too low, because ${path} could not be measured`;
+      printNote(`warning: ${printable(`${effect} (${reason})`)}; set a limit in its problem.yaml\n`);
+    };
+    const settled = measurable
+      ? (await settleTimeLimit(problem.package, sandbox, undefined, warn)).package
+      : problem.package;
     problems.push({ ...problem, package: settled });
   }
   return { ...contest, problems };
