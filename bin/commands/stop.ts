@@ -7,7 +7,7 @@ import { ask, withApi } from "../support/api.ts";
 import { stoppedSageNote } from "../support/last-sage.ts";
 import { dependentsWarning } from "../support/network.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { print, printable, printJson, printNote } from "../support/output.ts";
+import { counted, print, printable, printJson, printNote } from "../support/output.ts";
 import { confirm } from "../support/confirm.ts";
 
 export function registerStop(program: Command): void {
@@ -28,7 +28,7 @@ export function registerStop(program: Command): void {
       const mayAsk = options.json !== true && options.yes !== true;
       if (warnings.length > 0 && mayAsk && (await confirm("Stop it anyway?")) === false)
         return print("the node keeps running");
-      await Promise.all(stopped.map(noteLastSage));
+      await Promise.all([...stopped.map(noteLastSage), ...stopped.map(noteLateWork)]);
       if ((options.all === true || isIdle) && (await askProcess(root, { type: "stop" })) !== undefined) {
         if (options.json === true) printJson({ type: "stopping" });
         else print("dikast is stopping");
@@ -57,6 +57,17 @@ async function noteLastSage(options: SharedOptions): Promise<void> {
   const successors = await withApi(options, async (api) => await api.call("successors", {})).catch(() => undefined);
   const note = stoppedSageNote(successors);
   if (note !== null) printNote(`${note}\n`);
+}
+
+/** Released scripts stop a finalized contest without a question, so this is only a note too. */
+async function noteLateWork(options: SharedOptions): Promise<void> {
+  await withApi(options, async (api) => {
+    const { lateUnjudged = 0 } = await api.call("is-last-judge", {});
+    if (lateUnjudged === 0) return;
+    const name = printable((await api.call("status", {})).status.name ?? "this contest");
+    const waiting = counted(lateUnjudged, "late submission");
+    printNote(`this is the last trusted judge of ${name}; ${waiting} will have no verdict until one is online again\n`);
+  }).catch(() => undefined);
 }
 
 /** A node that cannot answer, such as one that is still starting, must not be impossible to stop. */

@@ -93,11 +93,14 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
   "is-last-judge": ({ node, state }) => {
     const ledger = node.isReadOnly === true ? undefined : state.live?.ledger;
     const isLast =
-      ledger?.administration.finalized === null &&
+      ledger !== undefined &&
       isTrustedJudge(ledger, node.id) &&
       (keepsSecrets(ledger) || presentCount(ledger) < COUNCIL_MIN) &&
       !node.peers().some(({ id, connected }) => connected && id !== node.id && isTrustedJudge(ledger, id));
-    return { type: "is-last-judge", isLast };
+    if (!isLast || ledger.administration.finalized === null) return { type: "is-last-judge", isLast };
+    // A finalized contest needs its judge only for the work that has arrived since.
+    const lateUnjudged = [...ledger.pending.values()].filter(({ verdict }) => verdict === null).length;
+    return { type: "is-last-judge", isLast: false, lateUnjudged };
   },
   connect: async ({ node }, { address }) => {
     if ((await node.successors?.connect(nodeAddresses(address))) !== true)

@@ -57,7 +57,10 @@ export const STANDBY_OPERATIONS = {
   "unofficial-board": { reply: typed<{ type: "board"; board: Board }>(), allow: ["socket", "owner"] },
   "in-charge": { reply: typed<InChargeReply>(), allow: ["socket", "owner"] },
   /** Whether submissions would have to wait if this node stopped. */
-  "is-last-judge": { reply: typed<{ type: "is-last-judge"; isLast: boolean }>(), allow: ["socket", "owner"] },
+  "is-last-judge": {
+    reply: typed<{ type: "is-last-judge"; isLast: boolean; lateUnjudged?: number }>(),
+    allow: ["socket", "owner"],
+  },
   /** Connects this node to the machine that has replaced a lost sage. */
   connect: { request: v.object({ address: text(300) }), allow: ["socket", "owner"], when: "online" },
 } satisfies Contracts;
