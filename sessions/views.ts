@@ -46,6 +46,8 @@ export interface Status {
   readonly asOf?: Instant;
   /** Present if the scoreboard may have notes about its times or its revisions. */
   readonly mayHaveNotes?: true;
+  /** Work has arrived that only another finalization can include. */
+  readonly hasLateFacts?: true;
   /** The number of nodes. Before the start it is only as many as this node knows of. */
   readonly registered: number;
   /** The number of participants in browsers. Absent if there are none or it is not known yet. */

@@ -8,7 +8,7 @@ import { concealmentAt } from "../support/hidden-board.ts";
 import { boardText } from "../support/board.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, jsonText, print, printNote } from "../support/output.ts";
-import { ageLine, noteLines, notesAt } from "../support/results-age.ts";
+import { ageLines, noteLines, notesAt } from "../support/results-age.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
 
 interface BoardOptions extends SharedOptions {
@@ -102,7 +102,7 @@ async function render(api: ApiClient, { json, full }: BoardOptions): Promise<Ren
       `only organizers can see results hidden by the freeze; run \`dikast board\` without --full, or ${IF_ORGANIZER_IS_LOST}`,
     );
   const age =
-    board === null ? "" : [...noteLines(await notesAt(api, status)), ageLine(status, board.frozen)].join("\n");
+    board === null ? "" : [...noteLines(await notesAt(api, status)), ...ageLines(status, board.frozen)].join("\n");
   if (json === true) return { text: jsonText({ type: "board", board }), age };
   if (board === null) return { text: "the scoreboard is not available yet", age };
   return { text: boardText(board, undefined, await concealmentAt(api, board.frozen)), age };

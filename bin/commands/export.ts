@@ -24,7 +24,7 @@ import { dataDirectory, type SharedOptions, withSharedOptions } from "../support
 import { version } from "../../src/host/version.ts";
 import { CommandError, counted, print, printable, printJson, printNote, styled } from "../support/output.ts";
 import { REPLACE_OPTION } from "../support/replacing.ts";
-import { ageLine, noteLines, notesAt } from "../support/results-age.ts";
+import { ageLines, noteLines, notesAt } from "../support/results-age.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
 
 const FORMATS = {
@@ -259,8 +259,8 @@ async function exportFile(
 let notedAge: string | undefined;
 
 /** Writes to standard error, so that the formats that programs read keep their shape. */
-function noteAge(status: Pick<Status, "final" | "asOf">, isFrozen = false): void {
-  const line = ageLine(status, isFrozen);
+function noteAge(status: Pick<Status, "final" | "asOf" | "hasLateFacts">, isFrozen = false): void {
+  const line = ageLines(status, isFrozen).join("\n");
   // One command can write several files.
   if (line !== notedAge) printNote(`${line}\n`);
   notedAge = line;
@@ -346,8 +346,8 @@ async function unofficialStandings(options: ExportOptions): Promise<ExportedStan
   });
 }
 
-function ageIn({ final, asOf }: Status): ExportedStandings["age"] {
-  return asOf === undefined ? undefined : { final, asOf };
+function ageIn({ final, asOf, hasLateFacts }: Status): ExportedStandings["age"] {
+  return asOf === undefined ? undefined : { final, asOf, ...(hasLateFacts && { hasLateFacts }) };
 }
 
 async function standings(options: ExportOptions): Promise<ExportedStandings> {

@@ -41,6 +41,7 @@ import {
   Progress,
   styled,
 } from "../support/output.ts";
+import { LATE_FACTS_TEXT } from "../../protocol/model/results-age.ts";
 import { withTimeLimits } from "./contest/pack.ts";
 
 interface SiteOptions {
@@ -228,6 +229,8 @@ function remarkText(remark: SiteRemark): string {
   switch (remark.type) {
     case "not-finalized":
       return "the results were not finalized";
+    case "late-facts":
+      return LATE_FACTS_TEXT;
     case "frozen":
       return `the scoreboard is still frozen or hidden, so the results of ${counted(remark.count, "submission")} are left out`;
     case "named-sources":

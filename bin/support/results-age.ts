@@ -1,7 +1,7 @@
 /** The lines that say whether the results are final, how old they are, and what their times rest on. */
 import type { Status } from "../../sessions/index.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
-import { resultsAgeText } from "../../protocol/model/results-age.ts";
+import { LATE_FACTS_TEXT, resultsAgeText } from "../../protocol/model/results-age.ts";
 import { type ResultNotes, resultNoteLines } from "../../protocol/contest/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { printable } from "./output.ts";
@@ -15,6 +15,11 @@ export function ageLine({ final, asOf }: Pick<Status, "final" | "asOf">, isFroze
   const ageMs = Math.floor((Date.now() - asOf) / OLD_MS) * OLD_MS;
   const ago = final || ageMs < OLD_MS ? "" : ` (${formatDuration(ageMs)} ago)`;
   return `these results are ${resultsAgeText({ final, asOf }, isFrozen)}${ago}`;
+}
+
+/** The age, after a warning if the final results are out of date. */
+export function ageLines(status: Pick<Status, "final" | "asOf" | "hasLateFacts">, isFrozen = false): readonly string[] {
+  return [...(status.hasLateFacts === true ? [`warning: ${LATE_FACTS_TEXT}`] : []), ageLine(status, isFrozen)];
 }
 
 /** A node of an earlier release never says that it may have notes. */

@@ -5,7 +5,11 @@ export interface ResultsAge {
   readonly final: boolean;
   /** The time of the finalization, or else of the last change that this machine has heard of. */
   readonly asOf: Instant;
+  /** Work has arrived that only another finalization can include. */
+  readonly hasLateFacts?: true;
 }
+
+export const LATE_FACTS_TEXT = "work has arrived that the final results do not include";
 
 /** A table that adds up several contests is final only if all of them are, and as old as the oldest other one. */
 export function combinedAge(ages: readonly ResultsAge[]): ResultsAge | undefined {

@@ -1,5 +1,6 @@
 /** Says why results may still change, for the command line and for `warnings` in a spreadsheet's reply. */
 import type { Caveat } from "../../protocol/ledger/administration/caveats.ts";
+import { LATE_FACTS_TEXT } from "../../protocol/model/results-age.ts";
 import { counted } from "../../protocol/model/words.ts";
 
 export function caveatText(
@@ -11,7 +12,7 @@ export function caveatText(
     case "running":
       return "the contest has not ended yet";
     case "late-facts":
-      return "work has arrived that the final results do not include";
+      return LATE_FACTS_TEXT;
     case "unjudged":
       return `${counted(caveat.count, "submission has", "submissions have")} no verdict yet`;
     case "judge-errors":

@@ -37,6 +37,7 @@ import type { ProblemKeys } from "../node/packing/index.ts";
 import type { Contest } from "../../problems/packages/index.ts";
 import { SiteError } from "./errors.ts";
 import { practiceSetOf } from "./from-packages.ts";
+import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
 import { type NameFinder, Pseudonyms } from "./names.ts";
 import { type Publication, type PublishedSubmission, usualLanguage } from "./plan.ts";
 import { suspectedNames } from "./suspected-names.ts";
@@ -109,6 +110,7 @@ async function withResults(
 ): Promise<Publication> {
   const { log } = contest;
   const remarks: SiteRemark[] = log.finalized === null ? [{ type: "not-finalized" }] : [];
+  if (hasLateFacts(contest.ledger)) remarks.push({ type: "late-facts" });
   const frozenFrom = hiddenFrom(contest.ledger, choices.now) ?? Number.POSITIVE_INFINITY;
   const record = publicRecordOf(contest, frozenFrom);
   const frozen = record.submissions.filter(({ at }) => at >= frozenFrom).length;

@@ -6,7 +6,7 @@ import { type ExportedStandings, oneLine, triesOf } from "./model.ts";
 import { teamColumns } from "./team-columns.ts";
 import { rankText } from "../team-details.ts";
 import { confirmationsText } from "../../model/confirmation-counts.ts";
-import { resultsAgeText } from "../../model/results-age.ts";
+import { LATE_FACTS_TEXT, resultsAgeText } from "../../model/results-age.ts";
 import { resultNoteLines } from "../result-notes.ts";
 
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -78,7 +78,7 @@ export function standingsHtml({ contestName, board, confirmations, age, notes }:
 </style>
 </head>
 <body>
-<h1>${escapeHtml(contestName)}</h1>${age === undefined ? "" : `\n<p>These results are ${resultsAgeText(age, board.frozen)}.</p>`}
+<h1>${escapeHtml(contestName)}</h1>${age === undefined ? "" : `\n<p>These results are ${resultsAgeText(age, board.frozen)}${age.hasLateFacts ? `, but ${LATE_FACTS_TEXT}` : ""}.</p>`}
 <table>
 <caption>${state}</caption>
 <thead><tr><th scope="col">Rank</th><th scope="col" class="name">Team</th>${headings.join("")}${score}${measureHead}${problems.join("")}</tr></thead>

@@ -6,8 +6,10 @@ import { actionInForce, compareDecisions } from "../../result/decisions.ts";
 import { type Decision, outageKey } from "../../result/facts.ts";
 import { type FinalSet, finalSetOf, missingFor } from "../../result/finalization.ts";
 import type { Outcome } from "../../result/outcomes.ts";
-import { COUNCIL_LEAD_MS, isInOutage } from "../../result/times.ts";
+import { believedTime, COUNCIL_LEAD_MS, isInOutage } from "../../result/times.ts";
 import type { Ledger } from "../state.ts";
+import { lateDecisions } from "./finalizing.ts";
+import type { FactBook } from "./state.ts";
 import { groupedBy } from "../../model/grouping.ts";
 
 export interface OutageRecord {
@@ -48,10 +50,19 @@ export function outagesOf({ facts }: Ledger): readonly OutageRecord[] {
 }
 
 /** The submissions that count on a council's stamp alone: in an outage, or until an organizer's machine sees them. */
-export function restingOnCouncil({ facts }: Ledger): readonly Outcome[] {
-  return [...facts.result.outcomes.values()].filter(
-    ({ status, time }) => status === "counts" && (time.source === "outage" || time.source === "council"),
-  );
+export function restingOnCouncil({ facts }: Ledger): readonly Pick<Outcome, "fact" | "time">[] {
+  return countedTimes(facts).filter(({ time }) => time.source === "outage" || time.source === "council");
+}
+
+/** An outage that is rejected after a finalization keeps its times on the scoreboard until the next one. */
+function countedTimes(facts: FactBook): readonly Pick<Outcome, "fact" | "time">[] {
+  const { result, final } = facts;
+  const outcomes = [...result.outcomes.values()];
+  if (final === null) return outcomes.filter(({ status }) => status === "counts");
+  const named = outcomes.filter(({ fact }) => final.submissions.has(fact.id));
+  if (lateDecisions(facts).length === 0) return named;
+  const asFinalized = { ...result, decided: final.decided };
+  return named.map(({ fact, time }) => ({ fact, time: believedTime(asFinalized, fact) ?? time }));
 }
 
 export interface DistantStamp {

@@ -6,6 +6,7 @@ import { type Contracts, typed } from "./operation.ts";
 export type SiteKind = "archive" | "problems";
 
 export type SiteRemark =
+  | { readonly type: "late-facts" }
   | { readonly type: "not-finalized" }
   | { readonly type: "frozen" | "named-sources"; readonly count: number }
   /** Visitors cannot submit to these problems, by their labels. */

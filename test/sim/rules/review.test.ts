@@ -60,8 +60,14 @@ test("review: the sage was away: the scoreboard names the result, and rejecting 
   s.order({ type: "reject-outage", machine, from, out: true, reason: "" });
   assert.deepEqual([review(s).late.submissions.items[0].change, alerts(s).at(-1).reason], ["removed", "late"]);
   assert.deepEqual(caveatsOf(s.ledger(), s.state().now), [{ type: "late-facts" }]);
+  assert.deepEqual(notes(s), ["1 submission was timed by contestants' machines alone: node 1 (A)"]);
+  assert.equal(statusOf(s.state(1)).hasLateFacts, true);
   assert.equal(finalize(s), "ordered");
+  assert.equal(statusOf(s.state(1)).hasLateFacts, undefined);
   assert.match(notes(s).join("\n"), /^revised .*: 1 submission removed, 1 decision added$/);
+
+  s.order({ type: "reject-outage", machine, from, out: false, reason: "" });
+  assert.doesNotMatch(notes(s).join("\n"), /machines alone/);
 });
 
 test("review: a clock is corrected after finalizing: the next finalization moves the time, and still withholds the keys", () => {

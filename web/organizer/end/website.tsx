@@ -8,6 +8,7 @@ import { Icon } from "../../parts/icon.tsx";
 import { bytes } from "../../parts/quantity.ts";
 import { isClass } from "../../state/classroom.ts";
 import { life } from "../../state/contest.ts";
+import { reviewTexts } from "../../texts/en/organizer/review.ts";
 import { websiteTexts } from "../../texts/en/organizer/website.ts";
 import { t } from "../../texts/index.ts";
 
@@ -148,6 +149,7 @@ function Contents({ summary }: { readonly summary: Summary }) {
   const { kind, problems, teams, isAnonymous, announcements, sources, remarks } = summary;
   const remarkText = (remark: Summary["remarks"][number]): string => {
     if (remark.type === "not-finalized") return words.notFinalized;
+    if (remark.type === "late-facts") return reviewTexts().lateArrived;
     if (remark.type === "no-tests") return words.noTests(remark.problems.join(", "));
     if (remark.type === "suspected-names")
       return words.suspected(`${words.parts[remark.part]} ${remark.problem ?? ""}`.trim(), remark.words.join(", "));
