@@ -36,6 +36,8 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   BAD_POINTS: "The points are outside the problem's range, or the contest is not ranked by points.",
   BAD_SOURCE: "A source file is empty, binary or in an unknown language.",
   BAD_TEST: "One of your own tests cannot be run: it is too large, is not text, or has two answers.",
+  BEFORE_START: "The correction of a clock would move a submission to before the start.",
+  IN_FUTURE: "The correction of a clock would move a submission into the future.",
   BEING_JUDGED: "The submission is being judged, so it cannot be disputed now.",
   CANCELLED: "The user cancelled the command.",
   CANNOT_SETTLE:
@@ -165,6 +167,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   NO_SOURCE: "This node does not have the submission's source.",
   NO_STATEMENT: "The problem has no statement in that language.",
   NO_TIME_LIMIT: "The problem states no time limit.",
+  NO_TIMES: "The machine has recorded no times in that period, so there is nothing to correct.",
   NO_TOKEN: "The contest has no entry code, so its invites cannot expire.",
   NEEDS_PROTOCOL_7: "Adjustments and messages to some teams need a contest that dikast 0.7.0 or later has created.",
   BAD_ADJUSTMENT: "A contest ranked by points can adjust only points, and any other contest only penalty time.",
