@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { base58 } from "@scure/base";
+import { encodePlain } from "../../../protocol/model/cbor.ts";
+import { decodeBy, readPlain } from "../../../protocol/model/cbor-reading.ts";
 import { nodeIdBytes, nodeIdText } from "../../../protocol/model/node-id-text.ts";
 import {
   decodeMemberList,
@@ -102,6 +104,40 @@ test("member list: packed and cut short, or with another kind of member than it 
   const wrong = encoded.slice();
   wrong[at] = 9;
   assert.equal(decodeMemberList(wrong), undefined);
+});
+
+test("member list: members keep their teams, and a team that is not among the guests is dropped", () => {
+  const guests = [5000, 5001].map((number) => ({ id: nodeIdOfPublicKey(keyOf(number)), displayName: "team" }));
+  const plain = { ...memberListOf(3, String), guests };
+  const withTeams = (...teams) => ({
+    ...plain,
+    members: plain.members.map((member, index) => (teams[index] ? { ...member, team: teams[index].id } : member)),
+  });
+  const value = withTeams(guests[1], undefined, guests[0]);
+  assert.deepEqual(decodeMemberList(encodeMemberList(value, PROTOCOL)), value);
+  assert.deepEqual(encodeMemberList(withTeams(plain.members[1]), PROTOCOL), encodeMemberList(plain, PROTOCOL));
+});
+
+test("member list: packed columns that do not agree: refused", () => {
+  const guests = [{ id: nodeIdOfPublicKey(keyOf(5000)), displayName: "team" }];
+  const fields = decodeBy(readPlain, encodeMemberList({ ...memberListOf(2, String), guests }, PROTOCOL));
+  const read = (change) => decodeMemberList(encodePlain({ ...fields, ...change }));
+  assert.equal(read({ teamOf: [0, 1] }).members[1].team, guests[0].id);
+  for (const change of [
+    { keys: fields.keys.subarray(33) },
+    { kindOf: new Uint8Array(6) },
+    { absent: new Uint8Array(2) },
+    { kindOf: Uint8Array.of(0, 0, 0, 2) },
+    { kindOf: Uint8Array.of(1, 0, 0, 0) },
+    { teamOf: [0, 2] },
+  ])
+    assert.equal(read(change), undefined, Object.keys(change)[0]);
+});
+
+test("member list: more than 256 kinds of member: each keeps its own", () => {
+  const plain = memberListOf(300, String);
+  const value = { ...plain, members: plain.members.map((member, index) => ({ ...member, region: `r${index}` })) };
+  assert.deepEqual(decodeMemberList(encodeMemberList(value, PROTOCOL)), value);
 });
 
 test("member list: 100,000 members with ordinary names: it fits one message", () => {

@@ -357,6 +357,18 @@ test("capacity: a host keeps half of its room for guests whose last minute has c
   );
 });
 
+test("capacity: from sixteen verdicts a second on, a host's line is four seconds long, but at least 256", () => {
+  const { m } = loggedNode(ANN);
+  const hasRoom = (rate, waiting, held = 0) => {
+    const window = { verdicts: 3 * rate, verdictAt: m.now, waiting: { size: waiting } };
+    const outbox = { size: held, bytes: 0, of: () => ({ size: 0 }), window };
+    return hasRoomFor({ ...m, now: m.now, outbox }, { signer: GUS.id, body: Uint8Array.of(0) });
+  };
+  assert.deepEqual([hasRoom(15, 256), hasRoom(16, 255), hasRoom(16, 256)], [true, true, false]);
+  assert.deepEqual([hasRoom(100, 399), hasRoom(100, 400)], [true, false]);
+  assert.deepEqual([hasRoom(16, 0, 19_999), hasRoom(16, 0, 20_000)], [true, false]);
+});
+
 /** A host and a sage with the same log, and the steps by which the host gets a checkpoint signed. */
 function withCheckpoints(overrides = {}) {
   const [node, sage] = [ANN, SAGE].map((signer) => loggedNode(signer, overrides));
