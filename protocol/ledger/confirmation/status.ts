@@ -43,12 +43,14 @@ export function isReviewable(ledger: Ledger, submission: LedgerSubmission): bool
 /**
  * Finalizing does not wait for Ann's second solution if her first one is confirmed. But if the organizer then rejects
  * the outage in which she sent the first, the next finalization rests on the second. Until then, the scoreboard keeps
- * the figures that were finalized.
+ * the figures that were finalized. It has none for a verdict that was encrypted, so such a verdict is confirmed only if
+ * a correction cannot change the finalized scoreboard.
  */
 function mayMatterAgain(ledger: Ledger, submission: LedgerSubmission): boolean {
-  const { finalFigures, verdict, rejudging } = submission;
-  if (finalFigures === undefined || verdict === null || rejudging !== null || isConfirmed(submission)) return false;
-  return !isErased(ledger, submission) && hasLateFacts(ledger);
+  const { id, finalFigures, verdict, rejudging } = submission;
+  if (verdict === null || rejudging !== null || isConfirmed(submission)) return false;
+  if (ledger.facts.final?.submissions.has(id) !== true || isErased(ledger, submission)) return false;
+  return hasLateFacts(ledger) && (finalFigures !== undefined || !relevanceToStandings(ledger)(submission));
 }
 
 /** Such a verdict belongs to work from a room that was cut off, or was given again because a fork had lost it. */
@@ -75,7 +77,10 @@ export const awaitsConfirmation = rule((ledger: Ledger, submission: LedgerSubmis
  */
 export function createRelevanceTest(ledger: Ledger): (submission: LedgerSubmission) => boolean {
   // The standings are still those of the last finalization, so they do not show what the next one rests on.
-  if (hasLateFacts(ledger)) return () => true;
+  return hasLateFacts(ledger) ? () => true : relevanceToStandings(ledger);
+}
+
+function relevanceToStandings(ledger: Ledger): (submission: LedgerSubmission) => boolean {
   const { administration, standings } = ledger;
   const solutionsByTeam = new Map<NodeId, readonly JudgedSubmission[]>();
   return (submission) => {

@@ -17,7 +17,7 @@ const logged = (s, id) => s.ledger().submissions.get(id);
 const rowOf = (s, node) => boardOf(s.ledger().standings, null).rows.find(({ team }) => team === s.id(node));
 
 /** Nine solvers are just enough for panels of three. Node 10 has not solved the problem. */
-function withLyingSolvers(options = {}) {
+function withLyingSolvers(options = {}, solvers = SOLVERS) {
   const s = begin({
     participants: 10,
     clusterSize: 3,
@@ -26,9 +26,9 @@ function withLyingSolvers(options = {}) {
     sessionMs: 50_000,
     ...options,
   });
-  for (const node of SOLVERS) s.submit(node);
+  for (const node of solvers) s.submit(node);
   s.until(56);
-  lie(s, SOLVERS);
+  lie(s, solvers);
   return s;
 }
 
@@ -53,6 +53,32 @@ test("correction: an encrypted verdict: only its submitter can read the new one 
   s.order({ type: "unfreeze", force: true });
   wait(s, 5);
   assert.deepEqual([verdictOf(s, id), rowOf(s, 10).solved], ["AC", 1]);
+});
+
+test("correction: a late decision makes a skipped, encrypted verdict decisive: it is confirmed before finalizing again", () => {
+  const s = withLyingSolvers({ durationMs: 80_000 }, range(1, 10));
+  s.order({ type: "freeze" });
+  // The sage has no time for the second submission, and finalizing does not need it, because the first is right.
+  const { slots } = s.state();
+  s.state().slots = 0;
+  const wrong = s.submit(1, "WA");
+  s.until(90);
+  assert.deepEqual([finalize(s), logged(s, wrong).verdict.statement.cluster], ["ordered", PANEL]);
+  s.state().slots = slots;
+  s.order({ type: "unfreeze", force: true });
+  wait(s, 5);
+  assert.equal(verdictOf(s, wrong), "AC");
+
+  const [solution] = s
+    .ledger()
+    .submissions.values()
+    .filter(({ submitter }) => submitter === s.id(1));
+  const [{ at }] = s.ledger().facts.result.marks.get(solution.id);
+  s.order({ type: "correct-clock", machine: s.id(0), from: at, until: at, byMs: 90_000, reason: "" });
+  const first = finalize(s);
+  wait(s, 10);
+  assert.deepEqual([first, rowOf(s, 1).solved], ["confirming", 1]);
+  assert.deepEqual([finalize(s), verdictOf(s, wrong), rowOf(s, 1).solved], ["ordered", "WA", 0]);
 });
 
 const backdated = (proposal) => (proposal.type === "receipt" ? { ...proposal, at: proposal.at - 4000 } : proposal);
