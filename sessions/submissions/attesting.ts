@@ -213,7 +213,9 @@ export const vouchForCouncil = rule((m: Machine, live: Live, id: Hash, { at, cou
   const header = held ? decodeBody("submission", held.body)?.header : undefined;
   const fact = ledger.facts.result.teamFacts.get(id) ?? (header && submissionIn(header));
   if (fact === undefined || bookToStamp(m, live) === undefined) return;
-  const outage = { from: council.since ?? at, until: m.now };
+  // This machine was only a member when it left that council's branch, so it knows of no outage that explains it.
+  if (council.since === undefined) return;
+  const outage = { from: council.since, until: m.now };
   stampInOutage(m, ledger.facts, fact, { at: Math.max(at, outage.from), isOpen: false, outage });
 });
 

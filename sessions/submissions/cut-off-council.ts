@@ -5,6 +5,7 @@
 import { attestedTime, attestingSince, type CutOffCouncil, recentCouncils } from "../../protocol/ledger/attestation.ts";
 import { councilBackAt, isFresh, type LoggedRecovery } from "../../protocol/ledger/forks.ts";
 import { type Hash, type Instant, type NodeId, rule } from "../../protocol/model/index.ts";
+import { hasAuthority } from "../../protocol/result/authority.ts";
 import { forkAt } from "../log/forks.ts";
 import { believedCouncils } from "../log/merging.ts";
 import { outageSince, timeBefore } from "../stamps/outages.ts";
@@ -42,7 +43,12 @@ export const believedReplacements = rule(({ ledger }: Live, recoveryMs: number):
   // Every takeover causes a short outage of its own.
   const wasOutOfReach = ({ at, voters }: LoggedRecovery): boolean =>
     [...facts.result.outages.values()].some(
-      ({ by, outage }) => outage && voters.includes(by) && outage.from <= at - 2 * recoveryMs && at <= outage.until,
+      ({ outage, ...stamp }) =>
+        outage !== undefined &&
+        outage.from <= at - 2 * recoveryMs &&
+        at <= outage.until &&
+        voters.includes(stamp.by) &&
+        hasAuthority(facts.result.authority, stamp),
     );
   return [...history.recoveries, ...history.replacements].filter((each) => !each.overrules || wasOutOfReach(each));
 });

@@ -43,7 +43,8 @@ test("stamps: the sage hands over: its successor believes no time from when the 
   assert.equal(s.describe(id, heir), "AC at 70 s");
 });
 
-test("stamps: a council attests behind a split that the sage did not notice: all its times are in one outage", () => {
+/** Returns when the sage has read the losing branch. `far` is the council that only that branch had. */
+function afterUnnoticedSplit() {
   const s = begin({ ...SMALL, participants: 7 });
   s.cutUntil(150, s.near);
   s.until(100);
@@ -53,6 +54,11 @@ test("stamps: a council attests behind a split that the sage did not notice: all
   s.world.runWhile(() => s.state().live.forks.droppedCouncils === null, 250e6, 1e5);
   const [{ council }] = s.state().live.forks.droppedCouncils.councils.slice(-1);
   s.far = council.map((id) => s.contest.nodeOf.get(id));
+  return s;
+}
+
+test("stamps: a council attests behind a split that the sage did not notice: all its times are in one outage", () => {
+  const s = afterUnnoticedSplit();
   const ids = [110, 120, 130].map((second) => backdate(s, second, [0]));
   s.until(s.world.now / 1e6 + 20);
   assert.deepEqual(
@@ -63,6 +69,18 @@ test("stamps: a council attests behind a split that the sage did not notice: all
     outagesOf(s.ledger()).map(({ submissions }) => submissions.length),
     [4],
   );
+});
+
+test("stamps: a member of the losing branch takes the seat: it opens no outage for each time that it is shown", () => {
+  const s = afterUnnoticedSplit();
+  s.until(s.world.now / 1e6 + 3);
+  const heir = s.near.find((node) => s.state(node).live.forks.droppedCouncils !== null);
+  s.command(0, { type: "transfer", to: s.id(heir), addresses: [] });
+  s.until(s.world.now / 1e6 + 3);
+  s.far = s.far.filter((node) => node !== heir);
+  for (const second of [70, 90]) backdate(s, second, [heir]);
+  s.until(s.world.now / 1e6 + 10);
+  assert.equal(outagesOf(s.ledger(heir)).filter(({ machine }) => machine === s.id(heir)).length, 1);
 });
 
 test("stamps: a standby that is locked out shows a branch of its own: the laptop, which was in touch, names no outage", () => {
