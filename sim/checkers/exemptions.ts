@@ -34,7 +34,7 @@ export const EXEMPTIONS = {
 export const PREMISES = {
   "one-copy": ["promises.md", "One copy must survive"],
   "reached-no-one": ["promises.md", "counts from when it is accepted"],
-  "in-touch": ["promises.md", "must be in touch with the council"],
+  "in-touch": ["promises.md", "must stay in touch with the council"],
   "times-corrected": ["internals/results.md", "one decision rejects an outage"],
   "right-clock": ["internals/results.md", "its times stand until the organizer corrects them"],
   paused: ["internals/threat-model.md", "waits until the log has the `resume`"],
