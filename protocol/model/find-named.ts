@@ -31,9 +31,11 @@ export function findNamed<T extends Named>(all: readonly T[], text: string, { no
   const found = exact.length === 0 && allowsPart && /\p{L}.*\p{L}/u.test(key) ? containing : exact;
   const only = found.length === 1 ? found[0] : found.find(({ id }) => id === suffix);
   if (only !== undefined) return only;
-  const listed = found
-    .slice(0, LISTED_MAX)
-    .map(({ name, id, username }) => `${name} (…${id.slice(-8)}${username ? ` or ${username}` : ""})`);
+  const listed = found.slice(0, LISTED_MAX).map(({ name, id, username }) => {
+    // Typing the same word again would not help.
+    const alternative = username && nameKey(username) !== key ? ` or ${username}` : "";
+    return `${name} (…${id.slice(-8)}${alternative})`;
+  });
   if (found.length > 1)
     throw refuse("DIKAST_AMBIGUOUS", `"${text}" matches ${found.length} ${noun}s; use an id: ${listed.join(", ")}`);
   const names = (containing.length > 0 ? containing : all).map(({ name }) => name);

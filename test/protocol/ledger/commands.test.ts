@@ -167,19 +167,20 @@ test("commands: the clock can be paused while anyone competes, and no end moves 
   assertRefusals(log, [[PAUSE, "paused"], [{ type: "resume" }]]);
 });
 
+const correction = (byMs, more = {}) => ({
+  type: "correct-clock",
+  machine: SAGE.id,
+  from: minute(10),
+  until: minute(20),
+  byMs,
+  ...more,
+});
+
 test("commands: a clock's correction must cover some of its stamps, and move none a minute beyond the start or now", () => {
   const log = newLog().at(30);
   const items = [10, 20].map((minutes) => ({ fact: hashOfText(`${minutes}`), at: minute(minutes) }));
   log.addStandby();
   log.carry(sign(SAGE, "stamp", { previous: null, at: log.now, items }), "fact");
-  const correction = (byMs, more = {}) => ({
-    type: "correct-clock",
-    machine: SAGE.id,
-    from: minute(10),
-    until: minute(20),
-    byMs,
-    ...more,
-  });
   assertRefusals(log.at(25), [
     [correction(11 * MINUTE)],
     [correction(11 * MINUTE + 1), "in-future"],

@@ -59,3 +59,14 @@ test("lookup: whatever the ids are, a letter finds the team with that name, and 
     }),
   );
 });
+
+test("findNamed: an ambiguous word is not offered again as a username", () => {
+  const pupils = [
+    { id: "11111111", name: "Bo", username: "bo" },
+    { id: "22222222", name: "Bo", username: "bo2" },
+  ];
+  assert.throws(
+    () => findNamed(pupils, "bo", { noun: "person", refuse: (_code, message) => new Error(message) }),
+    /use an id: Bo \(…11111111\), Bo \(…22222222 or bo2\)$/,
+  );
+});
