@@ -4,18 +4,21 @@ import { test } from "node:test";
 import { hashOfText, requestIdOf, submissionIdOf } from "../../protocol/model/index.ts";
 import { signSubmission } from "../../protocol/model/submission-header.ts";
 import { pumpBackground } from "../../sessions/administration/background.ts";
+import { onRequest } from "../../sessions/administration/requests.ts";
 import { lastBlockTime, nextBlockTime } from "../../sessions/council/block-time.ts";
 import { buildBlock } from "../../sessions/council/build-block.ts";
 import { onCensorshipTimer, watchPresented } from "../../sessions/council/censorship.ts";
 import { onDistrust, watchProgress, watchVerdicts } from "../../sessions/council/distrust.ts";
+import { onAck, startLeading } from "../../sessions/council/leading.ts";
 import { onAppend } from "../../sessions/council/member.ts";
 import { objectionTo } from "../../sessions/council/validate-block.ts";
 import { dropExpiredSteps, expiryOf } from "../../sessions/guard/expiry.ts";
-import { orderEntry } from "../support/entries.ts";
+import { followClock } from "../../sessions/session.ts";
+import { orderEntry, orderOn } from "../support/entries.ts";
 import { contest, forged, sign } from "../support/signers.ts";
 import { STARTS_AT } from "./support/contest.ts";
 import { lead } from "./support/leading.ts";
-import { loneNode, MEMBERS } from "./support/lone-node.ts";
+import { loneNode, MEMBERS, SAGES } from "./support/lone-node.ts";
 
 const SKEW_MS = 15_000;
 const { head: GENESIS, councils } = loneNode(MEMBERS[0]).live.chain.committed;
@@ -301,4 +304,30 @@ test("background: three tasks at a time, and sources that stay lost do not hold 
 test("background: an attempt beyond the limit is judged only after the end, or it would be a free look at the tests", () => {
   const { m, pumpAfter } = leaderWithBackground({ name: "a", heldOut: "too-many" });
   assert.deepEqual([pumpAfter(m.manifest.durationMs - 1), pumpAfter(1)], [[], ["a"]]);
+});
+
+test("leader: a command or a stamp whose entry was void is logged when it is sent again", () => {
+  const { m, live } = follower(LEADER);
+  const [sage] = SAGES;
+  function commit() {
+    const { hash } = live.leading.inFlight.end;
+    onAck(m, live, { hash, term: 0 }, MEMBER.id, new Uint8Array(64));
+    m.now += 1000;
+  }
+  followClock(m, live, false);
+  startLeading(m, live, CERTIFICATE);
+  commit();
+  const offer = (message) => onRequest(m, live, message, sage.id, sage.id).code;
+  for (const message of [
+    sign(sage, "order", orderOn(live.ledger, m.now, { type: "notice", problem: null, text: "Hello" }, 1)),
+    sign(sage, "stamp", { previous: null, at: m.now, items: [] }),
+  ]) {
+    // The caller of `onRequest` checks signatures, so a wrong one is a simple way to get a void entry.
+    assert.deepEqual([offer({ ...message, signature: new Uint8Array(64) }), offer(message)], ["ok", "known"]);
+    commit();
+    assert.equal(offer(message), "ok", message.kind);
+    commit();
+    assert.equal(offer(message), "known");
+  }
+  assert.equal(live.ledger.administration.notices.length, 1);
 });

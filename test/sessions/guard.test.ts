@@ -6,7 +6,7 @@ import { departuresOf } from "../../protocol/ledger/facts/decisions.ts";
 import { AUTHORITY_KIND, encodeBody, hashOfText, signMessage } from "../../protocol/model/index.ts";
 import { addLink } from "../../protocol/result/authority.ts";
 import { changeDepartures } from "../../protocol/result/result.ts";
-import { doubtsAbout } from "../../sessions/guard/doubts.ts";
+import { doubtsAbout, standingDoubts } from "../../sessions/guard/doubts.ts";
 import { onSyncReport, onSyncRequest } from "../../sessions/guard/reports.ts";
 import { holdForReports, mayPublishKeys, mayStartFinalTests, releaseCommands } from "../../sessions/guard/waiting.ts";
 import { loneNode, MEMBERS, SAGES } from "./support/lone-node.ts";
@@ -130,4 +130,21 @@ test("guard: a predecessor has named its last decision: the step waits until the
   assert.deepEqual(doubts(), ["ahead"], "the extension is missing");
   log(extension, null);
   assert.deepEqual(doubts(), []);
+});
+
+test("guard: a step waits while this machine merges a branch, although the other machine has answered", () => {
+  const { live, hold, hearReport, outcome } = organizer();
+  live.forks.review = {};
+  hold("final-tests");
+  hearReport();
+  assert.deepEqual(outcome(), ["refused: merging", 5000]);
+});
+
+test("guard: the warning about a silent machine does not come in the contest's first 20 s", () => {
+  const { m, live } = organizer();
+  const warningsAfter = (ms) => {
+    m.now = live.basis.startsAt + ms;
+    return standingDoubts(m, live).map(({ type, node }) => [type, node]);
+  };
+  assert.deepEqual([0, 20_000, 600_000].map(warningsAfter), [[], [], [["silent", OTHER.id]]]);
 });

@@ -1,13 +1,17 @@
 /** What keeps a node's traffic and memory bounded under load (load.md). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hashOfText } from "../../protocol/model/index.ts";
+import { hashOfText, verifyMessage } from "../../protocol/model/index.ts";
+import { openCycle, sendAll } from "../../sessions/effects.ts";
 import { heavySubmitters } from "../../sessions/evaluation/turns.ts";
 import { forgetLargeMessages, isStillOnItsWay, transferMs } from "../../sessions/large-messages.ts";
 import { PENDING_MAX } from "../../sessions/submissions/admissible.ts";
+import { hold } from "../../sessions/submissions/attesting.ts";
 import { Backlog } from "../../sessions/submissions/backlog.ts";
 import { beginDetail, forgetDetail, heardDetail } from "../../sessions/submissions/details.ts";
+import { keepSubmission } from "../../sessions/submissions/outbox.ts";
 import { onReminder, onResend } from "../../sessions/submissions/reminders.ts";
+import { submissionView } from "../../sessions/submissions/view.ts";
 import {
   advanceWindow,
   countVerdict,
@@ -17,9 +21,11 @@ import {
   WINDOW_MIN,
 } from "../../sessions/submissions/window.ts";
 import { plainProblem } from "../../sim/contest/plain-manifest.ts";
+import { ANN, BOB, GUS, SAGE, sign as signInLog } from "../protocol/ledger/support/log.ts";
 import { sign } from "../support/signers.ts";
 import { STARTS_AT } from "./support/contest.ts";
 import { lead } from "./support/leading.ts";
+import { loggedNode } from "./support/logged-node.ts";
 import { loneNode, MEMBERS, SAGES } from "./support/lone-node.ts";
 
 const [SELF, PEER, OTHER] = MEMBERS;
@@ -205,4 +211,38 @@ test("details: beyond 16 MB the oldest are dropped, but never the newest", () =>
 test("turns: from 128 long jobs on, a submitter with four of them must wait", () => {
   const jobs = [...Array(121).keys(), "ann", "ann", "ann", "bob", "bob", "bob", "bob"];
   assert.deepEqual([heavySubmitters(jobs), heavySubmitters(jobs.slice(1))], [new Set(["bob"]), new Set()]);
+});
+
+test("a host's window: a submission that waits in a rush says that this costs nothing, once its time is attested", () => {
+  const { m, live, log } = loggedNode(ANN);
+  for (let place = 0; place < WINDOW_MIN; place += 1) enterWindow(m, hashOfText(`${place}`));
+  const source = log.at(1).source(GUS);
+  const { submission } = log.receiptFor(source);
+  keepSubmission(m, submission, source.message, source.body);
+  live.ledger.scheduler.arrivals.rushAt = m.now;
+  assert.equal(submissionView(m, submission).waits, undefined);
+  hold(m, live, submission, [signInLog(SAGE, "attestation", { submission, at: m.now })]);
+  assert.partialDeepStrictEqual(submissionView(m, submission), {
+    attestedAt: m.now,
+    waits: "many submissions are ahead of this one; its time is attested, so the wait costs nothing",
+  });
+});
+
+test("batches: a report for a team keeps its own signature, because the team's node passes it on", () => {
+  const { m, live } = loggedNode(ANN);
+  live.ledger.attendance.mandates.set(GUS.id, { holder: BOB.id, serial: 0, nodes: [BOB.id], formerNodes: 0 });
+  openCycle(m);
+  function isSignedFor(...receivers) {
+    const to = receivers.map(({ id }) => id);
+    sendAll(m, to, "progress", {
+      submission: hashOfText("submission"),
+      attempt: 1,
+      session: 0,
+      cluster: 0,
+      done: 1,
+      total: 2,
+    });
+    return verifyMessage(m.config.verifier, m.contest, m.batching.held.get(BOB.id).at(-1));
+  }
+  assert.deepEqual([isSignedFor(BOB), isSignedFor(GUS), isSignedFor(BOB, GUS)], [false, true, true]);
 });

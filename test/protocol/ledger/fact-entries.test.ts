@@ -432,3 +432,12 @@ test("a finalization: later decisions leave the scoreboard alone until the next 
   log.finalize();
   assert.deepEqual([shown(), hasLateFacts(log.ledger)], [[500_000, false, true, 1], false]);
 });
+
+test("a late joiner: a decision about the team that was logged before its admission takes effect with it", () => {
+  const log = newLog().at(1);
+  const admission = log.admission(STRANGER);
+  log.order({ type: "teams", teams: [{ id: STRANGER.id, revision: 1, displayName: "Owls", room: "7" }] });
+  assert.equal(log.row(STRANGER), undefined);
+  log.carry(admission);
+  assert.partialDeepStrictEqual(log.row(STRANGER), { displayName: "Owls", room: "7" });
+});

@@ -122,6 +122,14 @@ test("chunk file: a bad sector reads as damage, any other error is passed on, an
   await assert.rejects(ChunkFile.open(file, null, true), { code: "ENODEV" });
 });
 
+test("chunk file: a failed write that the drive reports only on closing is passed on", async (t) => {
+  await using chunks = await ChunkFile.create(await fileIn(t), null);
+  await chunks.commit(Buffer.from("catalog"));
+  const { mock } = t.mock.method(Appender.prototype, "close");
+  mock.mockImplementationOnce(() => Promise.reject(failure("EIO")));
+  await assert.rejects(chunks.close(), { code: "EIO" });
+});
+
 test("appending: a drive that refuses it gets a copy, but only at the first write, and a failed write is cut off", async (t) => {
   const file = await fileIn(t);
   writeFileSync(file, "old");

@@ -379,3 +379,16 @@ test("snapshot: a new record or file changes only its own chunk, and no chunk is
     [1, 20_000, 262_144, 16_384, 524_288, 75_712],
   );
 });
+
+test("earlier backup: the file of 0.6.0, which has no data, restores the earlier generation of the latest file", async (t) => {
+  const { root, at, folder, edit } = await scene(t);
+  const began = backupStateIn(root).verifiedAt;
+  for (const hours of [2, 4]) {
+    edit();
+    await refreshBackup(root, undefined, { nowMs: began + hours * HOUR_MS });
+  }
+  const earlier = path.join(folder, "earlier.dikast-backup");
+  writeFileSync(earlier, '{"format":"dikast-backup","version":2,"salt":null,"isEarlier":true}\n');
+  await unpackBackup(earlier, at("restored"));
+  assert.equal(readFileSync(at("restored", "notes"), "utf8"), "x");
+});
