@@ -23,7 +23,7 @@ test("internet: nine homes: connect directly, and carry on for two sessions afte
   // Two homes meet only after the sage has gone, so their neighbours must introduce them, without any STUN server.
   internet.filter(homes[0]!, `ip daddr ${homes[1]!.ip} drop`, `ip saddr ${homes[1]!.ip} drop`);
   const nodes = await contest.join(homes);
-  const tookMs = await until("90 % of all pairs are direct", async () => (await directShare(nodes)) >= 0.9, 30_000);
+  const tookMs = await until("90 % of all pairs are direct", async () => (await directShare(nodes)) >= 0.9);
   t.diagnostic(`90 % direct ${tookMs} ms after the last node started`);
   await contest.open(sage, nodes);
   await nodes[0]!.getsAccepted();
