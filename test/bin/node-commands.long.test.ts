@@ -400,6 +400,8 @@ test("status, board, submit: an older Node runs them in one process, with the sa
     const { code, stdout, stderr } = await promisify(execFile)(binary, launch, options).catch((error) => error);
     return { code, stdout, stderr };
   };
+  // A checkout that has only been used with a newer Node fetches its own one first, which does take a second process.
+  await promisify(execFile)(OLDER_NODE, [path.join(root, "bin/dikast"), "--help"]);
   for (const args of [["status"], ["board"], ["submit", "sum.py", "--problem", "sum", "--watch"]]) {
     await cachedBundle(root, args[0]);
     const expected = await outcomeOf(process.execPath, args);

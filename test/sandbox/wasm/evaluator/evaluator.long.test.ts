@@ -114,8 +114,12 @@ test("evaluator: a run process that dies between two jobs: the next job runs in 
   await sandbox.run(task(ECHO, "before"));
   const [child] = runProcesses(process.pid);
   assert.ok(child);
+  // The evaluator learns of the death only when bubblewrap, which is its own child, has ended too.
+  const parents = new Map(processes().map(({ pid, parent }) => [pid, parent]));
+  const chain = [child.pid];
+  while (parents.get(chain.at(-1)) !== process.pid) chain.push(parents.get(chain.at(-1)));
   process.kill(child.pid, "SIGKILL");
-  await until("it is gone for good", () => processes().every(({ pid }) => pid !== child.pid));
+  await until("it is gone for good", () => processes().every(({ pid }) => !chain.includes(pid)));
   const { verdict, stdout } = await sandbox.run(task(ECHO, "after"));
   assert.deepEqual([verdict, Buffer.from(stdout).toString()], ["AC", "after\n"]);
   await sandbox.close();
