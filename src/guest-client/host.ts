@@ -202,12 +202,13 @@ async function post<N extends keyof GuestOperations>(
   signal?: AbortSignal,
 ): Promise<GuestReplyOf<N>> {
   const body = JSON.stringify(request);
+  const { isLeaving = false } = request as { readonly isLeaving?: boolean };
   const options: RequestInit = {
     method: "POST",
     headers: { "content-type": "application/json", ...(session === "" ? {} : { "x-dikast": session }) },
     body,
     // The last edits and the last report are sent while their tab closes.
-    keepalive: (name === "save-drafts" || "isLeaving" in request) && body.length <= KEEPALIVE_CHARACTERS_MAX,
+    keepalive: (name === "save-drafts" || isLeaving) && body.length <= KEEPALIVE_CHARACTERS_MAX,
   };
   if (signal !== undefined) options.signal = signal;
   return await answerIn(await reading(fetch(urlOf(endpoint, name), options), signal), onProgress, signal);
