@@ -137,7 +137,7 @@ test("a contest without guest access says how to turn it on", async (t) => {
     if (sage.process.kill("SIGINT")) await sage.ended;
     await folder[Symbol.asyncDispose]();
   });
-  await eventually("the sage is ready", () => sage.stdout().includes("dikast open"), 60_000);
+  await eventually("the sage is ready", () => sage.stdout().includes("dikast contest start"), 60_000);
   assert.match(sage.stdout(), /only have a browser, add --guests/);
   const cards = await start(["roster", "cards", "--out", at("cards.html"), "--data-dir", at("sage")]).ended;
   assert.equal(cards.code, 1);
