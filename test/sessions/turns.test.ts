@@ -55,7 +55,8 @@ test("turns: once paused jobs have half of the slots, a new job goes first", () 
 test("turns: with 256 paused jobs, no new one starts", () => {
   for (const count of [255, 256]) {
     const paused = Object.fromEntries(Array.from({ length: count }, (_, index) => [`a${index}`, { usedMs: 1 }]));
-    const { next } = evaluator({ ...paused, aNew: {}, b: {} }, { c: { usedMs: 1 } }, 2);
+    // The first letter of a job's name is its submitter.
+    const { next } = evaluator({ ...paused, a256: {}, b: {} }, { c: { usedMs: 1 } }, 2);
     assert.equal(next().id, count === 255 ? "b" : "a0");
   }
 });
