@@ -231,6 +231,7 @@ interface Parts {
   node?: RunningNode;
   api?: ApiServer;
   summary?: SummaryKeeper;
+  savingMembership?: Promise<void>;
   stopSupervising?: () => void;
   responder?: MdnsResponder | undefined;
   allowSleep?: () => void;
@@ -381,7 +382,7 @@ async function keepMembership(
   };
   await save();
   follow((notice) => {
-    if (notice.type === "contest-known") void save().catch(() => undefined);
+    if (notice.type === "contest-known") parts.savingMembership = save().catch(() => undefined);
     // A rejected participant comes back with the same key.
     if (notice.type === "registration-rejected")
       parts.isKept ||= !MISTYPED.has((notice as { readonly code?: string }).code ?? "");
@@ -415,6 +416,8 @@ async function stop(open: Parts): Promise<void> {
   if (parts.node === undefined)
     await attempt("the sandbox", Promise.race([closeSandbox(parts.sandbox), delay(SANDBOX_STOP_MS_MAX)]));
   await attempt("the store", parts.store?.close());
+  // The node can learn the contest's name while it stops, and the folder must stay locked until that is saved.
+  await (open.savingMembership ?? parts.savingMembership);
   const isGone = !parts.isKept && parts.lock !== undefined;
   if (isGone) await attempt("the cleanup", parts.startupFiles?.remove());
   await attempt("the lock", parts.lock?.release());

@@ -62,6 +62,8 @@ export class Roster {
   readonly #options: RosterOptions;
   readonly #editLock = new Mutex();
   readonly #logLock = new Mutex();
+  readonly #copyLock = new Mutex();
+  readonly #closed = new AbortController();
   #logging: Promise<void> = Promise.resolve();
   #isLoggingQueued = false;
   #timer: NodeJS.Timeout | undefined;
@@ -87,6 +89,15 @@ export class Roster {
   stop(): void {
     this.#isStopped = true;
     clearTimeout(this.#timer);
+  }
+
+  /**
+   * Nothing writes roster.csv once this has resolved, so the folder can be unlocked, restored or deleted. It does not
+   * wait for a whole edit, which may be waiting for a node that has failed.
+   */
+  async close(): Promise<void> {
+    this.stop();
+    await this.#copyLock.withLock(() => this.#closed.abort(new Error("the contest has stopped")));
   }
 
   onNotice({ type }: { readonly type: string }): void {
@@ -357,9 +368,12 @@ export class Roster {
     if (!this.#isStopped) await publishToSage(this.#options, store);
     const text = await this.file();
     if (text === this.#copy) return;
-    await keepUsersRoster(dataDirectory, this.#copy);
-    await keepRosterCopy(dataDirectory, text);
-    this.#copy = text;
+    await this.#copyLock.withLock(async () => {
+      this.#closed.signal.throwIfAborted();
+      await keepUsersRoster(dataDirectory, this.#copy);
+      await keepRosterCopy(dataDirectory, text);
+      this.#copy = text;
+    });
   }
 
   /** One update waits for the log, and at most one more is queued behind it. */
