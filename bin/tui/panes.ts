@@ -6,7 +6,7 @@ import { boardText } from "../support/board.ts";
 import { fitted, printable, styled } from "../support/output.ts";
 import { stateText } from "../support/print-statement.ts";
 import { problemTitle } from "../support/problem-names.ts";
-import { ageLine } from "../support/results-age.ts";
+import { ageLines } from "../support/results-age.ts";
 import { phaseText, verdictLines } from "../support/submissions.ts";
 import { wrapText } from "../support/text-width.ts";
 import { messagesOf } from "./messages.ts";
@@ -105,7 +105,8 @@ function messagesText({ data }: View): string {
 /** Only the visible rows are formatted, because there can be thousands. */
 function boardPane({ data, scroll }: View, board: Board, columns: number, rows: number): Pane {
   const own = ownRowIndex(data);
-  const count = Math.max(1, rows - 2 - Number(board.frozen));
+  const age = ageLines(data.status, board.frozen).map((line) => styled("dim", fitted(`  ${line}`, columns)));
+  const count = Math.max(1, rows - 1 - age.length - Number(board.frozen));
   const total = board.rows.length;
   const first = scroll === undefined ? startAround(own, count, total) : Math.max(0, Math.min(scroll, total - count));
   // Headings of divisions and notes on adjustments would shift the rows away from the mark.
@@ -117,6 +118,5 @@ function boardPane({ data, scroll }: View, board: Board, columns: number, rows: 
   const marked = lines.map(
     (line, index) => `${own >= first && index === own - first + 1 && index <= count ? ">" : " "} ${line}`,
   );
-  const age = styled("dim", fitted(`  ${ageLine(data.status, board.frozen)}`, columns));
-  return { lines: [...marked, age].slice(0, rows), first, total: total + rows - count };
+  return { lines: [...marked, ...age].slice(0, rows), first, total: total + rows - count };
 }

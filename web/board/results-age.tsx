@@ -5,8 +5,10 @@ import { boardTexts } from "../texts/en/board.ts";
 
 /** A frozen scoreboard is not the final one, even after the organizer has finalized. */
 export function ResultsAge({ isFrozen = false }: { readonly isFrozen?: boolean }) {
-  const { final, asOf } = status.value ?? {};
-  if ((final === true && !isFrozen) || asOf === undefined) return null;
+  const { final, asOf, hasLateFacts } = status.value ?? {};
+  if (final === true && !isFrozen)
+    return hasLateFacts === true ? <p class="muted small results-age">{boardTexts().mayChange}</p> : null;
+  if (asOf === undefined) return null;
   return (
     <p class="muted small results-age">
       {boardTexts().notFinal} <Ago at={asOf} />

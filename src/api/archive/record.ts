@@ -51,6 +51,7 @@ export function recordOf(contest: ArchivedContest): ContestRecord {
   const isShown = (team: NodeId): boolean => countedDetailsOf(contest.ledger, team).hidden !== true;
   const { adjustments: all = {}, ...rules } = standings.rules;
   const adjustments = Object.entries(all).filter(([team]) => isShown(team as NodeId));
+  const { asOf, hasLateFacts } = resultsAgeOf(contest.ledger);
   return {
     ...recordOfProblems(contest),
     contest: contest.contest,
@@ -80,7 +81,8 @@ export function recordOf(contest: ArchivedContest): ContestRecord {
     judged: contest.kept.length,
     blocks: contest.blocks,
     head: head.hash,
-    asOf: resultsAgeOf(contest.ledger).asOf,
+    asOf,
+    ...(hasLateFacts && { hasLateFacts }),
     ...(supports(contest.ledger.basis.manifest, "facts") && {
       councilTimed: councilTimed(contest.ledger, Number.POSITIVE_INFINITY).map(({ id }) => id),
       finalizations: finalizationsOf(contest.ledger).map(summaryOf),

@@ -66,6 +66,13 @@ test("screen: in a large contest, it shows the selected problem, the progress, a
   assert.match(board, /^> 300 +Ada.*these results are not final/ms);
 });
 
+test("screen: a full scoreboard leaves room to say that the final results lack some work", () => {
+  const status = { ...VIEW.data.status, final: true, hasLateFacts: true };
+  const view = { ...VIEW, tab: "Scoreboard", data: { ...VIEW.data, status } };
+  const text = textOf(layOut(view, { columns: 80, rows: 24 }).frame);
+  assert.match(text, /^> 300 +Ada.*final results do not include *\n +these results are /ms);
+});
+
 test("wrapping: it breaks at spaces, keeps the indentation, and splits a word only if asked to", () => {
   assert.deepEqual(wrapText("  one two three\nfour", 10), ["  one two", "  three", "four"]);
   assert.deepEqual(wrapText("at dikast://join/abc", 10), ["at", "dikast://join/abc"]);

@@ -145,6 +145,8 @@ describe("revised results", { concurrency: 2, skip: NO_BROWSER }, () => {
 
     await command(laptop, "contest", "times", "--reject", id);
     const late = /work has arrived that the final results do not include/;
+    const mayChange = page.getByText("The final results may change");
+    await mayChange.waitFor();
     const exported = await laptop.ok("export", "--out", html);
     for (const text of [exported.stderr, await readFile(html, "utf8")])
       for (const expected of [late, /machines alone: Ada/]) assert.match(text, expected);
@@ -154,6 +156,7 @@ describe("revised results", { concurrency: 2, skip: NO_BROWSER }, () => {
     await w.finalize(laptop);
     assert.deepEqual(await w.solvers(laptop), []);
     await page.getByText("The organizers have revised the final results").waitFor();
+    await mayChange.waitFor({ state: "detached" });
     assert.match(await w.audit(laptop), /rejected by the organizer.*1 submission removed, 1 decision added/s);
   });
 });

@@ -27,6 +27,7 @@ export const board: Translation<typeof boardTexts> = {
   legendNoPoints: "Versucht, keine Punkte",
   legendPending: "Ausstehend oder eingefroren",
   frozen: "Die Rangliste ist eingefroren. Spätere Ergebnisse bleiben verborgen, bis die Leitung sie freigibt.",
+  mayChange: "Die endgültigen Ergebnisse können sich noch ändern, weil Daten eingetroffen sind, die darin fehlen.",
   revised: (times: string) => `Die Veranstalter haben die endgültigen Ergebnisse überarbeitet: ${times}.`,
   councilTimed: (teams: string) =>
     `Zeit von Rechnern der Teilnehmenden erfasst, während die Veranstalter nicht erreichbar waren: ${teams}.`,

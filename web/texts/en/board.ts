@@ -25,6 +25,7 @@ export const boardTexts = translated("board", {
   legendNoPoints: "Attempted, no points",
   legendPending: "Pending or hidden",
   frozen: "The scoreboard is frozen. Later results stay hidden until the organizers reveal them.",
+  mayChange: "The final results may change, because work has arrived that they do not include.",
   revised: (times: string) => `The organizers have revised the final results: ${times}.`,
   councilTimed: (teams: string) => `Timed by contestants' machines while the organizers were out of reach: ${teams}.`,
   heldOut: {

@@ -26,6 +26,7 @@ export const board: Translation<typeof boardTexts> = {
   legendPending: "Pendiente u oculto por la congelación",
   frozen:
     "La clasificación está congelada. Los resultados posteriores quedan ocultos hasta que la organización los revele.",
+  mayChange: "Los resultados definitivos pueden cambiar, porque han llegado datos que no incluyen.",
   revised: (times: string) => `La organización ha revisado los resultados definitivos: ${times}.`,
   councilTimed: (teams: string) =>
     `Hora registrada por máquinas de concursantes mientras la organización no estaba disponible: ${teams}.`,

@@ -28,6 +28,7 @@ export const board: Translation<typeof boardTexts> = {
   legendPending: "En attente, ou masqué par le gel",
   frozen:
     "Le classement est gelé. Les résultats suivants restent masqués jusqu’à ce que les organisateurs les dévoilent.",
+  mayChange: "Les résultats définitifs peuvent encore changer, car ils n’incluent pas des données arrivées depuis.",
   revised: (times: string) => `Les organisateurs ont révisé les résultats définitifs : ${times}.`,
   councilTimed: (teams: string) =>
     `Heure relevée par les machines des participants pendant que les organisateurs étaient injoignables : ${teams}.`,

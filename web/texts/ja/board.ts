@@ -24,6 +24,7 @@ export const board: Translation<typeof boardTexts> = {
   legendNoPoints: "提出済み、得点なし",
   legendPending: "ジャッジ待ち、または凍結で非表示",
   frozen: "順位表は凍結されています。以降の結果は運営が公開するまで表示されません。",
+  mayChange: "最終結果に含まれていないデータが届いたため、結果が変わる可能性があります。",
   revised: (times: string) => `主催者が最終結果を修正しました：${times}`,
   councilTimed: (teams: string) => `主催者に接続できない間に参加者のマシンが時刻を記録した提出：${teams}`,
   heldOut: {

@@ -27,6 +27,7 @@ export const board: Translation<typeof boardTexts> = {
   legendNoPoints: "Tentado, sem pontos",
   legendPending: "Pendente, ou oculto pelo congelamento",
   frozen: "O placar está congelado. Os resultados seguintes ficam ocultos até a organização revelá-los.",
+  mayChange: "Os resultados finais podem mudar, porque chegaram dados que eles não incluem.",
   revised: (times: string) => `A organização revisou os resultados finais: ${times}.`,
   councilTimed: (teams: string) =>
     `Horário registrado por máquinas de competidores enquanto a organização estava inacessível: ${teams}.`,

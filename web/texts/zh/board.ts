@@ -24,6 +24,7 @@ export const board: Translation<typeof boardTexts> = {
   legendNoPoints: "已尝试，未得分",
   legendPending: "待评测或因封榜隐藏",
   frozen: "已封榜。之后的结果在主办方公布前不会显示。",
+  mayChange: "最终结果可能会变化，因为收到了尚未计入的数据。",
   revised: (times: string) => `主办方已修订最终结果：${times}。`,
   councilTimed: (teams: string) => `主办方无法连接期间，由选手的机器记录时间的提交：${teams}。`,
   heldOut: {

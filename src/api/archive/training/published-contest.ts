@@ -28,6 +28,8 @@ export interface ContestRecord extends Pick<AdministrationView, "finalized" | "u
   readonly head: Hash;
   /** The time of the finalization, or else of the last change. A website from before 0.7.0 does not have it. */
   readonly asOf?: Instant;
+  /** Work had arrived that the final results do not include. */
+  readonly hasLateFacts?: true;
   /** Since protocol 7: the submissions whose times rest on a council's stamp alone, and every finalization. */
   readonly councilTimed?: readonly Hash[];
   readonly finalizations?: readonly FinalizationSummary[];

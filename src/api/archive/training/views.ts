@@ -19,6 +19,7 @@ export function statusOf(training: TrainingSession): Status {
     frozen: training.frozenFrom() !== null,
     final: !isCompeting && record.finalized !== null,
     ...(!isCompeting && record.asOf !== undefined && { asOf: record.asOf }),
+    ...(!isCompeting && record.hasLateFacts && { hasLateFacts: true as const }),
     ...(!isCompeting && hasNotes && { mayHaveNotes: true as const }),
     registered: record.teams.length,
     session: null,

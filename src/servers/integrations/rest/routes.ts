@@ -12,6 +12,7 @@ import { fileOf, streamSubmission, submissionObject, submit, timeOf } from "./su
 import { ROSTER_ROUTES } from "./roster.ts";
 import { resultNoteLines, teamDetailsOf } from "../../../../protocol/contest/index.ts";
 import { measuredField, officialFigures } from "../../../../protocol/contest/export/index.ts";
+import { LATE_FACTS_TEXT } from "../../../../protocol/model/results-age.ts";
 
 export const ROUTES: readonly Route[] = [
   route({
@@ -84,7 +85,7 @@ export const ROUTES: readonly Route[] = [
     reply: schemas.Board,
     errors: [404],
     answer: async ({ ask }) => {
-      const { final, asOf, mayHaveNotes } = (await ask("status", {})).status;
+      const { final, asOf, mayHaveNotes, hasLateFacts } = (await ask("status", {})).status;
       const { board } = await ask("board", {});
       if (board === null) throw notFound("the contest has no scoreboard yet");
       const rows = board.rows.map(({ rank, displayName, solved, penaltyMinutes, pointsMicros, cells, ...team }) => ({
@@ -109,11 +110,12 @@ export const ROUTES: readonly Route[] = [
       }));
       const age = asOf === undefined ? {} : { final, as_of: timeOf(asOf) };
       const { notes = null } = mayHaveNotes === true ? await ask("result-notes", {}) : {};
+      const lines = [...(notes === null ? [] : resultNoteLines(notes)), ...(hasLateFacts ? [LATE_FACTS_TEXT] : [])];
       return {
         rules: board.rules,
         frozen: board.frozen,
         ...age,
-        ...(notes && { notes: [...resultNoteLines(notes)] }),
+        ...(lines.length > 0 && { notes: lines }),
         rows,
       };
     },

@@ -70,8 +70,10 @@ export const Board = object({
   rules: v.picklist(["icpc", "ioi"]),
   frozen: bool,
   final: v.optional(described(bool, "Whether the organizers have finalized the results.")),
-  notes: v.optional(described(list(text), "Which times rest on contestants' machines alone, and the revisions.")),
   as_of: v.optional(described(time, "When they did, or else the last change that this node has heard of.")),
+  notes: v.optional(
+    described(list(text), "Which times rest on contestants' machines alone, the revisions, and whether one is due."),
+  ),
   rows: list(
     object({
       rank: described(count, "0 for an unofficial team."),
