@@ -90,8 +90,11 @@ export async function checkCommands(contest, machine) {
 async function checkRest(contest, world) {
   const { submissions } = await world.rest(contest, "/jury/submissions");
   const practice = new Set(contest.submissions.filter(({ isPractice }) => isPractice).map(({ id }) => id));
-  const shown = submissions.map(({ id, verdict, received }) => [id, verdict, Date.parse(received)]);
-  assert.deepEqual(shown.filter(([id]) => !practice.has(id)).toSorted(), expectedOf(counted(contest)), "REST");
+  const shown = submissions
+    .filter(({ id }) => !practice.has(id))
+    .map(({ id, verdict, received }) => ({ submission: id, verdict, receivedAt: Date.parse(received) }));
+  learnTimes(contest, shown);
+  assert.deepEqual(shownOf(shown), expectedOf(counted(contest)), "REST");
 }
 
 async function checkPupil(contest, user, world) {
