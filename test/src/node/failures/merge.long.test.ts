@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { COUNCIL_LEAD_MS } from "../../../../protocol/result/times.ts";
 import { run } from "../../../support/command.ts";
 import { until } from "../../../internet/contest.ts";
 import { CANNOT_SPLIT, NODES, openSplitContest, RIGHT, WRONG } from "./split-contest.ts";
@@ -19,10 +20,13 @@ test("real processes: the link between two rooms fails: a pause, an override and
   await order("contest", "pause");
   await far.submit(RIGHT);
   await far.sees("Accepted");
+  const acceptedAt = Date.now();
   await order("contest", "resume");
   const { endsAt } = await life("sage");
   assert.ok((endsAt as number) > planned);
 
+  // The sage vouches for a submission that reaches it this soon, and would not need to name an outage.
+  await until("the submission is too old for that", () => Date.now() > acceptedAt + COUNCIL_LEAD_MS);
   contest.heal();
   for (const name of NODES) {
     const accepted = async () => (await contest.submissions(name)).filter(({ verdict }) => verdict === "AC");
@@ -37,6 +41,8 @@ test("real processes: the link between two rooms fails: a pause, an override and
   assert.ok(NODES.some((name) => network.lines(name).some(({ type }) => type === "fork")));
   const isNamed = async () => /vouches for these times:\n.* Far /.test((await order("contest", "state")).stdout);
   await until("the organizer sees whose time the other room's submission has", isNamed);
+  assert.ok((await contest.submissions("sage")).every(({ receivedAt }) => receivedAt < acceptedAt));
+  assert.doesNotMatch((await order("contest", "state")).stdout, /lied/);
 
   await near.sees("Accepted");
   await near.submit(RIGHT);
