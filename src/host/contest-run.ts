@@ -5,6 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../sandbox/index.ts";
 import { Activity, type NodeService, type TeamLogin } from "../api/service/index.ts";
 import { type ApiServer, serveApi } from "../servers/socket/index.ts";
+import { allowWrites, writeIn } from "../../system/files/index.ts";
 import type { Signer } from "../../protocol/model/index.ts";
 import {
   markForGuests,
@@ -113,6 +114,8 @@ export interface Shared {
 
 /** How long to wait for a sandbox that is still starting. Its processes exit with this one anyway. */
 const SANDBOX_STOP_MS_MAX = 500;
+/** How long to wait for a start that was stopped. Packing the problems can take minutes, and Ctrl-C must not. */
+const START_STOP_MS_MAX = 1_000;
 /** A command that only reads a contest holds its lock for about this long. */
 const LOCK_WAIT_MS = 3_000;
 
@@ -212,6 +215,8 @@ export class ContestRun {
     } finally {
       this.#stopping.abort();
       this.#handedOver.resolve();
+      // The start may be in the middle of a step, and what to clean up depends on how far it has come.
+      await Promise.race([Promise.allSettled([starting]), delay(START_STOP_MS_MAX, undefined, { ref: false })]);
       await stop(parts);
       // The process lives on, so whatever the start still opens must be closed too.
       const stopRest = async (): Promise<void> => await stop(parts);
@@ -225,13 +230,13 @@ interface Parts {
   isKept: boolean;
   startupFiles?: StartupFiles;
   lock?: Lock;
+  finishWrites?: () => Promise<void>;
   log?: Log;
   store?: Store;
   sandbox?: Promise<Sandbox>;
   node?: RunningNode;
   api?: ApiServer;
   summary?: SummaryKeeper;
-  savingMembership?: Promise<void>;
   stopSupervising?: () => void;
   responder?: MdnsResponder | undefined;
   allowSleep?: () => void;
@@ -249,6 +254,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const isReadOnly = plan.isReadOnly === true || isRestored(directory);
   parts.startupFiles = await StartupFiles.in(directory);
   parts.lock = await lockSoon(directory, LOCK_WAIT_MS);
+  parts.finishWrites = allowWrites(directory);
   await markForGuests(directory, plan.isForGuests === true);
   const secretKey = await keyOf(root);
   const signer = fastSigner(secretKey);
@@ -262,7 +268,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const store = await openCheckedStore(root, directory, { isReadOnly });
   parts.store = store;
   const prepared = await plan.prepare({ settings, root, signer, secretKey, sandbox });
-  if (run.isEnding) return;
+  run.stopped.throwIfAborted();
   if (!parts.isKept) await guardIfDeleted(root, prepared.contest, store);
   const onFatal = (error: unknown): void => end(error instanceof Error ? error : new Error(String(error)));
   const node = await startNode({
@@ -277,6 +283,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
     ports: shared.ports,
   });
   parts.node = node;
+  run.stopped.throwIfAborted();
   if (!isReadOnly) parts.stopSupervising = superviseFinalTests(node);
   const { follow, forget } = keepNotices(node);
   let page: string | null = null;
@@ -285,12 +292,14 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const options = { node, dataDirectory: directory, version: version(), activity: run.activity, meter: shared.meter };
   parts.api = await serveApi({ ...options, teamLogin, pageAddress: () => page, helpers: () => parts.helpers, onStop });
   const { service } = parts.api;
-  if (!isReadOnly) {
-    await keepSpareKey(root);
-    await keepMembership(parts, node, settings, prepared, follow);
-    await saveSettings(settings);
-    await markLeft(directory, false);
-  }
+  run.stopped.throwIfAborted();
+  if (!isReadOnly)
+    await writeIn(directory, async () => {
+      await keepSpareKey(root);
+      await keepMembership(parts, node, settings, prepared, follow);
+      await saveSettings(settings);
+      await markLeft(directory, false);
+    });
   parts.summary = new SummaryKeeper(node, service);
   const guestSettings = isReadOnly ? { ...settings, guests: "off" as const, guestsUrl: "" } : settings;
   if (settings.web !== "off" || guestSettings.guests !== "off" || guestSettings.guestsUrl !== "") {
@@ -312,11 +321,12 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   // Participants see this among the checks after joining.
   if (!isReadOnly) await reportIsolation(settings, logger, prepared.organized && plan.onWarning);
   warnOfDamage(node, follow, plan.onDamage ?? plan.onWarning ?? ((text) => logger.warn(text)));
+  run.stopped.throwIfAborted();
   await untilCopyIsChecked(node);
   await parts.summary.save();
   page = await shared.showPage(run);
   logger.info({ cpuMs: cpuMs() }, "the node is up");
-  if (run.isEnding) return;
+  run.stopped.throwIfAborted();
   const addresses = { page, api: parts.tools?.url ?? null, guests: parts.guests?.addresses ?? [] };
   plan.onReady?.(node, end, { ...addresses, service, teamLogin, stopped: run.stopped }, follow);
   forget();
@@ -382,7 +392,7 @@ async function keepMembership(
   };
   await save();
   follow((notice) => {
-    if (notice.type === "contest-known") parts.savingMembership = save().catch(() => undefined);
+    if (notice.type === "contest-known") void writeIn(settings.dataDirectory, save).catch(() => undefined);
     // A rejected participant comes back with the same key.
     if (notice.type === "registration-rejected")
       parts.isKept ||= !MISTYPED.has((notice as { readonly code?: string }).code ?? "");
@@ -416,9 +426,8 @@ async function stop(open: Parts): Promise<void> {
   if (parts.node === undefined)
     await attempt("the sandbox", Promise.race([closeSandbox(parts.sandbox), delay(SANDBOX_STOP_MS_MAX)]));
   await attempt("the store", parts.store?.close());
-  // The node can learn the contest's name while it stops, and the folder must stay locked until that is saved.
-  await (open.savingMembership ?? parts.savingMembership);
-  const isGone = !parts.isKept && parts.lock !== undefined;
+  await parts.finishWrites?.();
+  const isGone = !open.isKept && parts.lock !== undefined;
   if (isGone) await attempt("the cleanup", parts.startupFiles?.remove());
   await attempt("the lock", parts.lock?.release());
   if (isGone) await attempt("its folders", parts.startupFiles?.removeFolders());

@@ -6,7 +6,7 @@ import { gradesRevision } from "../api/classes/index.ts";
 import type { NodeService } from "../api/service/index.ts";
 import { reviewOf } from "../../sessions/index.ts";
 import { endOf, type PastSubmission, pastSubmissionOf, withOvertime } from "../../protocol/contest/index.ts";
-import { stateFile, type StateFile } from "../../system/files/index.ts";
+import { stateFile, type StateFile, writeIn } from "../../system/files/index.ts";
 import { type Schedule, SCHEDULE_FILE } from "../node/config/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
 import { saveGrades } from "../classroom/operations/contests.ts";
@@ -92,7 +92,8 @@ export class SummaryKeeper {
   async #write<T>(file: StateFile<T, unknown>, value: Parameters<typeof file.write>[1]): Promise<void> {
     const text = JSON.stringify(value);
     if (this.#written.get(file.name) === text) return;
-    await file.write(this.#node.settings.dataDirectory, value);
+    const { dataDirectory } = this.#node.settings;
+    await writeIn(dataDirectory, async () => await file.write(dataDirectory, value));
     this.#written.set(file.name, text);
   }
 }

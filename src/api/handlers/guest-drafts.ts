@@ -4,7 +4,7 @@ import path from "node:path";
 import Mutex from "p-mutex";
 import * as v from "valibot";
 import { guestNameOf } from "../../../sessions/index.ts";
-import { ifMissing, stateFile, statOf } from "../../../system/files/index.ts";
+import { ifMissing, stateFile, statOf, writeIn } from "../../../system/files/index.ts";
 import { isCurrentLogin, LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
 import { guestDraft, includesEdits, parseDraft } from "../../../protocol/model/guest-draft.ts";
 import { countersignatureHolds, type NodeId, verifyMessage } from "../../../protocol/model/index.ts";
@@ -72,7 +72,7 @@ export async function saveDrafts(
   now?: number,
 ): Promise<void> {
   if (waiting >= WAITING_MAX) throw new ApiError("DIKAST_GUEST_PACE", "this host is busy with other drafts");
-  await inTurn(async () => {
+  const save = async (): Promise<void> => {
     const { drafts: before = [], isErased = false } = fileOf(guest).read(directory) ?? {};
     if (isErased) throw new ApiError("DIKAST_NOT_A_GUEST", ERASED);
     const drafts = added.reduce((all, signed) => withDraft(all, signed, now), before);
@@ -83,7 +83,8 @@ export async function saveDrafts(
       throw new ApiError("DIKAST_TOO_MANY", "the organizer's machine has no room for more drafts");
     await write(directory, guest, { drafts });
     bytesByDirectory.set(directory, total);
-  });
+  };
+  await writeIn(directory, async () => await inTurn(save));
 }
 
 /** A marker stays, so that a browser cannot bring its copies back. The contest need not be open. */

@@ -7,7 +7,7 @@ import { mkdir, readdir } from "node:fs/promises";
 import path from "node:path";
 import Mutex from "p-mutex";
 import * as v from "valibot";
-import { ifMissing, stateFile } from "../../../system/files/index.ts";
+import { ifMissing, stateFile, writeIn } from "../../../system/files/index.ts";
 import { PREFERENCES } from "../../../protocol/model/page-storage.ts";
 import { rootOf } from "../../node/config/index.ts";
 import { ApiError } from "../client/errors.ts";
@@ -36,7 +36,7 @@ export async function storedEntries(directory: string): Promise<readonly StoredE
 
 /** Resolves when the entry is on disk. @throws ApiError */
 export async function storeEntry(directory: string, entry: StoredEntry): Promise<void> {
-  await writeLock.withLock(async () => {
+  const store = async (): Promise<void> => {
     const name = `${createHash("sha256").update(entry.key).digest("hex").slice(0, 32)}.json`;
     const isPreference = PREFERENCES.includes(entry.key);
     const [file, folder] = isPreference ? [PREFERENCES_FILE, rootOf(directory)] : [draftFile(name), directory];
@@ -46,7 +46,8 @@ export async function storeEntry(directory: string, entry: StoredEntry): Promise
       throw new ApiError("DIKAST_TOO_MANY", `a contest keeps at most ${ENTRIES_MAX} drafts`);
     await mkdir(path.join(folder, path.dirname(file.name)), { recursive: true });
     await file.write(folder, [...known.filter(({ key }) => key !== entry.key), entry]);
-  });
+  };
+  await writeIn(directory, async () => await writeLock.withLock(store));
 }
 
 function draftFile(name: string): typeof PREFERENCES_FILE {

@@ -1,4 +1,5 @@
 /** How operations on classes reach a data directory's contests, whether or not those are open. */
+import { writeIn } from "../../../system/files/index.ts";
 import { gradesAt, nextEndOf } from "../../api/classes/index.ts";
 import { GRADES_FILE, type SavedGrades } from "../store/index.ts";
 import { contestsIn, type KnownContest } from "../../node/config/index.ts";
@@ -45,8 +46,10 @@ export async function gradedContests(
 export async function saveGrades(node: RunningNode, isCurrent: boolean): Promise<void> {
   const { dataDirectory } = node.settings;
   const grades = node.organizing.isOrganizer ? await gradesAt(node).catch(() => undefined) : undefined;
-  if (grades === undefined) GRADES_FILE.remove(dataDirectory);
-  else await GRADES_FILE.write(dataDirectory, { isCurrent, expiresAt: nextEndOf(node), grades });
+  await writeIn(dataDirectory, async () => {
+    if (grades === undefined) GRADES_FILE.remove(dataDirectory);
+    else await GRADES_FILE.write(dataDirectory, { isCurrent, expiresAt: nextEndOf(node), grades });
+  });
 }
 
 export function nameOf({ name, contest }: KnownContest): string {

@@ -14,6 +14,7 @@ import {
 import { describedTeamsOf } from "../../../protocol/ledger/administration/teams.ts";
 import { lookAlikeKeys, type NodeId, supports, withoutJoiners } from "../../../protocol/model/index.ts";
 import { usernameKey } from "../../../protocol/model/login.ts";
+import { writeIn } from "../../../system/files/index.ts";
 import { dropInitialRoster, initialRoster, keepRosterCopy, keepUsersRoster } from "./files.ts";
 import { divisionSpeller, type ImportPlan, planImport } from "./plan.ts";
 import { assertAnswered } from "./questions.ts";
@@ -62,8 +63,6 @@ export class Roster {
   readonly #options: RosterOptions;
   readonly #editLock = new Mutex();
   readonly #logLock = new Mutex();
-  readonly #copyLock = new Mutex();
-  readonly #closed = new AbortController();
   #logging: Promise<void> = Promise.resolve();
   #isLoggingQueued = false;
   #timer: NodeJS.Timeout | undefined;
@@ -89,15 +88,6 @@ export class Roster {
   stop(): void {
     this.#isStopped = true;
     clearTimeout(this.#timer);
-  }
-
-  /**
-   * Nothing writes roster.csv once this has resolved, so the folder can be unlocked, restored or deleted. It does not
-   * wait for a whole edit, which may be waiting for a node that has failed.
-   */
-  async close(): Promise<void> {
-    this.stop();
-    await this.#copyLock.withLock(() => this.#closed.abort(new Error("the contest has stopped")));
   }
 
   onNotice({ type }: { readonly type: string }): void {
@@ -182,7 +172,9 @@ export class Roster {
       const changes = (await this.#store(plan, positionsOf(plan, teams)))
         .map((after, index) => ({ before: plan.rows[index]?.known ?? null, after }))
         .filter(({ before, after }) => !isSameRecord(before, after));
-      if (changes.length > 0) await LAST_IMPORT_FILE.write(this.#options.dataDirectory, changes);
+      const { dataDirectory } = this.#options;
+      if (changes.length > 0)
+        await writeIn(dataDirectory, async () => await LAST_IMPORT_FILE.write(dataDirectory, changes));
       return plan;
     });
   }
@@ -368,12 +360,11 @@ export class Roster {
     if (!this.#isStopped) await publishToSage(this.#options, store);
     const text = await this.file();
     if (text === this.#copy) return;
-    await this.#copyLock.withLock(async () => {
-      this.#closed.signal.throwIfAborted();
+    await writeIn(dataDirectory, async () => {
       await keepUsersRoster(dataDirectory, this.#copy);
       await keepRosterCopy(dataDirectory, text);
-      this.#copy = text;
     });
+    this.#copy = text;
   }
 
   /** One update waits for the log, and at most one more is queued behind it. */

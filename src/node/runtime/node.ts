@@ -570,6 +570,7 @@ export class RunningNode {
     await this.practice.submissions.stop();
     await this.#problems.stop();
     this.#authority.stop();
+    this.organizing.stop();
     this.escrow.stop();
     this.successors.stop();
     this.#copies.stop();
@@ -577,7 +578,7 @@ export class RunningNode {
     this.#disk.stop();
     this.#networkWatch.stop();
     this.library.close();
-    await Promise.all([this.organizing.stop(), this.#driver.stop()]);
+    await this.#driver.stop();
     await this.#network.stop();
     await (await this.#sandbox()).close();
   }

@@ -134,11 +134,11 @@ export class Organizing {
     this.#sharing.start();
   }
 
-  async stop(): Promise<void> {
+  stop(): void {
     this.#sharing.stop();
+    this.roster.stop();
     this.classLink.stop();
     this.#isOnline = false;
-    await this.roster.close();
   }
 
   /** Call this once the node's machines run. */
