@@ -42,7 +42,7 @@ test("real processes: the link between two rooms fails: a pause, an override and
   const isNamed = async () => /vouches for these times:\n.* Far /.test((await order("contest", "state")).stdout);
   await until("the organizer sees whose time the other room's submission has", isNamed);
   assert.ok((await contest.submissions("sage")).every(({ receivedAt }) => receivedAt < acceptedAt));
-  assert.doesNotMatch((await order("contest", "state")).stdout, /lied/);
+  assert.match((await order("contest", "state")).stdout, / Near .*\n.*because the network was split/);
 
   await near.sees("Accepted");
   await near.submit(RIGHT);
