@@ -32,3 +32,15 @@ test("rest: seconds and an adjustment decide a rank: the scoreboard has both", a
   assert.equal(body.rows[0].penalty_seconds, 61);
   assert.deepEqual(body.rows[0].adjustment, { points: 0, penalty_time: -20, reason: "the judge's mistake" });
 });
+
+test("rest: work has arrived after finalizing: the scoreboard's notes say so", async (t) => {
+  const maker = madeContest();
+  const status = { final: true, asOf: 1 };
+  const service = { ask: async () => ({ status, board: boardOf(maker.audit.ledger.standings, null) }) };
+  const { server, tokenFor } = await served(t, maker, "public", { service });
+  const headers = basic(await tokenFor(["read"]));
+  const notes = async () => (await get(server, "rest/board", headers)).body.notes;
+  assert.equal(await notes(), undefined);
+  status.hasLateFacts = true;
+  assert.deepEqual(await notes(), ["work has arrived that the final results do not include"]);
+});
