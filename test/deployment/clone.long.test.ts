@@ -1,8 +1,9 @@
 /** The README's two commands in a clone of HEAD, as an ordinary user of a Debian with only Git, Node and npm. */
 import assert from "node:assert/strict";
+import { rm } from "node:fs/promises";
 import { test } from "node:test";
 import { NPM_SETTINGS } from "../install/npm-settings.ts";
-import { lacking, succeeds } from "./machines.ts";
+import { lacking, succeeds, workFolder } from "./machines.ts";
 import { userWithClone } from "./user-with-clone.ts";
 
 const VERSIONS = [
@@ -15,7 +16,10 @@ for (const versions of VERSIONS) {
   test(`a fresh clone: Node ${versions.node}, npm ${versions.npm}`, {
     skip: lacking("mmdebstrap", "git"),
   }, async (t) => {
-    const { online, offline } = await userWithClone(versions);
+    const work = workFolder();
+    // Deleting both clones can take longer than the test runner gives a process to exit.
+    t.after(async () => await rm(work, { recursive: true, force: true }));
+    const { online, offline } = await userWithClone(versions, work);
     const machine = await succeeds(offline("id -u && node -v && npm -v && ! command -v cc && ! test -e ../shared"));
     assert.equal(machine.stdout, `1000\nv${versions.node}\n${versions.npm}\n`);
     await succeeds(offline('bin/dikast --version && ln -s "$PWD/bin/dikast" ~/link && ~/link --version'));
