@@ -61,12 +61,9 @@ test("a lesson: results explain themselves, and no work is lost in a browser", {
   await teacher.end(lesson);
   await ada.getByText("Contest over").first().waitFor();
   await type(ada, "# Typed after the bell\n");
-  await until("that has arrived too", async () => {
-    await ada.getByRole("button", { name: /Signed in as/ }).click();
-    const isSaved = await ada.getByText("Your drafts are saved").isVisible();
-    await ada.keyboard.press("Escape");
-    return isSaved;
-  });
+  await ada.getByRole("button", { name: /Signed in as/ }).click();
+  await ada.getByText("Your drafts are saved").waitFor();
+  await ada.keyboard.press("Escape");
   await row("ada").getByText("draft").waitFor();
   await row("ada").getByRole("button", { name: "50" }).click();
   await page.getByText("This draft would get 100 points.").waitFor();
