@@ -125,8 +125,10 @@ describe("the organizer's review", { concurrency: 2, skip: NO_BROWSER }, () => {
     await command(laptop, "contest", "end");
     const [{ warning }] = await command(laptop, "contest", "finalize");
     assert.match(warning, /not heard since before the end: .*Offline/);
-    const unheard = async () => (await w.rest("/jury/results")).unheard.join();
-    await until("the page that stayed has reported", async () => (await unheard()) === "Lone,Offline");
+    await until("the page that stayed has reported", async () => {
+      assert.equal((await w.rest("/jury/results")).unheard.join(), "Lone,Offline");
+      return true;
+    });
     await assert.rejects(command(laptop, "contest", "finalize"), /already final, and nothing has arrived/);
 
     await laptop.ok("export", "--out", w.file("frozen.html"));
