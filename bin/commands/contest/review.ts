@@ -73,7 +73,7 @@ export function timeLines({ review: { outages, disagreements, corrections }, nam
     lines.push(
       `${id}  The council's times differ from those of ${printable(nameOf(machine))} by ${offsetText(byMs)}. Yours count:`,
       ...submissionLines(submissions),
-      `  The council may have lied${byMs > 0 ? ", or received them late because the network was split" : ""}.`,
+      `  The council may have lied${byMs > 0 ? ", or got them late because the network was split" : ""}.`,
       `  If that machine's clock was wrong: dikast contest times --correct ${id}`,
     );
   for (const { id, machine, from, until, byMs } of corrections) {
