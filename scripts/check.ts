@@ -1,31 +1,37 @@
-/** `npm run check`: types, lint, format, imports and wording. All steps run, even if one fails. */
+/** `npm run check`: types, lint, format, imports and wording. All chosen steps run, even if one fails. */
 import { spawnSync } from "node:child_process";
 import path from "node:path";
+import { Command } from "commander";
+import { changedFiles } from "./checking/changed-files.ts";
+import { chooseSteps, type Invocation, STEP_NAMES } from "./checking/steps.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
-/** The packages' own JavaScript, because the files in `node_modules/.bin` are shell scripts on Windows. */
-const tool = (name: string, ...args: string[]): readonly string[] => [path.join(ROOT, "node_modules", name), ...args];
 
-const steps = [
-  // Tests need no type annotations, so only the source is checked. The linter covers both.
-  { name: "types", args: tool("typescript/bin/tsc", "--noEmit", "-p", "tsconfig.check.json") },
-  { name: "page types", args: tool("typescript/bin/tsc", "--noEmit", "-p", "web") },
-  { name: "lint", args: tool("oxlint/bin/oxlint", "--type-aware", "--deny-warnings") },
-  { name: "format", args: tool("@biomejs/biome/bin/biome", "format", ".") },
-  { name: "arrows", args: [path.join(ROOT, "scripts", "arrows.ts")] },
-  { name: "tidy", args: [path.join(ROOT, "scripts", "tidy.ts")] },
-] as const;
+const command = new Command("npm run check --")
+  .argument("[step...]", `${STEP_NAMES.join(", ")} (default: all)`)
+  .option("--changed", "check only what has changed since this branch left main, including uncommitted files")
+  .option("--since <commit>", "like --changed, with another branch or commit")
+  .parse();
 
-const wanted = process.argv.slice(2);
-const chosen = steps.filter((step) => wanted.length === 0 || wanted.includes(step.name));
-const failed = chosen.filter((step) => {
-  const result = spawnSync(process.execPath, step.args, {
-    cwd: ROOT,
-    stdio: "inherit",
-    // The tools' launchers call `node`: it has to be this one.
-    env: { ...process.env, PATH: `${path.dirname(process.execPath)}${path.delimiter}${process.env["PATH"] ?? ""}` },
-  });
-  console.log(`${result.status === 0 ? "ok  " : "FAIL"} ${step.name}`);
-  return result.status !== 0;
-});
-process.exit(failed.length === 0 ? 0 : 1);
+process.chdir(ROOT);
+try {
+  const options = command.opts<{ changed?: true; since?: string }>();
+  const steps = chooseSteps(command.args);
+  const base = options.since ?? (options.changed ? "main" : undefined);
+  const changed = base === undefined ? undefined : changedFiles(ROOT, base);
+  for (const step of steps) runStep(step.name, step.invocations(changed));
+} catch (error) {
+  if (!(error instanceof RangeError)) throw error;
+  command.error(error.message, { exitCode: 2 });
+}
+
+function runStep(name: string, invocations: readonly Invocation[]): void {
+  if (invocations.length === 0) return console.log(`--   ${name}: none of its files has changed`);
+  // The tools' launchers call `node`: it has to be this one.
+  const env = { ...process.env, PATH: [path.dirname(process.execPath), process.env["PATH"]].join(path.delimiter) };
+  const failed = invocations.filter(
+    (args) => spawnSync(process.execPath, args, { stdio: "inherit", env }).status !== 0,
+  );
+  console.log(`${failed.length === 0 ? "ok  " : "FAIL"} ${name}`);
+  if (failed.length > 0) process.exitCode = 1;
+}

@@ -24,8 +24,9 @@ const read = (file: string): string => readFileSync(path.join(ROOT, file), "utf8
 const texts = new Map(sourceFiles(...CHECKED).map((file) => [file, read(file)]));
 const sources = new Map([...texts].filter(([file]) => !file.endsWith(".md") && file !== "scripts/arrow-rules.ts"));
 
+const isWanted = (text: string): boolean => wanted.length === 0 || wanted.some((prefix) => text.startsWith(prefix));
 const inText = [...texts]
-  .filter(([file]) => !EXEMPT.test(file) && !OLDER_THAN_CHECKS.test(file))
+  .filter(([file]) => isWanted(file) && !EXEMPT.test(file) && !OLDER_THAN_CHECKS.test(file))
   .flatMap(([file, text]) => textProblems(file, text));
 const problems = (
   args.includes("--words")
@@ -36,7 +37,7 @@ const problems = (
         ...aliasProblems(sources),
         ...dependencyProblems(JSON.parse(read("package.json")) as PackageManifest, sources),
       ]
-).filter((problem) => wanted.length === 0 || wanted.some((prefix) => problem.startsWith(prefix)));
+).filter(isWanted);
 for (const problem of problems) console.log(problem);
 console.log(`tidy: ${problems.length} problems`);
 process.exitCode = problems.length === 0 ? 0 : 1;
