@@ -54,19 +54,14 @@ async function measure(targets: readonly string[], options: Options): Promise<vo
   console.log(`Finding which of them each of ${files.length} test files reaches.`);
   const tests = await traceTests(files, sample, options.reuse ?? false);
   let caught = 0;
-  let onlyRecorded = 0;
   for (const [index, mutant] of sample.entries()) {
-    const { isCaught, isOnlyRecorded, reason } = await tryMutant(mutant, tests, options.seconds);
+    const { isCaught, reason } = await tryMutant(mutant, tests, options.seconds);
     const place = `${mutant.name} ${mutant.file}:${mutant.line}`;
     console.log(`${options.skip + index + 1}. ${isCaught ? "caught" : "SURVIVED"} ${place} (${reason})`);
     if (isCaught) caught += 1;
-    if (isOnlyRecorded) onlyRecorded += 1;
-    if (!isCaught || isOnlyRecorded)
-      console.log(`    - ${excerpt(mutant.original)}\n    + ${excerpt(mutant.replacement)}`);
+    else console.log(`    - ${excerpt(mutant.original)}\n    + ${excerpt(mutant.replacement)}`);
   }
-  console.log(
-    `The tests caught ${caught} of ${sample.length} mutants, ${onlyRecorded} of them only by a recorded run.`,
-  );
+  console.log(`The tests caught ${caught} of ${sample.length} mutants.`);
 }
 
 function matches({ area, name, file }: Mutant, target: string): boolean {

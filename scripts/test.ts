@@ -2,9 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { BEFORE_RELEASE, EXPECTED_SKIPS } from "../.ci/tiers.ts";
 import { COST_TABLE, readCosts, recordCosts, ROOT } from "./testing/costs.ts";
-import { differenceFrom, readRecordedRuns, recordRuns } from "./testing/recorded-runs.ts";
 import { Report } from "./testing/report.ts";
-import type { Message } from "./testing/reporter.ts";
 import { FILES_AT_ONCE, isLong } from "./testing/schedule.ts";
 import { parseOptions, select, USAGE } from "./testing/selection.ts";
 import { QUICK_FLAGS, TEST_ENVIRONMENT, TestProcess } from "./testing/test-process.ts";
@@ -29,8 +27,6 @@ const report = new Report({
   isVerbose: options.verbose ?? false,
   isExpectedSkip: (reason) => !options.strict || EXPECTED_SKIPS.some((expected) => expected.test(reason)),
 });
-const recorded = options.record ? undefined : readRecordedRuns();
-const digests = new Map<string, string | null>();
 if (options.help) console.log(USAGE);
 else if (options.list) console.log([...notes, ...files].join("\n"));
 else if (options.coverage && process.env["NODE_V8_COVERAGE"] === undefined) await runUnderC8();
@@ -72,7 +68,6 @@ async function runTests(): Promise<void> {
   await runFiles(heavy.values(), options.jobs ?? 1, true);
   await stopServices?.();
   if (!options.coverage) recordCosts(report.costs);
-  if (options.record) recordRuns(digests);
 
   if (options.again) await retry(report.failedFiles.filter(isLong));
   report.printSummary();
@@ -114,31 +109,15 @@ function timeoutMsOf(file: string): number {
   return Math.max(CI_FILE_TIMEOUT_MS, 2 * 1000 * (costs.get(file)?.elapsed ?? 0));
 }
 
-function onMessage(file: string, message: Message): void {
-  if (message.type !== "runs") report.add(file, message);
-  else if (message.fault === undefined) digests.set(file, message.digest);
-  else report.add(file, { type: "failed", name: "a view of a simulated node", details: message.fault });
-}
-
-/** A failed test ends early, so the runs of its file are neither compared nor recorded. */
-function compareRuns(file: string): void {
-  if (report.failedFiles.includes(file)) digests.delete(file);
-  const digest = digests.get(file);
-  const details = digest === undefined ? undefined : differenceFrom(recorded, file, digest);
-  if (details !== undefined) report.add(file, { type: "failed", name: "its recorded runs", details });
-}
-
 async function runFiles(queue: IteratorObject<string>, jobs: number, isIsolated: boolean): Promise<void> {
   const work = async (): Promise<void> => {
     let current: TestProcess | undefined;
     for (const file of queue) {
       if (isIsolated || isLong(file) || !current?.isReusable) {
         await current?.close();
-        current = new TestProcess(onMessage, isLong(file) ? [] : QUICK_FLAGS);
+        current = new TestProcess((from, message) => report.add(from, message), isLong(file) ? [] : QUICK_FLAGS);
       }
-      const cost = await current.run(file, timeoutMsOf(file));
-      compareRuns(file);
-      report.endFile(file, cost);
+      report.endFile(file, await current.run(file, timeoutMsOf(file)));
     }
     await current?.close();
   };

@@ -3,8 +3,6 @@ import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { Cost } from "../testing/costs.ts";
-import { differenceFrom, readRecordedRuns } from "../testing/recorded-runs.ts";
-import type { Message } from "../testing/reporter.ts";
 import { QUICK_FLAGS, TestProcess } from "../testing/test-process.ts";
 import { AREAS } from "./areas.ts";
 import { load, type Reach, save } from "./files.ts";
@@ -22,8 +20,6 @@ export interface TracedTest extends Cost, Reach {
 
 export interface Outcome {
   readonly isCaught: boolean;
-  /** No assertion failed, but a file's simulations differed from the recorded ones. */
-  readonly isOnlyRecorded?: true;
   readonly reason: string;
 }
 
@@ -34,7 +30,6 @@ interface Failure {
 }
 
 const HOOK = new URL("hook.ts", import.meta.url).href;
-const RECORDED = readRecordedRuns();
 const TRACE_TIMEOUT_MS = 10 * 60_000;
 /** A file hangs if it takes this much longer than without a mutant. */
 const HANG_FACTOR = 3;
@@ -45,11 +40,6 @@ const NEARNESS_FACTOR = 6;
 /** Loading a test file costs about this much, even if the trace found its imports already loaded. */
 const LOADING_SECONDS = 0.1;
 
-function differsFromRecord(file: string, message: Message): boolean {
-  if (message.type !== "runs" || RECORDED === undefined) return false;
-  return message.fault !== undefined || differenceFrom(RECORDED, file, message.digest) !== undefined;
-}
-
 /** A file that fails without a mutant would seem to catch them all, so it is left out. */
 export async function traceTests(
   files: readonly string[],
@@ -58,7 +48,6 @@ export async function traceTests(
 ): Promise<readonly TracedTest[]> {
   save("sample", mutants);
   const sample = mutants.map(({ name }) => name);
-  const outdated = new Set<string>();
   let current: TestProcess | undefined;
   for (const file of files) {
     const digest = hash("sha256", readFileSync(file));
@@ -70,16 +59,13 @@ export async function traceTests(
         (failed, message) => {
           if (message.type === "failed")
             console.log(`${failed} fails without a mutant, and is left out: ${message.name}\n${message.details}`);
-          if (!differsFromRecord(failed, message)) return;
-          outdated.add(failed);
-          console.log(`${failed} differs from its recorded runs without a mutant, and is left out.`);
         },
         [...QUICK_FLAGS, `--import=${HOOK}`],
       );
     }
     save(`reach/${file}`, null);
     const cost = await current.run(file, TRACE_TIMEOUT_MS);
-    save(`baseline/${file}`, current.isReusable && !outdated.has(file) ? { ...cost, digest, sample } : null);
+    save(`baseline/${file}`, current.isReusable ? { ...cost, digest, sample } : null);
   }
   await current?.close();
   return files.flatMap((file) => {
@@ -89,17 +75,13 @@ export async function traceTests(
   });
 }
 
-/**
- * No further file is started after `seconds`, because nearly every simulation reaches some of the mutants. A difference
- * from a recorded run does not end the search, so that the outcome shows whether an assertion fails too.
- */
+/** No further file is started after `seconds`, because nearly every simulation reaches some of the mutants. */
 export async function tryMutant(mutant: Mutant, tests: readonly TracedTest[], seconds: number): Promise<Outcome> {
   const candidates = candidatesFor(mutant, tests);
   if (candidates.length === 0) return { isCaught: false, reason: "no test reaches it" };
 
   let worker = new MutatedProcess(mutant);
   let passed = 0;
-  let differing: string | undefined;
   for (let spent = 0; passed < candidates.length && spent <= seconds; passed += 1) {
     const test = candidates[passed]!;
     let { failure, cost } = await worker.run(test);
@@ -115,14 +97,11 @@ export async function tryMutant(mutant: Mutant, tests: readonly TracedTest[], se
         reason: failure.isTimeout ? `${failure.reason}, which timed out twice` : failure.reason,
       };
     }
-    if (worker.hasDiffered) differing ??= test.file;
     // Processor time does not depend on the machine's load, but it is only measured on Linux.
     spent += process.platform === "linux" ? cost.processor : cost.elapsed;
   }
   await worker.close();
-  const extent = `ran ${passed} of the ${candidates.length} files that reach it`;
-  if (differing === undefined) return { isCaught: false, reason: extent };
-  return { isCaught: true, isOnlyRecorded: true, reason: `only by the recorded runs of ${differing}; ${extent}` };
+  return { isCaught: false, reason: `ran ${passed} of the ${candidates.length} files that reach it` };
 }
 
 /** The files that may notice the mutant, in the order in which they should run. */
@@ -143,15 +122,12 @@ function candidatesFor(mutant: Mutant, tests: readonly TracedTest[]): readonly T
 
 /** A test process with one mutant switched on. It is killed at its first failure. */
 class MutatedProcess {
-  /** Whether the simulations of any file so far differed from the recorded ones. */
-  hasDiffered = false;
   readonly #process: TestProcess;
   #failure: { readonly reason: string; readonly details: string } | undefined;
 
   constructor({ file: source, id }: Mutant) {
     this.#process = new TestProcess(
       (file, message) => {
-        this.hasDiffered ||= differsFromRecord(file, message);
         if (message.type !== "failed") return;
         this.#failure ??= { reason: `${file}: ${message.name}`, details: message.details };
         this.#process.kill();

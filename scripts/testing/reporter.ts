@@ -7,8 +7,6 @@ export type Message =
   | { readonly type: "skipped"; readonly name: string; readonly reason: string }
   | { readonly type: "failed"; readonly name: string; readonly details: string }
   | { readonly type: "note"; readonly text: string }
-  /** The digest of the file's simulations, or null if it ran none. `fault` is an error that a node's view threw. */
-  | { readonly type: "runs"; readonly digest: string | null; readonly fault: string | undefined }
   | { readonly type: "file-ended" };
 
 export const MARK = "\u001edikast-test:";

@@ -4,7 +4,6 @@ import path from "node:path";
 import { parseArgs } from "node:util";
 import { BEFORE_RELEASE, CHEAP_SECONDS, CORE, INTEGRATION_SECONDS } from "../../.ci/tiers.ts";
 import type { Costs } from "./costs.ts";
-import { isRecorded } from "./recorded-runs.ts";
 import { divide, isLong, secondsFor, shareOfCommit, slowestFirst } from "./schedule.ts";
 
 export const USAGE = `Usage: npm test -- [OPTION …] [PART …]
@@ -23,7 +22,6 @@ Runs the test files whose path contains a PART, or all files of the chosen tiers
   --jobs=N          run N files at once
   --strict          fail on a skip whose reason is not in .ci/tiers.ts
   --again           retry a few failed long files once, and report those that pass as flaky
-  --record          record what the simulations do, after an intended change of behaviour
   --coverage        report the product code that the tests did not run
   --verbose         print a line for every file, and the output of tests that pass`;
 
@@ -36,7 +34,6 @@ const FLAGS = [
   "isolate",
   "strict",
   "again",
-  "record",
   "coverage",
   "verbose",
   "help",
@@ -95,7 +92,6 @@ export function select(options: Options, costs: Costs): Selection {
   }
   const files = ordered
     .filter((file) => options.parts.length === 0 || options.parts.some((part) => file.includes(part)))
-    .filter((file) => !options.record || isRecorded(file))
     .filter((file) => !options.not.some((part) => file.includes(part)));
   if (files.length === 0) throw new RangeError("No test files match these options.");
   return { share: [], notes: [], ...rotation, files };

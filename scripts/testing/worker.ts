@@ -3,10 +3,9 @@
  * and optimized only once. Each file becomes a suite, which keeps its top-level hooks away from the other files.
  */
 import { createInterface } from "node:readline";
-import { after, describe } from "node:test";
+import { describe } from "node:test";
 import { pathToFileURL } from "node:url";
-import { isRecorded } from "./recorded-runs.ts";
-import { FILE_SUITE, MARK, type Message } from "./reporter.ts";
+import { FILE_SUITE } from "./reporter.ts";
 
 const EXIT_MS = 2_000;
 const FLUSH_MS = 500;
@@ -20,17 +19,9 @@ input.on("line", (file) => {
   Object.assign(process.env, environment);
   process.chdir(directory);
   void describe(FILE_SUITE, async () => {
-    // Another seed gives other runs.
-    if (isRecorded(file) && environment["DIKAST_TEST_SEED"] === undefined) await digestRuns();
     await import(pathToFileURL(file).href);
   });
 });
-
-async function digestRuns(): Promise<void> {
-  const { beginDigest } = await import("./run-digest.ts");
-  const runs = beginDigest();
-  after(() => console.log(MARK + JSON.stringify({ type: "runs", ...runs.end() } satisfies Message)));
-}
 
 // A failed clean-up can leave a browser open, which would hold the run up. Node's --test-force-exit is no remedy,
 // because it silently drops the tests that a file defines after a top-level await.

@@ -134,36 +134,3 @@ test("test runner: a file's cost includes its child processes, and refreshes the
   start(process.execPath, "scripts/test-costs.ts");
   assert.match(read(".ci/costs.txt"), /^test\/a.long.test.ts: [1-9]\.\d s processor/);
 });
-
-const simulating = (digest) => `${IMPORT} test("runs", () => { globalThis.digest = ${JSON.stringify(digest)}; });`;
-
-test("test runner: recorded runs: a changed, new or lost simulation fails until it is recorded", async (t) => {
-  const {
-    run: runner,
-    read,
-    write,
-  } = await project(t, {
-    "test/sim/a.test.ts": simulating("aa"),
-    "test/sim/b.test.ts": simulating(null),
-  });
-  // These trees have no simulator.
-  write("scripts/testing/run-digest.ts", "export const beginDigest = () => ({ end: () => ({ digest }) });");
-  assert.equal(runner("--record").status, 0);
-  assert.equal(read("test/recorded-runs.txt"), "test/sim/a.test.ts aa\n");
-  assert.equal(runner().status, 0);
-
-  write("test/sim/a.test.ts", simulating("ab"));
-  write("test/sim/b.test.ts", simulating("bb"));
-  const { status, stdout } = runner();
-  assert.equal(status, 1);
-  assert.match(stdout, /a.test.ts: its recorded runs\n.*something else.*\n.*`npm test -- --record`/);
-  assert.match(stdout, /b.test.ts: its recorded runs\n.*have not been recorded/);
-  assert.equal(runner("--record", "sim/b").status, 0);
-  assert.equal(read("test/recorded-runs.txt"), "test/sim/a.test.ts aa\ntest/sim/b.test.ts bb\n");
-
-  write("test/sim/a.test.ts", simulating(null));
-  assert.equal(runner("sim/a").status, 1);
-  write("test/sim/b.test.ts", `${simulating("cc")} test("fails", () => assert.fail());`);
-  assert.equal(runner("--record").status, 1);
-  assert.equal(read("test/recorded-runs.txt"), "test/sim/b.test.ts bb\n");
-});

@@ -201,7 +201,7 @@ function sampleOf(kind, role, receiver = "follower") {
 function deliver(receiver, message) {
   const event = { type: "message-received", at: network.now, from: message.signer, via: "direct", message };
   const result = handleEvent(stateOf(receiver), event);
-  // This checks the node's invariants, and makes the step part of the recorded run.
+  // This checks the node's invariants.
   const host = network.world.hosts.find(({ id }) => id === signers[receiver].id);
   network.world.stepped(host, event, result.effects, result.validity);
   return result;

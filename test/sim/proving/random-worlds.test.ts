@@ -20,7 +20,6 @@ const emptyCache = ({ contest }) => ({
 
 describe("simulator: random worlds", () => {
   for (const seed of SEEDS) {
-    // The recorded runs show that each of them repeats exactly.
     it(`seed ${seed}: every invariant holds`, () => {
       const { failure } = runScenario(drawScenario(seed));
       assert.equal(failure, undefined, `drawScenario(${seed}): ${failure?.what}`);
