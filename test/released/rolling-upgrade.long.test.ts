@@ -151,15 +151,19 @@ test("rolling upgrade: from 0.5.0: an older and an upgraded member sign the same
   assert.deepEqual(await rowsAt("sage"), await rowsAt("ada"));
 });
 
-test("rolling upgrade: from 0.6.0: the members judge after each machine's upgrade", {
-  skip: skipWithout("55a38c26"),
-}, async (t) => {
-  const contest = await contestOf(t, "6", released("55a38c26"), MAIN);
-  for (const who of ["sage", "cleo", "bob"]) {
-    await contest.upgrade(who);
-    await contest.membersJudge();
-  }
-});
+for (const [version, commit] of [
+  ["0.6.0", "55a38c26"],
+  ["0.7.0", "29719460"],
+])
+  test(`rolling upgrade: from ${version}: the members judge after each machine's upgrade`, {
+    skip: skipWithout(commit),
+  }, async (t) => {
+    const contest = await contestOf(t, commit, released(commit), MAIN);
+    for (const who of ["sage", "cleo", "bob"]) {
+      await contest.upgrade(who);
+      await contest.membersJudge();
+    }
+  });
 
 test("rolling upgrade: from this version: the contest switches when most members have the sage's sandbox", async (t) => {
   const contest = await contestOf(t, "current", MAIN);

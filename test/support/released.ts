@@ -13,7 +13,7 @@ import { tarEntries } from "../../sandbox/wasm/clang/tar.ts";
 export const RELEASES = path.resolve(import.meta.dirname, "..", "fixtures", "released");
 
 /** The commits of all releases, oldest first. */
-export const RELEASED_COMMITS = ["85cd43f", "f2bfc31", "23db08c", "7d256bc", "780ddfc", "55a38c2"];
+export const RELEASED_COMMITS = ["85cd43f", "f2bfc31", "23db08c", "7d256bc", "780ddfc", "55a38c2", "2971946"];
 
 /** The lines of every release's record of this kind, which `scripts/record-release.ts` wrote. */
 export function recordedLines(kind: "endpoints.jsonl" | "modules.txt"): string[] {
@@ -37,7 +37,8 @@ export interface ReleasedSample extends Disposable {
    * 23db08c on `secret/`, a contest at `solvers` with a roster, an override and a freeze. From 7d256bc on also
    * `term/`, two contests in one data directory with their grades and a backup. From 780ddfc on also `class/`, a class
    * with a function problem, a mark, a recovery key, a pupil's node and an encrypted backup. From 55a38c2 on also
-   * `running/`, a paused contest with three nodes, and a stick with two generations of its backup.
+   * `running/`, a paused contest with three nodes, and a stick with two generations of its backup. From 2971946 on
+   * also `rounds/`, a forum with a finalized round and an announced, postponed one.
    */
   readonly directory: string;
 }
