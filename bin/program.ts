@@ -5,8 +5,9 @@ import { unblockTerminal } from "../system/platform/index.ts";
 import { createProgram, loadCommands } from "./commands/index.ts";
 import { keepBackupAfter } from "./support/keep-backup.ts";
 import { withCommandFirst } from "./support/leading-options.ts";
-import { EXIT_FAILURE, EXIT_USAGE, printJson, reportError } from "./support/output.ts";
+import { EXIT_FAILURE, EXIT_USAGE, noteContest, printJson, reportError } from "./support/output.ts";
 import { keepReplacedFiles } from "./support/replacing.ts";
+import { commandScope, enterCommand } from "./support/command-scope.ts";
 
 /** The commands that other machines or a browser wait for. */
 const SERVERS: ReadonlySet<string | undefined> = new Set(["sage", "host", "join", "web", "demo", "directory"]);
@@ -38,11 +39,19 @@ function usageMessage({ code, message }: CommanderError): string {
 
 /** Prints the command's error, if there is one, and sets the exit code. */
 export async function runCommand(typed: readonly string[]): Promise<void> {
+  await commandScope.run({}, parseAndRun, typed);
+}
+
+async function parseAndRun(typed: readonly string[]): Promise<void> {
   const args = withCommandFirst(typed);
-  const program = createProgram().hook("preAction", keepReplacedFiles).hook("postAction", keepBackupAfter);
+  const program = createProgram()
+    .hook("preAction", enterCommand)
+    .hook("preAction", keepReplacedFiles)
+    .hook("postAction", keepBackupAfter);
   await loadCommands(program, args);
   try {
     await program.parseAsync(args, { from: "user" });
+    noteContest();
   } catch (error) {
     if (error instanceof CommanderError) {
       // Commander has already printed its message. Help and version are not failures.

@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import type { AdministrationReply, QuestionView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { decodePrintRequest } from "../../protocol/contest/index.ts";
-import { checked, withApi } from "../support/api.ts";
+import { checked, withApi, withContestOf } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver, textFrom } from "../support/admin-commands.ts";
 import { forTerminal, print, printable, printJson, styled } from "../support/output.ts";
@@ -67,7 +67,10 @@ function registerAnswer(clarify: Command): void {
     .option("--no-quote", "with --all: do not quote the question")
     .action(async (prefix: string, words: readonly string[], options: AnswerOptions) => {
       const text = await textFrom(words);
-      await withApi(options, async (api) => {
+      const place = await withContestOf(prefix, options, async (api) =>
+        (await clarificationsOf(api)).questions.map(({ id }) => id),
+      );
+      await withApi(place, async (api) => {
         const { questions } = await clarificationsOf(api);
         const question = byPrefix(questions, ({ id }) => id, prefix, "question").id;
         const command = { type: "answer", question, toAll: options.all === true, quote: options.quote, text } as const;

@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import type { DisputeReply, DisputeView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
-import { checked, withApi } from "../support/api.ts";
+import { checked, withApi, withContestOf } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver } from "../support/admin-commands.ts";
 import { counted, print, printable, printJson, shortId, styled, table, verdictText } from "../support/output.ts";
@@ -30,7 +30,7 @@ Examples:
 `,
     )
     .action(async (prefix: string | undefined, options: SharedOptions & { readonly reason: string }) => {
-      await withApi(options, async (api) => {
+      await withApi(await withContestOf(prefix, options), async (api) => {
         if (prefix === undefined) await show(api, options);
         else await dispute(api, prefix, options);
       });

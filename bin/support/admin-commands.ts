@@ -8,7 +8,7 @@ import { orderOf } from "../../protocol/model/order-request.ts";
 import type { AdminCommand } from "../../sessions/index.ts";
 import { checked, withApi } from "./api.ts";
 import type { SharedOptions } from "./options.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson, printNote } from "./output.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson, printNote, withContestName } from "./output.ts";
 import { confirm } from "./confirm.ts";
 
 /** With a leader this takes milliseconds. Without one, the node keeps trying after the command has exited. */
@@ -88,7 +88,7 @@ export async function deliver(
     // The node has not signed it yet. The timer starts again when it has.
     if (last === undefined) return;
     process.stderr.write("signed and queued; it takes effect as soon as the network has logged it\n");
-    if (command.type === "order") process.stderr.write("if it fails, `dikast status` will say why\n");
+    if (command.type === "order") printNote("if it fails, `dikast status` will say why\n");
     api.close();
   }, DELIVERY_TIMEOUT_MS);
   try {
@@ -106,7 +106,7 @@ export async function deliver(
   if (last === undefined) throw new CommandError("DIKAST_FAILURE", "the node did not answer");
   for (const line of last.warning?.split("\n") ?? []) printNote(`warning: ${printable(line)}\n`);
   if (options.json === true) printJson({ ...last, type: last.type });
-  else if (last.type !== "sent") print(typeof done === "string" ? done : await done());
+  else if (last.type !== "sent") print(withContestName(typeof done === "string" ? done : await done()));
   return last.id;
 }
 

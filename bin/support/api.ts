@@ -35,7 +35,7 @@ export async function wake(options: SharedOptions, directory: string): Promise<v
   const root = rootDirectory(options);
   const all = contestsIn(root);
   const known = all.find((each) => each.directory === directory);
-  const isMeant = options.contest !== undefined || all.length === 1;
+  const isMeant = options.contest !== undefined || all.length === 1 || all.some(({ isRunning }) => isRunning);
   if (isMeant && known?.isRunning === false) await askProcess(root, { type: "wake", contest: known.contest });
 }
 
@@ -45,7 +45,8 @@ function whyNotRunning(options: SharedOptions, directory: string): string | unde
   const all = contestsIn(root);
   const known = all.find((each) => each.directory === directory);
   if (known?.isRunning === true) return "the contest's node is starting or stopping; try again in a moment";
-  if (known !== undefined && options.contest !== undefined) return notRunningText(known);
+  const isMeant = options.contest !== undefined || all.some(({ isRunning }) => isRunning);
+  if (known !== undefined && isMeant) return notRunningText(known);
   if (all.length === 0) return undefined;
   return `no node is running with the data directory ${root}; \`dikast web\` resumes its contests, and \`dikast contest list\` shows them`;
 }
@@ -65,16 +66,22 @@ export async function withReading<T>(
   return await whileReading(known, settings, async () => await withApiAt(directory, use), onDamage);
 }
 
-/** A submission's id also tells which of several running contests is meant. */
-export async function withContestOf(prefix: string | undefined, options: SharedOptions): Promise<SharedOptions> {
+async function ownSubmissions(api: ApiClient): Promise<readonly string[]> {
+  const { node } = await api.request({ type: "node" });
+  const { submissions } = checked(await api.request({ type: "submissions", of: node, countMax: SEARCHED_MAX }));
+  return submissions.map(({ submission }) => submission);
+}
+
+/** The id of a submission or a question also tells which of several running contests is meant. */
+export async function withContestOf(
+  prefix: string | undefined,
+  options: SharedOptions,
+  idsAt: Use<readonly string[]> = ownSubmissions,
+): Promise<SharedOptions> {
   if (prefix === undefined || options.contest !== undefined) return options;
   const running = contestsIn(rootDirectory(options)).filter(({ isRunning }) => isRunning);
   if (running.length < 2) return options;
-  const hasIt: Use<boolean> = async (api) => {
-    const { node } = await api.request({ type: "node" });
-    const { submissions } = checked(await api.request({ type: "submissions", of: node, countMax: SEARCHED_MAX }));
-    return submissions.some(({ submission }) => submission.startsWith(prefix));
-  };
+  const hasIt: Use<boolean> = async (api) => (await idsAt(api)).some((id) => id.startsWith(prefix.toLowerCase()));
   const found = await Promise.all(running.map(({ directory }) => withApiAt(directory, hasIt).catch(() => false)));
   const [only, other] = running.filter((_, index) => found[index]);
   return only === undefined || other !== undefined ? options : { ...options, contest: only.contest };

@@ -1,15 +1,20 @@
 /** Finds a contest in a data directory by what the user typed. */
 import {
+  ANY_CHANGE,
   contestsIn,
   contestsNamed,
   hasLeft,
   isFinished,
   type KnownContest,
   likelyContests,
+  phaseOf,
   rootOf,
+  scheduleIn,
+  shortNameOf,
 } from "../../src/node/config/index.ts";
 import { commandLine } from "../../system/platform/index.ts";
 import { CommandError, EXIT_USAGE, printable } from "./output.ts";
+import { commandScope, type ContestLabel } from "./command-scope.ts";
 
 /** Matches the name or a prefix of the id. @throws CommandError that lists the available contests. */
 export function contestNamed(root: string, text: string): KnownContest {
@@ -23,8 +28,13 @@ export function contestNamed(root: string, text: string): KnownContest {
 
 /** The contest that a command means if none is named. @throws CommandError if several could be meant */
 export function onlyContest(root: string): KnownContest | undefined {
-  const candidates = likelyContests(root);
-  if (candidates.length <= 1) return candidates[0];
+  const scope = commandScope.getStore();
+  const chosen =
+    scope?.chosen === undefined ? [] : contestsIn(root).filter(({ directory }) => directory === scope.chosen);
+  const candidates = chosen.length > 0 ? chosen : likelyContests(root, scope?.purpose ?? ANY_CHANGE);
+  const [first] = candidates;
+  if (scope?.purpose !== undefined && first !== undefined && candidates.length === 1) scope.chosen = first.directory;
+  if (candidates.length <= 1) return first;
   const what = candidates.every(({ isRunning }) => isRunning)
     ? "several contests are running"
     : "this data directory has several contests";
@@ -62,7 +72,25 @@ function resumeCommand({ role, name, contest, directory }: KnownContest): string
   ]);
 }
 
-function described({ name, contest, usedAt }: KnownContest): string {
-  const used = usedAt == null ? "" : `, last used ${new Date(usedAt).toLocaleDateString()}`;
-  return `\n  ${printable(name ?? "unnamed")} (${(contest as string).slice(0, 8)}${used})`;
+/** Undefined unless the contest could be mistaken for another one on this machine. */
+export function labelOf(directory: string): ContestLabel | undefined {
+  const all = contestsIn(rootOf(directory));
+  const known = all.find((each) => each.directory === directory);
+  const hasRival = all.some((each) => each !== known && (each.isRunning || known?.isRunning === false));
+  if (known === undefined || !hasRival) return undefined;
+  const handle = handleOf(known);
+  return { name: printable(known.name ?? handle), handle };
+}
+
+function handleOf({ name, contest, directory }: KnownContest): string {
+  const short = shortNameOf(name ?? "");
+  const [only, other] = contestsNamed(rootOf(directory), short);
+  return only?.contest === contest && other === undefined ? short : (contest as string).slice(0, 8);
+}
+
+function described(known: KnownContest): string {
+  const schedule = scheduleIn(known.directory);
+  const phase = schedule === undefined ? "" : `, ${phaseOf(schedule, Date.now())}`;
+  const id = (known.contest as string).slice(0, 8);
+  return `\n  ${printable(known.name ?? "unnamed")} (${id}${phase}): --contest ${handleOf(known)}`;
 }

@@ -10,8 +10,9 @@ import {
   type SettingsSources,
   webPort,
 } from "../../src/node/config/index.ts";
-import { contestNamed, onlyContest } from "./contests.ts";
+import { contestNamed, labelOf, onlyContest } from "./contests.ts";
 import { CommandError, EXIT_USAGE } from "./output.ts";
+import { commandScope } from "./command-scope.ts";
 
 export interface SharedOptions {
   readonly dataDir?: string;
@@ -66,7 +67,7 @@ export function withDirectoryOptions(command: Command): Command {
 export function withSharedOptions(command: Command): Command {
   return withDirectoryOptions(command).option(
     "--contest <name>",
-    "which contest in the data directory, by name or id (needed if there are several)",
+    "which contest in the data directory, by name, folder or id (needed if several could be meant)",
   );
 }
 
@@ -153,8 +154,10 @@ function usage(message: string): CommandError {
 /** The chosen contest's folder. @throws CommandError if there is no such contest, or several could be meant. */
 export function dataDirectory(options: SharedOptions): string {
   const root = rootDirectory(options);
-  if (options.contest !== undefined) return contestNamed(root, options.contest).directory;
-  return onlyContest(root)?.directory ?? root;
+  const known = options.contest === undefined ? onlyContest(root) : contestNamed(root, options.contest);
+  const scope = commandScope.getStore();
+  if (scope?.namesContest === true && known !== undefined) scope.label = labelOf(known.directory);
+  return known?.directory ?? root;
 }
 
 /** The same for a command that needs a running node. If there is none, it does not matter which contest is meant. */

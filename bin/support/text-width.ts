@@ -65,6 +65,10 @@ export function wrapText(text: string, columns: number, options: WrapOptions = {
   return text.split("\n").flatMap((line) => (widthOf(line) <= columns ? [line] : wrapLine(line, columns, options)));
 }
 
+const WORD = / +|[^ ]+/g;
+/** A suggested command that is broken across lines cannot be copied. */
+const COMMAND_OR_WORD = /`dikast [^`]{1,100}`[^ ]*|(?<=: )dikast [^,;]{1,100}$| +|[^ ]+/g;
+
 function wrapLine(line: string, columns: number, { indent, splitsWords }: WrapOptions): string[] {
   const margin = Math.min(indent ?? line.search(/[^ ]|$/), Math.floor(columns / 2));
   const lines: string[] = [];
@@ -75,7 +79,7 @@ function wrapLine(line: string, columns: number, { indent, splitsWords }: WrapOp
     current = " ".repeat(margin);
     used = margin;
   };
-  for (const word of line.split(/( +)/)) {
+  for (const word of line.match(splitsWords === true ? WORD : COMMAND_OR_WORD) ?? []) {
     const width = widthOf(word);
     const isSpace = word.startsWith(" ");
     const mustSplit = splitsWords === true && !isSpace && margin + width > columns;

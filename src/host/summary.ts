@@ -7,7 +7,7 @@ import type { NodeService } from "../api/service/index.ts";
 import { reviewOf } from "../../sessions/index.ts";
 import { endOf, type PastSubmission, pastSubmissionOf, withOvertime } from "../../protocol/contest/index.ts";
 import { stateFile, type StateFile, writeIn } from "../../system/files/index.ts";
-import { type Schedule, SCHEDULE_FILE } from "../node/config/index.ts";
+import { type Schedule, SCHEDULE_FILE, scheduleIn } from "../node/config/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
 import { saveGrades } from "../classroom/operations/contests.ts";
 
@@ -16,6 +16,8 @@ const HISTORY_FILE = stateFile("history.json", v.array(pastSubmission), { hasSpa
 const SUBMISSIONS_MAX = 10_000;
 /** Changes come in bursts. The files are derived from the store, so a crash in between loses nothing. */
 const GATHER_MS = 1_000;
+/** The next command of a script chooses its contest by the schedule that these notices change. */
+const URGENT: ReadonlySet<string> = new Set(["contest-known", "contest-changed", "authority-passed"]);
 /** A node that fails while it is asked for its teams never answers. */
 const CLOSE_MS_MAX = 3_000;
 
@@ -29,6 +31,7 @@ export { saveGrades };
 export class SummaryKeeper {
   readonly #node: RunningNode;
   readonly #service: NodeService;
+  readonly #addedAt: number | undefined;
   readonly #written = new Map<string, string>();
   readonly #stops: readonly (() => void)[];
   /** While the contest is open, the saved grades serve only to give its archives their names and marks. */
@@ -39,10 +42,17 @@ export class SummaryKeeper {
   constructor(node: RunningNode, service: NodeService) {
     this.#node = node;
     this.#service = service;
+    this.#addedAt = (scheduleIn(node.settings.dataDirectory) ?? { addedAt: Date.now() }).addedAt;
     const soon = (): void => {
       this.#timer ??= setTimeout(() => void this.save(), GATHER_MS).unref();
     };
-    this.#stops = [node.subscribe(soon), node.practice.submissions.subscribe(soon)];
+    const onNotice = ({ type }: { readonly type: string }): void => {
+      if (!URGENT.has(type)) return soon();
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(() => void this.save(), 0).unref();
+    };
+    soon();
+    this.#stops = [node.subscribe(onNotice), node.practice.submissions.subscribe(soon)];
   }
 
   /** Never rejects: a summary that could not be written is only out of date. */
@@ -71,6 +81,8 @@ export class SummaryKeeper {
       startsAt,
       endsAt: node.state.live === null ? null : endsAt,
       isFinal: final,
+      addedAt: this.#addedAt,
+      organizes: node.organizing.isOrganizer,
       ...(awaitsNodes && { awaitsNodes }),
     };
     await this.#write(SCHEDULE_FILE, schedule);

@@ -42,6 +42,8 @@ import { keepInitialRoster } from "../../../src/node/roster/index.ts";
 import { keepInitialClass } from "../../../src/classroom/store/index.ts";
 import { precautionsOf } from "../../../src/api/service/index.ts";
 import { PRECAUTION_ADVICE } from "../../support/survival.ts";
+import { withContestInHints } from "../../support/command-scope.ts";
+import { labelOf } from "../../support/contests.ts";
 
 const WARNINGS_SHOWN_MAX = 12;
 export const LEAD_MS = 5_000;
@@ -282,9 +284,10 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Ser
   if (page !== null) print(`Open the contest in your browser: ${styled("bold", page)}\n`);
   if (api !== null) print(`HTTP API: ${api}\n`);
   printGuests(guests, node.addresses());
+  const label = labelOf(node.settings.dataDirectory);
   const isAlone = node.organizing.organizers().length === 1 && node.organized?.recoverySecret !== undefined;
   if (isAlone && node.state.live === null && precautionsOf(node, node.settings.dataDirectory).length === 0)
-    print(PRECAUTION_ADVICE);
+    print(withContestInHints(PRECAUTION_ADVICE, label));
   const warning = node.diskWarning();
   if (warning !== null) print(styled("red", printable(warning)));
   const names = new NodeNames(node);
@@ -310,7 +313,7 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Ser
   if (node.status().startsAt === null && node.status().phase !== "running" && node.status().phase !== "ended") {
     output.say(`${when}, start the contest with:\n`);
     // `say` would break a long command, which could then not be copied.
-    print(`  ${start}\n`);
+    print(withContestInHints(`  ${start}\n`, label));
   }
 }
 

@@ -12,6 +12,8 @@ import { type ClockReading, milestones } from "./milestones.ts";
 import { NodeNames, type ConsoleNode } from "./names.ts";
 import { personalLine } from "./people.ts";
 import { TeamConsole, type TeamSource } from "./team.ts";
+import { withContestInHints } from "../command-scope.ts";
+import { labelOf } from "../contests.ts";
 
 export type { ConsoleNode } from "./names.ts";
 
@@ -68,7 +70,12 @@ export class NodeConsole {
 
   say(text: string): void {
     this.progress.clear();
-    print(forTerminal(this.#named(text)));
+    print(forTerminal(this.#named(this.#withFlags(text))));
+  }
+
+  #withFlags(text: string): string {
+    const directory = text.includes("dikast ") ? this.#options.node.settings?.dataDirectory : undefined;
+    return directory === undefined ? text : withContestInHints(text, labelOf(directory));
   }
 
   #named(text: string): string {

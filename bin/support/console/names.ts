@@ -5,7 +5,8 @@ import type { NodeNotice, RunningNode } from "../../../src/node/runtime/index.ts
 import { type NoticeNames, plainNames } from "../notices.ts";
 import { titleAmong } from "../problem-names.ts";
 
-export type ConsoleNode = Pick<RunningNode, "id" | "command" | "manifest" | "problems" | "status">;
+export type ConsoleNode = Pick<RunningNode, "id" | "command" | "manifest" | "problems" | "status"> &
+  Partial<Pick<RunningNode, "settings">>;
 
 /** Sends one request to the node's state machine. Undefined if the node is overloaded. */
 export async function askNode<T>(node: ConsoleNode, body: { readonly type: string }): Promise<T | undefined> {

@@ -9,7 +9,6 @@ import * as v from "valibot";
 import { attempt, ifMissing, stateFile } from "../../../system/files/index.ts";
 import { type ContestId, type NodeId, parseHash, parseNodeId } from "../../../protocol/model/index.ts";
 import { holderIn } from "../store/lock.ts";
-import { isFinished } from "./schedule.ts";
 
 const FOR_GUESTS_FILE = "for-guests";
 const LEFT_FILE = "left";
@@ -109,28 +108,26 @@ export async function noteDeleted(root: string, contest: ContestId): Promise<voi
   await DELETED_FILE.write(root, [...new Set([...deletedIn(root), contest])]);
 }
 
-/** The contests that match a name or an id prefix. */
+/** The contests that match a name, a short name, the folder that they came from, or an id prefix. */
 export function contestsNamed(root: string, text: string): readonly KnownContest[] {
   const all = contestsIn(root);
   const wanted = text.trim().toLowerCase();
-  const byName = all.filter(
-    ({ name, directory }) =>
-      name?.toLowerCase() === wanted || (directory !== root && path.basename(directory).toLowerCase() === wanted),
-  );
-  if (byName.length > 0) return byName;
+  const spellings: readonly ((known: KnownContest) => string | undefined)[] = [
+    ({ name }) => name?.toLowerCase(),
+    ({ directory }) => (directory === root ? undefined : path.basename(directory).toLowerCase()),
+    ({ name }) => shortNameOf(name ?? "") || undefined,
+    ({ source }) => (source == null ? undefined : path.basename(source).toLowerCase()),
+  ];
+  const [byName = [], byPlace = [], ...others] = spellings.map((spell) => all.filter((each) => spell(each) === wanted));
+  const bySource = all.filter(({ source }) => wanted !== "" && source === path.resolve(text));
+  const found = [[...new Set([...byName, ...byPlace])], ...others, bySource].find(({ length }) => length > 0);
+  if (found !== undefined) return found;
   return wanted.length < PREFIX_DIGITS_MIN ? [] : all.filter(({ contest }) => (contest as string).startsWith(wanted));
 }
 
-/**
- * The contests that can be meant if none is named: those that are running, or else all. A finished contest that is open
- * in the page does not compete with one that is not over.
- */
-export function likelyContests(root: string): readonly KnownContest[] {
-  const all = contestsIn(root);
-  const joined = all.filter(({ directory }) => !hasLeft(directory));
-  const running = joined.filter(({ isRunning, directory }) => isRunning && !isOpenForGuests(directory));
-  const unfinished = running.filter(({ directory }) => !isFinished(directory));
-  return [unfinished, running, joined, all].find((each) => each.length > 0) ?? [];
+/** A name as one word that needs no quotes in any shell: `round-1`. */
+export function shortNameOf(name: string): string {
+  return (name.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? []).join("-");
 }
 
 /** The folder in which this contest is or will be stored. */

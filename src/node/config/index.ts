@@ -17,14 +17,15 @@ export {
   markForGuests,
   freePlace,
   type KnownContest,
-  likelyContests,
   type Membership,
   membershipIn,
   placeOfContest,
   rootOf,
   saveMembership,
+  shortNameOf,
   RESTORED_FOLDER,
 } from "./contests.ts";
+export { ANY_CHANGE, likelyContests, type Phase, phaseOf, type Purpose } from "./choice.ts";
 export { isFinished, type Schedule, SCHEDULE_FILE, scheduleIn, type Stage, stageOf } from "./schedule.ts";
 export { dashed, dataDirectoryOf, loadSettings, LOG_FILE, type SettingsSources } from "./load-settings.ts";
 export { formatInvite, type Invite, parseInvite } from "./invite.ts";

@@ -3,7 +3,14 @@ import * as v from "valibot";
 import { stateFile } from "../../../system/files/index.ts";
 
 const time = v.nullable(v.number());
-const saved = v.object({ startsAt: time, endsAt: time, isFinal: v.boolean(), awaitsNodes: v.optional(v.boolean()) });
+const saved = v.object({
+  startsAt: time,
+  endsAt: time,
+  isFinal: v.boolean(),
+  awaitsNodes: v.optional(v.boolean()),
+  addedAt: v.optional(v.number()),
+  organizes: v.optional(v.boolean()),
+});
 export const SCHEDULE_FILE = stateFile("schedule.json", saved, { hasSpare: false });
 
 export interface Schedule {
@@ -14,6 +21,10 @@ export interface Schedule {
   readonly isFinal: boolean;
   /** The results are final, but some nodes have not been heard since before the end, and may still bring work. */
   readonly awaitsNodes?: boolean | undefined;
+  /** When this machine created or joined the contest. Undefined if that was before 0.8.0. */
+  readonly addedAt?: number | undefined;
+  /** This machine may issue admin commands. A transfer can change that. */
+  readonly organizes?: boolean | undefined;
 }
 
 export type Stage = "upcoming" | "running" | "finished";
