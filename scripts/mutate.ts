@@ -1,14 +1,14 @@
 /** Measures the quick tests by mutation. docs/internals/testing.md explains how to read the result. */
 import { randomInt } from "node:crypto";
-import { mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { Command, InvalidArgumentError } from "commander";
-import { AREAS } from "./mutation/areas.ts";
+import { AREAS, DEFAULT_SCOPE } from "./mutation/areas.ts";
 import { FOLDER } from "./mutation/files.ts";
-import { allMutants, draw, type Mutant } from "./mutation/mutants.ts";
+import { areasOfSources, draw, type Mutant, mutantsOf } from "./mutation/mutants.ts";
 import { traceTests, tryMutant } from "./mutation/runs.ts";
-import { ROOT } from "./testing/costs.ts";
+import { COST_TABLE, readCosts, ROOT } from "./testing/costs.ts";
 import { select } from "./testing/selection.ts";
 import { TEST_ENVIRONMENT } from "./testing/test-process.ts";
 
@@ -18,9 +18,11 @@ interface Options {
   readonly skip: number;
   readonly seconds: number;
   readonly tests?: readonly string[];
+  readonly core?: true;
   readonly reuse?: true;
 }
 
+const MUTANT_NAME = /^[0-9a-f]{10}$/;
 const EXCERPT_LENGTH = 110;
 
 const command = new Command("npm run mutate --")
@@ -31,19 +33,24 @@ const command = new Command("npm run mutate --")
   .option("--skip <n>", "continue a draw after its first n mutants", wholeNumber, 0)
   .option("--seconds <n>", "start no further test file for a mutant after this much processor time", wholeNumber, 30)
   .option("--tests <part...>", "use only the test files whose path contains a part")
+  .option("--core", "use the integration tests that every CI run has, instead of the quick tests")
   .option("--reuse", "trace only new and edited test files, if the last run had these mutants too")
   .parse();
 
 process.chdir(ROOT);
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(130));
-await measure(command.args, command.opts<Options>());
+await measure(command.args.length > 0 ? command.args : DEFAULT_SCOPE, command.opts<Options>());
 
 async function measure(targets: readonly string[], options: Options): Promise<void> {
-  const { files } = select({ parts: options.tests ?? [], not: [] }, new Map());
-  const all = await allMutants();
+  const tiers = options.core ? { core: options.core } : { quick: true as const };
+  const { files } = select({ ...tiers, parts: options.tests ?? [], not: [] }, readCosts(COST_TABLE));
+  const sources = [...areasOfSources()].filter(([file, area]) =>
+    targets.some((target) => MUTANT_NAME.test(target) || matches({ file, area, name: "" }, target)),
+  );
+  const all = await mutantsOf(sources);
   for (const target of targets)
     if (!all.some((mutant) => matches(mutant, target))) command.error(`No mutant matches ${target}.`);
-  const mutants = all.filter((mutant) => targets.length === 0 || targets.some((target) => matches(mutant, target)));
+  const mutants = all.filter((mutant) => targets.some((target) => matches(mutant, target)));
 
   const sample = draw(mutants, options.seed, options.count).slice(options.skip);
   console.log(`Drew ${sample.length} of ${mutants.length} mutants with --seed=${options.seed}.`);
@@ -64,8 +71,9 @@ async function measure(targets: readonly string[], options: Options): Promise<vo
   console.log(`The tests caught ${caught} of ${sample.length} mutants.`);
 }
 
-function matches({ area, name, file }: Mutant, target: string): boolean {
-  return Object.hasOwn(AREAS, target) ? area === target : name === target || file.includes(target);
+function matches({ area, name, file }: Pick<Mutant, "area" | "name" | "file">, target: string): boolean {
+  if (Object.hasOwn(AREAS, target)) return area === target;
+  return name === target || (existsSync(target) ? file.startsWith(target) : file.includes(target));
 }
 
 function prepareEnvironment(): void {

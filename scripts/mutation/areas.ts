@@ -112,4 +112,11 @@ export const AREAS: Readonly<Record<string, Area>> = {
     nearestTests: /classroom|roster/,
   },
   aliases: { promises: ["Upgrades"], sources: ["compat/*.ts"], nearestTests: /released|compat/ },
+  // A file belongs to the first area that lists it, so these have what the others leave over.
+  formats: { promises: [], sources: ["protocol/**/*.ts"], nearestTests: /^test\/protocol\// },
+  handlers: { promises: [], sources: ["src/api/**/*.ts"], nearestTests: /^test\/src\/api\// },
+  classroom: { promises: [], sources: ["src/classroom/**/*.ts"], nearestTests: /classroom/ },
 };
+
+/** The folders that a run without targets draws from. The published figure is for all of their code. */
+export const DEFAULT_SCOPE: readonly string[] = ["protocol/", "sessions/", "sage/", "src/api/", "src/classroom/"];

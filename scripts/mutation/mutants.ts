@@ -1,8 +1,8 @@
 /** Lets Stryker rewrite the sources, so that each has all of its mutants behind switches. */
 import { hash } from "node:crypto";
-import { globSync, readFileSync } from "node:fs";
-import path from "node:path";
+import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
+import { sourceFiles } from "../sources.ts";
 import { toolPath } from "../testing/tools.ts";
 import { AREAS } from "./areas.ts";
 import { instrumentedPath, load, save, writeText } from "./files.ts";
@@ -36,14 +36,20 @@ interface Instrumented {
   readonly mutants: readonly StrykerMutant[];
 }
 
-export async function allMutants(): Promise<readonly Mutant[]> {
+/** The area of each source that can be mutated. */
+export function areasOfSources(): ReadonlyMap<string, string> {
+  const areas = new Map<string, string>();
+  for (const [area, { sources }] of Object.entries(AREAS))
+    for (const file of sourceFiles(...sources)) if (!areas.has(file)) areas.set(file, area);
+  return areas;
+}
+
+export async function mutantsOf(
+  sources: readonly (readonly [file: string, area: string])[],
+): Promise<readonly Mutant[]> {
   const mutants: Mutant[] = [];
-  for (const [area, { sources }] of Object.entries(AREAS)) {
-    for (const file of globSync([...sources]).sort()) {
-      const source = { name: file.replaceAll(path.sep, "/"), area, content: readFileSync(file, "utf8") };
-      mutants.push(...(await mutantsIn(source)));
-    }
-  }
+  for (const [name, area] of sources)
+    mutants.push(...(await mutantsIn({ name, area, content: readFileSync(name, "utf8") })));
   return mutants;
 }
 

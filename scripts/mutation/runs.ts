@@ -3,6 +3,7 @@ import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { Cost } from "../testing/costs.ts";
+import { isLong } from "../testing/schedule.ts";
 import { QUICK_FLAGS, TestProcess } from "../testing/test-process.ts";
 import { AREAS } from "./areas.ts";
 import { load, type Reach, save } from "./files.ts";
@@ -53,7 +54,7 @@ export async function traceTests(
     const digest = hash("sha256", readFileSync(file));
     const earlier = reuse && load(`reach/${file}`) ? load<Baseline>(`baseline/${file}`) : undefined;
     if (earlier?.digest === digest && sample.every((name) => earlier.sample.includes(name))) continue;
-    if (!current?.isReusable) {
+    if (!current?.isReusable || isLong(file)) {
       await current?.close();
       current = new TestProcess(
         (failed, message) => {
@@ -84,6 +85,10 @@ export async function tryMutant(mutant: Mutant, tests: readonly TracedTest[], se
   let passed = 0;
   for (let spent = 0; passed < candidates.length && spent <= seconds; passed += 1) {
     const test = candidates[passed]!;
+    if (passed > 0 && isLong(test.file)) {
+      await worker.close();
+      worker = new MutatedProcess(mutant);
+    }
     let { failure, cost } = await worker.run(test);
     if (failure?.isTimeout) {
       await worker.close();
