@@ -30,7 +30,7 @@ const STEPS: readonly Step[] = [
     alias: "page types",
     invocations: ifChanged(
       /^(?!test\/).*\.(tsx?|mts|json)$/,
-      types("tsconfig.check.json", "node"),
+      [...types(".", "node"), "--declaration"],
       types("web", "page"),
     ),
   },
