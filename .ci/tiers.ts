@@ -1,5 +1,15 @@
-/** When each `*.long.test.ts` file runs. Every file that these rules leave over is in one of CI's rotating shares. */
+/** When each test file runs. Every long file that these rules leave over is in one of CI's rotating shares. */
 import { existsSync } from "node:fs";
+
+/** A plain `npm test` leaves out the quick files that cost this much processor time. Every CI run has them. */
+export const HEAVY_SECONDS = 1;
+
+/** `npm test` has these whatever they cost: a real contest, the rights, and what the protocol does. */
+export const ALWAYS_QUICK: readonly string[] = [
+  "test/src/node/runtime/real-contest.test.ts",
+  "test/src/api/operation-rights.test.ts",
+  "test/sessions/transcripts.test.ts",
+];
 
 /** Every `.ci/run` has these: hostile programs, secrecy, failures, stored data, and each way into the product. */
 export const CORE: readonly string[] = [

@@ -2,10 +2,12 @@
 import { spawnSync } from "node:child_process";
 import { BEFORE_RELEASE, EXPECTED_SKIPS } from "../.ci/tiers.ts";
 import { COST_TABLE, readCosts, recordCosts, ROOT } from "./testing/costs.ts";
+import { print, showProgress } from "./testing/progress.ts";
 import { Report } from "./testing/report.ts";
 import { FILES_AT_ONCE, isLong } from "./testing/schedule.ts";
 import { parseOptions, select, USAGE } from "./testing/selection.ts";
-import { QUICK_FLAGS, TEST_ENVIRONMENT, TestProcess } from "./testing/test-process.ts";
+import { flagsForName, QUICK_FLAGS, TEST_ENVIRONMENT, TestProcess } from "./testing/test-process.ts";
+import { watchTests } from "./testing/watch.ts";
 
 /** A test file that takes longer than this is assumed to hang. */
 const FILE_TIMEOUT_MS = 10 * 60_000;
@@ -29,6 +31,7 @@ const report = new Report({
 });
 if (options.help) console.log(USAGE);
 else if (options.list) console.log([...notes, ...files].join("\n"));
+else if (options.watch) await watchTests(import.meta.filename, process.argv.slice(2));
 else if (options.coverage && process.env["NODE_V8_COVERAGE"] === undefined) await runUnderC8();
 else await runTests();
 
@@ -59,6 +62,7 @@ async function runTests(): Promise<void> {
 
   const jobs = options.jobs ?? (files.some(isLong) ? FILES_AT_ONCE : QUICK_FILES_AT_ONCE);
   report.expect(files);
+  const hideProgress = showProgress(() => report.progress);
   const stopServices = await startServices(jobs);
   // Emulators and soak tests fill the machine. Beside other files, both would miss their deadlines.
   const { heavy = [], usual = [] } = Object.groupBy(files, (file) =>
@@ -67,11 +71,16 @@ async function runTests(): Promise<void> {
   await runFiles(inTime(usual), jobs, options.isolate ?? false);
   await runFiles(heavy.values(), options.jobs ?? 1, true);
   await stopServices?.();
-  if (!options.coverage) recordCosts(report.costs);
+  if (!options.coverage && options.name === undefined) recordCosts(report.costs);
 
   if (options.again) await retry(report.failedFiles.filter(isLong));
+  hideProgress();
   report.printSummary();
   process.exitCode = report.failedFiles.length > 0 ? 1 : 0;
+  if (options.name !== undefined && report.isEmpty) {
+    console.error(`No test's name contains "${options.name}".`);
+    process.exitCode = 2;
+  }
 }
 
 /** Sharing pays only if there are more long files than run at once. It would also hide the evaluator from coverage. */
@@ -84,7 +93,7 @@ async function startServices(jobs: number): Promise<(() => Promise<void>) | unde
 function* inTime(chosen: readonly string[]): Generator<string> {
   for (const file of chosen) {
     if (share.includes(file) && process.uptime() > (options["start-within"] ?? Infinity))
-      console.log(`Left out, because time ran out (refresh .ci/costs.txt): ${file}`);
+      print(`Left out, because time ran out (refresh .ci/costs.txt): ${file}`);
     else yield file;
   }
 }
@@ -95,11 +104,11 @@ function* inTime(chosen: readonly string[]): Generator<string> {
  */
 async function retry(failed: readonly string[]): Promise<void> {
   if (failed.length === 0 || failed.length > AGAIN_MAX) return;
-  console.log(`\nRetrying, one at a time: ${failed.join(", ")}\n`);
+  print(`\nRetrying, one at a time: ${failed.join(", ")}\n`);
   report.expect(failed);
   await runFiles(failed.values(), 1, true);
   for (const file of failed)
-    if (!report.failedFiles.includes(file)) console.log(`FLAKY ${file}: it failed, and passed on retry`);
+    if (!report.failedFiles.includes(file)) print(`FLAKY ${file}: it failed, and passed on retry`);
 }
 
 function timeoutMsOf(file: string): number {
@@ -115,8 +124,10 @@ async function runFiles(queue: IteratorObject<string>, jobs: number, isIsolated:
     for (const file of queue) {
       if (isIsolated || isLong(file) || !current?.isReusable) {
         await current?.close();
-        current = new TestProcess((from, message) => report.add(from, message), isLong(file) ? [] : QUICK_FLAGS);
+        const flags = [...(isLong(file) ? [] : QUICK_FLAGS), ...flagsForName(options.name)];
+        current = new TestProcess((from, message) => report.add(from, message), flags);
       }
+      report.beginFile(file);
       report.endFile(file, await current.run(file, timeoutMsOf(file)));
     }
     await current?.close();

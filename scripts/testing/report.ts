@@ -1,5 +1,6 @@
 /** What a run prints: failures as they happen, a line for each area or long file, the skips and a summary. */
 import { type Cost, costLine, type Costs } from "./costs.ts";
+import { print } from "./progress.ts";
 import type { Message } from "./reporter.ts";
 import { isLong } from "./schedule.ts";
 
@@ -35,6 +36,7 @@ function countsOf(results: readonly Result[]): string {
 
 export class Report {
   readonly #results = new Map<string, Result>();
+  readonly #running = new Set<string>();
   readonly #options: ReportOptions;
 
   constructor(options: ReportOptions) {
@@ -48,6 +50,19 @@ export class Report {
 
   get failedFiles(): readonly string[] {
     return [...this.#results.values()].filter(({ failed }) => failed.length > 0).map(({ file }) => file);
+  }
+
+  get isEmpty(): boolean {
+    return this.#results.values().every(({ passed, failed, skipped }) => passed + failed.length + skipped.length === 0);
+  }
+
+  /** Names the file that has been running the longest. */
+  get progress(): string {
+    const results = [...this.#results.values()];
+    const done = results.filter(({ cost }) => cost !== undefined).length;
+    const [oldest] = this.#running;
+    const running = oldest === undefined ? "" : `, running ${oldest}`;
+    return `${done} of ${results.length} files done, ${this.failedFiles.length} with failures${running}`;
   }
 
   get costs(): Costs {
@@ -72,31 +87,36 @@ export class Report {
     }
   }
 
+  beginFile(file: string): void {
+    this.#running.add(file);
+  }
+
   endFile(file: string, cost: Cost): void {
+    this.#running.delete(file);
     const result = this.#resultOf(file);
     result.cost = cost;
     if (isLong(file) || this.#options.isVerbose) {
-      console.log(`${statusOf([result])} ${isMeasured(result) ? costLine(file, cost) : file}; ${countsOf([result])}`);
+      print(`${statusOf([result])} ${isMeasured(result) ? costLine(file, cost) : file}; ${countsOf([result])}`);
       printNotes(result);
       return;
     }
     if (result.failed.length > 0) printNotes(result);
     const area = [...this.#results.values()].filter((each) => !isLong(each.file) && areaOf(each.file) === areaOf(file));
     if (area.every((each) => each.cost !== undefined))
-      console.log(`${statusOf(area)} ${areaOf(file).padEnd(12)} ${countsOf(area)}`);
+      print(`${statusOf(area)} ${areaOf(file).padEnd(12)} ${countsOf(area)}`);
   }
 
   printSummary(): void {
     const results = [...this.#results.values()].filter(({ cost }) => cost !== undefined);
     const skips = results.flatMap(({ file, skipped }) => skipped.map((reason) => ({ file, reason })));
-    console.log();
+    print();
     for (const [reason, group] of Map.groupBy(skips, (skip) => skip.reason))
-      console.log(`Skipped ${group.length} in ${[...new Set(group.map(({ file }) => file))].join(", ")}: ${reason}`);
-    for (const { file, failed } of results) for (const name of failed) console.log(`Failed in ${file}: ${name}`);
+      print(`Skipped ${group.length} in ${[...new Set(group.map(({ file }) => file))].join(", ")}: ${reason}`);
+    for (const { file, failed } of results) for (const name of failed) print(`Failed in ${file}: ${name}`);
     const processor = Math.round(results.reduce((sum, { cost }) => sum + (cost?.processor ?? 0), 0));
     const used = processor > 0 ? `, and its files used ${processor} s of processor time` : "";
-    console.log(`The run took ${Math.round(process.uptime())} s${used}.`);
-    console.log(countsOf(results));
+    print(`The run took ${Math.round(process.uptime())} s${used}.`);
+    print(countsOf(results));
   }
 
   #resultOf(file: string): Result {
@@ -113,11 +133,11 @@ function isMeasured(result: Result): result is Result & { readonly cost: Cost } 
 
 function fail(result: Result, name: string, details: string): void {
   result.failed.push(name);
-  console.log(`\nFAIL ${result.file}: ${name}\n${indented(details)}`);
+  print(`\nFAIL ${result.file}: ${name}\n${indented(details)}`);
   printNotes(result);
-  console.log();
+  print();
 }
 
 function printNotes({ notes }: Result): void {
-  for (const note of notes.splice(0)) console.log(indented(note));
+  for (const note of notes.splice(0)) print(indented(note));
 }

@@ -12,6 +12,8 @@ export type Message =
 export const MARK = "\u001edikast-test:";
 /** Each file is wrapped in a suite of this name. */
 export const FILE_SUITE = "the file's top level";
+/** Node reports nothing of a suite whose tests are all filtered out. A test of this name is never filtered out. */
+export const PLACEHOLDER = "the runner's placeholder";
 const NODE_SUMMARY = /^(tests|suites|pass|fail|cancelled|skipped|todo|duration_ms) [\d.]+$/;
 
 /** Leaves out Node's own stack frames. */
@@ -23,6 +25,7 @@ function* messagesOf({ type, data }: TestEvent): Generator<Message> {
   if (type === "test:diagnostic" && !NODE_SUMMARY.test(data.message)) yield { type: "note", text: data.message };
   if (type !== "test:pass" && type !== "test:fail") return;
   const { name } = data;
+  if (name === PLACEHOLDER) return;
   const skip = data.skip ?? data.todo ?? false;
   if (type === "test:fail" && data.todo === undefined) {
     const error: Error & { readonly failureType?: string } = data.details.error;

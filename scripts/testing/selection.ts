@@ -1,18 +1,29 @@
 /** The runner's command line, and the files that it selects. */
-import { globSync } from "node:fs";
+import { existsSync, globSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { BEFORE_RELEASE, CHEAP_SECONDS, CORE, INTEGRATION_SECONDS } from "../../.ci/tiers.ts";
-import type { Costs } from "./costs.ts";
+import {
+  ALWAYS_QUICK,
+  BEFORE_RELEASE,
+  CHEAP_SECONDS,
+  CORE,
+  HEAVY_SECONDS,
+  INTEGRATION_SECONDS,
+} from "../../.ci/tiers.ts";
+import { type Costs, ROOT } from "./costs.ts";
 import { divide, isLong, secondsFor, shareOfCommit, slowestFirst } from "./schedule.ts";
 
 export const USAGE = `Usage: npm test -- [OPTION …] [PART …]
 
-Runs the test files whose path contains a PART, or all files of the chosen tiers.
+Runs the quick tests, without the heavy ones. A PART chooses the files whose path contains it, heavy or not.
+The path of a test file runs that file, whatever its tier.
 
-  --quick           the quick tests (the default)
+  --name=TEXT       run only the tests whose name contains TEXT
+  --watch           run again whenever a source or a test is saved
+  --quick           all quick tests, including the heavy ones
   --long            the integration tests
   --release         the tests before a release
+  --core            the integration tests that every CI run has
   --ci              the core of the integration tests, and this commit's share of the others
   --share=N         with --ci or --long: the core and share N
   --start-within=S  with a share: leave out its files that have not started after S seconds
@@ -25,11 +36,15 @@ Runs the test files whose path contains a PART, or all files of the chosen tiers
   --coverage        report the product code that the tests did not run
   --verbose         print a line for every file, and the output of tests that pass`;
 
+const STARTED_IN = process.cwd();
+
 const FLAGS = [
   "quick",
   "long",
   "release",
+  "core",
   "ci",
+  "watch",
   "list",
   "isolate",
   "strict",
@@ -42,7 +57,7 @@ const NUMBERS = ["share", "start-within", "jobs"] as const;
 
 export type Options = Readonly<
   Partial<Record<(typeof FLAGS)[number], true> & Record<(typeof NUMBERS)[number], number>> &
-    Record<"parts" | "not", readonly string[]>
+    Record<"parts" | "not", readonly string[]> & { name?: string }
 >;
 
 export interface Selection {
@@ -58,16 +73,27 @@ export function parseOptions(args: readonly string[]): Options {
   const options = {
     ...Object.fromEntries(FLAGS.map((name) => [name, { type: "boolean" } as const])),
     ...Object.fromEntries(NUMBERS.map((name) => [name, { type: "string" } as const])),
+    name: { type: "string" } as const,
     not: { type: "string", multiple: true } as const,
   };
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
   const numbers: Record<string, number> = {};
   for (const [name, value] of Object.entries<unknown>(values)) {
-    if (typeof value !== "string") continue;
+    if (typeof value !== "string" || name === "name") continue;
     if (!/^[1-9]\d*$/.test(value)) throw new RangeError(`--${name} must be a positive whole number, not "${value}".`);
     numbers[name] = Number(value);
   }
-  return { not: [], ...values, ...numbers, parts: positionals.map((part) => part.replaceAll(path.sep, "/")) };
+  return { ...values, ...numbers, parts: positionals.map(partOf), not: (values.not ?? []).map(partOf) };
+}
+
+/** A path to tests may be absolute, or relative to the folder in which npm was started. */
+function partOf(argument: string): string {
+  const paths = [process.env["INIT_CWD"] ?? STARTED_IN, ROOT].map((folder) => path.resolve(folder, argument));
+  for (const each of paths.filter((candidate) => existsSync(candidate))) {
+    const inCheckout = path.relative(ROOT, realpathSync(each)).replaceAll(path.sep, "/");
+    if (/^test(\/|$)/.test(inCheckout)) return statSync(each).isDirectory() ? `${inCheckout}/` : inCheckout;
+  }
+  return path.posix.normalize(argument.replaceAll(path.sep, "/"));
 }
 
 export function select(options: Options, costs: Costs): Selection {
@@ -76,14 +102,25 @@ export function select(options: Options, costs: Costs): Selection {
     .sort();
   const integration = all.filter((file) => isLong(file) && !BEFORE_RELEASE.includes(file));
   const hasLong = options.long ?? options.ci ?? false;
-  const hasQuick = options.quick ?? !(hasLong || options.release);
+  const hasQuick = options.quick ?? !(hasLong || options.core || options.release);
   if (options.share !== undefined && !hasLong) throw new RangeError("--share needs --ci or --long.");
   const rotation = options.ci || options.share !== undefined ? rotate(integration, costs, options.share) : undefined;
-  const long = [...(hasLong ? (rotation?.files ?? integration) : []), ...(options.release ? BEFORE_RELEASE : [])];
+  const long = new Set([
+    ...(hasLong ? (rotation?.files ?? integration) : []),
+    ...(options.core ? coreOf(integration, costs) : []),
+    ...(options.release ? BEFORE_RELEASE : []),
+    ...all.filter((file) => isLong(file) && options.parts.includes(file)),
+  ]);
+  const isDefaultRun = hasQuick && !options.quick && options.parts.length === 0 && options.name === undefined;
+  const heavy = isDefaultRun ? all.filter((file) => isHeavy(file, costs)) : [];
+  const isChosen = (file: string): boolean => (hasQuick ? !heavy.includes(file) : options.parts.includes(file));
 
   // The areas run one after another, so that their lines appear during the run.
-  const quick = slowestFirst(hasQuick ? all.filter((file) => !isLong(file)) : [], costs);
-  const ordered = [...Map.groupBy(quick, (file) => file.split("/")[1]).values(), slowestFirst(long, costs)].flat();
+  const quick = slowestFirst(
+    all.filter((file) => !isLong(file) && isChosen(file)),
+    costs,
+  );
+  const ordered = [...Map.groupBy(quick, (file) => file.split("/")[1]).values(), slowestFirst([...long], costs)].flat();
   for (const part of options.parts) {
     if (ordered.some((file) => file.includes(part))) continue;
     const other = all.find((file) => file.includes(part));
@@ -94,7 +131,17 @@ export function select(options: Options, costs: Costs): Selection {
     .filter((file) => options.parts.length === 0 || options.parts.some((part) => file.includes(part)))
     .filter((file) => !options.not.some((part) => file.includes(part)));
   if (files.length === 0) throw new RangeError("No test files match these options.");
-  return { share: [], notes: [], ...rotation, files };
+  const notes =
+    heavy.length === 0 ? [] : [`Left out: ${heavy.length} heavy files. CI and \`npm test -- --quick\` run them.`];
+  return { share: [], notes, ...rotation, files };
+}
+
+function isHeavy(file: string, costs: Costs): boolean {
+  return !isLong(file) && !ALWAYS_QUICK.includes(file) && (costs.get(file)?.processor ?? 0) >= HEAVY_SECONDS;
+}
+
+function coreOf(integration: readonly string[], costs: Costs): readonly string[] {
+  return integration.filter((file) => CORE.includes(file) || secondsFor([file], costs) <= CHEAP_SECONDS);
 }
 
 function commandFor(file: string): string {
@@ -103,7 +150,7 @@ function commandFor(file: string): string {
 }
 
 function rotate(integration: readonly string[], costs: Costs, wanted: number | undefined): Selection {
-  const core = integration.filter((file) => CORE.includes(file) || secondsFor([file], costs) <= CHEAP_SECONDS);
+  const core = coreOf(integration, costs);
   const others = integration.filter((file) => !core.includes(file));
   const shares = divide(others, costs, INTEGRATION_SECONDS - secondsFor(core, costs));
   const number = wanted ?? shareOfCommit(shares.length);

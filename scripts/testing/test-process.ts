@@ -5,12 +5,20 @@ import path from "node:path";
 import { createInterface } from "node:readline";
 import type { Cost } from "./costs.ts";
 import { ProcessorMeter } from "./processor-time.ts";
-import { MARK, type Message } from "./reporter.ts";
+import { FILE_SUITE, MARK, type Message, PLACEHOLDER } from "./reporter.ts";
 
 export type Listener = (file: string, message: Message) => void;
 
 /** Simulations make much short-lived garbage, which is cheaper to collect in a large young generation. */
 export const QUICK_FLAGS = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
+
+/** Makes Node run only the tests whose name, or whose suite's name, contains the text in any case. */
+export function flagsForName(text: string | undefined): readonly string[] {
+  if (text === undefined) return [];
+  const literal = text.replaceAll(/[\\^$.*+?()[\]{}|/]/g, "\\$&");
+  // The file's own suite must not match, or all of its tests would run.
+  return [`/^(?!\\s*${FILE_SUITE}).*${literal}/is`, PLACEHOLDER].map((pattern) => `--test-name-pattern=${pattern}`);
+}
 
 export const TEST_ENVIRONMENT = {
   // Tests must not announce their contests on this machine's networks.

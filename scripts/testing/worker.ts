@@ -3,9 +3,9 @@
  * and optimized only once. Each file becomes a suite, which keeps its top-level hooks away from the other files.
  */
 import { createInterface } from "node:readline";
-import { describe } from "node:test";
+import { describe, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { FILE_SUITE } from "./reporter.ts";
+import { FILE_SUITE, PLACEHOLDER } from "./reporter.ts";
 
 const EXIT_MS = 2_000;
 const FLUSH_MS = 500;
@@ -19,6 +19,7 @@ input.on("line", (file) => {
   Object.assign(process.env, environment);
   process.chdir(directory);
   void describe(FILE_SUITE, async () => {
+    void test(PLACEHOLDER, { skip: true });
     await import(pathToFileURL(file).href);
   });
 });

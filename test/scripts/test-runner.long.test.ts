@@ -1,10 +1,11 @@
 /** The test runner's output and exit code, on small trees of tests. */
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { temporaryDirectory } from "../support/directories.ts";
+import { eventually } from "../support/eventually.ts";
 import { writeTree } from "../support/trees.ts";
 
 const IMPORT = 'import assert from "node:assert"; import { after, beforeEach, test } from "node:test";';
@@ -13,7 +14,7 @@ const PASSES = `${IMPORT} test("passes", () => {});`;
 async function project(t, files) {
   const cwd = await writeTree(await temporaryDirectory(t), {
     ".ci/tiers.ts": `export const CORE = ["test/core.long.test.ts"], BEFORE_RELEASE = ["test/soak.long.test.ts"],
-      CHEAP_SECONDS = 5, INTEGRATION_SECONDS = 100, EXPECTED_SKIPS = [/^expected/];`,
+      HEAVY_SECONDS = 1, ALWAYS_QUICK = [], CHEAP_SECONDS = 5, INTEGRATION_SECONDS = 100, EXPECTED_SKIPS = [/^expected/];`,
     ".ci/costs.txt": "",
     "package.json": '{ "type": "module" }',
     ...files,
@@ -21,11 +22,11 @@ async function project(t, files) {
   for (const name of ["test.ts", "test-costs.ts", "testing"])
     cpSync(path.join(import.meta.dirname, "../../scripts", name), path.join(cwd, "scripts", name), { recursive: true });
   // With this variable, the inner tests would report to an outer `node --test`.
-  const { NODE_TEST_CONTEXT: _, ...env } = process.env;
+  const { NODE_TEST_CONTEXT: _, INIT_CWD: _folder, ...env } = process.env;
   const start = (program, ...args) => spawnSync(program, args, { cwd, env, encoding: "utf8" });
   const read = (file) => readFileSync(path.join(cwd, file), "utf8");
   const write = (file, text) => writeFileSync(path.join(cwd, file), text);
-  return { start, read, write, run: (...args) => start(process.execPath, "scripts/test.ts", ...args) };
+  return { cwd, env, start, read, write, run: (...args) => start(process.execPath, "scripts/test.ts", ...args) };
 }
 
 const run = async (t, files, ...args) => (await project(t, files)).run(...args);
@@ -133,4 +134,41 @@ test("test runner: a file's cost includes its child processes, and refreshes the
   run("--long");
   start(process.execPath, "scripts/test-costs.ts");
   assert.match(read(".ci/costs.txt"), /^test\/a.long.test.ts: [1-9]\.\d s processor/);
+});
+
+test("test runner: heavy files and paths: a plain run leaves a heavy file out, and any form of a path runs it", async (t) => {
+  const { cwd, run: runner } = await project(t, {
+    ".ci/costs.txt": "test/x/heavy.test.ts: 3.0 s processor, 3.0 s elapsed\n",
+    "test/x/heavy.test.ts": PASSES,
+    "test/xy/light.test.ts": PASSES,
+    "test/z.long.test.ts": PASSES,
+  });
+  const listed = (...args) => runner("--list", ...args).stdout;
+  assert.match(listed(), /^Left out: 1 heavy.*\ntest\/xy\/light.test.ts\n$/);
+  assert.equal(listed("--quick"), "test/x/heavy.test.ts\ntest/xy/light.test.ts\n");
+  assert.equal(listed("./test/x"), "test/x/heavy.test.ts\n");
+  assert.equal(listed(path.join(cwd, "test/z.long.test.ts")), "test/z.long.test.ts\n");
+});
+
+test("test runner: --name: only matching tests run, and a name that matches none is an error", async (t) => {
+  const { run: runner } = await project(t, {
+    "test/a.test.ts": `${IMPORT} await 0; test("a C++ file", () => {}); test("other", () => assert.fail());`,
+    "test/b.test.ts": PASSES,
+  });
+  for (const name of ["c++", "file"]) assert.match(runner("--name", name).stdout, /\n1 passed, 0 failed, 0 skipped\n$/);
+  assert.equal(runner("--name=nothing").status, 2);
+});
+
+test("test runner: --watch: saving a source runs the tests again", async (t) => {
+  const { cwd, env, write } = await project(t, {
+    "src/answer.ts": "export const answer = 41;",
+    "test/a.test.ts": `${IMPORT} import { answer } from "../src/answer.ts"; test("a", () => assert.equal(answer, 42));`,
+  });
+  const child = spawn(process.execPath, ["scripts/test.ts", "--watch"], { cwd, env, signal: t.signal });
+  let output = "";
+  child.on("error", () => undefined).stdout.on("data", (chunk) => (output += chunk));
+  await eventually("the first run", () => /0 passed, 1 failed.*\nWaiting/.test(output), 60_000);
+  write("src/answer.ts", "export const answer = 42;");
+  await eventually("the second run", () => /1 passed, 0 failed.*\nWaiting/.test(output), 60_000);
+  child.kill();
 });
