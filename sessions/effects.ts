@@ -12,7 +12,7 @@ import {
   signMessage,
   type StoreWrite,
 } from "../protocol/model/index.ts";
-import type { InternalEvent, Machine, Peer } from "./state.ts";
+import type { InternalEvent, Machine } from "./state.ts";
 import type { Notice } from "./notices.ts";
 import { isStillOnItsWay } from "./large-messages.ts";
 import { isOverFor } from "../protocol/contest/index.ts";
@@ -152,19 +152,9 @@ export function backOff(m: Machine, attempts: number): number {
  * Earlier than every instant. V8 updates a number-only field in place, whereas null would make it allocate on every
  * message.
  */
-const NEVER = Number.NEGATIVE_INFINITY as Instant;
+export const NEVER = Number.NEGATIVE_INFINITY as Instant;
 
 export function lastHeardAt(m: Machine, node: NodeId): Instant | null {
   const heardAt = m.peers.get(node)?.heardAt ?? NEVER;
   return heardAt === NEVER ? null : heardAt;
-}
-
-/** Returns a peer's record, creating it if needed. Only members get one, which bounds their number. */
-export function peerOf(m: Machine, id: NodeId): Peer {
-  let peer = m.peers.get(id);
-  if (peer === undefined) {
-    peer = { connected: false, heardAt: NEVER, echoedAt: NEVER, rttMs: null };
-    m.peers.set(id, peer);
-  }
-  return peer;
 }

@@ -1,4 +1,5 @@
 /** A node's state machine. This entry point only dispatches. */
+import { setConnected } from "./liveness/state.ts";
 import {
   type Instant,
   type NodeId,
@@ -22,7 +23,6 @@ import { sessionRulebookOf } from "./legacy/rulebook.ts";
 import { onReviewEvent } from "./review/alerts.ts";
 import { newReview } from "./review/state.ts";
 import { onConfirmationEvent, onRerunFinished } from "./confirmation/duties.ts";
-import { peerOf } from "./effects.ts";
 import { newGuard } from "./guard/state.ts";
 import { newGuests } from "./guests/state.ts";
 import { onInternalEvent } from "./internal-events.ts";
@@ -193,7 +193,7 @@ function dispatch(m: Machine, event: OtherEvent): void {
 }
 
 function onConnected(m: Machine, peer: NodeId): void {
-  peerOf(m, peer).connected = true;
+  setConnected(m, peer, true);
   if (m.live !== null) {
     onLeaderConnection(m, m.live, peer, true);
     if (m.joining.seats?.isHolder(peer) === true) offerBranchesSoon(m, m.live);
@@ -204,7 +204,7 @@ function onConnected(m: Machine, peer: NodeId): void {
 }
 
 function onDisconnected(m: Machine, peer: NodeId): void {
-  peerOf(m, peer).connected = false;
+  setConnected(m, peer, false);
   if (m.live === null) onDisconnectedBeforeStart(m, peer);
   else onLeaderConnection(m, m.live, peer, false);
 }

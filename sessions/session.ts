@@ -1,4 +1,5 @@
 /** Entering sessions by the clock (protocol.md §3): the cluster map, the elections, the inputs of the next map. */
+import { addSession } from "./session-views.ts";
 import { type EntryOf, type Instant, rule } from "../protocol/model/index.ts";
 import { endOf } from "../protocol/contest/index.ts";
 import { sessionAt, sessionStart } from "../protocol/ledger/clusters/session-clock.ts";
@@ -16,8 +17,6 @@ import { forgetSuspicions } from "./liveness/state.ts";
 export const SESSION_TIMER = "session";
 export const MAP_TIMER = "map";
 export const END_TIMER = "end";
-/** Sessions whose clusters may still be judging: the current one and the ones before. */
-const SESSIONS_KEPT = 3;
 
 /**
  * Enters the session that the clock indicates, unless it is the current one. `late` means that it began before this
@@ -44,7 +43,7 @@ function enter(m: Machine, live: Live, session: number, late: boolean): void {
     leaders: new Map(),
     enteredAt: late ? sessionStart(live.basis, session) : m.now,
   };
-  live.sessions = [view, ...live.sessions.filter((each) => each.session !== session)].slice(0, SESSIONS_KEPT);
+  addSession(live, view);
   forgetSuspicions(live);
   const endsAt = sessionStart(live.basis, session + 1);
   notify(m, { type: "session-started", session, endsAt, clusters: map.clusters, cluster });
@@ -118,9 +117,4 @@ function onContestEnd(m: Machine, live: Live): void {
   if (live.ended) return;
   live.ended = true;
   notify(m, { type: "contest-ended" });
-}
-
-/** The clock has stepped, so this node enters whichever session it is in now. */
-export function forgetSessions(live: Live): void {
-  live.sessions = [];
 }

@@ -125,7 +125,7 @@ export interface Machine {
   rosterCertificate: MemberListCertificate | null;
   /** @owner joining/ */
   problemKeys: SignedMessage | null;
-  /** The peers that this node has heard from recently. @owner effects.ts */
+  /** The peers that this node has heard from recently. @owner liveness/ */
   readonly peers: Map<NodeId, Peer>;
   /** @owner submissions/ */
   readonly outbox: Outbox;
@@ -227,7 +227,7 @@ export interface Live {
   };
   /** @owner recovery/ */
   readonly recovery: RecoveryState;
-  /** The current session and the ones whose tasks may still be at work, newest first. @owner session.ts */
+  /** The current session and the ones whose tasks may still be at work, newest first. @owner session-views.ts */
   sessions: SessionView[];
   /** Null while this node belongs to no cluster. @owner election/ */
   clusterElection: Election | null;

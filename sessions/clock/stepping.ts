@@ -1,4 +1,5 @@
 /** Moves a node's corrected clock, and brings along everything that was timed by it. */
+import { forgetSessions } from "../session-views.ts";
 import { sessionStart } from "../../protocol/ledger/clusters/session-clock.ts";
 import { instant, sessionOfTerm } from "../../protocol/model/index.ts";
 import { standDown } from "../council/leading.ts";
@@ -13,7 +14,6 @@ import { retimeFacts } from "../unlogged/set.ts";
 import { retimeHosts } from "../guests/hosts.ts";
 import { forgetLargeMessages } from "../large-messages.ts";
 import { restartSecrecy } from "../secrecy/state.ts";
-import { forgetSessions } from "../session.ts";
 import { forgetElections } from "../election/changes.ts";
 import { restartLeaderWatch } from "../council/watches.ts";
 import { restartCatchUp } from "../log/state.ts";

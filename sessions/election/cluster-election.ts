@@ -1,4 +1,5 @@
 /** One cluster elects its leader (protocol.md §4, cluster scope). */
+import { setClusterLeader } from "../session-views.ts";
 import {
   later,
   type LeaderCertificate,
@@ -232,7 +233,7 @@ export function onClusterLed(m: Machine, live: Live, certificate: LeaderCertific
   if (view === undefined || certificate.cluster === null) return;
   const known = rivalOf(live, view, certificate);
   if (known !== undefined && known.round >= certificate.round) return;
-  view.leaders.set(certificate.cluster, certificate);
+  setClusterLeader(view, certificate.cluster, certificate);
   notify(m, {
     type: "leader-elected",
     scope: certificate.cluster,

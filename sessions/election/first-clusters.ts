@@ -2,6 +2,7 @@
  * In a network of many clusters, the leaders of a few are the first candidates in the central election
  * (`standingClusters`, protocol.md §4). The others are in reserve, so heartbeats within their clusters can be slower.
  */
+import { setClusterLeader } from "../session-views.ts";
 import type { ClusterMap } from "../../protocol/ledger/clusters/cluster-map.ts";
 import type { LeaderCertificate, NodeId } from "../../protocol/model/index.ts";
 import type { Live, Machine, SessionView } from "../state.ts";
@@ -54,7 +55,7 @@ export function leaderOf({ ledger, sessions: [view] }: Live, cluster: number): L
 export function learnLoggedLeaders({ ledger, sessions: [view] }: Live): void {
   for (const [cluster, certificate] of ledger.leaders) {
     if (view?.session !== certificate.session) return;
-    if ((view.leaders.get(cluster)?.round ?? -1) < certificate.round) view.leaders.set(cluster, certificate);
+    if ((view.leaders.get(cluster)?.round ?? -1) < certificate.round) setClusterLeader(view, cluster, certificate);
   }
 }
 

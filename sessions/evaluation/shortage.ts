@@ -3,6 +3,7 @@
  * another attempt would fail like the last one. The submission waits and keeps its attempts, and its submitter learns
  * why. The cluster leader asks members that come back, and a later session draws clusters from the live nodes.
  */
+import { noteShortage } from "../submissions/details.ts";
 import { type codec, type NodeId, rule, type shortage, TRUSTED } from "../../protocol/model/index.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { mapOf } from "../../protocol/ledger/clusters/history.ts";
@@ -100,7 +101,7 @@ export function onShortage(
   if (detail === undefined || !m.outbox.has(submission)) return ignore("not-mine");
   const before = shortageMessage(m, detail.shortage);
   const { there, needed } = lack;
-  detail.shortage = { ...lack, until: m.now + SERVES * lookAgainMs(m) };
+  noteShortage(detail, { ...lack, until: m.now + SERVES * lookAgainMs(m) });
   if (before?.there !== there || before.needed !== needed) {
     notify(m, { type: "submission-waits", submission, reason: shortageText(lack) });
   }

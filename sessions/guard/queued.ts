@@ -2,6 +2,7 @@
  * A signed step can wait for minutes, for example until a dead council is replaced. The contest may be extended
  * elsewhere meanwhile, so the step is offered only while the guard keeps letting it pass.
  */
+import { overruleGuard, setClearance } from "../unlogged/set.ts";
 import { isSettled } from "../../protocol/ledger/administration/latest.ts";
 import { openOrder } from "../../protocol/ledger/administration/orders.ts";
 import { areAccepted, type GuardedStep, type Overruling } from "../../protocol/model/doubts.ts";
@@ -20,9 +21,7 @@ const TIMEOUT_MS = 30_000;
 /** A person's decision is not stored, because it was about the situation before a restart. */
 export function markOverruled(m: Machine, id: Hash, { force, despite }: Overruling): void {
   const fact = m.requests.get(id);
-  if (fact === undefined || force !== true) return;
-  if (despite === undefined) fact.clearance = { type: "forced" };
-  else fact.despite = despite;
+  if (fact !== undefined && force === true) overruleGuard(fact, despite);
 }
 
 /** Whether a request may be offered now. If that needs new reports, this asks for them. */
@@ -41,12 +40,12 @@ export function guardQueued(m: Machine, live: Live, fact: UnloggedFact): FactSta
   const doubts = doubtsAbout(m, live, step, Math.max(since, m.now - timeoutMs(m)));
   const hasAsked = m.now - since >= ASK_AGAIN_MS;
   if (doubts.length === 0 || (hasAsked && areAccepted(doubts, fact.despite))) {
-    fact.clearance = { type: "cleared", at: m.now };
+    setClearance(fact, { type: "cleared", at: m.now });
     return "due";
   }
   if (m.now - since >= TIMEOUT_MS) return refusalOf(step, doubts);
   if (!isAsking || m.now - clearance.askedAt >= ASK_AGAIN_MS) {
-    fact.clearance = { type: "asking", since, askedAt: m.now };
+    setClearance(fact, { type: "asking", since, askedAt: m.now });
     ask(m, live, isAsking ? doubts : []);
   }
   return "held";

@@ -29,7 +29,7 @@ import { reply } from "../submissions/watches.ts";
 import { isCountersigned, isCurrentLogin, LOGIN_RESET } from "../../protocol/ledger/administration/teams.ts";
 import { loggedStart, validateStartMessage } from "../../protocol/ledger/administration/windows.ts";
 import { START_KIND } from "../../protocol/model/messages/jury.ts";
-import { unloggedOf } from "../unlogged/set.ts";
+import { addWaitingCommand, unloggedOf } from "../unlogged/set.ts";
 import { hasRoomFor } from "./capacity.ts";
 
 /** The limit on one guest's submissions without a verdict. */
@@ -71,7 +71,7 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
   if (fault !== undefined) return respond(fault, true);
   // A reloaded page may send the same request again.
   if (waiting === undefined) submitRequest(m, message, request);
-  else waiting.waitingCommands.push(request);
+  else addWaitingCommand(waiting, request);
   respond({ type: "sent", id }, false);
 }
 

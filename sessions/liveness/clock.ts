@@ -3,9 +3,10 @@
  * clocks by half of its round trip; the median of many is right as long as most of them are honest and right. The
  * correction is gradual once the contest runs: no node is suspected because a clock jumped.
  */
+import { peerOf } from "./state.ts";
 import { type BodyOf, nextInteger, type NodeId } from "../../protocol/model/index.ts";
 import { type ClockSample, freshOf, keepSample } from "../clock/state.ts";
-import { peerOf, sendAll } from "../effects.ts";
+import { sendAll } from "../effects.ts";
 import { sourcesOf } from "../log/catch-up.ts";
 import type { Live, Machine } from "../state.ts";
 import { noteAgreement } from "../clock/reading.ts";

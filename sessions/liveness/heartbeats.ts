@@ -1,4 +1,5 @@
 /** Heartbeats, failure detection and rejoining (protocol.md §8). */
+import { peerOf } from "./state.ts";
 import {
   type BodyOf,
   type codec,
@@ -15,7 +16,7 @@ import {
   termOfCertificate,
 } from "../../protocol/model/index.ts";
 import { mapOf } from "../../protocol/ledger/clusters/history.ts";
-import { emit, notify, peerOf, randomWait, send, sendAll, setTimer } from "../effects.ts";
+import { emit, notify, randomWait, send, sendAll, setTimer } from "../effects.ts";
 import { watchProgress } from "../council/distrust.ts";
 import { keepUp } from "../council/upkeep.ts";
 import { learnCentralLeader, onCentralLeaderHeard, watchOrStand } from "../election/central-election.ts";

@@ -1,5 +1,7 @@
 /** Creates and resets what a node has observed of the others' silence. */
-import type { Live, Machine } from "../state.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
+import { NEVER } from "../effects.ts";
+import type { Live, Machine, Peer } from "../state.ts";
 
 export function newAttendance(): Live["attendance"] {
   return { roll: null, falseReports: { term: -1, count: 0 }, presenceTries: 0 };
@@ -24,4 +26,18 @@ export function forgetReports(live: Live): void {
   Object.assign(live.attendance, newAttendance());
   live.reportedDead.clear();
   live.clusterNotified.clear();
+}
+
+/** Returns a peer's record, creating it if needed. Only members get one, which bounds their number. */
+export function peerOf(m: Machine, id: NodeId): Peer {
+  let peer = m.peers.get(id);
+  if (peer === undefined) {
+    peer = { connected: false, heardAt: NEVER, echoedAt: NEVER, rttMs: null };
+    m.peers.set(id, peer);
+  }
+  return peer;
+}
+
+export function setConnected(m: Machine, peer: NodeId, isConnected: boolean): void {
+  peerOf(m, peer).connected = isConnected;
 }

@@ -2,7 +2,7 @@
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
 import type { LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import type { Machine } from "../state.ts";
-import type { DetailUsage, SubmissionDetail, EvaluatorReport } from "./state.ts";
+import type { DetailUsage, Shortage, SubmissionDetail, EvaluatorReport } from "./state.ts";
 
 /** The number of own submissions, and separately of guests', whose test results and compiler output are kept. */
 const DETAILS_MAX = 1000;
@@ -122,6 +122,18 @@ function forgetOldest(m: Machine, isGuests: boolean, isOver: () => boolean, isKe
     if (!isOver()) return;
     if (each.isGuests === isGuests && !isKept(id)) forget(m, id, each);
   }
+}
+
+/** Returns whether it is news. Several evaluators report on one submission, and the furthest one is shown. */
+export function noteProgress(m: Machine, id: Hash, done: number, total: number): boolean {
+  const detail = m.details.get(id);
+  if (detail === undefined || total === 0 || done <= (detail.progress?.done ?? -1)) return false;
+  detail.progress = { done, total };
+  return true;
+}
+
+export function noteShortage(detail: SubmissionDetail, shortage: Shortage): void {
+  detail.shortage = shortage;
 }
 
 export function forgetDetail(m: Machine, id: Hash): void {

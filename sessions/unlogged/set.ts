@@ -15,7 +15,7 @@ import { notify, store } from "../effects.ts";
 import type { Machine } from "../state.ts";
 import { sweepWithin } from "../submissions/rush.ts";
 import { factsIn, keysOf, recordsOf } from "./records.ts";
-import type { FactType, UnloggedFact } from "./state.ts";
+import type { Clearance, FactType, UnloggedFact } from "./state.ts";
 
 export const UNLOGGED_TIMER = "letters";
 
@@ -102,4 +102,19 @@ export function restoreFacts(m: Machine, records: readonly StoredRecord[]): void
 /** The clock has stepped, so every fact is offered again at once. */
 export function retimeFacts({ requests, now }: Machine): void {
   for (const request of requests.values()) request.retryAt = now;
+}
+
+export function setClearance(fact: UnloggedFact, clearance: Clearance): void {
+  fact.clearance = clearance;
+}
+
+/** Lets a fact pass the guard despite these reasons, or despite any if none are named. */
+export function overruleGuard(fact: UnloggedFact, despite: UnloggedFact["despite"]): void {
+  if (despite === undefined) fact.clearance = { type: "forced" };
+  else fact.despite = despite;
+}
+
+/** The command gets its reply when the fact is logged or refused. */
+export function addWaitingCommand(fact: UnloggedFact, request: UnloggedFact["waitingCommands"][number]): void {
+  fact.waitingCommands.push(request);
 }
