@@ -57,7 +57,7 @@ async function runUnderC8(): Promise<void> {
 async function runTests(): Promise<void> {
   for (const event of ["SIGINT", "SIGTERM", "disconnect"]) process.on(event, () => process.exit(130));
   process.channel?.unref();
-  Object.assign(process.env, TEST_ENVIRONMENT);
+  Object.assign(process.env, TEST_ENVIRONMENT, options.record && { UPDATE_GOLDEN: "1" });
   console.log([...notes, `Running ${files.length} test ${files.length === 1 ? "file" : "files"}.`].join("\n"));
 
   const jobs = options.jobs ?? (files.some(isLong) ? FILES_AT_ONCE : QUICK_FILES_AT_ONCE);

@@ -33,6 +33,7 @@ The path of a test file runs that file, whatever its tier.
   --jobs=N          run N files at once
   --strict          fail on a skip whose reason is not in .ci/tiers.ts
   --again           retry a few failed long files once, and report those that pass as flaky
+  --record          rewrite the golden files of the chosen tests, such as the transcripts
   --coverage        report the product code that the tests did not run
   --verbose         print a line for every file, and the output of tests that pass`;
 
@@ -49,6 +50,7 @@ const FLAGS = [
   "isolate",
   "strict",
   "again",
+  "record",
   "coverage",
   "verbose",
   "help",

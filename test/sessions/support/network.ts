@@ -1,6 +1,6 @@
-/** A network of participants whose steps can be read as a transcript. */
+/** A network of participants that remembers who sent what. */
 import type { ParticipantConfig, ParticipantState } from "../../../sessions/index.ts";
-import { type Effect, type Event, hashOf, type JudgeResult } from "../../../protocol/model/index.ts";
+import { type Effect, hashOf, type JudgeResult } from "../../../protocol/model/index.ts";
 import { fastVerifier } from "../../../src/node/identity/fast-crypto.ts";
 import { contestOf, PROFILE } from "./contest.ts";
 import { TestWorld } from "./world.ts";
@@ -32,11 +32,8 @@ export function configOf(contest: Contest, index: number): ParticipantConfig {
 interface Line {
   readonly at: number;
   readonly node: number;
-  readonly event: Event;
   readonly effects: readonly Effect[];
 }
-
-const QUIET = new Set(["heartbeat", "echo", "hello", "bearings", "contest-request", "manifest", "roster"]);
 
 export class TestNetwork extends TestWorld {
   readonly contest: Contest;
@@ -50,7 +47,7 @@ export class TestNetwork extends TestWorld {
     );
     this.contest = contest;
     this.observe({
-      stepped: ({ index }, event, effects) => void this.#lines.push({ at: this.now, node: index, event, effects }),
+      stepped: ({ index }, _event, effects) => void this.#lines.push({ at: this.now, node: index, effects }),
     });
     this.startAll();
   }
@@ -68,42 +65,10 @@ export class TestNetwork extends TestWorld {
       );
   }
 
-  /** What was said and stored, one line a step; heartbeats and other routine are left out. */
-  transcript(from: number): string {
-    const lines: string[] = [];
-    for (const { at, node, event, effects } of this.#lines) {
-      if (at < from) continue;
-      const done = effects.map((effect) => this.#describe(effect)).filter((text) => text !== "");
-      if (done.length > 0) lines.push(`+${at - from} ms n${node} ${this.#cause(event)}: ${done.join("; ")}`);
-    }
-    return `${lines.join("\n")}\n`;
-  }
-
   #name(id: string): string {
     const index = this.contest.signers.findIndex((signer) => signer.id === id);
     return index < 0 ? "sage" : `n${index}`;
   }
-
-  #cause(event: Event): string {
-    if (event.type === "message-received") return `${event.message.kind} of ${this.#name(event.message.signer)}`;
-    if (event.type === "timer-fired") return `timer ${shorten(event.timer)}`;
-    return event.type === "command-received" ? `command ${event.command.type}` : event.type;
-  }
-
-  #describe(effect: Effect): string {
-    if (effect.type === "send") {
-      return QUIET.has(effect.message.kind) ? "" : `${effect.message.kind} → ${this.#name(effect.to)}`;
-    }
-    if (effect.type === "publish") return `${effect.message.kind} → all`;
-    if (effect.type === "store") {
-      return `store ${effect.writes.map((write) => `${write.value ? "" : "−"}${shorten(write.key)}`).join(" ")}`;
-    }
-    return effect.type === "evaluate" ? "evaluate" : "";
-  }
-}
-
-function shorten(text: string): string {
-  return text.replace(/[0-9a-f]{64}/g, "<submission>");
 }
 
 const ACCEPTED: JudgeResult = {
