@@ -95,7 +95,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
     pure: true,
   },
   "sim/laboratory/statistics": { folders: [], packages: [], pure: true },
-  "sim/laboratory/figures": { folders: [], packages: [], pure: true },
+  "sim/laboratory/figures": { folders: ["protocol/model"], packages: [], pure: true },
   "sim/laboratory/worlds": { folders: ["sim"], packages: [], pure: true },
   "sim/laboratory/run": {
     folders: ["protocol/model", "sessions", "sim", "sim/laboratory/scenario", "sim/laboratory/worlds"],

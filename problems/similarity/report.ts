@@ -2,6 +2,7 @@
  * The comparison as one offline page, with groups, ranked pairs, and each pair side by side. Contestants' code is
  * escaped.
  */
+import { escapeHtml } from "../../protocol/model/index.ts";
 import type { Comparison, Lines, SimilarPair } from "./compare.ts";
 
 /** A page with more pairs would open slowly, and no one reads that far. */
@@ -24,12 +25,12 @@ export function similarityReport(
   return `<!doctype html>
 <html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<title>${escaped(title)}</title><style>${STYLE}</style>
-<h1>${escaped(title)}</h1>
+<title>${escapeHtml(title)}</title><style>${STYLE}</style>
+<h1>${escapeHtml(title)}</h1>
 <p>${count} pairs compared; the ${shown.length} most alike below. A high place is a reason to read both programs, not a proof.
 Marked lines compute the same thing, rarely seen in others' solutions.</p>
-${leftOut.length === 0 ? "" : `<p>Not compared, because their language is not supported: ${leftOut.map(({ name }) => escaped(name)).join(", ")}</p>`}
-${groups.length === 0 ? "" : `<h2>Groups</h2><ul>${groups.map((group) => `<li>${group.map(escaped).join(" · ")}</li>`).join("")}</ul>`}
+${leftOut.length === 0 ? "" : `<p>Not compared, because their language is not supported: ${leftOut.map(({ name }) => escapeHtml(name)).join(", ")}</p>`}
+${groups.length === 0 ? "" : `<h2>Groups</h2><ul>${groups.map((group) => `<li>${group.map(escapeHtml).join(" · ")}</li>`).join("")}</ul>`}
 <h2>Pairs</h2>
 ${shown.map(pairHtml).join("\n")}
 </html>
@@ -44,10 +45,10 @@ function pairHtml({ left, right, similarity, shared }: SimilarPair): string {
   ];
   const sides = columns.map(
     ({ solution, lines }) =>
-      `<div><h3>${escaped(solution.name)}</h3><pre>${sourceHtml(solution.text, lines)}</pre></div>`,
+      `<div><h3>${escapeHtml(solution.name)}</h3><pre>${sourceHtml(solution.text, lines)}</pre></div>`,
   );
   return `<details><summary><meter min="0" max="1" value="${similarity.toFixed(3)}"></meter> <b>${Math.round(100 * similarity)} %</b>
-${escaped(left.name)} <span>and</span> ${escaped(right.name)}</summary><div class="pair">${sides.join("")}</div></details>`;
+${escapeHtml(left.name)} <span>and</span> ${escapeHtml(right.name)}</summary><div class="pair">${sides.join("")}</div></details>`;
 }
 
 function sourceHtml(text: string, marks: readonly Lines[]): string {
@@ -56,7 +57,7 @@ function sourceHtml(text: string, marks: readonly Lines[]): string {
   for (const { from, to } of marks) if (to - from < 3) for (let line = from; line <= to; line += 1) marked.add(line);
   return text
     .split(/\r\n?|\n/)
-    .map((line, index) => (marked.has(index + 1) ? `<mark>${escaped(line)}</mark>` : escaped(line)))
+    .map((line, index) => (marked.has(index + 1) ? `<mark>${escapeHtml(line)}</mark>` : escapeHtml(line)))
     .join("\n");
 }
 
@@ -77,7 +78,3 @@ summary{cursor:pointer;padding:.4rem 0}summary span{opacity:.6}details{border-to
 .pair{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,30rem),1fr));gap:1rem}h3{font-size:1rem;overflow-wrap:anywhere}
 pre{overflow:auto;font:13px/1.45 ui-monospace,monospace;tab-size:4;border:1px solid #8884;border-radius:6px;padding:.6rem}
 mark{background:#f5c84255;color:inherit;box-shadow:-.6rem 0 #f5c842}`;
-
-function escaped(text: string): string {
-  return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
-}

@@ -2,6 +2,7 @@
  * A small tree of HTML. Tags and attributes come from this folder's code only; texts are escaped when the tree is
  * written.
  */
+import { escapeHtml } from "../../protocol/model/index.ts";
 import type { Budget } from "./budget.ts";
 
 export type Html = string | HtmlElement | Markup | Deferred | Break;
@@ -40,15 +41,6 @@ export function element(
   attributes: Readonly<Record<string, string>> = {},
 ): HtmlElement {
   return { type: "element", tag, attributes, children };
-}
-
-export function escapeHtml(text: string): string {
-  return text
-    .replaceAll("&", "&amp;")
-    .replaceAll("<", "&lt;")
-    .replaceAll(">", "&gt;")
-    .replaceAll('"', "&quot;")
-    .replaceAll("'", "&#39;");
 }
 
 function isBlock(node: Html): boolean {

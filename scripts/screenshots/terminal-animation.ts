@@ -1,4 +1,5 @@
 /** Turns screens from `tmux capture-pane -e` into an animated SVG picture. Their characters must be one column wide. */
+import { escapeHtml } from "../../protocol/model/index.ts";
 
 const CELL = { width: 9, height: 18 };
 const MARGIN = 10;
@@ -65,6 +66,6 @@ function runOf(text: string, x: number, y: number, { colour, isBold, isDim, isIn
   const width = text.length * CELL.width;
   const box = isInverse ? `<rect x="${x}" y="${y}" width="${width}" height="${CELL.height}" fill="${colour}"/>` : "";
   const style = `fill="${isInverse ? BACKGROUND : colour}"${isBold ? ' class="bold"' : ""}${isDim ? ' opacity=".7"' : ""}`;
-  const escaped = text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(" ", "\u00a0");
+  const escaped = escapeHtml(text).replaceAll(" ", "\u00a0");
   return `${box}<text x="${x}" y="${y + 14}" textLength="${width}" ${style}>${escaped}</text>`;
 }

@@ -1,5 +1,6 @@
 /** The site's HTML documents. All addresses are relative, so the site works under any path. */
 import { createHash } from "node:crypto";
+import { escapeHtml } from "../../protocol/model/index.ts";
 import { pageHeaders } from "../servers/http/index.ts";
 import type { ClientFiles } from "../servers/page/index.ts";
 import type { DataName, SiteIndex, SiteKind } from "./format.ts";
@@ -11,7 +12,7 @@ const NONCE = "static";
 const FROM_DISK = `if(location.protocol=="file:")document.getElementById("page").textContent="This website needs a web server. Upload this folder to one, or run 'python3 -m http.server' in it."`;
 
 export function indexHtml(files: ClientFiles, index: SiteIndex): string {
-  return html(files, "dikast", "", `data-site="list" data-contests="${escaped(JSON.stringify(index))}"`);
+  return html(files, "dikast", "", `data-site="list" data-contests="${escapeHtml(JSON.stringify(index))}"`);
 }
 
 export function contestHtml(files: ClientFiles, name: string, kind: SiteKind, data: DataName): string {
@@ -20,7 +21,7 @@ export function contestHtml(files: ClientFiles, name: string, kind: SiteKind, da
 
 /** Static hosts do not list folders. */
 export function licensesHtml(names: readonly string[]): string {
-  const items = names.map((name) => `<li><a href="${escaped(name)}">${escaped(name)}</a></li>`);
+  const items = names.map((name) => `<li><a href="${escapeHtml(name)}">${escapeHtml(name)}</a></li>`);
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -49,7 +50,7 @@ function html({ script, imports, styles }: ClientFiles, title: string, root: str
 <meta http-equiv="content-security-policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<title>${escaped(title)}</title>
+<title>${escapeHtml(title)}</title>
 ${styles.map((style) => `<link rel="stylesheet" href="${root}assets/${style}">\n`).join("")}${imports.map((file) => `<link rel="modulepreload" href="${root}assets/${file}">\n`).join("")}<script type="module" src="${root}assets/${script}" nonce="${NONCE}"></script>
 </head>
 <body>
@@ -59,8 +60,4 @@ ${styles.map((style) => `<link rel="stylesheet" href="${root}assets/${style}">\n
 </body>
 </html>
 `;
-}
-
-function escaped(text: string): string {
-  return text.replaceAll(/[&<>"]/g, (character) => `&#${character.codePointAt(0)};`);
 }

@@ -1,4 +1,5 @@
 /** CSV (RFC 4180) that spreadsheets open without running anything. */
+import { escapeCsv } from "../../model/index.ts";
 import { formatExactPoints } from "../../model/format.ts";
 import { type ExportedStandings, lastScoreMinutes, measuredField, oneLine, triesOf } from "./model.ts";
 import { teamColumns } from "./team-columns.ts";
@@ -17,8 +18,7 @@ function plainText(value: string): string {
 
 export function csvCell(value: string | number): string {
   if (typeof value === "number") return String(value);
-  const text = plainText(value);
-  return /[",\r\n;]/.test(text) || text !== text.trim() ? `"${text.replaceAll('"', '""')}"` : text;
+  return escapeCsv(plainText(value));
 }
 
 export function csv(rows: readonly (readonly (string | number)[])[]): string {

@@ -1,6 +1,6 @@
 /** The standings as one self-contained HTML page without scripts or links. */
 import { formatExactPoints, formatMeasured } from "../../model/format.ts";
-import { counted } from "../../model/index.ts";
+import { counted, escapeHtml } from "../../model/index.ts";
 import type { BoardCell } from "../board.ts";
 import { type ExportedStandings, oneLine, triesOf } from "./model.ts";
 import { teamColumns } from "./team-columns.ts";
@@ -9,16 +9,8 @@ import { confirmationsText } from "../../model/confirmation-counts.ts";
 import { LATE_FACTS_TEXT, resultsAgeText } from "../../model/results-age.ts";
 import { resultNoteLines } from "../result-notes.ts";
 
-const ESCAPES: Readonly<Record<string, string>> = {
-  "&": "&amp;",
-  "<": "&lt;",
-  ">": "&gt;",
-  '"': "&quot;",
-  "'": "&#39;",
-};
-
-export function escapeHtml(text: string): string {
-  return oneLine(text).replaceAll(/[&<>"']/g, (character) => ESCAPES[character] ?? "");
+export function htmlLine(text: string): string {
+  return escapeHtml(oneLine(text));
 }
 
 /** The first rule is for Excel, which reads `=…` in a cell of a page as a formula. */
@@ -39,7 +31,7 @@ th[scope=row], .name { text-align: left; white-space: normal; overflow-wrap: any
 export function standingsHtml({ contestName, board, confirmations, age, notes }: ExportedStandings): string {
   const icpc = board.rules === "icpc";
   const problems = board.problems.map(
-    ({ label, name }) => `<th scope="col"><abbr title="${escapeHtml(name)}">${escapeHtml(label)}</abbr></th>`,
+    ({ label, name }) => `<th scope="col"><abbr title="${htmlLine(name)}">${htmlLine(label)}</abbr></th>`,
   );
   const score = icpc ? '<th scope="col">Solved</th><th scope="col">Penalty</th>' : '<th scope="col">Points</th>';
   const { measure } = board;
@@ -50,7 +42,7 @@ export function standingsHtml({ contestName, board, confirmations, age, notes }:
     ({ heading }) => `<th scope="col" class="name">${heading.charAt(0).toUpperCase()}${heading.slice(1)}</th>`,
   );
   const rows = board.rows.map((row) => {
-    const details = extra.map((column) => `<td class="name">${escapeHtml(column.of(row))}</td>`).join("");
+    const details = extra.map((column) => `<td class="name">${htmlLine(column.of(row))}</td>`).join("");
     const figures = icpc
       ? `<td>${row.solved}</td><td>${row.penaltyMinutes}</td>`
       : `<td>${formatExactPoints(row.pointsMicros)}</td>`;
@@ -59,13 +51,13 @@ export function standingsHtml({ contestName, board, confirmations, age, notes }:
         ? ""
         : `<td>${row.measured === undefined ? "" : formatMeasured(row.measured, measure.of)}</td>`;
     const cells = row.cells.map((cell) => cellHtml(cell, icpc));
-    return `<tr><td>${rankText(row)}</td><th scope="row" title="${escapeHtml(row.team)}">${escapeHtml(row.displayName)}</th>${details}${figures}${measured}${cells.join("")}</tr>`;
+    return `<tr><td>${rankText(row)}</td><th scope="row" title="${htmlLine(row.team)}">${htmlLine(row.displayName)}</th>${details}${figures}${measured}${cells.join("")}</tr>`;
   });
   const state = board.frozen
     ? "The scoreboard is frozen: the latest results are not shown."
     : counted(board.rows.length, "team");
   const footnotes = (notes == null ? [] : resultNoteLines(notes)).map(
-    (line) => `\n<p>${escapeHtml(line.charAt(0).toUpperCase() + line.slice(1))}.</p>`,
+    (line) => `\n<p>${htmlLine(line.charAt(0).toUpperCase() + line.slice(1))}.</p>`,
   );
   return `<!doctype html>
 <html lang="en">
@@ -73,12 +65,12 @@ export function standingsHtml({ contestName, board, confirmations, age, notes }:
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${escapeHtml(contestName)}</title>
+<title>${htmlLine(contestName)}</title>
 <style>${STYLE}
 </style>
 </head>
 <body>
-<h1>${escapeHtml(contestName)}</h1>${age === undefined ? "" : `\n<p>These results are ${resultsAgeText(age, board.frozen)}${age.hasLateFacts ? `, but ${LATE_FACTS_TEXT}` : ""}.</p>`}
+<h1>${htmlLine(contestName)}</h1>${age === undefined ? "" : `\n<p>These results are ${resultsAgeText(age, board.frozen)}${age.hasLateFacts ? `, but ${LATE_FACTS_TEXT}` : ""}.</p>`}
 <table>
 <caption>${state}</caption>
 <thead><tr><th scope="col">Rank</th><th scope="col" class="name">Team</th>${headings.join("")}${score}${measureHead}${problems.join("")}</tr></thead>

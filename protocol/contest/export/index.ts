@@ -9,7 +9,7 @@
  * Names come from contestants: every format escapes what it must, and CSV cells cannot become formulas.
  */
 export { csv, csvCell, csvFile, standingsCsv } from "./csv.ts";
-export { escapeHtml, standingsHtml } from "./html.ts";
+export { htmlLine as escapeHtml, standingsHtml } from "./html.ts";
 export { icpcResultsTsv } from "./icpc-results.ts";
 export { officialFigures, standingsJson } from "./json.ts";
 export type { ExportedStandings } from "./model.ts";

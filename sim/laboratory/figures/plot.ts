@@ -1,4 +1,5 @@
 /** Plots as SVG: one text without scripts, fonts or references, and the same bytes for the same data. */
+import { escapeHtml } from "../../../protocol/model/index.ts";
 import { linearScale, logScale, type Scale } from "./scale.ts";
 
 export interface PlotPoint {
@@ -86,7 +87,7 @@ export function plotSvg(data: PlotData): string {
     ...(isNamed ? series.map((each, index) => legendSvg(each, index, columnsOf(series))) : []),
     ...notes.map((note, index) => text(LEFT, notesTop + 12 + index * LEGEND_LINE, note, "start", "n")),
   ];
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" role="img" aria-label="${escaped(title)}">
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" role="img" aria-label="${escapeHtml(title)}">
 <style>${STYLE}</style>
 ${parts.join("\n")}
 </svg>
@@ -165,7 +166,7 @@ function seriesSvg(
     const beside = point.label
       ? text(left + (fitsRight ? 6 : -6), center - 6, point.label, fitsRight ? "start" : "end", "n")
       : "";
-    return `<g>${bar}${barAcross(point, center, x)}${marker(shape, left, center, isDashed === true)}${beside}<title>${escaped(label)}</title></g>`;
+    return `<g>${bar}${barAcross(point, center, x)}${marker(shape, left, center, isDashed === true)}${beside}<title>${escapeHtml(label)}</title></g>`;
   });
   return `<g stroke="${color}" fill="${color}" stroke-width="1.8"><path d="${line}" fill="none"${dash}/>${markers.join("")}</g>`;
 }
@@ -211,13 +212,9 @@ function legendSvg({ name, isDashed, isDotted, color: own }: Series, index: numb
 
 function text(left: number, top: number, content: string, anchor = "start", style = ""): string {
   const styled = style === "" ? "" : ` class="${style}"`;
-  return `<text x="${at(left)}" y="${at(top)}" text-anchor="${anchor}"${styled}>${escaped(content)}</text>`;
+  return `<text x="${at(left)}" y="${at(top)}" text-anchor="${anchor}"${styled}>${escapeHtml(content)}</text>`;
 }
 
 function at(place: number): string {
   return String(Math.round(place * 10) / 10);
-}
-
-export function escaped(content: string): string {
-  return content.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
 }

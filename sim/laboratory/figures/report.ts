@@ -1,5 +1,5 @@
 /** A self-contained HTML report. */
-import { escaped } from "./plot.ts";
+import { escapeHtml } from "../../../protocol/model/index.ts";
 
 export interface ReportTable {
   readonly title: string;
@@ -31,30 +31,30 @@ export function reportHtml({ title, question, facts, figures, tables, scenario }
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
-<title>${escaped(title)}</title>
+<title>${escapeHtml(title)}</title>
 <link rel="icon" href="data:,">
 <style>${STYLE}</style>
-<h1>${escaped(title)}</h1>
-${question === "" ? "" : `<p class="q">${escaped(question)}</p>\n`}${figures.join("\n")}
+<h1>${escapeHtml(title)}</h1>
+${question === "" ? "" : `<p class="q">${escapeHtml(question)}</p>\n`}${figures.join("\n")}
 ${tables.map(tableHtml).join("\n")}
 <h2>How this was made</h2>
 <ul>
-${facts.map((fact) => `<li>${escaped(fact)}</li>`).join("\n")}
+${facts.map((fact) => `<li>${escapeHtml(fact)}</li>`).join("\n")}
 </ul>
-<details><summary>The scenario</summary><pre>${escaped(scenario)}</pre></details>
+<details><summary>The scenario</summary><pre>${escapeHtml(scenario)}</pre></details>
 </html>
 `;
 }
 
 function row(cells: readonly string[], tag: string): string {
-  return `<tr>${cells.map((cell) => `<${tag}>${escaped(cell)}</${tag}>`).join("")}</tr>`;
+  return `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join("")}</tr>`;
 }
 
 function tableHtml({ title, about, head, rows, notes = [] }: ReportTable): string {
-  return `<h2>${escaped(title)}</h2>
-<p>${escaped(about)}</p>
+  return `<h2>${escapeHtml(title)}</h2>
+<p>${escapeHtml(about)}</p>
 <div class="w"><table>
 ${row(head, "th")}
 ${rows.map((cells) => row(cells, "td")).join("\n")}
-</table></div>${notes.map((note) => `\n<p>${escaped(note)}</p>`).join("")}`;
+</table></div>${notes.map((note) => `\n<p>${escapeHtml(note)}</p>`).join("")}`;
 }

@@ -1,4 +1,5 @@
 /** The forum's page. It is complete without its script, which only adds the reader's time zone and a button. */
+import { escapeHtml } from "../../../protocol/model/index.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";
 import {
   type Details,
@@ -43,14 +44,14 @@ export function pageHtml({ title, contests, page, pages }: Page): string {
 <meta http-equiv="content-security-policy" content="${POLICY}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<title>${escaped(title)}</title>
+<title>${escapeHtml(title)}</title>
 <link rel="icon" href="data:,">
 <link rel="stylesheet" href="forum.css">
 <script src="forum.js" defer></script>
 </head>
 <body>
 <header>
-<h1>${escaped(title)}</h1>
+<h1>${escapeHtml(title)}</h1>
 <nav aria-label="Feeds"><a href="${CALENDAR_FILE}">Calendar</a> <a href="${FORUM_FILE}">Signed list</a></nav>
 </header>
 <main>
@@ -65,7 +66,7 @@ function cardHtml({ listed, creator }: OpenedEntry): string {
   const when =
     start === null ? "To be announced" : `<time datetime="${start}">${start.slice(0, 16).replace("T", " ")} UTC</time>`;
   // Anyone can choose a name, so the end of the organizer's key stands beside it.
-  const organizer = `<bdi>${escaped(details?.organizer ?? "")}</bdi> <code title="${creator}">${creator.slice(-6)}</code>`;
+  const organizer = `<bdi>${escapeHtml(details?.organizer ?? "")}</bdi> <code title="${creator}">${creator.slice(-6)}</code>`;
   const facts = [
     ["Start", when],
     ["Length", formatDuration(durationMs)],
@@ -74,14 +75,14 @@ function cardHtml({ listed, creator }: OpenedEntry): string {
     ["Organizer", organizer],
   ];
   const guests = details?.guestsUrl
-    ? `<a class="button" rel="nofollow noreferrer ugc" href="${escaped(details.guestsUrl)}">Join in the browser</a>\n`
+    ? `<a class="button" rel="nofollow noreferrer ugc" href="${escapeHtml(details.guestsUrl)}">Join in the browser</a>\n`
     : "";
   return `<article id="${contest.slice(0, 12)}" data-duration="${durationMs}"${details?.results ? " data-final" : ""}>
-<h3 dir="auto">${escaped(name)}</h3>
-${details?.description ? `<p class="description" dir="auto">${escaped(details.description)}</p>\n` : ""}<dl>${facts.map(([term, value]) => `<div><dt>${term}</dt><dd>${value}</dd></div>`).join("")}</dl>
+<h3 dir="auto">${escapeHtml(name)}</h3>
+${details?.description ? `<p class="description" dir="auto">${escapeHtml(details.description)}</p>\n` : ""}<dl>${facts.map(([term, value]) => `<div><dt>${term}</dt><dd>${value}</dd></div>`).join("")}</dl>
 ${guests}<details class="join"><summary>Join with dikast</summary>
-<p><a href="${escaped(invite)}">Open the invite in dikast</a>, or run this command:</p>
-<pre>dikast join ${escaped(invite)}</pre>
+<p><a href="${escapeHtml(invite)}">Open the invite in dikast</a>, or run this command:</p>
+<pre>dikast join ${escapeHtml(invite)}</pre>
 </details>
 ${resultsHtml(details?.results ?? null)}</article>
 `;
@@ -92,14 +93,10 @@ function resultsHtml(results: Details["results"]): string {
   const { rows, teams } = results;
   const lines = rows.map(
     ({ rank, name, score }) =>
-      `<tr><td>${rank || "–"}</td><td><bdi>${escaped(name)}</bdi></td><td>${escaped(score)}</td></tr>`,
+      `<tr><td>${rank || "–"}</td><td><bdi>${escapeHtml(name)}</bdi></td><td>${escapeHtml(score)}</td></tr>`,
   );
   return `<details class="results"><summary>Final results</summary>
 <table><thead><tr><th>Rank</th><th>Name</th><th>Score</th></tr></thead><tbody>${lines.join("")}</tbody></table>
 ${teams > rows.length ? `<p>These are the first ${rows.length} of ${teams}.</p>\n` : ""}</details>
 `;
-}
-
-function escaped(text: string): string {
-  return text.replaceAll(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }

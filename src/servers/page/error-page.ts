@@ -1,6 +1,7 @@
 /** Error responses of the servers that browsers open. A navigation gets a page, and a script gets JSON. */
 import { randomBytes } from "node:crypto";
 import type { ServerResponse } from "node:http";
+import { escapeHtml } from "../../../protocol/model/index.ts";
 import { ApiError, errorBody } from "../../api/client/index.ts";
 import { pageHeaders } from "../http/headers.ts";
 import { send, sendError } from "../http/responses.ts";
@@ -28,7 +29,7 @@ export function sendErrorPage(response: ServerResponse, error: unknown): void {
   const { status = 500, headers = {} } = error instanceof ApiError ? error : {};
   const title = TITLES[code] ?? "This page cannot be shown";
   const nonce = randomBytes(16).toString("base64url");
-  const sentence = escaped(message.charAt(0).toUpperCase() + message.slice(1)).replaceAll(
+  const sentence = escapeHtml(message.charAt(0).toUpperCase() + message.slice(1)).replaceAll(
     /`([^`]+)`/g,
     "<code>$1</code>",
   );
@@ -39,12 +40,8 @@ export function sendErrorPage(response: ServerResponse, error: unknown): void {
 <meta name="color-scheme" content="light dark">
 <title>${title} · dikast</title>
 <style nonce="${nonce}">${STYLE}</style>
-<main><h1>${title}</h1><p>${sentence}.</p><p><small>${escaped(code)}</small></p></main>
+<main><h1>${title}</h1><p>${sentence}.</p><p><small>${escapeHtml(code)}</small></p></main>
 </html>
 `;
   send(response, status, HTML_TYPE, html, { ...pageHeaders(nonce), ...headers });
-}
-
-function escaped(text: string): string {
-  return text.replaceAll(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

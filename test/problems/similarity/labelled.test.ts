@@ -71,7 +71,7 @@ test("similar: the report: what contestants wrote is text", async () => {
   const comparison = await compareSolutions([solutionOf("<img src=x>.py", text), solutionOf("2.py", text)]);
   const page = similarityReport(comparison, { title: "a & b", least: 0 });
   assert.doesNotMatch(page, /<script|<img/);
-  assert.match(page, /&#60;script&#62;alert/);
+  assert.match(page, /&lt;script&gt;alert/);
 });
 
 for (const [extension, program] of Object.entries({

@@ -98,7 +98,7 @@ test("forum: markup and line breaks in every text: they stay text in the page an
   const description = `${text}\r\nEND:VEVENT\n${"é".repeat(100)}`;
   await forum.post(roundNamed(text).entry({ startsAt: 1, organizer: text, description, results }));
   const page = await forum.text();
-  assert.equal(page.split("&#60;b&#62;x").length - 1, 5);
+  assert.equal(page.split("&lt;b&gt;x").length - 1, 5);
   assert.doesNotMatch(page, /<b>/);
   const lines = (await forum.text("contests.ics")).split("\r\n");
   assert.equal(lines.filter((line) => line === "END:VEVENT").length, 1);
