@@ -55,6 +55,11 @@ export class PackageTree {
     return this.#files.has(file);
   }
 
+  /** 0 if there is no such file. */
+  sizeOf(file: string): number {
+    return this.#files.get(file)?.sizeBytes ?? 0;
+  }
+
   hasDirectory(directory: string): boolean {
     return this.#directories.has(directory);
   }

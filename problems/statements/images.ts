@@ -9,7 +9,16 @@ const EMBEDDED = /^data:image\/(?:png|jpe?g|gif|webp);base64,[\w+/=\s]*$/i;
 /** The extensions that LaTeX tries, with those that a browser can draw first. */
 const ENDINGS = ["", ".png", ".jpg", ".jpeg", ".svg", ".gif", ".PNG", ".JPG", ".JPEG", ".pdf", ".PDF"];
 
+/** A `source` is read as part of the statement, a `listing` is shown letter by letter, and a `file` is not read. */
+export type FileUse = "source" | "listing" | "file";
+
 export class Images {
+  /** The files that the statement has asked for so far. */
+  readonly used: Readonly<Record<FileUse, Set<PackageFile>>> = {
+    source: new Set(),
+    listing: new Set(),
+    file: new Set(),
+  };
   readonly #problem: string;
   /** Below the package, with a slash at the end. */
   readonly #folder: string;
@@ -24,15 +33,34 @@ export class Images {
   }
 
   /** A file beside the statement. */
-  file(name: string): PackageFile | undefined {
-    const path = resolved(this.#folder, name);
-    return path === undefined ? undefined : this.#files.get(path);
+  file(name: string, use: FileUse = "listing"): PackageFile | undefined {
+    return this.#use(resolved(this.#folder, name), use);
+  }
+
+  /** A LaTeX file that the statement includes. */
+  source(name: string): PackageFile | undefined {
+    return this.file(name, "source") ?? this.file(`${name}.tex`, "source");
+  }
+
+  /** Records a file that the statement refers to without showing it. */
+  mention(name: string): void {
+    const found = this.#use(this.#find(name), "file") ?? this.file(name, name.endsWith(".tex") ? "source" : "file");
+    if (found === undefined) this.source(name);
+  }
+
+  #use(path: string | undefined, use: FileUse): PackageFile | undefined {
+    const file = path === undefined ? undefined : this.#files.get(path);
+    if (file !== undefined) this.used[use].add(file);
+    return file;
   }
 
   /** `attributes` are set on the image, and `description` is its alternative text. */
   image(name: string, description: string, attributes: Readonly<Record<string, string>>): Html {
     if (EMBEDDED.test(name)) return element("img", [], { src: name, alt: description, ...attributes });
     const found = this.#find(name.trim().normalize("NFC"));
+    this.#use(found, "file");
+    // The download also has a figure that the page cannot draw, or for which it prefers another format.
+    if (/\.(?:pdf|eps|bmp|tiff?|avif)$/i.test(name)) this.file(name, "file");
     if (found === undefined) {
       this.#budget.warn(
         `the image "${name.slice(0, 200)}" is not in the package, or is not a PNG, JPEG, GIF, WebP, SVG or PDF file`,

@@ -13,9 +13,10 @@ import { plainProblemName, type StatementFile, statementFiles } from "../../prot
 import { Budget, SOURCE_BYTES_MAX } from "./budget.ts";
 import { readHtml, withoutTitle } from "./html-statement.ts";
 import { element, type Html, plainText, toHtml } from "./html.ts";
-import { Images } from "./images.ts";
+import { type FileUse, Images } from "./images.ts";
 import { Latex, type Surroundings } from "./latex/latex.ts";
 import { readMarkdown } from "./markdown/index.ts";
+import { mentionedFiles } from "./mentions.ts";
 import type { PackageFile, ProblemFiles, RenderedProblem, RenderedSample, RenderedStatement } from "./model.ts";
 import { namesOf } from "./names.ts";
 import { SamplePlaces } from "./sample-places.ts";
@@ -23,6 +24,8 @@ import { samplesOf } from "./samples.ts";
 import { decodeStatementFile } from "./text.ts";
 import { wordsOf } from "./words.ts";
 
+export { withoutComments } from "./comments.ts";
+export { decodeStatementFile, type FileUse };
 export type { PackageFile, ProblemFiles, RenderedProblem, RenderedSample, RenderedStatement };
 
 const STATEMENTS_MAX = 50;
@@ -55,6 +58,28 @@ export function shownStatements(all: readonly StatementFile[]): StatementFile[] 
   return [...found.values()]
     .toSorted((a, b) => (b.language !== "en" && (a.language === "en" || a.language < b.language) ? -1 : 1))
     .slice(0, STATEMENTS_MAX);
+}
+
+/** The documents and the files that they use, by path. The sources among `files` must have no comments. */
+export function filesUsedBy(documents: readonly StatementFile[], files: readonly PackageFile[]): Map<string, FileUse> {
+  const samples = samplesOf(files);
+  const textOf = ({ bytes }: PackageFile): string => decodeStatementFile(bytes.subarray(0, SOURCE_BYTES_MAX));
+  const found = documents.map(({ path, folder, language, type }) => {
+    const budget = new Budget();
+    const images = new Images("", folder, files, budget);
+    const own = images.file(path.slice(folder.length), type === "pdf" ? "file" : "source");
+    if (own === undefined || type === "pdf") return images.used;
+    const places = new SamplePlaces(samples, budget);
+    parse(textOf(own), type, { name: "", images, samples: places, words: wordsOf(language), budget });
+    for (const source of images.used.source)
+      for (const name of mentionedFiles(textOf(source), type)) images.mention(name);
+    return images.used;
+  });
+  // Of several uses, the last one counts.
+  const uses = new Map<string, FileUse>();
+  for (const use of ["file", "source", "listing"] as const)
+    for (const { path } of found.flatMap((used) => [...used[use]])) uses.set(path, use);
+  return uses;
 }
 
 function statement(

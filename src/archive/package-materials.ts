@@ -4,21 +4,13 @@ import path from "node:path";
 import type { Contest } from "../../problems/packages/index.ts";
 import { MATERIAL_FILE_BYTES_MAX, type Material, type StoredMaterial } from "./materials.ts";
 
-/** The folders of a package that become public. The legacy format has its editorial beside the statement. */
-const PUBLISHED = ["submissions/accepted", "solution"];
-const LEGACY_EDITORIAL = /^problem_statement\/solution(\.[\w-]+)?\.(tex|md|pdf)$/;
-
 /** @throws PackageError */
 export async function* packageMaterials(directory: string): AsyncGenerator<Omit<Material, "problem">> {
   // An audit does not need the package readers.
-  const { scanPackage } = await import("../../problems/packages/index.ts");
+  const { filesFor, scanPackage } = await import("../../problems/packages/audiences/index.ts");
   const tree = await scanPackage(directory);
-  const editorials = tree.below("problem_statement").filter((each) => LEGACY_EDITORIAL.test(each.path));
-  for (const { path: file } of [...PUBLISHED.flatMap((each) => tree.below(each)), ...editorials])
-    yield {
-      path: file.replace(/^problem_statement\//, "solution/"),
-      bytes: await tree.read(file, MATERIAL_FILE_BYTES_MAX),
-    };
+  for (const { path: file, publishedAs = file, bytes } of await filesFor(tree, { audience: "upsolvers" }))
+    yield { path: publishedAs, bytes: bytes ?? (await tree.read(file, MATERIAL_FILE_BYTES_MAX)) };
 }
 
 /** Copies them below `directory`, as an audit does with those of an archive. @throws PackageError */

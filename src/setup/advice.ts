@@ -86,7 +86,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   "function-language": "no action needed, unless contestants must use that language",
   "language-unsolved": "allow another language, or add a solution in one of these",
   "unknown-entry": "no action needed; it is not distributed",
-  "stray-file": "delete the file if contestants' machines do not need it",
+  "stray-file": "rename the file if it is meant to be a test",
   "empty-passes": "add a test that needs an output, and check that the model solution prints its result",
   "echo-passes": "add a test whose answer differs from its input",
   "test-twice": "delete one of the two tests",

@@ -8,6 +8,7 @@ import { keepingReplaced, keepOriginal } from "../../system/files/replaced/index
 import type { Language } from "../../protocol/model/language-table.ts";
 import type { ProblemPackage } from "../../problems/packages/index.ts";
 import { shownFiles } from "../../problems/packages/shown/index.ts";
+import { editableFiles } from "./editable-files.ts";
 import { renderProblem } from "../../problems/statements/index.ts";
 import { announced, checkedPort } from "./addresses.ts";
 import { FIXES } from "./advice.ts";
@@ -318,8 +319,7 @@ export class ContestSetup implements EditorTarget {
   /** An image or attachment of a preview. */
   async file(id: string, file: string): Promise<{ readonly path: string; readonly bytes: Uint8Array } | undefined> {
     if (id === LIBRARY_PREVIEW) return this.#libraryFiles.find((each) => each.path === file);
-    const { directory, problem } = this.#packageOf(id);
-    return (await shownFiles(directory, problem)).find((each) => each.path === file);
+    return (await editableFiles(this.#packageOf(id))).find((each) => each.path === file);
   }
 
   /** Null stops it. */

@@ -18,7 +18,7 @@ import {
   TIME_LIMIT_DEFAULT_MS,
   contestIgnoresPrompts,
 } from "../../problems/packages/index.ts";
-import { shownFiles } from "../../problems/packages/shown/index.ts";
+import { editableFiles } from "./editable-files.ts";
 import { renderProblem } from "../../problems/statements/index.ts";
 import { SetupError } from "./errors.ts";
 import { type Answerer, answererOf, callerOf, generatedInput } from "./model-solution.ts";
@@ -96,7 +96,7 @@ export class ProblemEditor {
     const task = this.#taskOf(problem, signature);
     const old = problem === null ? undefined : this.#parts.packageOf(problem);
     const file = (old && statementOf(old)) ?? NEW_STATEMENT;
-    const saved = old === undefined ? [] : await shownFiles(old.directory, old.problem);
+    const saved = old === undefined ? [] : await editableFiles(old);
     const files = [
       ...saved.filter((each) => each.path !== file && /^(?:statement|attachments)\//.test(each.path)),
       { path: file, bytes: Buffer.from(statement) },

@@ -1,11 +1,11 @@
 /**
- * Which files of a problem package leave the organizer's machine. This is an allowlist, so whatever else an author
- * keeps with the problem (`submissions`, `generators`, `solution`, notes) is not distributed.
+ * The files of a package that can affect a contest, whether they are used or not. Stored contests have fingerprints of
+ * exactly these. `../audiences/` decides what is distributed.
  */
 import { FOLDERS, NOTES, ROOT_FILES, SETTINGS } from "../handed-out.ts";
 import type { PackageTree } from "../tree.ts";
 
-/** Paths inside the package of everything that contestants and judges need, in bytewise order. */
+/** Paths inside the package, in bytewise order. */
 export function bundledFiles(tree: PackageTree): string[] {
   const paths = [
     ...tree.list("").flatMap((entry) => (entry.type === "file" && ROOT_FILES.has(entry.name) ? [entry.path] : [])),

@@ -22,7 +22,7 @@ export interface BundlePlan {
 export type ExtraFiles = Readonly<Record<string, Uint8Array>>;
 
 /**
- * Plans a problem's bundle: the files that contestants and judges need, `extra`, and the paths in `needed`. It reads
+ * Plans a problem's bundle: the `bundledFiles` that `keeps` selects, `extra`, and the paths in `needed`. It reads
  * every file once to hash it.
  * @throws PackageError if the folder is not a package or is too large; BundleError if a name is not portable.
  */

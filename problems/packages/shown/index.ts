@@ -2,33 +2,19 @@
  * The files of a package that contestants may see. This is separate from the format's readers, because every node loads
  * it.
  */
-import { readdir, readFile, stat } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import path from "node:path";
-import { ifMissing } from "../../../system/files/index.ts";
-import { type Constants, constantsInFile } from "../../../protocol/model/constants.ts";
 import { type Problem, type TestGroup, testsOf } from "../../../protocol/model/problem.ts";
-import { ROOT_STATEMENTS } from "../../../protocol/model/statement-files.ts";
-import { markedToUtf8, toUtf8 } from "../../../protocol/model/text.ts";
+import { markedToUtf8 } from "../../../protocol/model/text.ts";
 import { INPUTS_FOLDER } from "../../../protocol/model/answers.ts";
 import { generatedStarters } from "../../../protocol/model/starter-code.ts";
+import { type HandedFile, SHOWN_BYTES_MAX, SHOWN_FILE_BYTES_MAX } from "../audiences/model.ts";
 
 /** A larger statement, sample or image is omitted. */
 export const SHOWN_LIMITS = "8 MiB per file, and 500 files or 32 MiB in total";
-const FILE_BYTES_MAX = 8 * 1024 * 1024;
 const FILES_MAX = 500;
-const TOTAL_BYTES_MAX = 32 * 1024 * 1024;
 /** With the inputs of an output-only problem. All files must fit into one reply of the node, in base64. */
 export const WITH_INPUTS_BYTES_MAX = 44 * 1024 * 1024;
-/** Everything that contestants may see; the rest of a package is for judges. */
-const SHOWN_FILES = ["problem.yaml", ...ROOT_STATEMENTS];
-const SHOWN = ["statement", "problem_statement", "attachments", "data/sample"];
-/**
- * A sample's input for the interactor, which is often the secret itself. Contestants see the `.interaction` file
- * instead (formats legacy and 2025-09, "Interactive problems").
- */
-const INTERACTOR_INPUT = /^data\/sample\/.*\.(?:in|ans|args|files\/.*)$/;
-/** The files in which constants are substituted. */
-const STATEMENT = /^(?:(?:problem_)?statement\/[^/]*|problem)\.(?:md|tex|html|txt)$/;
 
 export interface ShownFile {
   /** Inside the package: `statement/problem.en.md`, `data/sample/1.in`, `attachments/kit.zip`. */
@@ -36,14 +22,48 @@ export interface ShownFile {
   readonly bytes: Uint8Array;
 }
 
+type ShownProblem = Pick<Problem, "function" | "constants" | "validator" | "hasSecretValidator" | "outputOnly"> &
+  Partial<Pick<Problem, "root">>;
+
+/** Choosing the files parses the statements, which is too slow to repeat for every image that a page asks for. */
+const chosen = new WeakMap<ShownProblem, Promise<readonly HandedFile[]>>();
+
 /** `onTooLarge` gets each file that is left out because of the limits. */
 export async function shownFiles(
   directory: string,
-  problem: Pick<Problem, "function" | "constants" | "validator" | "outputOnly"> & Partial<Pick<Problem, "root">>,
+  problem: ShownProblem,
   onTooLarge: (path: string) => void = () => {},
 ): Promise<readonly ShownFile[]> {
-  const { constants, validator, outputOnly = [], function: task, root } = problem;
-  const files = await filesIn(directory, constants, onTooLarge);
+  return await load(directory, problem, await choose(directory, problem), onTooLarge);
+}
+
+/** The same for an unpacked bundle, whose files never change. One that an earlier release packed may hold more. */
+export async function shownFilesOfBundle(directory: string, problem: ShownProblem): Promise<readonly ShownFile[]> {
+  const handed = chosen.get(problem) ?? choose(directory, problem);
+  chosen.set(problem, handed);
+  try {
+    return await load(directory, problem, await handed, () => {});
+  } catch (error) {
+    chosen.delete(problem);
+    throw error;
+  }
+}
+
+async function choose(directory: string, problem: ShownProblem): Promise<readonly HandedFile[]> {
+  // This loads the statements' parsers, which a node that only judges does not need.
+  const { filesFor, scanPackage } = await import("../audiences/index.ts");
+  const files = await filesFor(await scanPackage(directory), { audience: "readers", problem });
+  // The limits drop the last files, and without problem.yaml a download is not a package.
+  return files.toSorted((a, b) => Number(b.path === "problem.yaml") - Number(a.path === "problem.yaml"));
+}
+
+async function load(
+  directory: string,
+  { validator, outputOnly = [], function: task, root }: ShownProblem,
+  handed: readonly HandedFile[],
+  onTooLarge: (path: string) => void,
+): Promise<readonly ShownFile[]> {
+  const files = await withinLimits(directory, handed, onTooLarge);
   if (task !== undefined) files.push(...generatedStarters(task, files));
   if (task !== undefined && root !== undefined && validator.type === "default")
     files.push(...sampleSettings(root, files));
@@ -57,7 +77,7 @@ export async function shownFiles(
       files.push({ path: `${INPUTS_FOLDER}${name}.in`, bytes: markedToUtf8(new Uint8Array(await readFile(file))) });
     }
   }
-  return validator.type === "interactive" ? files.filter((file) => !INTERACTOR_INPUT.test(file.path)) : files;
+  return files;
 }
 
 /** The samples may inherit `any_order` from a file that is not shown, and a downloaded problem needs it too. */
@@ -68,42 +88,24 @@ function sampleSettings(root: TestGroup, files: readonly ShownFile[]): readonly 
   return [{ path: file, bytes: new TextEncoder().encode(`output_validator_args: ${JSON.stringify(args)}\n`) }];
 }
 
-/** Converts text files to UTF-8, and returns other files unchanged. */
-function normalizeShownFile(file: string, bytes: Uint8Array, constants: Constants | undefined): Uint8Array {
-  if (STATEMENT.test(file)) return constantsInFile(toUtf8(bytes), constants);
-  return file.startsWith("data/sample/") ? markedToUtf8(bytes) : bytes;
-}
-
-async function filesIn(
+async function withinLimits(
   directory: string,
-  constants: Constants | undefined,
+  handed: readonly HandedFile[],
   onTooLarge: (path: string) => void,
 ): Promise<ShownFile[]> {
   const files: ShownFile[] = [];
   let total = 0;
-  // These make the folder that `dikast statement --out` writes a package that `dikast test` accepts.
-  for (const name of SHOWN_FILES) {
-    const bytes = await readFile(path.join(directory, name)).catch(ifMissing(undefined));
-    if (bytes === undefined) continue;
-    if (bytes.length > FILE_BYTES_MAX) onTooLarge(name);
-    else files.push({ path: name, bytes: normalizeShownFile(name, new Uint8Array(bytes), constants) });
-  }
-  for (const folder of SHOWN) {
-    const entries = await readdir(path.join(directory, folder), { recursive: true, withFileTypes: true }).catch(
-      ifMissing([]),
-    );
-    const names = entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
-    for (const name of names.toSorted()) {
-      const { size } = await stat(name);
-      const relative = path.relative(directory, name).split(path.sep).join("/").normalize("NFC");
-      if (size > FILE_BYTES_MAX || files.length >= FILES_MAX || total + size > TOTAL_BYTES_MAX) {
-        onTooLarge(relative);
-        continue;
-      }
-      total += size;
-      const bytes = new Uint8Array(await readFile(name));
-      files.push({ path: relative, bytes: normalizeShownFile(relative, bytes, constants) });
+  for (const file of handed) {
+    const [name, onDisk] = [file.path.normalize("NFC"), path.join(directory, file.path)];
+    const size = file.bytes?.length ?? (await stat(onDisk)).size;
+    const isFull = files.length >= FILES_MAX || total + size > SHOWN_BYTES_MAX;
+    if (file.isTooLarge || size > SHOWN_FILE_BYTES_MAX || isFull) {
+      onTooLarge(name);
+      continue;
     }
+    total += size;
+    const bytes = file.bytes ?? new Uint8Array(await readFile(onDisk));
+    files.push({ path: name, bytes: name.startsWith("data/sample/") ? markedToUtf8(bytes) : bytes });
   }
   return files;
 }

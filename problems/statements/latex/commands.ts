@@ -299,7 +299,7 @@ function reference(latex: LatexParser): Html[] {
 
 function included(latex: LatexParser): Html[] {
   const name = latex.reader.argument().trim();
-  const file = latex.images.file(name) ?? latex.images.file(`${name}.tex`);
+  const file = latex.images.source(name);
   if (file === undefined) latex.budget.warn(`the file ${name}, which the statement includes, is not in the package`);
   else {
     const text = decodeStatementFile(file.bytes);

@@ -2,7 +2,6 @@
 import type { Manifest, Problem, ProblemEntry } from "../../../protocol/model/index.ts";
 import { LANGUAGES } from "../../../protocol/model/language.ts";
 import { BALLOON_COLOUR } from "../../../protocol/model/messages/manifest.ts";
-import { testsOf } from "../../../protocol/model/problem.ts";
 import { NO_WORST_SCORE, PackageError } from "../../../problems/packages/bundle/index.ts";
 import type { ContestProblem } from "../../../problems/packages/index.ts";
 import { type BundleSink, packLocked, type PackOptions, packProblem } from "./packing.ts";
@@ -13,13 +12,7 @@ import {
   SEALING_OVERHEAD_BYTES,
   statementKeyOf,
 } from "../../../protocol/model/secrecy.ts";
-import {
-  pretestsOf,
-  type ProblemPart,
-  statementPartOf,
-  wholeProblem,
-  withoutInteractiveSamples,
-} from "./secret-parts.ts";
+import { partsOf, type ProblemPart } from "./secret-parts.ts";
 import { SOURCE_BYTES_MAX, SUBMITTED_BYTES_MAX } from "../../../protocol/model/messages/evaluation.ts";
 import { answerGroupSizes } from "../../../protocol/model/answers.ts";
 import { neutralTitle, sealTitle } from "../../../protocol/model/hidden-titles.ts";
@@ -55,36 +48,24 @@ export async function packContestProblem(
   await checkFunctionTests(problem);
   const title = problem.name.slice(0, 200);
   const name = hidesTitle ? neutralTitle(label) : title;
-  const packing = (part: ProblemPart): PackOptions => ({
+  const packing = async (part: ProblemPart): Promise<PackOptions> => ({
     ...options,
     id,
     name,
     directory: read.directory,
     key,
-    extra: { [PROBLEM_FILE]: new TextEncoder().encode(describe(part.problem)) },
-    needed: filesOf(part.problem),
-    keeps: part.keeps,
+    ...(await contentsOf(read.directory, part)),
   });
   const isSecret = isSecretLevel({ evaluators });
-  // A program can spell out a secret test in its value, so each test's own value waits for a final run after the end.
-  const hidesValues = isSecret && optimization !== undefined && outputOnly === undefined;
-  const during = hidesValues
-    ? { ...read.problem, optimization: { ...optimization, averageOnly: true as const } }
-    : read.problem;
-  const judged = pretestsOf(
-    problem.interactiveSamples === false ? withoutInteractiveSamples(during) : during,
-    finalTests,
-  );
+  const { shared, secret, final } = partsOf(problem, isSecret);
   const secrets = {
     ...(isSecret || finalTests.length > 0 ? { rootKeyHash: hashOf(key) } : {}),
     ...(isSecret ? namedSourceKeys(key) : {}),
-    ...(isSecret ? { secretTests: await packLocked(packing(judged), sink) } : {}),
-    ...(finalTests.length > 0 || hidesValues
-      ? { finalTests: await packLocked(packing(wholeProblem(read.problem)), sink) }
-      : {}),
+    ...(secret && { secretTests: await packLocked(await packing(secret), sink) }),
+    ...(final && { finalTests: await packLocked(await packing(final), sink) }),
   };
   const overhead = isSecret ? SEALING_OVERHEAD_BYTES : 0;
-  const shown = packing(isSecret ? statementPartOf(read.problem, problem.interactiveSamples) : judged);
+  const shown = await packing(shared);
   const packed = await packProblem({ ...shown, key: statementKey ?? statementKeyOf(key, secrets) }, sink);
   return {
     id,
@@ -147,25 +128,31 @@ function pointsOf({
   return { pointsMicros: pointsMicros ?? full ?? 0, fullScoreMicros: full };
 }
 
-/** Every file that judging reads. A test may refer to a file elsewhere in the package. */
-function filesOf({ root, validator, includes, communication, outputOnly = [] }: Problem): string[] {
-  const program = validator.type === "custom" || validator.type === "interactive" ? validator.program.files : [];
-  const tests = testsOf(root).flatMap((test) => [test.inputFile, test.answerFile, ...(test.extraFiles ?? [])]);
-  return [
-    ...new Set([
-      ...tests,
-      ...outputOnly.map(({ inputFile }) => inputFile),
-      ...program,
-      ...(communication?.checker?.files ?? []),
-      ...(includes ?? []).flatMap((include) => include.files),
-    ]),
-  ];
+async function contentsOf(
+  directory: string,
+  part: ProblemPart,
+): Promise<Pick<PackOptions, "extra" | "needed" | "keeps">> {
+  // Only an organizer packs, so other nodes do not load this.
+  const { filesFor, judgingFiles, scanPackage, withoutUnused } = await import(
+    "../../../problems/packages/audiences/index.ts"
+  );
+  const tree = await scanPackage(directory);
+  const files = (await filesFor(tree, part)).filter(({ isTooLarge }) => !isTooLarge);
+  const problem = await withoutUnused(tree, part.problem);
+  const extra: Record<string, Uint8Array> = {
+    [PROBLEM_FILE]: new TextEncoder().encode(describe(problem, new Set(judgingFiles(problem)))),
+  };
+  for (const { path, bytes } of files) if (bytes !== undefined) extra[path.normalize("NFC")] = bytes;
+  return { extra, needed: files.map(({ path }) => path), keeps: () => false };
 }
 
-/** Names the files as the bundle does: with composed accents, whatever the disk has. */
-function describe(problem: Problem): string {
-  const files = new Set<unknown>(filesOf(problem));
-  return JSON.stringify(problem, (_, value: unknown) =>
-    files.has(value) ? (value as string).normalize("NFC") : value,
-  );
+/**
+ * Names the files as the bundle does: with composed accents, whatever the disk has. Input validators run only at the
+ * organizer's, so their arguments are left out.
+ */
+function describe(problem: Problem, files: ReadonlySet<unknown>): string {
+  return JSON.stringify(problem, (key, value: unknown) => {
+    if (key === "inputValidatorArgs") return undefined;
+    return files.has(value) ? (value as string).normalize("NFC") : value;
+  });
 }

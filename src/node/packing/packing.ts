@@ -36,7 +36,7 @@ export interface PackOptions {
   readonly extra?: ExtraFiles;
   /** Files of the package that must be included, wherever they are. */
   readonly needed?: readonly string[];
-  /** Selects among the files that are normally distributed. By default all of them are. */
+  /** Selects among `bundledFiles`, by default all. A contest takes none of them, and lists its files in `needed`. */
   readonly keeps?: (path: string) => boolean;
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: { readonly doneBytes: number; readonly totalBytes: number }) => void;

@@ -1,4 +1,5 @@
 /** Splits a problem into what contestants get at the start, what judges get, and what runs only after the end. */
+import type { ContestProblem } from "../../../problems/packages/index.ts";
 import {
   type Communication,
   PASS_FAIL_SCORING,
@@ -8,15 +9,38 @@ import {
   testsOf,
 } from "../../../protocol/model/problem.ts";
 
-/** The problem as one bundle describes it, and which of the package's files may be in that bundle. */
+/** The problem as one bundle describes it, and who opens that bundle. Its files follow from these two. */
 export interface ProblemPart {
   readonly problem: Problem;
-  /** Applies to the files that are normally distributed. Those that `problem` names are always included. */
-  readonly keeps: (path: string) => boolean;
+  readonly audience: "contestants" | "judges";
+}
+
+export interface ProblemParts {
+  /** Every member opens it at the start. */
+  readonly shared: ProblemPart;
+  /** At a secret level, only judges open it. */
+  readonly secret?: ProblemPart;
+  /** No one opens it before the end. */
+  readonly final?: ProblemPart;
+}
+
+export function partsOf(
+  { package: { problem }, finalTests = [], interactiveSamples }: ContestProblem,
+  isSecret: boolean,
+): ProblemParts {
+  const { optimization, outputOnly } = problem;
+  // A program can spell out a secret test in its value, so each test's own value waits for a final run after the end.
+  const hidesValues = isSecret && optimization !== undefined && outputOnly === undefined;
+  const during = hidesValues ? { ...problem, optimization: { ...optimization, averageOnly: true as const } } : problem;
+  const judged = pretestsOf(interactiveSamples === false ? withoutInteractiveSamples(during) : during, finalTests);
+  return {
+    ...(isSecret ? { shared: statementPartOf(problem, interactiveSamples), secret: judged } : { shared: judged }),
+    ...((finalTests.length > 0 || hidesValues) && { final: wholeProblem(problem) }),
+  };
 }
 
 export function wholeProblem(problem: Problem): ProblemPart {
-  return { problem, keeps: () => true };
+  return { problem, audience: "judges" };
 }
 
 /** Whether a test or group is one of the named ones, or inside one. */
@@ -29,7 +53,7 @@ export function pretestsOf(problem: Problem, finalTests: readonly string[]): Pro
   if (finalTests.length === 0) return wholeProblem(problem);
   const root = withoutRequirements(pruned(problem.root, finalTests));
   const pretests = finalTests.includes("secret") ? samplesOf(problem) : { ...problem, root };
-  return { problem: pretests, keeps: (path) => !path.startsWith("data/secret/") };
+  return { problem: pretests, audience: "judges" };
 }
 
 /** A problem with points usually ignores its samples. Here they decide the verdict, and give no points. */
@@ -69,11 +93,6 @@ function withoutRequirements(root: TestGroup): TestGroup {
   return fixed(root);
 }
 
-/** A list of what is public, so that a folder added to bundles later stays secret by default. */
-const PUBLIC = /^(?:problem\.(?:yaml|pdf)$|(?:statement|problem_statement|attachments|include|data\/sample)\/)/;
-/** The input of an interactive sample is often the very thing that contestants must guess. */
-const INTERACTOR_INPUT = /^data\/sample\/.*\.(?:in|ans|args|files\/.*)$/;
-
 /** Whether a program cannot run at all without the problem's validator. */
 function isInteractive({ validator, passesMax }: Problem): boolean {
   return validator.type === "interactive" || passesMax !== undefined;
@@ -112,7 +131,7 @@ export function statementPartOf({ grader: _grader, ...problem }: Problem, intera
       ...(isPublic ? {} : { hasSecretValidator: true }),
       root: { id: "", scoring: PASS_FAIL_SCORING, children: [{ type: "group", group }] },
     },
-    keeps: (path) => PUBLIC.test(path) && !(!isPublic && type === "interactive" && INTERACTOR_INPUT.test(path)),
+    audience: "contestants",
   };
 }
 

@@ -1,7 +1,7 @@
 /** What a contestant reads of an open problem: statements, limits, samples, attachments. */
 import type { Problem, ProblemLimits } from "../../../protocol/model/index.ts";
 import type { FunctionView, ProblemView } from "../../api/views/index.ts";
-import { shownFiles } from "../../../problems/packages/shown/index.ts";
+import { shownFilesOfBundle } from "../../../problems/packages/shown/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 import { StatementError } from "../statement-error.ts";
 import { testsOf } from "../../../protocol/model/problem.ts";
@@ -66,7 +66,7 @@ export async function problemTextOf(
       : { function: { signature: formatSignature(problem.function.signature), comparison: comparisonOf(problem) } }),
     ...(problem.outputOnly && { answers: problem.outputOnly.map((test) => test.name) }),
     ...(problem.optimization && { optimization: problem.optimization.objective }),
-    files: await shownFiles(directory, problem),
+    files: await shownFilesOfBundle(directory, problem),
   };
 }
 

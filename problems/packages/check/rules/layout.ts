@@ -72,12 +72,7 @@ export function checkLayout({ tree, package: read }: PackageSubject, report: Rep
   for (const folder of ["data/sample", "data/secret"]) {
     for (const entry of tree.below(folder)) {
       if (!DATA_ENDINGS.test(entry.name) && !entry.path.includes(".files/"))
-        report(
-          "warning",
-          "stray-file",
-          { file: entry.path },
-          "is not a test file (.in, .ans), but it is still distributed",
-        );
+        report("warning", "stray-file", { file: entry.path }, "is not a test file (.in, .ans), so it is not judged");
     }
   }
   const taken = new PathSet();

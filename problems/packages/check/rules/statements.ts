@@ -1,13 +1,15 @@
 /** Renders the statements as the page does, and reports whatever contestants would not see. */
 import { statementFiles } from "../../../../protocol/model/statement-files.ts";
 import { decodeText } from "../../../../protocol/model/text.ts";
-import { SHOWN_LIMITS, type ShownFile, shownFiles, WITH_INPUTS_BYTES_MAX } from "../../shown/index.ts";
+import { SHOWN_FILE_BYTES_MAX } from "../../audiences/model.ts";
+import { SHOWN_LIMITS, shownFiles, WITH_INPUTS_BYTES_MAX } from "../../shown/index.ts";
 import { strayStatement } from "../../strays.ts";
 import type { Report } from "../finding.ts";
 import type { PackageSubject } from "../subject.ts";
 
 /** A shorter statement is probably a forgotten placeholder. */
 const STATEMENT_LENGTH_MIN = 40;
+const SOLUTION_NAME = /\/(?:solutions?|editorial|analysis|tutorial)(?:\.[\w-]+)?\.(?:tex|md|html|pdf)$/i;
 
 export async function checkStatements(subject: PackageSubject, report: Report): Promise<void> {
   const { package: read, tree } = subject;
@@ -22,23 +24,24 @@ export async function checkStatements(subject: PackageSubject, report: Report): 
       `is not shown: the limit is ${isInput ? `${WITH_INPUTS_BYTES_MAX / 2 ** 20} MiB for all inputs` : SHOWN_LIMITS}`,
     );
   });
-  // Links are followed when the package is distributed, so contestants get those files too.
-  const present = new Set(files.map(({ path }) => path));
-  const linked = ["statement", "problem_statement"]
-    .flatMap((folder) => tree.below(folder))
-    .filter(({ path, sizeBytes }) => !present.has(path.normalize("NFC")) && sizeBytes <= 2 ** 20)
-    .slice(0, 32);
-  const all: ShownFile[] = [...files];
-  for (const { path, sizeBytes } of linked) all.push({ path, bytes: await tree.read(path, sizeBytes) });
   // The renderer loads 300 kB of script, which most commands do not need.
   const { renderProblem, shownStatements } = await import("../../../statements/index.ts");
-  const { statements } = renderProblem({ id: read.problem.id, name: read.problem.name, files: all });
-  const sources = statementFiles(all.map(({ path }) => path));
-  const shown = shownStatements(sources);
+  const { statements } = renderProblem({ id: read.problem.id, name: read.problem.name, files });
+  const { statementCandidates } = await import("../../audiences/index.ts");
+  const candidates = statementCandidates(tree).filter(({ sizeBytes }) => sizeBytes <= SHOWN_FILE_BYTES_MAX);
+  const sources = statementFiles(candidates.map(({ path }) => path));
+  const shown = shownStatements(statementFiles(files.map(({ path }) => path))).map(({ path }) => path);
+  for (const { path: file } of files.filter(({ path }) => SOLUTION_NAME.test(path)))
+    report(
+      "warning",
+      "solution-handed-out",
+      { file },
+      `looks like an editorial, and contestants receive it because ${file.startsWith("attachments/") ? "it is an attachment" : "the statement uses it"}`,
+    );
   for (const source of sources) {
     const file = source.path;
-    const bytes = all.find(({ path }) => path === file)?.bytes ?? new Uint8Array();
-    const rendered = statements[shown.indexOf(source)];
+    const bytes = await tree.read(file, SHOWN_FILE_BYTES_MAX);
+    const rendered = statements[shown.indexOf(file)];
     if (source.type === "pdf") {
       if (!new TextDecoder("latin1").decode(bytes.subarray(0, 1024)).includes("%PDF-"))
         report("error", "statement-unreadable", { file }, "is not a PDF file");

@@ -1,6 +1,7 @@
 /** Communication tasks of CMS, task-maker and TPS. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { judgingFiles } from "../../../../problems/packages/audiences/index.ts";
 import { statementPartOf } from "../../../../src/node/packing/secret-parts.ts";
 import { readPackage } from "../../../../problems/packages/index.ts";
 import { importTree, testsNamed } from "./imported.ts";
@@ -59,8 +60,7 @@ test("import: a communication task's manager, checker and sample inputs are not 
   assert.match(JSON.stringify(problem), /manager\/manager\.cpp.*output_validator\/main\.cpp/);
   const part = statementPartOf(problem);
   assert.doesNotMatch(JSON.stringify(part.problem), /manager\/|output_validator\/|data\//);
-  const paths = ["manager/manager.cpp", "data/sample/1.in", "include/cpp/stub.cpp"];
-  assert.deepEqual(paths.filter(part.keeps), ["include/cpp/stub.cpp"]);
+  assert.deepEqual(judgingFiles(part.problem), ["include/cpp/stub.cpp"]);
 });
 
 test("import: a header that only the manager uses is neither handed out nor taken for a stub", async (t) => {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { after, test } from "node:test";
+import { filesFor, scanPackage } from "../../../../problems/packages/audiences/index.ts";
 import { hashOf } from "../../../../protocol/model/index.ts";
 import { SOURCE_BYTES_MAX, SUBMITTED_BYTES_MAX } from "../../../../protocol/model/messages/evaluation.ts";
 import { testsOf } from "../../../../protocol/model/problem.ts";
@@ -30,9 +31,9 @@ const GROUPS = [
   ),
 ];
 
-test("pretests: the named tests and groups are left out, with the requirements on them and the folder of secret tests", () => {
+test("pretests: the named tests and groups are left out, with the requirements on them", () => {
   const whole = problemWith(GROUPS, { validatorScore: "required" });
-  const { problem, keeps } = pretestsOf(whole, ["secret/a/1", "secret/b"]);
+  const { problem } = pretestsOf(whole, ["secret/a/1", "secret/b"]);
   assert.deepEqual(
     problem,
     problemWith(
@@ -48,8 +49,7 @@ test("pretests: the named tests and groups are left out, with the requirements o
       { validatorScore: "required" },
     ),
   );
-  assert.deepEqual(["data/secret/b/1.in", "data/sample/1.in"].map(keeps), [false, true]);
-  assert.deepEqual([pretestsOf(whole, []).problem, pretestsOf(whole, []).keeps("data/secret/b/1.in")], [whole, true]);
+  assert.deepEqual(pretestsOf(whole, []).problem, whole);
   const noPoints = byGrader({ acceptScoreMicros: 0 });
   assert.deepEqual(pretestsOf(whole, ["secret"]).problem, {
     ...whole,
@@ -103,33 +103,23 @@ for (const [name, own, isAllowed, shown, samples, hasInput] of [
     true,
   ],
 ] as const) {
-  test(`statement bundle: ${name}`, () => {
-    const { problem, keeps } = statementPartOf(
+  test(`statement bundle: ${name}`, async () => {
+    const { problem, audience } = statementPartOf(
       problemWith(GROUPS, { ...own, grader: program, validatorScore: "required" }),
       isAllowed,
     );
     assert.deepEqual(problem, problemWith([group("sample", byGrader(), ...samples)], shown));
+    const all = ["1.ans", "1.in", "1.interaction"].map((file) => `data/sample/${file}`);
+    await using written = await writeFolder(Object.fromEntries(all.map((file) => [file, "1"])));
+    const files = await filesFor(await scanPackage(written.directory), { problem, audience });
     assert.deepEqual(
-      ["1.in", "1.ans", "1.args", "1.files/a"].map((file) => keeps(`data/sample/${file}`)),
-      Array(4).fill(hasInput),
+      all.filter((file) => files.some((each) => each.path === file)),
+      hasInput ? all : all.slice(2),
     );
-    assert.ok(["data/sample/1.interaction", "data/sample/1.in.txt", "attachments/data/sample/1.in"].every(keeps));
   });
 }
 
-test("statement bundle: only the listed folders are public, and only an interactive problem can withhold its samples", () => {
-  const { keeps } = statementPartOf(problemWith(GROUPS));
-  const shown = [
-    "problem.yaml",
-    "problem.pdf",
-    "statement/a",
-    "problem_statement/a",
-    "attachments/a",
-    "include/c/a",
-    "data/sample/a",
-  ];
-  const hidden = ["problem.yaml.bak", "statements/a", "data/secret/a", "submissions/include/a", "output_validator/a"];
-  assert.deepEqual([...shown, ...hidden].filter(keeps), shown);
+test("statement bundle: only an interactive problem can withhold its samples", () => {
   const marks = [CHECKER, INTERACTOR].map(
     (validator) => withoutInteractiveSamples(problemWith([], { validator })).hasSecretValidator,
   );

@@ -1,0 +1,63 @@
+/**
+ * Removes what authors write into a statement's source for each other. An empty comment stays in each place, because a
+ * comment can join lines or separate blocks.
+ */
+import { Parser } from "htmlparser2";
+import MarkdownIt from "markdown-it";
+import type { StatementType } from "../../protocol/model/statement-files.ts";
+import { emptyMacros, withoutLatexComments } from "./latex/comments.ts";
+
+const EMPTY_COMMENT = "<!-- -->";
+/** A code span ends with its paragraph. `[//]: # (text)` is a link definition that people use as a comment. */
+const MARKDOWN_TOKEN =
+  /\\.|(`+)(?!`)(?:(?:[^\n]|\n(?![ \t]*(?:\n|<!--))){0,2000}?(?<!`)\1(?!`))?|<!--|^( {0,3}\[[^\]\n^]{1,100}\]: *(?:#|<>)) *["'(].*/gm;
+
+/** Takes the sources together, because one may define a macro that another uses. */
+export function withoutComments(sources: readonly { readonly text: string; readonly type: StatementType }[]): string[] {
+  const macros = emptyMacros(sources.filter(({ type }) => type === "tex").map(({ text }) => text));
+  return sources.map(({ text, type }) => {
+    if (type === "tex") return withoutLatexComments(text, macros);
+    if (type === "md") return withoutMarkdownComments(text);
+    return type === "html" ? withoutHtmlComments(text) : text;
+  });
+}
+
+function withoutHtmlComments(text: string): string {
+  let kept = "";
+  let from = 0;
+  const parser: Parser = new Parser({
+    oncomment() {
+      kept += text.slice(from, parser.startIndex) + EMPTY_COMMENT;
+      from = parser.endIndex + 1;
+    },
+  });
+  parser.end(text);
+  return kept + text.slice(from);
+}
+
+function withoutMarkdownComments(text: string): string {
+  const prose = withBlankCodeBlocks(text);
+  const lastEnd = text.lastIndexOf("-->");
+  const tokens = new RegExp(MARKDOWN_TOKEN);
+  let kept = "";
+  let from = 0;
+  for (let token = tokens.exec(prose); token !== null; token = tokens.exec(prose)) {
+    const [written, , definition] = token;
+    if (written === "<!--" && token.index < lastEnd) tokens.lastIndex = text.indexOf("-->", token.index) + "-->".length;
+    else if (definition === undefined) continue;
+    kept += text.slice(from, token.index) + (definition ?? EMPTY_COMMENT);
+    from = tokens.lastIndex;
+  }
+  return kept + text.slice(from);
+}
+
+/** A problem about HTML may show a comment as an example. Every position in the text stays the same. */
+function withBlankCodeBlocks(text: string): string {
+  const lines = text.split("\n");
+  for (const { type, map, content } of new MarkdownIt({ html: true }).disable("inline").parse(text, {})) {
+    const isCode = type === "fence" || type === "code_block" || (type === "html_block" && /^ *<pre>/i.test(content));
+    if (!isCode || map === null) continue;
+    for (let line = map[0]; line < map[1]; line += 1) lines[line] = " ".repeat(lines[line]?.length ?? 0);
+  }
+  return lines.join("\n");
+}
