@@ -121,6 +121,7 @@ export class ContestWorld {
           duplication: scenario.duplication,
           reordering: scenario.reordering,
           uplinkBitsPerSecond: scenario.uplinkBitsPerSecond,
+          lines: scenario.lines,
           detectionMicros: scenario.detectionMicros,
         },
         clockOf: (node) => ({

@@ -6,6 +6,7 @@ import type { LiarRole } from "../byzantine/liar.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { Mishap } from "../faults/mishap.ts";
 import type { LatencyModel } from "../world/latency.ts";
+import type { Line } from "../world/lines.ts";
 import type { PlannedRemoval } from "../faults/removal.ts";
 import type { PlannedUpgrade } from "../faults/upgrade.ts";
 
@@ -221,6 +222,8 @@ export interface Scenario {
   readonly duplication: number;
   readonly reordering: number;
   readonly uplinkBitsPerSecond: number;
+  /** Each node's own line, instead of that uplink. */
+  readonly lines?: readonly Line[];
   readonly detectionMicros: number;
   /** Neighbours in the overlay. */
   readonly degree: number;

@@ -62,6 +62,12 @@ export type Fault =
     })
   | (At & { readonly type: "loss"; readonly extra: number; readonly forMs: number })
   | (At & { readonly type: "slow-network"; readonly factor: number; readonly forMs: number })
+  /** The node's line passes nothing and loses nothing. This and the next fault need a world with lines. */
+  | (At & { readonly type: "stall"; readonly node: number; readonly forMs: number })
+  /** Another upload in the same home takes half of the uplink, and everything waits `queueMs` in the router. */
+  | (At & { readonly type: "full-queue"; readonly node: number; readonly queueMs: number; readonly forMs: number })
+  /** The node sleeps, and its connections break. */
+  | (At & { readonly type: "closed-lid"; readonly node: number; readonly forMs: number })
   | (At & { readonly type: "slow-disk"; readonly node: number; readonly micros: number; readonly forMs: number })
   | (At & { readonly type: "clock-jump"; readonly node: number; readonly byMs: number });
 

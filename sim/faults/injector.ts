@@ -97,6 +97,7 @@ export class FaultInjector {
 
   /** Returns false if the fault had no target. */
   #carryOut(fault: Fault): boolean {
+    const { network, now } = this.#world;
     switch (fault.type) {
       case "crash":
       case "churn":
@@ -141,6 +142,14 @@ export class FaultInjector {
       case "slow-network":
         this.#slow(fault.factor, fault.forMs);
         return true;
+      case "stall":
+        network.lines?.stall(fault.node, now + fault.forMs * 1000);
+        return network.hasLines;
+      case "full-queue":
+        network.lines?.fillQueue(fault.node, fault.queueMs * 1000, now + fault.forMs * 1000);
+        return network.hasLines;
+      case "closed-lid":
+        return this.#pause(fault.node, fault.forMs) && this.#cut([fault.node], false, fault.forMs);
       case "slow-disk": {
         const disk = this.#world.hosts[fault.node]?.disk;
         if (disk === undefined) return false;

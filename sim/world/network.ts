@@ -4,6 +4,7 @@
  */
 import type { RandomStream, Randomness } from "../engine/random.ts";
 import { drawLatency, type LatencyModel } from "./latency.ts";
+import { type Line, Lines } from "./lines.ts";
 import { Streams } from "./streams.ts";
 
 export interface NetworkOptions {
@@ -16,6 +17,8 @@ export interface NetworkOptions {
   readonly reordering: number;
   /** Each node's uplink, bits per second; 0 is unbounded. */
   readonly uplinkBitsPerSecond: number;
+  /** By node index. A node that has none has only the uplink above. */
+  readonly lines?: readonly Line[] | undefined;
   /** The maximum time, in microseconds, until a broken or new link is noticed. The delay is drawn uniformly. */
   readonly detectionMicros: number;
 }
@@ -58,16 +61,23 @@ export class Network {
   /** What each node has sent, headers included. */
   readonly sentBytes: Float64Array;
   readonly #streams: Streams;
-  readonly #uplinkFreeAt: Float64Array;
+  /** Undefined if no node's line has a limit. */
+  readonly lines: Lines | undefined;
 
   constructor(nodes: number, options: NetworkOptions, randomness: Randomness) {
     this.nodes = nodes;
     this.options = options;
     this.#random = randomness.stream(-1, "network/latency");
     this.#faultRandom = randomness.stream(-1, "network/faults");
-    this.#uplinkFreeAt = new Float64Array(nodes);
+    const usual = { upBitsPerSecond: options.uplinkBitsPerSecond, downBitsPerSecond: 0, delayMicros: 0 };
+    if (options.lines !== undefined || options.uplinkBitsPerSecond > 0)
+      this.lines = new Lines(Array.from({ length: nodes }, (_, node) => options.lines?.[node] ?? usual));
     this.sentBytes = new Float64Array(nodes);
     this.#streams = new Streams(nodes);
+  }
+
+  get hasLines(): boolean {
+    return this.lines !== undefined;
   }
 
   cut(cut: Cut): number {
@@ -120,8 +130,20 @@ export class Network {
 
   /** Arrival of a message on the stream from → to, or undefined when it is lost. */
   deliverDirect(from: number, to: number, bytes: number, now: number): number | undefined {
-    const departure = this.#transmit(from, bytes, now);
-    if (this.#drops(from, to)) return undefined;
+    const departure = this.#transmit(from, to, bytes, now);
+    return this.#drops(from, to) ? undefined : this.#arrivalInOrder(from, to, departure);
+  }
+
+  /** As `deliverDirect`, on a reliable stream: only a partition loses it. */
+  deliverPacket(from: number, to: number, bytes: number, now: number): number | undefined {
+    const departure = this.#transmit(from, to, bytes, now);
+    this.sent += 1;
+    if (!this.blocked(from, to)) return this.#arrivalInOrder(from, to, departure);
+    this.lost += 1;
+    return undefined;
+  }
+
+  #arrivalInOrder(from: number, to: number, departure: number): number {
     const last = this.#streams.lastArrival(from, to);
     const latency = this.#drawLatency(from, to) * (last === undefined ? 1 + DIAL_LATENCIES : 1);
     const arrival = Math.max(departure + latency, (last ?? 0) + 1);
@@ -131,7 +153,7 @@ export class Network {
 
   /** Arrival over one edge of the overlay, whose streams are always open; undefined when lost. */
   deliverGossip(from: number, to: number, bytes: number, now: number): number | undefined {
-    const departure = this.#transmit(from, bytes, now);
+    const departure = this.#transmit(from, to, bytes, now);
     if (this.#drops(from, to)) return undefined;
     let latency = this.#drawLatency(from, to);
     if (this.options.reordering > 0 && this.#faultRandom.chance(this.options.reordering)) {
@@ -160,13 +182,8 @@ export class Network {
     return false;
   }
 
-  #transmit(from: number, bytes: number, now: number): number {
+  #transmit(from: number, to: number, bytes: number, now: number): number {
     this.sentBytes[from] = (this.sentBytes[from] as number) + bytes + OVERHEAD_BYTES;
-    const rate = this.options.uplinkBitsPerSecond;
-    if (rate === 0) return now;
-    const start = Math.max(now, this.#uplinkFreeAt[from] as number);
-    const end = Math.ceil(start + ((bytes + OVERHEAD_BYTES) * 8e6) / rate);
-    this.#uplinkFreeAt[from] = end;
-    return end;
+    return this.lines?.carry(from, to, bytes + OVERHEAD_BYTES, now) ?? now;
   }
 }
