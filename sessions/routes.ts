@@ -60,6 +60,8 @@ import { onPartRequest } from "./log/branch-parts.ts";
 import { onDroppedPart } from "./log/review.ts";
 import { onLogRequest } from "./log/catch-up.ts";
 import { onCommitted, onLogRange } from "./log/following.ts";
+import { onHeader } from "./submissions/uploads.ts";
+import { answerPoll, notePollAnswer, onSightings } from "./stamps/polling.ts";
 import type { Live, Machine } from "./state.ts";
 import { ACCEPT, ignore, reject, type Route, type RouteOf, route, type Validity } from "./routing.ts";
 import { onRecovery, onRecoveryVote } from "./recovery/recovery.ts";
@@ -419,8 +421,24 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   }),
   heartbeat: members("heartbeat", { handle: onHeartbeat }),
   echo: members("echo", { handle: onEcho }),
-  "time-request": route("time-request", { handle: onTimeRequest }),
-  "time-answer": route("time-answer", { handle: onTimeAnswer }),
+  "time-request": route("time-request", {
+    handle(m, body, signer) {
+      answerPoll(m, body.at, signer);
+      return onTimeRequest(m, body, signer);
+    },
+  }),
+  "time-answer": route("time-answer", {
+    handle(m, body, signer) {
+      // A sage's clock is the reference, so it takes no samples that it has not asked for.
+      const isForPoll = notePollAnswer(m, body.at, signer) && m.clock.check === null;
+      return isForPoll ? ACCEPT : onTimeAnswer(m, body, signer);
+    },
+  }),
+  header: during("header", {
+    isQuoted: true,
+    handle: (m, live, _body, _signer, _from, message) => onHeader(m, live, message),
+  }),
+  sightings: members("sightings", { handle: onSightings }),
   "clock-report": route("clock-report", { handle: onClockReport }),
   // Sages are not on the member list.
   [RECOVERY_VOTE_KIND]: during(RECOVERY_VOTE_KIND, {

@@ -69,7 +69,7 @@ export type {
   SignedStatement,
   DeputyTask,
 } from "./evaluation/state.ts";
-import type { Outbox, SubmissionDetail, DetailUsage, Attested } from "./submissions/state.ts";
+import type { Outbox, SubmissionDetail, DetailUsage, Attested, Upload } from "./submissions/state.ts";
 import type { Backlog } from "./submissions/backlog.ts";
 import type { Stamping } from "./stamps/state.ts";
 import type { Upgrades } from "./upgrades/state.ts";
@@ -207,6 +207,8 @@ export interface Live {
   justification: Evidence | null;
   /** @owner submissions/ */
   readonly attested: Backlog<Attested>;
+  /** By team and problem. @owner submissions/ */
+  readonly uploads: Map<string, Upload>;
   /** @owner council/ */
   readonly watched: Map<
     Hash,

@@ -86,7 +86,11 @@ export const onOtherBranch = rule((m: Machine, live: Live, leader: NodeId, { blo
 export const objectionToAppend = rule(
   (m: Machine, live: Live, tail: readonly LinkedBlock[], bodies: readonly SignedMessage[]): string | undefined => {
     // A leader that kept a block for a minute could otherwise give its friends' late submissions an early time.
-    const isBackdated = (tail.at(-1) as LinkedBlock).block.at < m.now - CLOCK_SKEW_MAX_MS;
+    // It could also hide that block below a fresh one. Blocks of earlier terms may be old, and the sage judges those.
+    const { term } = (tail.at(-1) as LinkedBlock).block;
+    const held = new Set(live.chain.tail.map(({ hash }) => hash));
+    const added = tail.filter(({ block, hash }) => block.term === term && !held.has(hash));
+    const isBackdated = added.some(({ block }) => block.at < m.now - CLOCK_SKEW_MAX_MS);
     return isBackdated ? "backdated" : objectionTo(m, live, tail, bodies);
   },
 );

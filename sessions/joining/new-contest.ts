@@ -46,6 +46,7 @@ export function newLive(
     forks: newForks(),
     acknowledged: null,
     justification: null,
+    uploads: new Map(),
     attested: new Backlog(({ submission }) => submission),
     watched: new Map(),
     attendance: newAttendance(),

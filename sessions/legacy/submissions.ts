@@ -9,6 +9,9 @@ import { receiptEntry, receiptTime } from "../council/build-block.ts";
 import { forward, signed } from "../effects.ts";
 import { LEADERLESS } from "../evaluation/shortage.ts";
 import { forkAt } from "../log/forks.ts";
+import { answerPoll } from "../stamps/polling.ts";
+import { onHeader } from "../submissions/uploads.ts";
+import { ignore } from "../routing.ts";
 import { bookToStamp } from "../stamps/stamping.ts";
 import type { Live, SessionRulebook } from "../state.ts";
 import { hasRightHeader, isOvertakenByPause } from "../submissions/admissible.ts";
@@ -40,6 +43,8 @@ export const SUBMISSIONS: readonly Difference<SessionRulebook>[] = [
   // There are no headers and no stamps. An attestation in the log moves a receipt to an earlier time.
   before("facts").replace(hasRightHeader, (_m, _live, { header }) => header === undefined),
   before("facts").replace(bookToStamp, () => undefined),
+  before("facts").replace(answerPoll, () => undefined),
+  before("facts").replace(onHeader, () => ignore("unknown-kind")),
   before("facts").never(hasStamp),
   before("facts").replace(stampers, (_m, { ledger }) => ledger.administration.seats.holders()),
   before("facts").replace(mayAttest, (m, live) => isAttestor(live, m.self)),

@@ -3,25 +3,27 @@
  * Only then does it believe a council about a time that it did not see for itself.
  */
 import { endOf, isOverForAll, withOvertime } from "../../protocol/contest/index.ts";
-import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import type { FactBook } from "../../protocol/ledger/facts/state.ts";
 import { codec, type Hash, type NodeId, STORED } from "../../protocol/model/index.ts";
 import { INSTANT_MAX } from "../../protocol/model/messages/manifest.ts";
 import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
 import { lastHeardAt, setTimer, store } from "../effects.ts";
-import { greet } from "../liveness/greeting.ts";
 import { checkIntervalMs } from "../recovery/takeover.ts";
 import type { Live, Machine } from "../state.ts";
 import { IN_FLIGHT_MS } from "./outages.ts";
+import { holdsForMajority, sendPoll } from "./polling.ts";
+import { forgetSightings } from "./sightings.ts";
 import { recountUnlogged, signStamp } from "./signing.ts";
 import { bookToStamp, mayStampNow, stampLate } from "./stamping.ts";
-import { type Contact, CONTACT_TIMER, isBeingStamped } from "./state.ts";
+import { type Contact, CONTACT_TIMER, isBeingStamped, type Poll } from "./state.ts";
 import type { Outage } from "../../protocol/model/messages/facts.ts";
 import { stampIn } from "../../protocol/result/reading.ts";
 import { unloggedOf } from "../unlogged/set.ts";
 
 /** A break that no poll notices is shorter than two of these, so the council's stamps from it are believed anyway. */
 const POLL_MS = 2000;
+/** Two polls that are each this late still fit into the five seconds. */
+const LATE_MS = (COUNCIL_LEAD_MS - 2 * POLL_MS) / 2;
 /** A council that had lost its leader needs a few seconds to log what it attested meanwhile. */
 const AFTERMATH_MS = 15_000;
 /** After a crash, the outage begins at most this much too early. */
@@ -92,6 +94,7 @@ export function onContactTimer(m: Machine, live: Live): void {
   // The blocks that are still to come may have another machine's stamps.
   if (!(isCatchingUp && isProgressing)) stampLate(m, live, book);
   if (contact.outage?.until != null && m.now >= contact.outage.until + AFTERMATH_MS) contact.outage = null;
+  if (m.stamping.late.size === 0) forgetSightings(m, live);
   contact.aliveAt = m.now;
   storeContact(m, live, contact);
   poll(m, live, contact);
@@ -115,7 +118,7 @@ function noticeBreak(m: Machine, live: Live, contact: Contact): void {
 function wasAway(m: Machine, live: Live, now: number): boolean {
   const { poll } = m.stamping.contact;
   if (now <= live.basis.startsAt + COUNCIL_LEAD_MS) return false;
-  return poll === null || now - poll.at > intervalMs(m, live, poll.at) + ASLEEP_MS;
+  return poll === null || now > poll.nextAt + ASLEEP_MS;
 }
 
 function timeOff(m: Machine, live: Live, until: number): Outage["off"] {
@@ -139,19 +142,30 @@ function followOutage(m: Machine, live: Live, contact: Contact, isCatchingUp: bo
     return;
   }
   if (poll === null) return;
-  const hasAnswered = (node: NodeId): boolean => node === m.self || (lastHeardAt(m, node) ?? 0) >= poll.at;
-  const answers = poll.council.filter(hasAnswered);
-  // A leader that is cut off may have committed a block, and have told its submitter, before the council heard of that.
-  const lacksLeader =
-    poll.leader === undefined ? poll.at > live.basis.startsAt + COUNCIL_LEAD_MS : !hasAnswered(poll.leader);
-  const isSwitching = live.forks.replay !== null;
-  if (answers.length < majorityOf(poll.council.length) || lacksLeader || isCatchingUp || isSwitching)
-    return beginOutage(live, contact);
+  if (!provesContact(m, live, poll, isCatchingUp)) return beginOutage(live, contact);
   contact.inTouchAt = poll.at;
   if (outage?.until !== null) return;
   outage.until = m.now;
   if (m.now - outage.from >= NOTABLE_MS + IN_FLIGHT_MS && isRunning(live, outage.from))
     signStamp(m, live, [], { from: outage.from, until: m.now });
+}
+
+function provesContact(m: Machine, live: Live, poll: Poll, isCatchingUp: boolean): boolean {
+  if (live.forks.replay !== null) return false;
+  // This machine stood still, and asked nothing meanwhile.
+  if (m.now > poll.nextAt + LATE_MS) return false;
+  // Every receipt needs one of these members. So a leader cannot open an outage by ignoring this machine, nor can
+  // anyone by claiming a longer log.
+  if (holdsForMajority(poll, (member) => poll.reported.has(member))) {
+    if (!isCatchingUp || m.stamping.contact.outage?.until !== null) return true;
+    // Reports cover only the recent past, so an outage lasts until its blocks have arrived.
+    const { index } = live.chain.committed.head;
+    return holdsForMajority(poll, (member) => (poll.reported.get(member) ?? Number.POSITIVE_INFINITY) <= index);
+  }
+  // Members of 0.7.0 do not report. A leader that is cut off may have committed a block that they hold, and have told
+  // its submitter, so it has to answer too.
+  if (isCatchingUp || !holdsForMajority(poll, (member) => poll.answered.has(member))) return false;
+  return poll.leader === undefined ? poll.at <= live.basis.startsAt + COUNCIL_LEAD_MS : poll.answered.has(poll.leader);
 }
 
 function isRunning({ ledger }: Live, at: number): boolean {
@@ -162,7 +176,12 @@ function isRunning({ ledger }: Live, at: number): boolean {
 function storeContact(m: Machine, live: Live, contact: Contact): void {
   const { stored, outage } = contact;
   // An outage that may still name stamps has to survive a restart.
-  const inTouchAt = Math.min(contact.inTouchAt, (outage?.from ?? contact.inTouchAt) + IN_FLIGHT_MS);
+  let inTouchAt = Math.min(contact.inTouchAt, (outage?.from ?? contact.inTouchAt) + IN_FLIGHT_MS);
+  // Sightings are not stored, so the outage of a crash must cover those that are still needed.
+  for (const [id, sighting] of m.stamping.sightings) {
+    if (live.ledger.facts.result.teamFacts.has(id)) continue;
+    inTouchAt = Math.min(inTouchAt, (sighting.outage?.from ?? sighting.at - COUNCIL_LEAD_MS) + IN_FLIGHT_MS);
+  }
   if (stored !== null) {
     const isBehind = isRunning(live, stored.inTouchAt - IN_FLIGHT_MS) && inTouchAt !== stored.inTouchAt;
     if (m.now < live.basis.startsAt || !(isBehind || isRunning(live, stored.at))) return;
@@ -185,14 +204,10 @@ function sayInTouch(m: Machine, live: Live, { outage, inTouchAt, saidInTouchAt }
 }
 
 function poll(m: Machine, live: Live, contact: Contact): void {
-  const { council } = live.ledger;
-  const asked = council.length === 0 ? (live.chain.committed.councils[0] ?? []) : council;
-  const leader = live.leader?.leader;
-  contact.poll = { at: m.now, council: asked, leader, index: live.chain.committed.head.index };
-  greet(m, live, leader === undefined || asked.includes(leader) ? asked : [...asked, leader]);
+  const waitMs = intervalMs(m, live, m.now);
+  contact.poll = sendPoll(m, live, m.now + waitMs);
   // A laptop that is closed right after the end must not look as if it had missed the last seconds.
   const leftMs = (endOf(withOvertime(live.ledger.administration.timeline)) ?? 0) - m.now;
-  const waitMs = intervalMs(m, live, m.now);
   setTimer(m, CONTACT_TIMER, leftMs >= 0 && leftMs < waitMs ? Math.max(leftMs + 1, POLL_MS / 4) : waitMs);
 }
 

@@ -1,5 +1,6 @@
 /** The outages of this machine that may still name a council's stamp. */
 import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import type { Outage } from "../../protocol/model/messages/facts.ts";
 import { stampIn } from "../../protocol/result/reading.ts";
 import type { Machine } from "../state.ts";
@@ -14,6 +15,12 @@ export function outageAround({ stamping, now }: Machine, at: number): Outage | u
   if (outage === null) return undefined;
   const until = outage.until ?? now;
   return outage.from <= at && at <= until ? { from: outage.from, until } : undefined;
+}
+
+/** The outage in which this machine first heard of the fact, if it covers that time. The receipt may come much later. */
+export function outageOfSighting({ stamping }: Machine, fact: Hash, at: number): Outage | undefined {
+  const outage = stamping.sightings.get(fact)?.outage;
+  return outage != null && outage.from <= at && at <= outage.until ? outage : undefined;
 }
 
 /**

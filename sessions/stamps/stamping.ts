@@ -16,8 +16,9 @@ import { knownDecisions } from "../administration/deciding.ts";
 import { mayAdministerSoon } from "../administration/entitled.ts";
 import { isTimeSuspect } from "../clock/doubt.ts";
 import { believedReplacements, mayStillDeliver } from "../submissions/cut-off-council.ts";
+import { arrivalTime } from "../submissions/uploads.ts";
 import type { Live, Machine } from "../state.ts";
-import { IN_FLIGHT_MS, outageAround, outageSince, timeBefore } from "./outages.ts";
+import { IN_FLIGHT_MS, outageAround, outageOfSighting, outageSince, timeBefore } from "./outages.ts";
 import { addItem } from "./signing.ts";
 import { isBeingStamped } from "./state.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
@@ -33,10 +34,10 @@ export function mayStampNow(m: Machine): boolean {
 }
 
 /** The fact itself has reached this machine, and the log does not have it yet. */
-export function stampArrival(m: Machine, live: Live, fact: TeamFact): void {
+export function stampArrival(m: Machine, live: Live, fact: TeamFact, at: number): void {
   const book = bookToStamp(m, live);
   if (book === undefined || !mayStampNow(m) || ownTime(m, book, fact.id) !== undefined) return;
-  stamp(m, book, fact, { at: m.now });
+  stamp(m, book, fact, { at });
 }
 
 /** The log has a new stamp of a council for this fact. */
@@ -54,7 +55,8 @@ function isDatedNow({ now }: Machine, { result }: FactBook, id: Hash): boolean {
 }
 
 /** Returns false if a council has given the fact a time that this machine cannot vouch for. */
-function stampIfTimely(m: Machine, { ledger }: Live, book: FactBook, id: Hash, latestTimeOf: LatestTimes): boolean {
+function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash, latestTimeOf: LatestTimes): boolean {
+  const { ledger } = live;
   const fact = book.result.teamFacts.get(id);
   if (fact === undefined) return true;
   const { seats } = ledger.administration;
@@ -66,13 +68,24 @@ function stampIfTimely(m: Machine, { ledger }: Live, book: FactBook, id: Hash, l
   // A lost laptop's attestation counts only until that laptop is locked out, unless its successor repeats it.
   const singles = countedMarks(book, id).filter(({ stamp }) => stamp.isSingle === true);
   const known = ownTime(m, book, id);
-  const seenAt = Math.min(m.now, known?.at ?? m.now, ...[...own, ...singles].map(({ at }) => at));
+  const bytes = ledger.submissions.get(id)?.sourceBytes ?? 0;
+  const arrivedAt = fact.type === "submission" ? arrivalTime(m, live, fact, bytes) : m.now;
+  const hadAt = Math.min(arrivedAt, known?.at ?? m.now, ...[...own, ...singles].map(({ at }) => at));
   const latestAt = latestTimeOf(fact);
   const times = councilStamps.map(({ at }) => Math.min(at, latestAt));
+  const seenAt = withSighting(m, id, hadAt, times);
   const councilAt = Math.min(seenAt, ...times.filter((at) => at >= seenAt - COUNCIL_LEAD_MS));
   const isTimely = times.every((at) => at >= councilAt);
   if (known === undefined ? isTimely : councilAt < known.earliest) stamp(m, book, fact, { at: seenAt, councilAt });
   return isTimely;
+}
+
+/** When this machine knew of a fact that it has had since `hadAt`, as far as that matters for the council's times. */
+function withSighting({ stamping }: Machine, id: Hash, hadAt: number, times: readonly number[]): number {
+  const sightedAt = stamping.sightings.get(id)?.at;
+  const councilAt = Math.min(...times);
+  if (sightedAt === undefined || councilAt >= hadAt - COUNCIL_LEAD_MS) return hadAt;
+  return Math.min(hadAt, Math.max(sightedAt, councilAt));
 }
 
 /** Stamps what came late, or came while this machine could not stamp. Call this when it has caught up. */
@@ -89,13 +102,17 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
       .flatMap((each) => (latestAt < each.at ? [{ ...each, at: latestAt }, each] : [each]))
       .sort((a, b) => a.at - b.at);
     const excused = councilStamps.flatMap((each) => {
-      const own = wasAnotherThere(m, book, id, each.at) ? undefined : outageAround(m, each.at);
+      const missedIn = outageAround(m, each.at) ?? outageOfSighting(m, id, each.at);
+      const own = wasAnotherThere(m, book, id, each.at) ? undefined : missedIn;
       const outage = own ?? outageOfReplaced(m, live, each);
       return outage === undefined ? [] : [{ ...each, outage }];
     });
     const [first] = excused;
     if (first !== undefined) stampInOutage(m, book, fact, first);
-    else if (book.result.unstamped.has(id) && !isBeingStamped(stamping, id)) stamp(m, book, fact, { at: m.now });
+    else if (book.result.unstamped.has(id) && !isBeingStamped(stamping, id)) {
+      const times = councilStamps.map(({ at }) => at);
+      stamp(m, book, fact, { at: withSighting(m, id, m.now, times) });
+    }
   }
   stamping.late.clear();
 }

@@ -19,23 +19,44 @@ export interface Stamping {
   /** When the timer for the next signature fires. */
   timerAt: number;
   readonly contact: Contact;
+  /** See `sightings.ts`. */
+  readonly sightings: Map<Hash, Sighting>;
+  /** How many of them each node has reported. */
+  readonly sightingCounts: Map<NodeId, number>;
+}
+
+export interface Sighting {
+  readonly at: number;
+  readonly by: NodeId;
+  /** The outage that kept this machine from hearing of the fact sooner. */
+  readonly outage: Outage | null;
+}
+
+export interface Poll {
+  readonly at: number;
+  /** When the next one is due. */
+  readonly nextAt: number;
+  /** The number that an answer must repeat. */
+  readonly question: number;
+  readonly council: readonly NodeId[];
+  readonly leader: NodeId | undefined;
+  /** This machine's last committed block at that time. */
+  readonly index: number;
+  readonly answered: Set<NodeId>;
+  /** The nodes that have also listed the facts on their way, with their last committed blocks. */
+  readonly reported: Map<NodeId, number>;
 }
 
 /** See `contact.ts`. */
 export interface Contact {
   /** When this machine was last running. Null if it has never watched this contest. */
   aliveAt: number | null;
-  /** As of this time, it has everything that the council had committed. */
+  /** As of this time, it knows of everything that the council had committed. */
   inTouchAt: number;
   /** The last such time that it has signed. */
   saidInTouchAt: number;
   stored: { readonly at: number; readonly inTouchAt: number } | null;
-  poll: {
-    readonly at: number;
-    readonly council: readonly NodeId[];
-    readonly leader: NodeId | undefined;
-    readonly index: number;
-  } | null;
+  poll: Poll | null;
   outage: OpenOutage | null;
 }
 
@@ -54,6 +75,8 @@ export function newStamping(): Stamping {
     last: undefined,
     timerAt: Number.POSITIVE_INFINITY,
     contact: { aliveAt: null, inTouchAt: 0, saidInTouchAt: 0, stored: null, poll: null, outage: null },
+    sightings: new Map(),
+    sightingCounts: new Map(),
   };
 }
 

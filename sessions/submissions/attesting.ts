@@ -30,6 +30,7 @@ import { isPracticeFull, validateSubmission } from "./admissible.ts";
 import { believedCouncils, isBeingMerged } from "../log/merging.ts";
 import { type CouncilProof, cutOffProof, cutOffTime, earliestProof, wasOnCutOffCouncil } from "./cut-off-council.ts";
 import { isRush, logShowsRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
+import { arrivalTime } from "./uploads.ts";
 import { holdMsMax } from "./window.ts";
 import { takesAttestedTime } from "../../protocol/ledger/facts/entries.ts";
 import { submissionIn } from "../../protocol/result/reading.ts";
@@ -92,8 +93,9 @@ export function attest(m: Machine, live: Live, message: SignedMessage, sender?: 
   if (known?.submission == null && !hasRoom(live, message)) return;
   const header = decodeBody("submission", message.body)?.header;
   const fact = header && submissionIn(header);
-  if (fact !== undefined) stampArrival(m, live, fact);
-  const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at: m.now });
+  const at = arrivalTime(m, live, fact, message.body.length);
+  if (fact !== undefined) stampArrival(m, live, fact, at);
+  const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at });
   if (known?.submission == null || !known.attestations.has(m.self)) hold(m, live, id, [own, message]);
   // A message to a guest goes to every host.
   if (sender === undefined || !isRush(m, live)) forward(m, message.signer, own);

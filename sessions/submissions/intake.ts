@@ -7,8 +7,10 @@ import {
   type SignedMessage,
   type Submission,
   submissionIdOf,
+  unreachable,
 } from "../../protocol/model/index.ts";
 import { nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
+import { submissionIn } from "../../protocol/result/reading.ts";
 import { forward, send, store } from "../effects.ts";
 import { keepBodies } from "../council/bodies.ts";
 import { watchPresented } from "../council/censorship.ts";
@@ -19,6 +21,14 @@ import { hasRoomOverall, takeToken } from "./rate.ts";
 import { isOvertakenByPause, RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
 import { attest, attestedEntry, hasStamp, overtakesPractice } from "./attesting.ts";
 import { isRush } from "./rush.ts";
+import { arrivalTime } from "./uploads.ts";
+
+type Intake =
+  | { readonly type: "new" | "logged" }
+  | { readonly type: "queued"; readonly isStuck: boolean }
+  | { readonly type: "refused"; readonly code: Refusal; readonly retryMs: number | null }
+  /** `code` is the refusal that this node would give if it led. */
+  | { readonly type: "not-leading"; readonly code: Refusal | undefined };
 
 export function onSubmission(
   m: Machine,
@@ -29,57 +39,75 @@ export function onSubmission(
   message: SignedMessage,
 ): Validity {
   const id = submissionIdOf(message);
-  const { leading } = live;
   const inRush = isRush(m, live);
   const isForGuest = inRush && live.ledger.maps.guests.has(signer);
   const sender = isForGuest || missesReplies(m, live, signer, from) ? from : undefined;
-  if (isOvertakenByPause(m, live, body, signer)) attest(m, live, message, sender);
-  if (leading === null) {
-    const refusal = validateSubmission(m, live, body, signer, { isStamped: hasStamp(m, live, id) });
-    watchPresented(m, live, signer, message, refusal !== undefined);
-    if (refusal === undefined || refusal.code === "overloaded") attest(m, live, message, sender);
-    // An attestor delivers it later if need be, and the submitter's reminders find out who leads.
-    if (!inRush || !(live.attested.has(id) || live.ledger.submissions.has(id))) redirect(m, live, id, from, message);
-    return ACCEPT;
+  const intake = admit(m, live, id, body, signer);
+  if (mustWait(m, live, intake) || isOvertakenByPause(m, live, body, signer)) attest(m, live, message, sender);
+
+  switch (intake.type) {
+    case "new": {
+      const at = arrivalTime(m, live, body.header && submissionIn(body.header), message.body.length);
+      enqueueOnce(m, live, id, { type: "receipt", id, message, submission: body, at });
+      break;
+    }
+    case "queued":
+      break;
+    case "logged":
+      keepIfMissing(m, live, id, message);
+      if (hasMissedReceipt(live, inRush))
+        send(m, sender ?? signer, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
+      break;
+    case "refused":
+      if (!isForGuest) refuse(m, signer, id, intake.code, intake.retryMs);
+      if (sender !== undefined) refuse(m, sender, id, intake.code, intake.retryMs);
+      break;
+    case "not-leading":
+      watchPresented(m, live, signer, message, intake.code !== undefined);
+      // An attestor delivers it later if need be, and the submitter's reminders find out who leads.
+      if (!inRush || !(live.attested.has(id) || live.ledger.submissions.has(id))) redirect(m, live, id, from, message);
+      break;
+    default:
+      unreachable(intake);
   }
-  const known = live.ledger.submissions.get(id);
-  if (known !== undefined) {
-    // A leader that took over without the body gets it back from its submitter.
-    if (!live.bodies.has(id) && known.phase !== "settled" && known.phase !== "dead-letter")
-      store(m, ...keepBodies(m, live, [message]));
-    if (hasMissedReceipt(live, inRush))
-      send(m, sender ?? signer, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
-    return ACCEPT;
-  }
-  if (leading.queued.has(id)) {
-    // Its block may be stuck for want of a majority.
-    if (m.now - (leading.inFlight?.since ?? m.now) > m.timing.appendRetryMs || leading.status !== "active")
-      attest(m, live, message, sender);
-    return ACCEPT;
-  }
-  const circumstances = { isPunctual: overtakesPractice(m, live, id, signer), isStamped: hasStamp(m, live, id) };
-  const refusal = validateSubmission(m, live, body, signer, circumstances);
-  // A sage that leads may be the only node that can attest.
-  const isSage = live.ledger.administration.seats.isHolder(m.self);
-  if (refusal !== undefined) {
-    if (refusal.code === "overloaded" && isSage) attest(m, live, message, sender);
-    if (!isForGuest) refuse(m, signer, id, refusal.code, refusal.retryMs);
-    if (sender !== undefined) refuse(m, sender, id, refusal.code, refusal.retryMs);
-    return ACCEPT;
-  }
-  if (!hasRoomOverall(leading.overall, m.now)) {
-    if (isSage) attest(m, live, message, sender);
-    refuse(m, sender ?? signer, id, "overloaded", RETRY_OVERLOADED_MS);
-    return ACCEPT;
-  }
-  const waitMs = takeToken(leading.buckets, m.timing, signer, m.now);
-  if (waitMs !== undefined) {
-    refuse(m, signer, id, "too-fast", Math.min(3_600_000, waitMs));
-    return ACCEPT;
-  }
-  leading.overall.tokens -= 1;
-  enqueueOnce(m, live, id, { type: "receipt", id, message, submission: body, at: m.now });
   return ACCEPT;
+}
+
+/** Decides what becomes of a submission. A new one is counted against the rate limits. */
+function admit(m: Machine, live: Live, id: Hash, body: Submission, submitter: NodeId): Intake {
+  const { leading } = live;
+  const isStamped = hasStamp(m, live, id);
+  if (leading === null)
+    return { type: "not-leading", code: validateSubmission(m, live, body, submitter, { isStamped })?.code };
+  if (live.ledger.submissions.has(id)) return { type: "logged" };
+  if (leading.queued.has(id)) {
+    const lacksMajority = m.now - (leading.inFlight?.since ?? m.now) > m.timing.appendRetryMs;
+    return { type: "queued", isStuck: lacksMajority || leading.status !== "active" };
+  }
+  const isPunctual = overtakesPractice(m, live, id, submitter);
+  const refusal = validateSubmission(m, live, body, submitter, { isPunctual, isStamped });
+  if (refusal !== undefined) return { type: "refused", code: refusal.code, retryMs: refusal.retryMs };
+  if (!hasRoomOverall(leading.overall, m.now))
+    return { type: "refused", code: "overloaded", retryMs: RETRY_OVERLOADED_MS };
+  const waitMs = takeToken(leading.buckets, m.timing, submitter, m.now);
+  if (waitMs !== undefined) return { type: "refused", code: "too-fast", retryMs: Math.min(3_600_000, waitMs) };
+  leading.overall.tokens -= 1;
+  return { type: "new" };
+}
+
+/** Whether a valid submission gets no receipt from this node now, so that an attestation has to keep its time. */
+function mustWait(m: Machine, { ledger }: Live, intake: Intake): boolean {
+  if (intake.type === "not-leading") return intake.code === undefined || intake.code === "overloaded";
+  if (intake.type === "queued") return intake.isStuck;
+  // A sage that leads may be the only node that can attest.
+  return intake.type === "refused" && intake.code === "overloaded" && ledger.administration.seats.isHolder(m.self);
+}
+
+/** A leader that took over without the source gets it back from its submitter. */
+function keepIfMissing(m: Machine, live: Live, id: Hash, message: SignedMessage): void {
+  const phase = live.ledger.submissions.get(id)?.phase;
+  if (live.bodies.has(id) || phase === "settled" || phase === "dead-letter") return;
+  store(m, ...keepBodies(m, live, [message]));
 }
 
 /** Messages to a team reach the hosts and the node that has its mandate, but not its other nodes or a former host. */

@@ -32,6 +32,7 @@ import type { CommandFailure, ParticipantCommand } from "../commands.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
 import { backOff, forward, notify, store } from "../effects.ts";
 import { plannedStartOf } from "../lobby/ledger.ts";
+import { sendHeader } from "./uploads.ts";
 import type { Live, Machine } from "../state.ts";
 import { OUTBOX_TIMER, type OutboxItem } from "./state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -236,6 +237,7 @@ export function deliver(m: Machine, submitter?: NodeId): void {
       if (maySend) item.isAttestedBySage = false;
       if (maySend && isBeingMerged(m, live, id)) item.retryAt = later(m.now, m.timing.retryMinMs);
       if (maySend && item.retryAt <= m.now) {
+        if (!live.ledger.submissions.has(id)) sendHeader(m, live, item, !inRush && needsAttestation(m, live, id, item));
         if (inRush) retryInRush(m, live, id, item, reminders);
         else retry(m, live, id, item);
       }

@@ -112,3 +112,11 @@ export interface Attested {
   /** Its time in the log at the last sweep. */
   loggedAt?: Instant | undefined;
 }
+
+/** A header whose source may still be on its way. See `uploads.ts`. */
+export interface Upload {
+  readonly id: Hash;
+  readonly signedAt: number;
+  /** When it arrived, on this machine's uncorrected clock. */
+  readonly localMs: number;
+}

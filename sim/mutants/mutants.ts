@@ -387,7 +387,11 @@ export const MUTANTS: readonly Mutant[] = [
         find: 'if (ledger.submissions.has(entry.submission)) return voided("receipt", "duplicate");',
         replace: "",
       },
-      { file: "sessions/submissions/intake.ts", find: "if (known !== undefined) {", replace: "if (false) {" },
+      {
+        file: "sessions/submissions/intake.ts",
+        find: "if (live.ledger.submissions.has(id)) return {",
+        replace: "if (false) return {",
+      },
       { file: "sessions/council/build-block.ts", find: "if (live.ledger.submissions.has(id)) return;", replace: "" },
     ],
   },

@@ -58,6 +58,7 @@ const RIGHTS = [
   ["time-request", "follower", ANYONE, "ok"],
   ["time-answer", "follower", SERVING, "ok"],
   ["clock-report", "organizer", ["sage"], "ok"],
+  ["sightings", "organizer", SERVING, "ok"],
   ["suspects", "follower", ["leader"], "ok"],
   ["absence", "leader", COUNCIL, "ok"],
   ["presence", "leader", SERVING, "not-absent"],
@@ -67,6 +68,7 @@ const RIGHTS = [
 
   // Submissions
   ["submission", "leader", CONTESTANTS, "ok"],
+  ["header", "leader", CONTESTANTS, "ok"],
   ["reminder", "leader", ANYONE, "ok"],
   ["resend", "follower", ["leader"], "ok"],
   ["refusal", "follower", SERVING, "not-mine"],

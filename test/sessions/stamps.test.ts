@@ -7,6 +7,7 @@ import { stampIn } from "../../protocol/result/reading.ts";
 import { peerOf } from "../../sessions/effects.ts";
 import { onContactTimer, ownOutages, restoreContact } from "../../sessions/stamps/contact.ts";
 import { outageAround, outageSince, timeBefore } from "../../sessions/stamps/outages.ts";
+import { notePollAnswer } from "../../sessions/stamps/polling.ts";
 import { addItem, signItems, signStamp } from "../../sessions/stamps/signing.ts";
 import { unloggedOf } from "../../sessions/unlogged/set.ts";
 import { STARTS_AT } from "./support/contest.ts";
@@ -25,7 +26,10 @@ function watchingSage() {
   function pollUntil(until, answering = [leader, ...members, ...sages]) {
     while (m.now < second(until)) {
       m.now += 2000;
-      for (const peer of answering) peerOf(m, peer).heardAt = m.now - 1;
+      for (const peer of answering) {
+        peerOf(m, peer).heardAt = m.now - 1;
+        notePollAnswer(m, m.clock.localMs, peer);
+      }
       onContactTimer(m, live);
     }
   }
@@ -74,7 +78,7 @@ test("stamps: a batch is split by outage and by size, and each stamp names the o
   assert.deepEqual([m.stamping.unsigned.size, m.stamping.unlogged.size], [0, STAMP_ITEMS_MAX + 3]);
 });
 
-test("contact: the sage is out of touch without the leader or without a majority, but not without one member", () => {
+test("contact: with members of 0.7.0, the sage needs the leader and a majority, but not every member", () => {
   for (const [answering, expected] of [
     [({ leader, members }) => [leader, members[0]], []],
     [({ members }) => members, [period(6, 22)]],

@@ -66,7 +66,7 @@ export const submission = struct({
 export type Submission = ShapeOf<typeof submission>;
 
 export const HEADER_KIND = "header";
-const HEADER_BYTES_MAX = 512;
+export const HEADER_BYTES_MAX = 512;
 
 /** What a team signs about a submission apart from its source. The log has this, so no one can invent a receipt. */
 export const submissionHeader = struct({

@@ -32,6 +32,8 @@ import {
   taskName,
   verdictCertificate,
   RESULT_BYTES_MAX,
+  submissionHeader,
+  HEADER_BYTES_MAX,
 } from "./evaluation.ts";
 import { EVIDENCE_BYTES_MAX, evidence } from "./evidence.ts";
 import {
@@ -101,6 +103,7 @@ import { judgeRequest, judgeStatus, keyDelivery, keyRequest } from "./secrecy.ts
 import { start, START_BYTES_MAX, statementRequest } from "./jury.ts";
 import { merge, MERGE_BYTES_MAX } from "./merge.ts";
 import { FACT_BYTES_MAX, findings, stamp } from "./facts.ts";
+import { sightings, SIGHTINGS_BYTES_MAX } from "./sightings.ts";
 
 /** Urgent messages keep leaders in office. Bulk messages carry data that a node catches up with. */
 export type Priority = "urgent" | "normal" | "bulk";
@@ -295,6 +298,8 @@ export const MESSAGES = {
   "time-request": row(timeRequest, 64, "urgent", "any node", "any node", "asks for the time"),
   "time-answer": row(timeAnswer, 64, "urgent", "any node", "any node", "tells it"),
   "clock-report": row(clockReport, 128, "urgent", "sage", "sage", "the time, and whether it has been confirmed"),
+  header: row(submissionHeader, HEADER_BYTES_MAX, "urgent", "member", "council", "goes ahead of a slow source"),
+  sightings: row(sightings, SIGHTINGS_BYTES_MAX, "urgent", "member", "sage", "names the facts that are on their way"),
   append: row(append, MESSAGE_BYTES_MAX, "urgent", "central leader", "council", "a block to be acknowledged"),
   ack: row(ack, 512, "urgent", "council member", "central leader", "the block is stored"),
   "append-refused": row(

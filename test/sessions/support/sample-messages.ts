@@ -73,6 +73,8 @@ export function sampleBodies(network, state, source, signer) {
     "sign-off": { head, at },
     "time-request": { at },
     "time-answer": { at, clock: at },
+    header: { problem: basis.manifest.problems[0].id, language: "cpp", at, source: hash },
+    sightings: { facts: [], poll: null },
     "clock-report": { at, clock: at, own: at, uncheckedMs: null },
     append: { term, blocks: committed.blocks, bodies: [] },
     ack: head,

@@ -1,0 +1,54 @@
+/**
+ * The question with which an organizer's machine tests its contact with the council. Only the answer to the latest
+ * one counts: on a line that is six seconds behind, other messages keep arriving too.
+ */
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { type BodyOf, type NodeId, rule } from "../../protocol/model/index.ts";
+import { askTime } from "../liveness/clock.ts";
+import { greet } from "../liveness/greeting.ts";
+import { ACCEPT, ignore, type Validity } from "../routing.ts";
+import type { Live, Machine } from "../state.ts";
+import { councilToPoll, keepSightings, reportSightings } from "./sightings.ts";
+import { bookToStamp, mayStampNow } from "./stamping.ts";
+import type { Poll } from "./state.ts";
+
+/** The question is a `time-request`, because nodes of every release repeat its number in their answer. */
+export function sendPoll(m: Machine, live: Live, nextAt: number): Poll {
+  const council = councilToPoll(live);
+  const leader = live.leader?.leader;
+  const asked = new Set(leader === undefined ? council : [...council, leader]);
+  const question = m.clock.localMs;
+  greet(m, live, asked);
+  askTime(m, asked);
+  if (asked.has(m.self)) reportSightings(m, live, m.self, question);
+  const { index } = live.chain.committed.head;
+  return { at: m.now, nextAt, question, council, leader, index, answered: new Set([m.self]), reported: new Map() };
+}
+
+export const answerPoll = rule((m: Machine, question: number, sage: NodeId): void => {
+  if (m.live === null || m.repair !== null || m.joining.seats?.isHolder(sage) !== true) return;
+  if (m.live.leading !== null || councilToPoll(m.live).includes(m.self)) reportSightings(m, m.live, sage, question);
+});
+
+/** Returns whether this node owed that answer. */
+export function notePollAnswer({ stamping }: Machine, question: number, node: NodeId): boolean {
+  const { poll } = stamping.contact;
+  if (poll?.question !== question || poll.answered.has(node)) return false;
+  if (node !== poll.leader && !poll.council.includes(node)) return false;
+  poll.answered.add(node);
+  return true;
+}
+
+export function onSightings(m: Machine, live: Live, body: BodyOf<"sightings">, signer: NodeId): Validity {
+  if (bookToStamp(m, live) === undefined || !mayStampNow(m)) return ignore("not-stamping");
+  if (!keepSightings(m, live, body.facts, signer)) return ignore("too-many");
+  const { poll } = m.stamping.contact;
+  if (poll === null || body.poll?.question !== poll.question) return ACCEPT;
+  // A council that has been replaced cannot say what its successor has logged.
+  if (body.poll.council.join() === poll.council.join()) poll.reported.set(signer, body.poll.index);
+  return ACCEPT;
+}
+
+export function holdsForMajority({ council }: Poll, holds: (member: NodeId) => boolean): boolean {
+  return council.filter(holds).length >= majorityOf(council.length);
+}

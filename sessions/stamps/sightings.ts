@@ -1,0 +1,74 @@
+/**
+ * An organizer's machine learns the id of a submission long before its source or its receipt can cross a slow line.
+ *
+ * Suppose that Ann's program reaches the leader at 10:00:00, and the leader needs eight seconds to copy it to the
+ * council. To the sage, her receipt would look like one that a dishonest leader had dated eight seconds back. But the
+ * id covers the hash of the source, so hearing of it at 10:00:01 proves that her program existed by then.
+ *
+ * A sighting only confirms a council's time. It never gives one, or a team could name several programs before the end
+ * and deliver the best one afterwards.
+ */
+import { type Hash, type NodeId, requestIdOf } from "../../protocol/model/index.ts";
+import { SIGHTED_MAX } from "../../protocol/model/messages/sightings.ts";
+import { send } from "../effects.ts";
+import type { Live, Machine } from "../state.ts";
+
+/** Anything older has been in a dozen reports. */
+const RECENT_MS = 30_000;
+/** How far the log may move on without a sighted fact. */
+const KEPT_MS = 120_000;
+/** Enough for a backlog of two minutes at a hundred submissions a second. */
+const KEPT_PER_WITNESS_MAX = 16_384;
+/** Anyone else speaks only of their own submissions. */
+const KEPT_PER_MEMBER_MAX = 256;
+
+/** Answers a poll with everything that could still get an earlier time than now through this node. */
+export function reportSightings(m: Machine, live: Live, sage: NodeId, question: number): void {
+  const facts = [...new Set(unstampedFacts(m, live))];
+  const poll = { question, council: councilToPoll(live), index: live.chain.committed.head.index };
+  // A list that is cut short proves nothing about what it leaves out.
+  send(m, sage, "sightings", { facts: facts.slice(0, SIGHTED_MAX), poll: facts.length > SIGHTED_MAX ? null : poll });
+}
+
+function* unstampedFacts({ now }: Machine, { chain, leading, attested, ledger }: Live): Generator<Hash> {
+  const sinceAt = Math.min(now, chain.committed.at) - RECENT_MS;
+  for (const entry of chain.tail.flatMap(({ block }) => block.entries)) {
+    if (entry.type === "receipt") yield entry.submission;
+    else if (entry.type === "start") yield requestIdOf(entry.message);
+  }
+  for (const proposal of leading?.queue ?? []) if (proposal.type === "receipt") yield proposal.id;
+  const { unstamped, councilStamps } = ledger.facts.result;
+  for (const id of unstamped) if (councilStamps.get(id)?.some(({ at }) => at >= sinceAt) === true) yield id;
+  for (const [id, { since }] of attested) if (since >= sinceAt && !ledger.submissions.has(id)) yield id;
+}
+
+export function councilToPoll({ ledger, chain }: Live): readonly NodeId[] {
+  return ledger.council.length === 0 ? (chain.committed.councils[0] ?? []) : ledger.council;
+}
+
+/** Returns false if some of them found no room. */
+export function keepSightings(m: Machine, live: Live, facts: readonly Hash[], by: NodeId): boolean {
+  const { sightings, sightingCounts, contact } = m.stamping;
+  const isWitness = by === live.leader?.leader || councilToPoll(live).includes(by);
+  const limit = isWitness ? KEPT_PER_WITNESS_MAX : KEPT_PER_MEMBER_MAX;
+  for (const id of facts) {
+    if (sightings.has(id) || live.ledger.facts.result.marks.has(id)) continue;
+    const count = sightingCounts.get(by) ?? 0;
+    if (count >= limit) return false;
+    sightingCounts.set(by, count + 1);
+    const { outage } = contact;
+    sightings.set(id, { at: m.now, by, outage: outage && { from: outage.from, until: outage.until ?? m.now } });
+  }
+  return true;
+}
+
+/** Call this only when everything in the log has been stamped. */
+export function forgetSightings({ stamping: { sightings, sightingCounts } }: Machine, { chain, ledger }: Live): void {
+  for (const [id, { at, by }] of sightings) {
+    const time = ledger.facts.result.outcomes.get(id)?.time;
+    const isConfirmed = time?.source === "organizer" && time.at <= at;
+    if (!isConfirmed && chain.committed.at - at < KEPT_MS) continue;
+    sightings.delete(id);
+    sightingCounts.set(by, (sightingCounts.get(by) ?? 1) - 1);
+  }
+}

@@ -1,0 +1,113 @@
+/** A receipt that reaches the sage late keeps its time if it is honest, and only then. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { outagesOf } from "../../../protocol/ledger/facts/reports.ts";
+import { decodeBody, submissionIdOf } from "../../../protocol/model/index.ts";
+import { objectionToAppend } from "../../../sessions/council/member.ts";
+import { FaultInjector } from "../../../sim/faults/injector.ts";
+import { EPOCH_MS } from "../../../sim/index.ts";
+import { begin } from "./script.ts";
+
+const SMALL = { participants: 6, councilSize: 3 };
+const bystander = (s) => s.near.find((node) => node !== s.leader());
+
+/** Runs until `second`, while the chosen messages reach the sage `lag` seconds late. */
+function lagUntil(s, second, lag, isLate = (_kind) => true) {
+  const [sage] = s.world.hosts;
+  const waiting = [];
+  const inbound = (event) => {
+    if (event.type !== "message-received" || !isLate(event.message.kind)) return event;
+    waiting.push({ ...event, dueAt: s.world.now + lag * 1e6 });
+  };
+  return (actions) => {
+    for (let tenth = Math.round(s.world.now / 1e5); tenth < second * 10; tenth += 1) {
+      sage.interceptors = [{ name: "lagging", inbound }];
+      actions[tenth / 10]?.();
+      s.until((tenth + 1) / 10);
+      sage.interceptors = [];
+      while (waiting[0]?.dueAt <= s.world.now) {
+        const { from, message } = waiting.shift();
+        sage.receive(from, "direct", message);
+      }
+    }
+  };
+}
+
+for (const [what, isLate, outages] of [
+  ["everything", () => true, 1],
+  ["only the log", (kind) => !["sightings", "time-answer", "bearings"].includes(kind), 0],
+] as const)
+  test(`late receipts: ${what} reaches the sage six seconds late: a receipt keeps its time`, () => {
+    const s = begin(SMALL);
+    const ids = [];
+    const submit = () => ids.push(s.submit(bystander(s)));
+    lagUntil(s, 65, 6, isLate)({ 50: submit, 53: submit });
+    s.until(75);
+    assert.deepEqual(
+      ids.map((id) => s.describe(id)),
+      ["AC at 50 s", "AC at 53 s"],
+    );
+    assert.equal(outagesOf(s.ledger()).length, outages);
+  });
+
+test("late receipts: the sage stands still for 5.5 s at any point between two polls: a receipt keeps its time", () => {
+  for (const second of [30, 31]) {
+    const s = begin(SMALL);
+    const pause = { type: "pause", node: 0, atMs: second * 1000 - 100, forMs: 5500 };
+    new FaultInjector(s.world, () => undefined).schedule([pause]);
+    s.until(second);
+    const id = s.submit(bystander(s));
+    s.until(45);
+    assert.equal(s.describe(id), `AC at ${second} s`);
+  }
+});
+
+test("late receipts: the leader ignores the sage and dates a receipt nine seconds back: it gains nothing", () => {
+  const s = begin(SMALL);
+  const leader = s.leader();
+  const outbound = (effects) => effects.filter(({ type, to }) => type !== "send" || to !== s.id(0));
+  s.world.hosts[leader].interceptors = [{ name: "shunning", outbound }];
+  s.until(50);
+  const at = EPOCH_MS + 41_000;
+  const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], nonce: new Uint8Array(16) };
+  const message = s.sign(leader, "submission", { ...program, source: new TextEncoder().encode("// AC 50 0"), at });
+  const id = submissionIdOf(message);
+  const submission = decodeBody("submission", message.body);
+  s.state(leader).live.leading.queue.push({ type: "receipt", id, message, submission, at });
+  s.submit(bystander(s));
+  s.until(60);
+  assert.match(s.describe(id), /^AC at 5[0-2] s$/);
+  assert.deepEqual(outagesOf(s.ledger()), []);
+});
+
+test("late receipts: an old block hides below a fresh one: the council takes it only from an earlier term", () => {
+  const s = begin(SMALL);
+  s.until(60);
+  const m = s.state(s.far[0]);
+  const block = (term, ageMs) => ({ hash: `${ageMs}`, block: { term, at: m.now - ageMs, entries: [] } });
+  assert.equal(objectionToAppend(m, m.live, [block(2, 20_000), block(2, 0)], []), "backdated");
+  assert.equal(objectionToAppend(m, m.live, [block(1, 20_000), block(2, 0)], []), undefined);
+});
+
+for (const [what, names, delivered, expected] of [
+  ["its source follows in ten seconds: it counts from the header", ["a"], 40, 30],
+  ["its source is held back: it counts from the source", ["a"], 50, 50],
+  ["another header for the problem follows: it counts from the source", ["a", "b"], 40, 40],
+  ["a rival replays an older one: it counts from the header", ["a", "older"], 40, 30],
+] as const)
+  test(`uploads: a header arrives, and ${what}`, () => {
+    const s = begin(SMALL);
+    const team = bystander(s);
+    const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], nonce: new Uint8Array(16) };
+    const made = (name) => {
+      const at = EPOCH_MS + { older: 25_000, a: 29_900, b: 30_000 }[name];
+      return s.sign(team, "submission", { ...program, source: new TextEncoder().encode(`// AC 50 ${at}`), at });
+    };
+    s.until(30);
+    for (const { header } of names.map((name) => decodeBody("submission", made(name).body)))
+      for (const node of new Set([0, s.leader()])) s.world.hosts[node].receive(s.id(team), "direct", header);
+    s.until(delivered);
+    s.world.hosts[s.leader()].receive(s.id(team), "direct", made("a"));
+    s.until(delivered + 5);
+    assert.equal(s.describe(submissionIdOf(made("a"))), `AC at ${expected} s`);
+  });
