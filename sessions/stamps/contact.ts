@@ -152,7 +152,7 @@ function followOutage(m: Machine, live: Live, contact: Contact, isCatchingUp: bo
 
 function provesContact(m: Machine, live: Live, poll: Poll, isCatchingUp: boolean): boolean {
   if (live.forks.replay !== null) return false;
-  // This machine stood still, and asked nothing meanwhile.
+  // This machine has stalled, and asked nothing meanwhile.
   if (m.now > poll.nextAt + LATE_MS) return false;
   // Every receipt needs one of these members. So a leader cannot open an outage by ignoring this machine, nor can
   // anyone by claiming a longer log.

@@ -17,7 +17,7 @@ export function outageAround({ stamping, now }: Machine, at: number): Outage | u
   return outage.from <= at && at <= until ? { from: outage.from, until } : undefined;
 }
 
-/** The outage in which this machine first heard of the fact, if it covers that time. The receipt may come much later. */
+/** The outage in which this machine first heard of the fact, if it covers that time. */
 export function outageOfSighting({ stamping }: Machine, fact: Hash, at: number): Outage | undefined {
   const outage = stamping.sightings.get(fact)?.outage;
   return outage != null && outage.from <= at && at <= outage.until ? outage : undefined;

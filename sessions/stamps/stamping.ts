@@ -68,8 +68,7 @@ function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash, latestT
   // A lost laptop's attestation counts only until that laptop is locked out, unless its successor repeats it.
   const singles = countedMarks(book, id).filter(({ stamp }) => stamp.isSingle === true);
   const known = ownTime(m, book, id);
-  const bytes = ledger.submissions.get(id)?.sourceBytes ?? 0;
-  const arrivedAt = fact.type === "submission" ? arrivalTime(m, live, fact, bytes) : m.now;
+  const arrivedAt = fact.type === "submission" ? arrivalTime(m, live, fact) : m.now;
   const hadAt = Math.min(arrivedAt, known?.at ?? m.now, ...[...own, ...singles].map(({ at }) => at));
   const latestAt = latestTimeOf(fact);
   const times = councilStamps.map(({ at }) => Math.min(at, latestAt));

@@ -93,7 +93,7 @@ export function attest(m: Machine, live: Live, message: SignedMessage, sender?: 
   if (known?.submission == null && !hasRoom(live, message)) return;
   const header = decodeBody("submission", message.body)?.header;
   const fact = header && submissionIn(header);
-  const at = arrivalTime(m, live, fact, message.body.length);
+  const at = arrivalTime(m, live, fact);
   if (fact !== undefined) stampArrival(m, live, fact, at);
   const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at });
   if (known?.submission == null || !known.attestations.has(m.self)) hold(m, live, id, [own, message]);

@@ -47,7 +47,7 @@ export function onSubmission(
 
   switch (intake.type) {
     case "new": {
-      const at = arrivalTime(m, live, body.header && submissionIn(body.header), message.body.length);
+      const at = arrivalTime(m, live, body.header && submissionIn(body.header));
       enqueueOnce(m, live, id, { type: "receipt", id, message, submission: body, at });
       break;
     }

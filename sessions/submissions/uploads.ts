@@ -19,7 +19,7 @@ import type { OutboxItem } from "./state.ts";
 
 /** A smaller source takes about a tenth of a second on the slowest line. */
 const LARGE_BYTES = 8 * 1024;
-/** An upload may take this long, and the time that its bytes need on a sixteenth of such a line. */
+/** An upload may take this long, and the time that the largest source needs on a sixteenth of such a line. */
 const UPLOAD_MS_MIN = 15_000;
 const BYTES_PER_MS_MIN = 4;
 const UPLOAD_MS_MAX = 300_000;
@@ -54,11 +54,12 @@ export const onHeader = rule((m: Machine, live: Live, header: SignedMessage): Va
   return ACCEPT;
 });
 
-/** When a submission of this size, which is complete now, began to arrive. */
-export function arrivalTime(m: Machine, { uploads }: Live, fact: SubmissionFact | undefined, bytes: number): Instant {
+/** When a submission that is complete now began to arrive. */
+export function arrivalTime(m: Machine, { uploads, basis }: Live, fact: SubmissionFact | undefined): Instant {
   const upload = fact && uploads.get(slotOf(fact));
   if (upload === undefined || upload.id !== fact?.id) return m.now;
   const tookMs = m.clock.localMs - upload.localMs;
+  const bytes = basis.manifest.problems.find(({ id }) => id === fact.problem)?.sourceBytesMax ?? 0;
   const allowedMs = Math.min(UPLOAD_MS_MAX, UPLOAD_MS_MIN + bytes / BYTES_PER_MS_MIN);
   if (tookMs < 0 || tookMs > allowedMs) return m.now;
   // A clock that has been corrected meanwhile must not date it before it was made.

@@ -77,6 +77,11 @@ export function drawFault(type: FaultType, atMs: number, nodes: number, random: 
     case "wipe":
     case "churn":
       return { type, atMs, node, downMs: duration() };
+    case "stall":
+    case "closed-lid":
+      return { type, atMs, node, forMs: duration() };
+    case "full-queue":
+      return { type, atMs, node, queueMs: random.pick([200, 500, 1000, 2000]), forMs: 3 * duration() };
     case "stop": {
       const stopped = random.pick<readonly (number | "leader")[]>([
         [node],

@@ -50,7 +50,7 @@ for (const [what, isLate, outages] of [
     assert.equal(outagesOf(s.ledger()).length, outages);
   });
 
-test("late receipts: the sage stands still for 5.5 s at any point between two polls: a receipt keeps its time", () => {
+test("late receipts: the sage stalls for 5.5 s at any point between two polls: a receipt keeps its time", () => {
   for (const second of [30, 31]) {
     const s = begin(SMALL);
     const pause = { type: "pause", node: 0, atMs: second * 1000 - 100, forMs: 5500 };
@@ -91,7 +91,7 @@ test("late receipts: an old block hides below a fresh one: the council takes it 
 
 for (const [what, names, delivered, expected] of [
   ["its source follows in ten seconds: it counts from the header", ["a"], 40, 30],
-  ["its source is held back: it counts from the source", ["a"], 50, 50],
+  ["its source is held back: it counts from the source", ["a"], 65, 65],
   ["another header for the problem follows: it counts from the source", ["a", "b"], 40, 40],
   ["a rival replays an older one: it counts from the header", ["a", "older"], 40, 30],
 ] as const)
