@@ -31,6 +31,7 @@ import { quorums } from "./quorums.ts";
 import { results } from "./results.ts";
 import { rightVerdict } from "./right-verdict.ts";
 import { settledOnce } from "./settled-once.ts";
+import { slowLines } from "./slow-lines.ts";
 import { sourcesHeld } from "./sources-held.ts";
 import { steadyLeader } from "./steady-leader.ts";
 import { secrecyAcrossForks } from "./secrecy-across-forks.ts";
@@ -70,6 +71,7 @@ const IN_EVERY_PROTOCOL: readonly CheckerMaker[] = [
   oneLog,
   liveness,
   anyOneMachine,
+  slowLines,
 ];
 
 const FROM_PROTOCOL_7: readonly CheckerMaker[] = [settledOnce, guardedSteps, scores, results];

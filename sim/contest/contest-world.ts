@@ -271,6 +271,11 @@ export class ContestWorld {
     if (agenda === undefined || this.world.now < safetyMs * 1000) this.world.after(RETRY_MICROS, attempt);
   }
 
+  /** Equal files would cross each connection only once, and zeros would compress to nothing. */
+  #padding(bytes: number, serial: number): Uint8Array {
+    return this.world.randomness.stream(serial, "padding").bytes(bytes);
+  }
+
   #submit(planned: PlannedSubmission, serial: number): void {
     const again = (): void => this.retry(() => this.#submit(planned, serial));
     const host = this.world.hosts[planned.node];
@@ -282,7 +287,9 @@ export class ContestWorld {
       language: languageOf(this.scenario, problemId(planned.problem)),
       filename: "main.cpp",
       companions:
-        planned.extraBytes === undefined ? [] : [{ filename: "more", source: new Uint8Array(planned.extraBytes) }],
+        planned.extraBytes === undefined
+          ? []
+          : [{ filename: "more", source: this.#padding(planned.extraBytes, serial) }],
       source: sourceOf(planned.verdict, planned.costMs, serial),
     } as const;
     let isAnswered = false;

@@ -59,6 +59,7 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
     problems: nodesFrom(0, scenario.problems).map((index) =>
       plainProblem(problemId(index), {
         ...secretsOfProblem(scenario, index),
+        ...(scenario.sourceBytesMax !== undefined && { sourceBytesMax: scenario.sourceBytesMax }),
         ...entryOfKind(kindOf(scenario, problemId(index))),
         // If a removed machine has replaced the tests, this bundle comes back.
         sealedBundle: scenario.removal !== undefined && hasFacts(scenario) ? hashOf(Uint8Array.of(index)) : null,

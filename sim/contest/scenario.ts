@@ -170,6 +170,7 @@ export interface Scenario {
   readonly participants: number;
   readonly jurors: number;
   readonly problems: number;
+  readonly sourceBytesMax?: number;
   readonly clusterSize: number;
   readonly councilSize: number;
   readonly redundancy: number | null;

@@ -15,17 +15,19 @@ import { drawContest, drawOrganizedScenario, withLiar } from "./generate-organiz
 import { drawScenario } from "./generate.ts";
 import { drawStopsScenario } from "./generate-stops.ts";
 import { withDrawnOfficialRules, withDrawnScoring } from "./generate-scoring.ts";
+import { drawOrdinaryScenario } from "./generate-ordinary.ts";
 import { drawOverloadScenario } from "./generate-overload.ts";
 import { drawLongOutageScenario } from "./generate-long-outage.ts";
 import { drawRemovalScenario } from "./generate-removal.ts";
 import { drawOlderUpgradeScenario, drawUpgradeScenario } from "./generate-upgrade.ts";
 
 /**
+ * - ordinary: home lines, stalls, closed lids and a rush at the end, with the default timing and no liars.
  * - faults: short contests with many faults and liars.
  * - organized: contests with admin commands, logins, windows and outages that fork the log.
  * - one-machine: organized contests in which one machine fails, and which must be finalized all the same.
  * - overload: a rush of submissions on slow processors, with a stall or a lost leader.
- * - basic: any of these four, depending on the seed. Recorded seeds rely on this mix, so it does not change.
+ * - basic: any of the last four, depending on the seed. Recorded seeds rely on this mix, so it does not change.
  * - long-outage: organized contests with an outage of up to an hour.
  * - two-mishaps: one machine fails while something else is wrong.
  * - upgrade: the machines get a release with another sandbox.
@@ -39,6 +41,7 @@ import { drawOlderUpgradeScenario, drawUpgradeScenario } from "./generate-upgrad
 export type WorldKind = "mixed" | "basic" | "hardest" | keyof typeof GENERATORS;
 
 const GENERATORS = {
+  ordinary: drawOrdinaryScenario,
   faults: drawScenario,
   organized: drawOrganizedScenario,
   "one-machine": drawMishapScenario,
@@ -88,7 +91,10 @@ const PROTOCOL_3_SHARE = 0.1;
 export function campaignScenario(seed: number, worlds: WorldKind, protocol?: number): Scenario {
   const drawn = drawWorld(seed, worlds, protocol);
   const keepsOwn = protocol === undefined || (protocol < PROTOCOL && drawn.protocol !== undefined);
-  const world = withHardships(keepsOwn ? drawn : { ...drawn, protocol });
+  const versioned = keepsOwn ? drawn : { ...drawn, protocol };
+  // Ordinary life keeps the default rules.
+  if (drawn.lines !== undefined) return versioned;
+  const world = withHardships(versioned);
   const scenario = withDrawnOfficialRules(withDrawnScoring(withDrawnReruns(world)));
   const isByLot = assignsByLoad(scenario) && new Randomness(seed).stream(-1, "draw/scheduling").chance(LOT_SHARE);
   return isByLot ? { ...scenario, manifest: { ...scenario.manifest, scheduling: "lot" } } : scenario;

@@ -20,6 +20,8 @@ export class Contact {
   constructor(world: World, { faults, safetyMs, cartel }: Scenario) {
     this.#world = world;
     this.#disturbances = faults.flatMap((fault) => {
+      // A stalled line is cut off for that long, whereas a slow line or a full queue excuses nothing.
+      if (fault.type === "stall") return [{ fromMs: fault.atMs, untilMs: fault.atMs + fault.forMs, node: fault.node }];
       if (fault.type !== "loss" && fault.type !== "slow-network" && fault.type !== "slow-disk") return [];
       const period = { fromMs: fault.atMs, untilMs: Math.min(safetyMs, fault.atMs + fault.forMs) };
       return [fault.type === "slow-disk" ? { ...period, node: fault.node } : period];
