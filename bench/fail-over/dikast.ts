@@ -3,7 +3,7 @@ import { mkdirSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { bundled } from "../../bin/demo/bundle.ts";
-import { Child, entry } from "../../bin/demo/child.ts";
+import { Child } from "../../bin/demo/child.ts";
 import { type AnyNotice, NodeProcess } from "../../bin/demo/node-process.ts";
 import { eventually } from "../../test/support/eventually.ts";
 import { PACKAGE, writeTree } from "../../test/support/trees.ts";
@@ -15,9 +15,12 @@ const ENVIRONMENT = {
   DIKAST_SANDBOX: "fake",
 };
 
-export async function dikastGroup(directory: string): Promise<Group> {
-  const root = fileURLToPath(new URL("../..", import.meta.url));
-  const [main = entry("main")] = await bundled(root, [entry("main")], (error) => {
+export async function dikastGroup(
+  directory: string,
+  root = fileURLToPath(new URL("../..", import.meta.url)),
+): Promise<Group> {
+  const source = path.join(root, "bin/main.ts");
+  const [main = source] = await bundled(root, [source], (error) => {
     throw error;
   });
   const files = Object.fromEntries(Object.entries(PACKAGE).map(([name, content]) => [`hello/${name}`, content]));

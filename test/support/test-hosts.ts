@@ -3,9 +3,12 @@
  * the test can part and join again. Packets between parted hosts vanish, as they do when a cable is cut; nothing is
  * told to either end.
  */
-import { execFileSync } from "node:child_process";
+import { type ChildProcess, execFileSync, spawn, spawnSync } from "node:child_process";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
 import process from "node:process";
-import type { TestContext } from "node:test";
+import { eventually } from "./eventually.ts";
 
 const SUBNET = "10.213.7";
 const BRIDGES = ["west", "east"] as const;
@@ -33,12 +36,27 @@ export function hostsMissing(): string | undefined {
   }
 }
 
+/** The same for hosts with slow lines. */
+export function linesMissing(): string | undefined {
+  const missing = ["tc", "vde_switch", "wirefilter"].find((program) => spawnSync(program, ["-h"]).error !== undefined);
+  return hostsMissing() ?? (missing && `there is no ${missing} (Debian: iproute2, vde-switch and vde-wirefilter)`);
+}
+
+export interface Line {
+  /** The rate of the uplink. */
+  readonly mbit: number;
+  /** Between two hosts that both have this line. */
+  readonly roundTripMs?: number;
+}
+
 export class TestHosts {
   readonly #prefix = `dk${process.pid}`;
   readonly #names: readonly string[];
+  readonly #wires: ChildProcess[] = [];
+  #sockets: string | undefined;
 
   /** All see each other; they go with the test, processes included. */
-  constructor(t: TestContext, names: readonly string[]) {
+  constructor(t: { after(cleanUp: () => void): unknown }, names: readonly string[]) {
     this.#names = names;
     t.after(() => this.#remove());
     // The bridges are in a namespace as well: nothing of this shows outside.
@@ -66,6 +84,51 @@ export class TestHosts {
 
   address(name: string): string {
     return `${SUBNET}.${this.#names.indexOf(name) + 1}`;
+  }
+
+  /** Gives these hosts a home line, whose router queues 200 ms. A delay can be added once, and `part` would bypass it. */
+  async shape({ mbit, roundTripMs = 0 }: Line, names = this.#names): Promise<void> {
+    for (const name of names) {
+      const rule = `qdisc replace dev eth0 root tbf rate ${mbit * 1000}kbit burst 16k latency 200ms`;
+      execFileSync("tc", ["-n", this.#space(name), ...rule.split(" ")]);
+      // A round trip crosses both hosts' lines twice.
+      if (roundTripMs > 0) await this.#delay(name, roundTripMs / 4);
+    }
+  }
+
+  /** What all shaped uplinks have carried, with the headers of Ethernet, IP and TCP. */
+  sentBytes(): number {
+    return this.#names.reduce((sum, name) => {
+      const shown = execFileSync("tc", ["-n", this.#space(name), "-s", "qdisc", "show", "dev", "eth0"]);
+      return sum + Number(/Sent (\d+) bytes/.exec(shown.toString())?.[1]);
+    }, 0);
+  }
+
+  /** Not every kernel has netem, so the host's frames pass through wirefilter, between two tap devices. */
+  async #delay(name: string, delayMs: number): Promise<void> {
+    const port = this.#port(name);
+    const [home, near, far] = [`${port}home`, `${port}near`, `${port}far`];
+    ipAll(this.#switch, [
+      `link add ${home} up type bridge`,
+      `tuntap add ${near} mode tap`,
+      `tuntap add ${far} mode tap`,
+      `link set ${port} master ${home}`,
+      `link set ${near} master ${home} up`,
+      `link set ${far} master west up`,
+    ]);
+    this.#sockets ??= mkdtempSync(path.join(tmpdir(), "dikast-wires-"));
+    const socket = path.join(this.#sockets, port);
+    // Both programs end when their input closes, so they cannot outlive this process.
+    const run = (...command: readonly string[]): void => {
+      this.#wires.push(
+        spawn("ip", ["netns", "exec", this.#switch, ...command], { stdio: ["pipe", "ignore", "ignore"] }),
+      );
+    };
+    run("vde_switch", "--hub", "--tap", near, "--sock", socket);
+    await eventually("vde_switch listens", () => existsSync(path.join(socket, "ctl")));
+    run("wirefilter", "-v", `${socket}:tap://${far}`, "-d", String(delayMs));
+    const isPlugged = (): boolean => execFileSync("ip", ["-n", this.#switch, "link", "show", far]).includes("LOWER_UP");
+    await eventually("wirefilter has opened its device", isPlugged);
   }
 
   /** Cuts these off from all others. */
@@ -97,6 +160,8 @@ export class TestHosts {
   }
 
   #remove(): void {
+    for (const wire of this.#wires) wire.kill("SIGKILL");
+    if (this.#sockets !== undefined) rmSync(this.#sockets, { recursive: true, force: true });
     for (const space of [this.#switch, ...this.#names.map((name) => this.#space(name))]) {
       try {
         ip("netns", "del", space);
