@@ -137,5 +137,11 @@ export { hasLateFacts } from "../protocol/ledger/facts/finalizing.ts";
 export { type OutageRecord, outagesOf } from "../protocol/ledger/facts/reports.ts";
 export { ownOutages } from "./stamps/contact.ts";
 export { START_IS_FIXED } from "./administration/faults.ts";
-export { clarificationLedger, decidedStartOf, earlyBundlesOf, plannedContestOf } from "./lobby/ledger.ts";
+export {
+  clarificationLedger,
+  decidedStartOf,
+  earlyBundlesOf,
+  plannedContestOf,
+  unloggedRevisionsOf,
+} from "./lobby/ledger.ts";
 export { isWithheldByTeam } from "./confirmation/withheld.ts";

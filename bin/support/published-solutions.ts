@@ -3,13 +3,14 @@ import { packageMaterials, setMaterials } from "../../src/archive/index.ts";
 import { readContest } from "../../problems/packages/index.ts";
 import { CommandError } from "./output.ts";
 import { withPackageFolder } from "./package-source.ts";
+import { withSignedIds } from "../../protocol/model/swapped-problems.ts";
 
 /** Returns the archive's new size in bytes. @throws CommandError, PackageError */
 export async function publishSolutions(archive: string, contest: string): Promise<number> {
   return await withPackageFolder(contest, async (folder) => {
     const { problems } = await readContest(folder);
-    return await setMaterials(archive, async function* (id) {
-      const directory = problems.find((problem) => problem.id === id)?.package.directory;
+    return await setMaterials(archive, async function* (id, signed) {
+      const directory = withSignedIds(problems, signed).find((problem) => problem.id === id)?.package.directory;
       if (directory === undefined)
         throw new CommandError(
           "DIKAST_UNKNOWN_PROBLEM",

@@ -25,15 +25,24 @@ export function openTitle({ sealedTitle }: ProblemEntry, statementKey: Uint8Arra
   return plain ? new TextDecoder().decode(plain).trimEnd() : undefined;
 }
 
-/** Gives every problem in plain data its title. `titles` is by label. Parts without a problem are not copied. */
-export function withTitles<T>(value: T, titles: ReadonlyMap<string, string>): T {
+/**
+ * Gives every problem in plain data its title. `titles` is by label, and `signed` has the titles that swapped problems
+ * had before. Parts without a problem are not copied.
+ */
+export function withTitles<T>(
+  value: T,
+  titles: ReadonlyMap<string, string>,
+  signed: readonly Pick<ProblemEntry, "label" | "name">[] = [],
+): T {
   if (titles.size === 0 || typeof value !== "object" || value === null) return value;
   if (!Array.isArray(value) && Object.getPrototypeOf(value) !== Object.prototype) return value;
   const { label, name } = value as { readonly label?: unknown; readonly name?: unknown };
-  if (typeof label === "string" && name === neutralTitle(label)) return { ...value, name: titles.get(label) ?? name };
+  const isProblem =
+    typeof label === "string" && name === (signed.find((each) => each.label === label)?.name ?? neutralTitle(label));
+  if (isProblem) return { ...value, name: titles.get(label) ?? name };
   let copy: object | undefined;
   for (const [key, part] of Object.entries(value)) {
-    const titled: unknown = withTitles(part, titles);
+    const titled: unknown = withTitles(part, titles, signed);
     if (titled !== part) Reflect.set((copy ??= Array.isArray(value) ? [...value] : { ...value }), key, titled);
   }
   return (copy ?? value) as T;

@@ -183,6 +183,8 @@ export interface Problem {
   /** Short name: the package folder's name. */
   readonly id: string;
   readonly name: string;
+  /** Present in a replacement whose title differs from the manifest's. */
+  readonly newTitle?: string;
   readonly type: "pass-fail" | "scoring";
   /** Present if contestants get the inputs and submit the answers. In judging order. */
   readonly outputOnly?: readonly AnswerSlot[];

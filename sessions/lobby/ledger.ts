@@ -1,4 +1,5 @@
 /** What the lobby's facts mean. They go through the log's own fold, so the start changes nothing. */
+import type { Revision } from "../../protocol/ledger/administration/state.ts";
 import { applyFact } from "../../protocol/ledger/facts/fold.ts";
 import { plannedLedger } from "../../protocol/ledger/planned.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
@@ -92,4 +93,17 @@ export function earlyBundlesOf(m: Machine): readonly Hash[] {
   return revisions.flatMap(({ sealedBundle, secretTests, finalTests }) =>
     [sealedBundle, ...(isSage ? [secretTests?.bundle, finalTests?.bundle] : [])].filter((bundle) => bundle != null),
   );
+}
+
+/** Each problem's last replacement from before the start, as long as the log has neither it nor a later one. */
+export function unloggedRevisionsOf(m: Machine): ReadonlyMap<string, Revision> {
+  const early = m.lobby.facts.size === 0 ? undefined : lobbyLedger(m)?.administration.revisions;
+  const unlogged = new Map<string, Revision>();
+  for (const [problem, revisions] of early ?? []) {
+    const last = revisions.at(-1);
+    const logged = m.live?.ledger.administration.revisions.get(problem) ?? [];
+    const isOvertaken = logged.some(({ sealedBundle, isEarly }) => !isEarly || sealedBundle === last?.sealedBundle);
+    if (last !== undefined && !isOvertaken) unlogged.set(problem, last);
+  }
+  return unlogged;
 }

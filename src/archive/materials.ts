@@ -2,7 +2,13 @@
 import { createReadStream } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { codec, decodeMessage, MANIFEST_BYTES_MAX, manifest as manifestShape } from "../../protocol/model/index.ts";
+import {
+  codec,
+  decodeMessage,
+  manifest as manifestShape,
+  MANIFEST_BYTES_MAX,
+  type ProblemEntry,
+} from "../../protocol/model/index.ts";
 import { Fault } from "./fault.ts";
 import { writeStream } from "./files.ts";
 import { type ArchiveRecord, MATERIAL_BYTES_MAX, readArchive, writeArchive } from "./format.ts";
@@ -33,25 +39,25 @@ export interface StoredMaterial {
  */
 export async function setMaterials(
   file: string,
-  materialsOf: (problem: string) => AsyncIterable<Omit<Material, "problem">>,
+  materialsOf: (problem: string, all: readonly ProblemEntry[]) => AsyncIterable<Omit<Material, "problem">>,
 ): Promise<number> {
   async function* records(): AsyncGenerator<Pick<ArchiveRecord, "name" | "payload">> {
-    let problems: readonly string[] = [];
+    let problems: readonly ProblemEntry[] = [];
     for await (const record of readArchive(createReadStream(file))) {
       if (record.name === "manifest") problems = problemsIn(record.payload);
       if (record.name !== "material") yield record;
     }
-    for (const problem of problems)
-      for await (const each of materialsOf(problem))
+    for (const { id: problem } of problems)
+      for await (const each of materialsOf(problem, problems))
         yield { name: "material", payload: codec.encode(material, { problem, ...each }) };
   }
   return await writeStream(file, writeArchive(records()));
 }
 
-function problemsIn(payload: Uint8Array): readonly string[] {
+function problemsIn(payload: Uint8Array): readonly ProblemEntry[] {
   const message = decodeMessage(payload);
   const manifest = message && codec.decode(manifestShape, message.body, MANIFEST_BYTES_MAX);
-  return manifest?.problems.map(({ id }) => id) ?? [];
+  return manifest?.problems ?? [];
 }
 
 /** Collects the materials while an archive is audited. */

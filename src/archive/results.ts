@@ -251,7 +251,12 @@ function resultsOf({ contest, log, ledger }: AuditedArchive, home: string): Cont
   );
   const results = resultsIn(ledger, entrants);
   const titles = new Map(saved?.problems.map(({ label, name }) => [label, name]));
-  return { ...results, rules: withTitles(results.rules, titles), board: log.board, marks: saved?.marks };
+  return {
+    ...results,
+    rules: withTitles(results.rules, titles, results.rules.problems),
+    board: log.board,
+    marks: saved?.marks,
+  };
 }
 
 /**

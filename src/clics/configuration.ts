@@ -107,10 +107,10 @@ export function problemsOf(view: ContestView): readonly ApiObject[] {
     if (hiddenFrom !== null && received >= hiddenFrom) continue;
     tests.set(problem, Math.max(tests.get(problem) ?? 0, verdict?.statement.testsDone ?? 0));
   }
-  return problems.map(({ id, label, name, pointsMicros }, ordinal) => ({
+  return problems.map(({ id, label, name, sealedTitle, pointsMicros }, ordinal) => ({
     id: idOf(id),
     label,
-    name,
+    name: (sealedTitle === undefined ? view.knowledge?.titles?.get(id) : undefined) ?? name,
     ordinal,
     ...looksOf(view, id),
     ...limitsOf(view, id),

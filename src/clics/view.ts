@@ -29,6 +29,8 @@ export type ApiObject = Readonly<Record<string, unknown>>;
 export interface Knowledge {
   /** The limits of the problems that are open on this node. */
   readonly limits: ReadonlyMap<string, ProblemLimits>;
+  /** By short name. A swapped problem no longer has the manifest's title. */
+  readonly titles?: ReadonlyMap<string, string>;
   /** The number of tests of the problems whose tests this node has. */
   readonly testCounts?: ReadonlyMap<string, number>;
   /** The cost of a virtual millisecond in the contest's judge profile, if it is known. */

@@ -39,6 +39,7 @@ export class HostedContestPage extends OrganizerBackend {
         replacePackage: async (problem, folder, reason) =>
           void (await node.call("exchange-tests", { problem, folder, reason }, hooks)),
         sandbox,
+        signedProblems: async () => await (await import("../node/organizer/index.ts")).hostedProblems(directory),
         roster: async () => await rosterIn(directory),
       });
     let hosted: Promise<HostedContest> | undefined;

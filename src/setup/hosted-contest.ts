@@ -21,6 +21,8 @@ import { saveBasics, setTimeLimit } from "./problem-basics.ts";
 import { ProblemEditor, type SavedProblem } from "./problem-editor.ts";
 import { applyTests, backupFolderIn, planTests, type TestPlan } from "./replace-tests.ts";
 import { Uploads } from "./uploads.ts";
+import { withSignedIds } from "../../protocol/model/swapped-problems.ts";
+import { hostedProblems } from "../node/organizer/index.ts";
 
 export interface HostingTools {
   /** The data directory. New contests get folders below it. */
@@ -31,6 +33,8 @@ export interface HostingTools {
   readonly source: () => string | null;
   /** Gives the running contest the package that is now in the folder. */
   readonly replacePackage: (problem: string, folder: string, reason: string) => Promise<void>;
+  /** The manifest's problems. A swapped one has another short name in the folder. */
+  readonly signedProblems?: () => Promise<readonly { readonly id: string; readonly label: string }[]>;
   /** The text of roster.csv, or undefined if there is no roster. */
   readonly roster: () => Promise<string | undefined>;
   /** Runs model solutions. Without it, answers cannot be generated. */
@@ -95,7 +99,8 @@ export class HostedContest implements EditorTarget {
 
   /** @throws SetupError */
   async refresh(): Promise<void> {
-    this.#contest = await readContest(await this.#folder());
+    const read = await readContest(await this.#folder());
+    this.#contest = { ...read, problems: withSignedIds(read.problems, (await this.#tools.signedProblems?.()) ?? []) };
   }
 
   async saveProblem(form: SavedProblem): Promise<SavedChange> {
@@ -107,10 +112,10 @@ export class HostedContest implements EditorTarget {
         const written = await this.editor.write(id, { ...form, name: old.problem.name }, work);
         const backup = await backupFolderIn(folder, id);
         await cp(old.directory, backup, { recursive: true, verbatimSymlinks: true });
-        await placePackages({ packages: new Map([[id, written]]) }, folder);
-        onUndo(async () => await placePackages({ packages: new Map([[id, backup]]) }, folder));
+        await placePackages({ packages: new Map([[old.problem.id, written]]) }, folder);
+        onUndo(async () => await placePackages({ packages: new Map([[old.problem.id, backup]]) }, folder));
         // The form showed the contest's own limit, and the package has it now.
-        onUndo(await setTimeLimit(folder, id, null));
+        onUndo(await setTimeLimit(folder, old.problem.id, null));
       } finally {
         await rm(work, { recursive: true, force: true });
         await this.uploads.clear();

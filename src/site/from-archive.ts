@@ -41,6 +41,7 @@ import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
 import { type NameFinder, Pseudonyms } from "./names.ts";
 import { type Publication, type PublishedSubmission, usualLanguage } from "./plan.ts";
 import { suspectedNames } from "./suspected-names.ts";
+import { withSignedIds } from "../../protocol/model/swapped-problems.ts";
 
 export interface ArchiveChoices {
   readonly isAnonymous: boolean;
@@ -72,7 +73,8 @@ export async function publishArchive(file: string, directory: string, choices: A
       "DIKAST_SITE_RUNNING",
       `"${manifest.name}" has not ended, so its tests and solutions are still secret`,
     );
-  const { solutionsFrom } = choices;
+  const { solutionsFrom: folder } = choices;
+  const solutionsFrom = folder && { ...folder, problems: withSignedIds(folder.problems, manifest.problems) };
   const materials = solutionsFrom ? await storePackageMaterials(solutionsFrom, directory) : archived.materials;
   const hasKeys = choices.isProblemsOnly === true && choices.keys !== undefined;
   const contest = { ...(hasKeys ? archived : withoutWithheldTests(archived)), materials };

@@ -11,6 +11,7 @@ import {
   moveSage,
   openContestSource,
   type OrganizedContest,
+  REPLACED_FILE,
 } from "../../../src/node/organizer/index.ts";
 import type { RunningNode } from "../../../src/node/runtime/index.ts";
 import { readContest } from "../../../problems/packages/index.ts";
@@ -69,7 +70,8 @@ export async function reportChanges(
       ...node.profile.languages.filter((id) => !node.profile.packs?.some(({ language }) => language === id)),
       ...(manifest.packs ?? []).map(({ language }) => language),
     ];
-    const changes = await changesSince({ manifest, files, contest, languages, overrides });
+    const replaced = REPLACED_FILE.read(node.settings.dataDirectory);
+    const changes = await changesSince({ manifest, files, replaced, contest, languages, overrides });
     if (changes.length === 0) return;
     if (json) printJson({ type: "folder-changed", source, changes });
     else printNote(changesText(source, changes));

@@ -16,12 +16,13 @@ export function openedIn(contest: UnpackedProblems, id: string): OpenProblem {
   return opened;
 }
 
-/** An exam's manifest has no titles, so they come from the packages. They are by label. */
+/** The titles that the manifest lacks, by label: those of an exam, and of swapped problems. */
 export function titlesIn({ manifest, problems, statements }: UnpackedProblems): ReadonlyMap<string, string> {
   return new Map(
     manifest.problems.flatMap(({ id, label, sealedTitle }) => {
       const opened = problems.get(id) ?? statements.get(id);
-      return sealedTitle === undefined || opened === undefined ? [] : [[label, opened.problem.name] as const];
+      const title = opened?.problem.newTitle ?? (sealedTitle && opened?.problem.name);
+      return title === undefined ? [] : [[label, title] as const];
     }),
   );
 }

@@ -42,7 +42,11 @@ export function recordOfProblems(contest: UnpackedProblems): Pick<ContestRecord,
     const { limits, timeFactors } = problem;
     return { id, limits, ...(timeFactors && { timeFactors }), hasTests: contest.problems.has(id) };
   });
-  return { manifest: withTitles(manifest, titlesIn(contest)), points: pointsOf(contest.manifest), problems };
+  return {
+    manifest: withTitles(manifest, titlesIn(contest), manifest.problems),
+    points: pointsOf(contest.manifest),
+    problems,
+  };
 }
 
 export function recordOf(contest: ArchivedContest): ContestRecord {
@@ -56,7 +60,7 @@ export function recordOf(contest: ArchivedContest): ContestRecord {
     ...recordOfProblems(contest),
     contest: contest.contest,
     rules: {
-      ...withTitles(rules, titlesIn(contest)),
+      ...withTitles(rules, titlesIn(contest), contest.manifest.problems),
       ...(adjustments.length > 0 && { adjustments: Object.fromEntries(adjustments) }),
     },
     teams: [...standings.teams.values()]

@@ -127,7 +127,7 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     // The package readers load on first use.
     const { replacementOf } = await import("../../node/organizer/index.ts");
     const files = new BundleFiles(path.join(dataDirectory, "bundles"));
-    const { wish: command } = await replacementOf(
+    const { wish: command, remember } = await replacementOf(
       request.folder,
       problemId(node, request.problem),
       request.reason,
@@ -136,6 +136,7 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
       node.status().phase === "waiting",
     );
     await sendToLog(node, orderOf(command));
+    await remember();
   },
   "contest-folder": ({ dataDirectory }) => ({
     type: "contest-folder",

@@ -93,7 +93,7 @@ export const CONTEST_OPERATIONS = {
     allow: ["owner", "guest"],
     when: "window-open",
     isCached: true,
-    invalidatedBy: ["problem-replaced"],
+    invalidatedBy: ["problem-replaced", "problem-changed"],
   },
   /** The statement, samples and attachments as they are in the package, in base64. */
   statement: {

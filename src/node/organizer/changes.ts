@@ -8,7 +8,9 @@ import type { Language, Manifest } from "../../../protocol/model/index.ts";
 import type { Contest } from "../../../problems/packages/index.ts";
 import { planPackageBundle } from "../../../problems/packages/bundle/index.ts";
 import type { PackedContest } from "./contest-source.ts";
+import type { AppliedPackage } from "./swapping.ts";
 import { fieldOf, manifestSettings } from "./manifest-settings.ts";
+import { withSignedIds } from "../../../protocol/model/swapped-problems.ts";
 
 export interface ContestChange {
   /** As in contest.yaml; for a problem `A sum: time limit`. */
@@ -23,6 +25,7 @@ export interface ComparedContest {
   readonly manifest: Manifest;
   /** The packages' fingerprints by short name, from when the contest was created. Absent if they were not stored. */
   readonly files: Readonly<Record<string, string>>;
+  readonly replaced?: Readonly<Record<string, AppliedPackage>> | undefined;
   readonly contest: Contest | PackedContest;
   /** The languages that the judge supports. */
   readonly languages: readonly Language[];
@@ -39,7 +42,8 @@ const NOT_SET = "not set";
 
 /** The manifest's settings in the order of contest.yaml, then those of the problems. */
 export async function changesSince(compared: ComparedContest): Promise<readonly ContestChange[]> {
-  const { manifest, contest } = compared;
+  const { manifest, contest: read, replaced = {} } = compared;
+  const contest = "entries" in read ? read : { ...read, problems: withSignedIds(read.problems, manifest.problems) };
   const settings = [...manifestChanges(compared), ...problemSettingChanges(compared)];
   const now = "entries" in contest ? contest.entries : contest.problems;
   settings.push(...changed("problems", listed(manifest.problems), listed(now)));
@@ -48,8 +52,10 @@ export async function changesSince(compared: ComparedContest): Promise<readonly 
     const found = now.find((each) => each.id === id);
     if (found === undefined) continue;
     const of = (what: string): string => `${label} ${id}: ${what}`;
-    if (entry.sealedTitle === undefined) settings.push(...changed(of("name"), name, found.name.slice(0, 200)));
-    const known = compared.files[id] ?? ("entries" in contest ? entry.package : undefined);
+    const applied = Object.hasOwn(replaced, id) ? replaced[id] : undefined;
+    if (entry.sealedTitle === undefined)
+      settings.push(...changed(of("name"), applied?.name ?? name, found.name.slice(0, 200)));
+    const known = applied?.fingerprint ?? compared.files[id] ?? ("entries" in contest ? entry.package : undefined);
     if (known === undefined || known === null || files[id] === known) continue;
     const remedy = `dikast contest replace ${label} DIR while it runs, then dikast rejudge --problem ${label}`;
     settings.push({ setting: of("files"), before: "as sealed", after: "changed", remedy });

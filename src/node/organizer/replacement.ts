@@ -1,9 +1,10 @@
-/** Replaces a problem's test data during a contest by sealing a fixed package. */
+/** Replaces a problem by sealing a corrected package, or a different one. */
 import { randomBytes } from "node:crypto";
+import { realpath } from "node:fs/promises";
 import path from "node:path";
-import { isFolder } from "../../../system/files/index.ts";
+import { ifUnreadable, isFolder } from "../../../system/files/index.ts";
 import { codec, fromHex, type Hash, manifest, MANIFEST_BYTES_MAX, toHex } from "../../../protocol/model/index.ts";
-import { type ContestProblem, readContest, withFeedback } from "../../../problems/packages/index.ts";
+import { type Contest, type ContestProblem, readContest, withFeedback } from "../../../problems/packages/index.ts";
 import { BundleFiles } from "../bundles/index.ts";
 import { packContestProblem } from "../packing/index.ts";
 import { requireDockerProblem } from "./docker-problems.ts";
@@ -16,9 +17,17 @@ import { revisedKeyOf, statementKeyOf } from "../../../protocol/model/secrecy.ts
 import type { Manifest, ProblemEntry } from "../../../protocol/model/messages/manifest.ts";
 import { PLAIN_JAVASCRIPT_TIME_FACTOR, type Problem } from "../../../protocol/model/problem.ts";
 import { supports } from "../../../protocol/model/protocol-versions.ts";
+import { planPackageBundle } from "../../../problems/packages/bundle/index.ts";
+import { openTitle } from "../../../protocol/model/hidden-titles.ts";
+import { contestsIn, type KnownContest, rootOf } from "../config/index.ts";
+import { checkSameKind, packageFor, REPLACED_FILE } from "./swapping.ts";
 
 export interface Replacement {
   readonly label: string;
+  /** Present if the title changes. */
+  readonly newTitle: string | undefined;
+  /** Call it once the command has been accepted. */
+  readonly remember: () => Promise<void>;
   /** The admin command that applies it to the contest. */
   readonly wish: {
     readonly type: "replace";
@@ -43,19 +52,32 @@ export async function replacementOf(
   dataDirectory?: string,
   /** True before the start, when the command must not give the problem away. */
   isBeforeStart = false,
+  /** Measures the time limit of a different problem whose package states none. */
+  measure?: (contest: Contest, isDeterministic: boolean) => Promise<Contest>,
 ): Promise<Replacement> {
   const key = toHex(new Uint8Array(randomBytes(32)));
   const organized = dataDirectory === undefined ? undefined : await loadOrganized(dataDirectory);
   const running = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
-  const found = await problemIn(directory, named, running);
+  const folder = await contestIn(directory, running);
+  const found = packageFor(named, folder, running?.problems);
   if (running?.deterministic === false) requireDockerProblem(found.package.problem);
-  const problem = withTimeLimit(
-    withFeedback(found, running?.rules.feedback),
-    running?.problems.find(({ id }) => id === found.id)?.expectedCostMs,
-  );
-  const entry = running?.problems.find(({ id }) => id === problem.id) ?? { rootKeyHash: undefined };
+  const before = running?.problems.find(({ id }) => id === found.id);
+  const entry = before ?? { rootKeyHash: undefined };
   const hasSecrets = entry.rootKeyHash !== undefined;
-  const firstKey = organized?.problemKeys.find((each) => each.problem === problem.id)?.key;
+  const firstKey = organized?.problemKeys.find((each) => each.problem === found.id)?.key;
+  const signedName = (before && firstKey && openTitle(before, statementKeyOf(firstKey, before))) ?? before?.name;
+  const isSwap = found.package.problem.id !== found.id;
+  if (isSwap && dataDirectory !== undefined) await refuseOtherRound(folder, dataDirectory);
+  // A package that is given alone does not know the title that contest.yaml gave it.
+  const keepsName = !isSwap && found.package.directory === folder.directory;
+  const name = (keepsName ? signedName : undefined) ?? found.name.slice(0, 200);
+  const newTitle = name === signedName ? undefined : name;
+  const measured =
+    isSwap || (isBeforeStart && newTitle !== undefined)
+      ? await measure?.({ ...folder, problems: [found] }, running?.deterministic !== false)
+      : undefined;
+  const limitMs = measured?.problems[0]?.package.problem.limits.timeMs ?? (isSwap ? undefined : before?.expectedCostMs);
+  const problem = withTimeLimit(withFeedback(found, running?.rules.feedback), limitMs);
   const root = hasSecrets ? firstKey : undefined;
   const isEarly = isBeforeStart && supports(running ?? {}, "facts");
   if (root === undefined && problem.finalTests !== undefined)
@@ -63,7 +85,6 @@ export async function replacementOf(
       "DIKAST_CONTEST_INVALID",
       `${problem.label} started without final tests, so it cannot get any now`,
     );
-  const before = running?.problems.find(({ id }) => id === problem.id);
   const { function: task, ignoresPrompts } = problem.package.problem;
   const original =
     (task ?? ignoresPrompts) && dataDirectory !== undefined
@@ -72,15 +93,18 @@ export async function replacementOf(
   const kept = withKeptGraders(problem, original, running === undefined || supports(running, "declaredFunctions"));
   // The running contest's level applies, even if the folder now has another.
   const statementKey = revisedKeyOf(running ?? {}, fromHex(key), firstKey && statementKeyOf(firstKey, entry), isEarly);
-  if (statementKey === undefined) throw new OrganizerError("DIKAST_FAILURE", "this machine lacks the problem's key");
+  if (statementKey === undefined)
+    throw new OrganizerError("DIKAST_NO_CONTEST", "this machine lacks the problem's key; use the organizer's machine");
+  const titled = { ...kept.package.problem, id: kept.id, ...(newTitle !== undefined && { newTitle }) };
   const options = { evaluators: running?.evaluators, statementKey };
-  const packed = await packContestProblem(kept, root ?? statementKey, files, options);
+  const packed = await packContestProblem(
+    { ...kept, package: { ...kept.package, problem: titled } },
+    root ?? statementKey,
+    files,
+    options,
+  );
   const { id, sealedBundle, package: content, secretTests, finalTests } = packed;
-  if (before !== undefined && kindOf(before) !== kindOf(packed))
-    throw new OrganizerError(
-      "DIKAST_CONTEST_INVALID",
-      `${problem.label} must keep its kind: whether it is output-only, with how many tests in each group, and its "optimization"`,
-    );
+  if (before !== undefined) checkSameKind(before, packed, isSwap || newTitle !== undefined);
   if (sealedBundle === null) throw new OrganizerError("DIKAST_FAILURE", "the package could not be sealed");
   const wish = {
     type: "replace",
@@ -93,7 +117,12 @@ export async function replacementOf(
     ...(secretTests && { secretTests }),
     ...(finalTests && { finalTests }),
   } as const;
-  return { label: problem.label, wish };
+  const { contentHash: fingerprint } = await planPackageBundle(found.package.directory);
+  const remember = async (): Promise<void> => {
+    if (dataDirectory === undefined) return;
+    await REPLACED_FILE.write(dataDirectory, { ...REPLACED_FILE.read(dataDirectory), [id]: { name, fingerprint } });
+  };
+  return { label: problem.label, newTitle, remember, wish };
 }
 
 /** Undefined if it cannot be read: replacing a problem is also the way to repair its bundle. */
@@ -108,9 +137,25 @@ async function originalOf(
   return await readSealedProblem(chunks, statementKeyOf(root, entry), dataDirectory).catch(() => undefined);
 }
 
-/** The manifest says how the scoreboard reads a problem's verdicts, and it cannot change. */
-function kindOf({ outputOnly, optimization }: ProblemEntry): string {
-  return JSON.stringify([outputOnly?.groups, optimization]);
+/** A slip of one digit would otherwise publish a problem of next week's round. */
+async function refuseOtherRound({ directory }: Contest, dataDirectory: string): Promise<void> {
+  const owners = await contestsFrom(rootOf(dataDirectory), directory);
+  if (owners.length === 0 || owners.some((each) => each.directory === dataDirectory)) return;
+  throw new OrganizerError(
+    "DIKAST_CONTEST_INVALID",
+    `${directory} is the folder of another contest; to take one of its problems, give that package's own folder`,
+  );
+}
+
+/** The contests of a data directory that were created from this folder. */
+export async function contestsFrom(root: string, folder: string): Promise<readonly KnownContest[]> {
+  const all = contestsIn(root);
+  const [wanted, ...sources] = await Promise.all(
+    [folder, ...all.map(({ source }) => source)].map(
+      async (each) => each && (await realpath(each).catch(ifUnreadable(each))),
+    ),
+  );
+  return all.filter((_, index) => sources[index] === wanted);
 }
 
 /** A running contest keeps the default time factors that it started with. */
@@ -120,13 +165,10 @@ function factorsOf(running: Manifest | undefined): Parameters<typeof readContest
   return supports(running, "nodePrices") ? {} : { javascriptFactor: PLAIN_JAVASCRIPT_TIME_FACTOR };
 }
 
-async function problemIn(directory: string, named: string, running: Manifest | undefined): Promise<ContestProblem> {
+async function contestIn(directory: string, running: Manifest | undefined): Promise<Contest> {
   if (!(await isFolder(directory)))
     throw new OrganizerError("DIKAST_NO_CONTEST", `the folder ${directory} does not exist`);
-  const { problems } = await readContest(path.resolve(directory), factorsOf(running));
-  const found = problems.find(({ id, label }) => id === named || label.toLowerCase() === named.toLowerCase());
-  if (found === undefined) throw new OrganizerError("DIKAST_NOT_FOUND", `there is no problem ${named} in ${directory}`);
-  return found;
+  return await readContest(path.resolve(directory), factorsOf(running));
 }
 
 /**
@@ -139,7 +181,7 @@ function withTimeLimit(found: ContestProblem, measuredMs: number | undefined): C
   if (measuredMs === undefined)
     throw new OrganizerError(
       "DIKAST_NO_TIME_LIMIT",
-      "this machine does not know the measured time limit; state it in problem.yaml (limits: time_limit)",
+      `${problem.id} has no time limit, and none has been measured; state it in problem.yaml (limits: time_limit)`,
     );
   const limited = { ...problem, limits: { ...problem.limits, timeMs: measuredMs } };
   return { ...found, package: { ...found.package, timeLimitSource: "package", problem: limited } };

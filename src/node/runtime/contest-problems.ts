@@ -1,6 +1,6 @@
 /** Applies the manifest's and the organizers' decisions about problems to this node's library. */
 import type { Sandbox } from "../../../sandbox/index.ts";
-import { earlyBundlesOf, lockedBundlesOf, type Notice } from "../../../sessions/index.ts";
+import { earlyBundlesOf, lockedBundlesOf, type Notice, unloggedRevisionsOf } from "../../../sessions/index.ts";
 import { fromHex } from "../../../protocol/model/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { Store } from "../store/index.ts";
@@ -8,9 +8,9 @@ import { lockedName, revisionName } from "./judging.ts";
 import type { Logger } from "./logging.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { ValidatorWarmup } from "./validator-warmup.ts";
-import type { ProblemLibrary } from "./problem-library.ts";
+import type { ProblemLibrary, ProblemStatus } from "./problem-library.ts";
 import type { ProblemView } from "./problem-text.ts";
-import { bundlesOfProblem, isSecretLevel, statementKeyOf } from "../../../protocol/model/secrecy.ts";
+import { bundlesOfProblem, isSecretLevel, revisedKeyOf, statementKeyOf } from "../../../protocol/model/secrecy.ts";
 import { openTitle } from "../../../protocol/model/hidden-titles.ts";
 
 export type ReplacedNotice = Extract<Notice, { readonly type: "problem-replaced" }>;
@@ -36,11 +36,21 @@ export interface ContestProblemsOptions {
 
 /** A node compiles validators after this long without evaluations. */
 const QUIET_MS = 3_000;
+/** How long a node that has missed the start waits for any sign of a log, and for the rest of a log that exists. */
+const NO_LOG_MS = 10_000;
+const CATCH_UP_MS_MAX = 60_000;
+const CATCH_UP_POLL_MS = 100;
 
 export class ContestProblems {
   readonly #options: ContestProblemsOptions;
   readonly #warmup: ValidatorWarmup | null;
   readonly #titles = new Map<string, string>();
+  /** These stay open while a replacement arrives, so that contestants keep their editor and can submit. */
+  readonly #shown = new Set<string>();
+  /** The statements' keys, once this node knows which revisions they are for. */
+  #keys: ReadonlyMap<string, Uint8Array> | undefined;
+  #awaitedStart = false;
+  #catchUpTimer: NodeJS.Timeout | undefined;
 
   constructor(options: ContestProblemsOptions) {
     this.#options = options;
@@ -65,13 +75,14 @@ export class ContestProblems {
     const known = new Map(this.#options.library.status().map((status) => [status.problem, status]));
     const titles = this.titles();
     return this.#entries().map(({ id, label, name, balloon }) => {
-      const status = known.get(id);
+      const status = known.get(this.#catchUpTimer === undefined ? this.#options.library.latest(id) : id);
+      if (status?.state === "open") this.#shown.add(id);
       return {
         id,
         label,
         name: titles.get(label) ?? name,
         ...(balloon === undefined ? {} : { balloon }),
-        state: status?.state ?? "wanted",
+        state: this.#shown.has(id) ? "open" : (status?.state ?? "wanted"),
         chunksDone: status?.chunksDone ?? 0,
         chunksTotal: status?.chunksTotal ?? 0,
         fault: status?.fault ?? null,
@@ -79,8 +90,26 @@ export class ContestProblems {
     });
   }
 
-  /** An exam's titles by label. Only an organizer's machine can read them, and it tells no one before the start. */
+  /** Users know a problem by its short name, and see the progress of its newest revision only. */
+  asShown(status: ProblemStatus): ProblemStatus {
+    const view = this.views().find(({ id }) => id === status.problem.split("@")[0]);
+    if (view === undefined) return status;
+    const { id: problem, state, chunksDone, chunksTotal, fault } = view;
+    return { problem, state, chunksDone, chunksTotal, fault };
+  }
+
+  /** The titles that differ from the manifest's, by label. */
   titles(): ReadonlyMap<string, string> {
+    const titles = new Map(this.#examTitles());
+    for (const { id, label } of this.#entries()) {
+      const title = this.#options.library.newTitleOf(id);
+      if (title !== undefined) titles.set(label, title);
+    }
+    return titles;
+  }
+
+  /** An exam's titles by label. Only an organizer's machine can read them, and it tells no one before the start. */
+  #examTitles(): ReadonlyMap<string, string> {
     const { live, now } = this.#options.machine.participant;
     if (this.#titles.size > 0 || live === null || now < live.basis.startsAt) return this.#titles;
     for (const entry of this.#entries().filter(({ sealedTitle }) => sealedTitle !== undefined)) {
@@ -108,6 +137,7 @@ export class ContestProblems {
     this.unlock();
     // A problem that was replaced before the start is downloaded early too, and opened with the others.
     void this.#options.library.keep(earlyBundlesOf(this.#options.machine.participant), 0);
+    this.#openEarlyRevisions();
   }
 
   /** Fetches the locked bundles, and opens those whose key this node has by now. */
@@ -147,21 +177,61 @@ export class ContestProblems {
   }
 
   /** Judging with it waits until its bundle is here. */
-  replace({ problem, revision, sealedBundle, package: content, key }: ReplacedNotice): void {
-    const { library } = this.#options;
-    const name = revisionName(problem, revision);
-    library.expect([{ problem: name, bundle: sealedBundle, content }]);
-    library.release(name, fromHex(key));
+  replace({ problem, revision, sealedBundle, package: content, key, isEarly }: ReplacedNotice): void {
+    const { library, machine } = this.#options;
+    const isSuperseded = isEarly === true && unloggedRevisionsOf(machine.participant).has(problem);
+    const entry = { problem: revisionName(problem, revision), bundle: sealedBundle, content };
+    library.revise(entry, fromHex(key), isSuperseded ? undefined : problem);
   }
 
-  release(released: readonly ReleasedKey[]): void {
+  /** The log has the replacements from before the start only some seconds after it. */
+  #openEarlyRevisions(): void {
+    const { library, machine } = this.#options;
+    for (const [problem, revision] of unloggedRevisionsOf(machine.participant)) {
+      const { sealedBundle: bundle, package: content, key: signed } = revision;
+      const key = signed && revisedKeyOf(machine.manifest() ?? {}, signed, this.#keys?.get(problem), true);
+      if (bundle !== null && key != null)
+        library.revise({ problem: `${problem}@early`, bundle, content }, key, problem);
+    }
+  }
+
+  /** A node that has the member list before the start was in touch in time to hear of every early replacement. */
+  noteMemberList(): void {
+    const { live, now } = this.#options.machine.participant;
+    if (live !== null && now < live.basis.startsAt) this.#awaitedStart = true;
+  }
+
+  /**
+   * Suppose that Ann registers on Monday, a problem is swapped on Thursday, and she returns a minute after the start.
+   * The keys reach her before the log does, and would open Monday's problem.
+   */
+  #mayLackRevisions(waitedMs: number): boolean {
+    const { machine } = this.#options;
+    if (this.#awaitedStart || machine.sage() !== null) return false;
+    const { live } = machine.participant;
+    const head = live?.chain.committed.head.index ?? -1;
+    if (live !== null && live.catchUp.target > head) return waitedMs < CATCH_UP_MS_MAX;
+    return head < 0 && waitedMs < NO_LOG_MS;
+  }
+
+  release(released: readonly ReleasedKey[], waitedMs = 0): void {
     const { library, keys, logger } = this.#options;
-    for (const { problem, key } of released) library.release(problem, fromHex(key));
+    clearTimeout(this.#catchUpTimer);
+    this.#catchUpTimer = undefined;
+    // After a restart, the library already has the stored keys.
+    if (!released.every(({ problem }) => library.hasKey(problem)) && this.#mayLackRevisions(waitedMs)) {
+      this.#catchUpTimer = setTimeout(() => this.release(released, waitedMs + CATCH_UP_POLL_MS), CATCH_UP_POLL_MS);
+      return;
+    }
+    this.#keys = new Map(released.map(({ problem, key }) => [problem, fromHex(key)]));
+    this.#openEarlyRevisions();
+    for (const [problem, key] of this.#keys) library.release(problem, key);
     const writes = released.map(({ problem, key }) => ({ key: problem, value: fromHex(key) }));
     keys.write(writes).catch((error: unknown) => logger.error({ err: error }, "keys not stored"));
   }
 
   async stop(): Promise<void> {
+    clearTimeout(this.#catchUpTimer);
     await this.#warmup?.stop();
   }
 

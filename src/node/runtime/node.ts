@@ -315,7 +315,7 @@ export class RunningNode {
 
   /** Puts the names of a class in place of the log's pseudonyms. */
   named<T>(value: T): T {
-    return withTitles(this.organizing.classLink.named(value), this.#problems.titles());
+    return withTitles(this.organizing.classLink.named(value), this.#problems.titles(), this.manifest()?.problems);
   }
 
   /** Set if this node is, or has been, a sage. */
@@ -502,7 +502,7 @@ export class RunningNode {
 
   /** Receives the library's progress. */
   problemChanged(status: ProblemStatus): void {
-    if (!status.problem.startsWith("#")) this.emit({ type: "problem-changed", ...status });
+    if (!status.problem.startsWith("#")) this.emit({ type: "problem-changed", ...this.#problems.asShown(status) });
     if (status.state === "open") this.#problems.opened(status.problem);
   }
 
@@ -595,6 +595,7 @@ export class RunningNode {
       this.#problems.expect();
       this.#packs.expect();
     }
+    if (notice.type === "roster") this.#problems.noteMemberList();
     if (notice.type === "registration-rejected")
       this.#rejection = (notice as { readonly reason?: string }).reason ?? "";
     if (notice.type === "leader-elected" && "scope" in notice && notice.scope === "central") this.library.settled();

@@ -8,7 +8,7 @@ import { type RunKit, runKitOf, toolchainFor } from "./browser-runs.ts";
 import type { ContestProblems } from "./contest-problems.ts";
 import { lockedName, revisionName } from "./judging.ts";
 import type { ProblemInUse, ProblemLibrary } from "./problem-library.ts";
-import { openProblem, type ProblemText, readProblemText } from "./problem-text.ts";
+import { openProblem, type ProblemText, readProblemText, StatementError } from "./problem-text.ts";
 import { type TestRunHooks, type TestRunRequest, testRun } from "../test-runs/index.ts";
 
 const COUNT_MS_MAX = 5_000;
@@ -55,7 +55,12 @@ export class ProblemAccess {
     const view = openProblem(this.#problems.views(), this.#problems.named(text) ?? text);
     // After a replacement, the statement comes from the new package.
     const revision = this.#library.latest(view.id);
-    return { ...(await readProblemText(this.#library, [{ ...view, id: revision }], revision)), id: view.id };
+    const read = await readProblemText(this.#library, [{ ...view, id: revision }], revision).catch((error: unknown) => {
+      if (revision === view.id || (error as Error).name !== "TimeoutError") throw error;
+      const reason = `problem ${view.label} has been corrected, and its new version is still being downloaded`;
+      throw new StatementError("DIKAST_PROBLEM_SEALED", reason);
+    });
+    return { ...read, id: view.id, name: this.#library.newTitleOf(view.id) ?? read.name };
   }
 
   /** Counts the latest tests. `secretTests` names their bundle if they are secret. @throws if they are not here */

@@ -81,6 +81,7 @@ interface Entry extends LibraryEntry {
   chunksTotal: number;
   fault: string | null;
   notifiedMs: number;
+  newTitle?: string | undefined;
   /** Set while it is unpacked on disk, with its size and its number of users. */
   unpacked: Unpacked | null;
   users: number;
@@ -93,6 +94,9 @@ interface Entry extends LibraryEntry {
 export class ProblemLibrary {
   #options: ProblemLibraryOptions;
   readonly #entries = new Map<string, Entry>();
+  /** A revision is known by its bundle before the log gives it a number. Both names mean one entry. */
+  readonly #aliases = new Map<string, string>();
+  readonly #latest = new Map<string, string>();
   readonly #keys = new Map<string, Uint8Array>();
   readonly #pauses = new Pauses();
   readonly #kept: KeptBundles;
@@ -133,6 +137,10 @@ export class ProblemLibrary {
     this.#pauses.endAll();
   }
 
+  hasKey(problem: string): boolean {
+    return this.#keys.has(problem);
+  }
+
   /** A new peer may be able to serve a stalled fetch. */
   peerConnected(): void {
     this.#pauses.endAll();
@@ -146,13 +154,28 @@ export class ProblemLibrary {
 
   /** Problems whose content is readable here. */
   get openCount(): number {
-    return [...this.#entries.values()].filter(({ state, isLocked }) => state === "open" && isLocked !== true).length;
+    const problems = [...this.#entries.values()].filter(({ problem, isLocked }) => !isLocked && !problem.includes("@"));
+    return problems.filter(({ problem }) => this.#entries.get(this.latest(problem))?.state === "open").length;
   }
 
-  /** The name of the problem's newest revision that is open here. Contestants read and test against that one. */
+  /** Adds a revision. `supersedes` is the problem's short name, unless a newer revision is already known. */
+  revise(revision: LibraryEntry, key: Uint8Array, supersedes: string | undefined): void {
+    const same = [...this.#entries.values()].find(({ bundle }) => bundle === revision.bundle);
+    const name = same?.problem ?? `${revision.problem}-${revision.bundle}`;
+    this.#aliases.set(revision.problem, name);
+    if (supersedes !== undefined) this.#latest.set(supersedes, name);
+    this.expect([{ ...revision, problem: name }]);
+    if (!this.#keys.has(name)) this.release(name, key);
+  }
+
+  /** The name of the problem's newest revision, which may not be open yet. Contestants read and test against it. */
   latest(problem: string): string {
-    const revisions = [...this.#entries.values()].filter((each) => each.problem.startsWith(`${problem}@`));
-    return revisions.findLast(({ state }) => state === "open")?.problem ?? problem;
+    return this.#latest.get(problem) ?? problem;
+  }
+
+  /** Undefined unless the newest revision has been opened, and has another title than the manifest. */
+  newTitleOf(problem: string): string | undefined {
+    return this.#entries.get(this.latest(problem))?.newTitle;
   }
 
   /** In the order of the manifest. */
@@ -162,7 +185,7 @@ export class ProblemLibrary {
 
   /** Waits until the problem is here and open. @throws when the signal fires or the problem is none of the contest. */
   async use(problem: string, signal: AbortSignal, waitMs?: number): Promise<VerifiableProblem> {
-    const entry = this.#entries.get(problem);
+    const entry = this.#entries.get(this.#aliases.get(problem) ?? problem);
     if (entry === undefined) throw new Error(`the problem ${problem} is not known at this node`);
     entry.users += 1;
     this.#pauses.endAll();
@@ -237,6 +260,7 @@ export class ProblemLibrary {
       this.#options.onDamage?.({ type: "tests", bundle, problem: entry.unpacked.problem.id, ...entry.damage });
       entry.damage = null;
     }
+    entry.newTitle = entry.unpacked.problem.newTitle;
     const wasOpen = entry.state === "open";
     this.#change(entry, { state: "open", fault: null });
     if (!wasOpen) {

@@ -99,6 +99,7 @@ export class NodeBackend implements ToolsBackend {
     this.#readAppearance();
     return {
       limits: this.#limits,
+      titles: new Map(this.#node.problems().map(({ id, name }) => [id, name])),
       testCounts: this.#testCounts,
       costPerVirtualMs: this.#node.profile.costPerVirtualMs,
       testsOf: (submission) => testsOf(this.#node.state, submission),

@@ -1,0 +1,16 @@
+/** A problem that was swapped keeps the short name in the manifest, although its package now has another. */
+
+interface Labelled {
+  readonly id: string;
+  readonly label: string;
+}
+
+/** A folder's problems under the short names that the contest knows them by. A new one takes its letter's place. */
+export function withSignedIds<T extends Labelled>(folder: readonly T[], signed: readonly Labelled[]): readonly T[] {
+  const vacant = signed.filter(({ id }) => !folder.some((each) => each.id === id));
+  return folder.map((problem) => {
+    const isNew = !signed.some(({ id }) => id === problem.id);
+    const place = isNew ? vacant.find(({ label }) => label === problem.label) : undefined;
+    return place === undefined ? problem : { ...problem, id: place.id };
+  });
+}
