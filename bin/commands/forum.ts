@@ -3,13 +3,14 @@ import { readFile } from "node:fs/promises";
 import process from "node:process";
 import { type Command, Option } from "commander";
 import { decodeText } from "../../protocol/model/text.ts";
-import { statOf } from "../../system/files/index.ts";
+import { isFolder, statOf } from "../../system/files/index.ts";
 import { withApi } from "../support/api.ts";
 import { forumText } from "../support/forum-text.ts";
-import { type SharedOptions, withSharedOptions } from "../support/options.ts";
+import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, EXIT_FAILURE, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
 import { registerOwnerCommands } from "./forum/owner.ts";
 import { registerServe } from "./forum/serve.ts";
+import { contestsNamed } from "../../src/node/config/index.ts";
 
 /** Far more than the longest description in any encoding. */
 const FILE_BYTES_MAX = 64 * 1024;
@@ -36,7 +37,10 @@ export function registerForum(program: Command): void {
 The entry is public. It contains the invite, the problems' names, the number registered and, once they are final, the
 first hundred rows of the results. Whichever machine is in charge keeps it current.
 
-Example:
+To announce a round that has no problems yet, give its folder to --contest. The entry opens for registration when you host it.
+
+Examples:
+  dikast forum post https://forum.example.org --contest round-3
   dikast forum post https://forum.example.org --description "Five problems for beginners"
 `,
     )
@@ -56,6 +60,9 @@ async function post(given: string | undefined, options: PostOptions): Promise<vo
     ...(description !== undefined && { description }),
     ...(organizer !== undefined && { organizer }),
   };
+  const { contest } = options;
+  if (contest !== undefined && contestsNamed(rootDirectory(options), contest).length === 0 && (await isFolder(contest)))
+    return await (await import("./forum/announce.ts")).announce(contest, request, options);
   const reply = await withApi(options, async (api) => await api.call("post-to-forum", request));
   if (reply.fault !== null) process.exitCode = EXIT_FAILURE;
   if (options.json === true) printJson(reply);

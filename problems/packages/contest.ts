@@ -119,10 +119,15 @@ export async function readContest(
   });
 }
 
+/** Reads contest.yaml alone, so the folder needs no problems yet. @throws ContestError */
+export async function readContestSettings(root: string): Promise<ReturnType<typeof readContestYaml>> {
+  const settings = await readContestFile(root, "contest", ignore);
+  return settings === undefined ? NO_SETTINGS : readContestYaml(settings.text, settings.file, badValue, ignore);
+}
+
 /** The ids that the folder's settings list. Undefined if they list none, and so include every package. */
 export async function listedProblems(root: string): Promise<readonly string[] | undefined> {
-  const settings = await readContestFile(root, "contest", ignore);
-  const yaml = settings === undefined ? NO_SETTINGS : readContestYaml(settings.text, settings.file, badValue, ignore);
+  const yaml = await readContestSettings(root);
   return (await readEntries(root, yaml.problems, ignore))?.map(({ id }) => id);
 }
 

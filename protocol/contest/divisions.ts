@@ -7,6 +7,18 @@ export function divisionsOf({ rows }: Pick<Board, "rows">): readonly (string | u
   return [...new Set(rows.filter(({ unofficial }) => !unofficial).map(({ division }) => division))];
 }
 
+/** Each division has its own ranks, so its rows stand under a heading. That is null if there is only one. */
+export function sectionsOf<Row extends { readonly division?: string | undefined }>(
+  rows: readonly Row[],
+  unnamed = "No division",
+): readonly { readonly heading: string | null; readonly rows: readonly Row[] }[] {
+  const divisions = [...new Set(rows.map(({ division }) => division))];
+  return divisions.map((division) => ({
+    heading: divisions.length === 1 ? null : (division ?? unnamed),
+    rows: rows.filter((row) => row.division === division),
+  }));
+}
+
 export function boardOfDivision(board: Board, division: string | undefined): Board {
   return { ...board, rows: board.rows.filter((row) => row.division === division) };
 }

@@ -17,7 +17,14 @@ export {
 export { type Award, awardsOf, type Medal, type MedalCounts, type Medals, medalsIn } from "./awards.ts";
 export { type Balloon, balloonsIn } from "./balloons.ts";
 export { countedSubmissions } from "./counted.ts";
-export { boardOfDivision, divisionNamed, divisionsOf, rankedTogether, unknownDivisionText } from "./divisions.ts";
+export {
+  boardOfDivision,
+  divisionNamed,
+  divisionsOf,
+  rankedTogether,
+  sectionsOf,
+  unknownDivisionText,
+} from "./divisions.ts";
 export { formatAdjustment, formatPenalty } from "./row-text.ts";
 export { roundedPoints } from "./precision.ts";
 export type { Board, BoardCell, BoardRow } from "./board.ts";

@@ -16,6 +16,7 @@ export interface RequestOptions {
   readonly body?: string | undefined;
   /** For a device on the local network: no proxy and no redirects, and its HTTP may be sloppy. */
   readonly isDevice?: boolean;
+  readonly onRedirect?: (address: string) => void;
 }
 
 /** The caller must read the response to its end, or destroy it. */
@@ -30,6 +31,7 @@ export async function request(address: string | URL, options: RequestOptions): P
     if (!follows || statusCode < 300 || statusCode >= 400 || headers.location === undefined) return response;
     response.destroy();
     url = URL.parse(headers.location, url.href);
+    if (url !== null) options.onRedirect?.(url.href);
   }
   throw new Error("too many redirects");
 }

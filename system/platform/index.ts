@@ -31,3 +31,4 @@ export { type ProcessTree, processTree } from "./process-tree.ts";
 export { copiesKeepBirthTime } from "./birth-times.ts";
 export { isForbiddenName } from "./file-names.ts";
 export { handOverLimitMs } from "./closing.ts";
+export { formatTime, formatTimeOfDay } from "./local-time.ts";

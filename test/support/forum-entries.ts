@@ -16,7 +16,7 @@ export function roundNamed(name, fields = {}) {
   const manifest = signManifest(ORGANIZER, { ...plainManifest(ORGANIZER.id), name, sages, ...fields });
   const contest = contestIdOf(manifest);
   let at = Date.now();
-  const entry = ({ signer = ORGANIZER, startsAt = null, authorities = [], ...more } = {}) => {
+  const entry = ({ signer = ORGANIZER, startsAt = null, authorities = [], opening, ...more } = {}) => {
     const invite = formatInvite({
       contest,
       sages: [{ id: signer.id, addresses: ADDRESSES }],
@@ -26,7 +26,7 @@ export function roundNamed(name, fields = {}) {
     at += 1;
     const usual = { description: "", organizer: "Olga", durationMs: 7_200_000, registered: 0, guestsUrl: null };
     const details = { ...usual, results: null, at, ...more };
-    const signed = signEntry(signer, fastVerifier, { manifest, invite, startsAt, authorities, details });
+    const signed = signEntry(signer, fastVerifier, { manifest, invite, startsAt, authorities, details, opening });
     assert.ok(typeof signed !== "string", signed);
     return signed;
   };

@@ -105,12 +105,16 @@ async function list(folder: string, { json }: Output): Promise<void> {
   const store = await loadForum(folder);
   const { isOpen, allowed, denied, removed } = store.rules;
   const contests = store.listed().map(({ listed, creator }) => ({ ...listed, creator }));
-  if (json) return printJson({ type: "forum-list", ...store.rules, contests });
+  const announced = store
+    .announced(Date.now())
+    .map(({ id, name, startsAt, creator }) => ({ id, name, startsAt, creator }));
+  if (json) return printJson({ type: "forum-list", ...store.rules, contests, announced });
   const rows = [
     ...(isOpen ? [["allowed", ANYONE]] : []),
     ...Object.entries(allowed).map(([id, note]) => ["allowed", id, printable(note)]),
     ...denied.map((id) => ["denied", id]),
     ...contests.map(({ contest, name, creator }) => ["listed", creator, `${contest.slice(0, 12)} ${printable(name)}`]),
+    ...announced.map(({ id, name, creator }) => ["announced", creator, `${id.slice(0, 12)} ${printable(name)}`]),
     ...removed.map((contest) => ["removed", "", contest.slice(0, 12)]),
   ];
   print(rows.length === 0 ? "this forum has no organizers and no entries yet" : table(rows));
@@ -124,7 +128,10 @@ async function remove(
   const store = await loadForum(folder);
   const all = undo
     ? readRules(folder).removed.map((id) => ({ id, name: id.slice(0, 12) }))
-    : store.listed().map(({ listed }) => ({ id: listed.contest, name: listed.name }));
+    : [
+        ...store.listed().map(({ listed }) => ({ id: listed.contest, name: listed.name })),
+        ...store.announced(Date.now()),
+      ];
   const { id, name } = contestAmong(all, wanted, undo ? "removed contest" : "contest");
   await changeRules(folder, ({ removed }) => ({
     removed: undo ? removed.filter((each) => each !== id) : [...removed, id],
@@ -135,7 +142,7 @@ async function remove(
 
 async function writeSite(folder: string, out: string, { json }: Output): Promise<void> {
   const store = await loadForum(folder);
-  const site = new ForumSite(store.rules.title, store.listed(), Date.now());
+  const site = new ForumSite(store.rules.title, store.listed(), Date.now(), store.announced(Date.now()));
   await mkdir(out, { recursive: true });
   const before = await readdir(out);
   const foreign = before.includes("forum.js") ? undefined : site.names().find((name) => before.includes(name));

@@ -45,7 +45,7 @@ async function serve(folder: string, options: ServeOptions): Promise<void> {
   try {
     const store = await loadForum(folder);
     const seen = new Set(store.listed().map(({ entry }) => entry.contest));
-    const onPosted: ForumOptions["onPosted"] = ({ entry: { contest, name }, creator }) => {
+    const onPosted: ForumOptions["onPosted"] = ({ contest, name, creator }) => {
       if (json) printJson({ type: "posted", contest, name, creator });
       else if (!seen.has(contest)) print(`${creator} has posted ${printable(name)} (${contest.slice(0, 12)})`);
       seen.add(contest);

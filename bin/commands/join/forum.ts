@@ -3,14 +3,16 @@ import process from "node:process";
 import { createInterface } from "node:readline/promises";
 import {
   downloadDirectory,
-  type ListedContest,
+  listAnnouncements,
   listContests,
+  type ListedContest,
   stageOfListed,
 } from "../../../src/node/directory/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
 import { canAsk } from "../../support/confirm.ts";
-import { contestAmong, listedText } from "../../support/listed-contest.ts";
+import { announcedText, contestAmong, listedText } from "../../support/listed-contest.ts";
 import { CommandError, EXIT_USAGE, printable, printJson, printNote } from "../../support/output.ts";
+import { shortNameOf } from "../../../src/node/config/index.ts";
 
 /** Older ones can still be named with --contest. */
 const PAST_SHOWN_MAX = 5;
@@ -20,7 +22,15 @@ export async function inviteFromForum(
   address: string,
   options: { readonly contest?: string; readonly json?: true },
 ): Promise<string> {
-  const { contests, invalid } = listContests(fastVerifier, await downloadDirectory(address), address);
+  const bytes = await downloadDirectory(address);
+  const { contests, invalid } = listContests(fastVerifier, bytes, address);
+  const isWanted = ({ name }: { readonly name: string }): boolean =>
+    shortNameOf(name) === shortNameOf(options.contest ?? "");
+  for (const round of listAnnouncements(fastVerifier, bytes, address)) {
+    if (contests.length === 0 || (options.contest !== undefined && isWanted(round) && !contests.some(isWanted)))
+      throw new CommandError("DIKAST_NO_INVITE", announcedText(round));
+    if (options.contest === undefined) printNote(`${announcedText(round)}\n`);
+  }
   for (const { entry, reason } of invalid) printNote(`entry ${entry} is left out: ${printable(reason)}\n`);
   if (contests.length === 0) throw new CommandError("DIKAST_NO_INVITE", `${address} lists no valid contests`);
   if (options.contest !== undefined) {

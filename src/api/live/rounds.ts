@@ -11,17 +11,16 @@ import type { Context } from "./context.ts";
 export const ROUND_HANDLERS: Handlers<typeof ROUND_OPERATIONS, Context> = {
   forum: ({ node }) => ({ type: "forum", ...posterOf(node).status() }),
   "post-to-forum": async ({ node }, request) => {
+    await posterOf(node).adoptAnnouncement();
     const before = posterOf(node).status();
     const url = (request.url ?? before.url).trim();
-    if (url !== "" && !/^https?:$/.test(URL.parse(url)?.protocol ?? ""))
-      throw malformed(`"${url}" is not a forum's address, such as https://forum.example.org`);
     if (request.url === undefined && url === "") throw malformed("this contest has no forum yet; give its address");
     await node.organizing.introduce();
-    const { DESCRIPTION_CHARACTERS_MAX, ORGANIZER_CHARACTERS_MAX } = await import("../../node/directory/index.ts");
-    const description = bounded("description", request.description ?? before.description, DESCRIPTION_CHARACTERS_MAX);
+    const { checkedPosting } = await import("../../node/directory/index.ts");
+    const description = request.description ?? before.description;
     const name = request.organizer ?? (before.organizer || nameOf(node, node.id));
-    const organizer = bounded("organizer's name", name, ORGANIZER_CHARACTERS_MAX);
-    return { type: "forum", ...(await posterOf(node).change({ url, description, organizer })) };
+    const posting = checkedPosting({ url, description, organizer: name }, malformed);
+    return { type: "forum", ...(await posterOf(node).change(posting)) };
   },
   "directory-entry": ({ node }) => ({ type: "directory-entry", entry: posterOf(node).entry() }),
   successors: async (context) => {
@@ -46,10 +45,4 @@ export const ROUND_HANDLERS: Handlers<typeof ROUND_OPERATIONS, Context> = {
 function posterOf({ forum }: ServiceNode): NonNullable<ServiceNode["forum"]> {
   if (forum === undefined) throw malformed("this node cannot post to a forum");
   return forum;
-}
-
-function bounded(name: string, given: string, charactersMax: number): string {
-  const text = given.replaceAll(/\r\n?/g, "\n").trim().toWellFormed();
-  if (text.length <= charactersMax) return text;
-  throw malformed(`the ${name} has ${text.length} characters, and a forum takes at most ${charactersMax}`);
 }

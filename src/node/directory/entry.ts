@@ -20,11 +20,11 @@ import {
 } from "../../../protocol/model/signing.ts";
 import { parseInvite } from "../config/index.ts";
 import { type Details, details, DETAILS_BYTES_MAX, DETAILS_KIND } from "./details.ts";
+import { announcementOpenedBy } from "./announcement.ts";
+import { base64, messageIn } from "./fields.ts";
 
 const LISTING_KIND = "directory-entry";
 const LISTING_BYTES_MAX = 32 * 1024;
-/** Base64 of the largest manifest, with room for its signature. */
-const FIELD_CHARACTERS_MAX = 400 * 1024;
 /** People paste the invite into a shell, so a stranger's entry must not contain anything that a shell interprets. */
 const INVITE = /^dikast:\/\/[\w:/.%-]+$/;
 const listing = struct({ invite: text(4_000, INVITE), startsAt: nullable(integer(0, INSTANT_MAX)) });
@@ -51,6 +51,8 @@ export interface DirectoryEntry extends Omit<ListedContest, "details"> {
   readonly details?: string;
   /** The chain of authority, each message in base64. Absent if the manifest names the signer. */
   readonly authorities?: readonly string[];
+  /** The creator's signed word that this contest takes the place of an announcement, in base64. */
+  readonly opening?: string;
 }
 
 /** An entry that has passed every check. */
@@ -61,6 +63,8 @@ export interface OpenedEntry {
   /** The key that created the contest. */
   readonly creator: NodeId;
   readonly signer: NodeId;
+  /** The id of the announcement whose place it has taken. */
+  readonly announcedAs: string | undefined;
   readonly isInCharge: (node: NodeId) => boolean;
 }
 
@@ -70,6 +74,7 @@ export interface EntrySource {
   readonly startsAt: number | null;
   readonly details?: Details;
   readonly authorities?: readonly SignedMessage[];
+  readonly opening?: string | undefined;
 }
 
 interface Signed {
@@ -77,6 +82,7 @@ interface Signed {
   readonly signature: SignedMessage;
   readonly details: SignedMessage | undefined;
   readonly authorities: readonly SignedMessage[];
+  readonly opening: unknown;
 }
 
 /** Returns the reason if readers would reject the entry, for example because the key is not an organizer's. */
@@ -86,7 +92,13 @@ export function signEntry(signer: Signer, verifier: Verifier, source: EntrySourc
   const signature = signMessage(signer, contest, LISTING_KIND, encode(listing, { invite, startsAt }));
   const body = source.details && encode(details, { ...source.details, listing: hashOf(signature.body) });
   const signed = body && signMessage(signer, contest, DETAILS_KIND, body);
-  const opened = open(verifier, contest, { manifest, signature, details: signed, authorities });
+  const opened = open(verifier, contest, {
+    manifest,
+    signature,
+    details: signed,
+    authorities,
+    opening: source.opening,
+  });
   return typeof opened === "string" ? opened : opened.entry;
 }
 
@@ -108,7 +120,8 @@ export function openEntry(verifier: Verifier, entry: unknown, known?: DirectoryE
   const chain = fields["authorities"] ?? [];
   if (!Array.isArray(chain) || chain.length > AUTHORITIES_MAX) return "its chain of authority is damaged";
   const authorities = [...(known?.authorities ?? []), ...(chain as unknown[])].flatMap((each) => messageIn(each) ?? []);
-  const opened = open(verifier, contest, { manifest, signature, details: signedDetails, authorities });
+  const opening = known?.opening ?? fields["opening"];
+  const opened = open(verifier, contest, { manifest, signature, details: signedDetails, authorities, opening });
   if (typeof opened === "string") return opened;
   const changed = READABLE.find((key) => fields[key] !== opened.entry[key]);
   return changed === undefined ? opened : `its "${changed}" differs from what the organizer signed`;
@@ -137,13 +150,16 @@ function open(verifier: Verifier, contest: ContestId, signed: Signed): OpenedEnt
   const start = body.startsAt === null ? null : new Date(body.startsAt).toISOString();
   const { name, durationMs, rules } = manifest;
   const readable = { contest, name, start, durationMs, rules: rules.type, invite: body.invite };
+  const announcedAs = announcementOpenedBy(verifier, contest, manifest.organizer, signed.opening);
   return {
+    announcedAs,
     entry: {
       ...readable,
       manifest: base64(signed.manifest),
       signature: base64(signature),
       ...(signed.details && { details: base64(signed.details) }),
       ...(seats.chain.length > 0 && { authorities: seats.chain.map(base64) }),
+      ...(announcedAs !== undefined && { opening: signed.opening as string }),
     },
     listed: more === undefined ? readable : { ...readable, durationMs: more.durationMs, details: more },
     creator: manifest.organizer,
@@ -171,13 +187,4 @@ export function stageOfListed({ start, durationMs, details: more }: ListedContes
   if (more?.results != null) return "past";
   if (start === null || nowMs < Date.parse(start)) return "upcoming";
   return nowMs < Date.parse(start) + durationMs ? "running" : "past";
-}
-
-function messageIn(field: unknown): SignedMessage | undefined {
-  if (typeof field !== "string" || field.length > FIELD_CHARACTERS_MAX) return undefined;
-  return decodeMessage(new Uint8Array(Buffer.from(field, "base64")));
-}
-
-function base64(message: SignedMessage): string {
-  return Buffer.from(encodeMessage(message)).toString("base64");
 }

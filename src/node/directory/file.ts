@@ -2,12 +2,16 @@
 import type { Verifier } from "../../../protocol/model/signing.ts";
 import { decodeText } from "../../../protocol/model/text.ts";
 import { type DirectoryEntry, type ListedContest, verifyEntry } from "./entry.ts";
+import { type Announcement, openAnnouncement } from "./announcement.ts";
 
 const FORMAT = 1;
 /** Ten years of weekly contests. Each entry costs two signature checks. */
 export const DIRECTORY_ENTRIES_MAX = 500;
 /** An entry with a dozen problems takes about 8 KiB. */
 export const DIRECTORY_BYTES_MAX = 8 * 1024 * 1024;
+
+/** Two years of weekly rounds. */
+const ANNOUNCEMENTS_MAX = 100;
 
 export class DirectoryError extends Error {
   override readonly name = "DirectoryError";
@@ -24,6 +28,7 @@ export interface Listing {
 interface Content {
   readonly dikastDirectory: number;
   readonly contests: readonly unknown[];
+  readonly announced?: unknown;
 }
 
 /** `source` names the file in messages. @throws DirectoryError */
@@ -36,6 +41,13 @@ export function listContests(verifier: Verifier, bytes: Uint8Array, source: stri
     else contests.set(listed.contest, listed);
   }
   return { contests: [...contests.values()].sort((a, b) => startOf(b) - startOf(a)), invalid };
+}
+
+/** The rounds of a forum whose registration has not opened yet. @throws DirectoryError */
+export function listAnnouncements(verifier: Verifier, bytes: Uint8Array, source: string): readonly Announcement[] {
+  const { announced } = parse(bytes, source);
+  const entries: readonly unknown[] = Array.isArray(announced) ? announced.slice(0, ANNOUNCEMENTS_MAX) : [];
+  return entries.map((entry) => openAnnouncement(verifier, entry)).filter((each) => typeof each !== "string");
 }
 
 /**
@@ -64,17 +76,18 @@ export function withoutEntry(bytes: Uint8Array, source: string, wanted: string):
 }
 
 /** A file with as many of the entries as every release can read, the first ones first. */
-export function directoryText(entries: readonly DirectoryEntry[]): string {
+export function directoryText(entries: readonly DirectoryEntry[], announcements: readonly Announcement[] = []): string {
   const lines: string[] = [];
+  const announced = JSON.stringify(announcements.slice(0, ANNOUNCEMENTS_MAX).map(({ entry }) => entry));
   // The margin is for the text around the entries.
-  let room = DIRECTORY_BYTES_MAX - 1024;
+  let room = DIRECTORY_BYTES_MAX - 1024 - announced.length;
   for (const entry of entries.slice(0, DIRECTORY_ENTRIES_MAX)) {
     const line = JSON.stringify(entry);
     room -= Buffer.byteLength(line) + 2;
     if (room < 0) break;
     lines.push(line);
   }
-  return `{"dikastDirectory":${FORMAT},"contests":[\n${lines.join(",\n")}\n]}\n`;
+  return `{"dikastDirectory":${FORMAT},"contests":[\n${lines.join(",\n")}\n],"announced":${announced}}\n`;
 }
 
 function parse(bytes: Uint8Array, source: string): Content {

@@ -1,5 +1,12 @@
 /** Contest directories: JSON files that list contests. The web server or forum that hosts one need not be trusted. */
-export { DESCRIPTION_CHARACTERS_MAX, type Details, ORGANIZER_CHARACTERS_MAX } from "./details.ts";
+export {
+  ANNOUNCED_FILE,
+  type Announcement,
+  isAnnouncement,
+  openAnnouncement,
+  signAnnouncement,
+} from "./announcement.ts";
+export { checkedPosting, DESCRIPTION_CHARACTERS_MAX, type Details, ORGANIZER_CHARACTERS_MAX } from "./details.ts";
 export {
   type DirectoryEntry,
   type ListedContest,
@@ -16,6 +23,7 @@ export {
   DirectoryError,
   directoryText,
   type Listing,
+  listAnnouncements,
   listContests,
   withEntry,
   withoutEntry,

@@ -1,6 +1,7 @@
 /** Reads a directory from a disk or a web server, and posts to a forum, within limits of size and time. */
 import { createReadStream } from "node:fs";
 import { reasonOf, request } from "../../../system/http-client/index.ts";
+import { type AnnouncementEntry, isAnnouncement } from "./announcement.ts";
 import type { DirectoryEntry } from "./entry.ts";
 import { DIRECTORY_BYTES_MAX, DirectoryError } from "./file.ts";
 
@@ -32,21 +33,31 @@ export function atForum(address: string, name: string): string {
 
 /** `address` is that of the file, or of a forum. @throws DirectoryError */
 export async function downloadDirectory(address: string, timeoutMs = DOWNLOAD_TIMEOUT_MS): Promise<Uint8Array> {
-  const bytes = await download(address, timeoutMs);
+  let page = address;
+  const bytes = await download(address, timeoutMs, (moved) => (page = moved));
   const isForum = Buffer.from(bytes.subarray(0, 1024)).includes("data-dikast-forum");
-  return isForum && bytes[0] !== OPENING_BRACE ? await download(atForum(address, FORUM_FILE), timeoutMs) : bytes;
+  return isForum && bytes[0] !== OPENING_BRACE ? await download(atForum(page, FORUM_FILE), timeoutMs) : bytes;
 }
 
 const OPENING_BRACE = 0x7b;
 
 /** @throws DirectoryError with the forum's reason */
-export async function postEntry(forum: string, entry: DirectoryEntry, signal: AbortSignal): Promise<void> {
+export async function postEntry(
+  forum: string,
+  entry: DirectoryEntry | AnnouncementEntry,
+  signal: AbortSignal,
+): Promise<void> {
   try {
     const options = { signal, body: JSON.stringify(entry), headers: { "content-type": "application/json" } };
     const response = await request(atForum(forum, FORUM_POSTS), options);
     const reply = replyIn(await readBounded(response, forum));
     if (response.statusCode === 200 && reply?.type === "posted") return;
+    const { location } = response.headers;
+    const moved = location === undefined ? null : URL.parse(location, atForum(forum, FORUM_POSTS));
+    if (moved !== null) throw new Error(`it redirects to ${moved.href.replace(/posts$/, "")}, so post to that address`);
     const message = reply?.error?.message;
+    if (isAnnouncement(entry) && message === "its manifest or signature is missing or damaged")
+      throw new Error("it needs dikast 0.8.0 or later to list a round before registration opens");
     if (typeof message === "string") throw new DirectoryError(`the forum refused the entry: ${message.slice(0, 500)}`);
     throw new Error(`it answered with status ${response.statusCode}, and not as a forum does`);
   } catch (error) {
@@ -64,10 +75,14 @@ function replyIn(
   }
 }
 
-async function download(address: string, timeoutMs: number): Promise<Uint8Array> {
+async function download(
+  address: string,
+  timeoutMs: number,
+  onRedirect = (_moved: string): void => {},
+): Promise<Uint8Array> {
   const signal = AbortSignal.timeout(timeoutMs);
   try {
-    const response = await request(address, { signal });
+    const response = await request(address, { signal, onRedirect });
     if (response.statusCode === 200) return await readBounded(response, address);
     response.destroy();
     throw new Error(`the server answered with status ${response.statusCode}`);

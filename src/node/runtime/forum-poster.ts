@@ -3,19 +3,22 @@
  * keeps posting after a transfer or a recovery.
  */
 import Mutex from "p-mutex";
-import { type Board, formatPenalty } from "../../../protocol/contest/index.ts";
+import { type Board, formatPenalty, sectionsOf } from "../../../protocol/contest/index.ts";
 import { formatPoints } from "../../../protocol/model/format.ts";
-import { protocolOf, type Signer } from "../../../protocol/model/index.ts";
+import { type Hash, protocolOf, type Signer } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { boardOf } from "../../../sessions/index.ts";
-import { formatInvite, type Invite } from "../config/index.ts";
+import { formatInvite, type Invite, membershipIn, rootOf } from "../config/index.ts";
 import type { LwwMap } from "../desk/index.ts";
-import { type Details, RESULT_ROWS_MAX, WEB_ADDRESS } from "../directory/details.ts";
+import { type Details, type Posting, RESULT_ROWS_MAX, WEB_ADDRESS } from "../directory/details.ts";
 import { type DirectoryEntry, type EntrySource, signEntry } from "../directory/entry.ts";
 import { fastVerifier } from "../identity/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
+import { ANNOUNCED_FILE, signOpening } from "../directory/announcement.ts";
 
 const KEYS = { url: "forum/url", description: "forum/description", organizer: "forum/organizer" } as const;
+const NAMES = Object.keys(KEYS) as (keyof Posting)[];
+const OPENING_KEY = "forum/opening";
 const CHECK_MS = 1_000;
 /** A rush of registrations is posted in steps, well within a forum's rate limit. */
 const COUNT_EVERY_MS = 10_000;
@@ -26,9 +29,6 @@ const POST_TIMEOUT_MS = 15_000;
 const LAST_POST_TIMEOUT_MS = 2_000;
 /** A forum that restarts is no reason for a warning. */
 const FAILURES_UNREPORTED = 3;
-
-/** An empty `url` means that the contest is posted nowhere. */
-export type Posting = Readonly<Record<keyof typeof KEYS, string>>;
 
 export interface ForumStatus extends Posting {
   /** When this machine's latest post was accepted. */
@@ -47,6 +47,7 @@ export interface ForumPosterOptions {
   readonly machine: NodeMachine;
   readonly signer: Signer;
   readonly desk: LwwMap;
+  readonly dataDirectory: string;
   /** Undefined unless this machine is in charge. */
   readonly organized: () => OrganizedContest | undefined;
   readonly sages: () => Invite["sages"];
@@ -62,6 +63,7 @@ export class ForumPoster {
   #posted: { readonly content: string; readonly registered: number; readonly atMs: number } | undefined;
   #failed: { readonly reason: string; readonly count: number; readonly retryAtMs: number } | undefined;
   #signedAt = 0;
+  #adoption: Promise<void> | undefined;
 
   constructor(options: ForumPosterOptions) {
     this.#options = options;
@@ -69,9 +71,32 @@ export class ForumPoster {
 
   start(): void {
     const check = async (): Promise<void> => {
+      await this.adoptAnnouncement();
       if (!this.#lock.isLocked && this.#isDue()) await this.#post(POST_TIMEOUT_MS);
     };
     this.#timer = setInterval(() => void check(), CHECK_MS).unref();
+  }
+
+  /** A contest whose folder was announced takes that entry's place. Never rejects; the next start tries again. */
+  async adoptAnnouncement(): Promise<void> {
+    if (this.#adoption !== undefined) return await this.#adoption;
+    const { dataDirectory, desk, signer, organized, emit } = this.#options;
+    const contest = organized()?.contest;
+    // The membership is saved a moment after the node has started.
+    const membership = contest && membershipIn(dataDirectory);
+    if (contest === undefined || membership === undefined) return;
+    const adopt = async (): Promise<void> => {
+      const source = membership.source ?? "";
+      const { [source]: announced, ...others } = ANNOUNCED_FILE.read(rootOf(dataDirectory)) ?? {};
+      if (announced === undefined) return;
+      const values = new Map<string, string>(NAMES.map((name) => [KEYS[name], announced[name]]));
+      await desk.writeAll(values.set(OPENING_KEY, signOpening(signer, contest, announced.nonce as Hash)), "");
+      await ANNOUNCED_FILE.write(rootOf(dataDirectory), others);
+      await this.#post(POST_TIMEOUT_MS);
+      if (this.#posted !== undefined) emit({ type: "forum-changed", url: announced.url, fault: null });
+    };
+    this.#adoption = adopt().catch((error: Error) => emit({ type: "forum-changed", url: "", fault: error.message }));
+    await this.#adoption;
   }
 
   /** An organizer often stops the sage right after finalizing, so the last change is posted first. */
@@ -80,6 +105,7 @@ export class ForumPoster {
     clearInterval(this.#timer);
     this.#timer = undefined;
     this.#stopping.abort();
+    await this.#adoption;
     await this.#lock.withLock(() => (this.#stopping = new AbortController()));
     if (this.#isDue(true)) await this.#post(LAST_POST_TIMEOUT_MS);
   }
@@ -97,8 +123,7 @@ export class ForumPoster {
 
   /** Stores what is given, and posts at once. A post that fails is repeated, and the status says why it failed. */
   async change(posting: Posting): Promise<ForumStatus> {
-    const names = Object.keys(KEYS) as (keyof Posting)[];
-    await this.#options.desk.writeAll(new Map(names.map((name) => [KEYS[name], posting[name]])), "");
+    await this.#options.desk.writeAll(new Map(NAMES.map((name) => [KEYS[name], posting[name]])), "");
     await this.#lock.withLock(() => ([this.#posted, this.#failed] = [undefined, undefined]));
     await this.#post(POST_TIMEOUT_MS);
     return this.status();
@@ -166,6 +191,7 @@ export class ForumPoster {
       manifest,
       invite: formatInvite({ contest, sages: sages(), token, protocol: protocolOf(manifest) }),
       startsAt,
+      opening: this.#options.desk.get(OPENING_KEY)?.value ?? undefined,
       authorities: machine.seats()?.chain ?? [],
       details: {
         description,
@@ -181,16 +207,21 @@ export class ForumPoster {
 
 type Source = Omit<EntrySource, "details"> & { readonly details: Omit<Details, "at"> };
 
-function resultsOf({ rules, rows, scorePrecision }: Board): Details["results"] {
-  return {
-    teams: rows.length,
-    rows: rows.slice(0, RESULT_ROWS_MAX).map((row) => ({
+/** The divisions share the rows, so that a large one does not push the others' winners out. */
+export function resultsOf({ rules, rows, scorePrecision }: Board): Details["results"] {
+  const sections = sectionsOf(rows);
+  const fits = rows.length + sections.length <= RESULT_ROWS_MAX;
+  const share = fits ? RESULT_ROWS_MAX : Math.max(2, Math.floor(RESULT_ROWS_MAX / sections.length));
+  const lines = sections.flatMap(({ heading, rows: own }) => {
+    const teams = own.map((row) => ({
       rank: row.rank,
       name: row.displayName,
       score:
         rules === "icpc"
           ? `${row.solved} solved, penalty ${formatPenalty(row)}`
           : formatPoints(row.pointsMicros, "en", scorePrecision),
-    })),
-  };
+    }));
+    return (heading === null ? teams : [{ rank: 0, name: heading, score: "" }, ...teams]).slice(0, share);
+  });
+  return { teams: rows.length, rows: lines.slice(0, RESULT_ROWS_MAX) };
 }

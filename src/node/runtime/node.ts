@@ -221,6 +221,7 @@ export class RunningNode {
       signer,
       emit,
       desk: this.organizing.desk,
+      dataDirectory,
       organized: () => (this.organizing.isOrganizer ? this.organized : undefined),
       sages: () => this.sages(),
       registered: () => machine.sage()?.everybody ?? 0,

@@ -35,7 +35,7 @@ for (const time of document.querySelectorAll("time")) time.textContent = format.
 function regroup() {
   for (const article of document.querySelectorAll("#upcoming article, #running article")) {
     const start = Date.parse(article.querySelector("time")?.dateTime);
-    if (!(Date.now() >= start)) continue;
+    if (!(Date.now() >= start) || !article.querySelector(".join")) continue;
     const section = document.getElementById(Date.now() < start + Number(article.dataset.duration) ? "running" : "past");
     if (section !== article.parentElement) section.querySelector("h2").after(article);
   }

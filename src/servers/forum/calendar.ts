@@ -1,11 +1,11 @@
 /** The forum's contests as an iCalendar feed (RFC 5545). */
-import type { ListedContest } from "../../node/directory/index.ts";
+import type { Round } from "./rounds.ts";
 
 const LINE_BYTES_MAX = 75;
 /** SEQUENCE must grow with every change and fit into 31 bits, so it counts the seconds since this date. */
 const SEQUENCE_FROM_MS = Date.UTC(2020, 0);
 
-export function calendarText(title: string, contests: readonly ListedContest[]): string {
+export function calendarText(title: string, contests: readonly Round[]): string {
   const lines = [
     "BEGIN:VCALENDAR",
     "VERSION:2.0",
@@ -18,25 +18,27 @@ export function calendarText(title: string, contests: readonly ListedContest[]):
   return lines.map((line) => `${folded(line)}\r\n`).join("");
 }
 
-function eventLines({ contest, name, start, durationMs, invite, details }: ListedContest): readonly string[] {
+function eventLines({ id, name, start, durationMs, invite, details }: Round): readonly string[] {
   if (start === null) return [];
   const startsAt = Date.parse(start);
   const changedAt = details?.at ?? startsAt;
   const parts = [
     details?.description,
     details?.organizer && `Organizer: ${details.organizer}`,
-    `dikast join ${invite}`,
+    details?.guestsUrl && `Join in the browser: ${details.guestsUrl}`,
+    invite === null ? "Registration opens later." : `dikast join ${invite}`,
   ];
   return [
     "BEGIN:VEVENT",
     // A postponed contest keeps its id, so calendars move the event instead of adding another.
-    `UID:${contest}@dikast`,
+    `UID:${id}@dikast`,
     `DTSTAMP:${dateOf(changedAt)}`,
     `SEQUENCE:${Math.max(0, Math.floor((changedAt - SEQUENCE_FROM_MS) / 1_000))}`,
     `DTSTART:${dateOf(startsAt)}`,
     `DTEND:${dateOf(startsAt + Math.max(1_000, durationMs))}`,
     `SUMMARY:${escaped(name)}`,
     `DESCRIPTION:${escaped(parts.filter(Boolean).join("\n\n"))}`,
+    ...(details?.guestsUrl ? [`URL:${details.guestsUrl}`] : []),
     "END:VEVENT",
   ];
 }

@@ -8,6 +8,7 @@ import {
   type OpenedEntry,
   type Stage,
 } from "../../node/directory/index.ts";
+import type { Round } from "./rounds.ts";
 
 export const CALENDAR_FILE = "contests.ics";
 /** It is in the page too, because a static host sends no such header. */
@@ -16,9 +17,19 @@ export const POLICY =
 
 const HEADINGS: Readonly<Record<Stage, string>> = { running: "Running", upcoming: "Upcoming", past: "Past" };
 
+const INTRODUCTION = `<p>These programming contests run on dikast, a free program in which the participants' and organizers' own computers judge the solutions and keep the score.</p>
+<details class="about"><summary>How to take part</summary>
+<ol>
+<li>Choose a round, and register before it starts. Then you get some problems, and write a program for each.</li>
+<li>If the round says <b>Join in the browser</b>, that button is all you need.</li>
+<li>Otherwise ask its organizer for dikast's download for Windows, macOS or Linux. Start dikast and paste the round's invite, or run the command under <b>Join with dikast</b>. Keep it running during the round.</li>
+</ol>
+</details>
+`;
+
 export interface Page {
   readonly title: string;
-  readonly contests: readonly (OpenedEntry & { readonly stage: Stage })[];
+  readonly contests: readonly Round[];
   /** Counts from 1. */
   readonly page: number;
   readonly pages: number;
@@ -55,14 +66,13 @@ export function pageHtml({ title, contests, page, pages }: Page): string {
 <nav aria-label="Feeds"><a href="${CALENDAR_FILE}">Calendar</a> <a href="${FORUM_FILE}">Signed list</a></nav>
 </header>
 <main>
-${contests.length === 0 ? "<p>No contest has been posted yet.</p>\n" : ""}${sections.join("")}</main>
+${INTRODUCTION}${contests.length === 0 ? "<p>No contest has been posted yet.</p>\n" : ""}${sections.join("")}</main>
 ${pages > 1 ? `<nav class="pages" aria-label="Pages">${links.join("")}</nav>\n` : ""}</body>
 </html>
 `;
 }
 
-function cardHtml({ listed, creator }: OpenedEntry): string {
-  const { contest, name, start, durationMs, rules, invite, details } = listed;
+function cardHtml({ id, creator, name, start, durationMs, rules, invite, details }: Round): string {
   const when =
     start === null ? "To be announced" : `<time datetime="${start}">${start.slice(0, 16).replace("T", " ")} UTC</time>`;
   // Anyone can choose a name, so the end of the organizer's key stands beside it.
@@ -70,33 +80,41 @@ function cardHtml({ listed, creator }: OpenedEntry): string {
   const facts = [
     ["Start", when],
     ["Length", formatDuration(durationMs)],
-    ["Rules", rules.toUpperCase()],
-    ["Registered", `${details?.registered ?? "unknown"}`],
+    ...(rules === null ? [] : [["Rules", rules.toUpperCase()]]),
+    invite === null ? ["Registration", "Opens later"] : ["Registered", `${details?.registered ?? "unknown"}`],
     ["Organizer", organizer],
   ];
   const guests = details?.guestsUrl
     ? `<a class="button" rel="nofollow noreferrer ugc" href="${escapeHtml(details.guestsUrl)}">Join in the browser</a>\n`
     : "";
-  return `<article id="${contest.slice(0, 12)}" data-duration="${durationMs}"${details?.results ? " data-final" : ""}>
+  return `<article id="${id.slice(0, 12)}" data-duration="${durationMs}"${details?.results ? " data-final" : ""}>
 <h3 dir="auto">${escapeHtml(name)}</h3>
 ${details?.description ? `<p class="description" dir="auto">${escapeHtml(details.description)}</p>\n` : ""}<dl>${facts.map(([term, value]) => `<div><dt>${term}</dt><dd>${value}</dd></div>`).join("")}</dl>
-${guests}<details class="join"><summary>Join with dikast</summary>
-<p><a href="${escapeHtml(invite)}">Open the invite in dikast</a>, or run this command:</p>
+${guests}${invite === null ? "" : joinHtml(invite)}${resultsHtml(details?.results ?? null)}</article>
+`;
+}
+
+/** Only the installers for Windows and Linux register the link's scheme, so the command comes first. */
+function joinHtml(invite: string): string {
+  return `<details class="join"><summary>Join with dikast</summary>
+<p>Run this command:</p>
 <pre>dikast join ${escapeHtml(invite)}</pre>
+<p>If you used the installer for Windows or Linux, you can also <a href="${escapeHtml(invite)}">open the invite in dikast</a>.</p>
 </details>
-${resultsHtml(details?.results ?? null)}</article>
 `;
 }
 
 function resultsHtml(results: Details["results"]): string {
   if (results === null) return "";
   const { rows, teams } = results;
-  const lines = rows.map(
-    ({ rank, name, score }) =>
-      `<tr><td>${rank || "–"}</td><td><bdi>${escapeHtml(name)}</bdi></td><td>${escapeHtml(score)}</td></tr>`,
+  const shown = rows.filter(({ score }) => score !== "").length;
+  const lines = rows.map(({ rank, name, score }) =>
+    score === ""
+      ? `<tr><th colspan="3"><bdi>${escapeHtml(name)}</bdi></th></tr>`
+      : `<tr><td>${rank || "–"}</td><td><bdi>${escapeHtml(name)}</bdi></td><td>${escapeHtml(score)}</td></tr>`,
   );
   return `<details class="results"><summary>Final results</summary>
 <table><thead><tr><th>Rank</th><th>Name</th><th>Score</th></tr></thead><tbody>${lines.join("")}</tbody></table>
-${teams > rows.length ? `<p>These are the first ${rows.length} of ${teams}.</p>\n` : ""}</details>
+${teams > shown ? `<p>These are the first ${shown} of ${teams}.</p>\n` : ""}</details>
 `;
 }

@@ -3,7 +3,7 @@ import { statSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
-import { stateFile } from "../../../system/files/index.ts";
+import { decodeState, readStateText, stateFile } from "../../../system/files/index.ts";
 import { DirectoryError } from "../../node/directory/index.ts";
 
 const rules = v.object({
@@ -24,7 +24,13 @@ const FILE = stateFile("forum.json", rules, {
 });
 const DEFAULTS: ForumRules = { title: "Programming contests", isOpen: false, allowed: {}, denied: [], removed: [] };
 
-export function readRules(folder: string): ForumRules {
+export function readRules(folder: string, onEdited?: (file: string, reason: string) => void): ForumRules {
+  const file = path.join(folder, FILE.name);
+  if (onEdited !== undefined && decodeState(readStateText(file) ?? "{}", file) === undefined)
+    onEdited(
+      file,
+      "it was edited or damaged, so its spare copy counts; change it with `dikast forum allow`, `deny` or `serve --title`",
+    );
   return FILE.read(folder) ?? DEFAULTS;
 }
 

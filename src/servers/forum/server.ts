@@ -8,7 +8,7 @@ import { methodNotAllowed, notFound, send, sendJson, tooManyRequests } from "../
 import { HttpServer, type HttpServerOptions } from "../http/server.ts";
 import { POLICY } from "./page.ts";
 import { ForumSite } from "./site.ts";
-import type { ForumStore } from "./store.ts";
+import { type ForumStore, summaryOf } from "./store.ts";
 
 /** An entry with a dozen problems, a long description and its results takes about 20 KiB. */
 const POST_BYTES_MAX = 128 * 1024;
@@ -26,7 +26,7 @@ export interface ForumOptions extends Pick<HttpServerOptions, "address" | "port"
   readonly store: ForumStore;
   /** As in `--trusted-proxies`. */
   readonly trustedProxies?: string;
-  readonly onPosted?: (entry: OpenedEntry) => void;
+  readonly onPosted?: (entry: Readonly<Record<"contest" | "name" | "creator", string>>) => void;
 }
 
 export type Forum = Pick<HttpServer, "port" | "close">;
@@ -39,7 +39,7 @@ export async function serveForum({ store, trustedProxies = "", onPosted, ...plac
   const siteNow = (): ForumSite => {
     const [{ version }, nowMs] = [store, Date.now()];
     if (current?.version !== version || nowMs >= current.site.validUntilMs)
-      current = { version, site: new ForumSite(store.rules.title, store.listed(), nowMs) };
+      current = { version, site: new ForumSite(store.rules.title, store.listed(), nowMs, store.announced(nowMs)) };
     return current.site;
   };
   const take = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
@@ -48,8 +48,9 @@ export async function serveForum({ store, trustedProxies = "", onPosted, ...plac
     const waitSeconds = posts.take(client, Date.now());
     if (waitSeconds > 0) throw tooManyRequests("there were too many posts from this address", waitSeconds);
     const posted = await store.post(parseJson(await readBody(request, POST_BYTES_MAX)), client, Date.now());
-    onPosted?.(posted);
-    sendJson(response, 200, { type: "posted", contest: posted.entry.contest });
+    const { id: contest, name } = summaryOf(posted);
+    onPosted?.({ contest, name, creator: posted.creator });
+    sendJson(response, 200, { type: "posted", contest });
   };
   const server = new HttpServer({
     ...place,

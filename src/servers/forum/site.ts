@@ -1,8 +1,16 @@
 /** A forum's files at one moment. The server sends them, and `dikast forum site` writes them to a folder. */
-import { directoryText, FORUM_FILE, type OpenedEntry, type Stage, stageOfListed } from "../../node/directory/index.ts";
+import {
+  type Announcement,
+  directoryText,
+  FORUM_FILE,
+  type OpenedEntry,
+  type Stage,
+  stageOfListed,
+} from "../../node/directory/index.ts";
 import { SCRIPT, STYLE } from "./assets.ts";
 import { calendarText } from "./calendar.ts";
 import { CALENDAR_FILE, pageHtml, pageName } from "./page.ts";
+import { announcedRound, openRound } from "./rounds.ts";
 
 /** A page costs the same however many contests there are. */
 const CONTESTS_OF_PAGE = 20;
@@ -19,31 +27,35 @@ export class ForumSite {
   readonly #writers = new Map<string, () => ForumFile>();
   readonly #written = new Map<string, ForumFile>();
 
-  constructor(title: string, entries: readonly OpenedEntry[], nowMs: number) {
-    const dated = entries.map((each) => {
-      const startsAt = each.listed.start === null ? Number.MAX_SAFE_INTEGER : Date.parse(each.listed.start);
-      return { ...each, startsAt, stage: stageOfListed(each.listed, nowMs) };
-    });
+  constructor(title: string, entries: readonly OpenedEntry[], nowMs: number, announced: readonly Announcement[] = []) {
+    const rounds = [
+      ...entries.map((each) => ({ ...openRound(each, nowMs), entry: each.entry })),
+      ...announced.map((each) => ({ ...announcedRound(each), entry: undefined })),
+    ];
+    const dated = rounds.map((each) => ({
+      ...each,
+      startsAt: each.start === null ? Number.MAX_SAFE_INTEGER : Date.parse(each.start),
+    }));
     const sorted = dated.sort(
       (a, b) =>
         STAGES.indexOf(a.stage) - STAGES.indexOf(b.stage) ||
         (a.stage === "past" ? b.startsAt - a.startsAt : a.startsAt - b.startsAt) ||
-        a.listed.contest.localeCompare(b.listed.contest),
+        a.id.localeCompare(b.id),
     );
-    const changes = sorted.flatMap(({ startsAt, listed }) => [startsAt, startsAt + listed.durationMs]);
+    const changes = sorted.flatMap(({ startsAt, durationMs }) => [startsAt, startsAt + durationMs]);
     this.validUntilMs = Math.min(...changes.filter((at) => at > nowMs));
     const pages = Math.max(1, Math.ceil(sorted.length / CONTESTS_OF_PAGE));
     for (let page = 1; page <= pages; page += 1) {
       const contests = sorted.slice((page - 1) * CONTESTS_OF_PAGE, page * CONTESTS_OF_PAGE);
       this.#add(pageName(page), "text/html", () => pageHtml({ title, contests, page, pages }));
     }
-    this.#add(FORUM_FILE, "application/json", () => directoryText(sorted.map(({ entry }) => entry)));
-    this.#add(CALENDAR_FILE, "text/calendar", () =>
-      calendarText(
-        title,
-        sorted.map(({ listed }) => listed),
+    this.#add(FORUM_FILE, "application/json", () =>
+      directoryText(
+        sorted.flatMap(({ entry }) => entry ?? []),
+        announced,
       ),
     );
+    this.#add(CALENDAR_FILE, "text/calendar", () => calendarText(title, sorted));
     this.#add("forum.css", "text/css", () => STYLE);
     this.#add("forum.js", "text/javascript", () => SCRIPT);
   }

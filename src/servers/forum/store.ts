@@ -3,7 +3,13 @@ import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import Mutex from "p-mutex";
 import { ifMissing, writeAtomic } from "../../../system/files/index.ts";
-import { type OpenedEntry, openEntry } from "../../node/directory/index.ts";
+import {
+  type Announcement,
+  isAnnouncement,
+  openAnnouncement,
+  type OpenedEntry,
+  openEntry,
+} from "../../node/directory/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
 import { RateLimiter } from "../http/rate-limiter.ts";
 import { httpError, tooManyRequests } from "../http/responses.ts";
@@ -18,10 +24,13 @@ const UPDATES_OF_CONTEST = { burst: 20, perSecond: 1 / 4 };
 /** In an open forum keys cost nothing, so new contests are counted by address. */
 const NEW_CONTESTS_OF_ADDRESS = { burst: 10, perSecond: 10 / 3_600 };
 
-type Stored = OpenedEntry & { readonly bytes: number };
+export type Posted = OpenedEntry | Announcement;
+type Stored = Posted & { readonly bytes: number };
+type OnDamaged = (file: string, reason: string) => void;
 
 export class ForumStore {
   readonly #folder: string;
+  readonly #onDamaged: OnDamaged;
   readonly #entries = new Map<string, Stored>();
   readonly #lock = new Mutex();
   readonly #updates = new RateLimiter(UPDATES_OF_CONTEST);
@@ -29,27 +38,28 @@ export class ForumStore {
   #rules: { readonly version: string; readonly value: ForumRules } | undefined;
   #posts = 0;
 
-  private constructor(folder: string) {
+  private constructor(folder: string, onDamaged: OnDamaged) {
+    this.#onDamaged = onDamaged;
     this.#folder = folder;
   }
 
   /** A file that cannot be verified is reported and left as it is. */
-  static async load(folder: string, onDamaged: (file: string, reason: string) => void): Promise<ForumStore> {
-    const store = new ForumStore(folder);
+  static async load(folder: string, onDamaged: OnDamaged): Promise<ForumStore> {
+    const store = new ForumStore(folder, onDamaged);
     const names = await readdir(path.join(folder, "entries")).catch(ifMissing<string[]>([]));
     for (const name of names.filter((each) => each.endsWith(".json"))) {
       const file = path.join(folder, "entries", name);
       const text = await readFile(file, "utf8");
-      const opened = openEntry(fastVerifier, parsed(text));
+      const opened = store.#open(parsed(text));
       if (typeof opened === "string") onDamaged(file, opened);
-      else store.#entries.set(opened.entry.contest, { ...opened, bytes: Buffer.byteLength(text) });
+      else store.#entries.set(summaryOf(opened).id, { ...opened, bytes: Buffer.byteLength(text) });
     }
     return store;
   }
 
   get rules(): ForumRules {
     const version = versionOfRules(this.#folder);
-    if (this.#rules?.version !== version) this.#rules = { version, value: readRules(this.#folder) };
+    if (this.#rules?.version !== version) this.#rules = { version, value: readRules(this.#folder, this.#onDamaged) };
     return this.#rules.value;
   }
 
@@ -60,18 +70,35 @@ export class ForumStore {
 
   listed(): readonly OpenedEntry[] {
     const removed = new Set(this.rules.removed);
-    return [...this.#entries.values()].filter(({ entry }) => !removed.has(entry.contest));
+    return [...this.#entries.values()]
+      .filter((each) => "listed" in each)
+      .filter(({ entry }) => !removed.has(entry.contest));
+  }
+
+  /** The rounds that have not opened for registration, and are not past their planned end. */
+  announced(nowMs: number): readonly Announcement[] {
+    const all = [...this.#entries.values()];
+    const gone = new Set([...this.rules.removed, ...all.map((each) => "listed" in each && each.announcedAs)]);
+    return all
+      .filter((each) => "nonce" in each)
+      .filter(({ id, startsAt, durationMs }) => !gone.has(id) && (startsAt ?? Infinity) + durationMs > nowMs);
+  }
+
+  #open(posted: unknown): Posted | string {
+    if (isAnnouncement(posted)) return openAnnouncement(fastVerifier, posted);
+    const known = this.#entries.get(String((posted as { readonly contest?: unknown } | null)?.contest));
+    return openEntry(fastVerifier, posted, known !== undefined && "listed" in known ? known.entry : undefined);
   }
 
   /** The entry is on the disk when this resolves. @throws ApiError */
-  async post(posted: unknown, client: string, nowMs: number): Promise<OpenedEntry> {
+  async post(posted: unknown, client: string, nowMs: number): Promise<Posted> {
     return await this.#lock.withLock(async () => {
-      const known = this.#entries.get(String((posted as { readonly contest?: unknown } | null)?.contest));
-      const opened = openEntry(fastVerifier, posted, known?.entry);
+      const opened = this.#open(posted);
       if (typeof opened === "string") throw httpError(400, opened);
-      this.#checkRights(opened);
+      const { id: contest } = summaryOf(opened);
+      const known = this.#entries.get(contest);
+      this.#checkRights(opened.creator, contest);
       checkDate(opened, known, nowMs);
-      const { contest } = opened.entry;
       const waitSeconds =
         known === undefined ? this.#newContests.take(client, nowMs) : this.#updates.take(contest, nowMs);
       if (waitSeconds > 0) throw tooManyRequests("there were too many posts in a short time", waitSeconds);
@@ -86,9 +113,9 @@ export class ForumStore {
     });
   }
 
-  #checkRights({ creator, entry }: OpenedEntry): void {
+  #checkRights(creator: string, contest: string): void {
     const { rules } = this;
-    if (rules.removed.includes(entry.contest)) throw httpError(403, "its owner has removed this contest");
+    if (rules.removed.includes(contest)) throw httpError(403, "its owner has removed this contest");
     if (!mayPost(rules, creator))
       throw httpError(
         403,
@@ -112,14 +139,24 @@ export class ForumStore {
   }
 }
 
+export function summaryOf(posted: Posted): {
+  readonly id: string;
+  readonly name: string;
+  readonly at: number | undefined;
+} {
+  if (!("listed" in posted)) return posted;
+  const { contest: id, name, details } = posted.listed;
+  return { id, name, at: details?.at };
+}
+
 /** Entries are public, so anyone could post an old one again, with the old start or a dead invite. */
-function checkDate(opened: OpenedEntry, known: OpenedEntry | undefined, nowMs: number): void {
-  const at = opened.listed.details?.at;
+function checkDate(opened: Posted, known: Posted | undefined, nowMs: number): void {
+  const { at } = summaryOf(opened);
   if (at === undefined) throw httpError(400, "it has no date; post it with dikast 0.7.0 or later");
   if (at > nowMs + CLOCK_AHEAD_MS_MAX) throw httpError(400, "it is dated in the future; check this machine's clock");
   // A successor outranks the machine that it has replaced, whatever their clocks say.
-  if (known === undefined || !opened.isInCharge(known.signer)) return;
-  if (at <= (known.listed.details?.at ?? 0)) throw httpError(400, "it already has a later entry of this contest");
+  if (known === undefined || ("listed" in opened && "listed" in known && !opened.isInCharge(known.signer))) return;
+  if (at <= (summaryOf(known).at ?? 0)) throw httpError(400, "it already has a later entry of this contest");
 }
 
 function parsed(text: string): unknown {

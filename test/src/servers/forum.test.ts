@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { once } from "node:events";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
@@ -8,6 +10,8 @@ import { downloadDirectory, listContests, postEntry, verifyEntry } from "../../.
 import { fastVerifier } from "../../../src/node/identity/index.ts";
 import { changeRules, ForumStore, serveForum } from "../../../src/servers/forum/index.ts";
 import { ORGANIZER, roundNamed, signerOf } from "../../support/forum-entries.ts";
+import { signAnnouncement, signOpening } from "../../../src/node/directory/announcement.ts";
+import { resultsOf } from "../../../src/node/runtime/forum-poster.ts";
 
 const HOUR_MS = 3_600_000;
 
@@ -125,4 +129,68 @@ test("forum: contests of every stage: running ones first, then the soonest, then
     await forum.post(roundNamed(name).entry({ startsAt: hours && Date.now() + hours * HOUR_MS }));
   const headings = [...(await forum.text()).matchAll(/<h[23][^>]*>(\w+)/g)].map(([, name]) => name);
   assert.deepEqual(headings, ["Running", "Now", "Upcoming", "Soon", "Later", "Unset", "Past", "Last", "Older"]);
+});
+
+test("forum: a round without problems: it is listed, can move, and later opens as the same entry", async (t) => {
+  const forum = await forumIn(t);
+  const nonce = "ab".repeat(32);
+  const plan = { nonce, name: "Round <3>", durationMs: HOUR_MS, rules: null, description: "", organizer: "Olga" };
+  const [first, moved] = [1, 2].map((day) =>
+    signAnnouncement(ORGANIZER, { ...plan, at: day, startsAt: Date.UTC(2090, 0, day) }),
+  );
+  await forum.post(first);
+  await forum.post(moved);
+  await assert.rejects(forum.post(first), /later entry/);
+  await assert.rejects(
+    forum.post(signAnnouncement(signerOf("eve"), { ...plan, at: 3, startsAt: null })),
+    /may not post/,
+  );
+  assert.match(await (await forumIn(t, forum.folder)).text(), /Round &#60;3.*2090-01-02.*Opens later/s);
+  assert.deepEqual(listContests(fastVerifier, await downloadDirectory(forum.url), ""), { contests: [], invalid: [] });
+  const events = async () => (await forum.text("contests.ics")).match(/UID:\w+/g);
+  const before = await events();
+  const round = roundNamed("Round 3, renamed");
+  const open = (signer, contest) =>
+    forum.post(
+      round.entry({
+        startsAt: Date.UTC(2090, 0, 2),
+        guestsUrl: "https://example.org/",
+        opening: signOpening(signer, contest, nonce),
+      }),
+    );
+  await open(signerOf("eve"), round.contest);
+  await open(ORGANIZER, roundNamed("Another").contest);
+  assert.equal((await events()).length, 2);
+  await open(ORGANIZER, round.contest);
+  assert.deepEqual(await events(), before);
+  assert.doesNotMatch(await forum.text(), /Opens later/);
+  assert.match(await forum.text("contests.ics"), /\r\nURL:https:\/\/example.org\/\r\n/);
+});
+
+test("forum: a short address: readers follow it, and an organizer is told where to post", async (t) => {
+  const forum = await forumIn(t);
+  const short = createServer((_, response) => response.writeHead(301, { location: forum.url }).end());
+  await once(short.listen(0, "127.0.0.1"), "listening");
+  t.after(() => short.close());
+  const [url, entry] = [`http://127.0.0.1:${short.address().port}/r`, roundNamed("Round 1").entry()];
+  await assert.rejects(postEntry(url, entry, AbortSignal.timeout(10_000)), new RegExp(`redirects to ${forum.url}/,`));
+  await forum.post(entry);
+  assert.equal(listContests(fastVerifier, await downloadDirectory(url), url).contests.length, 1);
+});
+
+test("forum: forum.json is edited by hand: its owner is told that the edit does not count", async (t) => {
+  const forum = await forumIn(t);
+  const file = path.join(forum.folder, "forum.json");
+  await writeFile(file, (await readFile(file, "utf8")).replace("Programming contests", "Edited"));
+  await forum.text();
+  assert.deepEqual(forum.damaged, ["forum.json"]);
+});
+
+test("forum: results with a large and a small division: each has its heading and its winner", async (t) => {
+  const forum = await forumIn(t);
+  const rows = Object.entries({ Advanced: 200, Beginners: 2 }).flatMap(([division, length]) =>
+    Array.from({ length }, (_, index) => ({ division, rank: index + 1, displayName: `t${index}`, pointsMicros: 0 })),
+  );
+  await forum.post(roundNamed("Round 1").entry({ results: resultsOf({ rules: "ioi", rows }) }));
+  assert.match(await forum.text(), /Advanced<.*Beginners<\/bdi><\/th><\/tr><tr><td>1<.*first 51 of 202/s);
 });
