@@ -33,15 +33,18 @@ import { stored } from "./state/settings.ts";
 import { clock } from "./state/time.ts";
 import { t } from "./texts/index.ts";
 import { Views } from "./views.tsx";
+import { waitingFor } from "./state/waiting.ts";
 
-const Settings = lazy(async () => (await import("./settings.tsx")).Settings);
+const Settings = lazy(async () => (await import("./contestant-parts.ts")).Settings);
 
-const Account = lazy(async () => (await import("./account.tsx")).Account);
+const Account = lazy(async () => (await import("./views/guest.tsx")).Account);
 const Quit = lazy(async () => (await import("./quit.tsx")).Quit);
 const HostBanner = lazy(async () => (await import("./views/guest.tsx")).HostBanner);
-const WaitingCount = lazy(async () => (await import("./organizer/dashboard/waiting-count.tsx")).WaitingCount);
-const Reminder = lazy(async () => (await import("./problem/reminder.tsx")).Reminder);
-const Banners = lazy(async () => (await import("./banners.tsx")).Banners);
+const WaitingCount = lazy(async () => (await import("./organizer/dashboard/waiting-count.tsx")).WaitingCount, {
+  isQuiet: true,
+});
+const Reminder = lazy(async () => (await import("./contestant-parts.ts")).Reminder, { isQuiet: true });
+const Banners = lazy(async () => (await import("./banners.tsx")).Banners, { isQuiet: true });
 
 const NAVIGATION = ["problems", "submissions", "board", "questions", "network"] as const satisfies readonly IconName[];
 
@@ -275,6 +278,9 @@ function Connection() {
         <div class="banner tone-slow">
           <strong>{t().frame.lost}</strong> <span>{t().frame.lostMore}</span>
         </div>
+      )}
+      {waitingFor.value !== null && !isLost && (
+        <div class="banner tone-slow">{t().frame.waitingFor[waitingFor.value]}</div>
       )}
       {hello.value?.isReadOnly === true && <div class="banner tone-slow">{t().frame.readOnly}</div>}
       {hasBanners && <Banners />}

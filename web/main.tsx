@@ -13,10 +13,13 @@ import { startClock } from "./state/time.ts";
 import { loadTexts } from "./texts/index.ts";
 import { prepareView } from "./views.tsx";
 import { followSignOut } from "./sign-out.ts";
+import { startScriptLoader } from "./load-script.ts";
+import { Placeholder } from "./parts/lazy.tsx";
 
 const root = document.getElementById("page");
 const href = new URL(icon, import.meta.url).href;
 document.head.append(Object.assign(document.createElement("link"), { rel: "icon", type: "image/svg+xml", href }));
+startScriptLoader();
 followTheme();
 followSignOut();
 startRouter();
@@ -34,6 +37,7 @@ startClock();
 startAlerts();
 // A file that is dropped outside the editor must not replace the page.
 for (const type of ["dragover", "drop"] as const) addEventListener(type, (event) => event.preventDefault());
+if (root !== null) render(<Placeholder />, root);
 await loadTexts();
 await entered;
 const { GuestHome, loadGuestHome } = (await guestHome) ?? {};

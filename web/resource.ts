@@ -1,7 +1,8 @@
 /** An operation's latest reply as a signal. It is loaded on first use, and again when the node reports a change. */
 import { signal } from "@preact/signals";
 import { onEvent, retryLater } from "./events.ts";
-import { call, isUnreachable, type Name, type ReplyOf, type RequestOf } from "./node.ts";
+import { call, isUnreachable, type Name, type NodeError, type ReplyOf, type RequestOf, UNREACHABLE } from "./node.ts";
+import { setWaiting } from "./state/waiting.ts";
 
 export interface Resource<T> {
   /** Null until loaded. Reading it subscribes the component and triggers the first request. */
@@ -46,7 +47,10 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
         answer.value = missed.reduce((value, change) => change(value), reply);
         fault.value = null;
         failures = 0;
+        setWaiting(read, null);
       } catch (error) {
+        // A node that is still starting shows its own progress.
+        setWaiting(read, (error as NodeError).code === UNREACHABLE && !closed.signal.aborted ? "data" : null);
         if (isUnreachable(error)) retry = retryLater(reload, failures++);
         else fault.value = (error as Error).message;
       }
@@ -106,6 +110,7 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
       stop();
       clearTimeout(retry);
       closed.abort();
+      setWaiting(read, null);
     },
   };
 }

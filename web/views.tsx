@@ -12,7 +12,7 @@ import { t } from "./texts/index.ts";
 const SCRIPTS: Readonly<Record<string, () => Promise<ComponentType>>> = {
   problems: async () => (await import("./views/problem.tsx")).ProblemView,
   rules: async () => (await import("./views/rules.tsx")).RulesView,
-  submissions: async () => (await import("./views/submissions.tsx")).SubmissionsView,
+  submissions: async () => (await import("./contestant-parts.ts")).SubmissionsView,
   board: async () => (await import("./views/board.tsx")).BoardView,
   questions: async () => (await import("./views/questions.tsx")).QuestionsView,
   /** `/network/SUBMISSION` shows a verdict's proof. */

@@ -9,7 +9,6 @@ import { openPayload } from "../../protocol/model/sealed-box.ts";
 import { encodeMessage } from "../../protocol/model/signing.ts";
 import type { GuestClarifications, SubmissionView } from "../../sessions/index.ts";
 import {
-  isUnreachable,
   type Name,
   type ProgressOf,
   NodeError,
@@ -38,6 +37,7 @@ import type { Login } from "./memory.ts";
 import { draftsIn, keeperFor, sendDrafts } from "./sending-drafts.ts";
 import { switchTo } from "./sign-out.ts";
 import { undeliveredWork } from "./undelivered.ts";
+import { retrying } from "./retrying.ts";
 
 export type { Checked } from "./log-checker.ts";
 export type { HostStatus } from "./hosts.ts";
@@ -84,6 +84,8 @@ export interface Guest extends Transport {
   readonly unsent: ReadonlySignal<readonly SubmissionView[]>;
   /** The verification result of each of the guest's verdicts, by submission id. */
   readonly checked: ReadonlySignal<ReadonlyMap<string, Checked>>;
+  /** Looks for a host. A failure is ignored, because every request connects again. */
+  connect(): void;
   /** @throws NodeError with the sage's reason (`DIKAST_REJECTED_NAME_TAKEN`, …) */
   register(name: string, token: string | null, isUnofficial?: boolean): Promise<void>;
   /** Replaces the key with the team's. Returns the team's name. Reload all data afterwards. @throws NodeError */
@@ -117,7 +119,6 @@ const SEALED = /^sealed:((?:[0-9a-f]{2})*)$/;
 
 /** A whole class registers at once, so a busy host is retried with backoff. */
 const REGISTER_MS_MAX = 60_000;
-const RETRY_FIRST_MS = 500;
 
 /** Returns without waiting for the host. The signals change when it answers. */
 export async function openGuest(options: GuestOptions): Promise<Guest> {
@@ -235,7 +236,6 @@ class BrowserGuest implements Guest {
     return this.#verdicts.checked;
   }
 
-  /** A failure is ignored, because every request connects again. */
   connect(): void {
     this.#hosts.connect().catch(() => undefined);
   }
@@ -289,28 +289,15 @@ class BrowserGuest implements Guest {
   }
 
   async register(name: string, token: string | null, isUnofficial = false): Promise<void> {
-    const until = Date.now() + REGISTER_MS_MAX;
-    for (let retryMs = RETRY_FIRST_MS; ; retryMs *= 2) {
-      try {
-        const reply = await this.#hosts.ask(async (host) => {
-          const message = registrationOf(this.#outbox.contextAt(host), name, token, isUnofficial);
-          return await host.ask("register", { sealed: host.sealed(encodeMessage(message)) });
-        });
-        this.#store.bindKey();
-        this.name.value = reply.name;
-        this.#store.copies.add(null);
-        this.#keeper.compare();
-        return;
-      } catch (error) {
-        // The guest is registered, and its host only waits for the log to say so.
-        if (error instanceof NodeError && error.code === "DIKAST_GUEST_PENDING") continue;
-        // A loaded sage answers late, and asking again is harmless.
-        const isBusy = isUnreachable(error) || (error instanceof NodeError && error.code === "DIKAST_NO_SAGE");
-        if (!isBusy) throw error;
-        if (Date.now() > until) throw new NodeError(UNREACHABLE, "the contest does not answer");
-        await new Promise((resolve) => setTimeout(resolve, retryMs * (0.5 + Math.random())));
-      }
-    }
+    const ask = async (host: HostConnection) => {
+      const message = registrationOf(this.#outbox.contextAt(host), name, token, isUnofficial);
+      return await host.ask("register", { sealed: host.sealed(encodeMessage(message)) });
+    };
+    const reply = await retrying(async () => await this.#hosts.ask(ask), REGISTER_MS_MAX);
+    this.#store.bindKey();
+    this.name.value = reply.name;
+    this.#store.copies.add(null);
+    this.#keeper.compare();
   }
 
   async signIn(username: string, password: string): Promise<string> {
@@ -319,6 +306,7 @@ class BrowserGuest implements Guest {
 
   async #signIn(login: Login, isRemembered: boolean): Promise<string> {
     const [{ username, password }, { memory }] = [login, this.#store];
+    await retrying(async () => await this.#hosts.connect());
     const { key, name } = await this.#hosts.ask(
       async (host) => await unlockKey(host, this.#store.key(), username, password),
     );
@@ -541,7 +529,7 @@ class BrowserGuest implements Guest {
     this.#store.saveKey(key, user);
     this.#verdicts.forget();
     this.#hosts.disconnect();
-    await this.#hosts.connect();
+    await retrying(async () => await this.#hosts.connect());
   }
 
   addressAt({ addresses: [address = ""] }: Pick<GuestHost, "addresses">): string {

@@ -65,10 +65,13 @@ export class GuestOutbox {
   readonly #underWay = new WeakMap<HostConnection, Map<string, Promise<unknown>>>();
   /** Whether a stored message has failed for another reason than a busy host, such as a pause. */
   #hasFailed = false;
+  /** The last question or print request, if it is sent in the background. Asking it again must not post it twice. */
+  #undelivered: { readonly wording: string; readonly message: SignedMessage } | undefined;
   #endsAt: number | null | undefined;
   #isWatching = false;
   #resendMs = RESEND_MS;
   #isRetryDue = false;
+  #isReconnectDue = false;
   /** The refusal of a full host, until the next attempt. New submissions wait for that, and leave the host alone. */
   #fullHost: NodeError | undefined;
   #busyRetryMs = BUSY_RETRY_MS;
@@ -109,11 +112,19 @@ export class GuestOutbox {
 
   async ask(question: RequestOf<"ask">, onProgress: OnProgress, stop?: AbortSignal): Promise<unknown> {
     const host = await this.#hosts.known();
-    return await this.#send(
-      questionOf(this.contextAt(host), host.readers(), { problem: null, ...question }),
-      onProgress,
-      stop,
-    );
+    const context = this.contextAt(host);
+    const wording = JSON.stringify([context.key.signer.id, question.problem ?? null, question.text]);
+    const message =
+      this.#undelivered?.wording === wording
+        ? this.#undelivered.message
+        : questionOf(context, host.readers(), { problem: null, ...question });
+    this.#undelivered = undefined;
+    try {
+      return await this.#send(message, onProgress, stop);
+    } catch (error) {
+      if (isUnreachable(error)) this.#undelivered = { wording, message };
+      throw error;
+    }
   }
 
   /** Encrypts a question again after a sage was replaced, because the new sage cannot read the old message. */
@@ -176,8 +187,22 @@ export class GuestOutbox {
       // After an abort or a lost connection, the message stays stored for the next host.
       if (stop?.aborted !== true && !isUnreachable(error)) this.#store.logged(id);
       else this.#hasFailed = true;
+      if (isUnreachable(error)) this.#reconnectLater();
       throw error;
     }
+  }
+
+  /** After a short outage the event stream is still open, so nothing else would send what waits. */
+  #reconnectLater(): void {
+    if (this.#isReconnectDue) return;
+    this.#isReconnectDue = true;
+    inBackground(BUSY_RETRY_MS, () => {
+      this.#isReconnectDue = false;
+      this.#hosts.connect().then(
+        async (host) => await this.presentAgain(host),
+        () => this.#reconnectLater(),
+      );
+    });
   }
 
   /** Sends all unlogged messages to this host. A submission never overtakes an earlier one for its problem. */

@@ -55,6 +55,9 @@ export async function answerIn<Reply>(
     );
   if (!type.includes("ndjson")) {
     const body = await reading(response.json(), signal);
+    // Some proxies describe an outage in JSON of their own.
+    if (response.status >= 500 && !String(faultIn(body)?.code).startsWith("DIKAST_"))
+      throw new NodeError(UNREACHABLE, `the contest's web server answered with status ${response.status}`);
     return checked(body) as Reply;
   }
   for await (const line of linesOf(response, signal)) {
@@ -82,8 +85,12 @@ export async function reading<T>(promise: Promise<T>, signal: AbortSignal | unde
   }
 }
 
+function faultIn(body: unknown): Partial<NodeError> | undefined {
+  return (body as { readonly error?: Partial<NodeError> } | null)?.error;
+}
+
 function checked(body: unknown): unknown {
-  const fault = (body as { readonly error?: Partial<NodeError> } | null)?.error;
+  const fault = faultIn(body);
   if (typeof fault === "object" && fault !== null)
     throw new NodeError(String(fault.code), String(fault.message), fault.details);
   return body;

@@ -15,8 +15,8 @@ import { takeSource } from "./open-source.ts";
 import type { Workbench } from "./workbench.ts";
 import { afterEnd } from "../state/classroom.ts";
 
-const FileDialog = lazy(async () => (await import("./file-dialog.tsx")).FileDialog);
-const Versions = lazy(async () => (await import("./versions.tsx")).Versions);
+const FileDialog = lazy(async () => (await import("../contestant-parts.ts")).FileDialog);
+const Versions = lazy(async () => (await import("../contestant-parts.ts")).Versions);
 
 interface PaneProps {
   readonly bench: Workbench;

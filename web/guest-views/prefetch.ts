@@ -16,17 +16,7 @@ export function prefetch(): void {
     const missing = (problems.value ?? []).filter(({ id, state }) => state === "open" && !pageOf(id).isKnown);
     const load = async (): Promise<void> => {
       for (const { id } of missing) if (!pageOf(id).isKnown) await pageOf(id).reload();
-      await Promise.all([
-        import("../views/problem.tsx"),
-        import("../editor/code-editor.ts"),
-        import("../editor/file-dialog.tsx"),
-        import("../editor/versions.tsx"),
-        import("../views/submissions.tsx"),
-        import("../settings.tsx"),
-        import("../submissions/outcome.tsx"),
-        import("../problem/summary.tsx"),
-        import("../problem/reminder.tsx"),
-      ]);
+      await Promise.all([import("../views/problem.tsx"), import("../contestant-parts.ts")]);
     };
     const timer = setTimeout(() => void load().catch(() => undefined), DELAY_MS * (0.5 + Math.random()));
     return () => clearTimeout(timer);

@@ -14,6 +14,7 @@ import { guestName as name, LoginForm } from "./login.tsx";
 import { Refused } from "./refused.tsx";
 
 const NAME_CHARACTERS_MAX = 60;
+const CONNECT_EVERY_MS = 2_000;
 /** The entry code in the fragment of the guests' URL. */
 const TOKEN = /[#&]token=([^&]+)/;
 const shown = stored<string>("guest-token", "", (value) => typeof value === "string");
@@ -68,6 +69,11 @@ function Entrance({ guest }: { readonly guest: Guest }) {
       requestPersistence();
     });
   useEffect(() => void (contest !== null && registered.peek() === self && !guest.isReset.peek() && register()), [self]);
+  // Nothing else asks a host until the guest has a name.
+  useEffect(() => {
+    const timer = contest === null ? setInterval(() => guest.connect(), CONNECT_EVERY_MS) : undefined;
+    return () => clearInterval(timer);
+  }, [contest]);
 
   // A guest who is already registered is only being recognized again, so the form would be confusing.
   if (contest === null || (isBusy.value && registered.value === self))

@@ -9,9 +9,10 @@ import { deliveryTexts } from "../texts/en/delivery.ts";
 import { memory } from "./contests.ts";
 import { areDraftsOverdue } from "./drafts.ts";
 import { isMovingAway } from "./failover.ts";
+import { askBeforeClosing, CAN_ASK_BEFORE_CLOSING } from "../before-closing.ts";
 
-/** A submission has its receipt long before this. */
-const DELIVERY_MS = 3_000;
+/** A submission has its receipt long before this. Where closing brings no question, the banner cannot wait. */
+const DELIVERY_MS = CAN_ASK_BEFORE_CLOSING ? 3_000 : 0;
 
 export function isHostLost(guest: Guest): boolean {
   return guest.status.value.host === null || connection.value === "lost";
@@ -20,12 +21,11 @@ export function isHostLost(guest: Guest): boolean {
 /** Call once the guest has a name. It keeps working after they sign out, because this page still delivers. */
 export function guardUndelivered(guest: Guest): void {
   const { id } = guest;
-  addEventListener("beforeunload", (event) => {
-    if (isMovingAway()) return;
+  askBeforeClosing(() => {
+    if (isMovingAway()) return false;
     const { submissions, drafts } = undeliveredWork(memory, GUEST_CONTEST ?? "", id);
     // While the host answers, a closing page sends its last edits on the way out.
-    if (submissions.length > 0 || (drafts.length > 0 && (isHostLost(guest) || areDraftsOverdue())))
-      event.preventDefault();
+    return submissions.length > 0 || (drafts.length > 0 && (isHostLost(guest) || areDraftsOverdue()));
   });
 }
 
@@ -38,7 +38,8 @@ export function UndeliveredBanner({ guest }: { readonly guest: Guest }) {
   const hasSubmission = guest.unsent.value.some(
     ({ refusal, sentAt }) => refusal === null && (isLost || (sentAt ?? 0) < dueAt),
   );
-  if (!hasSubmission && !(isLost && work().drafts.length > 0)) return null;
+  const areDraftsAtRisk = isLost || (!CAN_ASK_BEFORE_CLOSING && areDraftsOverdue());
+  if (!hasSubmission && !(areDraftsAtRisk && work().drafts.length > 0)) return null;
   const save = (): void => {
     const name = (guest.name.peek() ?? "").replaceAll(/[^\p{L}\p{N}]+/gu, "-");
     saveFile(`dikast-work-${name}.json`, JSON.stringify(work()));

@@ -2,6 +2,16 @@
 import type { ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { loadTexts, t } from "../texts/index.ts";
+import { waitingFor } from "../state/waiting.ts";
+
+/** Takes the place of something that is loading. */
+export function Placeholder() {
+  return (
+    <div class="empty" aria-busy="true">
+      {waitingFor.value !== null && t().frame.waitingFor[waitingFor.value]}
+    </div>
+  );
+}
 
 /** With `isQuiet`, nothing takes its place while it loads, or if it cannot be loaded. */
 export function lazy<Props extends object>(
@@ -27,7 +37,7 @@ export function lazy<Props extends object>(
       return <View {...props} />;
     }
     if (isQuiet) return null;
-    if (state !== "failed") return <div class="empty" aria-busy="true" />;
+    if (state !== "failed") return <Placeholder />;
     return (
       <div class="empty">
         <strong>{t().frame.failed}</strong>

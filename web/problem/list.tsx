@@ -27,7 +27,7 @@ import type { OwnGrade } from "../../src/api/views/index.ts";
 import { lazy } from "../parts/lazy.tsx";
 import { useOwnGrade } from "../state/own-grade.ts";
 
-const Summary = lazy(async () => (await import("./summary.tsx")).Summary, { isQuiet: true });
+const Summary = lazy(async () => (await import("../contestant-parts.ts")).Summary, { isQuiet: true });
 
 /** Grades are rounded. */
 const ROUNDING = 0.01;

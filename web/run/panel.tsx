@@ -18,7 +18,7 @@ import { CollectionNotice } from "../problem/collection-notice.tsx";
 export type RunTab = "samples" | "own" | "stress" | "mine";
 
 const Results = lazy(async () => (await import("./results.tsx")).Results);
-const Outcome = lazy(async () => (await import("../submissions/outcome.tsx")).Outcome, { isQuiet: true });
+const Outcome = lazy(async () => (await import("../contestant-parts.ts")).Outcome, { isQuiet: true });
 const CustomTests = lazy(async () => (await import("./custom-test-editor.tsx")).CustomTests);
 const Stress = lazy(async () => (await import("./stress.tsx")).Stress);
 
@@ -42,12 +42,14 @@ export function RunPanel({ page, bench, runner, tab, onTab, tests, onSubmit }: P
   const hasSamples = page.interactive || page.samples.length > 0;
   const GuestRuns = guestRuns.value?.GuestRuns;
   useEffect(() => {
-    // Without it, the host runs the programs.
+    // Without it, the host runs the programs. On a slow line, the editor comes first.
     if (guest.peek())
-      import("../sandbox/guest-runs.tsx").then(
-        (loaded) => (guestRuns.value = loaded),
-        () => {},
-      );
+      import("../editor/code-editor.ts")
+        .then(async () => await import("../sandbox/guest-runs.tsx"))
+        .then(
+          (loaded) => (guestRuns.value = loaded),
+          () => {},
+        );
   }, []);
   return (
     <section class="run-panel" aria-label={words.panel}>

@@ -11,6 +11,7 @@ import { oneTabAtATime } from "../tabs.ts";
 import { contestNow, reloadSubmissions, status } from "./contest.ts";
 import { guest } from "./guest.ts";
 import { stored } from "./settings.ts";
+import { askBeforeClosing } from "../before-closing.ts";
 
 interface Waiting {
   readonly contest: string;
@@ -115,7 +116,7 @@ function deliverAll(failures = 0): void {
   deliver().catch(() => (retry = retryLater(() => deliverAll(failures + 1), failures)));
 }
 
-addEventListener("beforeunload", (event) => void (waitingHere().length > 0 && event.preventDefault()));
+askBeforeClosing(() => waitingHere().length > 0);
 
 onEvent((event) => {
   if (event.type !== "hello" || event.state !== "contest" || event.node === null || waiting.peek().length === 0) return;

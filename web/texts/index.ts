@@ -4,6 +4,7 @@
  */
 import { stored } from "../state/settings.ts";
 import { translation, usedParts } from "./translated.ts";
+import { unlessDelayed } from "../state/waiting.ts";
 
 export { t } from "./en/main.ts";
 
@@ -65,8 +66,12 @@ export function locale(): string {
 
 let shown: readonly (object | undefined)[] = [];
 
-/** Call this at startup, after loading a view, and when the language changes. Offline, the texts stay as they are. */
+/** Call this at startup, after loading a view, and when the language changes. Offline, the texts change later. */
 export async function loadTexts(): Promise<void> {
+  await unlessDelayed(translate());
+}
+
+async function translate(): Promise<void> {
   const language = humanLanguage.peek();
   const { contestant, organizer } = LANGUAGES[language];
   const organizes = [...usedParts].some((part) => part.startsWith("organizer/"));

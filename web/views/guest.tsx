@@ -19,6 +19,8 @@ import { prepareForReload, savedConnection, withMemory } from "../guest-views/of
 import { guardUndelivered } from "../guest-views/undelivered.tsx";
 import { followGrade } from "../guest-views/own-grade.ts";
 
+// Signing out must work while the host is off, so its dialog loads with this script.
+export { Account } from "../account.tsx";
 export { HostBanner } from "../guest-views/banner.tsx";
 export { SignIn } from "../guest-views/sign-in.tsx";
 
@@ -28,8 +30,9 @@ export async function becomeGuest(): Promise<void> {
   await importMigratedStorage();
   takeToken();
   const saved = savedConnection();
-  // Signing out must work while the host is off.
-  const [self] = await Promise.all([guestIn(GUEST_CONTEST, saved), import("../account.tsx").catch(() => undefined)]);
+  const self = await guestIn(GUEST_CONTEST, saved);
+  // The editor loads while the guest signs in.
+  import("../editor/code-editor.ts").catch(() => undefined);
   // A host refuses the operations that only a node's own page has.
   useTransport(withMemory(self, saved !== undefined));
   guest.value = self;

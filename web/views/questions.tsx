@@ -1,7 +1,7 @@
 /** `/questions`: clarifications, announcements and the form for asking. */
 import { computed, signal, useSignal } from "@preact/signals";
 import type { NoticeView, QuestionView } from "../../sessions/index.ts";
-import { useMemo } from "preact/hooks";
+import { useEffect, useMemo } from "preact/hooks";
 import { decodePrintRequest } from "../../protocol/contest/index.ts";
 import { call, isUnreachable } from "../node.ts";
 import { announce } from "../parts/announce.tsx";
@@ -14,6 +14,7 @@ import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
 import { PrintRequest } from "./print-request.tsx";
 import { questionTexts } from "../texts/en/questions.ts";
+import { guest } from "../state/guest.ts";
 
 /** The node's limit for a question. */
 const CHARACTERS_MAX = 4_000;
@@ -126,32 +127,47 @@ function Question({ question }: { readonly question: QuestionView }) {
   );
 }
 
+function timesAsked(text: string): number {
+  const { questions = [] } = clarifications.value ?? {};
+  return questions.filter((question) => question.asker === hello.value?.node && question.text === text).length;
+}
+
 function Ask() {
   const words = t().questions;
   const draft = status.value?.isExam === true ? examDraft : storedDraft;
   const problem = useSignal("");
-  const state = useSignal<"ready" | "sending" | "sent">("ready");
+  const state = useSignal<"ready" | "sending" | "queued" | "sent">("ready");
   const fault = useSignal("");
   // On a phone the form starts collapsed, so that the answers come first.
   const hasRoom = useMemo(() => matchMedia("(min-width: 56rem)").matches, []);
   const isClosed = clock.value.type === "over";
+  // A question whose request failed may arrive all the same, and the form must not invite a second copy.
+  const unconfirmed = useSignal<{ readonly text: string; readonly copies: number } | null>(null);
+  const hasArrived = unconfirmed.value !== null && timesAsked(unconfirmed.value.text) > unconfirmed.value.copies;
+  const showSent = (text: string): void => {
+    if (draft.value.trim() === text) draft.value = "";
+    unconfirmed.value = null;
+    fault.value = "";
+    state.value = "sent";
+    announce(questionTexts().sent);
+  };
+  useEffect(() => void (hasArrived && showSent(unconfirmed.value?.text ?? "")), [hasArrived]);
   const send = async (): Promise<void> => {
     const text = draft.value.trim();
     if (text === "" || state.value === "sending") return;
     state.value = "sending";
     fault.value = "";
+    const copies = timesAsked(text);
     try {
       await call("ask", { problem: problem.value === "" ? null : problem.value, text });
-      draft.value = "";
-      state.value = "sent";
-      announce(questionTexts().sent);
+      showSent(text);
     } catch (error) {
-      state.value = "ready";
-      fault.value = isUnreachable(error)
-        ? questionTexts().away
-        : error instanceof Error
-          ? error.message
-          : String(error);
+      if (isUnreachable(error)) unconfirmed.value = { text, copies };
+      // A guest's client keeps the signed question until a host has it.
+      state.value = isUnreachable(error) && guest.peek() !== null ? "queued" : "ready";
+      if (state.value !== "queued")
+        fault.value = isUnreachable(error) ? questionTexts().away : (error as Error).message;
+      else if (draft.value.trim() === text) draft.value = "";
     }
   };
   return (
@@ -201,6 +217,11 @@ function Ask() {
           {state.value === "sending" ? questionTexts().sending : words.send}
         </button>
         {isClosed && <p class="muted small">{questionTexts().closed}</p>}
+        {state.value === "queued" && (
+          <p class="message tone-slow" role="status">
+            {questionTexts().queued}
+          </p>
+        )}
         {state.value === "sent" && <p class="message tone-good">{questionTexts().sent}</p>}
         {fault.value !== "" && (
           <p class="message tone-bad" role="alert">

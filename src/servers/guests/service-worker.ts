@@ -27,7 +27,7 @@ async function pageFor(request, address) {
   // A sleeping host never answers, and a proxy answers for a host that is off.
   const timeout = new Promise((resolve) => setTimeout(resolve, NETWORK_MS));
   const response = await Promise.race([fetching.catch(() => undefined), timeout]);
-  isOffline = response === undefined || response.status === 502 || response.status === 504;
+  isOffline = response === undefined || response.status >= 500;
   return isOffline ? copy : response;
 }
 `;

@@ -1,5 +1,6 @@
 /** Security headers. */
 import { SANDBOX_SCRIPT_SOURCES } from "../../../protocol/model/sandbox-frame.ts";
+import { STARTUP_SCRIPT_SOURCE } from "./startup-script.ts";
 
 export type Headers = Readonly<Record<string, string>>;
 
@@ -20,7 +21,7 @@ const COMMON = {
 export function pageHeaders(nonce?: string, connect = "'self'"): Headers {
   const policy = [
     "default-src 'none'",
-    `script-src 'self' ${SANDBOX_SCRIPT_SOURCES}`,
+    `script-src 'self' ${SANDBOX_SCRIPT_SOURCES} ${STARTUP_SCRIPT_SOURCE}`,
     "worker-src 'self' blob:",
     `style-src 'self'${nonce === undefined ? "" : ` 'nonce-${nonce}'`}`,
     // Statements in HTML embed raster images; the sanitizer admits no other data URLs.

@@ -1,9 +1,10 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import type { Metafile, Plugin } from "esbuild";
+import type { BuildOptions, Metafile, Plugin } from "esbuild";
 import { browserHost, loadBundler } from "../../../sandbox/browser/bundling/index.ts";
 import { cachedBuild } from "../../../system/files/build-cache/index.ts";
 import { copyPdfAssets } from "./pdf-assets.ts";
+import { groupedChunks, staticImports, useScriptLoader } from "./client-chunks.ts";
 
 export interface ClientFiles {
   readonly directory: string;
@@ -44,6 +45,7 @@ const RECIPE = [
   "web/tsconfig.json",
   "sandbox/browser/bundling/index.ts",
   "src/servers/page/client-build.ts",
+  "src/servers/page/client-chunks.ts",
   "src/servers/page/pdf-assets.ts",
 ];
 const LOADERS = { ".svg": "file", ".png": "file", ".woff2": "file", ".ico": "file", ".webmanifest": "file" } as const;
@@ -52,7 +54,7 @@ const LOADERS = { ".svg": "file", ".png": "file", ".woff2": "file", ".ico": "fil
 export async function buildClient(root: string, directory: string, kind: ClientKind = "node"): Promise<string[]> {
   // The published package does not have esbuild, and never gets here.
   const { build } = await loadBundler();
-  const { metafile } = await build({
+  const options = {
     absWorkingDir: root,
     entryPoints: [ENTRIES[kind]],
     define: { "import.meta.site": String(kind === "site") },
@@ -73,19 +75,26 @@ export async function buildClient(root: string, directory: string, kind: ClientK
     legalComments: "none",
     metafile: true,
     logLevel: "silent",
-  });
+  } satisfies BuildOptions;
+  // A website's service worker fetches and keeps its files.
+  if (kind === "node") {
+    const trial = await build({ ...options, write: false, minify: false });
+    options.plugins.push(groupedChunks(root, trial.metafile));
+  }
+  const { metafile } = await build(options);
+  if (kind === "node") useScriptLoader(root, metafile);
   const files = Object.keys(metafile.outputs).map((file) => path.relative(directory, path.resolve(root, file)));
   files.push(...copyPdfAssets(root, directory));
   const [entry] = Object.entries(metafile.outputs).filter(([, { entryPoint }]) => entryPoint === ENTRIES[kind]);
   const name = (file: string): string => path.relative(directory, path.resolve(root, file));
   const script = name(entry?.[0] ?? "");
-  const imports = [...importsOf(metafile.outputs, entry?.[0] ?? "")].map(name);
+  const imports = [...staticImports(metafile.outputs, entry?.[0] ?? "")].map(name);
   const styles = entry?.[1].cssBundle === undefined ? [] : [name(entry[1].cssBundle)];
   const views = Object.fromEntries(
     Object.entries(metafile.outputs).flatMap(([file, { entryPoint = "" }]) => {
       const [, view] = /^web\/views\/([\w-]+)\.tsx$/.exec(entryPoint) ?? [];
       if (view === undefined) return [];
-      const wanted = [file, ...importsOf(metafile.outputs, file)].map(name);
+      const wanted = [file, ...staticImports(metafile.outputs, file)].map(name);
       return [[view, wanted.filter((each) => each !== script && !imports.includes(each))]];
     }),
   );
@@ -112,16 +121,6 @@ function offlineFiles(outputs: Metafile["outputs"], file: string, known = new Se
   if (output === undefined || known.has(file) || NOT_OFFLINE.test(output.entryPoint ?? "")) return known;
   known.add(file);
   for (const { path: imported } of output.imports) offlineFiles(outputs, imported, known);
-  return known;
-}
-
-/** The transitive static imports of a file. */
-function importsOf(outputs: Metafile["outputs"], file: string, known = new Set<string>()): ReadonlySet<string> {
-  for (const { path: imported, kind } of outputs[file]?.imports ?? []) {
-    if (kind !== "import-statement" || known.has(imported)) continue;
-    known.add(imported);
-    importsOf(outputs, imported, known);
-  }
   return known;
 }
 

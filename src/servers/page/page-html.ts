@@ -1,6 +1,7 @@
 /** The page's only HTML document, and the media types of the files that it loads. */
 import path from "node:path/posix";
 import type { ClientFiles } from "./client-build.ts";
+import { STARTUP_SCRIPT } from "../http/startup-script.ts";
 
 const TYPES: Readonly<Record<string, string>> = {
   ".css": "text/css; charset=utf-8",
@@ -52,6 +53,7 @@ export function pageHtml(
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <title>dikast</title>
+<script nonce="${nonce}">${STARTUP_SCRIPT}</script>
 ${styles.map((style) => `<link rel="stylesheet" href="${base}/assets/${style}">\n`).join("")}${Array.from(early, (file) => `<link rel="modulepreload" href="${base}/assets/${file}">\n`).join("")}<script type="module" src="${base}/assets/${script}" nonce="${nonce}"></script>
 </head>
 <body>

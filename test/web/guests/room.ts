@@ -124,6 +124,13 @@ export class Room {
     return page.addressWithToken;
   }
 
+  /** Serves a contestant's own page. */
+  async ownPage(name: string): Promise<string> {
+    const page = await servePage({ access: newAccess(), port: 0, client: this.#client, backend: this.service(name) });
+    this.#closing.set(name, async () => await page.close());
+    return page.addressWithToken;
+  }
+
   /** Stops a node without notifying its peers. */
   async kill(name: string): Promise<void> {
     const close = this.#closing.get(name);

@@ -8,7 +8,7 @@ import { SubmissionList } from "./list.tsx";
 import { ProblemPage } from "./problem.tsx";
 import { TeamPage } from "./team.tsx";
 
-const OwnSubmissions = lazy(async () => (await import("../../views/submissions.tsx")).SubmissionsView);
+const OwnSubmissions = lazy(async () => (await import("../../contestant-parts.ts")).SubmissionsView);
 
 export function OrganizerSubmissions() {
   return status.value?.role === "sage" ? <JuryView /> : <OwnSubmissions />;

@@ -43,6 +43,10 @@ export const main: Translation<typeof t> = {
       comment: "Kommentar umschalten",
       problem: "Vorige oder nächste Aufgabe (außerhalb des Editors)",
     },
+    waitingFor: {
+      script: "Ein Teil dieser Seite ist noch nicht geladen. Neuer Versuch läuft …",
+      data: "Die neuesten Daten des Wettbewerbs sind noch nicht geladen. Neuer Versuch läuft …",
+    },
     lost: "dikast antwortet auf diesem Rechner nicht.",
     lostMore: "Deine Arbeit ist in diesem Browser gespeichert. Die Seite verbindet sich automatisch neu.",
     back: "Wieder verbunden.",

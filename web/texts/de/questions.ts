@@ -12,6 +12,7 @@ export const questions: Translation<typeof questionTexts> = {
   private: "Andere sehen deine Frage nur, wenn die Leitung sie mit ihrer Antwort veröffentlicht.",
   sending: "Wird gesendet",
   sent: "Deine Frage wurde an die Leitung gesendet.",
+  queued: "Deine Frage ist gespeichert und wird gesendet, sobald die Verbindung wieder steht.",
   away: "Deine Frage konnte nicht gesendet werden. Der Text ist gespeichert; versuche es erneut, wenn die Verbindung wieder steht.",
   closed: "Der Wettbewerb ist vorbei.",
 };

@@ -44,6 +44,10 @@ export const t = translated("main", {
       comment: "Toggle comment",
       problem: "Previous or next problem (outside the editor)",
     },
+    waitingFor: {
+      script: "Part of this page has not loaded yet. Trying again…",
+      data: "The contest's latest data has not loaded yet. Trying again…",
+    },
     lost: "dikast is not responding on this machine.",
     lostMore: "Your work is saved in this browser. The page will reconnect automatically.",
     back: "Reconnected.",

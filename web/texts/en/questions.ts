@@ -12,6 +12,7 @@ export const questionTexts = translated("questions", {
   private: "Others see your question only if the organizers publish it with their answer.",
   sending: "Sending",
   sent: "Your question was sent to the organizers.",
+  queued: "Your question is saved, and will be sent when the connection is back.",
   away: "Your question could not be sent. The text is saved; try again when the connection is back.",
   closed: "The contest is over.",
 });

@@ -43,6 +43,10 @@ export const main: Translation<typeof t> = {
       comment: "Comentar o descomentar",
       problem: "Problema anterior o siguiente (fuera del editor)",
     },
+    waitingFor: {
+      script: "Una parte de esta página aún no se ha cargado. Reintentando…",
+      data: "Los últimos datos del concurso aún no se han cargado. Reintentando…",
+    },
     lost: "dikast no responde en esta máquina.",
     lostMore: "Tu trabajo está guardado en este navegador. La página se reconectará automáticamente.",
     back: "Conexión restablecida.",

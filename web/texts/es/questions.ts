@@ -12,6 +12,7 @@ export const questions: Translation<typeof questionTexts> = {
   private: "Los demás solo verán tu pregunta si la organización la publica con su respuesta.",
   sending: "Enviando",
   sent: "Tu pregunta se ha enviado a la organización.",
+  queued: "Tu pregunta está guardada y se enviará cuando vuelva la conexión.",
   away: "No se pudo enviar tu pregunta. El texto está guardado; inténtalo de nuevo cuando vuelva la conexión.",
   closed: "El concurso ha terminado.",
 };

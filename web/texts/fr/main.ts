@@ -43,6 +43,10 @@ export const main: Translation<typeof t> = {
       comment: "Commenter ou décommenter",
       problem: "Problème précédent ou suivant (hors de l’éditeur)",
     },
+    waitingFor: {
+      script: "Une partie de cette page n’est pas encore chargée. Nouvelle tentative…",
+      data: "Les dernières données du concours ne sont pas encore chargées. Nouvelle tentative…",
+    },
     lost: "dikast ne répond pas sur cette machine.",
     lostMore: "Votre travail est enregistré dans ce navigateur. La page se reconnectera automatiquement.",
     back: "Connexion rétablie.",

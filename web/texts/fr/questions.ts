@@ -12,6 +12,7 @@ export const questions: Translation<typeof questionTexts> = {
   private: "Les autres ne voient votre question que si les organisateurs la publient avec leur réponse.",
   sending: "Envoi",
   sent: "Votre question a été envoyée aux organisateurs.",
+  queued: "Votre question est enregistrée et sera envoyée quand la connexion sera rétablie.",
   away: "Votre question n’a pas pu être envoyée. Le texte est enregistré ; réessayez quand la connexion sera rétablie.",
   closed: "Le concours est terminé.",
 };

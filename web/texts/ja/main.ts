@@ -38,6 +38,10 @@ export const main: Translation<typeof t> = {
       comment: "コメントの切り替え",
       problem: "前または次の問題（エディタの外）",
     },
+    waitingFor: {
+      script: "ページの一部をまだ読み込めていません。再試行しています…",
+      data: "コンテストの最新データをまだ読み込めていません。再試行しています…",
+    },
     lost: "このマシンの dikast が応答しません。",
     lostMore: "作業内容はこのブラウザに保存されています。自動的に再接続します。",
     back: "再接続しました。",

@@ -12,6 +12,7 @@ export const questions: Translation<typeof questionTexts> = {
   private: "運営が回答とともに公開しない限り、質問は他の参加者には見えません。",
   sending: "送信中",
   sent: "質問を運営に送信しました。",
+  queued: "質問は保存されました。接続が戻ると送信されます。",
   away: "質問を送信できませんでした。内容は保存されています。接続が戻ったらやり直してください。",
   closed: "コンテストは終了しました。",
 };

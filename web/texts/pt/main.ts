@@ -42,6 +42,10 @@ export const main: Translation<typeof t> = {
       comment: "Comentar ou descomentar",
       problem: "Problema anterior ou seguinte (fora do editor)",
     },
+    waitingFor: {
+      script: "Parte desta página ainda não foi carregada. Tentando de novo…",
+      data: "Os dados mais recentes da competição ainda não foram carregados. Tentando de novo…",
+    },
     lost: "O dikast não responde nesta máquina.",
     lostMore: "Seu trabalho está salvo neste navegador. A página se reconectará automaticamente.",
     back: "Conexão restabelecida.",

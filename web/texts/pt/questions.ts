@@ -12,6 +12,7 @@ export const questions: Translation<typeof questionTexts> = {
   private: "Os outros só veem sua pergunta se a organização a publicar com a resposta.",
   sending: "Enviando",
   sent: "Sua pergunta foi enviada à organização.",
+  queued: "Sua pergunta está salva e será enviada quando a conexão voltar.",
   away: "Sua pergunta não pôde ser enviada. O texto está salvo; tente de novo quando a conexão voltar.",
   closed: "A competição terminou.",
 };

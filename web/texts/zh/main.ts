@@ -38,6 +38,7 @@ export const main: Translation<typeof t> = {
       comment: "切换注释",
       problem: "上一题或下一题（在编辑器之外）",
     },
+    waitingFor: { script: "页面的部分内容尚未加载，正在重试…", data: "比赛的最新数据尚未加载，正在重试…" },
     lost: "本机的 dikast 没有响应。",
     lostMore: "你的内容已保存在此浏览器中，页面会自动重连。",
     back: "已重新连接。",

@@ -12,6 +12,7 @@ export const questions: Translation<typeof questionTexts> = {
   private: "只有主办方连同回复一起公开时，其他人才能看到你的问题。",
   sending: "发送中",
   sent: "问题已发送给主办方。",
+  queued: "问题已保存，将在连接恢复后发送。",
   away: "问题未能发送。内容已保存，请在连接恢复后重试。",
   closed: "比赛已结束。",
 };

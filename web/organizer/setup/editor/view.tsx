@@ -16,6 +16,7 @@ import { TestsEditor } from "./tests.tsx";
 import { ComparisonWarnings } from "./comparison.tsx";
 import { FunctionJudging, KindChoice } from "./function.tsx";
 import { forgetUnsaved, isKept, keepSoon } from "./unsaved.ts";
+import { askBeforeClosing } from "../../../before-closing.ts";
 
 /** An answer with several decimals, or a whole number as Python prints it. */
 const DECIMAL = /(?:^|\s)-?\d+\.(?:\d{4,}|0)(?:\s|$)/;
@@ -32,11 +33,7 @@ export function ProblemEditor({ form }: { readonly form: Form }) {
   const [isBusy, setBusy] = useState(false);
   const [hasStarter, setHasStarter] = useState(form.starter.source !== "");
   useEffect(() => scrollTo(0, 0), []);
-  useEffect(() => {
-    const warn = (event: Event): void => void (isKept() || event.preventDefault());
-    if (form.isChanged) addEventListener("beforeunload", warn);
-    return () => removeEventListener("beforeunload", warn);
-  }, [form.isChanged]);
+  useEffect(() => askBeforeClosing(() => form.isChanged && !isKept()), [form.isChanged]);
   useLayoutEffect(keepSoon, [form]);
   const submit = async (): Promise<void> => {
     if (isBusy) return;

@@ -1,0 +1,115 @@
+/** The page recovers from any one failed request, without the contestant's help. */
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { eventually } from "../../support/eventually.ts";
+import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { enter, submit } from "./actions.ts";
+import { FAILURES, pageBehindProxy } from "./failing-proxy.ts";
+import { RIGHT, Room } from "./room.ts";
+
+const options = { skip: NO_BROWSER };
+const addresses = {};
+let room;
+let browser;
+let visits = 0;
+
+before(async () => {
+  if (NO_BROWSER) return;
+  [room, browser] = await Promise.all([Room.open({ machines: 1 }), startBrowser()]);
+  addresses.guest = await room.serveGuests("sage");
+  addresses.node = await room.ownPage("p1");
+  await room.service("sage").ask("open-contest", {});
+});
+after(async () => await Promise.all([browser?.close(), room?.close()]));
+
+async function openEditor(t, who, failureOf) {
+  const page = await pageBehindProxy(t, browser, addresses[who], failureOf);
+  visits += 1;
+  await page.goto(addresses[who], { waitUntil: "commit" });
+  if (who === "guest") await enter(page, `Guest ${visits}`);
+  await page.getByRole("link", { name: "Sum" }).click();
+  await page.locator(".editor-pane .cm-content").waitFor();
+  return page;
+}
+
+const loggedCount = async () => (await room.service("sage").ask("standings", {})).standings.submissions.length;
+
+async function getVerdict(page, ownCount) {
+  const earlier = await loggedCount();
+  await submit(page, `${RIGHT}# visit ${visits}`);
+  await page
+    .locator(".mine > li > a")
+    .getByText("Accepted")
+    .nth(ownCount - 1)
+    .waitFor();
+  await page.locator(".editor-pane .cm-content").getByText(`# visit ${visits}`).waitFor();
+  await eventually("it is logged once", async () => (await loggedCount()) === earlier + 1);
+}
+
+for (const who of ["guest", "node"]) {
+  test(`recovery: a ${who}'s page: whichever request fails, the first verdict arrives`, options, async (t) => {
+    const requests = [];
+    await t.test("no failure: the editor takes at most 15 scripts", async (step) => {
+      const page = await openEditor(step, who, (path) => void requests.push(path));
+      await getVerdict(page, 1);
+      const scripts = requests.filter((path) => path.startsWith("/assets/") && path.endsWith(".js"));
+      // The browser's own sandbox is requested only once the editor is there.
+      const sandbox = scripts.findIndex((path) => path.includes("/guest-runs-"));
+      const count = sandbox === -1 ? scripts.length : sandbox;
+      t.diagnostic(`${count} scripts before the sandbox, and ${scripts.length} until the verdict`);
+      assert.ok(count <= 15, scripts.join(" "));
+      assert.deepEqual(scripts, [...new Set(scripts)], "each script is downloaded once");
+    });
+    const failures = Object.entries(FAILURES);
+    for (const [index, failing] of [...new Set(requests)].entries()) {
+      const [kind, failure] = failures[index % failures.length];
+      await t.test(`${failing}: ${kind}`, async (step) => {
+        const left = [failure];
+        const page = await openEditor(step, who, (path) => (path === failing ? left.pop() : undefined));
+        await getVerdict(page, who === "guest" ? 1 : index + 2);
+        if (left.length > 0) step.diagnostic("the verdict arrived before this request was made");
+      });
+    }
+  });
+}
+
+test(
+  "recovery: a view's script keeps failing: the page says so, and continues without a reload",
+  options,
+  async (t) => {
+    let isDown = true;
+    const page = await openEditor(
+      t,
+      "guest",
+      (path) => isDown && path.includes("/board-") && FAILURES["an error page"],
+    );
+    await page.evaluate("window.isSamePage = true");
+    await page.getByRole("link", { name: "Scoreboard" }).click();
+    const banner = page.locator(".banner").getByText("Part of this page has not loaded yet");
+    await banner.waitFor();
+    isDown = false;
+    await page.getByRole("heading", { name: "Scoreboard" }).waitFor();
+    await banner.waitFor({ state: "detached" });
+    assert.equal(await page.evaluate("window.isSamePage"), true);
+  },
+);
+
+test("recovery: a question is asked twice during an outage: it is posted once", options, async (t) => {
+  let isDown = false;
+  const page = await openEditor(t, "guest", () => isDown && FAILURES["an error page"]);
+  await page.getByRole("link", { name: "Clarifications" }).click();
+  const ask = async (text, reply) => {
+    await page.locator(".ask textarea").first().fill(text);
+    await page.keyboard.press("Control+Enter");
+    await page.getByText(reply).first().waitFor();
+  };
+  await page.locator(".ask textarea").first().waitFor();
+  isDown = true;
+  await ask("Can a be 0?", "Your question is saved");
+  await ask("Can a be 0?", "Your question is saved");
+  isDown = false;
+  await page.locator(".ask .tone-good").waitFor();
+  await ask("And b?", "And b?");
+  await page.locator(".entries").getByText("And b?").waitFor();
+  assert.deepEqual(await page.locator(".entries .said").allInnerTexts(), ["And b?", "Can a be 0?"]);
+});

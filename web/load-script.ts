@@ -1,0 +1,67 @@
+/** Loads a script, however many attempts that takes. The build turns every `import()` into a call of `loadScript`. */
+import { setWaiting } from "./state/waiting.ts";
+
+const RETRY_FIRST_MS = 500;
+const RETRY_MS_MAX = 5_000;
+/** Each attempt gets this much longer than the one before, so that a slow line finishes too. */
+const TIMEOUT_MS = 20_000;
+/** A script that fails again so soon after a reload is broken, and reloading would become a loop. */
+const RELOAD_EVERY_MS_MIN = 30_000;
+
+const preloaded = document.querySelectorAll<HTMLLinkElement>("link[rel=modulepreload]");
+const downloads = new Map(Array.from(preloaded, ({ href }) => [href, Promise.resolve()]));
+
+const addressOf = (name: string): string => new URL(name, import.meta.url).href;
+
+/**
+ * A browser remembers a failed `import()` until the page is reloaded. So the files are first downloaded into its
+ * cache, which can be repeated.
+ */
+async function loadScript(name: string, ...imports: readonly string[]): Promise<unknown> {
+  await Promise.all([name, ...imports].map(addressOf).map(downloadOnce));
+  try {
+    return await import(addressOf(name));
+  } catch (error) {
+    // Preloading has failed, or this browser has no cache.
+    if (error instanceof TypeError) await reloadFor(addressOf(name));
+    throw error;
+  }
+}
+
+async function downloadOnce(address: string): Promise<void> {
+  if (!downloads.has(address)) downloads.set(address, download(address, "force-cache"));
+  await downloads.get(address);
+}
+
+async function download(address: string, cache: RequestCache): Promise<void> {
+  for (let attempt = 1; !(await isAnswered(address, attempt === 1 ? cache : "reload", attempt)); attempt += 1) {
+    setWaiting(address, "script");
+    await new Promise((resolve) => setTimeout(resolve, Math.min(attempt * RETRY_FIRST_MS, RETRY_MS_MAX)));
+  }
+  setWaiting(address, null);
+}
+
+async function isAnswered(address: string, cache: RequestCache, attempt: number): Promise<boolean> {
+  try {
+    const response = await fetch(address, { cache, signal: AbortSignal.timeout(attempt * TIMEOUT_MS) });
+    await response.arrayBuffer();
+    return response.status < 500 && response.status !== 429;
+  } catch {
+    return false;
+  }
+}
+
+/** Drafts and undelivered work are in the browser's storage, so a reload loses neither. */
+async function reloadFor(address: string): Promise<void> {
+  // Without its host, the page would not come back. The service worker has no copy of this address.
+  await download(`${address}?${Date.now()}`, "no-store");
+  const key = `dikast/reloaded/${address}`;
+  if (Date.now() - Number(sessionStorage.getItem(key)) < RELOAD_EVERY_MS_MIN) return;
+  sessionStorage.setItem(key, String(Date.now()));
+  location.reload();
+}
+
+/** Call this before the first `import()`. */
+export function startScriptLoader(): void {
+  Object.assign(globalThis, { loadScript });
+}
