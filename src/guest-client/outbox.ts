@@ -192,14 +192,18 @@ export class GuestOutbox {
     }
   }
 
-  /** After a short outage the event stream is still open, so nothing else would send what waits. */
+  /** After a short outage the event stream is still open, so nothing else would send a waiting question. */
   #reconnectLater(): void {
     if (this.#isReconnectDue) return;
     this.#isReconnectDue = true;
     inBackground(BUSY_RETRY_MS, () => {
       this.#isReconnectDue = false;
       this.#hosts.connect().then(
-        async (host) => await this.presentAgain(host),
+        async (host) =>
+          await this.#presentInOrder(
+            host,
+            this.#waiting().filter(({ id, view }) => view === null && !this.#acceptedBy(host).has(id)),
+          ),
         () => this.#reconnectLater(),
       );
     });

@@ -180,7 +180,7 @@ test("outbox: a submission without a receipt also goes to another host, after 15
   await retryAfter(30_000, spare);
 });
 
-test("outbox: a lone host gets again only the submissions that it has not stored", async (t) => {
+test("outbox: a lone host gets again only what it has not stored", async (t) => {
   const { submit, failWith, outbox, sent, wait, hosts } = await guestOf(t);
   failWith(UNREACHABLE);
   await submit("a");
@@ -192,7 +192,10 @@ test("outbox: a lone host gets again only the submissions that it has not stored
   await wait(15_000);
   assert.deepEqual(
     sent().map(({ kind, problem }) => [kind, problem]),
-    [["submission", "a"]],
+    [
+      ["question", null],
+      ["submission", "a"],
+    ],
   );
 });
 

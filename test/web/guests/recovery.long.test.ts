@@ -60,6 +60,7 @@ for (const who of ["guest", "node"]) {
       assert.ok(count <= 15, scripts.join(" "));
       assert.deepEqual(scripts, [...new Set(scripts)], "each script is downloaded once");
     });
+    const unmade = [];
     const failures = Object.entries(FAILURES);
     for (const [index, failing] of [...new Set(requests)].entries()) {
       const [kind, failure] = failures[index % failures.length];
@@ -67,9 +68,11 @@ for (const who of ["guest", "node"]) {
         const left = [failure];
         const page = await openEditor(step, who, (path) => (path === failing ? left.pop() : undefined));
         await getVerdict(page, who === "guest" ? 1 : index + 2);
-        if (left.length > 0) step.diagnostic("the verdict arrived before this request was made");
+        if (left.length > 0) unmade.push(failing);
       });
     }
+    // A verdict can overtake the requests that the page makes in the background.
+    assert.ok(unmade.length < new Set(requests).size / 3, `never requested: ${unmade.join(" ")}`);
   });
 }
 

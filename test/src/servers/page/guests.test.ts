@@ -91,7 +91,7 @@ test("guests: everybody who has the address sees the page, and gets no cookie; i
     const policy = String(headers["content-security-policy"]);
     assert.match(
       policy,
-      /^default-src 'none'; script-src 'self' 'sha256-[\w+/=]{44}' 'wasm-unsafe-eval'; worker-src 'self' blob:; style-src 'self' 'nonce-[\w-]{22}'; img-src 'self' data:;/,
+      /^default-src 'none'; script-src 'self' 'sha256-[\w+/=]{44}' 'wasm-unsafe-eval' 'sha256-[\w+/=]{44}'; worker-src 'self' blob:; style-src 'self' 'nonce-[\w-]{22}'; img-src 'self' data:;/,
     );
     assert.match(policy, /frame-ancestors 'none'; base-uri 'none'/);
     assert.equal(headers["x-content-type-options"], "nosniff");

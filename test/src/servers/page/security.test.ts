@@ -143,7 +143,10 @@ test("page: styles that a script adds need the nonce of this very answer", async
     const policy = String(headers["content-security-policy"]);
     const nonce = /'nonce-([\w-]{22})'/.exec(policy)?.[1];
     assert.ok(nonce !== undefined && body.includes(`nonce="${nonce}"`));
-    assert.match(policy, /script-src 'self' 'sha256-[\w+/=]{44}' 'wasm-unsafe-eval';.*frame-ancestors 'none'/);
+    assert.match(
+      policy,
+      /script-src 'self' 'sha256-[\w+/=]{44}' 'wasm-unsafe-eval' 'sha256-[\w+/=]{44}';.*frame-ancestors 'none'/,
+    );
     assert.doesNotMatch(policy, /'unsafe/);
     return nonce;
   });
