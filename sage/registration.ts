@@ -44,6 +44,7 @@ import {
 } from "./state.ts";
 import { statementKeyOf } from "../protocol/model/secrecy.ts";
 import { withholdsStatements } from "../protocol/model/messages/manifest.ts";
+import { secondText } from "../protocol/model/time.ts";
 
 export const ADMISSION_KEY_PREFIX = STORED.sageAdmission;
 export const REMOVAL_KEY_PREFIX = STORED.sageRemoval;
@@ -174,11 +175,11 @@ export const refusalOf = rule((s: Sage, request: Register, node: NodeId): Refuse
   // A guest has no command line.
   const isGuest = request.role === "guest";
   if (registration.opensAt !== null && s.now < registration.opensAt) {
-    return refuse("not-open-yet", `registration opens at ${utcText(registration.opensAt)}`);
+    return refuse("not-open-yet", `registration opens at ${secondText(registration.opensAt)}`);
   }
   const isPast = registration.closesAt !== null && s.now >= registration.closesAt;
   if (isPast || (s.closed && !registration.late)) {
-    const at = isPast ? ` since ${utcText(registration.closesAt ?? 0)}` : "";
+    const at = isPast ? ` since ${secondText(registration.closesAt ?? 0)}` : "";
     return refuse(
       "closed",
       `registration is closed${at}${isGuest ? "" : "; you can still watch with --role observer"}`,
@@ -252,7 +253,7 @@ function validateToken(s: Sage, token: string | null, wanted: string | null): Re
       "the invite's token is not valid for this contest; ask the organizer for a new invite",
     );
   if (s.now < untilMs) return undefined;
-  return refuse("expired", `the invite expired at ${utcText(untilMs)}; ask the organizer for a new one`);
+  return refuse("expired", `the invite expired at ${secondText(untilMs)}; ask the organizer for a new one`);
 }
 
 /** The reason for banning the key of a login. After a reset its owner still takes part, with a new key. */

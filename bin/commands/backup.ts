@@ -13,6 +13,7 @@ import { CommandError, counted, EXIT_USAGE, print, printable, printJson, printNo
 import { readSecret } from "../support/secret.ts";
 import { checkKeptBackup, keepBackup, showKeptBackup } from "./backup-folder.ts";
 import { backupSource, bringBack, listGenerations } from "./backup-generations.ts";
+import { formatTime } from "../../system/platform/index.ts";
 
 interface BackupOptions extends SharedOptions {
   readonly passphrase?: true;
@@ -181,8 +182,7 @@ async function restore(
     onRead: (about) => {
       const { savedAt, isCutOff } = about;
       renamed = about.renamed;
-      if (savedAt !== undefined && options.json !== true)
-        print(`the backup is complete up to ${new Date(savedAt).toLocaleString()}`);
+      if (savedAt !== undefined && options.json !== true) print(`the backup is complete up to ${formatTime(savedAt)}`);
       if (isCutOff === true)
         printNote("note: the file ends with an incomplete save; if it is a copy, the original may have more\n");
     },

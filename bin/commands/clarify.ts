@@ -10,6 +10,7 @@ import { forTerminal, print, printable, printJson, styled } from "../support/out
 import { type NamedProblem, titleAmong } from "../support/problem-names.ts";
 import { noteIfSlow } from "../support/slow.ts";
 import { orderOf } from "../../protocol/model/order-request.ts";
+import { formatTimeOfDay } from "../../system/platform/index.ts";
 
 type Clarifications = Extract<AdministrationReply, { readonly type: "clarifications" }>;
 
@@ -112,26 +113,22 @@ function show(
   if (notices.length + questions.length === 0) print("there are no announcements or questions");
   for (const { at, problem, text, audience } of notices) {
     const title = audience === undefined ? "announcement" : `message to ${printable(audience)}`;
-    print(`${clock(at)}  ${styled("bold", title)}${about(problem)}`);
+    print(`${formatTimeOfDay(at)}  ${styled("bold", title)}${about(problem)}`);
     print(indented(text));
   }
   for (const question of questions) {
     const state = isUnanswered(question) ? styled("yellow", "  unanswered") : "";
     print(
-      `${clock(question.at)}  ${question.id.slice(0, 8)}  ${printable(question.displayName)} asks${about(question.problem)}${state}`,
+      `${formatTimeOfDay(question.at)}  ${question.id.slice(0, 8)}  ${printable(question.displayName)} asks${about(question.problem)}${state}`,
     );
     const asked = question.text ?? question.answers.find((answer) => answer.asked !== null)?.asked ?? null;
     if (asked !== null) print(indented(asked));
     for (const answer of question.answers) {
       if (answer.text === null) continue;
-      print(`  ${clock(answer.at)}  answer${answer.toAll ? " to all" : ""}:`);
+      print(`  ${formatTimeOfDay(answer.at)}  answer${answer.toAll ? " to all" : ""}:`);
       print(indented(answer.text));
     }
   }
-}
-
-function clock(at: number): string {
-  return new Date(at).toLocaleTimeString();
 }
 
 function indented(text: string): string {

@@ -6,6 +6,7 @@ import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver } from "../support/admin-commands.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, table } from "../support/output.ts";
 import { orderOf } from "../../protocol/model/order-request.ts";
+import { formatTimeOfDay } from "../../system/platform/index.ts";
 
 export function registerDeadLetters(program: Command): void {
   const letters = program.command("dead-letters").description("manage submissions that could not be judged (JE)");
@@ -75,7 +76,7 @@ function rowOf({
   attempts,
   reason,
 }: AdministrationView["deadLetters"][number]): string[] {
-  const time = new Date(receivedAt).toLocaleTimeString();
+  const time = formatTimeOfDay(receivedAt);
   const why = reason === "" ? "no answer in time" : printable(reason).slice(0, REASON_CHARACTERS_MAX);
   return [submission.slice(0, 8), time, printable(displayName), problem, language, counted(attempts, "attempt"), why];
 }

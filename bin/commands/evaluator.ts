@@ -3,7 +3,7 @@ import { connect } from "node:net";
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
-import { socketOf } from "../../system/platform/index.ts";
+import { formatTime, socketOf } from "../../system/platform/index.ts";
 import {
   type EvaluatorRecord,
   readRecord,
@@ -59,7 +59,7 @@ Examples:
       const rows = evaluators.map(({ pid, version, startedAt, installation }) => [
         `${pid}`,
         version,
-        new Date(startedAt).toLocaleString(),
+        formatTime(startedAt),
         printable(installation),
       ]);
       print(table([header, ...rows]));

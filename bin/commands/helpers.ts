@@ -6,6 +6,7 @@ import { withApi, withReading } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { print, printable, printJson, table } from "../support/output.ts";
+import { formatTime } from "../../system/platform/index.ts";
 
 type HelpersReply = HelperOperations["helpers"]["reply"];
 
@@ -78,9 +79,7 @@ async function showLog(options: SharedOptions): Promise<void> {
   if (options.json === true) return entries.forEach((entry) => printJson({ type: "helper-action", ...entry }));
   const rows = entries.map(({ at, author = "", commentOn, team, text }) => {
     const what = commentOn === undefined ? "answer" : `comment on ${commentOn.slice(0, 8)}`;
-    return [new Date(at).toLocaleString(), author, what, team ?? "", text.replaceAll("\n", " ")].map((cell) =>
-      printable(cell),
-    );
+    return [formatTime(at), author, what, team ?? "", text.replaceAll("\n", " ")].map((cell) => printable(cell));
   });
   print(rows.length === 0 ? "no one has answered or commented through a link" : table(rows));
 }

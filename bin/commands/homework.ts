@@ -8,6 +8,7 @@ import { withApi } from "../support/api.ts";
 import { positiveDuration } from "../support/durations.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, table } from "../support/output.ts";
+import { formatTime } from "../../system/platform/index.ts";
 
 export function registerBegin(program: Command): void {
   withSharedOptions(program.command("begin"))
@@ -18,7 +19,7 @@ export function registerBegin(program: Command): void {
         const reply = await api.call("start-window", {});
         if (options.json === true) return printJson(reply);
         const { endsAt } = (await api.call("status", {})).status;
-        print(`your time has started${endsAt === null ? "" : `, and ends at ${timeText(endsAt)}`}`);
+        print(`your time has started${endsAt === null ? "" : `, and ends at ${formatTime(endsAt)}`}`);
       });
     });
 }
@@ -78,7 +79,7 @@ export function registerRestartWindow(parent: Command): void {
 async function refuseTimeInThePast(api: ApiClient, team: string, extraMs: number): Promise<void> {
   const time = (await api.call("team-times", {})).teams.find((each) => each.team === team);
   if (time?.endsAt == null || extraMs <= time.extraMs || time.endsAt + extraMs - time.extraMs > Date.now()) return;
-  const message = `this team's time ended at ${timeText(time.endsAt)}, so it would still be over; add --from-now`;
+  const message = `this team's time ended at ${formatTime(time.endsAt)}, so it would still be over; add --from-now`;
   throw new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
 }
 
@@ -87,13 +88,9 @@ async function listTimes(api: ApiClient, { json }: SharedOptions): Promise<void>
   if (json === true) return printJson(reply);
   const rows = reply.teams.map(({ displayName, startedAt, endsAt, extraMs }) => [
     printable(displayName),
-    startedAt === null ? "not started" : timeText(startedAt),
-    endsAt === null ? "" : timeText(endsAt),
+    startedAt === null ? "not started" : formatTime(startedAt),
+    endsAt === null ? "" : formatTime(endsAt),
     extraMs === 0 ? "" : formatDuration(extraMs),
   ]);
   print(rows.length === 0 ? "the contest has not started" : table([["team", "start", "end", "extra time"], ...rows]));
-}
-
-function timeText(at: number): string {
-  return new Date(at).toLocaleString();
 }

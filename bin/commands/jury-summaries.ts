@@ -4,6 +4,7 @@ import type { ReplyOf, RequestOf } from "../../src/api/operations/index.ts";
 import { formatPenalty } from "../../protocol/contest/index.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
 import { counted, print, printable, printJson, table } from "../support/output.ts";
+import { formatTime } from "../../system/platform/index.ts";
 
 export async function showTeam(api: ApiClient, team: string, isJson: boolean): Promise<void> {
   const reply = await api.call("jury-team", { team });
@@ -24,8 +25,8 @@ export async function showTeam(api: ApiClient, team: string, isJson: boolean): P
       row === null
         ? ["disqualified", printable(disqualified ?? "")]
         : ["rank", `${row.rank === 0 ? "unofficial" : row.rank} (${result})`],
-      ["start", startedAt === null ? "not started" : new Date(startedAt).toLocaleString()],
-      ...(endsAt === null ? [] : [["end", new Date(endsAt).toLocaleString()]]),
+      ["start", startedAt === null ? "not started" : formatTime(startedAt)],
+      ...(endsAt === null ? [] : [["end", formatTime(endsAt)]]),
       ...(extraMs === 0 ? [] : [["extra time", formatDuration(extraMs)]]),
       ["submissions", `${submissions}`],
       ...cells,

@@ -4,6 +4,7 @@ import { ask } from "../support/api.ts";
 import { nodeNamed, registrationsOf } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { print, printable, printJson, shortId, styled, table } from "../support/output.ts";
+import { formatTime } from "../../system/platform/index.ts";
 
 export function registerRegistration(program: Command): void {
   const registration = program
@@ -19,7 +20,7 @@ export function registerRegistration(program: Command): void {
       const rows = registrations.map(({ displayName, role, at, admittedBy, node, removed, reason, team }) => [
         printable(displayName),
         team === undefined ? role : "team's node",
-        new Date(at).toLocaleString(),
+        formatTime(at),
         shortId(admittedBy),
         node,
         removed ? `removed${reason === null || reason === "" ? "" : `: ${printable(reason)}`}` : "",

@@ -28,6 +28,7 @@ import {
   table,
   verdictText,
 } from "../support/output.ts";
+import { formatTimeOfDay } from "../../system/platform/index.ts";
 
 interface RejudgeOptions extends SharedOptions {
   readonly submission?: string;
@@ -206,7 +207,7 @@ async function previewOf(api: ApiClient, rejudging: string): Promise<RejudgingPr
 }
 
 function rowOf({ id, at, status, judged, submissions, changed, reason }: RejudgingView): string[] {
-  const time = new Date(at).toLocaleTimeString();
+  const time = formatTimeOfDay(at);
   return [id.slice(0, 8), time, status, `${judged}/${submissions} judged`, `${changed} changed`, printable(reason)];
 }
 

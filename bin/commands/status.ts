@@ -21,6 +21,7 @@ import { lastSageWarning } from "../support/last-sage.ts";
 import { doubtLines, NO_DOUBTS } from "../support/doubts.ts";
 import { resourceRows } from "../support/resources.ts";
 import { queuedCommandLines } from "../support/queued-commands.ts";
+import { formatTime } from "../../system/platform/index.ts";
 
 export function registerStatus(program: Command): void {
   withSharedOptions(program.command("status"))
@@ -130,15 +131,15 @@ function endText({ phase, endsAt, durationMs, paused, clock }: Status): string {
   if (paused) return "postponed by the length of the pause";
   if (endsAt === null) return durationMs === null ? "not set" : `${formatDuration(durationMs)} after the start`;
   return phase === "running"
-    ? `${time(endsAt)} (${formatDuration(endsAt - Date.now() - clock.offsetMs)} left)`
-    : time(endsAt);
+    ? `${formatTime(endsAt)} (${formatDuration(endsAt - Date.now() - clock.offsetMs)} left)`
+    : formatTime(endsAt);
 }
 
 function startText({ startsAt, phase, clock }: Status): string {
   if (startsAt === null) return "when the organizer starts it";
   return phase === "waiting" || phase === "joining"
-    ? `${time(startsAt)} (in ${formatDuration(startsAt - Date.now() - clock.offsetMs)})`
-    : time(startsAt);
+    ? `${formatTime(startsAt)} (in ${formatDuration(startsAt - Date.now() - clock.offsetMs)})`
+    : formatTime(startsAt);
 }
 
 function statusText(
@@ -236,10 +237,6 @@ function clockText({ clock, clockWarning }: Status): string {
   const { offsetMs, uncertaintyMs } = clock;
   const how = offsetMs === 0 ? "right" : `corrected by ${offsetMs} ms`;
   return uncertaintyMs === null ? "not compared with others yet" : `${how}, ±${uncertaintyMs} ms`;
-}
-
-function time(at: number): string {
-  return new Date(at).toLocaleString();
 }
 
 function leader(id: Status["node"] | null, status: Status, { byId }: People): string {

@@ -4,6 +4,7 @@ import { newToken, revokeToken, type Scope, SCOPES, tokensIn } from "../../src/s
 import { secondsOrDuration } from "../support/durations.ts";
 import { rootDirectory, type SharedOptions, withDirectoryOptions } from "../support/options.ts";
 import { CommandError, print, printable, printJson, styled, table } from "../support/output.ts";
+import { formatTime } from "../../system/platform/index.ts";
 
 interface NewOptions extends SharedOptions {
   readonly scope?: readonly Scope[];
@@ -76,7 +77,7 @@ Examples:
 }
 
 function day(at: number | null): string {
-  return at === null ? "-" : new Date(at).toLocaleString();
+  return at === null ? "-" : formatTime(at);
 }
 
 /** Scopes may be separate arguments or comma-separated. */

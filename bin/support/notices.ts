@@ -8,6 +8,7 @@ import { counted, printable, shortId, styled, verdictText } from "./output.ts";
 import { refusalText } from "./refusal-text.ts";
 import { choiceText } from "./choice-text.ts";
 import { doubtLines } from "./doubts.ts";
+import { formatTime, formatTimeOfDay } from "../../system/platform/index.ts";
 
 const REVIEW_TEXTS = {
   late: "work has arrived that the final results do not include\n  see it with `dikast contest state`, and include it with `dikast contest finalize`",
@@ -65,7 +66,7 @@ export function noticeLine(
     case "roster": {
       // A restart or a recovery repeats this, perhaps days later. Guests are not on the member list.
       const members = notice.members === 0 ? "" : `, with ${counted(notice.members, "node")} on the member list`;
-      return `start time: ${new Date(notice.startsAt).toLocaleString()}${members}`;
+      return `start time: ${formatTime(notice.startsAt)}${members}`;
     }
     case "keys-released":
       // A sage's own machine reports this too.
@@ -169,7 +170,7 @@ export function noticeLine(
       return styled("cyan", `the fork is repaired: ${kept}${review}`);
     }
     case "submission-attested":
-      return `submission ${notice.submission.slice(0, 8)} has no receipt yet, but it will count at ${new Date(notice.at).toLocaleTimeString()}`;
+      return `submission ${notice.submission.slice(0, 8)} has no receipt yet, but it will count at ${formatTimeOfDay(notice.at)}`;
     case "submission-delayed":
       return styled(
         "yellow",

@@ -1,9 +1,10 @@
 /** Tells an organizer what became of the commands that were still queued when the terminal stopped waiting. */
 import type { AdministrationView } from "../../sessions/index.ts";
 import { printable, styled } from "./output.ts";
+import { formatTime } from "../../system/platform/index.ts";
 
 function name(command: string, at: number): string {
-  return `your command "${command}" from ${new Date(at).toLocaleString()}`;
+  return `your command "${command}" from ${formatTime(at)}`;
 }
 
 export function queuedCommandLines({

@@ -26,7 +26,7 @@ export {
   type Position,
   type Warning,
 } from "./errors.ts";
-export { parseInstantMs } from "./instants.ts";
+export { parseInstantMs, parseTypedInstant } from "./instants.ts";
 export { DEFAULT_LIMITS, secondsToMs, TIME_LIMIT_DEFAULT_MS, TIME_LIMIT_MS_MAX, timeLimitFrom } from "./limits.ts";
 export type {
   Expectation,

@@ -1,4 +1,5 @@
 /** Dates and times as people type them. */
+import { numberWithoutUnit, parseDurationMs } from "../../protocol/model/duration-text.ts";
 
 export type ParsedInstant =
   | { readonly type: "instant"; readonly epochMs: number }
@@ -9,6 +10,9 @@ const TEXT_LENGTH_MAX = 120;
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
 const MONTHS = "january february march april may june july august september october november december".split(" ");
+const HALF_YEAR_MS = 183 * DAY_MS;
+const WEEKDAYS = "Sunday Monday Tuesday Wednesday Thursday Friday Saturday".split(" ");
+const DAY_AND_TIME = /^(.*?)(?:^|(?<=\d)T|,? )(?:at )?(\d{1,2}(?::\d\d| ?[ap]\.?m\b).*)$/i;
 const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? /i;
 const DATE_TIME_ZONE =
   /^(.*?\d)(?:T|,? (?:at )?)(\d{1,2})(?::(\d{2})(?::(\d{2})(?:[.,](\d{1,9}))?)?(?: ?([ap])\.?m\b\.?)?| ?([ap])\.?m\b\.?) ?(.*)$/i;
@@ -28,10 +32,10 @@ export function parseInstantMs(text: string): number | undefined {
 
 /**
  * Reads `2026-11-21T10:00:00+01:00`, `2027-06-25 9:00 Asia/Kolkata`, `25.06.2027 9:00 UTC+2`, `June 25, 2027 9am UTC`
- * and the like. A time zone is required, so that every machine reads the same instant.
+ * and the like. Without `ownZone` a time zone is required, so that every machine reads the same instant.
  */
-export function parseInstant(text: string): ParsedInstant {
-  const plain = text.slice(0, TEXT_LENGTH_MAX).normalize("NFKC").replaceAll("−", "-").replaceAll(/\s+/g, " ").trim();
+export function parseInstant(text: string, ownZone?: string): ParsedInstant {
+  const plain = normalized(text);
   const match = text.length > TEXT_LENGTH_MAX ? null : DATE_TIME_ZONE.exec(plain.replace(WEEKDAY, ""));
   if (match === null) return refused(parseDate(plain) === undefined ? undefined : "the time of day is missing");
   const [, dateText = "", hourText, minute = "0", second = "0", fraction = "", half, bareHalf, zone = ""] = match;
@@ -41,7 +45,47 @@ export function parseInstant(text: string): ParsedInstant {
   const seconds = hour * 3600 + Number(minute) * 60 + Number(second);
   if (!(seconds <= 86_400) || Number(minute) > 59 || Number(second) > 59)
     return refused("there is no such time of day");
-  return inZone(dayMs + seconds * 1000 + Number(fraction.padEnd(3, "0").slice(0, 3)), zone);
+  const wallMs = dayMs + seconds * 1000 + Number(fraction.padEnd(3, "0").slice(0, 3));
+  return zone === "" && ownZone !== undefined ? inNamedZone(wallMs, ownZone, true) : inZone(wallMs, zone);
+}
+
+function normalized(text: string): string {
+  return text.slice(0, TEXT_LENGTH_MAX).normalize("NFKC").replaceAll("−", "-").replaceAll(/\s+/g, " ").trim();
+}
+
+/** A command is read here and now, so it may also say `18:30`, `tomorrow 6pm`, `Friday 18:00`, `Apr 1 9:00` or `in 2h`. */
+export function parseTypedInstant(text: string, nowMs: number, timeZone: string): ParsedInstant {
+  if (text.length > TEXT_LENGTH_MAX) return refused(undefined);
+  const plain = normalized(text).replace(/^(.+) (today|tomorrow|yesterday)$/i, "$2 $1");
+  const delay = /^(?:\+|in )(.+)$/i.exec(plain)?.[1] ?? "";
+  const inMs = numberWithoutUnit(delay) === undefined ? parseDurationMs(delay) : undefined;
+  if (inMs !== undefined) return { type: "instant", epochMs: nowMs + inMs };
+  const complete = parseInstant(plain);
+  if (complete.type === "instant") return complete;
+  const [, day = plain, time] = DAY_AND_TIME.exec(plain) ?? [];
+  const todayMs = Date.parse(new Intl.DateTimeFormat("sv-SE", { timeZone }).format(nowMs));
+  const dayMs = parseDay(day.toLowerCase(), todayMs);
+  if (typeof dayMs !== "number") return refused(dayMs);
+  return parseInstant(`${new Date(dayMs).toISOString().slice(0, 10)} ${time ?? ""}`, timeZone);
+}
+
+/** As `parseDate`, for a day that may be relative to today. */
+function parseDay(text: string, todayMs: number): number | string | undefined {
+  const near = ["yesterday", "today", "tomorrow"].indexOf(text || "today");
+  if (near >= 0) return todayMs + (near - 1) * DAY_MS;
+  if (text.startsWith("next ")) return `"${text}" may be in this week or the next; give the date`;
+  const today = new Date(todayMs);
+  const weekday = WEEKDAYS.findIndex((name) => text.startsWith(name.slice(0, 3).toLowerCase()));
+  const date = `${text} `.replace(WEEKDAY, "").trim();
+  if (date === "") {
+    const ahead = (weekday + 7 - today.getUTCDay()) % 7;
+    return ahead === 0 ? "that may be today or in a week; give the date" : todayMs + ahead * DAY_MS;
+  }
+  const [thisYear, nextYear] = [0, 1].map((ahead) => parseDate(`${date} ${today.getUTCFullYear() + ahead}`));
+  const isLongPast = typeof thisYear === "number" && thisYear < todayMs - HALF_YEAR_MS;
+  const dayMs = isLongPast ? nextYear : (thisYear ?? parseDate(date));
+  const actual = typeof dayMs === "number" ? new Date(dayMs).getUTCDay() : weekday;
+  return weekday < 0 || actual === weekday ? dayMs : `that date is a ${WEEKDAYS[actual]}`;
 }
 
 function refused(reason: string | undefined): ParsedInstant {
@@ -96,13 +140,18 @@ function inZone(wallMs: number, written: string): ParsedInstant {
     return Math.abs(east) < 24 * 60
       ? { type: "instant", epochMs: wallMs - east * MINUTE_MS }
       : refused(`there is no time zone "${zone}"`);
+  if (zone.toLowerCase() === "cet") {
+    const inBerlin = inNamedZone(wallMs, "Europe/Berlin");
+    const isWinter = inBerlin.type === "instant" && wallMs - inBerlin.epochMs === 60 * MINUTE_MS;
+    return isWinter ? inBerlin : refused('"CET" does not identify one time zone in summer; write CEST or UTC+1');
+  }
   if (!zone.includes("/"))
     return refused(`"${zone}" does not identify one time zone; write a name such as Asia/Kolkata or an offset`);
   return inNamedZone(wallMs, zone.replaceAll(" ", "_"));
 }
 
-/** If clocks go back and show this time twice, the first one counts. */
-function inNamedZone(wallMs: number, timeZone: string): ParsedInstant {
+/** If clocks go back and show this time twice, the first one counts, unless it must be unique. */
+function inNamedZone(wallMs: number, timeZone: string, mustBeUnique = false): ParsedInstant {
   let format: Intl.DateTimeFormat;
   try {
     format = new Intl.DateTimeFormat("sv-SE", { timeZone, hourCycle: "h23", dateStyle: "short", timeStyle: "medium" });
@@ -114,7 +163,11 @@ function inNamedZone(wallMs: number, timeZone: string): ParsedInstant {
   // The offset at this time is the zone's offset either a day before or a day after.
   const offsets = [-DAY_MS, DAY_MS].map((away) => shownMs(wallMs + away) - (wallMs + away));
   const candidates = offsets.map((offset) => wallMs - offset).sort((a, b) => a - b);
-  const epochMs = candidates.find((at) => shownMs(at) === wallMs);
+  const [epochMs, again] = new Set(candidates.filter((at) => shownMs(at) === wallMs));
+  if (mustBeUnique && again !== undefined)
+    return refused(
+      `clocks in ${timeZone} show this time twice when daylight saving time ends; add its offset from UTC`,
+    );
   return epochMs === undefined
     ? refused(`clocks in ${timeZone} skip this time when daylight saving time begins`)
     : { type: "instant", epochMs };

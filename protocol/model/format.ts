@@ -58,11 +58,14 @@ export function formatMeasured(measured: number, of: "time" | "memory", locale?:
     : `${formatNumber(measured / KIB, 0, locale)} KiB`;
 }
 
-/** `90 s`, `12 min`, `1 h 5 min`: a rough span, such as the time left. */
+/** `90 s`, `12 min`, `1 h 5 min`, `8 d`: a rough span, such as the time left. */
 export function formatDuration(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1000));
   if (seconds < 120 && seconds !== 60) return `${seconds} s`;
   const minutes = Math.round(seconds / 60);
   if (minutes <= 60) return `${minutes} min`;
-  return `${Math.floor(minutes / 60)} h${minutes % 60 === 0 ? "" : ` ${minutes % 60} min`}`;
+  const hours = Math.floor(minutes / 60);
+  const days = hours < 48 ? 0 : Math.floor(hours / 24);
+  const parts = Object.entries({ d: days, h: hours - 24 * days, min: minutes % 60 });
+  return parts.flatMap(([unit, count]) => (count === 0 ? [] : `${count} ${unit}`)).join(" ");
 }

@@ -2,6 +2,7 @@
 import type { Blocker } from "../../protocol/ledger/administration/blockers.ts";
 import { SETTLEMENTS } from "../../protocol/model/blocker-types.ts";
 import { counted, utcText } from "../../protocol/model/index.ts";
+import { secondText } from "../../protocol/model/time.ts";
 
 const IDS_NAMED_MAX = 5;
 
@@ -42,7 +43,7 @@ function describe({ type, ids, heardAt, canSettle }: Blocker): string {
     case "new-verdicts":
       return `${counted(length, "rejudging is", "rejudgings are")} neither applied nor cancelled (dikast rejudge list)`;
     case "disputes":
-      return `${counted(length, "verdict is", "verdicts are")} disputed: ${named}; the hearing ${heardAt === undefined ? "has begun" : `begins at ${utcText(heardAt)}`}`;
+      return `${counted(length, "verdict is", "verdicts are")} disputed: ${named}; the hearing ${heardAt === undefined ? "has begun" : `begins at ${secondText(heardAt)}`}`;
     case "final-tests-due":
       return `the final tests of ${ids.join(", ")} have not started`;
     case "final-test-errors":

@@ -25,9 +25,8 @@ export function mustStayAwake(
   duties: Duties = { isWorkExpected: isWorkExpected(status, Date.now(), 0), servesOthers: false, isBatteryLow: false },
 ): boolean {
   if (!duties.servesOthers) return duties.isWorkExpected && !duties.isBatteryLow;
-  // However quiet the contest is, a submission or the start could not wake this machine up.
-  const mayStartNow = status.phase === "waiting" && status.startsAt === null;
-  return duties.isWorkExpected || status.phase === "running" || mayStartNow;
+  // However quiet the contest is, a registration, the start or a submission could not wake this machine up.
+  return duties.isWorkExpected || status.phase === "running" || status.phase === "waiting";
 }
 
 /** Returns a function that stops it. The contest can be extended after its end, so the lock can be taken again. */

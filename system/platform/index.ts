@@ -32,3 +32,4 @@ export { copiesKeepBirthTime } from "./birth-times.ts";
 export { isForbiddenName } from "./file-names.ts";
 export { handOverLimitMs } from "./closing.ts";
 export { formatTime, formatTimeOfDay } from "./local-time.ts";
+export { temporaryAddresses } from "./temporary-addresses.ts";

@@ -9,6 +9,7 @@ import { noticeLine, plainNames } from "../../bin/support/notices.ts";
 import { otherTerminal, print, Progress } from "../../bin/support/output.ts";
 import type { Notice } from "../../sessions/index.ts";
 import { hashOf, type Instant, type NodeId } from "../../protocol/model/index.ts";
+import { formatTime } from "../../system/platform/index.ts";
 
 const START = 1_800_000_000_000;
 const MINUTE = 60_000;
@@ -131,7 +132,7 @@ test("window: a peer that misses a heartbeat is not reported; one that goes offl
 test("window: a hidden scoreboard is not called frozen, and a distant end has its date", () => {
   const status = { ...RUNNING, frozen: true, endsAt: START + 7 * 24 * 60 * MINUTE };
   const [running, board] = milestones(undefined, { status, atMs: START, concealment: "hidden" });
-  assert.ok(running.includes(new Date(status.endsAt).toLocaleDateString([], { month: "short", day: "numeric" })));
+  assert.ok(running.includes(formatTime(status.endsAt)));
   assert.match(board, /^the scoreboard is hidden;/);
 });
 
@@ -200,7 +201,7 @@ test("window: a program is accepted before the final tests: the line says which 
 
 test("window: a recovered contest had only guests: its start has a date, and no members are counted", () => {
   const line = noticeLine({ type: "roster", members: 0, startsAt: START }, plainNames);
-  assert.equal(line, `start time: ${new Date(START).toLocaleString()}`);
+  assert.equal(line, `start time: ${formatTime(START)}`);
 });
 
 test("window: a judge is approved automatically: no one is said to have changed the contest", () => {

@@ -10,6 +10,8 @@ import { ask } from "../../support/api.ts";
 import { signedDuration } from "../../support/durations.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, styled, table } from "../../support/output.ts";
+import { formatTime } from "../../../system/platform/index.ts";
+import { TIME_EXAMPLES, typedTime } from "../../support/typed-time.ts";
 
 /** The sage asks the machines only when someone looks, and they answer within moments. */
 const REPORTS_MS_MAX = 3_000;
@@ -27,34 +29,31 @@ export function registerSchedule(contest: Command): void {
       if (startsAt === null)
         throw new CommandError(
           "DIKAST_USAGE",
-          "this contest has no start time; set one with `dikast contest schedule`",
+          "this contest has no start time; set one with `dikast contest schedule TIME`",
           EXIT_USAGE,
         );
       await schedule(options, startsAt + byMs);
     });
   withSharedOptions(contest.command("schedule"))
     .description("set the start to a date and time")
-    .argument("<time>", "as start_time in contest.yaml, such as 2027-03-14T18:00:00+01:00")
-    .action(async (text: string, options: SharedOptions) => {
-      const { parseInstantMs } = await import("../../../problems/packages/index.ts");
-      const startsAt = parseInstantMs(text);
-      if (startsAt === undefined)
-        throw new CommandError("DIKAST_USAGE", `"${text}" is not a time such as 2027-03-14T18:00:00+01:00`, EXIT_USAGE);
-      await schedule(options, startsAt);
+    .argument("<time...>", `${TIME_EXAMPLES}; in this machine's time zone, unless you add one`)
+    .action(async (words: readonly string[], options: SharedOptions) => {
+      await schedule(options, await typedTime(words.join(" ")));
     });
 }
 
 async function schedule(options: SharedOptions, startsAt: number): Promise<void> {
-  if (startsAt < Date.now()) throw new CommandError("DIKAST_USAGE", `${clock(startsAt)} is in the past`, EXIT_USAGE);
+  if (startsAt < Date.now())
+    throw new CommandError("DIKAST_USAGE", `${formatTime(startsAt)} is in the past`, EXIT_USAGE);
   await sendAdminCommand(options, { type: "schedule", startsAt }, scheduledText(startsAt));
 }
 
 export function scheduledText(startsAt: number): string {
-  return `the contest now starts at ${clock(startsAt)}, in ${formatDuration(startsAt - Date.now())}`;
+  return `the contest now starts at ${formatTime(startsAt)}, in ${formatDuration(startsAt - Date.now())}`;
 }
 
 export function unmovedText(startsAt: number): string {
-  return `the contest starts automatically at ${clock(startsAt)}; to start it now, add --in 5`;
+  return `the contest starts automatically at ${formatTime(startsAt)}; to start it now, add --in 5`;
 }
 
 export async function printEarlyState(api: ApiClient, status: Status, { json }: SharedOptions): Promise<void> {
@@ -64,7 +63,7 @@ export async function printEarlyState(api: ApiClient, status: Status, { json }: 
   const { notices = [], questions = [] } = (await api.call("clarifications", {}).catch(() => undefined)) ?? {};
   const rows = [
     ["contest", "not started"],
-    ["start", startsAt === null ? "when the organizer starts it" : clock(startsAt)],
+    ["start", startsAt === null ? "when the organizer starts it" : formatTime(startsAt)],
     ["length", durationMs === null ? "not known yet" : formatDuration(durationMs)],
     [
       "questions",
@@ -101,8 +100,4 @@ function obstaclesOf({ connected, problems, disk }: MachineView): readonly strin
   if (problems === null) return ["has not reported yet"];
   const obstacles = problems < 1 ? [`has ${Math.floor(100 * problems)} % of the problems`] : [];
   return disk === "nearly-full" ? [...obstacles, "its disk is nearly full"] : obstacles;
-}
-
-function clock(at: number): string {
-  return new Date(at).toLocaleString();
 }

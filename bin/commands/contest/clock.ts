@@ -4,6 +4,7 @@ import { clockWarningText } from "../../support/clock-warning.ts";
 import { ask } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { print, printJson, styled, table } from "../../support/output.ts";
+import { formatTime } from "../../../system/platform/index.ts";
 
 const CHOICES = `If this machine's clock is wrong, set it. To settle a dispute without that:
   dikast contest clock --trust contest   keep the time that the contest uses
@@ -26,8 +27,8 @@ export function registerClock(contest: Command): void {
       const now = Date.now();
       print(
         table([
-          ["contest's time", new Date(now + clock.offsetMs).toLocaleString()],
-          ["this machine", new Date(now).toLocaleString()],
+          ["contest's time", formatTime(now + clock.offsetMs)],
+          ["this machine", formatTime(now)],
         ]),
       );
       print(

@@ -9,6 +9,7 @@ import { ask, withApi } from "../../support/api.ts";
 import { canAsk, confirm } from "../../support/confirm.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { columns, CommandError, counted, fitted, print, printable } from "../../support/output.ts";
+import { formatTime } from "../../../system/platform/index.ts";
 
 interface FinalizeOptions extends SharedOptions {
   readonly withholdKeys?: true;
@@ -71,7 +72,7 @@ async function acceptTimes(options: SharedOptions): Promise<void> {
   const { delayed = [], finalized } = (await ask(options, { type: "life" })).life;
   const undecided = delayed.filter(({ receivedAt }) => receivedAt > (finalized?.at ?? 0));
   for (const { submission, displayName, claimedAt: at } of undecided) {
-    const done = `submission ${submission.slice(0, 8)} of ${printable(displayName)} counts at ${new Date(at).toISOString()}`;
+    const done = `submission ${submission.slice(0, 8)} of ${printable(displayName)} counts at ${formatTime(at)}`;
     await sendAdminCommand(options, { type: "accept-time", submission, at, reason: "" }, done);
   }
 }

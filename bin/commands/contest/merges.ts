@@ -1,6 +1,7 @@
 /** What `dikast contest state` says about repaired forks. */
 import type { MergeFinding, MergeView } from "../../../sessions/index.ts";
 import { counted, printable, styled } from "../../support/output.ts";
+import { formatTimeOfDay } from "../../../system/platform/index.ts";
 
 /** `--json` has all findings. */
 const LINES_MAX = 20;
@@ -31,7 +32,7 @@ export function mergeText(merge: MergeView): string {
     admissions > 0 && counted(admissions, "late joiner"),
   ].filter((part) => part !== false);
   const lines = [
-    `The log was split after ${time(forkedAt)}, and merged at ${time(mergedAt)}.`,
+    `The log was split after ${formatTimeOfDay(forkedAt)}, and merged at ${formatTimeOfDay(mergedAt)}.`,
     `  kept: ${parts.length === 0 ? "nothing new" : parts.join(", ")}`,
     ...(waiting === 0 ? [] : [`  ${counted(waiting, "command waits", "commands wait")} for verdicts`]),
     ...findings.slice(0, LINES_MAX).map((finding) => styled("yellow", `  ${findingText(finding)}`)),
@@ -45,8 +46,4 @@ export function mergeText(merge: MergeView): string {
 function findingText({ type, displayName, submission, command, reason }: MergeFinding): string {
   const subject = [submission?.slice(0, 8), displayName, command].filter((part) => part !== undefined).join(" ");
   return printable([subject, FINDINGS[type], reason].filter(Boolean).join(": "));
-}
-
-function time(at: number): string {
-  return new Date(at).toLocaleTimeString();
 }

@@ -6,6 +6,7 @@ import { WORK_FILE_CHARACTERS_MAX } from "../../../protocol/model/work-file.ts";
 import { withApi, withReading } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { CommandError, counted, print, printable, printJson } from "../../support/output.ts";
+import { formatTime } from "../../../system/platform/index.ts";
 
 interface OutageOptions extends SharedOptions {
   readonly giveBack?: true;
@@ -41,7 +42,7 @@ async function runOutage(options: OutageOptions): Promise<void> {
   if (options.giveBack === true) print("Everyone has got their lost time back.");
   if (outage === null) return print("No outage is open.");
   for (const { from, until } of outage.outages)
-    print(`dikast was off for ${formatDuration(until - from)}, until ${new Date(until).toLocaleString()}.`);
+    print(`dikast was off for ${formatDuration(until - from)}, until ${formatTime(until)}.`);
   for (const { name, lostMs, absence } of outage.teams) {
     const facts = [lostMs > 0 && `lost ${formatDuration(lostMs)}`, absence && ABSENCES[absence]];
     print(`  ${printable(name)}: ${facts.filter(Boolean).join("; ")}`);

@@ -27,6 +27,7 @@ import {
   table,
 } from "../../support/output.ts";
 import { warningsAbout } from "../stop.ts";
+import { formatTime } from "../../../system/platform/index.ts";
 
 type Options = SharedOptions & { readonly yes?: true };
 
@@ -63,7 +64,7 @@ function list(options: SharedOptions): void {
     each.organizes ? "organizer" : each.role,
     each.stage ?? "unknown",
     stateOf(each),
-    each.startsAt == null ? "" : new Date(each.startsAt).toLocaleDateString(),
+    each.startsAt == null ? "" : formatTime(each.startsAt),
     each.contest.slice(0, 8),
   ]);
   print(table([header, ...rows]));

@@ -7,14 +7,16 @@ import { signedDuration } from "../../support/durations.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson } from "../../support/output.ts";
 import { offsetText, type Reviewed, reviewAt, timeLines } from "./review.ts";
+import { typedTime } from "../../support/typed-time.ts";
+import { formatTime } from "../../../system/platform/index.ts";
 
 interface TimesOptions extends SharedOptions {
   readonly reject?: string;
   readonly correct?: string;
   readonly undo?: string;
   readonly by?: string;
-  readonly from?: number;
-  readonly until?: number;
+  readonly from?: string;
+  readonly until?: string;
   readonly reason: string;
 }
 
@@ -33,8 +35,8 @@ export function registerTimes(contest: Command): void {
       ),
     )
     .option("--by <duration>", "with --correct: what to add to its times, such as -1h")
-    .option("--from <time>", "with --correct: the first wrong time by that clock, such as 2026-03-05T14:00Z", instant)
-    .option("--until <time>", "with --correct: the last wrong time by that clock", instant)
+    .option("--from <time>", "with --correct: the first wrong time by that clock, such as 14:00")
+    .option("--until <time>", "with --correct: the last wrong time by that clock")
     .option("--undo <id>", "take back a rejection or a correction")
     .option("--reason <text>", "the reason, for the audit log", "")
     .addHelpText(
@@ -44,19 +46,16 @@ export function registerTimes(contest: Command): void {
     .action(run);
 }
 
-function instant(text: string): number {
-  const at = /^\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)$/.test(text) ? Date.parse(text) : Number.NaN;
-  if (!(at >= 0)) throw new InvalidArgumentError("It must have a date and a time zone, such as 2026-03-05T14:00Z.");
-  return at;
-}
-
 async function run(options: TimesOptions): Promise<void> {
+  const span = await Promise.all(
+    [options.from, options.until].map(async (text) => (text === undefined ? text : await typedTime(text))),
+  );
   if (options.correct === undefined && (options.by ?? options.from ?? options.until) !== undefined)
     throw new CommandError("DIKAST_USAGE", "--by, --from and --until need --correct", EXIT_USAGE);
   const reviewed = await reviewAt(options);
   if (reviewed === undefined)
     throw new CommandError("DIKAST_NEEDS_PROTOCOL_7", "the contest has not started, or is from before dikast 0.7.0");
-  const change = changeOf(reviewed, options);
+  const change = changeOf(reviewed, options, span);
   if (change === undefined) return list(reviewed, options);
   const isFinal = reviewed.review.finalizations.length > 0;
   const next = isFinal ? "; to apply that to the final results, run: dikast contest finalize" : "";
@@ -70,14 +69,16 @@ function list(reviewed: Reviewed, { json }: TimesOptions): void {
   print(lines.length === 0 ? "your machines vouch for the time of every submission" : lines.join("\n"));
 }
 
+type Span = readonly (number | undefined)[];
+
 interface Change {
   readonly command: AdminCommand;
   readonly done: string;
 }
 
-function changeOf(reviewed: Reviewed, options: TimesOptions): Change | undefined {
+function changeOf(reviewed: Reviewed, options: TimesOptions, span: Span): Change | undefined {
   const { reject, correct, undo, reason } = options;
-  if (correct !== undefined) return correction(reviewed, correct, options);
+  if (correct !== undefined) return correction(reviewed, correct, options, span);
   if (undo !== undefined) return reversal(reviewed.review, undo, reason);
   if (reject === undefined) return undefined;
   const believed = reviewed.review.outages.filter(({ isRejected }) => !isRejected);
@@ -98,7 +99,7 @@ function reversal({ outages, corrections }: ResultsReview, named: string, reason
   return { command: { type: "reject-outage", machine, from, out: false, reason }, done: "the rejection is undone" };
 }
 
-function correction({ review, machines, nameOf }: Reviewed, named: string, options: TimesOptions): Change {
+function correction({ review, machines, nameOf }: Reviewed, named: string, options: TimesOptions, span: Span): Change {
   const listed = review.disagreements.find(({ id }) => id === named);
   const [only, other] = machines.filter((node) => node === named || nameOf(node).toLowerCase() === named.toLowerCase());
   const machine = listed?.machine ?? (other === undefined ? only : undefined);
@@ -110,11 +111,14 @@ function correction({ review, machines, nameOf }: Reviewed, named: string, optio
   const byMs = options.by === undefined ? listed?.byMs : signedDuration(options.by);
   if (byMs === undefined || byMs === 0)
     throw new CommandError("DIKAST_USAGE", "say what to add to its times, such as --by=-1h", EXIT_USAGE);
-  const { from = listed?.from ?? 0, until = listed?.until ?? INSTANT_MAX, reason } = options;
+  const [from = listed?.from ?? 0, until = listed?.until ?? INSTANT_MAX] = span;
+  const understood = span.map((at, index) =>
+    at === undefined ? "" : ` ${index === 0 ? "from" : "until"} ${formatTime(at)}`,
+  );
   if (until < from) throw new CommandError("DIKAST_USAGE", "--until is before --from", EXIT_USAGE);
   const isOpen = until === INSTANT_MAX ? ", including those that it records from now on" : "";
   return {
-    command: { type: "correct-clock", machine, from, until, byMs, reason },
-    done: `the times of ${printable(nameOf(machine))} are moved by ${offsetText(byMs)}${isOpen}`,
+    command: { type: "correct-clock", machine, from, until, byMs, reason: options.reason },
+    done: `the times of ${printable(nameOf(machine))} are moved by ${offsetText(byMs)}${understood.join("")}${isOpen}`,
   };
 }

@@ -17,6 +17,7 @@ import type { DaemonOptions } from "../../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, Progress, styled } from "../../support/output.ts";
 import { standbyProofIn } from "../../../protocol/model/recovery-key.ts";
 import { isJudgeToken } from "../../../protocol/model/secrecy.ts";
+import { formatTime } from "../../../system/platform/index.ts";
 
 export interface JoinOptions extends DaemonOptions {
   readonly role?: Membership["role"];
@@ -81,7 +82,7 @@ function chosen(root: string, text: string | undefined, named: string | undefine
   if (earlier === undefined && expiredMs !== undefined && expiredMs <= Date.now()) {
     throw new CommandError(
       "DIKAST_REJECTED_EXPIRED",
-      `this invite expired at ${new Date(expiredMs).toLocaleString()}; ask the organizer for a new one`,
+      `this invite expired at ${formatTime(expiredMs)}; ask the organizer for a new one`,
     );
   }
   return {

@@ -2,6 +2,7 @@
 import process from "node:process";
 import { print, printJson, reportError, styled } from "../../support/output.ts";
 import { watchSaves } from "../../support/saves.ts";
+import { formatTimeOfDay } from "../../../system/platform/index.ts";
 
 const HOME_AND_CLEAR = "\u001b[H\u001b[2J\u001b[3J";
 
@@ -30,7 +31,7 @@ export async function runOnEverySave(
       });
       if (!cancelled.aborted) {
         if (json) printJson({ type: "watching", files });
-        else print(styled("dim", `\n${new Date().toLocaleTimeString()}  waiting for the next save; Ctrl-C stops`));
+        else print(styled("dim", `\n${formatTimeOfDay(Date.now())}  waiting for the next save; Ctrl-C stops`));
         await new Promise((resolve) => cancelled.addEventListener("abort", resolve));
       }
       signal.throwIfAborted();

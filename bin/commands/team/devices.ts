@@ -5,6 +5,7 @@ import { withApi } from "../../support/api.ts";
 import { oneNamed } from "../../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, styled, table } from "../../support/output.ts";
+import { formatTime } from "../../../system/platform/index.ts";
 
 const REASONS = {
   address: "refused: address not allowed",
@@ -26,7 +27,7 @@ export function registerDevices(parent: Command): void {
 }
 
 function cellsOf({ device, address, at }: Visit): readonly string[] {
-  return [deviceLabel(device), address, new Date(at).toLocaleString()];
+  return [deviceLabel(device), address, formatTime(at)];
 }
 
 async function showDevices(options: SharedOptions & { readonly addresses?: string }): Promise<void> {

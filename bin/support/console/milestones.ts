@@ -3,6 +3,7 @@ import { formatDuration } from "../../../protocol/model/format.ts";
 import type { Status } from "../../../sessions/index.ts";
 import type { Concealment } from "../hidden-board.ts";
 import { styled } from "../output.ts";
+import { formatTime, formatTimeOfDay } from "../../../system/platform/index.ts";
 
 export type ClockStatus = Pick<
   Status,
@@ -71,6 +72,5 @@ function until({ endsAt }: ClockStatus, atMs: number): string {
 
 /** A time that is far away gets its date. */
 function clock(at: number, nowMs: number): string {
-  const date = at - nowMs < DATED_FROM_MS ? {} : ({ month: "short", day: "numeric" } as const);
-  return new Date(at).toLocaleString([], { ...date, hour: "2-digit", minute: "2-digit" });
+  return at - nowMs < DATED_FROM_MS ? formatTimeOfDay(at, at).slice(0, 5) : formatTime(at);
 }

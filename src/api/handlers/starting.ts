@@ -5,6 +5,7 @@ import { INSTANT_MAX } from "../../../protocol/model/messages/manifest.ts";
 import { malformed, refused } from "../client/errors.ts";
 import { askMachine, type MachineReply } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
+import { secondText } from "../../../protocol/model/time.ts";
 
 /** A later start can be set before anyone has registered. */
 const SOON_MS = 10_000;
@@ -28,7 +29,7 @@ export async function startContest(
     throw refused({ type: "failed", code: "nobody-registered", reason: "nobody has registered yet" });
   if (inMs === null) return { type: "opening", startsAt: planned };
   if (!hasLobby) {
-    const reason = `this contest starts automatically at ${utcText(planned)}; an earlier version of dikast created it, so its start cannot move`;
+    const reason = `this contest starts automatically at ${secondText(planned)}; an earlier version of dikast created it, so its start cannot move`;
     throw refused({ type: "failed", code: "already-open", reason });
   }
   // The machine's clock has moved on by the time that it checks the command.

@@ -3,6 +3,7 @@ import { statSync } from "node:fs";
 import path from "node:path";
 import * as v from "valibot";
 import { attempt, ifUnreadable, stateFile } from "../../../system/files/index.ts";
+import { formatTime } from "../../../system/platform/index.ts";
 
 export const LATEST_BACKUP = "latest.dikast-backup";
 
@@ -83,6 +84,6 @@ function faultOnDrive(folder: string, { bytes, nextSnapshot }: v.InferOutput<typ
 }
 
 export function keptBackupText({ folder, savedAt, fault: failure }: KeptBackup): string {
-  const saved = savedAt === null ? "" : `; last saved ${new Date(savedAt).toLocaleString()}`;
+  const saved = savedAt === null ? "" : `; last saved ${formatTime(savedAt)}`;
   return (failure === null ? `kept current in ${folder}` : `not current: ${failure.message}`) + saved;
 }

@@ -2,7 +2,7 @@
 import { BlockList, isIP } from "node:net";
 import { networkInterfaces } from "node:os";
 import { type NodeId, parseNodeId } from "../../../protocol/model/index.ts";
-import { isVirtualAdapter } from "../../../system/platform/index.ts";
+import { isVirtualAdapter, temporaryAddresses } from "../../../system/platform/index.ts";
 
 export interface Endpoint {
   /** An IP address or a DNS name. */
@@ -125,7 +125,9 @@ export function entryPoints(
 }
 
 const INTERFACES_CACHED_MS = 1_000;
-let cached: { readonly atMs: number; readonly interfaces: readonly Interface[] } | undefined;
+let cached:
+  | { readonly atMs: number; readonly interfaces: readonly Interface[]; temporary?: readonly string[] }
+  | undefined;
 
 /** The addresses of this machine, without link-local IPv6 addresses, which cannot be dialled without a zone. */
 export function ownInterfaces(): readonly Interface[] {
@@ -184,12 +186,21 @@ export function expandWildcard(address: string, interfaces = ownInterfaces()): r
     .map((own) => `${hostAddress(own.address)}${rest}`);
 }
 
-/** Public addresses first and loopback last. Of a machine's many IPv6 addresses only two are kept. */
-export function byScope(addresses: readonly string[]): readonly string[] {
-  const sorted = addresses.toSorted((a, b) => scopeRank(a) - scopeRank(b));
+/**
+ * Public addresses first and loopback last. Of a machine's many IPv6 addresses only two are kept. Lasting ones go before
+ * temporary ones, because an invite may be used days later.
+ */
+export function byScope(addresses: readonly string[], temporary = ownTemporaryAddresses()): readonly string[] {
+  const expires = (address: string): number => Number(temporary.includes(endpointOf(address)?.host ?? ""));
+  const sorted = addresses.toSorted((a, b) => scopeRank(a) - scopeRank(b) || expires(a) - expires(b));
   const ipv6 = sorted.filter((address) => address.startsWith("/ip6/"));
   const dropped = ipv6.filter((address, at) => at >= 2 || (scopeRank(address) === 2 && at > 0));
   return sorted.filter((address) => !dropped.includes(address));
+}
+
+function ownTemporaryAddresses(): readonly string[] {
+  const interfaces = ownInterfaces();
+  return cached === undefined ? [] : (cached.temporary ??= temporaryAddresses(interfaces));
 }
 
 function scopeRank(address: string): number {

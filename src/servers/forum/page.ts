@@ -21,8 +21,8 @@ const INTRODUCTION = `<p>These programming contests run on dikast, a free progra
 <details class="about"><summary>How to take part</summary>
 <ol>
 <li>Choose a round, and register before it starts. Then you get some problems, and write a program for each.</li>
-<li>If the round says <b>Join in the browser</b>, that button is all you need.</li>
-<li>Otherwise ask its organizer for dikast's download for Windows, macOS or Linux. Start dikast and paste the round's invite, or run the command under <b>Join with dikast</b>. Keep it running during the round.</li>
+<li>If the round says <strong>Join in the browser</strong>, that button is all you need.</li>
+<li>Otherwise ask its organizer for dikast's download for Windows, macOS or Linux. Start dikast and paste the round's invite, or run the command under <strong>Join with dikast</strong>. Keep it running during the round.</li>
 </ol>
 </details>
 `;

@@ -17,7 +17,7 @@ const statusWith = (fields) => ({ name: "Cup", startsAt: null, endsAt: null, pen
 // The status, the quiet spell, whether a contestant expects work, and whether the organizer's machine stays awake.
 const SITUATIONS = {
   "before the organizer has answered": [{ phase: "joining", name: null }, 0, false, false],
-  "three weeks before the start": [{ phase: "waiting", startsAt: 21 * DAY }, 0, false, false],
+  "three weeks before the start": [{ phase: "waiting", startsAt: 21 * DAY }, 0, false, true],
   "ten minutes before the start": [{ phase: "waiting", startsAt: 10 * MINUTE }, DAY, true, true],
   "without a start time": [{ phase: "waiting" }, HOUR, true, true],
   "without a start time, for hours": [{ phase: "waiting" }, 3 * HOUR, false, true],

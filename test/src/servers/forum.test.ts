@@ -145,7 +145,7 @@ test("forum: a round without problems: it is listed, can move, and later opens a
     forum.post(signAnnouncement(signerOf("eve"), { ...plan, at: 3, startsAt: null })),
     /may not post/,
   );
-  assert.match(await (await forumIn(t, forum.folder)).text(), /Round &#60;3.*2090-01-02.*Opens later/s);
+  assert.match(await (await forumIn(t, forum.folder)).text(), /Round &lt;3.*2090-01-02.*Opens later/s);
   assert.deepEqual(listContests(fastVerifier, await downloadDirectory(forum.url), ""), { contests: [], invalid: [] });
   const events = async () => (await forum.text("contests.ics")).match(/UID:\w+/g);
   const before = await events();
