@@ -35,3 +35,10 @@ test("tiers: each file is in one share, the shares fit their time, and a new fil
     }),
   );
 });
+
+test("tiers: a simulated test of several protocols includes the newest, unless a comment above it says why not", () => {
+  const stopsEarly = /(?<!\/\/.*\n *)for \(const protocol of \[[\d, ]+\]/;
+  const files = globSync("test/{sim,sessions,sage}/**/*.test.ts", { cwd: ROOT });
+  const stale = files.filter((file) => stopsEarly.test(readFileSync(path.join(ROOT, file), "utf8")));
+  assert.deepEqual(stale, [], "end the list with PROTOCOL");
+});

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { statusOf } from "../../sessions/index.ts";
 import { forgottenRecord } from "../../protocol/model/forgotten.ts";
-import { decodeBody, STORED, termOf } from "../../protocol/model/index.ts";
+import { decodeBody, PROTOCOL, STORED, termOf } from "../../protocol/model/index.ts";
 import { stopCleanly } from "./forks/rooms.ts";
 import { begin } from "./forks/script.ts";
 
@@ -41,7 +41,7 @@ function assertHealthy(s, submissions) {
   assert.ok(!s.notices.some(({ type }) => type === "fork"), "no fork");
 }
 
-for (const protocol of [2, 4, 5])
+for (const protocol of [2, 4, 5, PROTOCOL])
   test(`lost data: protocol ${protocol}: a council member: it signs nothing in its old terms, and returns in the next`, () => {
     const s = begin({ protocol, participants: 5, sessionMs: 80_000 });
     const node = s.far.find((each) => each !== s.leader());
@@ -184,7 +184,7 @@ test("lost data: every machine is moved to a current copy: the contest continues
   assertHealthy(s, [id]);
 });
 
-for (const protocol of [4, 6])
+for (const protocol of [4, 6, PROTOCOL])
   test(`lost data: protocol ${protocol}: the whole council is moved to copies that lack a block: it continues in 15 s`, () => {
     const s = begin({ protocol, participants: 3 });
     const copies = [1, 2, 3].map((node) => copyOf(s, node));
@@ -201,21 +201,22 @@ for (const protocol of [4, 6])
     assert.deepEqual([s.ledger().council.length, s.ledger().history.recoveries.length], [3, 1]);
   });
 
-test("lost data: members that stopped one by one return from copies: the sage hands back the council in 15 s", () => {
-  const s = begin({ protocol: 6, participants: 3 });
-  for (const node of [1, 2, 3]) stopCleanly(s, [node]);
-  s.order({ type: "notice", problem: null, text: "Good night." });
-  for (const node of [0, 1, 2, 3])
-    restartWith(s, node, [...copyOf(s, node), forgottenRecord({ isCopy: true, isAccepted: true })]);
-  const met = s.world.now / 1e6;
-  s.until(met + 6);
-  const id = s.submit(2);
-  s.until(met + 15);
-  assert.ok(s.ledger().submissions.has(id));
-  s.until(met + 60);
-  assertHealthy(s, [id]);
-  assert.equal(s.ledger().council.length, 3);
-});
+for (const protocol of [6, PROTOCOL])
+  test(`lost data: protocol ${protocol}: members that stopped one by one return from copies: the sage hands back the council in 15 s`, () => {
+    const s = begin({ protocol, participants: 3 });
+    for (const node of [1, 2, 3]) stopCleanly(s, [node]);
+    s.order({ type: "notice", problem: null, text: "Good night." });
+    for (const node of [0, 1, 2, 3])
+      restartWith(s, node, [...copyOf(s, node), forgottenRecord({ isCopy: true, isAccepted: true })]);
+    const met = s.world.now / 1e6;
+    s.until(met + 6);
+    const id = s.submit(2);
+    s.until(met + 15);
+    assert.ok(s.ledger().submissions.has(id));
+    s.until(met + 60);
+    assertHealthy(s, [id]);
+    assert.equal(s.ledger().council.length, 3);
+  });
 
 test("lost data: a member starts from an old copy and is not told: it notices its own signature", () => {
   const s = begin({ participants: 3 });

@@ -4,7 +4,14 @@ import { test } from "node:test";
 import { objectionTo } from "../../../sessions/council/validate-block.ts";
 import { awardsOf } from "../../../protocol/contest/index.ts";
 import { applyBlock } from "../../../protocol/ledger/fold.ts";
-import { countersign, encodeBody, MESSAGES, signMessage, submissionIdOf } from "../../../protocol/model/index.ts";
+import {
+  countersign,
+  encodeBody,
+  MESSAGES,
+  PROTOCOL,
+  signMessage,
+  submissionIdOf,
+} from "../../../protocol/model/index.ts";
 import { AdministeredContest } from "./network.ts";
 
 function contest(protocol = 3) {
@@ -54,7 +61,7 @@ test("teams: contests before protocol 3 refuse the command", () => {
 });
 
 test("teams: after finalizing, a reset locks the old login out and changes nothing else", () => {
-  for (const protocol of [4, 5]) {
+  for (const protocol of [4, 5, PROTOCOL]) {
     const { network, entry, submission, present, ledger, firstLogin } = contest(protocol);
     network.order({ type: "teams", teams: [entry(1)] });
     const { startsAt, durationMs } = ledger.administration.timeline;
@@ -67,7 +74,7 @@ test("teams: after finalizing, a reset locks the old login out and changes nothi
     const reset = network.order({ type: "teams", teams: [{ ...renamed, login: firstLogin.id }] });
     assert.equal(reset.code, protocol === 4 ? "finalized" : undefined);
     assert.deepEqual(network.board(1), board);
-    assert.equal(present(submission("old")).type === "failed", protocol === 5);
+    assert.equal(present(submission("old")).type === "failed", protocol >= 5);
     assert.equal(present(submission("new", firstLogin)).type === "failed", protocol === 4);
   }
 });

@@ -5,6 +5,7 @@ import { openArrival } from "../../../sessions/guard/gaps.ts";
 import { attempt, ROOMS } from "./rooms.ts";
 import { begin } from "./script.ts";
 
+// Only older protocols guard finalizing, because only they cannot finalize again.
 for (const protocol of [5, 6]) {
   test(`guard: the standby's room is cut off in protocol ${protocol}: finalizing waits for its submissions`, () => {
     const s = begin({ ...ROOMS, protocol });

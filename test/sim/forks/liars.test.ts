@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { channelFor } from "../../../sessions/secrecy/keyring.ts";
-import { decodeBody, encodeBody, hashOf, submissionIdOf, TRUSTED } from "../../../protocol/model/index.ts";
+import { decodeBody, encodeBody, hashOf, PROTOCOL, submissionIdOf, TRUSTED } from "../../../protocol/model/index.ts";
 import { sealProgram } from "../../../protocol/model/secrecy.ts";
 import { begin, type Script } from "./script.ts";
 
@@ -45,7 +45,7 @@ function backdate(s: Script, liar: number, submission: string): void {
   s.submit(liar, "WA");
 }
 
-for (const protocol of [3, 4]) {
+for (const protocol of [3, 4, PROTOCOL]) {
   test(`forks: protocol ${protocol}: a leader backdates its late solution: it stays practice, and the leader is excluded`, () => {
     const s = begin({ ...ONE_COUNCIL, protocol, durationMs: 50_000 });
     s.until(100);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boardOf } from "../../../protocol/contest/index.ts";
-import { submissionIdOf } from "../../../protocol/model/index.ts";
+import { PROTOCOL, submissionIdOf } from "../../../protocol/model/index.ts";
 import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
 import { missedByRejudgings } from "../../../protocol/ledger/administration/rejudging.ts";
 import { begin, type Script } from "./script.ts";
@@ -11,7 +11,7 @@ const findingsOf = (s: Script) => s.merges().flatMap(({ findings }) => findings.
 const solvedBy = (s: Script, node: number) =>
   boardOf(s.ledger().standings, null).rows.find(({ team }) => team === s.id(node))?.solved;
 
-for (const protocol of [3, 4]) {
+for (const protocol of [3, 4, PROTOCOL]) {
   test(`forks: protocol ${protocol}: a pause on the losing side: the end stays, and both sides' solutions count`, () => {
     const s = begin({ protocol, durationMs: 400_000 });
     s.cutUntil(520);
@@ -72,25 +72,26 @@ for (const protocol of [3, 4]) {
   });
 }
 
-test("forks: the contest is ended early and finalized: that branch wins, and the other side's work is kept", () => {
-  const s = begin({ protocol: 6, evaluators: "organizers" });
-  s.cutUntil(260);
-  s.until(200);
-  s.order({ type: "extend", byMs: -3_390_000 });
-  const unaware = s.submit(s.far[0]);
-  s.until(230);
-  s.order({ type: "finalize", force: true });
-  s.until(250);
-  assert.equal(s.ledger(s.near[0]).secrecy.rootKeys.size, 1, "a contestant has the keys");
-  const { finalized } = s.ledger().administration;
-  s.until(320);
-  const withKeys = s.submit(s.near[0]);
-  s.until(350);
-  s.assertRepaired();
-  assert.deepEqual(s.ledger(s.far[0]).administration.finalized, finalized);
-  assert.deepEqual([s.describe(unaware), s.describe(withKeys)], ["AC at 201 s, practice", "AC at 320 s, practice"]);
-  assert.deepEqual(findingsOf(s), ["after-finalization"]);
-});
+for (const protocol of [6, PROTOCOL])
+  test(`forks: protocol ${protocol}: the contest is ended early and finalized: that branch wins, and the other side's work is kept`, () => {
+    const s = begin({ protocol, evaluators: "organizers" });
+    s.cutUntil(260);
+    s.until(200);
+    s.order({ type: "extend", byMs: -3_390_000 });
+    const unaware = s.submit(s.far[0]);
+    s.until(230);
+    s.order({ type: "finalize", force: true });
+    s.until(250);
+    assert.equal(s.ledger(s.near[0]).secrecy.rootKeys.size, 1, "a contestant has the keys");
+    const { finalized } = s.ledger().administration;
+    s.until(320);
+    const withKeys = s.submit(s.near[0]);
+    s.until(350);
+    s.assertRepaired();
+    assert.deepEqual(s.ledger(s.far[0]).administration.finalized, finalized);
+    assert.deepEqual([s.describe(unaware), s.describe(withKeys)], ["AC at 201 s, practice", "AC at 320 s, practice"]);
+    if (protocol === 6) assert.deepEqual(findingsOf(s), ["after-finalization"]);
+  });
 
 for (const [type, isFrozen] of [
   ["freeze", false],
@@ -115,20 +116,21 @@ for (const [type, isFrozen] of [
   });
 }
 
-test("forks: the contest is ended early on the losing side: it stays over, and the other side's solution counts", () => {
-  const s = begin({ protocol: 6 });
-  s.cutUntil(260);
-  s.until(200);
-  s.order({ type: "extend", byMs: -3_390_000 });
-  s.until(230);
-  const [unaware, aware] = [s.submit(s.far[0]), s.submit(s.near[0])];
-  s.until(320);
-  s.assertRepaired();
-  assert.equal(s.end(s.far[0]), 212);
-  assert.deepEqual([s.describe(unaware), s.describe(aware)], ["AC at 230 s", "AC at 230 s, practice"]);
-  assert.deepEqual([solvedBy(s, s.far[0]), solvedBy(s, s.near[0])], [1, 0]);
-  assert.deepEqual(findingsOf(s), ["after-end"]);
-});
+for (const protocol of [6, PROTOCOL])
+  test(`forks: protocol ${protocol}: the contest is ended early on the losing side: it stays over, and the other side's solution counts`, () => {
+    const s = begin({ protocol });
+    s.cutUntil(260);
+    s.until(200);
+    s.order({ type: "extend", byMs: -3_390_000 });
+    s.until(230);
+    const [unaware, aware] = [s.submit(s.far[0]), s.submit(s.near[0])];
+    s.until(320);
+    s.assertRepaired();
+    assert.equal(s.end(s.far[0]), 212);
+    assert.deepEqual([s.describe(unaware), s.describe(aware)], ["AC at 230 s", "AC at 230 s, practice"]);
+    assert.deepEqual([solvedBy(s, s.far[0]), solvedBy(s, s.near[0])], [1, 0]);
+    if (protocol === 6) assert.deepEqual(findingsOf(s), ["after-end"]);
+  });
 
 test("forks: a window opens on the losing side: it keeps its start", () => {
   const s = begin({ evaluators: "organizers", manifest: { windowMs: 60_000 } });
@@ -184,21 +186,23 @@ test("forks: tests are replaced on the losing side: a verdict from the old tests
   assert.equal(s.ledger().administration.rejudgings.get(rejudging).status, "applied");
 });
 
-test("forks: the losing branch needs several parts: every command arrives, in order", () => {
-  const s = begin({ protocol: 6 });
-  s.cutUntil(300);
-  s.until(200);
-  s.submit(s.far[0]);
-  const texts = Array.from({ length: 70 }, (_, index) => `${index} `.padEnd(4000, "x"));
-  for (const text of texts) s.order({ type: "notice", problem: null, text });
-  s.until(340);
-  s.assertRepaired();
-  assert.equal(s.notices.filter(({ type, seenBy }) => type === "fork-merged" && seenBy === 0).length, 3);
-  assert.deepEqual(
-    s.ledger(s.far[0]).administration.notices.map(({ text }) => text),
-    texts,
-  );
-});
+for (const protocol of [6, PROTOCOL])
+  test(`forks: protocol ${protocol}: the losing branch needs several parts: every command arrives, in order`, () => {
+    const s = begin({ protocol });
+    s.cutUntil(300);
+    s.until(200);
+    s.submit(s.far[0]);
+    const texts = Array.from({ length: 70 }, (_, index) => `${index} `.padEnd(4000, "x"));
+    for (const text of texts) s.order({ type: "notice", problem: null, text });
+    s.until(340);
+    s.assertRepaired();
+    if (protocol === 6)
+      assert.equal(s.notices.filter(({ type, seenBy }) => type === "fork-merged" && seenBy === 0).length, 3);
+    assert.deepEqual(
+      s.ledger(s.far[0]).administration.notices.map(({ text }) => text),
+      texts,
+    );
+  });
 
 test("forks: the report counts a pause that both branches have", () => {
   const s = begin({ protocol: 6 });

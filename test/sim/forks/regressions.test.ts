@@ -8,7 +8,7 @@ import { keepFact } from "../../../sessions/unlogged/set.ts";
 import { keepDropped } from "../../../sessions/log/dropped.ts";
 import { GUEST_KEYS_FROM } from "../../../sim/contest/scenario.ts";
 import { plainScenario, runScenario } from "../../../sim/index.ts";
-import { submissionIdOf, TRUSTED } from "../../../protocol/model/index.ts";
+import { PROTOCOL, submissionIdOf, TRUSTED } from "../../../protocol/model/index.ts";
 import { failureOf } from "../mutants/organized-cases.ts";
 import { begin } from "./script.ts";
 import { unloggedOf } from "../../../sessions/index.ts";
@@ -27,7 +27,7 @@ const ignoreVerdicts = (event) => (["result", "verdict"].includes(event.message?
 const withoutMerges = (event) => (event.message?.kind === "merge" ? undefined : event);
 
 describe("simulator: faults that campaigns found", () => {
-  for (const protocol of [3, 4]) {
+  for (const protocol of [3, 4, PROTOCOL]) {
     it(`protocol ${protocol}: a late joiner's submission survives a fork that also drops its admission`, () => {
       const s = begin({ protocol, participants: 8, councilSize: 3, timing: TIMING, lateJoiners: { 8: 50_000 } });
       s.cutUntil(100);

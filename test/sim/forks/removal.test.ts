@@ -5,7 +5,7 @@ import { signStandby } from "../../../sage/index.ts";
 import { factsToAccept, heldCommandsOf } from "../../../sessions/index.ts";
 import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
 import { attempt, ROOMS, stopCleanly } from "./rooms.ts";
-import { requestIdOf } from "../../../protocol/model/index.ts";
+import { PROTOCOL, requestIdOf } from "../../../protocol/model/index.ts";
 import { believedReplacements } from "../../../sessions/submissions/cut-off-council.ts";
 import { begin } from "./script.ts";
 
@@ -50,7 +50,7 @@ for (const [protocol, when] of [
   });
 }
 
-for (const protocol of [6, 7])
+for (const protocol of [6, PROTOCOL])
   test(`removal: protocol ${protocol}: signed by a machine without a log: a command with an earlier date is held too`, () => {
     const s = cutOffStandby({ protocol });
     const ban = s.order({ type: "disqualify", node: s.id(2), out: true, reason: "a rival" }, 1);
@@ -157,7 +157,7 @@ test("removal: the standby was online: nothing is in doubt after it is switched 
   assert.equal(attempt(s, "finalize"), "ordered");
 });
 
-for (const protocol of [6, 7])
+for (const protocol of [6, PROTOCOL])
   test(`removal: protocol ${protocol}: the hall has logged that standby's command, and is finalized: a third room does not undo it`, () => {
     const s = begin({
       ...ROOMS,

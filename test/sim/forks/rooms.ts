@@ -48,3 +48,10 @@ export function copyDirectory({ world }, node = 0) {
     disk.sync(1);
   };
 }
+
+/** Prepares a step that the guard protects, and returns its type. Finalizing is one only up to protocol 6. */
+export function guardedStep(s, protocol) {
+  if (protocol < 7) return "finalize";
+  s.order({ type: "freeze" });
+  return "unfreeze";
+}

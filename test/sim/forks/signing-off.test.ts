@@ -1,9 +1,10 @@
 /** The guard does not ask where nothing can have been missed. Node 0 is the laptop, and node 1 the standby. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { PROTOCOL } from "../../../protocol/model/index.ts";
 import { lastHeardAt } from "../../../sessions/effects.ts";
 import { hasSignedOff } from "../../../sessions/guard/signing-off.ts";
-import { attempt, copyDirectory, ROOMS, stopCleanly } from "./rooms.ts";
+import { attempt, copyDirectory, guardedStep, ROOMS, stopCleanly } from "./rooms.ts";
 import { begin } from "./script.ts";
 
 function restart(s, node) {
@@ -12,7 +13,7 @@ function restart(s, node) {
   s.until(s.world.now / 1e6 + 30);
 }
 
-for (const protocol of [5, 6]) {
+for (const protocol of [5, 6, PROTOCOL]) {
   test(`guard: protocol ${protocol}: the standby stops after the end: nothing asks, even after a restart`, () => {
     const s = begin({ ...ROOMS, protocol });
     s.order({ type: "freeze" });
@@ -24,12 +25,13 @@ for (const protocol of [5, 6]) {
 
   test(`guard: protocol ${protocol}: the standby signs off, returns and is cut off: it must answer again`, () => {
     const s = begin({ ...ROOMS, protocol });
+    const step = guardedStep(s, protocol);
     s.until(s.end() + 5);
     stopCleanly(s, [1]);
     restart(s, 1);
     s.cutUntil(1000, [1]);
     restart(s, 0);
-    assert.equal(attempt(s, "finalize"), "silent");
+    assert.equal(attempt(s, step), "silent");
   });
 }
 
@@ -47,7 +49,7 @@ test("guard: the standby's departure is logged, and it returns unnoticed by the 
   assert.equal(hasSignedOff(s.state(), s.state().live, s.id(1)), false);
 });
 
-test("guard: the standby stopped before the end: finalizing asks, and its answer covers the unfreezing", () => {
+test("guard: protocol 6: the standby stopped before the end: finalizing asks, and its answer covers the unfreezing", () => {
   const s = begin({ ...ROOMS, protocol: 6 });
   s.order({ type: "freeze" });
   stopCleanly(s, [1]);
@@ -57,7 +59,7 @@ test("guard: the standby stopped before the end: finalizing asks, and its answer
   assert.equal(attempt(s, "unfreeze"), "ordered");
 });
 
-test("guard: the owner confirms that a copy is the original: nothing asks, even after a restart", () => {
+test("guard: protocol 6: the owner confirms that a copy is the original: nothing asks, even after a restart", () => {
   const s = begin({ ...ROOMS, protocol: 6, sages: 1, appointed: {}, participants: 1 });
   copyDirectory(s)();
   s.world.crash(1);

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { PROTOCOL } from "../../../protocol/model/index.ts";
 import { boardOf } from "../../../sessions/view.ts";
 import { campaignScenario, runScenario } from "../../../sim/index.ts";
 import { begin, type Script } from "./script.ts";
@@ -46,7 +47,7 @@ for (const participants of [1, 5]) {
     assert.equal(s.describe(frozen, 2), "AC at 21 s");
   });
 
-  for (const protocol of [4, 5]) {
+  for (const protocol of [4, 5, PROTOCOL]) {
     test(`standbys: an empty machine takes ${participants} nodes over in protocol ${protocol}: the laptop steps down`, () => {
       const s = withSuccessor(60, { participants, protocol, evaluators: "organizers" });
       const before = s.submit(2);

@@ -1,13 +1,14 @@
 /** What the organizer's machines may believe after one of them has taken the contest over. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { PROTOCOL } from "../../../protocol/model/index.ts";
 import { signStandby } from "../../../sage/index.ts";
 import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
 import { EPOCH_MS } from "../../../sim/index.ts";
-import { attempt, copyDirectory, copyLaptop, ROOMS, stopCleanly } from "./rooms.ts";
+import { attempt, copyDirectory, copyLaptop, guardedStep, ROOMS, stopCleanly } from "./rooms.ts";
 import { begin } from "./script.ts";
 
-for (const protocol of [5, 6]) {
+for (const protocol of [5, 6, PROTOCOL]) {
   test(`takeover: protocol ${protocol}: the standby is as old as the backup: neither starts the final tests`, () => {
     const appointed = { 1: "standby", 2: "successor" };
     const s = begin({ ...ROOMS, protocol, sages: 3, finalTests: true, appointed, lateJoiners: { 2: 90_000 } });
@@ -30,14 +31,15 @@ for (const protocol of [5, 6]) {
   test(`takeover: protocol ${protocol}: a node that joins afterwards is no witness`, () => {
     const lateJoiners = { 1: 30_000, 3: 80_000, 4: 80_000 };
     const s = begin({ ...ROOMS, protocol, participants: 3, appointed: { 1: "successor" }, lateJoiners });
+    const step = guardedStep(s, protocol);
     copyLaptop(s, 1);
     for (const node of [0, 2]) s.world.crash(node);
     s.until(130);
     assert.equal(s.ledger(1).maps.members.size, 3);
-    assert.equal(attempt(s, "finalize", 1), "restored");
+    assert.equal(attempt(s, step, 1), "restored");
     s.world.start(2);
     s.until(170);
-    assert.equal(attempt(s, "finalize", 1), "ordered");
+    assert.equal(attempt(s, step, 1), "ordered");
   });
 }
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ContestWorld, idealKeys, plainScenario, withShortCuts } from "../../../sim/index.ts";
-import { TRUSTED } from "../../../protocol/model/index.ts";
+import { PROTOCOL, TRUSTED } from "../../../protocol/model/index.ts";
 
 /** Node 1 submits to the only cluster, whose other four members judge. */
 function verdictWith(colluders, overrides = {}) {
@@ -25,7 +25,7 @@ function verdictWith(colluders, overrides = {}) {
   });
 }
 
-for (const protocol of [4, 5]) {
+for (const protocol of [4, 5, PROTOCOL]) {
   test(`split votes: two against two in protocol ${protocol}: the sage decides within two seconds`, () => {
     assert.deepEqual(verdictWith([2, 3], { protocol }), ["AC", TRUSTED]);
   });

@@ -14,6 +14,7 @@ import { rescore } from "../../../protocol/ledger/submission.ts";
 import {
   countersign,
   decodeBody,
+  PROTOCOL,
   submission as submissionShape,
   submissionIdOf,
 } from "../../../protocol/model/index.ts";
@@ -135,7 +136,7 @@ function withoutAttempts(options) {
   return { s, id };
 }
 
-for (const protocol of [5, 6])
+for (const protocol of [5, 6, PROTOCOL])
   test(`protocol ${protocol}: a spot check of a submission with no attempt left: it ends undecided`, () => {
     const { s, id } = withoutAttempts({ protocol, sessionMs: 10_000, checksPercent: 100 });
     s.world.runWhile(() => s.ledger().disputes.heard.length === 0, 200e6, 1e6);

@@ -1,6 +1,7 @@
 /** What the contestants' machines do about false verdicts while no sage is online, and what follows its return. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { PROTOCOL } from "../../../protocol/model/index.ts";
 import { begin } from "../forks/script.ts";
 import { lie, range, rerunsAt, verdictOf, wait } from "./liars.ts";
 
@@ -32,7 +33,7 @@ function falselyJudged(s, truth) {
   };
 }
 
-for (const protocol of [5, 6])
+for (const protocol of [5, 6, PROTOCOL])
   test(`cross-check: protocol ${protocol}: members that were not asked expose a false AC`, () => {
     const s = withoutSage({ protocol });
     const { id, signers } = falselyJudged(s, "WA");

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { objectionTo } from "../../../sessions/council/validate-block.ts";
 import { convict } from "../../../protocol/ledger/disputes/convictions.ts";
 import { electorate } from "../../../protocol/ledger/disputes/quarantine.ts";
-import { submissionIdOf } from "../../../protocol/model/index.ts";
+import { PROTOCOL, submissionIdOf } from "../../../protocol/model/index.ts";
 import { begin } from "../forks/script.ts";
 import { range } from "./liars.ts";
 
@@ -40,7 +40,7 @@ test("exclusion: protocol 6 keeps its rule, by which the excluded complete the m
 });
 
 test("exclusion: a task is assigned in the block that excludes a node: that node counts only in protocol 6", () => {
-  for (const protocol of [6, 7]) {
+  for (const protocol of [6, PROTOCOL]) {
     const { s, author, excluded } = shortOfJudges({ protocol });
     const members = [
       excluded[0],
@@ -58,13 +58,14 @@ function objection(s, entries, bodies = []) {
   return objectionTo(member, member.live, [{ hash: "proposed", block: { at: member.now, entries } }], bodies);
 }
 
-test("council of protocol 6: a receipt is dated past an end that has not come: it is refused", () => {
-  const s = begin({ protocol: 6, durationMs: 100_000 });
-  s.until(s.end() - 12);
-  const { now } = s.state(s.far[0]);
-  const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], source: Uint8Array.of(1) };
-  const body = s.sign(1, "submission", { ...program, nonce: new Uint8Array(16), at: now });
-  const receipt = { type: "receipt", submission: submissionIdOf(body), submitter: s.id(1), ...program };
-  assert.equal(objection(s, [{ ...receipt, at: now + 2000 }], [body]), undefined);
-  assert.equal(objection(s, [{ ...receipt, at: now + 13_000 }], [body]), "from-the-future");
-});
+for (const protocol of [6, PROTOCOL])
+  test(`council: protocol ${protocol}: a receipt is dated past an end that has not come: it is refused`, () => {
+    const s = begin({ protocol, durationMs: 100_000 });
+    s.until(s.end() - 12);
+    const { now } = s.state(s.far[0]);
+    const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], source: Uint8Array.of(1) };
+    const body = s.sign(1, "submission", { ...program, nonce: new Uint8Array(16), at: now });
+    const receipt = { type: "receipt", submission: submissionIdOf(body), submitter: s.id(1), ...program };
+    assert.equal(objection(s, [{ ...receipt, at: now + 2000 }], [body]), undefined);
+    assert.equal(objection(s, [{ ...receipt, at: now + 13_000 }], [body]), "from-the-future");
+  });

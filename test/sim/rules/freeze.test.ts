@@ -1,6 +1,7 @@
 /** The scheduled freeze among manual freezes, an earlier end and a merge. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { PROTOCOL } from "../../../protocol/model/index.ts";
 import { hiddenFrom } from "../../../protocol/ledger/administration/hidden-from.ts";
 import { begin } from "../forks/script.ts";
 
@@ -14,7 +15,7 @@ function contest(options, durationMs = 100_000) {
   return { ...s, since, scheduled: s.end() - 60 };
 }
 
-for (const protocol of [4, 5]) {
+for (const protocol of [4, 5, PROTOCOL]) {
   test(`freeze: protocol ${protocol}: an early unfreeze returns to the schedule`, () => {
     const s = contest({ protocol });
     s.order({ type: "freeze" });

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { GUEST_KEYS_FROM as GUEST } from "../../../sim/contest/scenario.ts";
-import { codec, signMessage, submissionIdOf } from "../../../protocol/model/index.ts";
+import { codec, PROTOCOL, signMessage, submissionIdOf } from "../../../protocol/model/index.ts";
 import { VOUCHER_KIND, voucherShape } from "../../../protocol/model/messages/voucher.ts";
 import { begin } from "../forks/script.ts";
 
-for (const protocol of [4, 5, 6]) {
+for (const protocol of [4, 5, 6, PROTOCOL]) {
   test(`receipts: protocol ${protocol}: only a genuine one brings a submission back, and only once`, () => {
     const s = begin({ participants: 3, protocol });
     const { keys, contest } = s.contest;
@@ -55,7 +55,7 @@ for (const protocol of [4, 5, 6]) {
     assert.equal(s.describe(id, 2), `WA at ${s.seconds(at)} s`);
     assert.deepEqual(
       s.merges().map(({ submissions, admissions }) => [submissions, admissions]),
-      [[1, 1]],
+      protocol < 7 ? [[1, 1]] : [],
     );
   });
 }
