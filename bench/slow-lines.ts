@@ -6,6 +6,7 @@
  *
  *     100, 2, 0.5   24 programs, one a second and two of them of 60 kB, on uplinks of so many Mbit/s
  *     distant       the same at 2 Mbit/s, with a round trip of 200 ms
+ *     download      the same at 2 Mbit/s, while a latecomer fetches the log and 4 MB of tests
  *     overload      finds the rate that 1 Mbit/s sustains with programs of 10 kB, and offers three times that for 30 s
  *     contest       real compilers and 1 MB of tests at 2 Mbit/s and 200 ms, from joining to the audit
  *
@@ -31,7 +32,7 @@ const LINES = new Map<string, Line>([
   ["0.5", { mbit: 0.5 }],
   ["distant", DISTANT],
 ]);
-const PARTS = [...LINES.keys(), "overload", "contest"];
+const PARTS = [...LINES.keys(), "download", "overload", "contest"];
 const PROGRAMS = 24;
 /** The first elections and downloads are over by then. */
 const SETTLE_MS = 10_000;
@@ -76,6 +77,13 @@ async function steadyWork(contest: SlowContest, cppEvery = Number.POSITIVE_INFIN
     newLeaders: contest.elections.size - elections,
     sentKb: Math.round((contest.hosts.sentBytes() - bytes) / 1000),
   };
+}
+
+async function besideDownload(contest: SlowContest): Promise<object> {
+  const fromMs = performance.now();
+  const joining = contest.joinLate().then(() => Math.round(performance.now() - fromMs));
+  const [figures, joinedMs] = await Promise.all([steadyWork(contest), joining]);
+  return { ...figures, joinedMs };
 }
 
 function verdictsPerSecond({ verdicts }: SlowContest, fromMs: number): number {
@@ -130,6 +138,7 @@ for (const [part, line] of LINES) {
     (error: unknown) => report(part, { of: values.against, failed: String(error) }),
   );
 }
+if (parts.includes("download")) report("download", await inContest({ mbit: 2, testBytes: 4_000_000 }, besideDownload));
 if (parts.includes("overload")) report("overload", await inContest({ mbit: 1 }, overload));
 if (parts.includes("contest"))
   report("contest", await inContest({ ...DISTANT, sandbox: "wasm", testBytes: 1_000_000 }, wholeContest));

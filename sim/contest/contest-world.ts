@@ -273,7 +273,9 @@ export class ContestWorld {
 
   /** Equal files would cross each connection only once, and zeros would compress to nothing. */
   #padding(bytes: number, serial: number): Uint8Array {
-    return this.world.randomness.stream(serial, "padding").bytes(bytes);
+    const random = this.world.randomness.stream(serial, "padding");
+    const words = new Uint32Array(Math.ceil(bytes / 4)).map(() => random.integer(2 ** 32));
+    return new Uint8Array(words.buffer, 0, bytes);
   }
 
   #submit(planned: PlannedSubmission, serial: number): void {

@@ -50,10 +50,12 @@ export class SlowContest {
   readonly #directory = mkdtempSync(path.join(tmpdir(), "dikast-lines-"));
   readonly #cleanUps: (() => void)[] = [];
   #main = "";
+  #invite = "";
 
   constructor(setup: Setup) {
     this.#setup = setup;
-    const names = Array.from({ length: 1 + setup.contestants }, (_, index) => `n${index}`);
+    // The other two are for the sage and a latecomer.
+    const names = Array.from({ length: 2 + setup.contestants }, (_, index) => `n${index}`);
     this.hosts = new TestHosts({ after: (cleanUp) => this.#cleanUps.push(cleanUp) }, names);
   }
 
@@ -68,14 +70,21 @@ export class SlowContest {
       "contest.yaml": "name: Lines\nproblems: [hello]\nlanguages: [python3, cpp]\nregistration: open\nduration: 2h\n",
     });
     const sage = this.#start(["sage", "--contest", folder, "--open-at", String(contestants), "--lead", "5"]);
-    const { invite } = await sage.ready();
-    while (this.nodes.length <= contestants) this.#start(["join", String(invite)]);
+    this.#invite = String((await sage.ready())["invite"]);
+    while (this.nodes.length <= contestants) this.#start(["join", this.#invite]);
     for (const node of this.nodes) {
       const hasLeader = async (): Promise<boolean> =>
         (await node.request({ type: "status" })).status.central?.leader != null;
       await eventually(`${node.name} knows the leader`, hasLeader, LIMIT_MS);
     }
     assert.equal(await this.countUnjudged([await this.submit(0, 100)]), 0, "the first submission is judged");
+  }
+
+  /** One more contestant joins, and has to fetch the log and the tests. Returns when it can read the problem. */
+  async joinLate(): Promise<void> {
+    const node = this.#start(["join", this.#invite]);
+    const hasProblem = async (): Promise<boolean> => (await node.request({ type: "info" })).info.problemsOpen > 0;
+    await eventually("the latecomer has the problem", hasProblem, LIMIT_MS);
   }
 
   /** The contestants take turns. The program is correct, and padded with random comments. */
