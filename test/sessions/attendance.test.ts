@@ -1,8 +1,8 @@
 /** Who counts as dead or absent, and the council's own roll call (protocol.md §8). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { peerOf } from "../../sessions/liveness/state.ts";
 import { termOf } from "../../protocol/model/index.ts";
-import { peerOf } from "../../sessions/effects.ts";
 import { onShortage, shortageMessage, shortageText } from "../../sessions/evaluation/shortage.ts";
 import { onRollTimer, onSuspects } from "../../sessions/liveness/attendance.ts";
 import { isClusterLost, isDead, isHeardWithin } from "../../sessions/liveness/dead-nodes.ts";

@@ -1,6 +1,7 @@
 /** Which verdicts an organizer's machine runs again, in what order, and whom it blames for a missing source. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { peerOf } from "../../sessions/liveness/state.ts";
 import { hashOfText, TRUSTED } from "../../protocol/model/index.ts";
 import { openOrder } from "../../protocol/ledger/administration/orders.ts";
 import { addToBacklog, awaitedAmong, recordFailure, renewPlan, takeNext } from "../../sessions/confirmation/backlog.ts";
@@ -12,7 +13,6 @@ import {
   noteUnanswered,
   restoreWithheld,
 } from "../../sessions/confirmation/withheld.ts";
-import { peerOf } from "../../sessions/effects.ts";
 import { idsOf } from "../support/signers.ts";
 import { PROFILE, STARTS_AT } from "./support/contest.ts";
 import { loneNode, MEMBERS, SAGES } from "./support/lone-node.ts";

@@ -1,10 +1,10 @@
 /** A sage signs when it was out of touch with the council, because only then is the council believed about times. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { peerOf } from "../../sessions/liveness/state.ts";
 import { hashOfText } from "../../protocol/model/index.ts";
 import { STAMP_ITEMS_MAX } from "../../protocol/model/messages/facts.ts";
 import { stampIn } from "../../protocol/result/reading.ts";
-import { peerOf } from "../../sessions/effects.ts";
 import { onContactTimer, ownOutages, restoreContact } from "../../sessions/stamps/contact.ts";
 import { outageAround, outageSince, timeBefore } from "../../sessions/stamps/outages.ts";
 import { notePollAnswer } from "../../sessions/stamps/polling.ts";

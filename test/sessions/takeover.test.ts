@@ -1,9 +1,9 @@
 /** When a sage or the members give the council up, and what they then propose. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { peerOf } from "../../sessions/liveness/state.ts";
 import { electorsAfter } from "../../protocol/ledger/clusters/electors.ts";
 import { hashOfText } from "../../protocol/model/index.ts";
-import { peerOf } from "../../sessions/effects.ts";
 import { checkReplacement, countMemberVote, onMemberPoll } from "../../sessions/recovery/by-members.ts";
 import {
   checkForTakeover,

@@ -8,6 +8,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
+import { createPatch } from "diff";
 import { begin } from "../sim/forks/script.ts";
 import { transcribe } from "./support/transcript.ts";
 
@@ -25,7 +26,9 @@ function assertGolden(name, title, lines) {
   const file = new URL(`golden/${name}.txt`, import.meta.url);
   const text = `# ${title}\n\n${lines.join("\n")}\n`;
   if (process.env["UPDATE_GOLDEN"] === "1") writeFileSync(file, text);
-  assert.equal(text, readFileSync(file, "utf8"));
+  const recorded = readFileSync(file, "utf8");
+  const advice = "If you meant this change, run `npm test -- transcripts --record`.";
+  assert.ok(text === recorded, `${advice}\n${createPatch(`golden/${name}.txt`, recorded, text)}`);
 }
 
 /** `play` begins at second 20, with the script and a team that does not lead. */

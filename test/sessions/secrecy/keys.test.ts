@@ -1,12 +1,12 @@
 /** Who becomes a judge, who gets which keys, what a node can read with them, and what a sage orders unasked. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { peerOf } from "../../../sessions/liveness/state.ts";
 import { boardOf } from "../../../protocol/contest/index.ts";
 import { hashOf, hashOfText, TRUSTED } from "../../../protocol/model/index.ts";
 import { openRuling, sealRuling } from "../../../protocol/model/sealed-ruling.ts";
 import { openFinding, resultKeyOf, sealStatement } from "../../../protocol/model/sealed-verdict.ts";
 import { judgeProofOf, judgeTokenOf, openDetail, sourceKeyOf, testsKeyOf } from "../../../protocol/model/secrecy.ts";
-import { peerOf } from "../../../sessions/effects.ts";
 import { judgeTokenFor, onJudgeRequest, planJudge, requestApproval } from "../../../sessions/secrecy/approval.ts";
 import { allowFinalTests, sendAutomaticCommand } from "../../../sessions/secrecy/automatic-orders.ts";
 import {

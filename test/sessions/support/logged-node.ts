@@ -1,9 +1,9 @@
 /** One node whose log a test writes block by block. The node reacts only where the test calls a handler. */
+import { peerOf } from "../../../sessions/liveness/state.ts";
 import { compareText } from "../../../protocol/ledger/clusters/cluster-map.ts";
 import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
 import { codec, decodeBody, hashBytesOf, hashOf, memberList, Seats } from "../../../protocol/model/index.ts";
 import { onAdministrationCommand } from "../../../sessions/administration/command.ts";
-import { peerOf } from "../../../sessions/effects.ts";
 import { newLive } from "../../../sessions/joining/new-contest.ts";
 import { createParticipant } from "../../../sessions/machine.ts";
 import { dropFact } from "../../../sessions/unlogged/set.ts";
