@@ -1,0 +1,104 @@
+/** When a caller gets what: the second half of the table in `operation-rights.test.ts`, on a complete node. */
+import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import path from "node:path";
+import { test } from "node:test";
+import { toBase64 } from "../../../protocol/model/base64.ts";
+import { collectedName, GUEST_DRAFT_KIND, guestDraft } from "../../../protocol/model/guest-draft.ts";
+import { codec, encodeMessage, signMessage } from "../../../protocol/model/index.ts";
+import { sealedBox, sealPayload } from "../../../protocol/model/sealed-box.ts";
+import { encryptDeterministic } from "../../../protocol/model/secrecy.ts";
+import { registrationOf } from "../../../src/guest-client/messages.ts";
+import { secretKeyFor } from "../../support/keys.ts";
+import { memoryNode } from "../../support/memory-node.ts";
+import { signerNamed } from "../../support/signers.ts";
+
+const ADA = signerNamed("ada");
+const BOX = sealedBox(secretKeyFor("ada"), randomBytes);
+const LESSON = "name: Lesson\nduration: 2m\nevaluators: organizers\ncollect_drafts: true\n";
+
+/** Each moment, and how the contest gets there from the one before. */
+const MOMENTS = {
+  "before the start": async () => {},
+  running: async ({ call, until, node, guest }) => {
+    await call("open-contest");
+    await until("the problem opens", () => node.status().blocks > 0 && node.problems()[0].state === "open", 100);
+    await guest("save-drafts", { drafts: [draftAt(node)] });
+  },
+  paused: async ({ call }) => await call("order", { wish: { type: "pause", reason: "" } }),
+  "in her extra time": async ({ call, pass, node }) => {
+    await call("order", { wish: { type: "resume" } });
+    const { endsAt } = node.status();
+    await call("order", { wish: { type: "extra-time", node: ADA.id, extraMs: 60_000, reason: "" } });
+    await pass(endsAt + 1000 - Date.now());
+  },
+  over: async ({ pass }) => await pass(90_000),
+  final: async ({ call, until, node }) => {
+    await call("order", { wish: { type: "finalize" } });
+    await until("the keys are published", () => node.status().secrecy.keys === "published", 100);
+  },
+};
+
+const problem = "sum";
+/** Each right, the moment from which it holds, and an attempt that is truthy if it gets what it asks for. */
+const RIGHTS = [
+  ["a guest reads the rules", "before the start", ({ guest }) => guest("rules")],
+  ["a guest reads the statement", "running", ({ guest }) => guest("statement", { problem })],
+  ["a guest opens the problem's page", "running", ({ guest }) => guest("problem-page", { problem })],
+  [
+    "the teacher reads a draft",
+    "over",
+    async ({ call }) => (await call("collected-draft", { team: ADA.id, problem })).draft,
+  ],
+  ["the teacher judges a draft", "over", ({ call }) => call("judge-draft", { team: ADA.id, problem })],
+  ["a guest practises on all tests", "final", async ({ guest }) => (await guest("practice")).testsReleased],
+  [
+    "the hidden tests are exported",
+    "final",
+    async ({ call, dataDirectory }) => {
+      const directory = path.join(dataDirectory, "exported");
+      await call("export-tests", { problem, directory });
+      return (await readFile(path.join(directory, "secret", "1.ans"), "utf8")) === "42\n";
+    },
+  ],
+];
+
+function draftAt(node) {
+  const key = secretKeyFor("draft");
+  const text = JSON.stringify({
+    language: "cpp",
+    isSubmitted: false,
+    files: [{ name: "a.cpp", text: "int main() {}" }],
+  });
+  const body = codec.encode(guestDraft, {
+    name: collectedName(node.contest, problem),
+    edits: [{ writer: "desk", count: 1 }],
+    at: Date.now(),
+    box: encryptDeterministic(key, Buffer.from(text)),
+    sharedKey: BOX.seal([node.id], key),
+  });
+  return toBase64(encodeMessage(signMessage(ADA, node.contest, GUEST_DRAFT_KIND, body)));
+}
+
+/** A crash or a malformed request must not count as a refusal. */
+function refused(error) {
+  if (!String(error.code).startsWith("DIKAST_") || error.code === "DIKAST_API_MALFORMED") throw error;
+  return false;
+}
+
+test("rights: a lesson from its invitation to its final results: each right begins at its moment", async (t) => {
+  const laptop = await memoryNode(t, LESSON);
+  const lesson = { ...laptop, guest: await laptop.enter(ADA) };
+  const { contest, id, organized } = laptop.node;
+  const registration = registrationOf({ key: { signer: ADA }, contest, at: Date.now() }, "Ada", organized.token);
+  await lesson.guest("register", { sealed: toBase64(sealPayload(id, encodeMessage(registration), randomBytes)) });
+
+  const reached = new Set();
+  for (const [moment, reach] of Object.entries(MOMENTS)) {
+    await reach(lesson);
+    reached.add(moment);
+    for (const [right, from, attempt] of RIGHTS)
+      assert.equal(Boolean(await attempt(lesson).catch(refused)), reached.has(from), `${moment}: ${right}`);
+  }
+});
