@@ -91,3 +91,4 @@ export {
   type ResultNotes,
   resultNotes,
 } from "./result-notes.ts";
+export * from "./differences.ts";

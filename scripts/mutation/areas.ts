@@ -27,7 +27,15 @@ export const AREAS: Readonly<Record<string, Area>> = {
     nearestTests: /result|facts/,
   },
   ledger: {
-    promises: ["One scoreboard", "No false verdicts", "Outages", "Final results", "Endless loops", "Locking out"],
+    promises: [
+      "One scoreboard",
+      "No false verdicts",
+      "Outages",
+      "Final results",
+      "Endless loops",
+      "Locking out",
+      "Audits",
+    ],
     sources: ["protocol/ledger/**/*.ts"],
     nearestTests: /^test\/protocol\/ledger\/|facts/,
   },

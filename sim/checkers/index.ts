@@ -26,6 +26,7 @@ import { oneLeader } from "./one-leader.ts";
 import { oneLog } from "./one-log.ts";
 import { oneMandate } from "./one-mandate.ts";
 import { oneSpeaker } from "./one-speaker.ts";
+import { organizerNotAccused } from "./organizer-not-accused.ts";
 import { quarantine } from "./quarantine.ts";
 import { quorums } from "./quorums.ts";
 import { results } from "./results.ts";
@@ -74,7 +75,7 @@ const IN_EVERY_PROTOCOL: readonly CheckerMaker[] = [
   slowLines,
 ];
 
-const FROM_PROTOCOL_7: readonly CheckerMaker[] = [settledOnce, guardedSteps, scores, results];
+const FROM_PROTOCOL_7: readonly CheckerMaker[] = [settledOnce, guardedSteps, scores, results, organizerNotAccused];
 
 export const CHECKERS: readonly CheckerMaker[] = [...IN_EVERY_PROTOCOL, ...FROM_PROTOCOL_7, ...OLDER_CHECKERS];
 
@@ -93,6 +94,7 @@ const DESPITE_CARTEL: readonly CheckerMaker[] = [
   guardedSteps,
   scores,
   results,
+  organizerNotAccused,
 ];
 
 export function checkersFor(scenario: Scenario): readonly CheckerMaker[] {

@@ -50,6 +50,13 @@ function unasserted(condition: string, mutant: Mutant): Mutant {
 export const MUTANTS: readonly Mutant[] = [
   ...CONFIRMATION_MUTANTS.map((mutant) => one(...mutant)),
   ...RESULT_MUTANTS.map((mutant) => one(...mutant)),
+  one(
+    "late-work-unexplained",
+    "the organizer is accused of leaving out work that arrived after the finalization",
+    "protocol/ledger/comparison/context.ts",
+    'wasUnseen ? "unseen" : "none"',
+    '"none"',
+  ),
   ...ONE_MACHINE_MUTANTS.map((mutant) => one(...mutant)),
   ...GUARD_MUTANTS.map((mutant) => one(...mutant)),
   ...STOPPING_MUTANTS.map((mutant) => one(...mutant)),

@@ -6,6 +6,7 @@ import { campaignScenario, ContestWorld, drawScenario, idealKeys, plainScenario 
 import { PROTOCOL } from "../../../protocol/model/index.ts";
 import { MUTANTS } from "../../../sim/mutants/index.ts";
 import { SECRECY_MUTANTS } from "../../../sim/mutants/secrecy.ts";
+import { ATTACKS } from "../results/attacks.ts";
 
 const range = (from, count) => Array.from({ length: count }, (_, index) => from + index);
 /** Submissions of the participants in turn. */
@@ -114,6 +115,7 @@ const returnsLate = () => ({
 });
 
 const FAMILIES = {
+  "late-work-unexplained": (seed) => ({ ...ATTACKS["finalizing drops a room that was cut off"][1], seed }),
   "council-not-drawn": () => ({
     participants: 6,
     councilSize: 3,
