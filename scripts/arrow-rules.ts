@@ -169,6 +169,7 @@ const RULES: Readonly<Record<string, FolderRule>> = {
       "src/classroom/rules",
       "protocol/model",
       "protocol/contest",
+      "protocol/result",
       "protocol/ledger",
       "src/clics",
       "sessions/core",

@@ -127,6 +127,10 @@ export interface SubmissionView {
   readonly practice: boolean;
   /** Why it is practice although it was made in time. */
   readonly heldOut?: "not-started" | "too-many" | "old-login" | "not-finalized";
+  /** Present if the jury has taken it out of the scoring. */
+  readonly dismissed?: { readonly reason: string };
+  /** How much later it counts than the council timed it, if that is more than two honest clocks differ. */
+  readonly movedMs?: number;
   /** Present if it is practice, but the deadline has been extended since. It then counts in the grades. */
   readonly isPunctual?: true;
   /** Present if this machine judged it alone, after the contest. It is not in the log and has no certificate. */

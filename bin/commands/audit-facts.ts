@@ -12,7 +12,6 @@ import {
   outagesOf,
 } from "../../protocol/ledger/facts/reports.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import { formatDuration } from "../../protocol/model/format.ts";
 import { type Hash, supports } from "../../protocol/model/index.ts";
 import { secondText } from "../../protocol/model/time.ts";
 import { counted, printable, shortId } from "../support/output.ts";
@@ -49,7 +48,7 @@ export function factsJson(ledger: Ledger): object {
   };
 }
 
-function capped(lines: readonly string[]): readonly string[] {
+export function capped(lines: readonly string[]): readonly string[] {
   const more = lines.length > LINES_MAX ? [`and ${lines.length - LINES_MAX} more; see --json`] : [];
   return [...lines.slice(0, LINES_MAX), ...more].map((line) => `  ${line}`);
 }
@@ -62,35 +61,7 @@ function describe({ submissions, maps }: Ledger, id: Hash): string {
 
 const decisionText = ({ by, at, action }: Decision): string => `${action.type} by ${shortId(by)} at ${secondText(at)}`;
 
-export function factLines(ledger: Ledger): readonly string[] {
-  const outages = outagesOf(ledger).filter(({ submissions, isRejected }) => isRejected || submissions.length > 0);
-  const sections = [
-    outages.map(({ machine, from, until, isRejected, submissions }) => {
-      const outcome = isRejected ? "rejected by the organizer" : counted(submissions.length, "submission");
-      return `outage of ${shortId(machine)} from ${secondText(from)} to ${secondText(until)}: ${outcome}`;
-    }),
-    councilTimed(ledger, Number.POSITIVE_INFINITY).map(
-      ({ id, at }) => `timed by the council alone: ${describe(ledger, id)} at ${secondText(at)}`,
-    ),
-    distantStamps(ledger).map(({ submission, machine, stampedAt, councilAt }) => {
-      const distance = `${formatDuration(Math.abs(stampedAt - councilAt))} ${stampedAt < councilAt ? "before" : "after"}`;
-      return `stamped by ${shortId(machine)} ${distance} the council: ${describe(ledger, submission)}`;
-    }),
-    ledger.facts.result.decided.clockCorrections
-      .filter(({ byMs }) => byMs !== 0)
-      .map(({ machine, byMs, reason }) => {
-        const change = `${formatDuration(Math.abs(byMs))} ${byMs < 0 ? "back" : "forward"}`;
-        return `the stamps of ${shortId(machine)} were moved ${change}${reason && `: ${printable(reason)}`}`;
-      }),
-    conflictsOf(ledger).flatMap(({ inForce, overruled }) =>
-      overruled.map((each) => `${decisionText(inForce)} overruled ${decisionText(each)}`),
-    ),
-    ignoredDecisions(ledger).map((each) => `ignored, because its signer was removed: ${decisionText(each)}`),
-  ];
-  return sections.flatMap(capped);
-}
-
-/** Every finalization with what it changed, unless there is only one, and what arrived after the last. */
+/** Every finalization with what it changed, unless there is only one, and the decisions that came after the last. */
 export function finalizationLines(ledger: Ledger): readonly string[] {
   const records = finalizationsOf(ledger);
   const lines = records.flatMap((record, place) => {
@@ -102,10 +73,7 @@ export function finalizationLines(ledger: Ledger): readonly string[] {
     );
     return [`${head}: ${changesText(summaryOf(record))}`, ...capped([...changes, ...decisions.map(decisionText)])];
   });
-  const late = [
-    ...[...ledger.facts.late].map((id) => describe(ledger, id)),
-    ...lateDecisions(ledger.facts).map(decisionText),
-  ];
+  const late = lateDecisions(ledger.facts).map(decisionText);
   return [
     ...(records.length > 1 ? lines : []),
     ...(late.length > 0 ? ["the last finalization does not include:", ...capped(late)] : []),

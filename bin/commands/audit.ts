@@ -40,12 +40,17 @@ import { confirmationCounts } from "../../protocol/ledger/confirmation/status.ts
 import { resultsAgeOf } from "../../protocol/ledger/results-age.ts";
 import { confirmationsText } from "../../protocol/model/confirmation-counts.ts";
 import { secondText } from "../../protocol/model/time.ts";
-import { factLines, factsJson, finalizationLines } from "./audit-facts.ts";
+import { factsJson, finalizationLines } from "./audit-facts.ts";
+import { differenceText, isUnexplained, outageNoteLines, statusOfDifference } from "../../protocol/contest/index.ts";
+import { resultNotesOf } from "../../protocol/ledger/facts/notes.ts";
+import { checkAgainst, type CrossCheck, crossCheckLines } from "./audit-against.ts";
+import { checkDifferences, type CheckedDifferences, differenceLines } from "./audit-differences.ts";
 
 interface AuditCommandOptions {
   readonly contest?: Hash;
   readonly reexecute?: number | "all";
   readonly keys?: string;
+  readonly against?: string;
   readonly sandbox: SandboxKind;
   readonly json?: true;
 }
@@ -58,16 +63,18 @@ export function registerAudit(program: Command): void {
     .option("--contest <id>", "the expected contest id, from the invite", contestId)
     .option("--reexecute <n>", "judge this many randomly chosen submissions again, or `all`", count)
     .option("--keys <file>", "the organizer's key file (dikast contest keys), if the keys were not published")
+    .option("--against <file>", "compare it with your own archive, or the receipts that your browser saved")
     .addOption(sandboxOption())
     .option("--json", "print JSON Lines")
     .addHelpText(
       "after",
       `
 The audit checks the manifest, the member list, every block, every leader's votes, the assignment of every task, the
-signatures on every verdict and source, the receipts' times, and the bundles with their keys. Then it recomputes the
-scoreboard. The first failed check is reported with its position, and the exit code is 3.
+signatures on every verdict and source, the receipts' times, and the bundles with their keys. Then it works out the
+scoreboard without the organizer, lists each difference from the official one, and runs differing verdicts again. The
+exit code is 3 if a check fails, or if a difference is unexplained or false.
 
---reexecute compares results bit for bit in each language for which this dikast has the contest's judge profile.
+--reexecute compares final verdicts bit for bit in each language for which this dikast has the contest's judge profile.
 Otherwise it compares verdicts and scores, and names the version that compares bit for bit. A difference near a time or
 memory limit does not fail the audit. Language packs come from the archive, or else from \`dikast languages\`.
 
@@ -76,6 +83,8 @@ Without --contest, compare the printed contest id with the one in the invite.
 Examples:
   dikast audit spring.dikast-archive
   dikast audit spring.dikast-archive --reexecute 20
+  dikast export --archive mine.dikast-archive --no-sources --no-bundles
+  dikast audit spring.dikast-archive --against mine.dikast-archive
 `,
     )
     .action(async (file: string, options: AuditCommandOptions) => {
@@ -83,10 +92,16 @@ Examples:
     });
 }
 
-async function audit(file: string, options: AuditCommandOptions): Promise<void> {
+async function sizeOf(file: string): Promise<number> {
   const found = await statOf(file);
   if (found?.isFile() !== true)
     throw new CommandError("DIKAST_NO_FILE", `${file} does not exist or is not a file`, EXIT_USAGE);
+  return found.size;
+}
+
+async function audit(file: string, options: AuditCommandOptions): Promise<void> {
+  const size = await sizeOf(file);
+  if (options.against !== undefined) await sizeOf(options.against);
   const keys = await keysIn(options.keys);
   const { directory, cleanUp } = await auditDirectory();
   const progress = new Progress();
@@ -96,18 +111,25 @@ async function audit(file: string, options: AuditCommandOptions): Promise<void> 
       verifier: fastVerifier,
       contest: options.contest,
       reexecute: options.reexecute,
+      keepsDiffering: true,
       keys,
       directory,
-      onProgress: (offset) => progress.show(`${Math.floor((100 * offset) / found.size)} %`),
+      onProgress: (offset) => progress.show(`${Math.floor((100 * offset) / size)} %`),
     });
     progress.clear();
-    const tookMs = Math.round(performance.now() - startedMs);
     if (!result.ok) {
       fail(result.fault, result.blocks, options);
       return;
     }
-    report(result.audited, tookMs, options);
-    if (options.reexecute !== undefined) await executeAgain(result.audited, options);
+    const { audited } = result;
+    const against = options.against === undefined ? undefined : await checkAgainst(audited, options.against);
+    const checked = await checkDifferences(audited, async () => await sandboxFor(audited, options));
+    const fault = faultOf(checked, against);
+    if (fault !== undefined) process.exitCode = EXIT_NOT_ACCEPTED;
+    report(audited, { ...checked, against, fault, tookMs: Math.round(performance.now() - startedMs) }, options);
+    // A failure to re-execute must not replace the exit code of false results.
+    const isWanted = options.reexecute !== undefined && (fault === undefined || canReexecute(audited));
+    if (isWanted) await executeAgain(audited, options);
   } finally {
     progress.clear();
     await cleanUp();
@@ -125,16 +147,32 @@ function fail(fault: AuditFault, blocks: number, { json }: AuditCommandOptions):
   }
 }
 
-function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandOptions): void {
+function faultOf({ differences }: CheckedDifferences, against: CrossCheck | undefined): AuditFault | undefined {
+  const unexplained = differences.find(isUnexplained);
+  const place = { offset: -1, part: "log" } as const;
+  if (unexplained !== undefined) return { code: "results", reason: differenceText(unexplained), ...place };
+  if (against === undefined || against.contradictions.length === 0) return undefined;
+  return { code: "contradicted", reason: "the archive contradicts the other file", ...place };
+}
+
+interface Findings extends CheckedDifferences {
+  readonly against: CrossCheck | undefined;
+  readonly fault: AuditFault | undefined;
+  readonly tookMs: number;
+}
+
+function report(audited: AuditedArchive, findings: Findings, options: AuditCommandOptions): void {
+  const { differences, unverified, against, fault, tookMs } = findings;
   const { contest, manifest, log, blocks, terms, entries, voids, signatures, sources, opened, bundles, remarks } =
     audited;
   const { judge } = audited;
   const confirmations = confirmationCounts(audited.ledger);
   const final = log.finalized !== null;
-  if (json === true) {
+  if (options.json === true) {
     printJson({
       type: "audit",
-      ok: true,
+      ok: fault === undefined,
+      ...(fault && { fault }),
       contest,
       name: manifest.name,
       blocks,
@@ -165,6 +203,10 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
       extraTime: log.timeline.extraMs ?? {},
       restarts: log.timeline.restarts ?? {},
       ...factsJson(audited.ledger),
+      differences: differences.map((each) => ({ status: statusOfDifference(each), ...each })),
+      changedRanks: audited.comparison?.ranks ?? [],
+      unverified,
+      ...(against && { against }),
       remarks,
       judge: { ...(judge && profileOfRecord(judge)), profile: manifest.judgeProfile, build: buildOf(audited) },
       packs: (manifest.packs ?? []).map((pack) => ({
@@ -192,6 +234,32 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
     print(`  void: ${text} (${times})`);
   }
   for (const remark of remarks) print(`  ${styled("yellow", remark)}`);
+  if (audited.comparison === null) printOlderRulings(audited);
+  // A disqualified team's nodes are excluded too, but nothing was proved against them.
+  for (const node of log.excluded.filter((each) => !audited.ledger.attendance.barred.has(each)))
+    print(`  ${styled("yellow", `proved to have lied: ${printable(log.names.get(node) ?? "")} ${shortId(node)}`)}`);
+  for (const line of outageNoteLines(resultNotesOf(audited.ledger, Number.POSITIVE_INFINITY))) print(line);
+  print(`\n${boardText(log.board)}\n`);
+  for (const line of differenceLines(audited, findings)) print(line);
+  if (against !== undefined) for (const line of crossCheckLines(against, options.against ?? "")) print(line);
+  for (const line of finalizationLines(audited.ledger)) print(line);
+  print(
+    final
+      ? `final: signed by ${shortId(log.finalized?.by ?? "")}, board ${log.boardHash}`
+      : styled(
+          "yellow",
+          `not finalized: these are the standings at the end of the log, ${secondText(audited.ledger.blockAt)}`,
+        ),
+  );
+  const outcome =
+    fault === undefined
+      ? styled(["green", "bold"], "the archive is valid")
+      : styled(["red", "bold"], "the results fail the audit");
+  print(`${outcome} (${(tookMs / 1000).toFixed(1)} s)`);
+}
+
+/** A contest from before protocol 7 has no list of differences. */
+function printOlderRulings({ log, ledger }: AuditedArchive): void {
   for (const { submission, outcome, before, after, confirmedBy } of log.disputes) {
     const verdicts = [before, outcome === "overturned" ? after : null].flatMap((each) => each?.statement.verdict ?? []);
     if (confirmedBy !== undefined && outcome === "overturned")
@@ -210,24 +278,8 @@ function report(audited: AuditedArchive, tookMs: number, { json }: AuditCommandO
     const restarts = log.timeline.restarts?.[team]?.length ?? 0;
     if (restarts > 0) print(`  window restarted: ${printable(name)}, ${counted(restarts, "time")}`);
   }
-  const { administration, attendance } = audited.ledger;
-  for (const team of administration.disqualified.keys())
+  for (const team of ledger.administration.disqualified.keys())
     print(`  disqualified: ${printable(log.names.get(team) ?? "")} ${shortId(team)}`);
-  // A disqualified team's nodes are excluded too, but nothing was proved against them.
-  for (const node of log.excluded.filter((each) => !attendance.barred.has(each)))
-    print(`  ${styled("yellow", `proved to have lied: ${printable(log.names.get(node) ?? "")} ${shortId(node)}`)}`);
-  for (const line of factLines(audited.ledger)) print(line);
-  print(`\n${boardText(log.board)}\n`);
-  for (const line of finalizationLines(audited.ledger)) print(line);
-  print(
-    final
-      ? `final: signed by ${shortId(log.finalized?.by ?? "")}, board ${log.boardHash}`
-      : styled(
-          "yellow",
-          `not finalized: these are the standings at the end of the log, ${secondText(audited.ledger.blockAt)}`,
-        ),
-  );
-  print(`${styled(["green", "bold"], "the archive is valid")} (${(tookMs / 1000).toFixed(1)} s)`);
 }
 
 function overridesIn({ submissions }: AuditedArchive["log"]) {
@@ -236,14 +288,22 @@ function overridesIn({ submissions }: AuditedArchive["log"]) {
   );
 }
 
+function canReexecute({ kept, opened }: AuditedArchive): boolean {
+  return kept.length > 0 && opened > 0;
+}
+
+async function sandboxFor({ packs }: AuditedArchive, { sandbox }: AuditCommandOptions): Promise<Sandbox> {
+  return withPacks(await openSandbox(sandbox), packs);
+}
+
 async function executeAgain(audited: AuditedArchive, options: AuditCommandOptions): Promise<void> {
-  if (audited.kept.length === 0 || audited.opened === 0) {
+  if (!canReexecute(audited)) {
     throw new CommandError(
       "DIKAST_ARCHIVE_INCOMPLETE",
       "nothing can be re-executed: the archive has no sources or no bundles, or their keys are missing (--keys)",
     );
   }
-  const sandbox = withPacks(await openSandbox(options.sandbox), audited.packs);
+  const sandbox = await sandboxFor(audited, options);
   try {
     await compare(sandbox, audited, options);
   } finally {
@@ -297,7 +357,7 @@ async function compare(sandbox: Sandbox, audited: AuditedArchive, { json }: Audi
   progress.clear();
   const { equal, different: differing, "near-limit": nearLimit, "not-judged": notJudged } = counts;
   if (differing > 0) process.exitCode = EXIT_NOT_ACCEPTED;
-  else if (notJudged > 0) process.exitCode = EXIT_FAILURE;
+  else if (notJudged > 0) process.exitCode ||= EXIT_FAILURE;
   if (json === true) {
     printJson({ type: "reexecution", executed, differing, nearLimit, notJudged, comparison, build: buildOf(audited) });
     return;
@@ -318,7 +378,7 @@ function describeDifference({ kept, certified, found, outcome, comparison }: Ree
     return `${styled("yellow", "near a limit")}: ${change}; a slightly different time or memory limit explains this`;
   const cause =
     comparison === "bits"
-      ? `signed by ${voters.map(shortId).join(", ")}`
+      ? `signed by ${kept.finalFigures === undefined ? voters.map(shortId).join(", ") : "the organizer alone"}`
       : "the change of sandbox may be the cause, so check it with the contest's own version";
   return `${styled("red", "differs")}: ${change}; ${cause}`;
 }

@@ -1,19 +1,21 @@
 /** `dikast board`: the scoreboard. */
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { withApi, withReading } from "../support/api.ts";
 import { concealmentAt } from "../support/hidden-board.ts";
 import { boardText } from "../support/board.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, jsonText, print, printNote } from "../support/output.ts";
+import { checkAt, checkLine, listedDifferences } from "../support/result-check.ts";
 import { ageLines, noteLines, notesAt } from "../support/results-age.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
 
 interface BoardOptions extends SharedOptions {
   readonly watch?: true;
   readonly full?: true;
+  readonly differences?: true;
 }
 
 export function registerBoard(program: Command): void {
@@ -21,6 +23,7 @@ export function registerBoard(program: Command): void {
     .description("show the scoreboard")
     .option("-w, --watch", "redraw it whenever it changes")
     .option("--full", "include results hidden by the freeze (organizers)")
+    .addOption(new Option("--differences", "list what the organizers changed in the final results").conflicts("full"))
     .addHelpText("after", "\nExamples:\n  dikast board\n  dikast board --watch\n")
     .action(async (options: BoardOptions) => {
       await (options.watch === true ? withApi : withReading)(options, async (api) => {
@@ -91,9 +94,19 @@ function show({ text, age }: Rendered, { json }: BoardOptions): void {
   if (age !== "" && json === true) printNote(`${age}\n`);
 }
 
-async function render(api: ApiClient, { json, full }: BoardOptions): Promise<Rendered> {
+async function render(api: ApiClient, { json, full, differences }: BoardOptions): Promise<Rendered> {
   // The status comes first, so that the scoreboard is at least as recent as it claims.
   const { status } = await api.call("status", {});
+  const check = await checkAt(api, status);
+  if (differences === true) {
+    if (json === true) return { text: jsonText({ type: "result-check", check }), age: "" };
+    if (check !== null) return { text: [checkLine(check, false), ...listedDifferences(check)].join("\n"), age: "" };
+    const text = status.final
+      ? "this contest or its node is too old for that; use `dikast audit`"
+      : "the results are not final yet";
+    return { text, age: "" };
+  }
+  const checked = check === null ? [] : [checkLine(check)];
   const { board } = await api.request({ type: "board", full: full === true });
   // The node ignores `full` unless it is an organizer's.
   if (full === true && board?.frozen === true)
@@ -102,7 +115,9 @@ async function render(api: ApiClient, { json, full }: BoardOptions): Promise<Ren
       `only organizers can see results hidden by the freeze; run \`dikast board\` without --full, or ${IF_ORGANIZER_IS_LOST}`,
     );
   const age =
-    board === null ? "" : [...noteLines(await notesAt(api, status)), ...ageLines(status, board.frozen)].join("\n");
+    board === null
+      ? ""
+      : [...checked, ...noteLines(await notesAt(api, status)), ...ageLines(status, board.frozen)].join("\n");
   if (json === true) return { text: jsonText({ type: "board", board }), age };
   if (board === null) return { text: "the scoreboard is not available yet", age };
   return { text: boardText(board, undefined, await concealmentAt(api, board.frozen)), age };

@@ -130,7 +130,11 @@ function outcomeOf(view: SubmissionView): string {
   if (isWaiting(view)) return "waiting";
   const outcome = view.verdict === null ? phaseText(view) : verdictText(view.verdict);
   const practice = view.heldOut === undefined ? "practice" : HELD_OUT[view.heldOut];
-  const notes = [view.practice && view.verdict !== null ? practice : "", view.rejudging ? "being rejudged" : ""];
+  const notes = [
+    view.dismissed === undefined ? "" : "dismissed",
+    view.practice && view.verdict !== null ? practice : "",
+    view.rejudging ? "being rejudged" : "",
+  ];
   const noted = notes.filter((note) => note !== "").join(", ");
   return noted === "" ? outcome : `${outcome} (${noted})`;
 }

@@ -7,6 +7,7 @@ import type { NodeInfo } from "../../src/api/operations/index.ts";
 import { checked } from "./api.ts";
 import { counted, printable, verdictText } from "./output.ts";
 import { refusalText } from "./refusal-text.ts";
+import { changeText } from "./result-check.ts";
 
 /** Test results and compiler output arrive from an evaluator just after the verdict, unless it has gone offline. */
 const DETAIL_TIMEOUT_MS = 2_000;
@@ -96,6 +97,8 @@ export function verdictLines(view: SubmissionView, info: NodeInfo, status: Statu
       ? signed
       : `set by the jury instead of ${override.judged.verdict}: ${printable(override.reason)}`;
   const lines = [`${verdictText(view.verdict ?? "JE")}  ${source}`];
+  const change = changeText(view);
+  if (change !== undefined) lines.push(change);
   if (override === undefined && (view.confirmation === "confirmed" || view.confirmation === "corrected"))
     lines.push(`an organizer's machine ran it again and ${view.confirmation} the verdict`);
   const isPretested = status.secrecy?.pretests.includes(view.problem) === true;

@@ -1,6 +1,6 @@
 /** What the screen knows about the contest. It follows the same events as the page, and outlives a restart. */
 import { setTimeout as delay } from "node:timers/promises";
-import type { Board } from "../../protocol/contest/index.ts";
+import type { Board, ResultCheck } from "../../protocol/contest/index.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { NodeInfo, PageEvent, ProblemView, ReplyOf } from "../../src/api/operations/index.ts";
@@ -13,6 +13,7 @@ export interface ContestData {
   /** The user's own, newest first. */
   readonly submissions: readonly SubmissionView[];
   readonly board: Board | null;
+  readonly check?: ResultCheck | null;
   readonly messages: Pick<ReplyOf<"clarifications">, "notices" | "questions">;
 }
 
@@ -34,6 +35,7 @@ const READERS = {
   node: async (api) => ({ info: await api.call("node", {}) }),
   problems: async (api) => ({ problems: (await api.call("problems", {})).problems }),
   board: async (api) => ({ board: (await api.call("board", { full: false })).board }),
+  "result-check": async (api) => ({ check: (await api.call("result-check", {})).check }),
   clarifications: async (api) => ({ messages: await api.call("clarifications", {}) }),
   submissions: async (api) => {
     // After a login, this is the team's id.

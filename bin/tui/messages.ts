@@ -1,5 +1,7 @@
 /** Announcements, questions and answers as one list. */
+import { checkText } from "../../protocol/contest/index.ts";
 import { titleAmong } from "../support/problem-names.ts";
+import { changeText, listedDifferences } from "../support/result-check.ts";
 import type { ContestData } from "./contest-feed.ts";
 
 export interface Message {
@@ -12,7 +14,7 @@ export interface Message {
 }
 
 /** Newest first, without what the user cannot decrypt. */
-export function messagesOf({ messages, problems, info }: ContestData): readonly Message[] {
+export function messagesOf({ messages, problems, info, submissions, status, check }: ContestData): readonly Message[] {
   const about = (problem: string | null): string => (problem === null ? "" : ` about ${titleAmong(problems, problem)}`);
   const all: Message[] = messages.notices.map(({ at, problem, text, audience }) => {
     const heading = `${audience === undefined ? "Announcement" : `Message to ${audience}`}${about(problem)}`;
@@ -28,6 +30,16 @@ export function messagesOf({ messages, problems, info }: ContestData): readonly 
       const heading = `${kind}${about(problem)}`;
       all.push({ at: answer.at, heading, text: answer.text, isFromJury: true, ...(quote !== null && { quote }) });
     }
+  }
+  for (const view of submissions) {
+    const { submission, problem, verdict, override, receivedAt } = view;
+    const text = changeText(view) ?? (override && `the jury changed it to ${verdict}: ${override.reason}`);
+    const heading = `Your submission ${submission.slice(0, 8)} for ${titleAmong(problems, problem)}`;
+    if (text !== undefined) all.push({ at: override?.at ?? receivedAt ?? 0, heading, text, isFromJury: true });
+  }
+  if (check != null) {
+    const text = [checkText(check), ...listedDifferences(check)].join("\n");
+    all.push({ at: status.asOf ?? 0, heading: "Results", text, isFromJury: true });
   }
   return all.sort((a, b) => b.at - a.at);
 }

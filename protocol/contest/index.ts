@@ -86,7 +86,7 @@ export { countsLast } from "./cell.ts";
 export {
   changesText,
   type FinalizationSummary,
-  notedTeamsText,
+  outageNoteLines,
   resultNoteLines,
   type ResultNotes,
   resultNotes,

@@ -17,7 +17,9 @@ export interface FinalizationSummary {
 export interface ResultNotes {
   /** How many submissions count at a time that only the contestants' machines vouch for. */
   readonly councilTimed: number;
-  /** The first teams that have such submissions, each with the labels of the problems. */
+  /** Whether the organizer's machine says that it was switched off or asleep, and not only cut off. */
+  readonly wasAsleep?: true;
+  /** The first teams that have such submissions, for scripts. They did nothing wrong, so no text names them. */
   readonly teams: readonly { readonly team: NodeId; readonly displayName: string; readonly labels: string[] }[];
   readonly moreTeams: number;
   /** The one in force is last. */
@@ -43,18 +45,15 @@ export function resultNotes(
   return { councilTimed: shown.length, teams: named, moreTeams: byTeam.length - named.length, finalizations };
 }
 
-/** For example "Ada (A, C), Bob (A)". */
-export function notedTeamsText({ teams, moreTeams }: ResultNotes): string {
-  const names = teams.map(({ displayName, labels }) => `${displayName} (${labels.join(", ")})`);
-  return [...names, ...(moreTeams > 0 ? [`+${moreTeams}`] : [])].join(", ");
+export function outageNoteLines({ councilTimed, wasAsleep }: ResultNotes): readonly string[] {
+  if (councilTimed === 0) return [];
+  const cause = `the organizer's machine was ${wasAsleep === true ? "asleep or off" : "out of reach"} for a while`;
+  return [`${cause}, so the other machines timed ${counted(councilTimed, "submission")}`];
 }
 
-/** The lines contain names, which the caller must escape. */
 export function resultNoteLines(notes: ResultNotes): readonly string[] {
   const revisions = notes.finalizations.slice(1).map((each) => `revised ${minuteText(each.at)}: ${changesText(each)}`);
-  if (notes.councilTimed === 0) return revisions;
-  const subject = counted(notes.councilTimed, "submission was", "submissions were");
-  return [`${subject} timed by contestants' machines alone: ${notedTeamsText(notes)}`, ...revisions];
+  return [...outageNoteLines(notes), ...revisions];
 }
 
 export function changesText({ added, removed, changed, decisions }: FinalizationSummary): string {

@@ -68,6 +68,7 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
     const { submitter, problem } = dismissed;
     // Its submitter is still waiting for a verdict, unless it was a dead letter already.
     if (m.outbox.has(dismissed.id)) notify(m, { type: "dead-letter", submission: dismissed.id, submitter, problem });
+    notify(m, { type: "verdict-overridden", submission: dismissed.id });
     forget(m, live, dismissed);
     onSettledAtEvaluator(m, live, dismissed, null);
   }

@@ -20,6 +20,9 @@ import { isClosed } from "../administration/windows.ts";
 import { withOverride } from "../../protocol/contest/index.ts";
 import { hasBecomePunctual } from "../../protocol/ledger/grading.ts";
 import { isConfirmed, wasRerun } from "../../protocol/ledger/confirmation/status.ts";
+import { councilTimeOf } from "../../protocol/ledger/comparison/times.ts";
+import { actionInForce } from "../../protocol/result/decisions.ts";
+import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
 
 export function submissionView(m: Machine, id: Hash): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
@@ -45,9 +48,22 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
       ...sealedParts(m, logged, detail),
       ...placeOf(m, logged),
       ...confirmationOf(m, logged),
+      ...changesTo(m, logged),
     };
   }
   return item === undefined ? undefined : viewOfQueued(m, id, item);
+}
+
+function changesTo({ live }: Machine, logged: LedgerSubmission): Pick<SubmissionView, "dismissed" | "movedMs"> {
+  const fact = live?.ledger.facts.result.teamFacts.get(logged.id);
+  if (live === null || fact === undefined) return {};
+  if (logged.dismissed)
+    return { dismissed: { reason: actionInForce(live.ledger.facts.result.decided, "dismiss", fact.id)?.reason ?? "" } };
+  const movedMs = logged.at - councilTimeOf(live.ledger, fact);
+  // An attestation that gives a delayed submission the team's own time back is what the team expects.
+  const isAccepted = live.ledger.facts.result.outcomes.get(fact.id)?.time.source === "accepted";
+  const isExpected = movedMs < 0 && !isAccepted && Math.abs(logged.at - fact.signedAt) <= COUNCIL_LEAD_MS;
+  return Math.abs(movedMs) > COUNCIL_LEAD_MS && !isExpected ? { movedMs } : {};
 }
 
 /** A host has all of its guests' details. Tests give a frozen verdict away, and a compiler quotes the source. */

@@ -7,6 +7,8 @@ import type { ProblemKeys } from "../node/packing/index.ts";
 import type { AuditFault } from "./fault.ts";
 import type { StoredMaterial } from "./materials.ts";
 import type { Measure } from "../../protocol/model/messages/manifest.ts";
+import type { ResultComparison } from "../../protocol/ledger/comparison/compare.ts";
+import type { Figures } from "../../protocol/model/messages/facts.ts";
 
 export interface AuditedArchive {
   readonly contest: Hash;
@@ -30,12 +32,18 @@ export interface AuditedArchive {
   readonly remarks: readonly string[];
   /** The submissions chosen for re-execution. */
   readonly kept: readonly StoredSubmission[];
+  /** Null before protocol 7, where the fold refuses any other scoreboard than the log's. */
+  readonly comparison: ResultComparison | null;
+  /** With `keepsDiffering`: the differing verdicts whose sources and tests the archive has. */
+  readonly differing: readonly StoredSubmission[];
   readonly materials: readonly StoredMaterial[];
   readonly ledger: LogAudit["ledger"];
 }
 
 export interface StoredSubmission {
   readonly submission: AuditedSubmission;
+  /** The final verdict, if the log lacks or contradicts it. A re-execution then checks this one. */
+  readonly finalFigures?: Figures | undefined;
   /** The submitted names and the paths on disk, the main file first. */
   readonly files: readonly { readonly name: string; readonly file: string }[];
   /** Folder of the problem's opened package. */
@@ -63,6 +71,7 @@ export interface AuditOptions {
   readonly contest?: Hash | undefined;
   /** How many verdicts to choose at random for re-execution. Their sources and problems go into `directory`. */
   readonly reexecute?: number | "all" | undefined;
+  readonly keepsDiffering?: boolean;
   /** The problems' root keys, if the organizer gave them to this auditor instead of publishing them. */
   readonly keys?: ProblemKeys | undefined;
   /** Where bundles are opened; emptied by `cleanUp`. */

@@ -3,6 +3,7 @@
  * stops at the first failed check.
  */
 import { randomInt } from "node:crypto";
+import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -39,6 +40,7 @@ import {
   SUBMISSION_KIND,
   submission as submissionShape,
   submissionIdOf,
+  supports,
   type Verifier,
   TRUSTED,
   verifyMessage,
@@ -54,7 +56,7 @@ import {
 } from "../../protocol/model/judge-profile.ts";
 import { BundleAudit, problemDirectory } from "./bundle-audit.ts";
 import { bundlesIn, packBundlesIn } from "./collect.ts";
-import { checkFinalBoard, remarksOnFinalVerdicts } from "./final-results.ts";
+import { checkFinalBoard, claimedVerdicts, uncertifiedFigures } from "./final-results.ts";
 import { Fault } from "./fault.ts";
 import { ArchiveError, type ArchiveRecord, readArchive, RECORD, type RecordName } from "./format.ts";
 import { MaterialAudit } from "./materials.ts";
@@ -64,6 +66,8 @@ import { ContestSecrets } from "./secrets.ts";
 import type { AuditedArchive, AuditOptions, AuditResult, StoredSubmission } from "./audit-types.ts";
 import { isFull } from "../../protocol/contest/index.ts";
 import { hasTestValues, measureOf } from "../../protocol/model/messages/manifest.ts";
+import { compareResults, type ResultComparison } from "../../protocol/ledger/comparison/compare.ts";
+import type { Figures } from "../../protocol/model/messages/facts.ts";
 
 export type { AuditedArchive, AuditOptions, AuditResult, StoredSubmission };
 
@@ -117,6 +121,8 @@ class ArchiveAudit {
   #contents: AuditedContest | undefined;
   #wanted: readonly AuditedSubmission[] = [];
   #chosen = new Map<Hash, AuditedSubmission>();
+  #comparison: ResultComparison | null = null;
+  #differing = new Set<Hash>();
   /** Includes missing sources. */
   #sources = 0;
   #present = 0;
@@ -267,7 +273,7 @@ class ArchiveAudit {
     // In older contests the fold has compared the scoreboards.
     else if (this.#log.ledger.facts.final !== null && this.#log.ledger.secrecy.sealed.size === 0)
       checkFinalBoard(this.#contents);
-    this.#remarks.push(...remarksOnFinalVerdicts(this.#log.ledger));
+    if (supports(manifest, "facts")) this.#comparison = compareResults(this.#log.ledger);
     this.#bundles = new BundleAudit({
       directory: this.#options.directory,
       manifest,
@@ -279,9 +285,12 @@ class ArchiveAudit {
     });
     this.#wanted = this.#contents.submissions;
     const { reexecute = 0, random = randomInt } = this.#options;
-    const judged = this.#wanted.filter(
-      ({ statement, problem }) => statement !== null && (!secrets.isEncrypted(problem) || secrets.sourceKey(problem)),
-    );
+    const readable = this.#wanted.filter(({ problem }) => !secrets.isEncrypted(problem) || secrets.sourceKey(problem));
+    if (this.#options.keepsDiffering === true) {
+      const claims = claimedVerdicts(this.#log.ledger, this.#comparison?.differences ?? []);
+      this.#differing = new Set(readable.map(({ id }) => id).filter((id) => claims.has(id)));
+    }
+    const judged = readable.filter(({ statement }) => statement !== null);
     for (const each of chosenOf(judged, reexecute, random)) this.#chosen.set(each.id, each);
   }
 
@@ -324,7 +333,7 @@ class ArchiveAudit {
     if (!isSame || body.login?.key !== wanted.login) return this.#onFalseReceipt(wanted);
     if (!countersignatureHolds(this.#verifier, this.#contestId(), submissionShape, body))
       return this.#onFalseReceipt(wanted);
-    if (this.#chosen.has(id)) await this.#keep(wanted, body, message);
+    if (this.#chosen.has(id) || this.#differing.has(id)) await this.#keep(wanted, body, message);
   }
 
   /** A dishonest council can log one. That must not spoil the archive, unless the peers' verdict still counts. */
@@ -354,7 +363,7 @@ class ArchiveAudit {
   async #keep(submission: AuditedSubmission, body: Submission, message: SignedMessage): Promise<void> {
     const program = this.#secrets?.open(message.signer, body);
     if (program === undefined) {
-      if (submission.statement?.verdict === "CE") return;
+      if ((submission.statement?.verdict ?? "CE") === "CE") return;
       throw new Fault(
         "source",
         `submission ${submission.id} does not decrypt, but its verdict is not a compilation error`,
@@ -368,12 +377,14 @@ class ArchiveAudit {
       await writeFile(file, source);
       files.push({ name: filename, file });
     }
+    const finalFigures = this.#log && uncertifiedFigures(this.#log.ledger, submission.id);
     this.#kept.push({
       submission,
+      ...(finalFigures && { finalFigures }),
       files,
       directory: problemDirectory(this.#options.directory, submission.problem, submission.revision),
       sourceKey: this.#secrets?.sourceKey(submission.problem, submission.keyIndex),
-      ...(this.#manifest && rankedFigures(this.#manifest, submission)),
+      ...(this.#manifest && rankedFigures(this.#manifest, submission.problem, finalFigures ?? submission.statement)),
       ...(this.#manifest && earlierPricesOf(this.#manifest)),
     });
   }
@@ -408,7 +419,9 @@ class ArchiveAudit {
       remarks: this.#materials.stored.length === 0 ? this.#remarks : [...this.#remarks, UNSIGNED_MATERIALS],
       materials: this.#materials.stored,
       ledger: audit.ledger,
-      kept: this.#kept,
+      kept: this.#kept.filter(({ submission }) => this.#chosen.has(submission.id)),
+      comparison: this.#comparison,
+      differing: this.#kept.filter((each) => this.#differing.has(each.submission.id) && existsSync(each.directory)),
     };
   }
 }
@@ -416,7 +429,8 @@ class ArchiveAudit {
 /** Which of a verdict's figures the scoreboard uses besides its score. */
 function rankedFigures(
   { rules, problems }: Manifest,
-  { problem, statement }: AuditedSubmission,
+  problem: string,
+  statement: Figures | null,
 ): Pick<StoredSubmission, "measure" | "hasTestValues" | "addsSubtasks"> {
   const entry = problems.find(({ id }) => id === problem);
   const isRanked =

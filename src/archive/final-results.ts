@@ -1,13 +1,13 @@
-/** Compares a finalization with the log. The fold shows whatever the organizer has signed, so only the audit does. */
-import { isDeepStrictEqual } from "node:util";
+/** What the audit adds to the comparison that every node makes: the signed hash, and running verdicts again. */
+import type { Difference } from "../../protocol/contest/index.ts";
 import type { AuditedContest } from "../../protocol/ledger/audit.ts";
+import { scoredText } from "../../protocol/ledger/comparison/verdicts.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import { isSealed } from "../../protocol/ledger/submission.ts";
+import type { Hash } from "../../protocol/model/index.ts";
 import type { Figures } from "../../protocol/model/messages/facts.ts";
-import { isConcealed } from "../../protocol/model/sealed-verdict.ts";
 import { Fault } from "./fault.ts";
-
-const LISTED_MAX = 10;
+import type { Rerun } from "./rerun/index.ts";
 
 /** Call this only when no verdict is encrypted, because the signed scoreboard includes the frozen ones. */
 export function checkFinalBoard({ finalized, boardHash }: AuditedContest): void {
@@ -15,32 +15,36 @@ export function checkFinalBoard({ finalized, boardHash }: AuditedContest): void 
     throw new Fault("board", "the organizer finalized another scoreboard than the log gives");
 }
 
-/**
- * Names the final verdicts that rest on the organizer's signature alone. That does not fail the audit, because a fork
- * can lose a verdict after it was finalized, and judging it again may give another one.
- */
-export function remarksOnFinalVerdicts({ submissions }: Ledger): readonly string[] {
-  const ids = [...submissions.values()].filter(differsFromLog).map(({ id }) => id.slice(0, 8));
-  if (ids.length === 0) return [];
-  const listed = ids.length > LISTED_MAX ? [...ids.slice(0, LISTED_MAX), "…"] : ids;
-  return [`final verdicts that the log lacks or contradicts: ${ids.length} (${listed.join(", ")})`];
+/** The submission's final verdict, if the log lacks or contradicts it. */
+export function uncertifiedFigures({ submissions }: Ledger, id: Hash): Figures | undefined {
+  const logged = submissions.get(id);
+  if (logged === undefined || isSealed(logged)) return undefined;
+  const { finalFigures, verdict } = logged;
+  return scoredText(logged, finalFigures) === scoredText(logged, verdict?.statement) ? undefined : finalFigures;
 }
 
-function differsFromLog({ finalFigures, verdict }: LedgerSubmission): boolean {
-  if (finalFigures === undefined) return false;
-  if (verdict === null) return true;
-  return (
-    !isConcealed(verdict.statement) && !isDeepStrictEqual(scoredParts(finalFigures), scoredParts(verdict.statement))
-  );
+/** For each submission, the last difference in which the organizer's machines alone say how its program behaves. */
+export function claimedVerdicts(ledger: Ledger, differences: readonly Difference[]): ReadonlyMap<Hash, Difference> {
+  const claims = new Map<Hash, Difference>();
+  for (const difference of differences) {
+    const { type, submission, decision } = difference;
+    if (type !== "verdict" || submission === undefined) continue;
+    const rejudged = decision && ledger.administration.rejudgings.get(decision)?.results.get(submission);
+    if (decision === undefined || rejudged?.voters.length === 1) claims.set(submission, difference);
+  }
+  return claims;
 }
 
-function scoredParts({
-  verdict,
-  scoreMicros,
-  groupScoresMicros,
-  costMax,
-  memoryBytesMax,
-  testValues,
-}: Figures): unknown {
-  return [verdict, scoreMicros, groupScoresMicros, costMax, memoryBytesMax, testValues];
+/** The claim as a run of its program leaves it. Undefined if that run proves nothing. */
+export function afterRerun(
+  { basis, submissions, administration }: Ledger,
+  claim: Difference,
+  { outcome, comparison }: Pick<Rerun, "outcome" | "comparison">,
+): Difference | undefined {
+  // A rejudging remains the jury's choice, even if its verdict is right.
+  if (outcome === "equal") return claim.basis === "decision" ? claim : { ...claim, basis: "rerun" };
+  if (outcome !== "different" || comparison !== "bits" || !basis.manifest.deterministic) return undefined;
+  const problem = submissions.get(claim.submission as Hash)?.problem ?? "";
+  const mayHaveOtherTests = claim.basis === "unseen" && administration.revisions.has(problem);
+  return mayHaveOtherTests ? undefined : { ...claim, basis: "refuted" };
 }

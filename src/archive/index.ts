@@ -40,3 +40,11 @@ export { type Spreadsheet, spreadsheetOf } from "./spreadsheet.ts";
 export type { SourceOpener } from "./secrets.ts";
 export * from "../../compat/archive.ts";
 export { ageOfArchive, noteLinesOf } from "./notes.ts";
+export { afterRerun, claimedVerdicts } from "./final-results.ts";
+export {
+  type Contradiction,
+  contradictionsOf,
+  type OwnRecord,
+  recordOfArchive,
+  recordOfMessages,
+} from "./own-record.ts";

@@ -23,7 +23,9 @@ export async function* reexecute(
 ): AsyncGenerator<Reexecuted> {
   const comparisonOf = typeof wanted === "string" ? (): Comparison => wanted : wanted;
   for (const each of kept) {
-    const { statement } = each.submission;
+    const { id, statement: logged } = each.submission;
+    const profile = logged?.profile === undefined ? {} : { profile: logged.profile };
+    const statement = each.finalFigures === undefined ? logged : { submission: id, ...profile, ...each.finalFigures };
     if (statement === null) continue;
     const certified = { ...each, statement, task: await taskOf(each) };
     const { result: _, ...compared } = await rerun(sandbox, certified, comparisonOf, signal && { signal });

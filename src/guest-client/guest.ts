@@ -211,6 +211,10 @@ class BrowserGuest implements Guest {
         const standings = { ...given, submissions: withOwnVerdicts(all, this.#frozen) };
         return reply.packed ? { ...reply, packed: packed(standings) } : { ...reply, standings };
       },
+      "result-check": async (request, _onProgress, stop) => {
+        const reply = (await this.#read("result-check", request, stop)) as ReplyOf<"result-check">;
+        return (await import("./receipts.ts")).withOwnReceipts(reply, this.#store.copies.own());
+      },
       clarifications: async (request, _onProgress, stop) =>
         this.#opened((await this.#read("clarifications", request, stop)) as GuestClarifications),
       // A print request reaches the organizers as a question.

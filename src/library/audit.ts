@@ -1,7 +1,7 @@
 /** The audit of an archive, with a result that hides the ledger. */
 import { createReadStream } from "node:fs";
 import { ageOfArchive, auditArchive, auditDirectory, noteLinesOf } from "../archive/index.ts";
-import type { Board } from "../../protocol/contest/index.ts";
+import { type Board, type Difference, differenceText, isUnexplained } from "../../protocol/contest/index.ts";
 import { parseHash } from "../../protocol/model/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
 
@@ -20,6 +20,8 @@ export type AuditReport =
       readonly asOf: number;
       /** Observations that do not make the archive invalid. */
       readonly remarks: readonly string[];
+      /** What the organizer has changed. One without an explanation makes the archive invalid. */
+      readonly differences: readonly Difference[];
     }
   | { readonly ok: false; readonly code: string; readonly reason: string };
 
@@ -34,7 +36,10 @@ export async function audit(file: string, options: { readonly contest?: string }
   try {
     const result = await auditArchive(createReadStream(file), { verifier: fastVerifier, contest: expected, directory });
     if (!result.ok) return { ok: false, code: result.fault.code, reason: result.fault.reason };
-    const { contest, manifest, log, remarks } = result.audited;
+    const { contest, manifest, log, remarks, comparison } = result.audited;
+    const differences = comparison?.differences ?? [];
+    const unexplained = differences.find(isUnexplained);
+    if (unexplained !== undefined) return { ok: false, code: "results", reason: differenceText(unexplained) };
     const notes = noteLinesOf(result.audited);
     return {
       ok: true,
@@ -44,6 +49,7 @@ export async function audit(file: string, options: { readonly contest?: string }
       board: log.board,
       ...ageOfArchive(result.audited),
       remarks: [...remarks, ...notes],
+      differences,
     };
   } finally {
     await cleanUp();

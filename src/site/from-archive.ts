@@ -13,7 +13,7 @@ import {
 } from "../api/archive/index.ts";
 import type { SiteRemark, SOURCE_CHOICES } from "../api/operations/website.ts";
 import { readArchive, type StoredSubmission, storePackageMaterials } from "../archive/index.ts";
-import { isOverForAll } from "../../protocol/contest/index.ts";
+import { type Difference, isOverForAll } from "../../protocol/contest/index.ts";
 import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
 import { countedDetailsOf } from "../../protocol/ledger/administration/teams.ts";
 import { parseBlocks } from "../../protocol/ledger/linked-block.ts";
@@ -42,6 +42,7 @@ import { type NameFinder, Pseudonyms } from "./names.ts";
 import { type Publication, type PublishedSubmission, usualLanguage } from "./plan.ts";
 import { suspectedNames } from "./suspected-names.ts";
 import { withSignedIds } from "../../protocol/model/swapped-problems.ts";
+import { checkFor } from "../../protocol/ledger/comparison/reader.ts";
 
 export interface ArchiveChoices {
   readonly isAnonymous: boolean;
@@ -155,12 +156,22 @@ function publicRecordOf(contest: ArchivedContest, frozenFrom: number): ContestRe
       return at < frozenFrom ? each : { id, submitter, problem, at, index, ...(afterEnd && { afterEnd }) };
     });
   const isFrozen = submissions.some(({ at }) => at >= frozenFrom);
+  const check = contest.comparison && checkFor(contest.ledger, contest.comparison, null, isFrozen);
   return {
     ...record,
+    ...(check && { check: { ...check, differences: check.differences.map((each) => forWebsite(contest, each)) } }),
     teams: record.teams.filter(({ id }) => isOnScoreboard(contest, id)),
     submissions,
     hiddenFrom: isFrozen ? (frozenFrom as ContestRecord["hiddenFrom"]) : null,
   };
+}
+
+/** Search engines read a website, so it has none of the jury's reasons about a team, and no disqualified name. */
+function forWebsite({ ledger }: ArchivedContest, difference: Difference): Difference {
+  if (difference.team === undefined) return difference;
+  const { reason: _reason, ...withoutReason } = difference;
+  const { team: _team, displayName: _name, submission: _submission, ...withoutTeam } = withoutReason;
+  return ledger.administration.disqualified.has(difference.team) ? withoutTeam : withoutReason;
 }
 
 function isOnScoreboard({ ledger }: ArchivedContest, team: StoredSubmission["submission"]["submitter"]): boolean {

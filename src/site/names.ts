@@ -115,8 +115,14 @@ export class Pseudonyms {
     const adjustments = Object.entries(record.rules.adjustments ?? {}).map(
       ([team, adjustment]) => [team, { ...adjustment, reason: without(adjustment.reason) }] as const,
     );
+    const { check } = record;
+    const differences = (check?.differences ?? []).map(({ team, displayName: _name, reason, ...rest }) => {
+      const other = team && this.#others.get(team);
+      return { ...rest, ...(other && { team, displayName: other.name }), ...(reason && { reason: without(reason) }) };
+    });
     const renamed: ContestRecord = {
       ...record,
+      ...(check && { check: { ...check, differences } }),
       ...(adjustments.length > 0 && { rules: { ...record.rules, adjustments: Object.fromEntries(adjustments) } }),
       teams: teams.toSorted((a, b) => a.displayName.localeCompare(b.displayName, "en", { numeric: true })),
       notices: record.notices.map((notice) => ({ ...notice, text: without(notice.text) })),

@@ -5,6 +5,7 @@ import { hello, status } from "../state/contest.ts";
 import { rules } from "../state/rules.ts";
 import { boardTexts } from "../texts/en/board.ts";
 import { t } from "../texts/index.ts";
+import { FinalResults } from "./final.tsx";
 
 export function hiddenText(): string {
   return boardTexts().hiddenBoard;
@@ -26,6 +27,7 @@ export function HiddenBoard() {
       <a class="button" href="/submissions">
         {boardTexts().ownResults}
       </a>
+      <FinalResults isFrozen />
     </div>
   );
 }

@@ -1,6 +1,5 @@
-/** Says which times on the scoreboard rest on contestants' machines alone, and whether the results were revised. */
+/** Says whether the organizer's machine was away, and whether the results were revised. */
 import { useEffect } from "preact/hooks";
-import { notedTeamsText } from "../../protocol/contest/index.ts";
 import { calendarTime } from "../parts/time.tsx";
 import { resource } from "../resource.ts";
 import { status } from "../state/contest.ts";
@@ -28,7 +27,9 @@ function Notes() {
   return (
     <>
       {revisions.length > 0 && <p class="muted small results-age">{words.revised(revisions.join("; "))}</p>}
-      {notes.councilTimed > 0 && <p class="muted small results-age">{words.councilTimed(notedTeamsText(notes))}</p>}
+      {notes.councilTimed > 0 && (
+        <p class="muted small results-age">{notes.wasAsleep === true ? words.wasAsleep : words.wasOutOfReach}</p>
+      )}
     </>
   );
 }

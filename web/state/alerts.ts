@@ -75,7 +75,24 @@ async function correctionText(): Promise<string> {
   return texts?.disputeTexts().confirmation.corrected ?? "";
 }
 
+async function onChanged(view: SubmissionView): Promise<void> {
+  const { submission, problem, dismissed, receivedAt } = view;
+  const text = (await import("../submissions/change.ts").catch(() => undefined))?.changeText(view);
+  const id = `${submission.slice(0, 16)}/${dismissed === undefined ? receivedAt : "dismissed"}`;
+  if (text === undefined || judged.has(id)) return;
+  judged.set(id, null);
+  notify({ id, title: labelOf(problem), text, href: `/submissions/${submission}`, tone: "slow" });
+}
+
+async function onFinal(version: string): Promise<void> {
+  const outcome = await (await import("../board/result-check.tsx").catch(() => undefined))?.currentOutcome();
+  // The scoreboard shows the same line.
+  if (outcome === undefined || route.peek()[0] === "board") return;
+  notify({ ...outcome, id: `${hello.peek()?.node}/${version}`, text: "", href: "/board" });
+}
+
 async function onSubmission(view: SubmissionView): Promise<void> {
+  if (view.dismissed !== undefined || view.movedMs !== undefined) void onChanged(view);
   const { submission, problem, verdict, attempt } = view;
   const before = judged.get(submission);
   const isCorrected = view.confirmation === "corrected";
@@ -154,6 +171,14 @@ export function startAlerts(): void {
       notify({ id, title: t().alerts.over, text: isSage ? "" : t().alerts.overMore, href, tone: "pending" });
     }
     phase = now ?? phase;
+  });
+  let checked = "";
+  effect(() => {
+    const { final, asOf, frozen, role } = status.value ?? {};
+    const version = `final/${asOf}/${frozen}`;
+    if (final !== true || role === "sage" || hello.peek()?.archived === true || version === checked) return;
+    checked = version;
+    void onFinal(version);
   });
   let count = 0;
   effect(() => {

@@ -29,6 +29,7 @@ import { Source } from "./source.tsx";
 import { TestDetail } from "./test-detail.tsx";
 import { TestValues } from "./test-values.tsx";
 import { ConfirmationNote } from "./confirmation.tsx";
+import { changeText } from "./change.ts";
 
 interface SubmissionProps {
   readonly submission: SubmissionView;
@@ -94,6 +95,7 @@ export function Submission({ submission, others }: SubmissionProps) {
           {outageTexts().ownDelayed(wallTime(submission.claimedAt), wallTime(submission.receivedAt ?? 0))}
         </p>
       )}
+      {changeText(submission) !== undefined && <p class="message tone-slow">{changeText(submission)}</p>}
       <OverrideNote submission={submission} />
       <ConfirmationNote submission={submission} />
       <Comments submission={submission.submission} />

@@ -4,6 +4,7 @@ import type { Board, BoardPart, BoardRow } from "../../protocol/contest/index.ts
 import { Freeze } from "../board/freeze.tsx";
 import { HiddenBoard, isHiddenFromViewer } from "../board/hidden.tsx";
 import { List } from "../board/list.tsx";
+import { FinalResults } from "../board/final.tsx";
 import { ResultNotes } from "../board/result-notes.tsx";
 import { ResultsAge } from "../board/results-age.tsx";
 import { TimeSlider } from "../board/time-slider.tsx";
@@ -84,11 +85,7 @@ export function BoardView() {
       {(!isOnWall || moment.value !== null) && <TimeSlider />}
       {moment.value === null && <Freeze isFrozen={shown.frozen} isOnWall={isOnWall} />}
       {(status.value?.secrecy?.pretests.length ?? 0) > 0 && <p class="message frozen">{words.provisional}</p>}
-      {!shown.frozen && status.value?.final === true && (
-        <p class="message tone-good frozen">
-          {words.final} <a href="/thanks">{words.check}</a>
-        </p>
-      )}
+      <FinalResults isFrozen={shown.frozen} />
       {moment.value === null && <ResultsAge isFrozen={shown.frozen} />}
       {moment.value === null && <ResultNotes />}
       <Standing part={part} onOpen={setOpened} isOnWall={isOnWall} />

@@ -8,6 +8,7 @@ import { concealmentOf } from "../hidden-board.ts";
 import { dependentsWarning } from "../network.ts";
 import { noticeLine } from "../notices.ts";
 import { forTerminal, otherTerminal, print, printable, Progress, styled } from "../output.ts";
+import { checkLine } from "../result-check.ts";
 import { type ClockReading, milestones } from "./milestones.ts";
 import { NodeNames, type ConsoleNode } from "./names.ts";
 import { personalLine } from "./people.ts";
@@ -47,6 +48,8 @@ export class NodeConsole {
   readonly #offline = new Set<unknown>();
   #isRegistered = false;
   #last: ClockReading | undefined;
+  /** The state of the log at the last check of the final results, and the line that was printed. */
+  #checked = { version: "", line: "", isPartial: false };
   /** Keeps lines in the order of their notices, although some need a request to the node. */
   readonly #printLock = new Mutex();
 
@@ -130,12 +133,28 @@ export class NodeConsole {
     return wasRegistered;
   }
 
+  async #checkResults(): Promise<void> {
+    const { node, served } = this.#options;
+    const { asOf, frozen, hasLateFacts, undelivered, blocks } = node.status();
+    // The keys of frozen verdicts follow the unfreeze in later blocks.
+    const version = [asOf, frozen, hasLateFacts, undelivered, this.#checked.isPartial && !frozen && blocks].join();
+    if (version === this.#checked.version) return;
+    this.#checked.version = version;
+    // The node may be stopping.
+    const check = (await served?.service.ask("result-check", {}).catch(() => undefined))?.check;
+    if (check == null) return;
+    const line = checkLine(check);
+    if (line !== this.#checked.line) this.say(line);
+    this.#checked = { version, line, isPartial: check.isPartial };
+  }
+
   #checkClock(): void {
     const status = this.#team?.status ?? this.#options.node.status();
     const now = Date.now() + status.clock.offsetMs;
     const reading = { status, atMs: now, concealment: concealmentOf(this.#options.node.manifest()?.rules) };
     for (const line of milestones(this.#last, reading)) this.say(line);
     this.#last = reading;
+    if (status.final) void this.#checkResults();
     const { phase, endsAt, startsAt, paused } = status;
     if (phase === "running" && endsAt !== null && !paused)
       this.progress.show(this.#named(`${formatDuration(endsAt - now)} left`));

@@ -2,11 +2,12 @@
  * What a contestant's node prints: announcements and the contestant's own events. Leaders, votes and other people's
  * submissions appear only with `--verbose` and in the log.
  */
-import type { AdministrationReply, Notice, QuestionView } from "../../../sessions/index.ts";
+import type { AdministrationReply, Notice, QuestionView, SubmissionView } from "../../../sessions/index.ts";
 import type { Hash } from "../../../protocol/model/index.ts";
 import type { NodeNotice } from "../../../src/node/runtime/index.ts";
 import { noticeLine } from "../notices.ts";
 import { printable, styled, verdictText } from "../output.ts";
+import { changeText } from "../result-check.ts";
 import { askNode, type NodeNames, type ConsoleNode } from "./names.ts";
 
 type Clarifications = Extract<AdministrationReply, { readonly type: "clarifications" }>;
@@ -47,10 +48,12 @@ const LINES: Lines = {
   "dead-letter": (node, names, { submitter, problem }) =>
     submitter === node.id ? deadLetterLine(names, problem) : undefined,
   rejudged: async (node, names, notice) =>
-    (await isOwn(node, notice.submission)) ? noticeLine(notice, names) : undefined,
+    (await ownSubmission(node, notice.submission)) ? noticeLine(notice, names) : undefined,
+  "verdict-overridden": changedLine,
+  "submission-retimed": changedLine,
   "dispute-heard": async (node, names, notice) => {
     if (notice.outcome !== "overturned") return undefined;
-    const isConcerned = node.status().role === "sage" || (await isOwn(node, notice.submission));
+    const isConcerned = node.status().role === "sage" || (await ownSubmission(node, notice.submission));
     return isConcerned ? noticeLine(notice, names) : undefined;
   },
   "notice-posted": (_node, names, { problem, text }) =>
@@ -90,12 +93,32 @@ export function deadLetterLine(names: NodeNames, problem: string): string {
   return styled("magenta", `${names.problem(problem)}: could not be judged yet; the organizers have been notified`);
 }
 
-async function isOwn(node: ConsoleNode, submission: Hash): Promise<boolean> {
-  const reply = await askNode<{ readonly submission?: { readonly submitter: string } }>(node, {
+async function ownSubmission(node: ConsoleNode, submission: Hash): Promise<SubmissionView | undefined> {
+  const reply = await askNode<{ readonly submission?: SubmissionView }>(node, {
     type: "submission",
     submission,
   } as { readonly type: string });
-  return reply?.submission?.submitter === node.id;
+  return reply?.submission?.submitter === node.id ? reply.submission : undefined;
+}
+
+async function changedLine(
+  node: ConsoleNode,
+  names: NodeNames,
+  { type, submission }: NoticeOf<"verdict-overridden" | "submission-retimed">,
+): Promise<string | undefined> {
+  const view = await ownSubmission(node, submission);
+  if (view === undefined) return undefined;
+  const { verdict, override, dismissed } = view;
+  if (type === "submission-retimed" || dismissed !== undefined || verdict === null) return changeLine(names, view);
+  const reason = override === undefined ? "" : `: ${printable(override.reason)}`;
+  return `${names.problem(view.problem)}: the jury changed submission ${submission.slice(0, 8)} to ${verdictText(verdict)}${reason}`;
+}
+
+export function changeLine(names: NodeNames, view: SubmissionView): string | undefined {
+  const change = changeText(view);
+  return (
+    change && styled("yellow", `${names.problem(view.problem)}, submission ${view.submission.slice(0, 8)}: ${change}`)
+  );
 }
 
 /** Includes the text for those who may read it: the author, the organizers, and everyone for a public answer. */

@@ -10,7 +10,7 @@ import type { Served } from "../../../src/host/contest-run.ts";
 import { refusalText } from "../refusal-text.ts";
 import { printable, styled } from "../output.ts";
 import type { NodeNames } from "./names.ts";
-import { answerLine, deadLetterLine, queuedLine, sentLine, verdictLine } from "./people.ts";
+import { answerLine, changeLine, deadLetterLine, queuedLine, sentLine, verdictLine } from "./people.ts";
 
 export type TeamSource = Pick<Served, "service" | "teamLogin" | "stopped">;
 
@@ -67,6 +67,9 @@ export class TeamConsole {
   #onSubmission(view: SubmissionView): void {
     const { submission, problem, phase, verdict, refusal, receivedAt, settledAt, sentAt } = view;
     const report = (line: string): void => this.#report(submission, settledAt ?? receivedAt ?? sentAt ?? 0, line, view);
+    const change = changeLine(this.#names, view);
+    if (change !== undefined) this.#report(`${submission}/changed`, Infinity, change);
+    if (view.dismissed !== undefined) return;
     if (phase === "dead-letter") report(deadLetterLine(this.#names, problem));
     else if (verdict !== null) report(verdictLine(this.#names, { submission, problem, verdict }));
     else if (refusal !== null)

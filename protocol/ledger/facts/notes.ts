@@ -1,8 +1,9 @@
 /** The public notes of a ledger's scoreboard. */
 import { type FinalizationSummary, type ResultNotes, resultNotes } from "../../contest/index.ts";
+import { outageKey } from "../../result/facts.ts";
 import type { Ledger } from "../state.ts";
 import type { LedgerSubmission } from "../submission.ts";
-import { type FinalizationRecord, finalizationsOf, restingOnCouncil } from "./reports.ts";
+import { type FinalizationRecord, finalizationsOf, outagesOf, restingOnCouncil } from "./reports.ts";
 
 /** Every submission rests on the council until the organizer's stamp is logged, which normally takes a moment. */
 const STAMPED_WITHIN_MS = 15_000;
@@ -39,5 +40,13 @@ export function summaryOf({
 
 export function resultNotesOf(ledger: Ledger, now: number): ResultNotes {
   const { rules, teams } = ledger.standings;
-  return resultNotes(rules.problems, teams, councilTimed(ledger, now), finalizationsOf(ledger).map(summaryOf));
+  const notes = resultNotes(rules.problems, teams, councilTimed(ledger, now), finalizationsOf(ledger).map(summaryOf));
+  return notes.councilTimed > 0 && wasAsleep(ledger) ? { ...notes, wasAsleep: true } : notes;
+}
+
+/** Whether the organizer's machine was off in every outage that a time rests on. */
+export function wasAsleep(ledger: Ledger): boolean {
+  const keys = new Set(restingOnCouncil(ledger).map(({ time }) => time.outage));
+  const outages = outagesOf(ledger).filter(({ machine, from }) => keys.has(outageKey(machine, from)));
+  return outages.length > 0 && outages.every(({ off }) => off.length > 0);
 }

@@ -1,7 +1,6 @@
 /** What training needs to know of an archived contest. */
 import type { NodeId } from "../../../protocol/model/ids.ts";
 import { teamDetailsOf } from "../../../protocol/contest/index.ts";
-import { supports } from "../../../protocol/model/index.ts";
 import { pointsOf } from "../handlers/node-info.ts";
 import type { ArchivedContest, UnpackedProblems } from "./archived-contest.ts";
 import { editorialOf, openedIn, pageOf, titlesIn } from "./problem-pages.ts";
@@ -9,9 +8,10 @@ import { filesOf, solutionsOf } from "./solutions.ts";
 import type { ContestRecord, PublishedContest } from "./training/index.ts";
 import { withTitles } from "../../../protocol/model/hidden-titles.ts";
 import { countedDetailsOf } from "../../../protocol/ledger/administration/teams.ts";
-import { councilTimed, summaryOf } from "../../../protocol/ledger/facts/notes.ts";
+import { councilTimed, summaryOf, wasAsleep } from "../../../protocol/ledger/facts/notes.ts";
 import { finalizationsOf } from "../../../protocol/ledger/facts/reports.ts";
 import { resultsAgeOf } from "../../../protocol/ledger/results-age.ts";
+import { checkFor } from "../../../protocol/ledger/comparison/reader.ts";
 
 export function publishedOf(contest: ArchivedContest): PublishedContest {
   return {
@@ -87,9 +87,11 @@ export function recordOf(contest: ArchivedContest): ContestRecord {
     head: head.hash,
     asOf,
     ...(hasLateFacts && { hasLateFacts }),
-    ...(supports(contest.ledger.basis.manifest, "facts") && {
+    ...(contest.comparison && {
+      check: checkFor(contest.ledger, contest.comparison, null, false),
       councilTimed: councilTimed(contest.ledger, Number.POSITIVE_INFINITY).map(({ id }) => id),
       finalizations: finalizationsOf(contest.ledger).map(summaryOf),
+      ...(wasAsleep(contest.ledger) && { wasAsleep: true }),
     }),
   };
 }

@@ -16,6 +16,7 @@ import { filterChoicesOf, packed, partOf } from "../../../protocol/contest/index
 import { askMachine, type MachineReply, problemId, startedContest } from "../handlers/machine.ts";
 import { guestFolderOf, renderPage } from "../handlers/problem-page.ts";
 import { notesFor } from "../handlers/results-review.ts";
+import { resultCheckFor } from "../handlers/result-check.ts";
 import { rulesOf } from "../handlers/rules.ts";
 import type { CONTEST_OPERATIONS } from "../operations/contest.ts";
 import type { Handlers } from "../operations/router.ts";
@@ -86,6 +87,10 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
   "result-notes": ({ node, state, guest }) => ({
     type: "result-notes",
     notes: notesFor(state, guest === null && node.organizing.isOrganizer),
+  }),
+  "result-check": async ({ state, guest, teamLogin }) => ({
+    type: "result-check",
+    ...(await resultCheckFor(state, guest ?? teamLogin?.team?.id ?? state.self)),
   }),
   standings: ({ state }, request) => {
     const standings = standingsView(state, request.of);

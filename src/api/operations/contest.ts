@@ -16,7 +16,7 @@ import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { ContestRulesView, ProblemPage, ProblemView, Standings } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { anyText, flag, integer, nodeId, problem, text } from "./schemas.ts";
-import type { ResultNotes } from "../../../protocol/contest/index.ts";
+import type { ResultCheck, ResultNotes } from "../../../protocol/contest/index.ts";
 
 type Outlined = Pick<ProblemView, "id" | "label" | "name"> & { readonly isOutputOnly?: boolean };
 type EncodedFile = { readonly path: string; readonly bytes: string };
@@ -123,6 +123,16 @@ export const CONTEST_OPERATIONS = {
     reply: typed<{ type: "result-notes"; notes: ResultNotes | null }>(),
     allow: ["owner", "guest"],
     invalidatedBy: ["contest-changed", "freeze-changed", "access-changed"],
+  },
+  /**
+   * This node's check of the final results. Null until they are final, and before protocol 7. `evidence` has signed
+   * messages in base64, for `dikast audit --against`.
+   */
+  "result-check": {
+    reply: typed<{ type: "result-check"; check: ResultCheck | null; evidence: readonly string[] }>(),
+    allow: ["owner", "guest"],
+    team: "local",
+    invalidatedBy: ["caught-up", "contest-changed", "freeze-changed", "access-changed"],
   },
   /** With `packed`, the reply carries the same data in a third of the bytes. `of` limits it to one team. */
   standings: {

@@ -14,6 +14,7 @@ import {
 import { keyedDigest } from "../../../protocol/model/sealed-verdict.ts";
 import { signedScoreOf } from "../../../protocol/model/signed-score.ts";
 import type { StoredSubmission } from "../audit-types.ts";
+import type { Figures } from "../../../protocol/model/messages/facts.ts";
 
 export type Comparison = "bits" | "verdicts";
 
@@ -26,7 +27,8 @@ export type ReexecutionOutcome = "equal" | "near-limit" | "different" | "not-jud
 /** A submission with the result that its judges signed. */
 export interface Certified extends Pick<StoredSubmission, "sourceKey" | "measure" | "hasTestValues" | "addsSubtasks"> {
   readonly task: JudgeTask;
-  readonly statement: Statement;
+  /** A verdict that only a finalization names has no digest. */
+  readonly statement: Figures & Pick<Statement, "submission" | "profile"> & Partial<Pick<Statement, "digest">>;
 }
 
 export interface Rerun {
@@ -82,8 +84,8 @@ export async function rerun(
     (!isNamed || statement.profile === own) &&
     languages.every((id) => (isNamed && !isPack && id === task.language) || wanted(id) === "bits");
   const comparison = isExact ? "bits" : "verdicts";
-  const describe = ({ verdict, scoreMicros, digest }: Statement | JudgeResult): string =>
-    `${verdict} ${scoreMicros}${isExact ? ` ${digest}` : ""}`;
+  const describe = ({ verdict, scoreMicros, digest }: Certified["statement"] | JudgeResult): string =>
+    `${verdict} ${scoreMicros}${isExact && statement.digest !== undefined ? ` ${digest}` : ""}`;
   const result = await judge(task);
   const digest = each.sourceKey ? keyedDigest(each.sourceKey, statement.submission, result.digest) : result.digest;
   const [stated, measured] = differingFigures(each, statement, result, isExact);
@@ -98,7 +100,7 @@ export async function rerun(
 /** The scoreboard takes these from the statement, and a true digest does not prove that they are true too. */
 function differingFigures(
   { measure, hasTestValues, addsSubtasks }: Certified,
-  statement: Statement,
+  statement: Figures,
   result: JudgeResult,
   isExact: boolean,
 ): readonly [certified: string, found: string] {

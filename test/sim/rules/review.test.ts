@@ -45,7 +45,7 @@ test("review: one node vanishes before the end and one after it: only the first 
   assert.deepEqual(unheard(s), []);
 });
 
-test("review: the sage was away: the scoreboard names the result, and rejecting the outage revises it", () => {
+test("review: the sage was away: the scoreboard says so, and rejecting the outage revises it", () => {
   const s = begin(SHORT);
   s.world.crash(0);
   wait(s, 20);
@@ -53,14 +53,18 @@ test("review: the sage was away: the scoreboard names the result, and rejecting 
   restartSage(s, 80);
   wait(s, 20);
   assert.equal(finalize(s), "ordered");
-  assert.deepEqual(notes(s), ["1 submission was timed by contestants' machines alone: node 1 (A)"]);
+  assert.deepEqual(notes(s), [
+    "the organizer's machine was asleep or off for a while, so the other machines timed 1 submission",
+  ]);
   const [{ machine, from, submissions }] = review(s).outages;
   assert.equal(submissions.items[0].submission, id);
 
   s.order({ type: "reject-outage", machine, from, out: true, reason: "" });
   assert.deepEqual([review(s).late.submissions.items[0].change, alerts(s).at(-1).reason], ["removed", "late"]);
   assert.deepEqual(caveatsOf(s.ledger(), s.state().now), [{ type: "late-facts" }]);
-  assert.deepEqual(notes(s), ["1 submission was timed by contestants' machines alone: node 1 (A)"]);
+  assert.deepEqual(notes(s), [
+    "the organizer's machine was asleep or off for a while, so the other machines timed 1 submission",
+  ]);
   assert.equal(statusOf(s.state(1)).hasLateFacts, true);
   assert.equal(finalize(s), "ordered");
   assert.equal(statusOf(s.state(1)).hasLateFacts, undefined);

@@ -36,7 +36,7 @@ const RIGHTS = {
     save-drafts sealed-grades sealed-source sealed-try verdict-proof`,
   "guest helper:jury owner": `clarifications life node problems rules status`,
   "guest owner": `board classroom disputable disputes failed-test network peers practice problem-page proof result-notes
-    standings submission submissions test-detail`,
+    result-check standings submission submissions test-detail`,
   "guest socket": `file statement`,
   "helper:balloons organizer": `balloons tick-balloon`,
   "helper:printing organizer": `print-done print-pages prints`,
@@ -147,7 +147,8 @@ const IN_AN_EXAM = {
   "any session": "register hosts deliver save-drafts",
   // These show times and the caller's own results.
   "any session in the room": `board board-filters board-part classroom compare-copies disputable give-back life node
-    own-drafts peers practice problems result-notes rules sealed-grades sealed-source standings status submissions`,
+    own-drafts peers practice problems result-notes rules sealed-grades sealed-source standings status submissions
+    result-check`,
   // These give the problems away, or work on them.
   "a pupil in the room": `clarifications disputes failed-test file log network present problem-page proof run-kit
     sealed-try statement submission test-detail verdict-proof`,
@@ -189,6 +190,7 @@ const readsDuringFreeze = (submission, team) => ({
   life: {},
   peers: {},
   proof: { submission },
+  "result-check": {},
   "result-notes": {},
   standings: { of: team },
   status: {},

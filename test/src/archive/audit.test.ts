@@ -177,11 +177,8 @@ test("archive: the organizer has finalized a wrong answer as accepted: the audit
   const { ledger } = claimed.audit;
   made.finalize(boardHashOf(signedBoardOf(ledger.standings)), () => nextFindings(ledger, ledger.facts));
   const [id] = ledger.submissions.keys();
-  const { remarks } = (await auditOfLog(made)).audited;
-  assert.ok(
-    remarks.includes(`final verdicts that the log lacks or contradicts: 1 (${id.slice(0, 8)})`),
-    remarks.join(),
-  );
+  const { comparison } = (await auditOfLog(made)).audited;
+  assert.partialDeepStrictEqual(comparison.differences, [{ submission: id, change: "WA → AC", basis: "none" }]);
 });
 
 test("archive: a late submission has a false receipt: that is only remarked on, because the scoreboard is right", async () => {

@@ -7,7 +7,6 @@ import { after, test } from "node:test";
 import * as model from "../../../protocol/model/index.ts";
 import { namedSourceKeys } from "../../../protocol/model/secrecy.ts";
 import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
-import { remarksOnFinalVerdicts } from "../../../src/archive/final-results.ts";
 import { ageOfArchive, auditArchive, auditDirectory, noteLinesOf } from "../../../src/archive/index.ts";
 import { ContestLogBuilder } from "../../support/contest-maker.ts";
 import { secretKeyFor } from "../../support/keys.ts";
@@ -55,7 +54,7 @@ test("audit: a valid archive is reported with its figures, and with its progress
   const [offsets, checks] = [[], []];
   const counting = { verify: (...args) => checks.push(args) > 0 };
   const { ok, audited } = await audit(RECORDS, { verifier: counting, onProgress: (offset) => offsets.push(offset) });
-  const { log, ledger, manifest, entries, ...figures } = audited;
+  const { log, ledger, manifest, entries, comparison, ...figures } = audited;
   assert.deepEqual(figures, {
     contest: made.contest,
     judge: null,
@@ -70,7 +69,9 @@ test("audit: a valid archive is reported with its figures, and with its progress
     remarks: [],
     materials: [],
     kept: [],
+    differing: [],
   });
+  assert.deepEqual([comparison.differences, comparison.ranks], [[], []]);
   assert.equal(
     Object.entries(entries).join(" "),
     "assignment,3 cluster-leader,1 fact,2 order,1 receipt,3 term,1 verdict,3",
@@ -300,27 +301,4 @@ test("audit: at a secret level it names the problems whose keys it lacks, and re
     code: "keys",
     reason: "the given key of a, b belongs to another contest",
   });
-});
-
-const FIGURES = { verdict: "AC", scoreMicros: 1, groupScoresMicros: [1], costMax: 1, memoryBytesMax: 1 };
-const remarksOnFinal = (...all) =>
-  remarksOnFinalVerdicts({
-    submissions: new Map(all.map((each, id) => [id, { id: `${id}`.padEnd(64, "x"), ...each }])),
-  });
-
-const logged = (change) => ({ finalFigures: FIGURES, verdict: { statement: { ...FIGURES, ...change } } });
-
-test("audit: a final verdict is remarked on if any of its scored figures differs from the log, and ten are listed", () => {
-  assert.deepEqual(
-    remarksOnFinal({ verdict: null }, logged({ digest: "other" }), logged({ verdict: "JE", sealed: "box" })),
-    [],
-  );
-  for (const field of [...Object.keys(FIGURES), "testValues"])
-    assert.deepEqual(remarksOnFinal(logged({ [field]: 2 })), [
-      "final verdicts that the log lacks or contradicts: 1 (0xxxxxxx)",
-    ]);
-  const lost = (length) =>
-    remarksOnFinal(...Array.from({ length }, () => ({ finalFigures: FIGURES, verdict: null })))[0];
-  assert.match(lost(10), /: 10 \(0x+, 1x+, .* 9x+\)$/);
-  assert.match(lost(11), /: 11 \(0x+, .* 9x+, …\)$/);
 });

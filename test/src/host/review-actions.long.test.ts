@@ -243,7 +243,7 @@ describe("the organizer's review", { concurrency: 2, skip: NO_BROWSER }, () => {
     await command(laptop, "contest", "disqualify", "Cyd");
     await command(laptop, "export", "--archive", w.file("running.dikast-archive"));
     const { stdout } = await run("audit", w.file("running.dikast-archive"));
-    assert.match(stdout, /disqualified: Cyd/);
+    assert.match(stdout, /Cyd: disqualified/);
     assert.doesNotMatch(stdout, /have lied/);
   });
 });

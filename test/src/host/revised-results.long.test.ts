@@ -125,22 +125,22 @@ describe("revised results", { concurrency: 2, skip: NO_BROWSER }, () => {
     await laptop.start(["sage"]);
     const outages = async () => (await command(laptop, "contest", "times"))[0].outages;
     const [{ id }] = await until("the outage is logged", async () => (await outages()).length > 0 && (await outages()));
-    const named = /1 submission was timed by contestants' machines alone: Ada \(A\)/;
+    const named = /machine was asleep or off for a while, so the other machines timed 1 submission/;
     const { stderr } = await w.finalize(laptop);
     assert.match(stderr, named);
     assert.doesNotMatch(stderr, /not heard/);
     assert.deepEqual(await w.solvers(laptop), ["Ada"]);
     assert.match((await ada.ok("board")).stdout, named);
-    assert.match(await w.audit(laptop), /timed by the council alone: \w+ Ada sum/);
+    assert.match(await w.audit(laptop), named);
     const html = path.join(w.directory, "standings.html");
     await laptop.ok("export", "--out", html);
-    assert.match(await readFile(html, "utf8"), /These results are final.*machines alone: Ada \(A\)/s);
+    assert.match(await readFile(html, "utf8"), /These results are final.*other machines timed 1 submission/s);
 
     const page = await resultsPage(t, laptop, contest);
     await page.getByRole("button", { name: "Reject these times" }).waitFor();
     await checkView(page, "review-outage");
     await page.getByRole("link", { name: "Scoreboard" }).first().click();
-    await page.getByText("while the organizers were out of reach: Ada (A)").waitFor();
+    await page.getByText("so the other machines kept the time").waitFor();
     await checkView(page, "board-notes");
 
     await command(laptop, "contest", "times", "--reject", id);
@@ -157,6 +157,6 @@ describe("revised results", { concurrency: 2, skip: NO_BROWSER }, () => {
     assert.deepEqual(await w.solvers(laptop), []);
     await page.getByText("The organizers have revised the final results").waitFor();
     await mayChange.waitFor({ state: "detached" });
-    assert.match(await w.audit(laptop), /rejected by the organizer.*1 submission removed, 1 decision added/s);
+    assert.match(await w.audit(laptop), /decided: Ada.*does not count.*1 submission removed, 1 decision added/s);
   });
 });

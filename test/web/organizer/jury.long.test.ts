@@ -158,7 +158,7 @@ test("jury: the guide, from a failed test to an audited override", { skip: NO_BR
   await dikast("contest", "keys", "--out", at("keys.json"));
   const audited = await run("audit", at("archive"), "--keys", at("keys.json"), "--reexecute", "4");
   assert.equal(audited.code, 0, audited.stdout + audited.stderr);
-  assert.match(audited.stdout, /overridden: \w{8} WA → WA, 40 points by \S+: half marks for the idea/);
+  assert.match(audited.stdout, /\(WA 0 → WA 40\); the jury's decision: "half marks for the idea"/);
 
   const talk = await submit(ada, 'input()\nprint("pong")\n', "B");
   await page.goto(new URL(`/jury/${talk}`, page.url()).href);

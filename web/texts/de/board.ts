@@ -29,8 +29,12 @@ export const board: Translation<typeof boardTexts> = {
   frozen: "Die Rangliste ist eingefroren. Spätere Ergebnisse bleiben verborgen, bis die Leitung sie freigibt.",
   mayChange: "Die endgültigen Ergebnisse können sich noch ändern, weil Daten eingetroffen sind, die darin fehlen.",
   revised: (times: string) => `Die Veranstalter haben die endgültigen Ergebnisse überarbeitet: ${times}.`,
-  councilTimed: (teams: string) =>
-    `Zeit von Rechnern der Teilnehmenden erfasst, während die Veranstalter nicht erreichbar waren: ${teams}.`,
+  wasAsleep:
+    "Der Rechner der Veranstalter war zeitweise aus oder im Ruhezustand. Die anderen Rechner haben die Zeiten erfasst.",
+  wasOutOfReach:
+    "Der Rechner der Veranstalter war zeitweise nicht erreichbar. Die anderen Rechner haben die Zeiten erfasst.",
+  dismissed: "Die Jury hat diese Einsendung verworfen. Sie zählt nicht.",
+  moved: (from, to) => `Die Veranstalter haben diese Einsendung von ${from} auf ${to} verschoben.`,
   heldOut: {
     "not-finalized":
       "Diese Einsendung kam an, als die Ergebnisse schon endgültig waren. Sie zählt, wenn die Veranstalter sie erneut abschließen.",

@@ -27,7 +27,10 @@ export const boardTexts = translated("board", {
   frozen: "The scoreboard is frozen. Later results stay hidden until the organizers reveal them.",
   mayChange: "The final results may change, because work has arrived that they do not include.",
   revised: (times: string) => `The organizers have revised the final results: ${times}.`,
-  councilTimed: (teams: string) => `Timed by contestants' machines while the organizers were out of reach: ${teams}.`,
+  wasAsleep: "The organizer's machine was asleep or off for a while, so the other machines kept the time.",
+  wasOutOfReach: "The organizer's machine was out of reach for a while, so the other machines kept the time.",
+  dismissed: "The jury dismissed this submission, so it does not count.",
+  moved: (from: string, to: string) => `The organizers moved this submission from ${from} to ${to}.`,
   heldOut: {
     "not-finalized":
       "This submission arrived after the results were final. It counts if the organizers finalize them again.",

@@ -28,8 +28,10 @@ export const board: Translation<typeof boardTexts> = {
     "La clasificación está congelada. Los resultados posteriores quedan ocultos hasta que la organización los revele.",
   mayChange: "Los resultados definitivos pueden cambiar, porque han llegado datos que no incluyen.",
   revised: (times: string) => `La organización ha revisado los resultados definitivos: ${times}.`,
-  councilTimed: (teams: string) =>
-    `Hora registrada por máquinas de concursantes mientras la organización no estaba disponible: ${teams}.`,
+  wasAsleep: "La máquina de la organización estuvo un tiempo apagada o suspendida, y las demás registraron las horas.",
+  wasOutOfReach: "La máquina de la organización estuvo un tiempo inaccesible, y las demás registraron las horas.",
+  dismissed: "El jurado descartó este envío, así que no cuenta.",
+  moved: (from, to) => `La organización movió este envío de las ${from} a las ${to}.`,
   heldOut: {
     "not-finalized":
       "Este envío llegó cuando los resultados ya eran definitivos. Contará si la organización vuelve a cerrarlos.",

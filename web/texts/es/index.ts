@@ -1,5 +1,6 @@
 export { backup } from "./backup.ts";
 export { board } from "./board.ts";
+export { check } from "./check.ts";
 export { connections } from "./connections.ts";
 export { functions } from "./functions.ts";
 export { home } from "./home.ts";

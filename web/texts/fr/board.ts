@@ -30,8 +30,10 @@ export const board: Translation<typeof boardTexts> = {
     "Le classement est gelé. Les résultats suivants restent masqués jusqu’à ce que les organisateurs les dévoilent.",
   mayChange: "Les résultats définitifs peuvent encore changer, car ils n’incluent pas des données arrivées depuis.",
   revised: (times: string) => `Les organisateurs ont révisé les résultats définitifs : ${times}.`,
-  councilTimed: (teams: string) =>
-    `Heure relevée par les machines des participants pendant que les organisateurs étaient injoignables : ${teams}.`,
+  wasAsleep: "La machine des organisateurs a été éteinte ou en veille un moment. Les autres ont relevé les heures.",
+  wasOutOfReach: "La machine des organisateurs a été injoignable un moment. Les autres ont relevé les heures.",
+  dismissed: "Le jury a écarté cette soumission. Elle ne compte pas.",
+  moved: (from, to) => `Les organisateurs ont déplacé cette soumission de ${from} à ${to}.`,
   heldOut: {
     "not-finalized":
       "Cette soumission est arrivée alors que les résultats étaient définitifs. Elle comptera si les organisateurs les valident à nouveau.",

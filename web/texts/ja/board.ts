@@ -26,7 +26,10 @@ export const board: Translation<typeof boardTexts> = {
   frozen: "順位表は凍結されています。以降の結果は運営が公開するまで表示されません。",
   mayChange: "最終結果に含まれていないデータが届いたため、結果が変わる可能性があります。",
   revised: (times: string) => `主催者が最終結果を修正しました：${times}`,
-  councilTimed: (teams: string) => `主催者に接続できない間に参加者のマシンが時刻を記録した提出：${teams}`,
+  wasAsleep: "主催者のマシンが一時的に停止またはスリープしていたため、他のマシンが時刻を記録しました。",
+  wasOutOfReach: "主催者のマシンに一時的に接続できなかったため、他のマシンが時刻を記録しました。",
+  dismissed: "この提出は審判が却下したため、集計されません。",
+  moved: (from, to) => `主催者がこの提出の時刻を ${from} から ${to} に変更しました。`,
   heldOut: {
     "not-finalized": "この提出は結果の確定後に届きました。主催者が結果を再度確定すると有効になります。",
     "not-started": "競技時間の開始前だったため、この提出は無効です。",

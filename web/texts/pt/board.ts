@@ -29,8 +29,10 @@ export const board: Translation<typeof boardTexts> = {
   frozen: "O placar está congelado. Os resultados seguintes ficam ocultos até a organização revelá-los.",
   mayChange: "Os resultados finais podem mudar, porque chegaram dados que eles não incluem.",
   revised: (times: string) => `A organização revisou os resultados finais: ${times}.`,
-  councilTimed: (teams: string) =>
-    `Horário registrado por máquinas de competidores enquanto a organização estava inacessível: ${teams}.`,
+  wasAsleep: "A máquina da organização ficou um tempo desligada ou suspensa, e as outras registraram os horários.",
+  wasOutOfReach: "A máquina da organização ficou um tempo inacessível, e as outras registraram os horários.",
+  dismissed: "O júri descartou esta submissão, por isso ela não conta.",
+  moved: (from, to) => `A organização moveu esta submissão de ${from} para ${to}.`,
   heldOut: {
     "not-finalized":
       "Esta submissão chegou quando os resultados já eram finais. Ela contará se a organização os finalizar novamente.",

@@ -26,7 +26,10 @@ export const board: Translation<typeof boardTexts> = {
   frozen: "已封榜。之后的结果在主办方公布前不会显示。",
   mayChange: "最终结果可能会变化，因为收到了尚未计入的数据。",
   revised: (times: string) => `主办方已修订最终结果：${times}。`,
-  councilTimed: (teams: string) => `主办方无法连接期间，由选手的机器记录时间的提交：${teams}。`,
+  wasAsleep: "主办方的机器曾一度关机或休眠，期间由其他机器记录时间。",
+  wasOutOfReach: "主办方的机器曾一度无法连接，期间由其他机器记录时间。",
+  dismissed: "裁判已作废此提交，因此不计入成绩。",
+  moved: (from, to) => `主办方已将此提交的时间从 ${from} 改为 ${to}。`,
   heldOut: {
     "not-finalized": "此提交在结果确定后才送达。如果主办方重新确定结果，它将被计入。",
     "not-started": "你的比赛时间尚未开始，因此此提交不计入成绩。",

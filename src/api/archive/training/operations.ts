@@ -52,6 +52,11 @@ const SHARED_HANDLERS: Partial<LiveHandlers> = {
   },
   status: ({ training }) => ({ type: "status", status: statusOf(training) }),
   "result-notes": ({ training }) => ({ type: "result-notes", notes: notesOf(training) }),
+  "result-check": ({ training: { record, isCompeting } }) => ({
+    type: "result-check",
+    check: isCompeting ? null : (record.check ?? null),
+    evidence: [],
+  }),
   life: ({ training }) => ({ type: "life", life: contestStateOf(training) }),
   clarifications: ({ training }) => ({ type: "clarifications", ...clarificationsOf(training) }),
   problems: ({ training }) => ({ type: "problems", problems: problemsOf(training) }),

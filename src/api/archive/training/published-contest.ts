@@ -1,6 +1,12 @@
 /** A finished contest as training sees it, whether it comes from an archive or from a static website. */
 import type { AdministrationView, NoticeView, QuestionView } from "../../../../sessions/index.ts";
-import type { FinalizationSummary, JudgedSubmission, ScoringRules, Team } from "../../../../protocol/contest/index.ts";
+import type {
+  FinalizationSummary,
+  JudgedSubmission,
+  ResultCheck,
+  ScoringRules,
+  Team,
+} from "../../../../protocol/contest/index.ts";
 import type { Hash, Instant, Language, Problem, SourceFile } from "../../../../protocol/model/index.ts";
 import type { OpenProblem } from "../../../node/practice/queue/index.ts";
 import type { NodeInfo, ProblemPage, PublicManifest } from "../../views/index.ts";
@@ -33,6 +39,9 @@ export interface ContestRecord extends Pick<AdministrationView, "finalized" | "u
   /** Since protocol 7: the submissions whose times rest on a council's stamp alone, and every finalization. */
   readonly councilTimed?: readonly Hash[];
   readonly finalizations?: readonly FinalizationSummary[];
+  readonly wasAsleep?: true;
+  /** Absent before protocol 7, and in a website from before 0.8.0. */
+  readonly check?: ResultCheck;
 }
 
 export interface PublishedProblem extends Pick<Problem, "id" | "limits" | "timeFactors"> {

@@ -112,5 +112,6 @@ export function notesOf({ record, isCompeting }: TrainingSession): ResultNotes |
   const timed = new Set(record.councilTimed);
   const teams = new Map(record.teams.map((team) => [team.id, team]));
   const submissions = record.submissions.filter(({ id }) => timed.has(id));
-  return resultNotes(record.rules.problems, teams, submissions, record.finalizations ?? []);
+  const notes = resultNotes(record.rules.problems, teams, submissions, record.finalizations ?? []);
+  return record.wasAsleep === true ? { ...notes, wasAsleep: true } : notes;
 }

@@ -1,0 +1,34 @@
+/** What the terminal says about a node's check of the final results, and about the jury's changes to a submission. */
+import { checkText, differenceText, needsAttention, type ResultCheck } from "../../protocol/contest/index.ts";
+import { formatDuration } from "../../protocol/model/format.ts";
+import type { Status, SubmissionView } from "../../sessions/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
+import { printable, styled } from "./output.ts";
+
+export async function checkAt(api: ApiClient, { final }: Status): Promise<ResultCheck | null> {
+  try {
+    return final ? (await api.call("result-check", {})).check : null;
+  } catch (error) {
+    // A node of an earlier release makes no check.
+    if (/there is no (operation|command) "/.test(String(error))) return null;
+    throw error;
+  }
+}
+
+export function checkLine(check: ResultCheck, hasHint = true): string {
+  const text = checkText(check);
+  const hint = hasHint && check.differences.length > 0 ? " See `dikast board --differences`." : "";
+  return (needsAttention(check) ? styled(check.unexplained > 0 ? "red" : "yellow", text) : text) + hint;
+}
+
+export function listedDifferences({ differences, more }: ResultCheck): readonly string[] {
+  const lines = differences.map((each) => printable(differenceText(each)).replaceAll(/\s+/g, " "));
+  return more === 0 ? lines : [...lines, `and ${more} more; \`dikast audit --json\` lists all of them`];
+}
+
+/** Undefined unless the submission was dismissed or moved. */
+export function changeText({ dismissed, movedMs }: SubmissionView): string | undefined {
+  if (dismissed !== undefined) return `dismissed by the jury${dismissed.reason && `: ${printable(dismissed.reason)}`}`;
+  if (movedMs === undefined) return undefined;
+  return `the organizers count it ${formatDuration(Math.abs(movedMs))} ${movedMs < 0 ? "earlier" : "later"} than its receipt`;
+}

@@ -1,0 +1,82 @@
+/** A node's own check of the final results. It is made once for all readers, in short slices. */
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { boardOf, isOverFor, type ResultCheck } from "../../../protocol/contest/index.ts";
+import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
+import { comparisonSteps, type ResultComparison } from "../../../protocol/ledger/comparison/compare.ts";
+import { checkFor } from "../../../protocol/ledger/comparison/reader.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import { toBase64 } from "../../../protocol/model/base64.ts";
+import { encodeMessage, type NodeId, requestIdOf } from "../../../protocol/model/index.ts";
+import { isClosed, type ParticipantState } from "../../../sessions/index.ts";
+
+const SLICE_MS = 10;
+
+interface Attempt {
+  readonly inputs: readonly unknown[];
+  /** Undefined if the results changed meanwhile. */
+  readonly outcome: Promise<ResultComparison | undefined>;
+}
+
+const attempts = new WeakMap<Ledger, Attempt>();
+
+/** What the comparison depends on. Practice after the end changes none of it. */
+function inputsOf({ standings, facts, secrecy }: Ledger): readonly unknown[] {
+  const { decisions, outages } = facts.result;
+  return [facts.final, boardOf(standings, null), facts.late.size, decisions.size, outages.size, secrecy.rootKeys.size];
+}
+
+function isCurrent(ledger: Ledger, inputs: readonly unknown[]): boolean {
+  return inputsOf(ledger).every((part, index) => part === inputs[index]);
+}
+
+async function compareInSlices(ledger: Ledger, inputs: readonly unknown[]): Attempt["outcome"] {
+  const steps = comparisonSteps(ledger);
+  for (await nextTurn(); isCurrent(ledger, inputs); await nextTurn()) {
+    for (const endMs = performance.now() + SLICE_MS; performance.now() < endMs; ) {
+      const step = steps.next();
+      if (step.done === true) return step.value;
+    }
+  }
+  if (attempts.get(ledger)?.inputs === inputs) attempts.delete(ledger);
+  return undefined;
+}
+
+export async function comparisonOf(ledger: Ledger): Promise<ResultComparison> {
+  for (;;) {
+    let attempt = attempts.get(ledger);
+    if (attempt === undefined || !isCurrent(ledger, attempt.inputs)) {
+      const inputs = inputsOf(ledger);
+      attempt = { inputs, outcome: compareInSlices(ledger, inputs) };
+      attempts.set(ledger, attempt);
+    }
+    const comparison = await attempt.outcome;
+    if (comparison !== undefined) return comparison;
+  }
+}
+
+export async function resultCheckFor(
+  state: ParticipantState,
+  reader: NodeId,
+): Promise<{ readonly check: ResultCheck | null; readonly evidence: readonly string[] }> {
+  const ledger = state.live?.ledger;
+  if (ledger?.facts.final == null) return { check: null, evidence: [] };
+  const { block, finalization } = ledger.facts.final;
+  const comparison = await comparisonOf(ledger);
+  const isFrozen = hiddenFrom(ledger, state.now) !== null || isClosed(state);
+  const check = checkFor(ledger, comparison, reader, isFrozen);
+  const unlogged = [...state.outbox.of(reader)].flatMap(([id, { submission }]) =>
+    ledger.submissions.has(id) || isOverFor(ledger.administration.timeline, reader, submission.at)
+      ? []
+      : [{ submission: id, counts: false }],
+  );
+  // It has the hash of the unfrozen scoreboard, from which a few frozen verdicts could be guessed.
+  const signed = isFrozen
+    ? undefined
+    : ledger.history.commands.findLast(
+        ({ index, message }) => index <= block && requestIdOf(message) === finalization.id,
+      );
+  return {
+    check: { ...check, receipts: [...check.receipts, ...unlogged] },
+    evidence: signed === undefined ? [] : [toBase64(encodeMessage(signed.message))],
+  };
+}

@@ -1,0 +1,170 @@
+/** The comparison of the official results with the independent scoreboard, and what each reader is told. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { checkText, differenceText, recordTeam, setRules } from "../../../protocol/contest/index.ts";
+import { compareResults } from "../../../protocol/ledger/comparison/compare.ts";
+import { submissionOf } from "../../../sessions/index.ts";
+import { resultCheckFor } from "../../../src/api/handlers/result-check.ts";
+import { loggedNode } from "../../sessions/support/logged-node.ts";
+import { ANN, blockHash, BOB, CAT, MINUTE, minute, override, rulesWith, SAGE } from "./support/log.ts";
+import { checkRiggedContests } from "./support/rigged-contests.ts";
+import { correct, signResults, stamp } from "./support/rigging.ts";
+
+/** Ann solves A at minute 10, and Bob at minute 50. The node is Ann's. */
+function contest(rules = {}) {
+  const node = loggedNode(ANN, { sessionMs: 600 * MINUTE, ...rulesWith({ freezeMs: null, ...rules }) });
+  const { log, m } = node;
+  const [ann, bob] = [log.at(10).judged(ANN, "AC"), log.at(50).judged(BOB, "AC")];
+  const listed = () => compareResults(log.ledger).differences.map(({ type, basis }) => `${type} ${basis}`);
+  return { ...node, ann, bob, listed, checkOf: async ({ id }) => (await resultCheckFor(m, id)).check };
+}
+
+const finalize = (log, ...rest) => signResults(log.at(70), ...rest)();
+const withoutFirst = (findings) => findings.submissions.shift();
+const OTHER_BRANCH = { index: 3, term: 0, hash: blockHash(99) };
+
+test("comparison: rigged contests with another rank: the audit and the team's node name each change", async () => {
+  await checkRiggedContests(40);
+});
+
+const CASES = {
+  "two clocks that differ a little": [[], ({ log, ann }) => stamp(log, { fact: ann.id, at: ann.at + 900 })],
+  "a small shift that saves a minute": [
+    ["moved stamp"],
+    ({ log, ann }) => stamp(log, { fact: ann.id, at: ann.at - 1 }),
+  ],
+  "a council that dated a submission before its team did": [
+    ["moved own-time"],
+    ({ log }) => stamp(log, { fact: log.judged(CAT, "AC", { at: minute(55) }).id, at: minute(55) }),
+  ],
+  "an extension and the work that it lets in": [
+    ["duration decision"],
+    ({ log }) => log.order({ type: "extend", byMs: 5 * MINUTE }) && log.at(62).judged(CAT, "AC"),
+  ],
+  "a corrected verdict": [["verdict correction"], ({ log, ann }) => correct(log, ann, "WA")],
+  "a submission that was never judged": [["unjudged decision"], ({ log }) => log.submit(CAT)],
+  "practice after the end": [[], ({ log }) => log.at(65).judged(CAT, "AC")],
+};
+
+for (const [name, [expected, act]] of Object.entries(CASES))
+  test(`comparison: ${name}: ${expected.join() || "no difference"}`, () => {
+    const c = contest();
+    act(c);
+    finalize(c.log);
+    assert.deepEqual(c.listed(), expected);
+  });
+
+test("comparison: the log grows while the results are on their way: that is listed, and accuses no one", () => {
+  const { log, ann, bob, listed } = contest();
+  const deliver = signResults(log);
+  log.judged(CAT, "AC");
+  correct(log, ann, "WA");
+  stamp(log, { fact: bob.id, at: minute(40) });
+  log.order(override(bob, "WA"));
+  deliver();
+  assert.deepEqual(listed(), ["verdict correction", "verdict unseen", "moved unseen", "omitted unseen"]);
+});
+
+test("comparison: the organizer names an older block: the submissions that it lists show what it knew", () => {
+  const { log, listed } = contest();
+  finalize(log, withoutFirst, { index: 0, term: 0, hash: blockHash(0) });
+  assert.deepEqual(listed(), ["omitted none"]);
+});
+
+for (const [from, expected] of [
+  [undefined, "omitted none"],
+  [30, "omitted none"],
+  [5, "omitted unseen"],
+])
+  test(`comparison: results from another branch, with an outage from minute ${from}: ${expected}`, () => {
+    const { log, listed } = contest();
+    if (from !== undefined) stamp(log, { fact: blockHash(1) }, { from: minute(from), until: log.now });
+    finalize(log, withoutFirst, OTHER_BRANCH);
+    assert.deepEqual(listed(), [expected]);
+  });
+
+test("comparison: results from another branch cannot change a verdict that was confirmed before the split", () => {
+  const { log, ann, listed } = contest();
+  correct(log, ann, "WA");
+  stamp(log.at(58), { fact: blockHash(1) }, { from: minute(55), until: log.now });
+  finalize(log, ({ submissions }) => submissions.map(({ figures }) => (figures.verdict = "RE")), OTHER_BRANCH);
+  assert.deepEqual(listed(), ["verdict correction", "verdict none", "verdict unseen"]);
+});
+
+test("comparison: the results leave out a ruling that everyone has seen: that is unexplained", () => {
+  const { log, ann, listed } = contest();
+  log.order(override(ann, "WA"));
+  finalize(log, (findings) => findings.decisions.pop());
+  assert.deepEqual(listed(), ["ignored none"]);
+});
+
+test("comparison: a total differs for a reason that no check knows: that is unexplained", () => {
+  const { log, listed } = contest();
+  const { standings } = log.ledger;
+  setRules(standings, { ...standings.rules, adjustments: { [ANN.id]: { pointsMicros: 0, penaltyMinutes: 1 } } });
+  assert.deepEqual(listed(), ["total none"]);
+});
+
+test("result check: a dismissal has its team, signer, reason and ranks, and each team is told its own outcome", async () => {
+  const { m, log, ann, checkOf } = contest();
+  const decision = log.order({ type: "dismiss", submission: ann.id, reason: "copied" });
+  assert.deepEqual([await checkOf(ANN), submissionOf(m, ann.id).dismissed], [null, { reason: "copied" }]);
+  finalize(log);
+  const [own, other] = [await checkOf(ANN), await checkOf(BOB)];
+  assert.partialDeepStrictEqual(own.differences, [{ team: ANN.id, signer: SAGE.id, decision }]);
+  assert.deepEqual(
+    [differenceText(own.differences[0]), checkText(own), checkText(other)],
+    [
+      `team 0, A, ${ann.id.slice(0, 8)}: dismissed (0:10:00); the jury's decision: "copied"; rank 1 → 2`,
+      "Your machine checked the final results. 1 of your submissions does not count. The jury made 1 decision.",
+      "Your machine checked the final results. Your submission counts. The jury made 1 decision.",
+    ],
+  );
+});
+
+test("result check: only the organizer's stamp makes a solution count, and the results omit it: its team is told", async () => {
+  const { log, listed, checkOf } = contest();
+  const { id } = log.at(60.1).judged(CAT, "AC", { at: minute(59.9) });
+  stamp(log, { fact: id, at: minute(59.9), open: true });
+  finalize(log, (findings) => findings.submissions.pop());
+  assert.deepEqual(listed(), ["omitted unseen"]);
+  assert.match(checkText(await checkOf(CAT)), /1 of your submissions does not count/);
+});
+
+test("result check: a moved submission says by how much", () => {
+  const { m, log, ann } = contest();
+  stamp(log, { fact: ann.id, at: minute(12) });
+  assert.equal(submissionOf(m, ann.id).movedMs, 2 * MINUTE);
+});
+
+test("result check: during the freeze, a team sees no rank and no other team's ruling", async () => {
+  const { m, log, bob, checkOf } = contest({ freezeMs: 20 * MINUTE });
+  log.order(override(bob, "WA"));
+  finalize(log);
+  const { check, evidence } = await resultCheckFor(m, ANN.id);
+  assert.deepEqual([check.differences, check.decisions, check.isPartial, evidence], [[], 0, true, []]);
+  assert.deepEqual(
+    (await checkOf(BOB)).differences.map(({ change, rank }) => [change, rank]),
+    [["AC → WA", undefined]],
+  );
+  log.order({ type: "unfreeze", isOver: true });
+  assert.partialDeepStrictEqual(await checkOf(ANN), { isPartial: false, differences: [{ team: BOB.id }] });
+});
+
+test("result check: others learn neither a hidden team's name nor the reason for extra time", async () => {
+  const { log, checkOf } = contest();
+  log.order({ type: "extra-time", node: CAT.id, extraMs: MINUTE, reason: "dyslexia" });
+  log.order({ type: "teams", teams: [{ id: BOB.id, revision: 1, displayName: "Testers", hidden: true }] });
+  finalize(log);
+  const check = await checkOf(ANN);
+  assert.equal(check.decisions, 2);
+  assert.doesNotMatch(JSON.stringify(check), new RegExp(`dyslexia|Testers|${BOB.id}`));
+});
+
+test("result check: the results change while a node checks them: it starts again", async () => {
+  const { log, checkOf } = contest();
+  finalize(log);
+  const checking = checkOf(ANN);
+  recordTeam(log.ledger.standings, ANN.id, []);
+  assert.equal((await checking).unexplained, 1);
+});

@@ -1,0 +1,123 @@
+/** The outcome of checking the final results, and the list of what the organizers changed. */
+import { useEffect, useState } from "preact/hooks";
+import {
+  checkText,
+  type Difference,
+  isUnexplained,
+  needsAttention,
+  rankChangeText,
+  type ResultCheck as Check,
+  subjectText,
+} from "../../protocol/contest/index.ts";
+import { archiveNameOf } from "../../protocol/contest/export/index.ts";
+import { Dialog } from "../parts/dialog.tsx";
+import { saveFile } from "../parts/save-file.ts";
+import type { Tone } from "../parts/verdict.tsx";
+import { resource } from "../resource.ts";
+import { hello, status } from "../state/contest.ts";
+import { guest } from "../state/guest.ts";
+import { boardTexts } from "../texts/en/board.ts";
+import { checkTexts } from "../texts/en/check.ts";
+import { loadTexts } from "../texts/index.ts";
+
+const RECEIPTS_FILE = "receipts.txt";
+
+const reply = resource("result-check", {});
+
+function outcomeOf(check: Check): { readonly title: string; readonly tone: Tone } {
+  const words = checkTexts();
+  const live = guest.value === null ? words.checked : words.byBrowser;
+  const title = checkText(check, { ...words, checked: hello.value?.archived === true ? words.byArchive : live });
+  if (check.unexplained > 0) return { title, tone: "bad" };
+  return { title, tone: needsAttention(check) ? "slow" : "good" };
+}
+
+export async function currentOutcome(): Promise<ReturnType<typeof outcomeOf> | undefined> {
+  await Promise.all([reply.reload(), loadTexts()]);
+  const check = reply.value?.check;
+  return check == null ? undefined : outcomeOf(check);
+}
+
+/** With `isFinal`, the page shows the whole final scoreboard below it. */
+export function ResultCheck({ isFinal }: { readonly isFinal: boolean }) {
+  const [isOpen, setOpen] = useState(false);
+  useEffect(() => void (reply.isKnown && reply.reload()), [status.value?.hasLateFacts]);
+  const { check = null, evidence = [] } = reply.value ?? {};
+  const outcome = check && outcomeOf(check);
+  const words = boardTexts();
+  if (outcome === null && !isFinal) return null;
+  return (
+    <>
+      <div class={`message frozen result-check tone-${outcome?.tone ?? "good"}`}>
+        {isFinal && outcome?.tone !== "bad" && (
+          <p>
+            {words.final} <a href="/thanks">{words.check}</a>
+          </p>
+        )}
+        {outcome !== null && (
+          <p>
+            {outcome.title}{" "}
+            <button type="button" class="button compact" onClick={() => setOpen(true)}>
+              {checkTexts().open}
+            </button>
+          </p>
+        )}
+      </div>
+      {isOpen && check !== null && <Differences check={check} evidence={evidence} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+interface DifferencesProps {
+  readonly check: Check;
+  readonly evidence: readonly string[];
+  readonly onClose: () => void;
+}
+
+function Differences({ check, evidence, onClose }: DifferencesProps) {
+  const words = checkTexts();
+  const { differences, more, isPartial } = check;
+  return (
+    <Dialog title={words.title} onClose={onClose} isWide>
+      <p>
+        {words.lead} {isPartial ? words.partial : differences.length === 0 && words.none}
+      </p>
+      <ul class="differences">
+        {differences.map((each, index) => (
+          <Entry key={index} difference={each} />
+        ))}
+        {more > 0 && <li class="muted">+{more}</li>}
+      </ul>
+      {guest.value !== null && evidence.length > 0 && (
+        <div class="own-receipts">
+          <button type="button" class="button" onClick={() => saveFile(RECEIPTS_FILE, `${evidence.join("\n")}\n`)}>
+            {words.save}
+          </button>
+          <p class="muted small">
+            {words.saveMore}{" "}
+            <code>{`dikast audit ${archiveNameOf(status.value?.name ?? "")} --against ${RECEIPTS_FILE}`}</code>
+          </p>
+        </div>
+      )}
+    </Dialog>
+  );
+}
+
+function Entry({ difference }: { readonly difference: Difference }) {
+  const words = checkTexts();
+  const { type, basis, change, reason, rank, signer } = difference;
+  const subject = subjectText(difference);
+  return (
+    <li class={`message tone-${isUnexplained(difference) ? "bad" : "quiet"}`}>
+      <p class={subject === "" ? "sentence" : undefined}>
+        {subject !== "" && <strong>{subject}: </strong>}
+        {words.types[type]} {change !== undefined && `(${change})`}
+      </p>
+      <p class="small sentence">
+        {words.bases[basis]} {reason && <q>{reason}</q>}
+        {rank !== undefined && ` · ${boardTexts().rank} ${rankChangeText(rank)}`}
+        {` · ${words.signer} …${signer.slice(-6)}`}
+      </p>
+    </li>
+  );
+}
