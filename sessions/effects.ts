@@ -14,10 +14,10 @@ import {
 } from "../protocol/model/index.ts";
 import type { InternalEvent, Machine } from "./state.ts";
 import type { Notice } from "./notices.ts";
-import { isStillOnItsWay } from "./large-messages.ts";
 import { isOverFor } from "../protocol/contest/index.ts";
 import { COVERED, mayBeBatched, mayBeCovered, PART_BYTES_MAX } from "../protocol/model/messages/batch.ts";
 import { addLoad, CYCLE_TIMER, cycleMs, beginCycle, holdForCycle } from "./batching/load.ts";
+import { slackMs } from "./line.ts";
 
 /** Signs a message with this node's key. */
 export function signed<Kind extends MessageKind>(m: Machine, kind: Kind, body: BodyOf<Kind>): SignedMessage {
@@ -89,7 +89,6 @@ function isNearDeadline({ live, now }: Machine, { kind, signer }: SignedMessage)
 
 /** Messages to this node bypass the network. Messages to a guest go through the nodes that serve guests. */
 function dispatch(m: Machine, to: NodeId, message: SignedMessage): void {
-  if (to !== m.self && isStillOnItsWay(m, to, message)) return;
   if (to === m.self) m.local.push(message);
   else if (m.live?.ledger.maps.guests.has(to) === true) {
     // A team's own node is its host when no other answers.
@@ -145,7 +144,7 @@ export function randomWait(m: Machine, boundMs: number): number {
 export function backOff(m: Machine, attempts: number): number {
   const { retryMinMs, retryMaxMs } = m.timing;
   const bound = Math.min(retryMaxMs, retryMinMs * 2 ** Math.min(attempts, 20));
-  return bound / 2 + randomWait(m, bound / 2);
+  return bound / 2 + randomWait(m, bound / 2) + slackMs(m);
 }
 
 /**

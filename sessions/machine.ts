@@ -59,6 +59,8 @@ import { UnloggedFacts } from "./unlogged/state.ts";
 import { offerLobby, repeatLobby } from "./lobby/exchange.ts";
 import { newLobby } from "./lobby/state.ts";
 import { newStamping } from "./stamps/state.ts";
+import { onLineMeasured } from "./congestion.ts";
+import { UNLIMITED_LINE } from "./line.ts";
 
 export type { ParticipantEffect, ParticipantEvent } from "./state.ts";
 /** Opaque to drivers: read it through the views. */
@@ -101,7 +103,13 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     outbox: new Outbox(),
     requests: new UnloggedFacts(),
     watches: new Map(),
-    largeMessages: new Map(),
+    line: UNLIMITED_LINE,
+    congestion: {
+      announcedAt: Number.NEGATIVE_INFINITY,
+      handedOverAt: Number.NEGATIVE_INFINITY,
+      lateMs: 0,
+      measuredAt: 0,
+    },
     details: new Map(),
     detailUsage: newDetailUsage(),
     castVote: null,
@@ -171,6 +179,9 @@ function dispatch(m: Machine, event: OtherEvent): void {
       return;
     case "peer-disconnected":
       onDisconnected(m, event.peer);
+      return;
+    case "line-measured":
+      onLineMeasured(m, event.line);
       return;
     case "evaluation-progressed":
       if (m.live !== null) onEvaluationProgressed(m, m.live, event);

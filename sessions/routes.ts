@@ -85,6 +85,7 @@ import { onSandboxReport } from "./upgrades/switching.ts";
 import { onSyncReport, onSyncRequest } from "./guard/reports.ts";
 import { onSignOff } from "./guard/signing-off.ts";
 import { onFence } from "./repair/passing.ts";
+import { onCongested } from "./congestion.ts";
 
 interface LiveRoute<T> {
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;
@@ -249,6 +250,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   "append-refused": members("append-refused", {
     handle: (m, live, body, signer) => (live.leading === null ? onVoteRefused : onAppendRefused)(m, live, body, signer),
   }),
+  congested: during("congested", { handle: onCongested }),
   distrust: members("distrust", { handle: onDistrust }),
   committed: members("committed", {
     selfCertifying: true,

@@ -2,6 +2,7 @@
  * The state of one node. Each field has an owner, which is a folder or a file of sessions/. Other modules read the
  * field, and change it only through the owner's functions. `npm run check` enforces that (scripts/state-owners.ts).
  */
+import type { LineReport } from "../protocol/model/machine.ts";
 import type { CutOffCouncil } from "../protocol/ledger/attestation.ts";
 import type {
   Admission,
@@ -133,8 +134,10 @@ export interface Machine {
   readonly requests: UnloggedFacts;
   /** Requests by submission. @owner submissions/ */
   readonly watches: Map<Hash, Set<string>>;
-  /** @owner large-messages.ts */
-  readonly largeMessages: Map<string, { readonly arrivesAt: number; readonly copies: number }>;
+  /** The uplink's latest report. @owner congestion.ts */
+  line: LineReport;
+  /** @owner congestion.ts */
+  readonly congestion: Congestion;
   /** Details of this node's submissions that are not in the log. @owner submissions/ */
   readonly details: Map<Hash, SubmissionDetail>;
   /** @owner submissions/ */
@@ -171,10 +174,22 @@ export interface Machine {
   live: Live | null;
 }
 
+interface Congestion {
+  /** When the central leader last said that work is queueing for its line. */
+  announcedAt: number;
+  /** When this node last gave up leading because of its own line. */
+  handedOverAt: number;
+  /** For how long its short messages have been late, as of `measuredAt`. This fades while they are not. */
+  lateMs: number;
+  measuredAt: number;
+}
+
 export interface Peer {
   connected: boolean;
   /** `NEVER` at first. */
   heardAt: Instant;
+  /** When part of a long message last came from it. */
+  arrivingAt: Instant;
   /** When one of its heartbeats was last echoed. */
   echoedAt: Instant;
   /** Smoothed round trip, in ms; null until measured. */

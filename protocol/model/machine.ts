@@ -40,6 +40,26 @@ export interface Command {
   readonly body: { readonly type: string };
 }
 
+/** What a node's uplink has measured (docs/internals/sending.md). */
+export interface LineReport {
+  /** The rate at which the node sends. The line may be faster, unless it is full. */
+  readonly bytesPerSecond: number;
+  /** The median of the rates at which its peers say that they send. */
+  readonly peersBytesPerSecond: number;
+  /** The median over the peers, with the time in queues. */
+  readonly roundTripMs: number;
+  /** How long the oldest message has waited for the line, and the oldest short one. Bulk traffic does not count. */
+  readonly backlogMs: number;
+  readonly delayMs: number;
+  /** Whether the node has reached the line's limit lately. */
+  readonly isFull: boolean;
+  /** Whether this node's own line keeps its user waiting. */
+  readonly isSlow: boolean;
+  /** Since the last report: the peers that have sent part of a long message, and the large sources that peers got. */
+  readonly arriving: readonly NodeId[];
+  readonly delivered: readonly { readonly peer: NodeId; readonly submission: Hash }[];
+}
+
 export type Event<C extends Command["body"] = Command["body"]> =
   /** The node came up; `restore` has already read the stored records. */
   | { readonly type: "started"; readonly at: Instant }
@@ -57,6 +77,7 @@ export type Event<C extends Command["body"] = Command["body"]> =
     }
   | { readonly type: "peer-connected"; readonly at: Instant; readonly peer: NodeId }
   | { readonly type: "peer-disconnected"; readonly at: Instant; readonly peer: NodeId }
+  | { readonly type: "line-measured"; readonly at: Instant; readonly line: LineReport }
   | {
       readonly type: "evaluation-progressed";
       readonly at: Instant;
@@ -147,7 +168,7 @@ export type Effect<N = { readonly type: string }, R = unknown> =
       readonly countMax: number;
       readonly bytesMax: number;
     }
-  /** To one peer, best effort, in order per peer while connected; never to oneself. */
+  /** To one peer, best effort, and never to oneself. On a full line, a more urgent kind overtakes a less urgent one. */
   | { readonly type: "send"; readonly to: NodeId; readonly message: SignedMessage }
   /** To everyone in the contest by gossip; the machine has already acted on it itself. */
   | { readonly type: "publish"; readonly message: SignedMessage }

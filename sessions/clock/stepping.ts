@@ -12,7 +12,6 @@ import { forgetReports, retimePeers } from "../liveness/state.ts";
 import { retimeAttested, retimeOutbox } from "../submissions/changes.ts";
 import { retimeFacts } from "../unlogged/set.ts";
 import { retimeHosts } from "../guests/hosts.ts";
-import { forgetLargeMessages } from "../large-messages.ts";
 import { restartSecrecy } from "../secrecy/state.ts";
 import { forgetElections } from "../election/changes.ts";
 import { restartLeaderWatch } from "../council/watches.ts";
@@ -29,7 +28,6 @@ const AT_ANY_TIME: readonly ((m: Machine) => void)[] = [
   retimeOutbox,
   retimeFacts,
   retimeHosts,
-  forgetLargeMessages,
   (m) => restartSecrecy(m.secrets),
 ];
 

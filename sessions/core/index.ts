@@ -279,6 +279,7 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
         return stepBoth(participant, sage, { ...event, command });
       }
       return SAGE_COMMANDS.has(event.command.type) ? toSage() : toParticipant();
+    case "line-measured":
     case "evaluation-finished":
     case "evaluation-progressed":
       return toParticipant();

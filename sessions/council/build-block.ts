@@ -58,6 +58,7 @@ export function buildBlock(
   live: Live,
   leading: Leading,
   entriesMax = BLOCK_ENTRIES_MAX,
+  deferred: ReadonlySet<Proposal> = new Set(),
 ): { readonly entries: readonly LogEntry[]; readonly bodies: readonly SignedMessage[] } {
   const at = nextBlockTime(m, live);
   const draft: Draft = {
@@ -79,9 +80,9 @@ export function buildBlock(
     // A decision can bring a freeze. Only the next block can tell whether this verdict may still be readable.
     if (proposal.type === "verdict" && draft.mayFreeze) break;
     taken += 1;
-    add(m, live, draft, proposal);
+    if (!deferred.has(proposal)) add(m, live, draft, proposal);
   }
-  leading.queue.splice(0, taken);
+  leading.queue.unshift(...leading.queue.splice(0, taken).filter((proposal) => deferred.has(proposal)));
   for (const step of draft.undo.reverse()) step();
   return draft;
 }

@@ -19,6 +19,7 @@ import { effectiveParts } from "../../protocol/ledger/confirmation/fold.ts";
 import { expiryOf } from "../guard/expiry.ts";
 import { hasFact } from "../../protocol/ledger/facts/state.ts";
 import { mayAdministerSoon } from "../administration/transfers.ts";
+import { slackMs } from "../line.ts";
 
 export const IGNORED_TIMER = "ignored";
 
@@ -37,7 +38,7 @@ export const watchRequest = rule((m: Machine, live: Live, message: SignedMessage
   const isFull = watched.size >= WATCHED_MAX && message.kind !== "reveal";
   if (watched.has(id) || isFull || !isOpen(m, live, message)) return;
   watched.set(id, { message, since: m.now, term: -1, reminders: 0, expiresAt });
-  if (watched.size === 1) setTimer(m, IGNORED_TIMER, m.timing.censorshipMs / REMINDERS);
+  if (watched.size === 1) setTimer(m, IGNORED_TIMER, m.timing.censorshipMs / REMINDERS + slackMs(m));
 });
 
 /** Whether an honest leader would log it now. */
@@ -85,5 +86,5 @@ export function onIgnoredTimer(m: Machine, live: Live): void {
     }
   }
   if (isIgnored && live.ledger.council.includes(m.self)) giveUpLeader(m, live);
-  if (watched.size > 0) setTimer(m, IGNORED_TIMER, m.timing.censorshipMs / REMINDERS);
+  if (watched.size > 0) setTimer(m, IGNORED_TIMER, m.timing.censorshipMs / REMINDERS + slackMs(m));
 }

@@ -50,6 +50,8 @@ import { dropExpiredSteps } from "../guard/expiry.ts";
 import { nextBlockTime } from "./block-time.ts";
 import { promiseAtLeast } from "../election/promise.ts";
 import { advanceCentralRound } from "../election/changes.ts";
+import { slackMs } from "../line.ts";
+import { deferReceipts, SPREAD_AGAIN_MS } from "./spreading.ts";
 
 export const APPEND_TIMER = "leading/append";
 export const PREPARE_TIMER = "leading/prepare";
@@ -67,6 +69,7 @@ export function startLeading(m: Machine, live: Live, certificate: LeaderCertific
     missingBodies: new Set(missing),
     queue: [],
     queued: new Set(),
+    spreading: new Map(),
     assignmentsToSend: [],
     abstained: new Map(),
     noVerdictReasons: new Map(),
@@ -99,7 +102,7 @@ export function startLeading(m: Machine, live: Live, certificate: LeaderCertific
   const voters = certificate.votes.map((cast) => cast.voter).filter((voter) => voter !== m.self);
   requestBodies(m, voters, missing);
   // If no voter has a source, the council must not take the wait for censorship, or it would depose every leader.
-  setTimer(m, PREPARE_TIMER, Math.min(m.timing.suspectMs, m.timing.censorshipMs / 2));
+  setTimer(m, PREPARE_TIMER, Math.min(m.timing.suspectMs + slackMs(m), m.timing.censorshipMs / 2));
 }
 
 /** Whether it is in the background queue, which fetches its own sources. */
@@ -196,13 +199,16 @@ export function pump(m: Machine, live: Live): void {
   }
   leading.cutAt = m.now;
   dropExpiredSteps(m, leading);
-  const cut = buildBlock(m, live, leading, buggify(m, "block-of-one") ? 1 : BLOCK_ENTRIES_MAX);
+  const deferred = deferReceipts(m, live, leading);
+  const cut = buildBlock(m, live, leading, buggify(m, "block-of-one") ? 1 : BLOCK_ENTRIES_MAX, deferred);
   if (cut.entries.length > 0) propose(m, live, leading, cut.entries, cut.bodies);
+  else if (deferred.size > 0) setTimer(m, BATCH_TIMER, SPREAD_AGAIN_MS);
 }
 
-/** If blocks are announced in batches anyway, many small blocks only add work. */
+/** If blocks are announced in batches anyway, or wait for the line, many small blocks only add work. */
 function batchMs(m: Machine, live: Live): number {
-  return Math.max(m.timing.blockBatchMs, cycleMs(m), announceMs(m, live) / BLOCKS_REPORTED_TOGETHER);
+  const delayMs = m.line.isFull ? Math.min(m.timing.suspectMs, m.line.delayMs) : 0;
+  return Math.max(m.timing.blockBatchMs, delayMs, cycleMs(m), announceMs(m, live) / BLOCKS_REPORTED_TOGETHER);
 }
 
 const BLOCKS_REPORTED_TOGETHER = 8;
@@ -232,7 +238,7 @@ function propose(
   const appending = signed(m, "append", {
     term: leading.term,
     blocks: tail.map((each) => each.message),
-    bodies,
+    bodies: bodies.filter((body) => !leading.spreading.delete(submissionIdOf(body))),
   });
   leading.inFlight = { since: m.now, end: next, acks: new Map(), message: appending };
   for (const member of members) if (member !== m.self) forward(m, member, appending);
@@ -241,12 +247,11 @@ function propose(
   commitIfAcknowledged(m, live, leading);
 }
 
-/** A block with this many entries keeps a member busy, and every further copy would delay its answer. */
-const LARGE_BLOCK_ENTRIES = 128;
-
-function appendRetryMs({ timing, now }: Machine, { end, since }: InFlight): number {
-  if (end.block.entries.length < LARGE_BLOCK_ENTRIES) return timing.appendRetryMs;
-  return Math.min(timing.deadMs, Math.max(timing.suspectMs, now - since));
+/** A repetition costs the line little, but a busy member has to read the block again. */
+function appendRetryMs(m: Machine, { since }: InFlight): number {
+  return (
+    Math.max(m.timing.appendRetryMs, Math.min(m.timing.suspectMs, (m.now - since) / 2 + m.line.delayMs)) + slackMs(m)
+  );
 }
 
 function keepBody(live: Live, message: SignedMessage): Hash {

@@ -32,6 +32,8 @@ export interface Leading {
   readonly queue: Proposal[];
   /** Submissions in the queue or in the block in flight. @owner council/ */
   readonly queued: Set<Hash>;
+  /** The large sources of queued receipts. @owner council/ */
+  readonly spreading: Map<Hash, Spreading>;
   /** The assignments made in this step. They are sent when it ends. @owner evaluation/ */
   readonly assignmentsToSend: { readonly to: NodeId; readonly given: Assignment }[];
   /** For each submission, the members of its cluster that cannot judge it. @owner evaluation/ */
@@ -98,6 +100,13 @@ export interface PendingAnnouncements {
   bytes: number;
   /** The index of the last one. */
   end: number;
+}
+
+export interface Spreading {
+  readonly message: SignedMessage;
+  /** The council members that it has reached. */
+  readonly holders: Set<NodeId>;
+  sentAt: number;
 }
 
 export interface Abstained {

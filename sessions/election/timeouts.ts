@@ -1,13 +1,14 @@
 /**
- * The leader timeout (protocol.md §4). It adapts to the regularity of recent heartbeats, up to `suspectMs`. It is
- * shorter after the connection closed, because the operating system closes the connections of a dead process. A false
- * suspicion is harmless: a leader is replaced only if a majority of the voters suspects it.
+ * The leader timeout (protocol.md §4). It adapts to the regularity of recent heartbeats, up to `suspectMs`, and to
+ * the network's round trip. It is shorter after the connection closed, because the operating system closes the
+ * connections of a dead process. A false suspicion is harmless: only a majority of the voters can replace a leader.
  */
 import type { Instant, NodeId } from "../../protocol/model/index.ts";
 import type { Election, Live, Machine } from "../state.ts";
 import { councilsInForce } from "../recovery/councils.ts";
 import { type ClusterTiming, isReserve } from "./first-clusters.ts";
 import { roundTrip } from "./intervals.ts";
+import { arrivingAt, slackMs } from "../line.ts";
 
 /** Heartbeats allowed beyond the longest recent silence. A live leader's process may stall for two of them. */
 const MISSED_BEATS = 2.2;
@@ -35,18 +36,31 @@ export function leaderTimeoutMs(
   const { heardAt, longestSilenceMs, disconnectedAt } = election;
   if (m.timing.suspicion === "fixed") return suspectMs;
   const isSwamped = live.ledger.scheduler.assigned.size >= SWAMPED_TASKS;
-  const steadyMs = isSwamped
+  const silentMs = isSwamped
     ? SWAMPED_FACTOR * suspectMs
     : Math.min(suspectMs, Math.max(heartbeatMs, longestSilenceMs) + MISSED_BEATS * heartbeatMs);
+  const steadyMs = silentMs + slackMs(m) + arrivingMs(m, live, election);
   if (disconnectedAt === null) return steadyMs;
   const dialMs = Math.max(DIAL_BEATS * m.timing.heartbeatMs, DIAL_TRIPS * roundTrip(m, othersOf(m, live, election)));
   return Math.min(steadyMs, disconnectedAt - heardAt + dialMs);
 }
 
+/**
+ * For how long the leader's bytes have kept arriving since its last heartbeat, which may be waiting behind them. That
+ * is bounded, or a liar could stay in office by trickling bytes.
+ */
+function arrivingMs(m: Machine, live: Live, election: Election): number {
+  const leader = leaderIn(live, election);
+  return leader === undefined ? 0 : Math.min(m.timing.deadMs, Math.max(0, arrivingAt(m, leader) - election.heardAt));
+}
+
+function leaderIn(live: Live, { role }: Election): NodeId | undefined {
+  return role.type === "settled" ? role.certificate.leader : live.leader?.leader;
+}
+
 /** The voters for the next leader, except this node and the current leader. */
 export function othersOf({ self }: Machine, live: Live, election: Election): readonly NodeId[] {
-  const { role } = election;
-  const leader = role.type === "settled" ? role.certificate.leader : live.leader?.leader;
+  const leader = leaderIn(live, election);
   const voters = election === live.centralElection ? councilsInForce(live).flat() : (live.sessions[0]?.members ?? []);
   return [...new Set(voters)].filter((voter) => voter !== self && voter !== leader);
 }

@@ -44,6 +44,7 @@ import { failureReason } from "./no-verdict-reason.ts";
 import { dropDeputyTask, deputiesOf } from "./deputy.ts";
 import { askingOrder, canJudge, taskId } from "./task.ts";
 import { logShowsRush, slowBackOff } from "../submissions/rush.ts";
+import { slackMs } from "../line.ts";
 
 export const TASK_TIMER_PREFIX = "task/";
 /**
@@ -365,7 +366,7 @@ function conclude(
 
 function verdictRetryMs(m: Machine, live: Live, retries: number): number {
   if (logShowsRush(m, live)) return slowBackOff(m, retries);
-  return Math.min(m.timing.retryMaxMs, m.timing.retryMinMs * 2 ** Math.min(retries, 10));
+  return Math.min(m.timing.retryMaxMs, m.timing.retryMinMs * 2 ** Math.min(retries, 10)) + slackMs(m);
 }
 
 function sendVerdict(m: Machine, live: Live, certificate: VerdictCertificate): void {

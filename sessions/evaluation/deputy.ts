@@ -17,6 +17,7 @@ import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { askingOrder, taskId } from "./task.ts";
 import { largestAgreement } from "./agreement.ts";
 import { logShowsRush } from "../submissions/rush.ts";
+import { slackMs } from "../line.ts";
 
 export const DEPUTY_TIMER_PREFIX = "deputy/";
 const DEPUTIES = 2;
@@ -26,7 +27,7 @@ const DEPUTY_TASKS_MAX = 2048;
 const RUSH_FACTOR = 5;
 
 function deputyMs(m: Machine, live: Live): number {
-  return m.timing.standbyMs * (logShowsRush(m, live) ? RUSH_FACTOR : 1);
+  return m.timing.standbyMs * (logShowsRush(m, live) ? RUSH_FACTOR : 1) + slackMs(m);
 }
 
 /** The deputies are the last two members to be asked, because they are the least likely to be judging the task. */

@@ -35,6 +35,7 @@ import { fitsProblem } from "../../protocol/ledger/disputes/finding.ts";
 import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
 import { hasAllowedProfile } from "../../protocol/ledger/profiles.ts";
 import { forgetRequest, queueReassignment } from "../council/state.ts";
+import { isLarge } from "../sending/classifying.ts";
 
 export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
 /** The most bytes that an assignment adds to its submission. */
@@ -167,6 +168,11 @@ export function flushAssignments(m: Machine): void {
     let batch: Assignment[] = [];
     let bytes = 0;
     for (const { given } of assigned) {
+      // Short programs must not wait for it.
+      if (isLarge(given.message)) {
+        send(m, leader, "assign", { assignments: [given] });
+        continue;
+      }
       if (batch.length >= ASSIGNMENTS_MAX || bytes + given.message.body.length > ASSIGNMENTS_FULL_BYTES) {
         if (batch.length > 0) send(m, leader, "assign", { assignments: batch });
         batch = [];
@@ -175,7 +181,7 @@ export function flushAssignments(m: Machine): void {
       batch.push(given);
       bytes += given.message.body.length + ASSIGNMENT_FRAME_BYTES;
     }
-    send(m, leader, "assign", { assignments: batch });
+    if (batch.length > 0) send(m, leader, "assign", { assignments: batch });
   }
 }
 

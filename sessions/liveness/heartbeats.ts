@@ -42,6 +42,7 @@ import { greet } from "./greeting.ts";
 import { showFence } from "../repair/passing.ts";
 import { noteLeaderHeard, setResting } from "../election/changes.ts";
 import { noteGreeting } from "../recovery/state.ts";
+import { heartbeatMsMin, slackMs } from "../line.ts";
 
 export const HEARTBEAT_TIMER = "heartbeat";
 export const DISCOVERY_TIMER = "roam";
@@ -62,8 +63,9 @@ export function onHeartbeatTimer(m: Machine, live: Live): void {
     beatCentral(m, live, view);
     keepUp(m, live);
   }
-  if (inCluster || live.leading !== null)
-    setTimer(m, HEARTBEAT_TIMER, (live.leading === null ? clusterTiming(m, live) : m.timing).heartbeatMs);
+  if (!inCluster && live.leading === null) return;
+  const { heartbeatMs } = live.leading === null ? clusterTiming(m, live) : m.timing;
+  setTimer(m, HEARTBEAT_TIMER, Math.max(heartbeatMs, heartbeatMsMin(m)));
 }
 
 /** Called after each block, because a cluster may have changed between idle and busy. */
@@ -101,7 +103,7 @@ function beatCluster(m: Machine, live: Live, view: SessionView): void {
 function watchMember(m: Machine, live: Live, view: SessionView, member: NodeId): void {
   const scope = view.cluster ?? 0;
   const since = Math.max(m.peers.get(member)?.heardAt ?? 0, live.clusterElection?.settledAt ?? 0);
-  const silentMs = m.now - since;
+  const silentMs = m.now - since - slackMs(m);
   const wasSuspect = live.suspects.has(member);
   const pace = clusterTiming(m, live);
   if (silentMs >= pace.deadMs) {

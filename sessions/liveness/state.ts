@@ -32,7 +32,7 @@ export function forgetReports(live: Live): void {
 export function peerOf(m: Machine, id: NodeId): Peer {
   let peer = m.peers.get(id);
   if (peer === undefined) {
-    peer = { connected: false, heardAt: NEVER, echoedAt: NEVER, rttMs: null };
+    peer = { connected: false, heardAt: NEVER, arrivingAt: NEVER, echoedAt: NEVER, rttMs: null };
     m.peers.set(id, peer);
   }
   return peer;
@@ -40,4 +40,12 @@ export function peerOf(m: Machine, id: NodeId): Peer {
 
 export function setConnected(m: Machine, peer: NodeId, isConnected: boolean): void {
   peerOf(m, peer).connected = isConnected;
+}
+
+/** Arriving bytes show that a peer is alive, even if no message is complete yet. */
+export function noteArrivals({ peers, now }: Machine, arriving: readonly NodeId[]): void {
+  for (const id of arriving) {
+    const peer = peers.get(id);
+    if (peer !== undefined) peer.arrivingAt = peer.heardAt = now;
+  }
 }

@@ -22,6 +22,7 @@ import { receiptsIn, sendBodies } from "../council/bodies.ts";
 import { announceMs } from "../council/announcing.ts";
 import type { Live, Machine, RecentLog } from "../state.ts";
 import { ACCEPT, type Validity } from "../routing.ts";
+import { arrivingAt, slackMs } from "../line.ts";
 
 export const CATCH_UP_TIMER = "catch-up";
 /** Log records: committed messages by the index of their last block, ten digits. */
@@ -47,7 +48,7 @@ export function expectHead(m: Machine, live: Live, from: NodeId, index: number):
   if (missing <= 0 || from === m.self) return;
   live.catchUp.claimant = from;
   const { asked, askedAt } = live.catchUp;
-  const isUnanswered = asked !== null && m.now - askedAt > TIMEOUT_PERIODS * m.timing.catchUpMs;
+  const isUnanswered = asked !== null && m.now - askedAt > TIMEOUT_PERIODS * periodMs(m);
   if (missing > COMING_MAX || isUnanswered) noteHead(m, live, from, index);
   else awaitBlocks(m, live, index);
 }
@@ -68,7 +69,7 @@ export function awaitBlocks(m: Machine, live: Live, index: number): void {
   if (catchUp.asked !== null || catchUp.awaited > known) return;
   catchUp.awaited = catchUp.target;
   catchUp.startedFrom = known;
-  setTimer(m, CATCH_UP_TIMER, m.timing.catchUpMs + announceMs(m, live));
+  setTimer(m, CATCH_UP_TIMER, periodMs(m) + announceMs(m, live));
 }
 
 /** Blocks up to `index` are committed and this node needs them now, so it asks the peer that reported them. */
@@ -76,8 +77,21 @@ export function noteHead(m: Machine, live: Live, from: NodeId, index: number): v
   const { catchUp, chain } = live;
   if (index <= chain.committed.head.index || from === m.self) return;
   if (index > catchUp.target) catchUp.target = index;
-  if (catchUp.asked !== null && m.now - catchUp.askedAt < m.timing.catchUpMs) return;
+  if (catchUp.asked !== null && m.now - catchUp.askedAt < periodMs(m)) return;
+  if (isAnswerArriving(m, live)) return;
   ask(m, live, from);
+}
+
+function periodMs(m: Machine): number {
+  return m.timing.catchUpMs + slackMs(m);
+}
+
+/** A peer that trickles bytes delays catching up by this much at most. */
+const ANSWER_MS_MAX = 10_000;
+
+/** Asking another peer now would only have two of them send the same blocks. */
+function isAnswerArriving(m: Machine, { catchUp: { asked, askedAt } }: Live): boolean {
+  return asked !== null && m.now - askedAt < ANSWER_MS_MAX && m.now - arrivingAt(m, asked) < periodMs(m);
 }
 
 function ask(m: Machine, live: Live, peer: NodeId): void {
@@ -87,7 +101,7 @@ function ask(m: Machine, live: Live, peer: NodeId): void {
   catchUp.askedAt = m.now;
   catchUp.awaited = catchUp.target;
   send(m, peer, "log-request", { from: chain.committed.head.index + 1, tail: false });
-  setTimer(m, CATCH_UP_TIMER, m.timing.catchUpMs * 2 ** Math.min(catchUp.attempts, 6));
+  setTimer(m, CATCH_UP_TIMER, periodMs(m) * 2 ** Math.min(catchUp.attempts, 6));
 }
 
 /** For a candidate whose voter holds more than it does. */
@@ -104,6 +118,7 @@ export function onCatchUpTimer(m: Machine, live: Live): void {
     if (chain.committed.head.index < catchUp.target) awaitBlocks(m, live, catchUp.target);
     return;
   }
+  if (isAnswerArriving(m, live)) return setTimer(m, CATCH_UP_TIMER, periodMs(m));
   catchUp.attempts += 1;
   const peers = sourcesOf(m, live);
   // After a fork none of the usual sources has the blocks, but the node that spoke of them does.

@@ -43,7 +43,6 @@ import { sentBytesMax } from "../../protocol/model/secrecy.ts";
 import { sealOwnSubmission } from "../secrecy/judging.ts";
 import { isBeingMerged } from "../log/merging.ts";
 import { LANGUAGE_NAMES } from "../../protocol/model/language-table.ts";
-import { transferMs } from "../large-messages.ts";
 import { RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
 import { holdBack, ORDER_GAP_MS, queueOf } from "./ordering.ts";
 import { isStampPromised, provenTime, stampers } from "./attesting.ts";
@@ -255,8 +254,8 @@ function retry(m: Machine, live: Live, id: Hash, item: OutboxItem): void {
   for (const receiver of receiversOf(m, live, id, item)) forward(m, receiver, item.message);
   endWait(live, item);
   item.attempts += 1;
-  item.retryAt = later(m.now, backOff(m, item.attempts) + extraWaitMs(m, item.message));
-  const attestAt = later(item.since, ATTEST_AFTER_MS + extraWaitMs(m, item.message));
+  item.retryAt = later(m.now, backOff(m, item.attempts));
+  const attestAt = later(item.since, ATTEST_AFTER_MS);
   if (m.now < attestAt && attestAt < item.retryAt) item.retryAt = attestAt;
 }
 
@@ -301,7 +300,7 @@ function retryInRush(m: Machine, live: Live, id: Hash, item: OutboxItem, reminde
     reminders.push(id);
   } else if (leader !== undefined) forward(m, leader, item.message);
   item.sentTo = leader;
-  item.retryAt = later(m.now, slowBackOff(m, item.attempts) + extraWaitMs(m, item.message));
+  item.retryAt = later(m.now, slowBackOff(m, item.attempts));
   item.attempts += 1;
   const isIgnored = item.attempts > PRESENT_ATTEMPTS && item.refusal === null && !live.ledger.submissions.has(id);
   if (isIgnored) for (const member of live.chain.committed.councils.flat()) forward(m, member, item.message);
@@ -320,7 +319,7 @@ function seekProofInRush(m: Machine, live: Live, id: Hash, item: OutboxItem): vo
   if (m.now < againAt || isBeingMerged(m, live, id) || !needsAttestation(m, live, id, item)) return;
   const { sage } = m.outbox;
   const { timeline } = live.ledger.administration;
-  const waitMs = (times === 0 ? ATTEST_AFTER_MS : slowBackOff(m, times)) + extraWaitMs(m, item.message);
+  const waitMs = times === 0 ? ATTEST_AFTER_MS : slowBackOff(m, times);
   item.shown = { times: times + 1, againAt: m.now + waitMs };
   if (provenTime(m, live, id) !== undefined) return;
   sage.isSilent ||= times > 0 && item.refusal === null && m.now - sage.answeredAt >= ATTEST_AFTER_MS;
@@ -330,11 +329,6 @@ function seekProofInRush(m: Machine, live: Live, id: Hash, item: OutboxItem): vo
   if (times === 1 && !sage.isSilent && !isUrgent) return;
   const council = sage.isSilent || isUrgent || times > 2 ? live.chain.committed.councils.flat() : [];
   for (const attestor of new Set([...stampers(m, live), ...council])) forward(m, attestor, item.message);
-}
-
-/** Large answers must reach the leader, and from there the council, before a receipt can come. */
-function extraWaitMs(m: Machine, message: SignedMessage): number {
-  return 5 * transferMs(m, message);
 }
 
 const PRESENT_ATTEMPTS = 3;
@@ -351,8 +345,8 @@ export const needsAttestation = rule(
     if (m.stopping !== null) return true;
     const isLastMoment =
       !isOverFor(administration.timeline, signer, m.now) &&
-      isOverFor(administration.timeline, signer, m.now + LAST_MOMENTS_MS + extraWaitMs(m, message));
-    return isLastMoment || m.now - since >= ATTEST_AFTER_MS + extraWaitMs(m, message);
+      isOverFor(administration.timeline, signer, m.now + LAST_MOMENTS_MS);
+    return isLastMoment || m.now - since >= ATTEST_AFTER_MS;
   },
 );
 

@@ -15,7 +15,9 @@ const TASKS_MIN = 256;
 /** In a rush, a node goes through what it holds at this interval, however many submissions arrive. */
 export const SWEEP_MS = 250;
 
-export function logShowsRush({ now }: Machine, { ledger }: Live): boolean {
+/** Whether the whole contest is in a rush: by its log, or because the leader's line is full. */
+export function logShowsRush({ now, congestion }: Machine, { ledger }: Live): boolean {
+  if (Math.abs(now - congestion.announcedAt) < RUSH_LASTS_MS) return true;
   const { arrivals, assigned } = ledger.scheduler;
   return now - arrivals.rushAt < RUSH_LASTS_MS || assigned.size >= TASKS_MIN;
 }

@@ -175,6 +175,12 @@ export class Host {
     else if (this.status === "paused") this.#backlog.push(() => this.handle(make, gossip));
   }
 
+  /** Runs now, or when the process resumes. */
+  whenRunning(run: () => void): void {
+    if (this.status === "up") run();
+    else if (this.status === "paused") this.#backlog.push(() => this.whenRunning(run));
+  }
+
   command(request: string, command: Command["body"]): void {
     this.handle(() => ({ type: "command-received", at: this.#at(), request, command }));
   }

@@ -162,6 +162,14 @@ export class Network {
     return departure + latency;
   }
 
+  /** Whether a message is lost although all its packets have arrived. */
+  loses(): boolean {
+    const loss = this.options.loss + this.extraLoss;
+    if (loss === 0 || !this.#faultRandom.chance(loss)) return false;
+    this.lost += 1;
+    return true;
+  }
+
   duplicates(): boolean {
     if (this.options.duplication === 0 || !this.#faultRandom.chance(this.options.duplication)) return false;
     this.duplicated += 1;

@@ -30,6 +30,7 @@ import type { Blueprint } from "./machine.ts";
 import { CommonRecords } from "./records.ts";
 import { CALM_NETWORK, Network, type NetworkOptions } from "./network.ts";
 import { drawOverlay } from "./overlay.ts";
+import { Uplinks } from "./uplinks.ts";
 
 export interface WorldOptions {
   readonly seed: number;
@@ -117,6 +118,8 @@ export class World implements HostWorld {
   readonly #overlay: readonly Int32Array[];
   readonly #gossip: GossipTable;
   readonly #connections: Connections;
+  /** Absent if all lines are unlimited. Nothing ever waits then, so messages travel whole, which is much faster. */
+  readonly #uplinks: Uplinks | undefined;
   readonly #linkRandom;
   readonly #replies = new Map<string, (body: unknown, final: boolean) => void>();
   #requests = 0;
@@ -129,6 +132,7 @@ export class World implements HostWorld {
     this.#gossip = new GossipTable(nodes);
     this.#linkRandom = this.randomness.stream(-1, "links");
     this.#connections = new Connections(this, this.#overlay, this.#linkRandom);
+    this.#uplinks = this.network.hasLines ? new Uplinks(this, (...arrival) => this.#deliver(...arrival)) : undefined;
     const common = options.commonPrefixes === undefined ? undefined : new CommonRecords(options.commonPrefixes);
     this.hosts = blueprints.map(
       (blueprint, node) =>
@@ -202,6 +206,7 @@ export class World implements HostWorld {
     host.crash();
     if (disk === "wipe") host.disk.wipe();
     this.network.forget(node);
+    this.#uplinks?.crashed(node);
     this.#connections.crashed(node);
     for (const observer of this.observers) observer.crashed?.(host);
     this.#reportStatus(host);
@@ -246,6 +251,10 @@ export class World implements HostWorld {
     for (let node = this.#named.get(to) ?? -1; node >= 0; node = this.#namesakes[node] as number) {
       if (node === from.index) continue;
       this.carried?.(from.index, node, message, bytesOf(message));
+      if (this.#uplinks !== undefined) {
+        this.#uplinks.send(from.index, node, message);
+        continue;
+      }
       const arrival = this.network.deliverDirect(from.index, node, bytesOf(message), this.now);
       if (arrival === undefined) continue;
       const action = { type: "direct", node, incarnation: -1, from: from.index, item: message } as const;
@@ -341,8 +350,23 @@ export class World implements HostWorld {
 
   #forward(record: GossipRecord, from: number, source: number): void {
     for (const to of this.#overlay[from] as Int32Array) {
-      if (to !== source) this.#hop(record, from, to, 0);
+      if (to === source) continue;
+      if (this.#uplinks === undefined) this.#hop(record, from, to, 0);
+      else if (this.#host(to).status === "down" || this.network.blocked(from, to)) continue;
+      else if (source < 0) this.#uplinks.publish(from, to, record.message);
+      else this.#uplinks.offer(from, to, record.message);
     }
+  }
+
+  /** An uplink has put a message together. It can still be lost, as in a full inbox. */
+  #deliver(node: number, from: number, message: SignedMessage, via: "direct" | "gossip"): void {
+    if (via === "gossip") {
+      this.carried?.(from, node, message, bytesOf(message));
+      return this.#arrive(node, from, this.#gossip.open(message, bytesOf(message), this.now));
+    }
+    if (this.network.loses()) return;
+    const copies = this.network.duplicates() ? 2 : 1;
+    for (let copy = 0; copy < copies; copy += 1) this.#host(node).receive(this.#ids[from] as NodeId, via, message);
   }
 
   #hop(record: GossipRecord, from: number, to: number, tries: number): void {

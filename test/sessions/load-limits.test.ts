@@ -4,7 +4,6 @@ import { test } from "node:test";
 import { hashOfText, verifyMessage } from "../../protocol/model/index.ts";
 import { openCycle, sendAll } from "../../sessions/effects.ts";
 import { heavySubmitters } from "../../sessions/evaluation/turns.ts";
-import { forgetLargeMessages, isStillOnItsWay, transferMs } from "../../sessions/large-messages.ts";
 import { PENDING_MAX } from "../../sessions/submissions/admissible.ts";
 import { hold } from "../../sessions/submissions/attesting.ts";
 import { Backlog } from "../../sessions/submissions/backlog.ts";
@@ -20,7 +19,6 @@ import {
   verdictsPerSecond,
   WINDOW_MIN,
 } from "../../sessions/submissions/window.ts";
-import { plainProblem } from "../../sim/contest/plain-manifest.ts";
 import { ANN, BOB, GUS, SAGE, sign as signInLog } from "../protocol/ledger/support/log.ts";
 import { sign } from "../support/signers.ts";
 import { STARTS_AT } from "./support/contest.ts";
@@ -30,47 +28,7 @@ import { loneNode, MEMBERS, SAGES } from "./support/lone-node.ts";
 
 const [SELF, PEER, OTHER] = MEMBERS;
 const ENDS_AT = STARTS_AT + 3_600_000;
-const OUTPUT_ONLY = { problems: [plainProblem("hello"), plainProblem("answers", { outputOnly: true })] };
-const messageOf = (bytes, kind = "submission") => ({ kind, body: { length: bytes }, signature: new Uint8Array(1) });
-
-test("large messages: only those over 128 kB that can carry an output-only problem's answers take time", () => {
-  const { m } = loneNode(SELF, OUTPUT_ONLY);
-  for (const kind of ["submission", "submissions", "append", "ask"])
-    assert.deepEqual([transferMs(m, messageOf(131_072, kind)), transferMs(m, messageOf(131_073, kind))], [0, 53]);
-  assert.equal(transferMs(m, messageOf(1e6, "log-range")), 0);
-  assert.equal(transferMs(loneNode(SELF).m, messageOf(1e6)), 0);
-});
-
-/** Sends the message, and moves the clock on until it may be sent again. */
-function pauseAfter(m, message) {
-  const sentAt = m.now;
-  assert.equal(isStillOnItsWay(m, PEER.id, message), false);
-  while (isStillOnItsWay({ ...m, largeMessages: new Map(m.largeMessages) }, PEER.id, message)) m.now += 100;
-  return m.now - sentAt;
-}
-
-test("large messages: the pause before a repetition doubles four times", () => {
-  const { m } = loneNode(SELF, OUTPUT_ONLY);
-  const pauses = Array.from({ length: 6 }, () => pauseAfter(m, messageOf(250_000)));
-  assert.deepEqual(pauses, [200, 400, 800, 1600, 3200, 3200]);
-  forgetLargeMessages(m);
-  assert.equal(pauseAfter(m, messageOf(250_000)), 200);
-});
-
-test("large messages: up to four others on the link make the pause longer, and 256 are remembered", () => {
-  for (const [others, pauseMs] of [
-    [1, 300],
-    [5, 600],
-  ]) {
-    const { m } = loneNode(SELF, OUTPUT_ONLY);
-    for (const { id } of MEMBERS.slice(2, 2 + others)) isStillOnItsWay(m, id, messageOf(250_000));
-    assert.equal(pauseAfter(m, messageOf(250_000)), pauseMs);
-  }
-  const { m } = loneNode(SELF, OUTPUT_ONLY);
-  const isHeldBack = (number) => isStillOnItsWay(m, PEER.id, messageOf(250_000 + number));
-  for (let number = 0; number <= 256; number += 1) isHeldBack(number);
-  assert.deepEqual([isHeldBack(1), isHeldBack(0)], [true, false]);
-});
+const messageOf = (bytes) => ({ kind: "submission", body: { length: bytes }, signature: new Uint8Array(1) });
 
 /** A host whose window is full, with three more submissions waiting. They are named by their numbers. */
 function fullWindow(manifest = {}) {

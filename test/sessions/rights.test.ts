@@ -127,6 +127,7 @@ const RIGHTS = [
   ["append", "follower", ["leader"], "ok"],
   ["departure", "leader", SERVING, "ok"],
   ["append-refused", "leader", COUNCIL, "ok"],
+  ["congested", "follower", ["leader"], "ok"],
   ["distrust", "follower", COUNCIL, "ok"],
   ["fence", "leader", COUNCIL, "ok"],
 ];

@@ -59,6 +59,7 @@ import {
   block,
   BLOCK_BYTES_MAX,
   committed,
+  congested,
   distrust,
   droppedBlocks,
   droppedPart,
@@ -97,7 +98,7 @@ import {
   memberListProposal,
   memberListVote,
 } from "./member-list.ts";
-import { MESSAGE_BYTES_MAX } from "../signing.ts";
+import { MESSAGE_BYTES_MAX, type SignedMessage } from "../signing.ts";
 import { absence, attestation, departure, inTime, presence, REPORT_BYTES_MAX, suspects } from "./attendance.ts";
 import { judgeRequest, judgeStatus, keyDelivery, keyRequest } from "./secrecy.ts";
 import { start, START_BYTES_MAX, statementRequest } from "./jury.ts";
@@ -108,7 +109,20 @@ import { sightings, SIGHTINGS_BYTES_MAX } from "./sightings.ts";
 /** Urgent messages keep leaders in office. Bulk messages carry data that a node catches up with. */
 export type Priority = "urgent" | "normal" | "bulk";
 
-interface MessageRow<T> {
+/** How a kind is treated on its way (docs/internals/sending.md). `body` decodes the message if that is needed. */
+interface Sending<T> {
+  /** A message replaces a waiting one of its kind that has the same subject. */
+  readonly subject?: (body: () => T | undefined) => string;
+  /** The submissions that it carries. */
+  readonly sources?: (body: () => T | undefined, message: SignedMessage) => readonly SignedMessage[];
+  /** Every node may read all of it, so it can be compressed as a whole. */
+  readonly isPublic?: true;
+}
+
+const ONLY_NEWEST = { subject: () => "" };
+const PUBLIC = { isPublic: true } as const;
+
+interface MessageRow<T> extends Sending<T> {
   readonly shape: Shape<T>;
   /** The maximum length of the body, which is checked before parsing. */
   readonly bytesMax: number;
@@ -126,8 +140,9 @@ function row<T>(
   sender: string,
   receiver: string,
   meaning: string,
+  sending: Sending<NoInfer<T>> = {},
 ): MessageRow<T> {
-  return { shape, bytesMax, priority, sender, receiver, meaning };
+  return { shape, bytesMax, priority, sender, receiver, meaning, ...sending };
 }
 
 export const MESSAGES = {
@@ -196,6 +211,7 @@ export const MESSAGES = {
     "any node; the organizer signs it",
     "any node",
     "the contest's rules; its hash is the contest's id",
+    PUBLIC,
   ),
   authority: row(
     authority,
@@ -231,6 +247,7 @@ export const MESSAGES = {
     "any node",
     "any node",
     "the member list with the votes that make it valid",
+    PUBLIC,
   ),
   "problem-keys": row(problemKeys, 32 * 1024, "normal", "sage", "any node", "opens the sealed problems at the start"),
   reveal: row(
@@ -273,6 +290,7 @@ export const MESSAGES = {
     "leader",
     "its followers",
     "shows that the leader is alive, with the log's head",
+    { subject: (body) => `${body()?.cluster}` },
   ),
   echo: row(
     echo,
@@ -281,8 +299,9 @@ export const MESSAGES = {
     "follower",
     "leader",
     "answers a heartbeat; names members that are silent",
+    { subject: (body) => `${body()?.cluster}` },
   ),
-  hello: row(hello, 512, "normal", "member", "member", "greets a peer after connecting"),
+  hello: row(hello, 512, "normal", "member", "member", "greets a peer after connecting", ONLY_NEWEST),
   bearings: row(
     leaderHint,
     LEADER_HINT_BYTES_MAX,
@@ -290,6 +309,7 @@ export const MESSAGES = {
     "any node",
     "member",
     "answers with the leaders and the head of the log",
+    { subject: (body) => `${body()?.cluster?.cluster}` },
   ),
   fence: row(fence, 64, "normal", "council member", "central leader, sage", "asks for a term in which it may vote"),
   "sync-request": row(syncRequest, 64, "normal", "sage", "any node", "asks for anything that the sage's log lacks"),
@@ -300,7 +320,10 @@ export const MESSAGES = {
   "clock-report": row(clockReport, 128, "urgent", "sage", "sage", "the time, and whether it has been confirmed"),
   header: row(submissionHeader, HEADER_BYTES_MAX, "urgent", "member", "council", "goes ahead of a slow source"),
   sightings: row(sightings, SIGHTINGS_BYTES_MAX, "urgent", "member", "sage", "names the facts that are on their way"),
-  append: row(append, MESSAGE_BYTES_MAX, "urgent", "central leader", "council", "a block to be acknowledged"),
+  append: row(append, MESSAGE_BYTES_MAX, "urgent", "central leader", "council", "a block to be acknowledged", {
+    ...ONLY_NEWEST,
+    sources: (body) => body()?.bodies ?? [],
+  }),
   ack: row(ack, 512, "urgent", "council member", "central leader", "the block is stored"),
   "append-refused": row(
     appendRefused,
@@ -310,6 +333,7 @@ export const MESSAGES = {
     "central leader, candidate",
     "a newer term was promised, or the log differs",
   ),
+  congested: row(congested, 64, "urgent", "central leader", "any node", "work is queueing for its line"),
   distrust: row(distrust, 64, "urgent", "council member", "council", "this member no longer follows the leader"),
   block: row(
     block,
@@ -326,9 +350,13 @@ export const MESSAGES = {
     "any node",
     "any node",
     "a block with the acknowledgements that commit it",
+    PUBLIC,
   ),
   "log-request": row(logRequest, 256, "normal", "any node", "any node", "asks for blocks that are missing"),
-  "log-range": row(logRange, LOG_RANGE_BYTES_MAX, "bulk", "any node", "any node", "answers with them"),
+  "log-range": row(logRange, LOG_RANGE_BYTES_MAX, "bulk", "any node", "any node", "answers with them", {
+    ...PUBLIC,
+    subject: (body) => `${body()?.from}/${body()?.tail.length}`,
+  }),
   "rival-list": row(
     rivalList,
     MEMBER_LIST_BYTES_MAX,
@@ -439,7 +467,9 @@ export const MESSAGES = {
     "any node",
     "where guests open the page (since protocol 3 also under a sub-path), so that they can fail over",
   ),
-  submission: row(submission, SUBMISSION_BYTES_MAX, "normal", "submitter", "central leader", "a program to be judged"),
+  submission: row(submission, SUBMISSION_BYTES_MAX, "normal", "submitter", "central leader", "a program to be judged", {
+    sources: (_body, message) => [message],
+  }),
   refusal: row(refusal, 512, "normal", "central leader", "submitter", "not accepted now, and when to retry"),
   shortage: row(shortage, 256, "normal", "central leader", "submitter", "too few machines are online to judge it"),
   "submission-request": row(
@@ -457,10 +487,15 @@ export const MESSAGES = {
     "member",
     "council member, sage",
     "answers with them",
+    { sources: (body) => body()?.messages ?? [] },
   ),
   batch: row(batch, BATCH_BYTES_MAX, "normal", "busy node", "any node", "a cycle's submissions, tasks and results"),
-  assign: row(assignments, ASSIGNMENTS_BYTES_MAX, "normal", "central leader", "cluster leader", "tasks for a cluster"),
-  ask: row(assignment, ASSIGNMENT_BYTES_MAX, "normal", "cluster leader", "evaluator", "a task for one evaluator"),
+  assign: row(assignments, ASSIGNMENTS_BYTES_MAX, "normal", "central leader", "cluster leader", "tasks for a cluster", {
+    sources: (body) => body()?.assignments.map(({ message }) => message) ?? [],
+  }),
+  ask: row(assignment, ASSIGNMENT_BYTES_MAX, "normal", "cluster leader", "evaluator", "a task for one evaluator", {
+    sources: (body) => [body()?.message ?? []].flat(),
+  }),
   commitment: row(
     commitment,
     512,
@@ -517,7 +552,9 @@ export const MESSAGES = {
     "central leader",
     "the matching results of a majority",
   ),
-  progress: row(progress, 1024, "normal", "cluster leader", "submitter", "tests done so far"),
+  progress: row(progress, 1024, "normal", "cluster leader", "submitter", "tests done so far", {
+    subject: (body) => `${body()?.submission}/${body()?.attempt}`,
+  }),
   detail: row(
     detail,
     DETAIL_BYTES_MAX,
@@ -534,6 +571,7 @@ export const MESSAGES = {
     "trusted judge",
     "central leader, sage",
     "it is online, and holds these tasks",
+    ONLY_NEWEST,
   ),
   "judge-request": row(
     judgeRequest,
@@ -627,4 +665,30 @@ function shapeOf<Kind extends MessageKind>(kind: Kind): Shape<BodyOf<Kind>> {
 /** Unknown kinds get the normal priority, and are rejected when their turn comes. */
 export function priorityOf(kind: string): Priority {
   return isMessageKind(kind) ? MESSAGES[kind].priority : "normal";
+}
+
+function sendingOf(kind: string): Sending<unknown> {
+  return isMessageKind(kind) ? (MESSAGES[kind] as Sending<unknown>) : {};
+}
+
+export function isPublicKind(kind: string): boolean {
+  return sendingOf(kind).isPublic === true;
+}
+
+export function carriesSources(kind: string): boolean {
+  return sendingOf(kind).sources !== undefined;
+}
+
+export function sourcesIn(message: SignedMessage): readonly SignedMessage[] {
+  return sendingOf(message.kind).sources?.(lazyBodyOf(message), message) ?? [];
+}
+
+/** Returns undefined if the message replaces no other. */
+export function subjectOf(message: SignedMessage): string | undefined {
+  return sendingOf(message.kind).subject?.(lazyBodyOf(message));
+}
+
+function lazyBodyOf({ kind, body }: SignedMessage): () => unknown {
+  let decoded: unknown;
+  return () => (decoded ??= decodeBody(kind as MessageKind, body));
 }

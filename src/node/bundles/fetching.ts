@@ -25,12 +25,14 @@ const AGAIN_MS = 120;
  */
 const EMPTY_REPLIES_MAX = 12;
 const EMPTY_REPLIES_OF_FEW_MAX = 3;
-/** After this long without a chunk, peers are also asked for the chunks that they would leave to others. */
+/** After this long without progress, peers are also asked for the chunks that they would leave to others. */
 const INSIST_MS = 1_500;
-/** After this long without a chunk, the attempt ends. */
+/** After this long without progress, the attempt ends. */
 const STALLED_MS = 8_000;
 /** A peer that failed is not asked again for this long. */
 const FAILED_MS = 3_000;
+/** Less than this is no progress, so a peer that trickles bytes is given up. */
+const PROGRESS_BYTES = 8 * 1024;
 const TICK_MS = 100;
 const NOTHING = new Uint8Array();
 
@@ -233,7 +235,7 @@ class Fetch {
       if (found.chunks.some((chunk) => !wanted.includes(chunk))) return this.#rest(peer);
       for (const chunk of wanted) if (!coming.has(chunk)) release(chunk);
       for (const chunk of found.chunks) {
-        const good = await this.#partial.put(chunk, await source.chunk());
+        const good = await this.#partial.put(chunk, await source.chunk(() => (this.#progressMs = Date.now())));
         release(chunk);
         if (!good) return this.#rest(peer);
         this.#progressMs = Date.now();
@@ -324,8 +326,25 @@ class Source {
     return codec.decode(answer, frame.subarray(), ANSWER_BYTES_MAX);
   }
 
-  async chunk(): Promise<Uint8Array> {
-    return (await this.#frames.read({ signal: this.#limited() })).subarray();
+  /** A chunk may take minutes on a slow line, as long as its bytes keep arriving. */
+  async chunk(onProgress: () => void): Promise<Uint8Array> {
+    const stalled = new AbortController();
+    const timer = setTimeout(() => stalled.abort(), BUNDLE_READ_TIMEOUT_MS);
+    let bytes = 0;
+    const onBytes = ({ data }: { readonly data: { readonly byteLength: number } }): void => {
+      bytes += data.byteLength;
+      if (bytes < PROGRESS_BYTES) return;
+      bytes = 0;
+      timer.refresh();
+      onProgress();
+    };
+    this.#stream.addEventListener("message", onBytes);
+    try {
+      return (await this.#frames.read({ signal: AbortSignal.any([this.#signal, stalled.signal]) })).subarray();
+    } finally {
+      clearTimeout(timer);
+      this.#stream.removeEventListener("message", onBytes);
+    }
   }
 
   close(): void {

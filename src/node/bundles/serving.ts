@@ -4,13 +4,13 @@
  * it, so that a hundred peers cost a sage little more than one.
  */
 import type { Connection, Stream } from "@libp2p/interface";
-import { codec, type Hash } from "../../../protocol/model/index.ts";
+import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
+import { writeInTurn } from "../network/direct-messages.ts";
 import { framePrefix, type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
-import { routeOf } from "../network/paths.ts";
+import { isLocal } from "../network/paths.ts";
 import type { BundleFiles, Holding } from "./bundle-files.ts";
-import { pacerOf } from "./pacing.ts";
 import { Turns } from "./turns.ts";
 import { answer, bitsOf, BUNDLE_PROTOCOL, CHUNKS_PER_ANSWER, question, QUESTION_BYTES_MAX } from "./wire.ts";
 
@@ -60,11 +60,10 @@ class Serving {
 
   async serve(stream: Stream, connection: Connection): Promise<void> {
     const frames = framesOf(stream, { maxDataLength: QUESTION_BYTES_MAX });
-    const route = routeOf(connection);
     const upload = async (chunk: Uint8Array): Promise<void> => {
-      if (route.type === "direct" && route.scope === "local") return await frames.write(chunk, limited());
+      if (isLocal(connection)) return await frames.write(chunk, limited());
       stream.send(framePrefix(chunk.length));
-      await pacerOf(this.#host, connection).write(stream, chunk);
+      await writeInTurn(this.#host, connection.remotePeer.toString() as NodeId, stream, chunk, "bulk");
     };
     try {
       for (;;) {

@@ -19,6 +19,7 @@ import { EffectQueue } from "./effect-queue.ts";
 import { Evaluator, type Judge } from "./evaluator.ts";
 import { Inbox, type Lane, type Received } from "./inbox.ts";
 import { Timers } from "./timers.ts";
+import type { LineReport } from "../../../protocol/model/machine.ts";
 
 /** Any sans-IO machine. */
 export interface Machine {
@@ -119,6 +120,10 @@ export class Driver implements NetworkHandlers {
 
   onPeerDisconnected(peer: NodeId): void {
     this.#handle({ type: "peer-disconnected", at: this.#options.now(), peer });
+  }
+
+  onLineMeasured(line: LineReport): void {
+    this.#handle({ type: "line-measured", at: this.#options.now(), line });
   }
 
   /**

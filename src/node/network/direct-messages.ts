@@ -1,181 +1,224 @@
-/**
- * Direct messages: one outgoing stream per peer, opened on the first message and reused (docs/internals/libp2p.md),
- * length-prefixed. The other direction is the peer's own stream.
- */
-import type { Connection, Stream } from "@libp2p/interface";
-import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
-import { framesOf } from "./frames.ts";
-import type { Host } from "./host.ts";
+/** Drives the node's uplink (docs/internals/sending.md) with libp2p's streams and a real clock. */
+import type { Stream } from "@libp2p/interface";
+import { decodeMessage, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
+import type { LineReport } from "../../../protocol/model/machine.ts";
 import {
-  FRAME_BYTES_MAX,
-  OUTBOX_AGE_MS_MAX,
-  OUTBOX_PEERS_MAX,
-  PEER_FAULTS_MAX,
-  STREAM_READ_BUFFER_BYTES_MAX,
-} from "./limits.ts";
-import { FrameWriter } from "./frame-writer.ts";
-import { Outbox, type Waiting } from "./outbox.ts";
-import { bestConnection } from "./paths.ts";
-import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
+  decodePacket,
+  encodePacket,
+  PACKET_BYTES_MAX,
+  type Place,
+  type PlainStreams,
+  Uplink,
+  type Via,
+} from "../../../sessions/sending/index.ts";
+import { DEFLATE } from "./compression.ts";
+import { framePrefix, framesOf } from "./frames.ts";
+import type { Host } from "./host.ts";
+import { FRAME_BYTES_MAX, PEER_FAULTS_MAX, STREAM_READ_BUFFER_BYTES_MAX, WRITE_STALL_MS_MAX } from "./limits.ts";
+import { pingOver } from "./muxer.ts";
+import { MESSAGE_PROTOCOL, type Outgoing, OutgoingStreams, PACKET_PROTOCOL } from "./outgoing-streams.ts";
+import { isLocal } from "./paths.ts";
+import { nodeIdOf } from "./peer-ids.ts";
 
-export const MESSAGE_PROTOCOL = "/dikast/message/1";
+export { MESSAGE_PROTOCOL };
 
 export interface DirectMessageEvents {
-  onMessage(from: NodeId, message: SignedMessage): void;
+  onMessage(from: NodeId, message: SignedMessage, via: Via): void;
+  onLineMeasured(line: LineReport): void;
   /** The peer exceeded a limit or sent a malformed frame. `fatal` is true if it has done so too often. */
   onFault(from: NodeId, fatal: boolean): void;
   onDropped(count: number): void;
   /** Called when a message is waiting for a peer that is not connected. */
   onWanted(peer: NodeId): void;
-  /** Kinds that overtake others in the outbox. */
-  isUrgent(kind: string): boolean;
+  /** Writes to gossipsub's own stream. */
+  publishTo(peer: NodeId, encoded: Uint8Array): void;
 }
 
-const BATCH_BYTES = 64 * 1024;
+const STREAMS = { maxInboundStreams: 4, maxOutboundStreams: 4, runOnLimitedConnection: true };
+/** From an older release, a read of this size is probably part of a long message. */
+const LONG_READ_BYTES = 4096;
 
-interface Outgoing {
-  readonly outbox: Outbox;
-  writing: boolean;
-  writer: FrameWriter | undefined;
-  /** The connection that the writer uses. */
-  connection?: Connection;
+const byHost = new WeakMap<Host, DirectMessages>();
+
+/**
+ * Writes to any stream of the host, piece by piece as its uplink has room.
+ * @throws if the stream breaks first.
+ */
+export async function writeInTurn(
+  host: Host,
+  peer: NodeId,
+  stream: Stream,
+  bytes: Uint8Array,
+  lane: Place["lane"],
+): Promise<void> {
+  const messages = byHost.get(host);
+  if (messages === undefined) stream.send(bytes);
+  else await messages.pass(peer, stream, bytes, { lane, flow: `${peer}/${stream.id}` });
 }
 
 export class DirectMessages {
   readonly #host: Host;
   readonly #events: DirectMessageEvents;
-  readonly #outgoing = new Map<NodeId, Outgoing>();
+  readonly #uplink: Uplink;
+  readonly #outgoing: OutgoingStreams;
   readonly #faults = new Map<NodeId, number>();
+  #isFlushDue = false;
+  #alarm: { readonly atMs: number; readonly timer: NodeJS.Timeout } | undefined;
   #stopped = false;
 
   constructor(host: Host, events: DirectMessageEvents) {
     this.#host = host;
     this.#events = events;
+    this.#outgoing = new OutgoingStreams(host, {
+      onOpen: (peer, outgoing) => this.#onOpen(peer, outgoing),
+      onClosed: (peer) => this.#use().close(peer),
+    });
+    this.#uplink = new Uplink({
+      connect: (peer) => {
+        if (!this.#outgoing.open(peer)) events.onWanted(peer);
+      },
+      write: (peer, packet) => this.#outgoing.write(peer, 0, prefixed(encodePacket(packet))),
+      deliver: (from, message, via) => events.onMessage(from, message, via),
+      report: (line) => events.onLineMeasured(line),
+      onDropped: () => events.onDropped(1),
+      onFault: (peer) => this.#fault(peer),
+      compression: DEFLATE,
+    });
+    byHost.set(host, this);
   }
 
   async start(): Promise<void> {
-    await this.#host.handle(
-      MESSAGE_PROTOCOL,
-      (stream, connection) => this.#read(stream, nodeIdOf(connection.remotePeer)),
-      {
-        maxInboundStreams: 4,
-        maxOutboundStreams: 4,
-        runOnLimitedConnection: true,
-      },
-    );
+    for (const protocol of [PACKET_PROTOCOL, MESSAGE_PROTOCOL])
+      await this.#host.handle(protocol, (stream, { remotePeer }) => this.#read(stream, nodeIdOf(remotePeer)), STREAMS);
   }
 
   stop(): void {
+    this.#flush();
     this.#stopped = true;
-    for (const outgoing of this.#outgoing.values()) outgoing.outbox.clear();
-    this.#outgoing.clear();
+    clearTimeout(this.#alarm?.timer);
   }
 
-  send(to: NodeId, message: SignedMessage): void {
-    if (this.#stopped) return;
-    let outgoing = this.#outgoing.get(to);
-    if (outgoing === undefined) {
-      if (this.#outgoing.size >= OUTBOX_PEERS_MAX) return this.#events.onDropped(1);
-      outgoing = { outbox: new Outbox(), writing: false, writer: undefined };
-      this.#outgoing.set(to, outgoing);
-    }
-    if (!outgoing.outbox.push(encodeMessage(message), this.#events.isUrgent(message.kind), Date.now())) {
-      return this.#events.onDropped(1);
-    }
-    this.flush(to);
+  send(to: NodeId, message: SignedMessage, via: Via = "direct"): void {
+    if (!this.#stopped) this.#use().send(to, message, via, performance.now());
   }
 
-  /** Writes a peer's waiting messages if it is connected. Called again when it connects. */
-  flush(peer: NodeId): void {
-    const outgoing = this.#outgoing.get(peer);
-    if (outgoing === undefined || outgoing.writing || outgoing.outbox.size === 0) return;
-    if (this.#host.getConnections(peerIdOf(peer)).length === 0) return this.#events.onWanted(peer);
-    outgoing.writing = true;
-    void this.#write(peer, outgoing);
+  publish(to: NodeId, message: SignedMessage): void {
+    if (!this.#stopped) this.#use().publish(to, message, performance.now());
   }
 
-  /** Unsent messages for a disconnected peer are kept for `OUTBOX_AGE_MS_MAX`. */
+  offer(to: NodeId, message: SignedMessage): void {
+    if (!this.#stopped) this.#use().offer(to, message, performance.now());
+  }
+
+  /** See {@link writeInTurn}. */
+  async pass(to: NodeId, stream: Stream, bytes: Uint8Array, place: Place): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<boolean>();
+    const fail = (): void => resolve(false);
+    const write = (slice: Uint8Array): boolean => {
+      try {
+        stream.send(slice);
+        stall.refresh();
+        return true;
+      } catch {
+        return false;
+      }
+    };
+    const stall = setTimeout(fail, WRITE_STALL_MS_MAX).unref();
+    stream.addEventListener("close", fail);
+    this.#use().pass(to, { bytes, write, end: resolve }, place, performance.now());
+    const isComplete = await promise;
+    clearTimeout(stall);
+    stream.removeEventListener("close", fail);
+    if (!isComplete) throw new Error("the stream has broken");
+  }
+
+  /** A connection to the peer has opened, closed, fallen silent or answered again. */
+  onPathsChanged(peer: NodeId): void {
+    // A failed write can be the cause, and the uplink is then in the middle of a turn.
+    queueMicrotask(() => {
+      this.#outgoing.followBestPath(peer);
+      this.#use().reconnect(peer);
+    });
+  }
+
   disconnected(peer: NodeId): void {
-    const outgoing = this.#outgoing.get(peer);
-    if (outgoing !== undefined && !outgoing.writing) this.#breakOff(outgoing, new Error("disconnected"));
+    this.onPathsChanged(peer);
+    this.#uplink.forgetReceived(peer);
     this.#faults.delete(peer);
   }
 
-  /** Drops messages that have waited too long, and empty outboxes. Called periodically. */
-  expire(nowMs: number): void {
-    let dropped = 0;
-    for (const [peer, outgoing] of this.#outgoing) {
-      if (outgoing.writing) continue;
-      dropped += outgoing.outbox.expire(nowMs - OUTBOX_AGE_MS_MAX);
-      if (outgoing.outbox.size === 0 && outgoing.writer === undefined) this.#outgoing.delete(peer);
-    }
-    if (dropped > 0) this.#events.onDropped(dropped);
+  /** Lets an idle uplink drop what is too old. Called periodically. */
+  expire(): void {
+    this.#flush();
   }
 
   /** The disconnected peers that have messages waiting. */
   wanted(): readonly NodeId[] {
-    return [...this.#outgoing]
-      .filter(([, { outbox, writer }]) => outbox.size > 0 && writer === undefined)
-      .map(([id]) => id);
+    return this.#uplink.wanted();
   }
 
-  async #write(peer: NodeId, outgoing: Outgoing): Promise<void> {
-    const { outbox } = outgoing;
-    try {
-      const writer = await this.#writerTo(peer, outgoing);
-      for (let next = outbox.shift(); next !== undefined; next = outbox.shift()) {
-        const batch: Waiting[] = [next];
-        // Batches the waiting frames into one write of about a muxer frame.
-        for (let bytes = next.frame.length; bytes < BATCH_BYTES; bytes += next.frame.length) {
-          next = outbox.shift();
-          if (next === undefined) break;
-          batch.push(next);
-        }
-        await writer.write(batch);
-      }
-    } catch (error) {
-      this.#breakOff(outgoing, error as Error);
-    } finally {
-      outgoing.writing = false;
-    }
-    if (outbox.size > 0 && !this.#stopped) setTimeout(() => this.flush(peer), 50).unref();
+  /** Everything that is sent in one turn of the event loop shares its packets. */
+  #use(): Uplink {
+    if (!this.#isFlushDue) queueMicrotask(() => this.#flush());
+    this.#isFlushDue = true;
+    return this.#uplink;
   }
 
-  /** Frames that may not have been sent are queued for the next stream. Receivers tolerate duplicates. */
-  #breakOff(outgoing: Outgoing, reason: Error): void {
-    const unsent = outgoing.writer?.abort(reason) ?? [];
-    outgoing.writer = undefined;
-    if (!this.#stopped) outgoing.outbox.putBack(unsent);
+  #flush(): void {
+    this.#isFlushDue = false;
+    if (this.#stopped) return;
+    const nowMs = performance.now();
+    const atMs = this.#uplink.flush(nowMs);
+    if (atMs >= (this.#alarm?.atMs ?? Number.POSITIVE_INFINITY)) return;
+    clearTimeout(this.#alarm?.timer);
+    const ring = (): void => {
+      this.#alarm = undefined;
+      this.#flush();
+    };
+    this.#alarm = { atMs, timer: setTimeout(ring, Math.max(1, atMs - nowMs)).unref() };
   }
 
-  async #writerTo(peer: NodeId, outgoing: Outgoing): Promise<FrameWriter> {
-    const connection = bestConnection(this.#host, peer);
-    if (outgoing.writer?.isOpen === true) {
-      if (outgoing.connection === connection) return outgoing.writer;
-      // A better path has opened. What was written to the old one still arrives.
-      outgoing.writer.close();
-      outgoing.writer = undefined;
-    }
-    this.#breakOff(outgoing, new Error("the stream is closed"));
-    if (connection === undefined) throw new Error("not connected");
-    const stream = await connection.newStream(MESSAGE_PROTOCOL, {
-      signal: AbortSignal.timeout(5_000),
-      runOnLimitedConnection: true,
-    });
-    outgoing.writer = new FrameWriter(stream);
-    outgoing.connection = connection;
-    return outgoing.writer;
+  #onOpen(peer: NodeId, outgoing: Outgoing): void {
+    const isPlain = outgoing.streams[0]?.protocol !== PACKET_PROTOCOL;
+    const plain = isPlain && { plain: this.#plainStreams(peer, outgoing) };
+    this.#use().open(peer, { isLocal: isLocal(outgoing.connection), ...plain });
+  }
+
+  #plainStreams(peer: NodeId, outgoing: Outgoing): PlainStreams {
+    const confirm = (serial: number): void => {
+      const nowMs = performance.now();
+      this.#use().receive(peer, [{ type: "confirm", serial, at: nowMs, rate: 0 }], nowMs);
+    };
+    return {
+      writeUrgent: (encoded) => this.#outgoing.write(peer, 1, prefixed(encoded)),
+      writeSlice: (encoded, from, to) => {
+        const slice = encoded.subarray(from, to);
+        this.#outgoing.write(peer, 0, from === 0 ? prefixed(slice, encoded.length) : slice);
+      },
+      publish: (encoded) => this.#events.publishTo(peer, encoded),
+      ping: (serial) =>
+        void pingOver(outgoing.connection, WRITE_STALL_MS_MAX, this.#host.services.ping).then(
+          () => confirm(serial),
+          () => this.#outgoing.close(peer, outgoing),
+        ),
+    };
   }
 
   async #read(stream: Stream, from: NodeId | undefined): Promise<void> {
     if (from === undefined) return stream.abort(new Error("not a node of this protocol"));
-    const frames = framesOf(stream, { maxDataLength: FRAME_BYTES_MAX, maxBufferSize: STREAM_READ_BUFFER_BYTES_MAX });
+    const isPlain = stream.protocol === MESSAGE_PROTOCOL;
+    const maxDataLength = isPlain ? FRAME_BYTES_MAX : PACKET_BYTES_MAX;
+    const frames = framesOf(stream, { maxDataLength, maxBufferSize: STREAM_READ_BUFFER_BYTES_MAX });
+    if (isPlain) {
+      stream.addEventListener("message", ({ data }) => {
+        if (data.byteLength >= LONG_READ_BYTES) this.#use().noteArriving(from);
+      });
+    }
     try {
       while (!this.#stopped) {
-        const frame = await frames.read();
-        const message = decodeMessage(frame.subarray());
-        if (message === undefined) this.#fault(from);
-        else this.#events.onMessage(from, message);
+        const bytes = (await frames.read()).subarray();
+        if (isPlain) this.#onPlainMessage(from, bytes);
+        else this.#onPacket(from, bytes);
       }
     } catch (error) {
       // The end of the stream is expected. An oversized frame is the peer's fault.
@@ -187,9 +230,25 @@ export class DirectMessages {
     }
   }
 
+  #onPlainMessage(from: NodeId, bytes: Uint8Array): void {
+    const message = decodeMessage(bytes);
+    if (message === undefined) this.#fault(from);
+    else this.#events.onMessage(from, message, "direct");
+  }
+
+  #onPacket(from: NodeId, bytes: Uint8Array): void {
+    const packet = decodePacket(bytes);
+    if (packet === undefined) this.#fault(from);
+    else this.#use().receive(from, packet, performance.now());
+  }
+
   #fault(from: NodeId): void {
     const faults = (this.#faults.get(from) ?? 0) + 1;
     this.#faults.set(from, faults);
     this.#events.onFault(from, faults >= PEER_FAULTS_MAX);
   }
+}
+
+function prefixed(bytes: Uint8Array, length = bytes.length): Uint8Array {
+  return Buffer.concat([framePrefix(length), bytes]);
 }

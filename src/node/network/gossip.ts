@@ -1,4 +1,7 @@
-/** The contest's one gossip topic: messages are validated by the machine before they are forwarded (protocol.md §1). */
+/**
+ * The contest's one gossip topic: messages are validated by the machine before they are forwarded (protocol.md §1).
+ * Gossipsub keeps the mesh and chooses the receivers. The messages themselves take their turns on the uplink.
+ */
 import { TopicValidatorResult } from "@libp2p/gossipsub";
 import type { Connection, PeerId } from "@libp2p/interface";
 import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
@@ -12,15 +15,20 @@ const VALIDATION_MS_MAX = 5_000;
 /** By then, other peers' copies of the same message have arrived. */
 const FORGET_AFTER_MS = 250;
 
-/** A large message is forwarded after a pause, in which the peers that have it already say so (IDONTWANT). */
-const LARGE_BYTES = 16 * 1024;
-const FORWARD_AFTER_MS = 30;
+interface Rpc {
+  readonly subscriptions: readonly unknown[];
+  readonly messages: readonly { readonly topic: string; readonly data: Uint8Array }[];
+  readonly control?: Readonly<Record<string, readonly unknown[]>> | undefined;
+}
 
 /** Private parts of gossipsub; the tests in `test/src/node/network/` fail if they move. */
 interface Internals {
   readonly seenCache?: { readonly entries: Map<string, unknown> };
   readonly streamsOutbound: Map<string, { close(): Promise<void> }>;
   addPeer(peer: PeerId, direction: Connection["direction"], address: Connection["remoteAddr"]): void;
+  publish(topic: string, data: Uint8Array, options: { readonly floodPublish: boolean }): Promise<unknown>;
+  sendRpc(peer: string, rpc: Rpc): boolean;
+  handleReceivedRpc(from: PeerId, rpc: Rpc): Promise<void>;
   removePeer(peer: PeerId): void;
   createOutboundStream(peer: PeerId, connection: Connection): Promise<void>;
   handlePeerReadStreamError(error: Error, peer: PeerId): void;
@@ -32,17 +40,71 @@ export interface GossipEvents {
   onDropped(count: number): void;
 }
 
+export interface GossipUplink {
+  send(peer: NodeId, message: SignedMessage): void;
+  publish(peer: NodeId, message: SignedMessage): void;
+  offer(peer: NodeId, message: SignedMessage): void;
+}
+
 export class Gossip {
   readonly #host: Host;
   readonly #topic: string;
   readonly #internals: Internals;
+  readonly #sendRpc: Internals["sendRpc"];
+  /** The messages behind the bytes that gossipsub holds. */
+  readonly #decoded = new WeakMap<Uint8Array, SignedMessage>();
+  readonly #published = new WeakSet<Uint8Array>();
 
-  constructor(host: Host, topic: string) {
+  constructor(host: Host, topic: string, uplink: GossipUplink) {
     this.#host = host;
     this.#topic = topic;
     this.#internals = host.services.gossip as unknown as Internals;
     // Gossipsub forgets a peer when its newest stream breaks, even if another connection to that peer works.
     this.#internals.handlePeerReadStreamError = () => undefined;
+    this.#sendRpc = this.#internals.sendRpc.bind(this.#internals);
+    this.#internals.sendRpc = (peer, rpc) => this.#divert(uplink, peer as NodeId, rpc);
+  }
+
+  #divert(uplink: GossipUplink, peer: NodeId, rpc: Rpc): boolean {
+    if (rpc.messages.length === 0) return this.#sendRpc(peer, rpc);
+    // Only the answer to a request has both messages and a control part.
+    const isRequested = rpc.control !== undefined;
+    for (const { data } of rpc.messages) {
+      const message = this.#decode(data);
+      if (message === undefined) this.writeTo(peer, data);
+      else if (isRequested) uplink.send(peer, message);
+      else if (this.#published.has(data)) uplink.publish(peer, message);
+      else uplink.offer(peer, message);
+    }
+    return !isRequested || this.#sendRpc(peer, { ...rpc, messages: [] });
+  }
+
+  #decode(data: Uint8Array): SignedMessage | undefined {
+    const message = this.#decoded.get(data) ?? decodeMessage(data);
+    if (message !== undefined) this.#decoded.set(data, message);
+    return message;
+  }
+
+  #encode(message: SignedMessage): Uint8Array {
+    const data = encodeMessage(message);
+    this.#decoded.set(data, message);
+    return data;
+  }
+
+  #rpcOf(data: Uint8Array): Rpc {
+    return { subscriptions: [], messages: [{ topic: this.#topic, data }] };
+  }
+
+  /** Uses gossipsub's own stream, where older releases expect their gossip. */
+  writeTo(peer: NodeId, data: Uint8Array): void {
+    this.#sendRpc(peer, this.#rpcOf(data));
+  }
+
+  /** Gossipsub validates, scores and forwards this like a message from its own stream. */
+  receive(from: NodeId, message: SignedMessage): void {
+    // Before the start there is no validator, and everything would be forwarded.
+    if (!this.#host.services.gossip.topicValidators.has(this.#topic)) return;
+    void this.#internals.handleReceivedRpc(peerIdOf(from), this.#rpcOf(this.#encode(message)));
   }
 
   start(events: GossipEvents): void {
@@ -50,7 +112,7 @@ export class Gossip {
     gossip.topicValidators.set(this.#topic, async (peer, message) => {
       const from = nodeIdOf(peer);
       if (from === undefined) return TopicValidatorResult.Reject;
-      const decoded = decodeMessage(message.data);
+      const decoded = this.#decode(message.data);
       if (decoded === undefined) {
         events.onFault(from);
         return TopicValidatorResult.Reject;
@@ -58,18 +120,19 @@ export class Gossip {
       const validity = await withDeadline(events.onGossip(from, decoded));
       // This has to wait until gossipsub has recorded the result of the validation.
       if (validity === "ignore") setTimeout(() => this.#forget(message.data), FORGET_AFTER_MS).unref();
-      if (validity === "accept" && message.data.length >= LARGE_BYTES)
-        await new Promise((resolve) => void setTimeout(resolve, FORWARD_AFTER_MS));
       return RESULTS[validity];
     });
     gossip.subscribe(this.#topic);
   }
 
   publish(message: SignedMessage, onDropped: (count: number) => void): void {
-    const data = encodeMessage(message);
+    const data = this.#encode(message);
+    this.#published.add(data);
     // The protocol repeats a message because a peer has missed it.
     this.#forget(data);
-    this.#host.services.gossip.publish(this.#topic, data).catch(() => onDropped(1));
+    // Blocks are most of all gossip, and go to the mesh. The rest is rare and awaited, such as the problems' keys.
+    const floodPublish = message.kind !== "committed";
+    this.#internals.publish(this.#topic, data, { floodPublish }).catch(() => onDropped(1));
   }
 
   /**

@@ -103,7 +103,6 @@ export async function createHost(options: HostOptions): Promise<Host> {
         emitSelf: false,
         allowPublishToZeroTopicPeers: true,
         ignoreDuplicatePublishError: true,
-        floodPublish: true,
         doPX: false,
         // Relayed connections carry everything (relays.ts).
         runOnLimitedConnection: true,

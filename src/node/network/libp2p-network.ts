@@ -44,7 +44,7 @@ export interface Libp2pNetworkOptions extends TraversalOptions {
   /** Peers that have probably left for good, the earliest first. */
   readonly departed?: () => readonly NodeId[];
   readonly onPeerForgotten?: (id: NodeId) => void;
-  /** Kinds of direct messages that overtake others. */
+  /** @deprecated The table of messages says which kinds are urgent. */
   readonly isUrgent?: (kind: string) => boolean;
   /** Whether this node is a sage, which takes more connections and relays without a default limit. */
   readonly serves?: boolean;
@@ -85,7 +85,11 @@ export class Libp2pNetwork implements Network {
     this.id = id;
     this.#options = options;
     this.#book = new AddressBook(id);
-    this.#gossip = new Gossip(host, topic);
+    this.#gossip = new Gossip(host, topic, {
+      send: (peer, message) => this.#direct.send(peer, message, "gossip"),
+      publish: (peer, message) => this.#direct.publish(peer, message),
+      offer: (peer, message) => this.#direct.offer(peer, message),
+    });
     const tablePeersMin = options.tablePeersMin ?? TABLE_PEERS_MIN;
     this.#dht = new Dht(host, () => this.#book.all().length >= tablePeersMin, options.tableAfterMs);
     this.#traversal = new Traversal(host, id, this.#book, options, {
@@ -98,17 +102,20 @@ export class Libp2pNetwork implements Network {
       onAddressesChanged: () => this.#announce(),
     });
     this.#direct = new DirectMessages(host, {
-      onMessage: (from, message) => {
+      onMessage: (from, message, via) => {
+        if (via === "gossip") return this.#gossip.receive(from, message);
         this.#counters.received += 1;
         this.#handlers?.onMessage(from, message);
       },
       onFault: (from, fatal) => this.#onFault(from, fatal),
       onDropped: (count) => this.#onDropped(count),
       onWanted: (peer) => this.#peers.want(peer),
-      isUrgent: options.isUrgent ?? (() => false),
+      onLineMeasured: (line) => this.#handlers?.onLineMeasured?.(line),
+      publishTo: (peer, encoded) => this.#gossip.writeTo(peer, encoded),
     });
     this.#peers = new PeerManager(host, id, this.#book, {
       gossip: this.#gossip,
+      onBestPath: (peer) => this.#direct.onPathsChanged(peer),
       wanted: () => this.#direct.wanted(),
       onTick: (nowMs) => this.#onTick(nowMs),
       dial: async (peer) => await this.#traversal.connectTo(peer),
@@ -272,7 +279,7 @@ export class Libp2pNetwork implements Network {
       return;
     }
     this.#handlers?.onPeerConnected(id);
-    this.#direct.flush(id);
+    this.#direct.onPathsChanged(id);
     void this.#ask(id);
   }
 
@@ -303,7 +310,7 @@ export class Libp2pNetwork implements Network {
 
   /** Repeats the peer exchange, in case the first one missed something. */
   #onTick(nowMs: number): void {
-    this.#direct.expire(nowMs);
+    this.#direct.expire();
     this.#findWanted(nowMs);
     this.#traversal.onTick(nowMs);
     if (nowMs < this.#nextAskMs) return;

@@ -13,16 +13,6 @@ export const STREAM_WRITE_BUFFER_BYTES_MAX = 2 * FRAME_BYTES_MAX;
 /** A stream is reset if its peer reads nothing for this long. */
 export const WRITE_STALL_MS_MAX = 20_000;
 
-/** The outbox for one peer. Messages that do not fit are dropped, and the protocol repeats them. */
-export const OUTBOX_MESSAGES_MAX = 2_000;
-export const OUTBOX_BYTES_MAX = 4 * MESSAGE_BYTES_MAX;
-
-/** A message to a peer that is not connected waits this long for the dial. */
-export const OUTBOX_AGE_MS_MAX = 10_000;
-
-/** The maximum number of peers with waiting messages. A node talks only to its cluster, the council and the sages. */
-export const OUTBOX_PEERS_MAX = 2_000;
-
 /** The number of malformed or oversized frames after which a peer's connection is closed. */
 export const PEER_FAULTS_MAX = 10;
 /** How long a peer is refused after it was disconnected for faults. */

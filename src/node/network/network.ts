@@ -3,6 +3,7 @@
  * that passes the same compliance suite (`test/compliance/network.ts`).
  */
 import type { NodeId, SignedMessage } from "../../../protocol/model/index.ts";
+import type { LineReport } from "../../../protocol/model/machine.ts";
 
 /** What gossip does with a message: forward it, drop it, or drop it and count it against the forwarder. */
 export type GossipValidity = "accept" | "ignore" | "reject";
@@ -16,6 +17,7 @@ export interface NetworkHandlers {
   onPeerConnected(peer: NodeId): void;
   /** The last connection to a peer is closed. */
   onPeerDisconnected(peer: NodeId): void;
+  onLineMeasured?(line: LineReport): void;
 }
 
 export type PeerPath =
@@ -62,7 +64,7 @@ export interface Network {
    * @throws NetworkError `DIKAST_ADDRESS_IN_USE` and `DIKAST_LISTEN_FAILED`.
    */
   start(handlers: NetworkHandlers): Promise<void>;
-  /** Best effort, in order per peer while connected; dials a known peer that is not connected. Never throws. */
+  /** Best effort, in order per peer and kind while connected; dials a known peer that is not connected. Never throws. */
   send(to: NodeId, message: SignedMessage): void;
   /** To every node of the contest by gossip. Never throws. */
   publish(message: SignedMessage): void;

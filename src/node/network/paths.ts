@@ -20,13 +20,19 @@ export function routeOf(connection: Connection): Route {
   return route;
 }
 
+/** Whether the peer is on this machine. */
+export function isLocal(connection: Connection): boolean {
+  const route = routeOf(connection);
+  return route.type === "direct" && route.scope === "local";
+}
+
 function parseRoute(address: string): Route {
   const relay = relayIn(address);
   if (relay !== undefined) return { type: "relayed", relay: relay.id };
   const endpoint = endpointOf(address) ?? { host: "", port: 0, transport: "tcp" };
   // A WebSocket from this machine comes from a reverse proxy, and its peer may be anywhere.
-  const isLocal = isThisMachine(endpoint.host);
-  const scope = !isLocal ? scopeOf(endpoint.host) : endpoint.transport === "websocket" ? "public" : "local";
+  const isHere = isThisMachine(endpoint.host);
+  const scope = !isHere ? scopeOf(endpoint.host) : endpoint.transport === "websocket" ? "public" : "local";
   return { type: "direct", scope, ...endpoint };
 }
 

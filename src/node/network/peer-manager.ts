@@ -28,6 +28,8 @@ import { peerIdOf } from "./peer-ids.ts";
 
 export interface PeerManagerView {
   readonly gossip: Pick<Gossip, "hasStreamTo" | "moveTo">;
+  /** Another connection has become the one to use. */
+  onBestPath(peer: NodeId): void;
   /** Peers that messages wait for. */
   wanted(): readonly NodeId[];
   /** The owner's regular housekeeping. */
@@ -101,6 +103,7 @@ export class PeerManager {
     const [peer, known, best] = [this.#connected.get(id), this.#book.get(id), bestConnection(this.#host, id)];
     if (peer === undefined || best === undefined || best === peer.best) return;
     if (peer.best !== undefined) this.#view.gossip.moveTo(best);
+    this.#view.onBestPath(id);
     peer.best = best;
     peer.gossipSeenMs = Date.now();
     peer.nextRepairMs = Date.now() + GOSSIP_STREAM_REPAIR_MS;

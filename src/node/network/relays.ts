@@ -8,7 +8,8 @@
 import type { Connection, Stream } from "@libp2p/interface";
 import { type NodeId, parseNodeId } from "../../../protocol/model/index.ts";
 import type { DialOptions } from "./dialer.ts";
-import { drained } from "./frame-writer.ts";
+import { writeInTurn } from "./direct-messages.ts";
+import { drained } from "./draining.ts";
 import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
 import { directConnection } from "./paths.ts";
@@ -28,6 +29,7 @@ const HEADER = { maxDataLength: 64 };
 const ACCEPTED = new Uint8Array([1]);
 /** Circuits take turns after each slice, so a download delays the heartbeats of other circuits by one slice at most. */
 const SLICE_BYTES = 8 * 1024;
+const SHORT_BYTES = 1024;
 /** Above this the sender's window is no longer renewed. */
 const QUEUED_BYTES_MAX = 64 * 1024;
 /** libp2p takes a connection with limits for a relayed one, even if it names none. */
@@ -117,7 +119,7 @@ export class Relays {
       onward = await this.#open(peer, RELAYED_PROTOCOL, from);
       await frames.write(ACCEPTED);
       frames.unwrap();
-      await Promise.race([this.#forward(stream, onward), this.#forward(onward, stream)]);
+      await Promise.race([this.#forward(stream, onward, peer), this.#forward(onward, stream, from)]);
     } catch {
       // Either end has gone, or the request was refused. Both ends learn it from the reset below.
     } finally {
@@ -126,7 +128,7 @@ export class Relays {
     }
   }
 
-  async #forward(from: Stream, to: Stream): Promise<void> {
+  async #forward(from: Stream, to: Stream, receiver: NodeId): Promise<void> {
     let queuedBytes = 0;
     const onMessage = ({ data }: { readonly data: { readonly byteLength: number } }): void => {
       queuedBytes += data.byteLength;
@@ -138,7 +140,8 @@ export class Relays {
       for (let at = 0; at < bytes.length; at += SLICE_BYTES) {
         const slice = bytes.subarray(at, at + SLICE_BYTES);
         await this.#limiter.take(slice.length);
-        to.send(slice);
+        // A relay cannot read what it carries, but heartbeats and votes are short.
+        await writeInTurn(this.#host, receiver, to, slice, slice.length < SHORT_BYTES ? "normal" : "sources");
         this.#relayedBytes += slice.length;
         while (to.writeBufferLength > QUEUED_BYTES_MAX) await drained(to);
       }

@@ -251,6 +251,7 @@ export class RunningNode {
         this.#onArrival?.(message);
         return this.#driver.onGossip(from, message);
       },
+      onLineMeasured: (line) => this.#driver.onLineMeasured(line),
       onPeerConnected: (peer) => {
         this.#logger.debug({ peer }, "peer connected");
         this.#driver.onPeerConnected(peer);

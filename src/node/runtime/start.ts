@@ -19,7 +19,6 @@ import type { OrganizedContest } from "../organizer/index.ts";
 import { serveSages } from "../sages/index.ts";
 import { KEY_END, section, type Store } from "../store/index.ts";
 import { storeJudgeRecord } from "./judge-record.ts";
-import { laneOf } from "./message-priority.ts";
 import { nodeRestoring } from "../../../sessions/core/index.ts";
 import { type NodeOptions, RunningNode } from "./node.ts";
 import { slotsFor } from "./slots.ts";
@@ -57,7 +56,6 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     relay: settings.relay,
     relayLimit: settings.relayLimit ?? undefined,
     stun: settings.stun,
-    isUrgent: (kind) => laneOf(kind) === "urgent",
     onPeerLearned: (id, addresses) => void rememberPeer(store, id, addresses).catch(() => undefined),
     departed: (): readonly NodeId[] => departedJudges(machine.participant),
     onPeerForgotten: (id) => void forgetPeer(store, id).catch(() => undefined),

@@ -79,6 +79,7 @@ export function sampleBodies(network, state, source, signer) {
     append: { term, blocks: committed.blocks, bodies: [] },
     ack: head,
     "append-refused": { term, promised: term + 1, head },
+    congested: { term, at },
     distrust: { term },
     block,
     committed,

@@ -301,20 +301,18 @@ test("holding: a peer's chunks are counted for each bundle, and any failure is n
 });
 
 /** A node that has all of six chunks but the last. `open` returns a function that asks it over a new stream. */
-async function serving(t, { read = async (chunk) => Uint8Array.of(chunk), address } = {}) {
+async function serving(t, { read = async (chunk) => Uint8Array.of(chunk) } = {}) {
   t.mock.method(Math, "random", () => 0);
   const time = virtualTime(t);
   const { id, index, encoded } = bundleOf(6);
   const holding = { index, encodedIndex: encoded, has: (chunk) => chunk !== 5, read };
   const host = {
-    services: { ping: { ping: async () => (host.pings += 1) } },
-    pings: 0,
     handle: (_name, serve, limits) => Object.assign(host, { serve, limits }),
   };
   const counters = await serveBundles(host, {
     holding: async (wanted) => (wanted === "0".repeat(64) ? undefined : holding),
   });
-  const connection = connectionTo("peer", (stream) => host.serve(stream, connection), { address });
+  const connection = connectionTo("peer", (stream) => host.serve(stream, connection));
   async function open() {
     const frames = framesOf(await connection.newStream("", {}), { maxDataLength: FRAME_BYTES });
     return async (wanted, more = {}) => {
@@ -342,7 +340,7 @@ test("serving: an answer has the index on request, the chunks that are here, and
     chunks: [],
   });
   await assert.rejects(ask("nonsense"), /malformed question/);
-  assert.deepEqual([counters, host.pings], [{ uploadedBytes: 1, uploadedChunks: 1 }, 0]);
+  assert.deepEqual(counters, { uploadedBytes: 1, uploadedChunks: 1 });
   assert.deepEqual(host.limits, { maxInboundStreams: 4, maxOutboundStreams: 4, runOnLimitedConnection: true });
 });
 
@@ -369,11 +367,6 @@ test("serving: what was given is remembered for 128 bundles", async (t) => {
   assert.deepEqual((await ask([0])).chunks, []);
   await askOther(128);
   assert.deepEqual((await ask([0])).chunks, [0]);
-});
-
-test("serving: uploads to another machine are paced by pings", async (t) => {
-  const { ask, host } = await serving(t, { address: "192.168.1.2" });
-  assert.deepEqual([(await ask([0, 1])).chunks, host.pings], [[0, 1], 1]);
 });
 
 test("serving: six uploads run at once, 256 wait, and further peers get an answer without chunks", async (t) => {

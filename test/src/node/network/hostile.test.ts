@@ -105,12 +105,15 @@ test("network: a peer that reads nothing: what waits for it is bounded, others a
   const [sender, reader] = [await started(context, "sender"), await started(context, "reader")];
   // A listener that accepts connections and streams and never reads.
   const deaf = await started(context, "deaf");
-  await deaf.network.host.unhandle("/dikast/message/1");
-  await deaf.network.host.handle("/dikast/message/1", (stream) => stream.pause());
+  await deaf.network.host.unhandle("/dikast/message/2");
+  await deaf.network.host.handle("/dikast/message/2", (stream) => stream.pause());
   for (const node of [reader, deaf]) sender.network.remember(node.network.id, node.network.addresses());
   await eventually("connected", () => sender.recorder.connected.size === 2);
-  const big: SignedMessage = { ...messageOf(sender, ""), body: new Uint8Array(1024 * 1024) };
-  for (let count = 0; count < 60; count += 1) sender.network.send(deaf.network.id, big);
+  const big = (count: number): SignedMessage => ({
+    ...messageOf(sender, `${count}`),
+    body: new Uint8Array(1024 * 1024).fill(count),
+  });
+  for (let count = 0; count < 60; count += 1) sender.network.send(deaf.network.id, big(count));
   sender.network.send(reader.network.id, messageOf(sender, "hello"));
   await eventually("the reader is served", () => reader.recorder.messages.length === 1);
   assert.ok(sender.network.counters().dropped >= 30, `dropped ${sender.network.counters().dropped}`);

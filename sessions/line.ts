@@ -1,0 +1,46 @@
+/** What the state machine makes of its uplink's reports (docs/internals/sending.md, "Slow is not dead"). */
+import type { NodeId } from "../protocol/model/index.ts";
+import type { LineReport } from "../protocol/model/machine.ts";
+import type { Machine } from "./state.ts";
+
+/** Until the first report, and on a node whose peers are all on its own machine. */
+export const UNLIMITED_LINE: LineReport = {
+  bytesPerSecond: Number.POSITIVE_INFINITY,
+  peersBytesPerSecond: 0,
+  roundTripMs: 0,
+  backlogMs: 0,
+  delayMs: 0,
+  isFull: false,
+  isSlow: false,
+  arriving: [],
+  delivered: [],
+};
+
+/** What a timeout adds for the network. TCP takes about two round trips to replace a lost packet. */
+export function slackMs({ line, timing }: Machine): number {
+  return Math.min(timing.deadMs, 2 * line.roundTripMs);
+}
+
+/** When part of a long message last came from this peer. */
+export function arrivingAt({ peers, now }: Machine, peer: NodeId): number {
+  const at = peers.get(peer)?.arrivingAt ?? Number.NEGATIVE_INFINITY;
+  // The clock may have stepped back.
+  return at <= now ? at : Number.NEGATIVE_INFINITY;
+}
+
+/** A line that could not carry a role is assumed to stay that slow for this long. */
+const SLOW_LINE_MS = 30 * 60_000;
+
+/** A node that has handed its role over stands only if no one else has won by then. */
+export function reluctanceMs({ congestion, timing, now }: Machine): number {
+  return Math.abs(now - congestion.handedOverAt) < SLOW_LINE_MS ? 2 * timing.deadMs : 0;
+}
+
+/** Below 2 Mbit/s, a leader's heartbeats take more than a tenth of its line. */
+const THIN_BYTES_PER_SECOND = 250_000;
+
+/** A leader whose thin line is full sends fewer heartbeats. Its followers wait for more than three of them anyway. */
+export function heartbeatMsMin({ line, timing }: Machine): number {
+  if (!line.isFull) return 0;
+  return Math.min(timing.suspectMs / 2, timing.heartbeatMs * Math.min(2, THIN_BYTES_PER_SECOND / line.bytesPerSecond));
+}

@@ -1,0 +1,88 @@
+/** What a sender knows about one connection. A new connection starts afresh. */
+import type { NodeId } from "../../protocol/model/index.ts";
+import {
+  bytesOfFrame,
+  type Frame,
+  type Name,
+  PACKET_FRAMES_MAX,
+  PACKET_OVERHEAD_BYTES,
+  PIECE_BYTES_MAX,
+} from "./frames.ts";
+import type { Pace } from "./pace.ts";
+import { REMEMBERED_MS } from "./part-cache.ts";
+import { Recent } from "./recent.ts";
+import { Window } from "./window.ts";
+import type { Path, Wire } from "./wire.ts";
+
+const NAMES_MAX = 4096;
+
+export class Connection {
+  readonly path: Path;
+  readonly window: Window;
+  /** The parts that the peer should have, each with the serial number from which on that holds. */
+  readonly known = new Recent<Name, number>(NAMES_MAX, REMEMBERED_MS);
+  /** The parts that are half sent. Two messages that contain the same part continue each other's work. */
+  readonly unfinished = new Map<Name, { readonly bytes: Uint8Array; at: number }>();
+  /** Without frames: the message that occupies the stream. */
+  current: { readonly encoded: Uint8Array; at: number } | undefined;
+  /** When messages that were costly to send may be repeated. */
+  readonly repeatableMs = new Recent<string, number>(NAMES_MAX, REMEMBERED_MS);
+  /** Whether someone waits for the next confirmation. */
+  wantsProbe = false;
+  /** The rate at which the peer says that it sends. */
+  peerBytesPerSecond = 0;
+  readonly #peer: NodeId;
+  readonly #wire: Wire;
+  readonly #pace: Pace;
+  #packet: Frame[] = [];
+  #packetBytes = 0;
+
+  constructor(peer: NodeId, path: Path, wire: Wire, pace: Pace) {
+    this.path = path;
+    this.window = new Window(path.isLocal);
+    this.#peer = peer;
+    this.#wire = wire;
+    this.#pace = pace;
+  }
+
+  /** Adds a frame to the next packet, and returns what that costs. */
+  write(frame: Frame): number {
+    if (this.#packet.length >= PACKET_FRAMES_MAX || this.#packetBytes >= PIECE_BYTES_MAX) this.flush();
+    const bytes = bytesOfFrame(frame) + (this.#packet.length === 0 ? PACKET_OVERHEAD_BYTES : 0);
+    this.#packet.push(frame);
+    this.#packetBytes += bytes;
+    return bytes;
+  }
+
+  /** These small frames stay outside the window, or two idle peers would confirm each other's confirmations forever. */
+  signal(frame: Frame): void {
+    if (this.path.plain !== undefined) return;
+    const bytes = this.write(frame);
+    if (!this.path.isLocal) this.#pace.spend(bytes, true);
+  }
+
+  count(bytes: number, isUrgent: boolean): void {
+    this.window.add(bytes);
+    if (!this.path.isLocal) this.#pace.spend(bytes, isUrgent);
+  }
+
+  isProbeDue(nowMs: number, isLineBusy: boolean): boolean {
+    if (this.path.plain !== undefined && this.window.isProbing) return false;
+    return this.wantsProbe || this.window.isProbeDue(nowMs, isLineBusy && !this.path.isLocal);
+  }
+
+  probe(serial: number, nowMs: number): void {
+    this.wantsProbe = false;
+    if (this.path.plain === undefined) this.signal({ type: "probe", serial });
+    else this.path.plain.ping(serial);
+    this.window.probe(serial, this.#pace.lineBytes, nowMs);
+  }
+
+  flush(): void {
+    const packet = this.#packet;
+    if (packet.length === 0) return;
+    this.#packet = [];
+    this.#packetBytes = 0;
+    this.#wire.write(this.#peer, packet);
+  }
+}

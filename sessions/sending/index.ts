@@ -1,0 +1,13 @@
+/** The queues and windows between a node's state machine and its connections. The node and the simulator drive them. */
+export type { Place } from "./classifying.ts";
+export {
+  bytesOfFrame,
+  decodePacket,
+  encodePacket,
+  type Frame,
+  PACKET_BYTES_MAX,
+  PACKET_OVERHEAD_BYTES,
+} from "./frames.ts";
+export type { Compression } from "./part-cache.ts";
+export { Uplink } from "./uplink.ts";
+export type { PlainStreams, Via } from "./wire.ts";

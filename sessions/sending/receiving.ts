@@ -1,0 +1,96 @@
+/** Puts one peer's pieces and outlines together again. */
+import { MESSAGE_BYTES_MAX, type SignedMessage } from "../../protocol/model/index.ts";
+import { type FrameOf, type Name, nameOf, type Outline } from "./frames.ts";
+import { WAITING_BYTES_MAX } from "./link.ts";
+import { type Compression, ENTRY_BYTES, type PartCache, REMEMBERED_MS } from "./part-cache.ts";
+import { assemble, join, lengthOf, namesIn } from "./parts.ts";
+import { Recent } from "./recent.ts";
+
+/**
+ * A few bytes can stand for megabytes, by a name or by compression. A peer gets no more work out of that than if it
+ * sent the bytes themselves at about 250 Mbit/s.
+ */
+const EXPANSION = { bytesPerMs: 32 * 1024, bytesMax: 2 * WAITING_BYTES_MAX };
+
+interface Unfinished {
+  readonly pieces: Uint8Array[];
+  bytes: number;
+}
+
+export type Assembled =
+  | { readonly type: "complete"; readonly message: SignedMessage }
+  | { readonly type: "lacking"; readonly names: readonly Name[] }
+  | { readonly type: "invalid" | "too-much" };
+
+export class Receiver {
+  /** When a piece last arrived that did not complete its part. */
+  arrivingMs = Number.NEGATIVE_INFINITY;
+  /** The answer to the latest probe, which is repeated if the way back breaks. */
+  confirmation: FrameOf<"confirm"> | undefined;
+  readonly #unfinished = new Recent<Name, Unfinished>(WAITING_BYTES_MAX, REMEMBERED_MS);
+  readonly #cache: PartCache;
+  readonly #compression: Compression | undefined;
+  #allowance = { bytes: 0, atMs: Number.NEGATIVE_INFINITY };
+
+  constructor(cache: PartCache, compression: Compression | undefined) {
+    this.#cache = cache;
+    this.#compression = compression;
+  }
+
+  /** A piece that does not fit is left out. The outline then shows that its part is missing. */
+  addPiece({ name, at, of, packed, bytes }: FrameOf<"piece">, nowMs: number): "complete" | "incomplete" | "invalid" {
+    const part = at === 0 ? { pieces: [], bytes: 0 } : this.#unfinished.get(name);
+    if (part?.bytes !== at) return "incomplete";
+    part.pieces.push(bytes);
+    part.bytes += bytes.length;
+    this.#allowance.bytes += bytes.length;
+    if (part.bytes < of) {
+      this.#unfinished.set(name, part, nowMs, part.bytes + ENTRY_BYTES * part.pieces.length);
+      this.arrivingMs = nowMs;
+      return "incomplete";
+    }
+    this.#unfinished.delete(name);
+    if (part.bytes > of) return "invalid";
+    if (packed && !this.#mayExpand(nowMs)) return "incomplete";
+    const received = join(part.pieces);
+    const content = packed ? this.#compression?.decompress(received, MESSAGE_BYTES_MAX) : received;
+    if (packed) this.#allowance.bytes -= content?.length ?? MESSAGE_BYTES_MAX;
+    if (content === undefined || nameOf(content) !== name) return "invalid";
+    this.#cache.keep(name, { bytes: content, isReceived: true }, nowMs);
+    return "complete";
+  }
+
+  /** Returns whether some of that part had arrived. */
+  abandon(name: Name): boolean {
+    const hadBegun = this.#unfinished.get(name) !== undefined;
+    this.#unfinished.delete(name);
+    return hadBegun;
+  }
+
+  assemble(outline: Outline, nowMs: number): Assembled {
+    const parts: Uint8Array[] = [];
+    const names: Name[] = [];
+    for (const name of namesIn(outline)) {
+      const cached = this.#cache.get(name);
+      if (cached === undefined) names.push(name);
+      else parts.push(this.#cache.keep(name, cached, nowMs).bytes);
+    }
+    if (names.length > 0) return { type: "lacking", names };
+    if (!this.#mayExpand(nowMs)) return { type: "too-much" };
+    const message = assemble(outline, parts);
+    if (message === undefined) return { type: "invalid" };
+    this.#allowance.bytes -= lengthOf(parts);
+    return { type: "complete", message };
+  }
+
+  #mayExpand(nowMs: number): boolean {
+    const { bytes, atMs } = this.#allowance;
+    const earned = (nowMs - atMs) * EXPANSION.bytesPerMs;
+    this.#allowance = { bytes: Math.min(EXPANSION.bytesMax, bytes + earned), atMs: nowMs };
+    return this.#allowance.bytes > 0;
+  }
+
+  expire(nowMs: number): void {
+    this.#unfinished.expire(nowMs);
+  }
+}

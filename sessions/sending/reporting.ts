@@ -1,0 +1,84 @@
+/** Collects what the state machine should know about the line. A node whose peers are all local reports nothing. */
+import { type NodeId, type SignedMessage, submissionIdOf } from "../../protocol/model/index.ts";
+import type { LineReport } from "../../protocol/model/machine.ts";
+import { sourcesIn } from "../../protocol/model/messages/table.ts";
+import { isLarge, LARGE_BYTES } from "./classifying.ts";
+import type { Link } from "./link.ts";
+import type { Pace } from "./pace.ts";
+
+/** Arrivals are reported well within the shortest timeout. The figures change slowly. */
+const ARRIVALS_EVERY_MS = 100;
+const FIGURES_EVERY_MS = 500;
+/** A user notices such a wait. */
+const SLOW_MS = 2000;
+
+export class Reporter {
+  dueMs = Number.POSITIVE_INFINITY;
+  #reportedMs = Number.NEGATIVE_INFINITY;
+  #hasMeasured = false;
+  readonly #arriving = new Set<NodeId>();
+  #delivered: LineReport["delivered"][number][] = [];
+
+  noteMeasurement(): void {
+    this.#hasMeasured = true;
+    this.#reportAfter(FIGURES_EVERY_MS);
+  }
+
+  noteArriving(peer: NodeId): void {
+    if (!this.#hasMeasured) return;
+    this.#arriving.add(peer);
+    this.#reportAfter(ARRIVALS_EVERY_MS);
+  }
+
+  noteDelivered(peer: NodeId, message: SignedMessage): void {
+    if (!this.#hasMeasured || !isLarge(message)) return;
+    for (const source of sourcesIn(message).filter(isLarge)) {
+      this.#delivered.push({ peer, submission: submissionIdOf(source) });
+      this.#reportAfter(0);
+    }
+  }
+
+  #reportAfter(intervalMs: number): void {
+    this.dueMs = Math.min(this.dueMs, this.#reportedMs + intervalMs);
+  }
+
+  take(links: Iterable<Link>, pace: Pace, nowMs: number): LineReport {
+    const roundTrips: number[] = [];
+    const rates: number[] = [];
+    let backlogMs = 0;
+    let delayMs = 0;
+    for (const { connection, waiting, hasRoom } of links) {
+      if (connection === undefined || connection.path.isLocal) continue;
+      if (connection.window.roundTripMs > 0) roundTrips.push(connection.window.roundTripMs);
+      if (connection.peerBytesPerSecond > 0) rates.push(connection.peerBytesPerSecond);
+      // What waits for a full window is held up by its peer, and not by this line.
+      if (!hasRoom) continue;
+      for (const { lane, bytes, sinceMs } of waiting) {
+        if (lane === "bulk") continue;
+        backlogMs = Math.max(backlogMs, nowMs - sinceMs);
+        if (bytes < LARGE_BYTES) delayMs = Math.max(delayMs, nowMs - sinceMs);
+      }
+    }
+    const report = {
+      bytesPerSecond: pace.bytesPerSecond,
+      peersBytesPerSecond: medianOf(rates),
+      roundTripMs: Math.round(medianOf(roundTrips)),
+      backlogMs: Math.round(backlogMs),
+      delayMs: Math.round(delayMs),
+      isFull: pace.isFull(nowMs),
+      isSlow: pace.isFull(nowMs) && backlogMs >= SLOW_MS,
+      arriving: [...this.#arriving],
+      delivered: this.#delivered,
+    };
+    this.#arriving.clear();
+    this.#delivered = [];
+    this.#reportedMs = nowMs;
+    // The machine must also hear that the trouble is over.
+    this.dueMs = report.isFull || backlogMs > 0 ? nowMs + FIGURES_EVERY_MS : Number.POSITIVE_INFINITY;
+    return report;
+  }
+}
+
+function medianOf(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[(values.length - 1) >> 1] ?? 0;
+}

@@ -1,0 +1,143 @@
+/** The ways in which something crosses a connection, one piece in each turn. */
+import { encodeMessage, type SignedMessage, SUBMISSION_KIND } from "../../protocol/model/index.ts";
+import { LARGE_BYTES } from "./classifying.ts";
+import type { Connection } from "./connection.ts";
+import { type Name, PACKET_OVERHEAD_BYTES } from "./frames.ts";
+import type { PartCache } from "./part-cache.ts";
+import { type Part, split } from "./parts.ts";
+import type { Passage, PlainStreams, Via } from "./wire.ts";
+
+export interface Turn {
+  readonly bytesMax: number;
+  /** Numbers the turns and probes of a node in their order. */
+  readonly serial: number;
+  readonly nowMs: number;
+}
+
+export interface Transfer {
+  readonly isDone: boolean;
+  /** Sends the next piece, and returns what it has cost. */
+  advance(turn: Turn): number;
+}
+
+/** The parts that the peer lacks, and then the outline. */
+export class FramedTransfer implements Transfer {
+  isDone = false;
+  readonly #connection: Connection;
+  readonly #cache: PartCache;
+  readonly #message: SignedMessage;
+  readonly #via: Via;
+  /** The parts that may have to be sent, the next one last. */
+  readonly #parts: Part[];
+
+  /** `lacking` is what the peer has asked for after an earlier attempt. */
+  constructor(connection: Connection, cache: PartCache, message: SignedMessage, via: Via, lacking?: ReadonlySet<Name>) {
+    this.#connection = connection;
+    this.#cache = cache;
+    this.#message = message;
+    this.#via = via;
+    const parts = split(message)?.parts ?? [];
+    this.#parts = parts.filter((part) => lacking?.has(part.name) ?? !this.#isWorthAsking(part)).reverse();
+  }
+
+  /**
+   * The peer may have a part from someone else. Finding that out costs a round trip if it has not, which pays for a
+   * further copy of a large part, and for a submission that is passed on in case its submitter's copy was lost.
+   */
+  #isWorthAsking({ name, bytes }: Part): boolean {
+    const cached = this.#cache.get(name);
+    if (cached === undefined || this.#connection.path.isLocal || this.#via === "gossip") return false;
+    return bytes.length >= LARGE_BYTES || (cached.isReceived && this.#message.kind === SUBMISSION_KIND);
+  }
+
+  advance(turn: Turn): number {
+    const part = this.#nextPart();
+    const bytes = part === undefined ? 0 : this.#sendPiece(part, turn);
+    if (this.#nextPart() !== undefined) return bytes;
+    this.isDone = true;
+    const outline = split(this.#message)?.outline;
+    if (outline === undefined) return this.#connection.write({ type: this.#via, message: this.#message });
+    const gossip = this.#via === "gossip";
+    return bytes + this.#connection.write({ type: "outline", serial: turn.serial, gossip, outline });
+  }
+
+  #nextPart(): Part | undefined {
+    const { known, unfinished } = this.#connection;
+    for (let part = this.#parts.at(-1); part !== undefined; part = this.#parts.at(-1)) {
+      if (known.get(part.name) === undefined) return part;
+      unfinished.delete(part.name);
+      this.#parts.pop();
+    }
+    return undefined;
+  }
+
+  #sendPiece(part: Part, { bytesMax, serial, nowMs }: Turn): number {
+    const { known, unfinished, path } = this.#connection;
+    const { name } = part;
+    const progress = unfinished.get(name) ?? { bytes: this.#cache.prepare(part, !path.isLocal, nowMs), at: 0 };
+    const [at, of] = [progress.at, progress.bytes.length];
+    const bytes = progress.bytes.subarray(at, at + bytesMax);
+    progress.at += bytes.length;
+    if (progress.at < of) unfinished.set(name, progress);
+    else known.set(name, serial, nowMs);
+    return this.#connection.write({ type: "piece", name, at, of, packed: of < part.bytes.length, bytes });
+  }
+}
+
+/** A whole message for an older release. Two cannot be interleaved, so a turn goes to the one that has begun. */
+export class PlainTransfer implements Transfer {
+  readonly #connection: Connection;
+  readonly #streams: PlainStreams;
+  readonly #own: { readonly encoded: Uint8Array; at: number };
+
+  constructor(connection: Connection, streams: PlainStreams, message: SignedMessage) {
+    this.#connection = connection;
+    this.#streams = streams;
+    this.#own = { encoded: encodeMessage(message), at: 0 };
+  }
+
+  get isDone(): boolean {
+    return this.#own.at === this.#own.encoded.length;
+  }
+
+  advance({ bytesMax }: Turn): number {
+    if (this.isDone) return 0;
+    const current = (this.#connection.current ??= this.#own);
+    const { encoded, at } = current;
+    current.at = Math.min(encoded.length, at + bytesMax);
+    if (current.at === encoded.length) this.#connection.current = undefined;
+    this.#streams.writeSlice(encoded, at, current.at);
+    return current.at - at + PACKET_OVERHEAD_BYTES;
+  }
+}
+
+/** An older release takes gossip only from gossipsub, in one piece. */
+export function plainGossip(streams: PlainStreams, message: SignedMessage): Transfer {
+  return {
+    isDone: true,
+    advance() {
+      const encoded = encodeMessage(message);
+      streams.publish(encoded);
+      return encoded.length + PACKET_OVERHEAD_BYTES;
+    },
+  };
+}
+
+export class PassageTransfer implements Transfer {
+  isDone = false;
+  readonly #passage: Passage;
+  #at = 0;
+
+  constructor(passage: Passage) {
+    this.#passage = passage;
+  }
+
+  advance({ bytesMax }: Turn): number {
+    const slice = this.#passage.bytes.subarray(this.#at, this.#at + bytesMax);
+    this.#at += slice.length;
+    const isWritten = this.#passage.write(slice);
+    this.isDone = !isWritten || this.#at === this.#passage.bytes.length;
+    if (this.isDone) this.#passage.end(isWritten);
+    return slice.length + PACKET_OVERHEAD_BYTES;
+  }
+}

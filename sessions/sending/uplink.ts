@@ -1,0 +1,270 @@
+/**
+ * Everything that a node sends passes through here (docs/internals/sending.md). The driver calls `flush` after any
+ * other call, and again at the time that `flush` returns. Times are milliseconds on a clock that never goes back.
+ */
+import { type NodeId, type SignedMessage, unreachable } from "../../protocol/model/index.ts";
+import { LARGE_BYTES, type Place } from "./classifying.ts";
+import { type Frame, type FrameOf, type Name, PIECE_BYTES_MAX } from "./frames.ts";
+import { Lanes } from "./lanes.ts";
+import { type Item, type Line, Link } from "./link.ts";
+import { Offers } from "./offers.ts";
+import { Pace } from "./pace.ts";
+import { PartCache } from "./part-cache.ts";
+import { Receiver } from "./receiving.ts";
+import { Reporter } from "./reporting.ts";
+import type { Passage, Path, Via, Wire } from "./wire.ts";
+
+/** Twice as many as a sage has connections. */
+const LINKS_MAX = 4000;
+const EXPIRE_EVERY_MS = 1000;
+/** How many other peers are probed when one is late, and how often. */
+const WITNESSES = 2;
+const WITNESS_EVERY_MS = 100;
+/** A queue that this node has caused can outlast its own backlog by this long. */
+const BUSY_MS = 250;
+const COPIES_ON_FULL_LINE = 2;
+/** A shorter message costs little more than its offer. */
+const CHEAP_BYTES = 256;
+
+export class Uplink {
+  readonly #line: Line;
+  readonly #links = new Map<NodeId, Link>();
+  readonly #receivers = new Map<NodeId, Receiver>();
+  /** The links that may have something to write. */
+  readonly #touched = new Set<Link>();
+  readonly #reporter = new Reporter();
+  readonly #offers = new Offers({
+    want: (peer, name) => this.#linkTo(peer)?.signal({ type: "want", name }),
+    roundTripMs: (peer) => this.#links.get(peer)?.connection?.window.roundTripMs ?? 0,
+    arrivingMs: (peer) => this.#receivers.get(peer)?.arrivingMs ?? 0,
+  });
+  /** When something last had to wait just after a turn. */
+  #busyMs = Number.NEGATIVE_INFINITY;
+  #witnessMs = Number.NEGATIVE_INFINITY;
+  #expiredMs = Number.NEGATIVE_INFINITY;
+
+  constructor(wire: Wire) {
+    const cache = new PartCache(wire.compression);
+    this.#line = { wire, cache, pace: new Pace(), paced: new Lanes(), local: new Lanes(), serial: 0 };
+  }
+
+  send(to: NodeId, message: SignedMessage, via: Via, nowMs: number): void {
+    const link = this.#linkTo(to);
+    if (link === undefined) return this.#line.wire.onDropped?.();
+    if (via === "gossip") this.#offers.note(message, nowMs);
+    link.send(message, via, nowMs);
+    // While nothing has to wait, messages therefore leave in the order in which they were sent.
+    this.#takeTurns(nowMs);
+  }
+
+  /** Sends this node's own gossip. On a full line only a few peers get a copy, and the others take it from them. */
+  publish(to: NodeId, message: SignedMessage, nowMs: number): void {
+    const { holders } = this.#offers.note(message, nowMs);
+    const isCostly = this.#line.pace.isFull(nowMs) && message.body.length >= CHEAP_BYTES;
+    const isBehind = this.#links.get(to)?.hasRoom === false;
+    if (isCostly && (holders.size >= COPIES_ON_FULL_LINE || isBehind)) return this.offer(to, message, nowMs);
+    holders.add(to);
+    this.send(to, message, "gossip", nowMs);
+  }
+
+  /** Passes gossip on to a peer that may have it already. */
+  offer(to: NodeId, message: SignedMessage, nowMs: number): void {
+    const connection = this.#linkTo(to)?.connection;
+    if (connection === undefined || connection.path.plain !== undefined) return this.send(to, message, "gossip", nowMs);
+    const name = connection.window.hasUrgentRoom ? this.#offers.offer(to, message, nowMs) : undefined;
+    const busy = this.#line.pace.isFull(nowMs);
+    if (name !== undefined) connection.count(connection.write({ type: "offer", name, busy }), true);
+  }
+
+  pass(to: NodeId, passage: Passage, place: Place, nowMs: number): void {
+    const link = this.#linkTo(to);
+    if (link === undefined) passage.end(false);
+    else link.pass(passage, place, nowMs);
+  }
+
+  open(peer: NodeId, path: Path): void {
+    const link = this.#linkTo(peer);
+    link?.open(path);
+    const confirmation = this.#receivers.get(peer)?.confirmation;
+    if (confirmation !== undefined) link?.signal(confirmation);
+  }
+
+  /** What was written to the peer may not have arrived. */
+  close(peer: NodeId): void {
+    if (this.#links.has(peer)) this.#linkTo(peer)?.close();
+  }
+
+  /** The peer may be reachable now, so the driver is asked again if anything waits for it. */
+  reconnect(peer: NodeId): void {
+    if (this.#links.has(peer)) this.#linkTo(peer);
+  }
+
+  /** The last connection from the peer has closed. */
+  forgetReceived(peer: NodeId): void {
+    this.#receivers.delete(peer);
+  }
+
+  /** The peers that have no connection, and something waiting. */
+  wanted(): readonly NodeId[] {
+    const closed = [...this.#links.values()].filter(({ connection }) => connection === undefined);
+    return closed.filter(({ waiting }) => waiting.size > 0).map(({ peer }) => peer);
+  }
+
+  /** Part of a long message has arrived from an older release. */
+  noteArriving(peer: NodeId): void {
+    this.#reporter.noteArriving(peer);
+  }
+
+  receive(from: NodeId, packet: readonly Frame[], nowMs: number): void {
+    const receiver = this.#receivers.get(from) ?? new Receiver(this.#line.cache, this.#line.wire.compression);
+    this.#receivers.set(from, receiver);
+    for (const frame of packet) this.#onFrame(from, receiver, frame, nowMs);
+  }
+
+  #onFrame(from: NodeId, receiver: Receiver, frame: Frame, nowMs: number): void {
+    switch (frame.type) {
+      case "direct":
+      case "gossip":
+        return this.#deliver(from, frame.message, frame.type, nowMs);
+      case "piece":
+        return this.#onPiece(from, receiver, frame, nowMs);
+      case "outline":
+        return this.#onOutline(from, receiver, frame, nowMs);
+      case "lack":
+        return this.#links.get(from)?.onLack(frame);
+      case "have":
+        return this.#noteKnown(from, frame.name, nowMs);
+      case "offer":
+        return this.#offers.onOffer(from, frame, nowMs);
+      case "want": {
+        const message = this.#offers.onWant(from, frame.name);
+        return message && this.send(from, message, "gossip", nowMs);
+      }
+      case "probe":
+        receiver.confirmation = {
+          type: "confirm",
+          serial: frame.serial,
+          at: Math.round(nowMs),
+          rate: this.#line.pace.bytesPerSecond,
+        };
+        return this.#linkTo(from)?.signal(receiver.confirmation);
+      case "confirm":
+        return this.#onConfirm(from, frame, nowMs);
+      default:
+        return unreachable(frame);
+    }
+  }
+
+  #deliver(from: NodeId, message: SignedMessage, via: Via, nowMs: number): void {
+    if (via === "gossip") this.#offers.note(message, nowMs);
+    this.#line.wire.deliver(from, message, via);
+  }
+
+  #noteKnown(peer: NodeId, name: Name, nowMs: number): void {
+    this.#links.get(peer)?.connection?.known.set(name, this.#line.serial, nowMs);
+  }
+
+  #onPiece(from: NodeId, receiver: Receiver, piece: FrameOf<"piece">, nowMs: number): void {
+    const { name, at, of } = piece;
+    if (this.#line.cache.get(name) !== undefined) {
+      // Another peer was faster.
+      const isNews = receiver.abandon(name) || at === 0;
+      if (isNews && of >= LARGE_BYTES) this.#linkTo(from)?.signal({ type: "have", name });
+      return;
+    }
+    const outcome = receiver.addPiece(piece, nowMs);
+    if (outcome === "invalid") return this.#line.wire.onFault?.(from);
+    if (outcome === "complete") this.#noteKnown(from, name, nowMs);
+    this.#reporter.noteArriving(from);
+  }
+
+  #onOutline(from: NodeId, receiver: Receiver, { serial, gossip, outline }: FrameOf<"outline">, nowMs: number): void {
+    const result = receiver.assemble(outline, nowMs);
+    if (result.type === "complete") this.#deliver(from, result.message, gossip ? "gossip" : "direct", nowMs);
+    else if (result.type === "lacking") this.#linkTo(from)?.signal({ type: "lack", serial, names: result.names });
+    else if (result.type === "invalid") this.#line.wire.onFault?.(from);
+    else this.#line.wire.onDropped?.();
+  }
+
+  #onConfirm(from: NodeId, { serial, at, rate }: FrameOf<"confirm">, nowMs: number): void {
+    const link = this.#linkTo(from);
+    const sample = link?.connection?.window.confirm(serial, at, this.#line.pace.burstMs, nowMs);
+    if (link === undefined || sample === undefined) return;
+    if (link.connection?.path.isLocal === false) {
+      const { pace } = this.#line;
+      link.connection.peerBytesPerSecond = rate;
+      pace.measure(from, sample, sample.sentMs - this.#busyMs < BUSY_MS, nowMs);
+      if (pace.needsWitness) this.#askWitnesses(link, nowMs);
+      this.#reporter.noteMeasurement();
+    }
+    for (const message of link.confirm(serial, nowMs)) this.#reporter.noteDelivered(from, message);
+  }
+
+  #askWitnesses(late: Link, nowMs: number): void {
+    if (nowMs - this.#witnessMs < WITNESS_EVERY_MS) return;
+    this.#witnessMs = nowMs;
+    let asked = 0;
+    for (const link of this.#links.values()) {
+      const { connection } = link;
+      if (link === late || connection?.path.isLocal !== false || connection.window.isProbing) continue;
+      connection.wantsProbe = true;
+      this.#touched.add(link);
+      if (++asked === WITNESSES) return;
+    }
+  }
+
+  #linkTo(peer: NodeId): Link | undefined {
+    let link = this.#links.get(peer);
+    if (link === undefined && this.#links.size < LINKS_MAX) this.#links.set(peer, (link = new Link(peer, this.#line)));
+    if (link !== undefined) this.#touched.add(link);
+    return link;
+  }
+
+  #takeTurns(nowMs: number): void {
+    const { local, paced, pace } = this.#line;
+    while (this.#takeTurn(local, PIECE_BYTES_MAX, nowMs));
+    pace.refill(nowMs);
+    const bytesBefore = pace.lineBytes;
+    while (pace.hasCredit && this.#takeTurn(paced, pace.pieceBytes, nowMs));
+    if (pace.lineBytes > bytesBefore && (paced.size > 0 || !pace.hasCredit)) this.#busyMs = nowMs;
+  }
+
+  #takeTurn(lanes: Lanes<Item>, pieceBytes: number, nowMs: number): boolean {
+    const item = lanes.size === 0 ? undefined : lanes.next();
+    if (item === undefined) return false;
+    lanes.charge(item, item.link.advance(item, pieceBytes, nowMs));
+    this.#touched.add(item.link);
+    return true;
+  }
+
+  /** Writes what may be sent now. Returns when there may be more to do, or infinity. */
+  flush(nowMs: number): number {
+    const { wire, pace, paced } = this.#line;
+    if (nowMs - this.#expiredMs >= EXPIRE_EVERY_MS) this.#expire(nowMs);
+    const retryMs = this.#offers.retry(nowMs);
+    this.#takeTurns(nowMs);
+    for (const link of this.#touched) {
+      this.#touched.delete(link);
+      const { connection } = link;
+      if (connection?.isProbeDue(nowMs, nowMs - this.#busyMs < pace.pieceBytes / pace.bytesPerMs) === true)
+        connection.probe(++this.#line.serial, nowMs);
+      connection?.flush();
+      if (link.needsConnection) wire.connect(link.peer);
+    }
+    if (this.#reporter.dueMs <= nowMs) wire.report(this.#reporter.take(this.#links.values(), pace, nowMs));
+    const turnMs = paced.size > 0 && !pace.hasCredit ? nowMs + pace.waitMs : Number.POSITIVE_INFINITY;
+    return Math.min(retryMs, turnMs, this.#reporter.dueMs);
+  }
+
+  #expire(nowMs: number): void {
+    this.#expiredMs = nowMs;
+    this.#line.cache.expire(nowMs);
+    this.#offers.expire(nowMs);
+    for (const receiver of this.#receivers.values()) receiver.expire(nowMs);
+    for (const [peer, link] of this.#links) {
+      link.expire(nowMs);
+      const isUnused = link.connection === undefined && link.waiting.size === 0;
+      if (isUnused && !this.#receivers.has(peer)) this.#links.delete(peer);
+    }
+  }
+}

@@ -1,0 +1,109 @@
+/** The streams on which this node writes to its peers. Each is opened for the first message, and then reused. */
+import type { Connection, Stream } from "@libp2p/interface";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import type { Host } from "./host.ts";
+import { bestConnection } from "./paths.ts";
+
+export const PACKET_PROTOCOL = "/dikast/message/2";
+/** Releases before 0.8.0 know only this one, which carries whole messages. */
+export const MESSAGE_PROTOCOL = "/dikast/message/1";
+
+const OPEN_TIMEOUT_MS = 5_000;
+const REOPEN_MS = 50;
+
+export interface Outgoing {
+  readonly connection: Connection;
+  /** One for packets, or two for whole messages, or none if the peer only downloads. */
+  readonly streams: readonly Stream[];
+}
+
+export interface OutgoingEvents {
+  onOpen(peer: NodeId, outgoing: Outgoing): void;
+  /** The streams have broken, or could not be opened. */
+  onClosed(peer: NodeId): void;
+}
+
+export class OutgoingStreams {
+  readonly #host: Host;
+  readonly #events: OutgoingEvents;
+  readonly #open = new Map<NodeId, Outgoing>();
+  readonly #opening = new Set<NodeId>();
+
+  constructor(host: Host, events: OutgoingEvents) {
+    this.#host = host;
+    this.#events = events;
+  }
+
+  /** Returns false if the peer is not connected. */
+  open(peer: NodeId): boolean {
+    if (this.#opening.has(peer)) return true;
+    const connection = bestConnection(this.#host, peer);
+    if (connection === undefined) return false;
+    this.#opening.add(peer);
+    openStreams(connection).then(
+      (streams) => this.#onOpen(peer, { connection, streams }),
+      () => setTimeout(() => this.#onFailed(peer), REOPEN_MS).unref(),
+    );
+    return true;
+  }
+
+  #onOpen(peer: NodeId, outgoing: Outgoing): void {
+    this.#opening.delete(peer);
+    this.#open.set(peer, outgoing);
+    for (const stream of outgoing.streams) stream.addEventListener("close", () => this.#breakOff(peer, outgoing));
+    this.#events.onOpen(peer, outgoing);
+    this.followBestPath(peer);
+  }
+
+  #onFailed(peer: NodeId): void {
+    this.#opening.delete(peer);
+    this.#events.onClosed(peer);
+  }
+
+  write(peer: NodeId, stream: 0 | 1, bytes: Uint8Array): void {
+    const outgoing = this.#open.get(peer);
+    if (outgoing === undefined) return;
+    try {
+      outgoing.streams[stream]?.send(bytes);
+    } catch {
+      this.#breakOff(peer, outgoing);
+    }
+  }
+
+  /** Leaves a connection that has closed, or that is no longer the best one. */
+  followBestPath(peer: NodeId): void {
+    const outgoing = this.#open.get(peer);
+    if (outgoing !== undefined && outgoing.connection !== bestConnection(this.#host, peer)) this.close(peer, outgoing);
+  }
+
+  /** A stream can break in the middle of a write, when the uplink must not be called. */
+  #breakOff(peer: NodeId, outgoing: Outgoing): void {
+    queueMicrotask(() => this.close(peer, outgoing));
+  }
+
+  /** What was written still arrives if the connection works. */
+  close(peer: NodeId, outgoing: Outgoing): void {
+    if (this.#open.get(peer) !== outgoing) return;
+    this.#open.delete(peer);
+    for (const stream of outgoing.streams) {
+      const signal = AbortSignal.timeout(OPEN_TIMEOUT_MS);
+      stream.close({ signal }).catch((error: unknown) => stream.abort(error as Error));
+    }
+    this.#events.onClosed(peer);
+  }
+}
+
+async function openStreams(connection: Connection): Promise<readonly Stream[]> {
+  const options = { signal: AbortSignal.timeout(OPEN_TIMEOUT_MS), runOnLimitedConnection: true };
+  let first: Stream | undefined;
+  try {
+    first = await connection.newStream([PACKET_PROTOCOL, MESSAGE_PROTOCOL], options);
+    return first.protocol === PACKET_PROTOCOL
+      ? [first]
+      : [first, await connection.newStream(MESSAGE_PROTOCOL, options)];
+  } catch (error) {
+    first?.abort(error as Error);
+    if ((error as Error).name === "UnsupportedProtocolError") return [];
+    throw error;
+  }
+}
