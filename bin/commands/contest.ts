@@ -1,5 +1,5 @@
 /** `dikast contest …`: creates, checks and packs a contest. */
-import type { Command } from "commander";
+import { type Command, Help } from "commander";
 import { registerCheck } from "./contest/check.ts";
 import { registerCopy } from "./contest/copy.ts";
 import { registerImport } from "./contest/import.ts";
@@ -12,6 +12,9 @@ import { defineStart } from "./open.ts";
 import { registerKeys } from "./contest/secrecy.ts";
 import { registerWeights } from "./contest/weights.ts";
 import { registerRescue } from "./contest/rescue.ts";
+
+/** `dikast decide` does what these did. They keep working, and have their own help. */
+const OLDER = ["state", "settle", "held", "times", "outage", "clock", "accept-time"];
 
 export function registerContest(program: Command): void {
   const contest = program.command("contest").description("create, check and pack a contest, or manage the running one");
@@ -30,11 +33,16 @@ export function registerContest(program: Command): void {
   registerWeights(contest);
   registerRescue(contest);
   registerKeys(contest);
+  contest.configureHelp({
+    ...contest.configureHelp(),
+    visibleCommands: (command) => new Help().visibleCommands(command).filter((each) => !OLDER.includes(each.name())),
+  });
   contest.addHelpText(
     "after",
     `
 A contest is a folder with contest.yaml and a folder for each problem package. Host it with \`dikast sage\`, and run the
-commands that manage it on that machine.
+commands that manage it on that machine. \`dikast decide\` lists what is still open. It replaces these, which keep
+working: ${OLDER.join(", ")}.
 
 Examples:
   dikast contest new spring

@@ -26,6 +26,7 @@ import { CommandError, counted, print, printable, printJson, printNote, styled }
 import { REPLACE_OPTION } from "../support/replacing.ts";
 import { ageLines, noteLines, notesAt } from "../support/results-age.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
+import { warnOfOpenItems } from "../support/open-items.ts";
 
 const FORMATS = {
   tsv: standingsTsv,
@@ -276,12 +277,15 @@ async function byNodeOrStore<T>(
     return await withApi(options, async (api) => {
       const result = await running(api);
       noteAge((await api.call("status", {})).status);
+      await warnOfOpenItems(api);
       return result;
     });
   } catch (error) {
     if ((error as { code?: string }).code !== "DIKAST_NOT_RUNNING") throw error;
     const directory = dataDirectory(options);
     if (!existsSync(path.join(directory, "store"))) throw error;
+    const { GRADES_FILE } = await import("../../src/classroom/store/index.ts");
+    for (const text of GRADES_FILE.read(directory)?.grades.warnings ?? []) printNote(`warning: ${printable(text)}\n`);
     return await withStored(directory, async (source) => await stopped({ ...source, onAge: noteAge }));
   }
 }
@@ -365,6 +369,7 @@ async function standings(options: ExportOptions): Promise<ExportedStandings> {
       );
     const { status } = checked(await api.request({ type: "status" }));
     noteAge(status, board.frozen);
+    await warnOfOpenItems(api);
     const medals = options.format === "icpc" ? (await api.call("medals", {})).medals : null;
     const notes = await notesAt(api, status);
     for (const line of noteLines(notes)) printNote(`${line}\n`);

@@ -53,7 +53,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     notice: ["post an announcement", async () => (await import("./notice.ts")).registerNotice],
     jury: ["show all submissions with sources and tests", async () => (await import("./jury.ts")).registerJury],
     rejudge: ["rejudge submissions", async () => (await import("./rejudge.ts")).registerRejudge],
-    "dead-letters": ["manage submissions that could not be judged", async () => (await import("./dead-letters.ts")).registerDeadLetters],
+    decide: ["list and answer what could still change the results", async () => (await import("./decide.ts")).registerDecide],
     export: ["export results, submissions or an archive", async () => (await import("./export.ts")).registerExport],
     site: ["publish contests as a static website", async () => (await import("./site.ts")).registerSite],
     grades: ["list or export each contestant's points", async () => (await import("./grades.ts")).registerGrades],
@@ -84,6 +84,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     sim: ["simulate contest networks", async () => (await import("./sim.ts")).registerSim],
   },
   "Other names": {
+    "dead-letters": ["manage submissions that could not be judged", async () => (await import("./dead-letters.ts")).registerDeadLetters],
     open: ["start the contest", async () => (await import("./open.ts")).registerOpen],
     roster: ["import teams and manage their logins", async () => (await import("./roster.ts")).registerRoster],
   },

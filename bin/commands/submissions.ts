@@ -134,6 +134,7 @@ function outcomeOf(view: SubmissionView): string {
     view.dismissed === undefined ? "" : "dismissed",
     view.practice && view.verdict !== null ? practice : "",
     view.rejudging ? "being rejudged" : "",
+    view.claimedAt === undefined ? "" : "the organizers may accept its earlier time",
   ];
   const noted = notes.filter((note) => note !== "").join(", ");
   return noted === "" ? outcome : `${outcome} (${noted})`;

@@ -9,6 +9,7 @@ import { limitFault } from "./scheduling/limits.ts";
 import type { Ledger } from "./state.ts";
 import type { LedgerSubmission } from "./submission.ts";
 import { isBeforeWindow } from "./administration/windows.ts";
+import { isBeforeReopening, isClaimDeclined } from "./administration/announced.ts";
 
 /** The clocks of a council member and of the leader that put it on the council differ a little. */
 const CLOCK_SLACK_MS = 15_000;
@@ -99,15 +100,17 @@ export const CLAIM_MIN_MS = 3000;
 const NOTABLE_DELAY_MS = 60_000;
 
 /**
- * The time that the submitter claims, if no one attested it and the difference could affect the score.
+ * The time that the submitter claims, if no one attested or declined it, and the difference could affect the score.
  * @param attestedAt the time of an attestation that the log does not have yet
  */
 export function unattestedClaim(
-  { administration: { timeline } }: Ledger,
-  { claimedAt, at, practice, submitter, heldOut }: LedgerSubmission,
+  ledger: Ledger,
+  { id, claimedAt, at, practice, submitter, heldOut }: LedgerSubmission,
   attestedAt = at,
 ): Instant | undefined {
+  const { timeline } = ledger.administration;
   if (claimedAt === undefined || isOverFor(timeline, submitter, claimedAt)) return undefined;
+  if (isBeforeReopening(ledger, submitter, claimedAt) || isClaimDeclined(ledger, id)) return undefined;
   // Work that only waits for another finalization was in time, so an earlier time would not help it.
   const isTooLate = practice && heldOut !== "not-finalized";
   const isPractice = isTooLate && (attestedAt >= at || isOverFor(timeline, submitter, attestedAt));

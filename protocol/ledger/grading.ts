@@ -13,6 +13,7 @@ import type { Ledger } from "./state.ts";
 import { judged, type LedgerSubmission } from "./submission.ts";
 import { problemOf } from "./secrecy/tests.ts";
 import { submissionsBy } from "./submission-index.ts";
+import { isBeforeReopening } from "./administration/announced.ts";
 
 /** By the deadline as it is now. */
 export function isOnTime(ledger: Ledger, submission: LedgerSubmission): boolean {
@@ -35,8 +36,9 @@ export function hasBecomePunctual(ledger: Ledger, submission: LedgerSubmission):
   return counted.length < limit;
 }
 
-function isWithinDeadline({ administration }: Ledger, { submitter, problem, at }: LedgerSubmission): boolean {
-  if (isOverFor(administration.timeline, submitter, at)) return false;
+function isWithinDeadline(ledger: Ledger, { submitter, problem, at }: LedgerSubmission): boolean {
+  const { administration } = ledger;
+  if (isOverFor(administration.timeline, submitter, at) || isBeforeReopening(ledger, submitter, at)) return false;
   // A later sitting must not count what was tried out on the final tests in the meantime.
   const finalTests = administration.revisions.get(problem)?.find(({ sealedBundle }) => sealedBundle === null);
   return finalTests === undefined || at < finalTests.at;

@@ -73,6 +73,7 @@ export async function openDashboard(more: Answers = {}): Promise<Stage & { reado
   const stage = await openStage(
     {
       ...answers,
+      "open-items": { type: "open-items", items: [], canFinalize: false },
       status: { type: "status", status: { ...status, node: organizer, role: "sage" } },
       life: { type: "life", life: { ...life, freeze: "auto", unfinished: NOTHING, deadLetters: [], uncollected: 0 } },
       machines: answer("machines", {

@@ -61,7 +61,7 @@ export async function gradesOf(
   return await gradeSpreadsheet(results, warnings, platform);
 }
 
-async function gradeSpreadsheet(
+export async function gradeSpreadsheet(
   results: ContestResults,
   warnings: readonly string[],
   platform: Platform | undefined,
@@ -225,13 +225,13 @@ function archiveWarnings(
   results: ContestResults,
   home: string,
 ): readonly string[] {
+  const saved = savedGradesOf(contest, home);
+  const unfinalized = log.finalized === null ? ["the results were not finalized"] : [];
+  // The host's list knows the organizer's answers, but it fits only an archive of the same log.
+  if (saved?.logAt === ledger.blockAt) return [...unfinalized, ...saved.warnings];
   const caveats = caveatsOf(ledger, Number.MAX_SAFE_INTEGER).filter(({ type }) => type !== "running");
-  return [
-    ...(savedGradesOf(contest, home)?.outage ?? []),
-    ...(log.finalized === null ? ["the results were not finalized"] : []),
-    ...caveats.map((each) => caveatText(each, results.board.problems)),
-    ...lateWorkWarnings(results),
-  ];
+  const logged = [...caveats.map((each) => caveatText(each, results.board.problems)), ...lateWorkWarnings(results)];
+  return [...new Set([...(saved?.outage ?? []), ...unfinalized, ...logged])];
 }
 
 function savedGradesOf(contest: string, home: string): SavedGrades | undefined {

@@ -41,7 +41,7 @@ import { SummaryKeeper } from "./summary.ts";
 import { version } from "./version.ts";
 import { openTeamLogin } from "./team-login.ts";
 import { openCheckedStore, untilCopyIsChecked, warnOfDamage } from "./damage/index.ts";
-import { superviseFinalTests } from "./final-tests.ts";
+import { superviseOpenItems } from "./open-items.ts";
 
 export type { Membership };
 
@@ -284,7 +284,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   });
   parts.node = node;
   run.stopped.throwIfAborted();
-  if (!isReadOnly) parts.stopSupervising = superviseFinalTests(node);
+  if (!isReadOnly) parts.stopSupervising = superviseOpenItems(node);
   const { follow, forget } = keepNotices(node);
   let page: string | null = null;
   const teamLogin = await openTeamLogin(node, directory);

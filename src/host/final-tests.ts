@@ -1,4 +1,4 @@
-/** Lets a contest's final tests start automatically, unless an outage waits for the organizer's answer. */
+/** Lets a contest's final tests start automatically, unless an open item waits for the organizer's answer. */
 import { areFinalTestsFree } from "../api/classes/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
 

@@ -31,3 +31,9 @@ export async function order(
     sent.then(() => resolve("done"), reject).finally(() => clearTimeout(timer));
   });
 }
+
+/** Rejudges a problem after a change of its tests, unless nothing has been judged yet. @throws NodeError */
+export async function rejudgeAfterChange(problem: string): Promise<void> {
+  const { groups } = await call("rejudgeable", {});
+  if (groups.some((group) => group.problem === problem)) await call("rejudge-and-apply", { problem });
+}

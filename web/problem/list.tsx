@@ -26,6 +26,7 @@ import { CollectionNotice } from "./collection-notice.tsx";
 import type { OwnGrade } from "../../src/api/views/index.ts";
 import { lazy } from "../parts/lazy.tsx";
 import { useOwnGrade } from "../state/own-grade.ts";
+import { formatAdjustment } from "../../protocol/contest/index.ts";
 
 const Summary = lazy(async () => (await import("../contestant-parts.ts")).Summary, { isQuiet: true });
 
@@ -100,6 +101,7 @@ export function ProblemList() {
     clock.value.type === "before" || (clock.value.type === "unknown" && all.every(({ state }) => state !== "open"));
   const grade = useOwnGrade();
   const total = totalOf(grade);
+  const adjustment = ownRow.value?.adjustment;
   const hasSummary = clock.value.type === "over" && !isArchived.value && ownRow.value !== undefined;
   return (
     <div class="sheet">
@@ -133,6 +135,12 @@ export function ProblemList() {
             {all.map((problem) => (
               <Row key={problem.id} problem={problem} isBefore={isBefore} grade={grade} />
             ))}
+            {adjustment !== undefined && (
+              <tr>
+                <td colSpan={isHidden.value ? 1 : 2}>{adjustment.reason}</td>
+                <td>{formatAdjustment(adjustment)}</td>
+              </tr>
+            )}
           </Table>
         </div>
       )}
@@ -149,6 +157,10 @@ function totalOf(grade: OwnGrade | undefined): string | null {
   if (grade === undefined || (grade.adjusted === undefined && Math.abs(grade.points - judged) < ROUNDING))
     return isScored ? outOf(ownRow.value.pointsMicros) : null;
   if (grade.isExcused) return t().problems.results.excused;
+  return gradeText(grade);
+}
+
+function gradeText(grade: Pick<OwnGrade, "points" | "possible">): string {
   const possible = grade.possible === null ? "" : `/${points(grade.possible * 1e6)}`;
   return t().problems.points(points(grade.points * 1e6) + possible);
 }
@@ -201,6 +213,10 @@ function Row({ problem, isBefore, grade }: RowProps) {
   const isSubmitted = arePointsUnknown.value && !isOutputOnly && fate !== "unsent" && attempts + pending > 0;
   const adjusted = grade?.adjusted?.find((each) => each.problem === id);
   const isScored = board.value?.rules === "ioi";
+  const share = grade?.rows?.find((each) => each.problem === id);
+  const onBoard = isScored ? (result?.mine?.pointsMicros ?? 0) / 1e6 : Number(result?.mine?.solved === true);
+  // The total is the grade, so a row must show its share of that, with weights and work that an extension has admitted.
+  const differs = share !== undefined && Math.abs(share.points - onBoard) >= ROUNDING;
   return (
     <tr>
       <td>
@@ -239,9 +255,11 @@ function Row({ problem, isBefore, grade }: RowProps) {
           <span class="muted">{words.results.withdrawn}</span>
         ) : adjusted !== undefined && !arePointsUnknown.value ? (
           <>
-            {adjusted.source !== "excused" && outOf(adjusted.points * 1e6, id)}{" "}
+            {adjusted.source !== "excused" && (share ? gradeText(share) : outOf(adjusted.points * 1e6, id))}{" "}
             <small class="muted">{words.results[adjusted.source]}</small>
           </>
+        ) : differs && !arePointsUnknown.value ? (
+          gradeText(share)
         ) : isSubmitted ? (
           <span class="fate">{words.results.submitted}</span>
         ) : result?.mine?.valueMicros !== undefined && status.value?.frozen === true ? (

@@ -14,11 +14,12 @@ import { printEarlyState, registerSchedule } from "./before-start.ts";
 import { registerClock } from "./clock.ts";
 import { registerHeld } from "./held.ts";
 import { mergeText } from "./merges.ts";
-import { reviewAt, reviewParagraphs } from "./review.ts";
+import { reviewAt, revisionLines } from "./review.ts";
 import { registerTimes } from "./times.ts";
 import { blockerLines, registerSettle } from "./settle.ts";
 import { confirmationLines, registerFinalize } from "./finalize.ts";
 import { queuedCommandLines } from "../../support/queued-commands.ts";
+import { openItemsText } from "../../support/open-items.ts";
 
 /** The end cannot be moved into the past, so the command needs some time to reach the log. */
 const END_DELAY_MS = 5_000;
@@ -40,8 +41,8 @@ export function registerAdministration(contest: Command): void {
           [
             stateText(life, await withApi(options, async (api) => await concealmentAt(api, life.frozenFrom !== null))),
             ...(life.mayOrder ? await confirmationLines(options) : []),
-            ...(life.mayOrder && life.over ? await caveatLines(options, life) : []),
-            ...(reviewed === undefined ? [] : reviewParagraphs(reviewed).map((text) => `\n${text}`)),
+            ...(reviewed === undefined ? [] : revisionLines(reviewed)),
+            ...(life.mayOrder ? await openLines(options, life) : []),
           ].join("\n"),
         );
     });
@@ -125,16 +126,14 @@ function simple(contest: Command, type: "resume" | "freeze", what: string, done:
     });
 }
 
-async function caveatLines(options: SharedOptions, life: AdministrationView): Promise<readonly string[]> {
+async function openLines(options: SharedOptions, life: AdministrationView): Promise<readonly string[]> {
   return await withApi(options, async (api) => {
-    const { caveatText } = await import("../../../src/archive/index.ts");
-    const { problems } = await api.call("problems", {});
-    const { caveats } = await api.call("caveats", {});
-    const { blockers } = await api.call("blockers", {});
-    return [
-      ...caveats.map((caveat) => `the results may still change: ${caveatText(caveat, problems)}`),
-      ...(blockers.length === 0 && life.finalized !== null ? [] : await blockerLines(api, blockers)),
-    ];
+    // A node of an earlier release does not know the operation.
+    const reply = await api.call("open-items", { previews: true }).catch(() => undefined);
+    const items = reply?.items.filter(({ kind }) => kind !== "running");
+    const list = items !== undefined && (life.over || items.length > 0) ? ["", openItemsText(items)] : [];
+    if (!life.over || life.finalized !== null) return list;
+    return [...list, ...(await blockerLines(api, (await api.call("blockers", {})).blockers))];
   });
 }
 
@@ -154,9 +153,6 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
     ["questions", `${unfinished.unanswered} of ${life.questions} unanswered`],
     ["notices", `${life.notices}`],
   ];
-  const { length: delayed } = life.delayed ?? [];
-  if (delayed > 0 && life.finalized === null)
-    rows.push(["delayed", `${counted(delayed, "submission")}; review with: dikast contest accept-time`]);
   for (const { node, displayName, reason } of life.disqualified) {
     rows.push([
       "disqualified",
@@ -166,14 +162,6 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
   if (life.finalized !== null) rows.push(["finalized", `${clock(life.finalized.at)} by ${shortId(life.finalized.by)}`]);
   if (life.mayOrder)
     rows.push(["sources", life.uncollected === 0 ? "all here" : `${life.uncollected} still to be fetched`]);
-  if (life.unheardResume !== undefined) {
-    const seconds = Math.ceil((life.unheardResume.heardAt - life.unheardResume.resumedAt) / 1000);
-    const remedy = `give the time back with: dikast contest extend ${seconds}s`;
-    rows.push([
-      "resumed",
-      styled("yellow", `teams that were out of reach stayed paused ${seconds} s longer; ${remedy}`),
-    ]);
-  }
   if (life.cutOff !== undefined)
     rows.push(["machines", styled("yellow", `only ${life.cutOff.reachable} of ${life.cutOff.members} can be reached`)]);
   return [table(rows), ...queuedCommandLines(life), ...(life.merges ?? []).map(mergeText)].join("\n\n");

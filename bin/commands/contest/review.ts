@@ -6,7 +6,7 @@ import type { NodeId } from "../../../protocol/model/index.ts";
 import { INSTANT_MAX } from "../../../protocol/model/messages/manifest.ts";
 import { withApi } from "../../support/api.ts";
 import type { SharedOptions } from "../../support/options.ts";
-import { counted, printable, shortId, styled, table } from "../../support/output.ts";
+import { printable, shortId, styled, table } from "../../support/output.ts";
 
 /** `--json` has more. */
 const LINES_MAX = 20;
@@ -97,40 +97,8 @@ export function conflictLines({ review: { conflicts }, nameOf }: Reviewed): read
   ];
 }
 
-function claimLines({ claims }: Reviewed): readonly string[] {
-  if (claims.length === 0) return [];
-  return [
-    styled("yellow", "This arrived after you finalized. Only its teams vouch for these times:"),
-    ...submissionLines({ total: claims.length, items: claims }),
-    "  If you believe them: dikast contest finalize --accept-times",
-  ];
-}
-
-/** The paragraphs for `dikast contest state`. */
-export function reviewParagraphs(reviewed: Reviewed): readonly string[] {
-  const { late, unheard, held, finalizations } = reviewed.review;
-  const names = unheard.items.slice(0, LINES_MAX).map(({ displayName }) => printable(displayName));
-  const more = unheard.total > names.length ? ` and ${unheard.total - names.length} more` : "";
-  const lateLines = [
-    ...submissionLines(late.submissions),
-    ...indented(late.decisions.map((each) => commandRow(each, reviewed.nameOf))),
-  ];
-  const paragraphs = [
-    names.length === 0 ? [] : [`Not heard since before the end: ${names.join(", ")}${more}`],
-    timeLines(reviewed),
-    conflictLines(reviewed),
-    held.length === 0
-      ? []
-      : [`${counted(held.length, "decision")} of a removed machine can be reviewed with: dikast contest held`],
-    finalizations.length < 2 ? [] : finalizations.map((each) => `Finalized at ${time(each.at)}: ${changesText(each)}`),
-    lateLines.length === 0
-      ? []
-      : [
-          styled("yellow", "The final results do not include this yet:"),
-          ...lateLines,
-          "  Include it with: dikast contest finalize",
-        ],
-    claimLines(reviewed),
-  ];
-  return paragraphs.filter((lines) => lines.length > 0).map((lines) => lines.join("\n"));
+export function revisionLines({ review: { finalizations } }: Reviewed): readonly string[] {
+  return finalizations.length < 2
+    ? []
+    : finalizations.map((each) => `Finalized at ${time(each.at)}: ${changesText(each)}`);
 }

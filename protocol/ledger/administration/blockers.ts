@@ -32,7 +32,8 @@ export function blockersOf(ledger: Ledger, at: number): readonly Blocker[] {
   return openWork(ledger, at).filter(({ ids }) => ids.length > 0);
 }
 
-function openWork(ledger: Ledger, at: number): readonly Blocker[] {
+/** Has an entry of each kind, which may be empty. */
+export function openWork(ledger: Ledger, at: number): readonly Blocker[] {
   const { administration, pending, secrecy } = ledger;
   const canSettle = maySettle(ledger, at);
   const rejudgings = [...administration.rejudgings.values()];

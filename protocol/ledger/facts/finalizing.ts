@@ -74,7 +74,7 @@ export function nextStandings(
   return standings;
 }
 
-function rulingOf(
+export function rulingOf(
   ledger: Ledger,
   submission: LedgerSubmission,
   { id, by, at, action }: Decision,

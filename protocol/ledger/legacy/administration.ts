@@ -42,6 +42,7 @@ import type { Ledger } from "../state.ts";
 import { carryOutDirectly } from "./carrying-out.ts";
 import { commandTooNew } from "./commands.ts";
 import { undecidedIn } from "./merge/state.ts";
+import { settingUnder } from "../supposing.ts";
 
 export const ADMINISTRATION: readonly Difference<Ledger["rulebook"]>[] = [
   // A command changes the ledger at once, and there is one finalization, which nothing can follow.
@@ -68,6 +69,14 @@ export const ADMINISTRATION: readonly Difference<Ledger["rulebook"]>[] = [
     ledger.administration.finalized === null ? newer(ledger, submission, at) : "finalized",
   ),
   before("facts").replace(claimsSinceFinalizing, () => []),
+  before("facts").replace(
+    settingUnder,
+    ({ administration: { timeline }, standings: { rules, teams } }, _decided, only) => ({
+      timeline,
+      rules,
+      teams: [...teams.values()].filter(({ id }) => only === undefined || id === only),
+    }),
+  ),
   before("facts").replace(validateAdmission, validateOlderAdmission),
   before("scheduledFreeze").replace(isFreezeScheduled, ({ administration }) => administration.freeze.type === "auto"),
   before("exams").replace(allowsExtraTime, ({ secrecy }) => secrecy.finalRuns.size === 0),

@@ -5,4 +5,7 @@ export { gradesAt } from "../handlers/grades.ts";
 export { assertComplete } from "../handlers/machine.ts";
 export { eraseNotes, gradesRevision } from "../handlers/marks.ts";
 export { eraseWork } from "../handlers/erase-work.ts";
-export { areFinalTestsFree, nextEndOf } from "../handlers/outages.ts";
+export { scoreDrafts } from "../handlers/draft-scores.ts";
+export { areFinalTestsFree } from "../handlers/open-items/final-tests.ts";
+export { openItemsAt } from "../handlers/open-items/list.ts";
+export { nextEndOf } from "../handlers/outages.ts";

@@ -64,7 +64,10 @@ function memoryOf(node: ServiceNode): Memory {
   return memory;
 }
 
-export async function classroomOf({ node, dataDirectory }: ServiceOptions): Promise<Classroom> {
+export async function classroomOf({
+  node,
+  dataDirectory,
+}: Pick<ServiceOptions, "node" | "dataDirectory">): Promise<Classroom> {
   const memory = memoryOf(node);
   // The folder may be on a drive that is unplugged for now, so a failure is not remembered.
   const folder = await (memory.folder ??= readFolder(dataDirectory).catch(() => (memory.folder = undefined)));

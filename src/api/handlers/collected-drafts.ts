@@ -38,7 +38,10 @@ const content = v.object({
 });
 
 /** The team's last draft of each problem, unless it was submitted as it is. Empty while the team has time left. */
-export function collectedDraftsOf({ node, dataDirectory }: ServiceOptions, team: NodeId): readonly CollectedDraft[] {
+export function collectedDraftsOf(
+  { node, dataDirectory }: Pick<ServiceOptions, "node" | "dataDirectory">,
+  team: NodeId,
+): readonly CollectedDraft[] {
   const { live, now, config } = node.stateNow?.() ?? node.state;
   if (live?.basis.manifest.registration.collectDrafts !== true) return [];
   const { timeline } = live.ledger.administration;
@@ -80,7 +83,7 @@ export interface DraftResult {
 
 /** Judges a draft on all tests, including those that run only after the end. @throws ApiError, SandboxError */
 export async function judgeDraft(
-  options: ServiceOptions,
+  options: Pick<ServiceOptions, "node" | "dataDirectory">,
   team: NodeId,
   problem: string,
   signal: AbortSignal,

@@ -17,7 +17,7 @@ import { nameOf } from "./jury.ts";
 import { assertNotErased, isReplacedLogin } from "./logins.ts";
 import { askMachine } from "./machine.ts";
 import type { ServiceNode, ServiceOptions } from "./node-info.ts";
-import { recordVisit, visitsOf } from "./presence.ts";
+import { deviceIdOf, recordVisit, visitsOf } from "./presence.ts";
 
 /** More than a browser's storage can hold of either kind. */
 const ITEMS_MAX = 2_000;
@@ -88,9 +88,9 @@ export async function importWork(
     return author;
   });
   // The file has everything that its browser had left, so no one needs to wait for that browser any longer.
+  const device = deviceIdOf(node.contest, file.device);
   for (const author of refusals.length === 0 ? authors : [])
-    if (visitsOf(node, author).some(({ device }) => device === file.device))
-      await recordVisit(node, author, file.device, true);
+    if (visitsOf(node, author).some((visit) => visit.device === device)) await recordVisit(node, author, device, true);
   return { names: Array.from(authors, (author) => nameOf(node, author)), submissions, drafts, refusals };
 }
 

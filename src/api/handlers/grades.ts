@@ -14,13 +14,11 @@ import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { judgeHere, loggedSubmissions } from "./jury.ts";
 import { namedAt, type ServiceNode } from "./node-info.ts";
-import { caveatsOf } from "../../../protocol/ledger/administration/caveats.ts";
 import {
   type ContestResults,
   contestGradesOf,
   emptyGrade,
   type Entrant,
-  lateWorkWarnings,
   mergedBy,
   pointsFrom,
   isDue,
@@ -30,39 +28,52 @@ import { boardFrom, isOnTime } from "../../../protocol/ledger/grading.ts";
 import { resultsIn } from "../../classroom/rules/results/index.ts";
 import type { SavedGrades } from "../../classroom/store/index.ts";
 import { RETIRED, type TeamRecord } from "../../node/roster/index.ts";
-import type { OwnGrade } from "../views/index.ts";
+import type { OpenItem, OpenKind, OwnGrade } from "../views/index.ts";
 import { assertComplete } from "./machine.ts";
-import { conflictWarnings, marksAt, outdatedWarnings } from "./marks.ts";
-import type { AffectedTeam } from "../../classroom/rules/outages/index.ts";
-import { outageReportAt, outageWarnings } from "./outages.ts";
+import { marksAt } from "./marks.ts";
+import { openItemsAt } from "./open-items/list.ts";
+
+/** The note beside a name for each kind of open item. Of several, the last one is shown. */
+const NOTES = [
+  ["lost-time", "lost-time"],
+  ["drafts", "undecided"],
+  ["claimed-times", "undecided"],
+  ["unheard", "missing-work"],
+] as const;
+
+/** An archive's log does not show these. */
+const DESK_KINDS: ReadonlySet<OpenKind> = new Set(["unheard", "lost-time", "drafts", "late-work", "marks"]);
 
 /** In the order of the class list. */
-function entrantsOf(node: ServiceNode, teams: readonly TeamRecord[]): ReadonlyMap<NodeId, Entrant> {
-  const affected = new Map(outageReportAt(node)?.teams.map((each) => [each.team, each]));
+function entrantsOf(
+  node: ServiceNode,
+  teams: readonly TeamRecord[],
+  open: readonly OpenItem[] = [],
+): ReadonlyMap<NodeId, Entrant> {
+  const notes = new Map(
+    NOTES.flatMap(([kind, note]) =>
+      open.filter((item) => item.kind === kind).flatMap((item) => item.teams.map((team) => [team, note] as const)),
+    ),
+  );
   return new Map(
     teams
       .toSorted((a, b) => position(a) - position(b) || isFurther(a) - isFurther(b))
       .map(({ id, name, person, pseudonym, login, isErased }) => {
         const isNameless = (pseudonym !== undefined && login !== null) || undefined;
         const departure = person === undefined ? undefined : node.organizing.classLink.departureOf(person);
-        const outage = outageEffectOf(affected.get(id));
+        const outage = notes.get(id);
         return [id, { name, person, isNameless, isErased, ...(departure && { departure }), ...(outage && { outage }) }];
       }),
   );
 }
 
-function outageEffectOf(affected: AffectedTeam | undefined): Entrant["outage"] {
-  if (affected === undefined) return undefined;
-  return affected.absence === undefined || affected.absence === "never-seen" ? "lost-time" : "missing-work";
-}
-
 /** Null before the start. */
-export async function resultsAt(node: ServiceNode): Promise<ContestResults | null> {
+export async function resultsAt(node: ServiceNode, open: readonly OpenItem[] = []): Promise<ContestResults | null> {
   const teams = await node.organizing.roster.teams();
   const ledger = logOf(node.state)?.ledger;
   if (ledger === undefined) return null;
   const classList = new Map(teams.flatMap(({ name, listed }) => (listed == null ? [] : [[name, listed] as const])));
-  const results = resultsIn(ledger, entrantsOf(node, teams));
+  const results = resultsIn(ledger, entrantsOf(node, teams, open));
   return {
     ...results,
     rules: { ...results.rules, problems: namedAt(node, results.rules.problems) },
@@ -76,7 +87,13 @@ export async function resultsAt(node: ServiceNode): Promise<ContestResults | nul
 /** @throws ApiError if a part of the log is missing */
 export async function gradesAt(node: ServiceNode): Promise<SavedGrades> {
   assertComplete(node);
-  const results = await resultsAt(node);
+  return await pointsAt(node, await openItemsAt(node));
+}
+
+/** The grades, with warnings for only the given items. @throws ApiError if a part of the log is missing */
+export async function pointsAt(node: ServiceNode, open: readonly OpenItem[] = []): Promise<SavedGrades> {
+  assertComplete(node);
+  const results = await resultsAt(node, open);
   const [ledger, marks] = [logOf(node.state)?.ledger, marksAt(node)];
   if (results === null || ledger === undefined) {
     const entrants = entrantsOf(node, await node.organizing.roster.teams());
@@ -92,16 +109,16 @@ export async function gradesAt(node: ServiceNode): Promise<SavedGrades> {
     return { ...unstarted, contest: node.contest, name: node.manifest()?.name ?? "", teams, marks };
   }
   const grades = contestGradesOf(node.contest, results);
-  const outage = outageWarnings(outageReportAt(node));
-  const warnings = [
-    ...outage,
-    ...conflictWarnings(grades, marks),
-    ...outdatedWarnings(grades, marks),
-    ...lateWorkWarnings(results),
-  ];
-  for (const each of caveatsOf(ledger, node.state.now).filter(({ type }) => type !== "running"))
-    warnings.push((await import("../../archive/index.ts")).caveatText(each, results.board.problems));
-  return { ...grades, endsAt: endOf(results.rules), marks, warnings, ...(outage.length > 0 && { outage }) };
+  const outage = open.filter(({ kind }) => DESK_KINDS.has(kind)).map(({ text }) => text);
+  const warnings = open.filter(({ kind }) => kind !== "running").map(({ text }) => text);
+  return {
+    ...grades,
+    endsAt: endOf(results.rules),
+    logAt: ledger.blockAt,
+    marks,
+    warnings,
+    ...(outage.length > 0 && { outage }),
+  };
 }
 
 /** A whole class asks for its points again and again, so they are computed once for each change. */
@@ -113,7 +130,7 @@ export async function ownGrade(node: ServiceNode, team: NodeId): Promise<OwnGrad
   if (live === null || !node.organizing.isOrganizer || node.damage?.view()?.missing != null) return null;
   const key = `${live.chain.committed.head.hash} ${node.organizing.desk.digest()}`;
   const known = latestGrades.get(node);
-  const grades = known?.key === key ? known.grades : gradesAt(node);
+  const grades = known?.key === key ? known.grades : pointsAt(node);
   latestGrades.set(node, { key, grades });
   const points = pointsIn(await grades, team);
   return points && { ...points, dueAt: endOf(ownTimeline(live.ledger.administration.timeline, team)) };
@@ -129,7 +146,13 @@ export function pointsIn({ teams, problems, weight = 1 }: SavedGrades, team: Nod
   const adjusted = grade.cells.flatMap(({ source, micros: own }, index) =>
     source === undefined ? [] : [{ problem: problems[index]?.id ?? "", source, points: pointsFrom(own) }],
   );
+  const rows = problems.map(({ id, maxMicros, weight: factor = 1 }, index) => ({
+    problem: id,
+    points: pointsFrom((grade.cells[index]?.micros ?? 0) * factor),
+    possible: maxMicros && pointsFrom(maxMicros * factor),
+  }));
   return {
+    rows,
     points: pointsFrom(micros),
     possible: possibleMicros && pointsFrom(possibleMicros),
     ...flags,

@@ -33,6 +33,7 @@ const CONTENT = v.object({ drafts: v.array(storedDraft), isErased: v.optional(v.
 const fileOf = (guest: NodeId) => stateFile(path.join(FOLDER, `${guest}.json`), CONTENT);
 
 const bytesByDirectory = new Map<string, number>();
+const writeCounts = new Map<string, number>();
 const writeLock = new Mutex();
 let waiting = 0;
 
@@ -43,6 +44,11 @@ export function draftsOf(directory: string, guest: NodeId): readonly string[] {
 
 export function storedDraftsOf(directory: string, guest: NodeId): readonly StoredDraft[] {
   return fileOf(guest).read(directory)?.drafts ?? [];
+}
+
+/** Changes whenever this process writes the guest's drafts. */
+export function draftsVersionOf(directory: string, guest: NodeId): number {
+  return writeCounts.get(path.join(directory, guest)) ?? 0;
 }
 
 /** Returns the guest who signed all of these drafts with their current login. @throws ApiError */
@@ -124,6 +130,7 @@ async function bytesIn(directory: string): Promise<number> {
 async function write(directory: string, guest: NodeId, content: v.InferOutput<typeof CONTENT>): Promise<void> {
   await mkdir(path.join(directory, FOLDER), { recursive: true });
   await fileOf(guest).write(directory, content);
+  writeCounts.set(path.join(directory, guest), draftsVersionOf(directory, guest) + 1);
 }
 
 /** One write at a time, so that a class that is typing cannot delay the log's writes. */

@@ -8,6 +8,8 @@ import type { ServiceNode } from "./node-info.ts";
 import { STATEMENT_ONLY } from "../../../protocol/model/statement-only.ts";
 import { lastOutageEnd, OUTAGE_PREFIX } from "./outages.ts";
 import { VISITS_PREFIX } from "./presence.ts";
+import { DRAFT_PREFIX } from "./draft-scores.ts";
+import { CLOSED_PREFIX } from "./open-items/closed.ts";
 
 const PREFIX = "mark/";
 const LATE_KEY = "late-work";
@@ -52,38 +54,11 @@ export function outdatedMarksAt({ organizing: { desk }, state: { live } }: Servi
     .map(({ key }) => key.slice(PREFIX.length));
 }
 
-export function outdatedWarnings(
-  { teams, problems }: Pick<SavedGrades, "teams" | "problems">,
-  { outdated = [] }: Marks,
-): readonly string[] {
-  const keys = new Set(outdated);
-  return problems.flatMap(({ id, label }) => {
-    const names = new Set(teams.filter(({ team }) => keys.has(decisionKey(team, id))).map(({ name }) => name));
-    if (names.size === 0) return [];
-    return `the tests of problem ${label} changed after these marks, so look at them again: ${[...names].join(", ")}`;
-  });
-}
-
 function decisionIn(value: string): Decision | null {
   return value === "" ? null : (JSON.parse(value) as Decision);
 }
 
-/** One sentence for each problem of each person that was marked differently on two machines. */
-export function conflictWarnings(
-  { teams, problems }: Pick<SavedGrades, "teams" | "problems">,
-  { decisions, conflicts = {} }: Marks,
-): readonly string[] {
-  return teams.flatMap(({ team, name }) =>
-    problems.flatMap(({ id, label }) => {
-      const key = decisionKey(team, id);
-      const lost = conflicts[key]?.map(decisionText).join(" or ");
-      if (lost === undefined) return [];
-      return `${name} was marked on two machines for problem ${label}: the grade uses ${decisionText(decisions[key] ?? null)} instead of ${lost}. Save the right mark again.`;
-    }),
-  );
-}
-
-function decisionText(decision: Decision | null): string {
+export function decisionText(decision: Decision | null): string {
   if (decision === null) return "no mark";
   switch (decision.type) {
     case "mark":
@@ -102,6 +77,11 @@ export async function setWeight(node: ServiceNode, problem: string | null, weigh
   if (problem !== null && node.manifest()?.problems.some(({ id }) => id === problem) !== true)
     throw new ApiError("DIKAST_NOT_FOUND", `there is no problem ${problem}`);
   await node.organizing.desk.write(WEIGHT_PREFIX + (problem ?? ""), String(weight), "");
+}
+
+/** Whether the teacher has decided on all late work at once, be it that none counts. */
+export function hasLateRule({ organizing: { desk } }: ServiceNode): boolean {
+  return desk.get(LATE_KEY) !== undefined;
 }
 
 export async function setLateWork({ organizing: { desk } }: ServiceNode, deduction: number | null): Promise<void> {
@@ -152,22 +132,32 @@ export async function eraseNotes({ organizing: { desk } }: ServiceNode, teams: r
     .entries()
     .filter(({ key }) =>
       teams.some((team) =>
-        [PREFIX, VISITS_PREFIX, "device/", "refused/"].some((prefix) => key.startsWith(prefix + team)),
+        [PREFIX, VISITS_PREFIX, DRAFT_PREFIX, "device/", "refused/"].some((prefix) => key.startsWith(prefix + team)),
       ),
     );
   await writeTracked(desk, new Map(own.map(({ key }) => [key, ""])));
 }
 
 /**
- * Grows with every outage and every edit of a mark or a team, but not with balloons, which change all the time. The
+ * Grows with every outage, command and edit of a mark or team, but not with balloons, which change all the time. The
  * latest time would not do, because one edit with a clock that is ahead would hide all others.
  */
 export function gradesRevision(node: ServiceNode): bigint {
+  const commands = node.state.live?.ledger.administration.orders.length ?? 0;
   const edits = node.organizing.desk.entries().filter(({ key }) => affectsGrades(key));
-  return edits.reduce((sum, { at }) => sum + BigInt(at) + 1n, BigInt(lastOutageEnd(node)));
+  return edits.reduce((sum, { at }) => sum + BigInt(at) + 1n, BigInt(lastOutageEnd(node) + commands));
 }
 
 function affectsGrades(key: string): boolean {
-  const prefixes = [PREFIX, WEIGHT_PREFIX, EDIT_PREFIX, OUTAGE_PREFIX, VISITS_PREFIX, "team/"];
+  const prefixes = [
+    PREFIX,
+    WEIGHT_PREFIX,
+    EDIT_PREFIX,
+    OUTAGE_PREFIX,
+    VISITS_PREFIX,
+    DRAFT_PREFIX,
+    CLOSED_PREFIX,
+    "team/",
+  ];
   return key === LATE_KEY || prefixes.some((prefix) => key.startsWith(prefix));
 }

@@ -56,7 +56,7 @@ export type ServiceNode = Pick<
   readonly withTests?: RunningNode["withTests"];
   readonly forBrowsers?: RunningNode["forBrowsers"];
   readonly practice?: RunningNode["practice"];
-  readonly settings?: Pick<RunningNode["settings"], "editorPorts" | "slots">;
+  readonly settings?: Pick<RunningNode["settings"], "dataDirectory" | "editorPorts" | "slots">;
   readonly subscribeUnfiltered?: RunningNode["subscribeUnfiltered"];
   readonly tracing?: Pick<RunningNode["tracing"], "stepsAt">;
 };

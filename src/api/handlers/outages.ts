@@ -1,14 +1,12 @@
 /** Tells the organizer what an outage has cost, and carries out their answer, which is kept on the organizers' desk. */
-import { setTimeout as sleep } from "node:timers/promises";
 import Mutex from "p-mutex";
 import { validateAdminCommand } from "../../../protocol/ledger/administration/orders.ts";
 import { rankedOf } from "../../../protocol/ledger/clusters/history.ts";
 import { submissionsBy } from "../../../protocol/ledger/submission-index.ts";
-import { formatDuration } from "../../../protocol/model/format.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
 import {
-  type AffectedTeam,
   compensationFor,
+  DELIVERY_MS,
   type Outage,
   type OutageAnswer,
   type OutageReport,
@@ -19,20 +17,13 @@ import { nameOf } from "./jury.ts";
 import { assertOnline, sendToLog, startedContest } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { visitsOf } from "./presence.ts";
-import { type AdminCommand, outagesOf, ownOutages } from "../../../sessions/index.ts";
+import { outagesOf, ownOutages } from "../../../sessions/index.ts";
 import { endOf, isOverForAll, withOvertime } from "../../../protocol/contest/index.ts";
-import { problemsWithPretests } from "../../../protocol/ledger/secrecy/final-tests.ts";
+import { TIME_GIVEN_BACK } from "../../../protocol/ledger/administration/announced.ts";
+import { allowsExtraTime } from "../../../protocol/ledger/administration/windows.ts";
+import { type Acceptance, acceptanceOf, openClaims } from "./open-items/claims.ts";
 
 export const OUTAGE_PREFIX = "outage/";
-/** Holds the time of the last command that asked for the final results. */
-const RELEASED_KEY = "final-tests-released";
-/** If everyone is back, the hidden tests wait this long for an organizer who may want to give the time back. */
-const ANSWER_MS = 10 * 60_000;
-/** After this time a finalization fails, and says what it still lacks. */
-const FINAL_TESTS_MS_MAX = 10 * 60_000;
-const POLL_MS = 200;
-/** A warning is one line, and the page has the whole list. */
-const NAMES_MAX = 40;
 const REASON = "time lost in an outage";
 
 const answerLock = new Mutex();
@@ -89,25 +80,6 @@ export function outageReportAt(node: ServiceNode): OutageReport | null {
   return outageReport({ timeline: ledger.administration.timeline, outages, attendees, dependsOnHost });
 }
 
-const ABSENCES: Readonly<Record<NonNullable<AffectedTeam["absence"]>, string>> = {
-  "not-back": "work may be missing from those who have not been back since",
-  "other-device": "work may be missing from those who came back only on another device",
-  "never-seen": "never connected, and may have been kept out",
-};
-
-export function outageWarnings(report: OutageReport | null): readonly string[] {
-  if (report === null) return [];
-  const offMs = report.outages.reduce((sum, { from, until }) => sum + until - from, 0);
-  const lostMs = report.teams.reduce((most, each) => Math.max(most, each.lostMs), 0);
-  const cost = lostMs > 0 ? `, and contestants lost up to ${formatDuration(lostMs)}` : "";
-  const absences = Object.entries(ABSENCES).flatMap(([kind, text]) => {
-    const names = report.teams.filter(({ absence }) => absence === kind).map(({ name }) => name);
-    const more = names.length > NAMES_MAX ? ` and ${names.length - NAMES_MAX} more` : "";
-    return names.length === 0 ? [] : [`${text}: ${names.slice(0, NAMES_MAX).join(", ")}${more}`];
-  });
-  return [`dikast was off for ${formatDuration(offMs)}${cost}; see \`dikast contest outage\``, ...absences];
-}
-
 /** Answers every outage that is open. @throws ApiError */
 export async function answerOutages(node: ServiceNode, answer: OutageAnswer): Promise<void> {
   // Two presses at once must not give the time twice.
@@ -126,6 +98,14 @@ async function giveTimeBack(node: ServiceNode, report: OutageReport): Promise<vo
   assertOnline(node);
   if (report.teams.every(({ lostMs }) => lostMs === 0))
     throw new ApiError("DIKAST_NOT_FOUND", "there is no lost time left to give back");
+  if (canGiveBack(node)) {
+    for (const claim of claimsOfOutages(node, report)) {
+      // An earlier claim may have used up the team's last attempt.
+      const isValid = validateAdminCommand(startedContest(node.state).ledger, claim, node.state.now) === undefined;
+      if (isValid) await sendToLog(node, orderOf(claim));
+    }
+    await sendToLog(node, orderOf({ type: "notice", problem: null, text: TIME_GIVEN_BACK }));
+  }
   const state = node.stateNow?.() ?? node.state;
   const { ledger } = startedContest(state);
   const mayExtend = validateAdminCommand(ledger, { type: "extend", byMs: 1 }, state.now) !== "final-tests-begun";
@@ -135,55 +115,22 @@ async function giveTimeBack(node: ServiceNode, report: OutageReport): Promise<vo
     await sendToLog(node, orderOf({ type: "extra-time", node: team, extraMs, reason: REASON }));
 }
 
-/** The hidden tests rule out an extension, so they wait while an outage is unanswered. */
-export function holdsFinalTests(node: ServiceNode, report = outageReportAt(node)): boolean {
-  const unanswered = report?.outages.filter(({ answer }) => answer === undefined) ?? [];
-  if (report === null || unanswered.length === 0) return false;
-  const backAt = Math.max(...unanswered.map(({ until }) => until));
-  if (Number(node.organizing.desk.get(RELEASED_KEY)?.value ?? 0) >= backAt) return false;
-  if (report.teams.some(({ absence }) => absence !== undefined)) return true;
-  const { now, manifest } = node.stateNow?.() ?? node.state;
-  return now < backAt + Math.min(ANSWER_MS, manifest?.sessionMs ?? ANSWER_MS);
+export function canGiveBack({ state }: ServiceNode): boolean {
+  const { ledger } = startedContest(state);
+  return ledger.administration.finalized === null && allowsExtraTime(ledger);
 }
 
-/** Whether the contest is over, its final tests have yet to begin, and no outage holds them. */
-export function areFinalTestsFree(node: ServiceNode): boolean {
-  const { live, now } = node.stateNow?.() ?? node.state;
-  if (live === null || !node.organizing.isOrganizer) return false;
-  const { ledger } = live;
-  if (ledger.secrecy.finalRuns.size > 0 || !isOverForAll(ledger.administration.timeline, now)) return false;
-  return problemsWithPretests(ledger).length > 0 && !holdsFinalTests(node);
+/** The commands that count what was signed in time, and missed the end only because the host was off. */
+export function claimsOfOutages(node: ServiceNode, { outages, teams }: OutageReport): readonly Acceptance[] {
+  const losers = new Set(teams.flatMap(({ team, lostMs }) => (lostMs > 0 ? [team] : [])));
+  const isInOutage = (at: number): boolean =>
+    outages.some(({ from, until, answer }) => answer === undefined && from - DELIVERY_MS <= at && at <= until);
+  return openClaims(node, startedContest(node.state).ledger)
+    .filter(({ submission, at }) => submission.practice && losers.has(submission.submitter) && isInOutage(at))
+    .map((claim) => acceptanceOf(claim, REASON));
 }
 
-/**
- * A script cannot answer a question. If it ends or finalizes the contest, the tests run, and the warnings stay.
- * Without the outage they would have run by now, so a finalization waits for them instead of failing.
- * @throws the signal's reason
- */
-export async function releaseFinalTests(
-  { node, signal }: { readonly node: ServiceNode; readonly signal: AbortSignal },
-  command: AdminCommand,
-): Promise<void> {
-  if (!asksForResults(node, command) || !holdsFinalTests(node)) return;
-  await node.organizing.desk.write(RELEASED_KEY, String(lastOutageEnd(node)), "");
-  if (command.type !== "finalize") return;
-  for (let waitedMs = 0; waitedMs < FINAL_TESTS_MS_MAX && awaitsFinalTests(node); waitedMs += POLL_MS) {
-    await sleep(POLL_MS);
-    signal.throwIfAborted();
-  }
-}
-
-function asksForResults(node: ServiceNode, command: AdminCommand): boolean {
-  // A finalization before the end is refused, and must change nothing.
-  if (command.type === "finalize") return isOverNow(node);
-  return command.type === "end" || (command.type === "extend" && command.byMs < 0);
-}
-
-function isOverNow(node: ServiceNode): boolean {
+export function isOverNow(node: ServiceNode): boolean {
   const { live, now } = node.stateNow?.() ?? node.state;
   return live !== null && isOverForAll(live.ledger.administration.timeline, now);
-}
-
-function awaitsFinalTests({ state }: ServiceNode): boolean {
-  return !state.guard.withholdsFinalTests && problemsWithPretests(startedContest(state).ledger).length > 0;
 }

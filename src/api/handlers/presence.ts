@@ -1,7 +1,8 @@
 /** Which guests are at this host now, and which browsers they have used. The latter is on the organizers' desk. */
-import type { NodeId } from "../../../protocol/model/index.ts";
+import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
 import { hostsOf, type Visit } from "../../classroom/rules/outages/index.ts";
 import type { ServiceNode } from "./node-info.ts";
+import { isOverFor } from "../../../protocol/contest/index.ts";
 
 export const VISITS_PREFIX = "visits/";
 /** An open page asks its host for something more often than this. */
@@ -11,8 +12,15 @@ const DEVICES_MAX = 8;
 const FORMER_HOSTS_MAX = 2;
 /** A client that changes its device id with every request, or keeps leaving, must not keep the disk busy. */
 const WRITE_INTERVAL_MS = 1_000;
+const DEVICE_CHARACTERS = 32;
 
+const lastLeft = new WeakMap<object, Map<NodeId, number>>();
 const lastSeen = new WeakMap<object, Map<NodeId, number>>();
+
+/** What stands for a browser in sessions and visits. Empty if the client has named no device. */
+export function deviceIdOf(contest: string, device: string): string {
+  return device && hashOfText(`${contest}/${device}`).slice(0, DEVICE_CHARACTERS);
+}
 
 /** Only registered guests may be noted, which bounds the list. */
 export function noteSeen(node: object, guest: NodeId): void {
@@ -76,10 +84,27 @@ async function recordGuest(node: ServiceNode, team: NodeId, device: string): Pro
   await recordVisit(node, team, device).catch(() => undefined);
 }
 
+function isLeavingAgain(node: ServiceNode, team: NodeId): boolean {
+  const times = lastLeft.get(node) ?? new Map<NodeId, number>();
+  const { now } = node.stateNow?.() ?? node.state;
+  if (Math.abs(now - (times.get(team) ?? 0)) < WRITE_INTERVAL_MS) return true;
+  lastLeft.set(node, times.set(team, now));
+  return false;
+}
+
+/** No one waits for these teams' browsers any longer. One that reports again is awaited again. */
+export async function writeOffVisits(node: ServiceNode, teams: readonly NodeId[]): Promise<void> {
+  const entries = teams.flatMap((team) => {
+    const visits = visitsOf(node, team).map((visit) => ({ ...visit, hasLeft: true }));
+    return visits.length === 0 ? [] : [[VISITS_PREFIX + team, JSON.stringify(visits)] as const];
+  });
+  await node.organizing.desk.writeAll(new Map(entries), "");
+}
+
 /** Replaces the visit of the same device. It never rejects. */
 export async function amendVisit(node: ServiceNode, team: NodeId, visit: Visit): Promise<void> {
   if (!node.organizing.isOrganizer || node.isReadOnly === true) return;
-  if (visit.hasLeft === true && visit.doneAt === undefined && wasJustWritten(node, team)) return;
+  if (visit.hasLeft === true && isLeavingAgain(node, team)) return;
   const visits = visitsOf(node, team).map((each) => (each.device === visit.device ? visit : each));
   await node.organizing.desk.write(VISITS_PREFIX + team, JSON.stringify(visits), "").catch(() => undefined);
 }
@@ -94,11 +119,16 @@ export async function recordVisit(node: ServiceNode, team: NodeId, device: strin
           .filter((host) => host !== node.id)
           .slice(-FORMER_HOSTS_MAX);
   const at = (node.stateNow?.() ?? node.state).now;
+  const timeline = node.state.live?.ledger.administration.timeline;
+  const isLatecomer = earlier === undefined && timeline !== undefined && isOverFor(timeline, team, at);
+  const doneAt = isLatecomer ? at : earlier?.doneAt;
   const visit: Visit = {
     device,
     host: node.id,
     at,
     ...(formerHosts.length > 0 && { formerHosts }),
+    // A browser that first comes after its end, to read the results, holds nothing from before it.
+    ...(doneAt !== undefined && { doneAt }),
     ...(hasLeft && { hasLeft }),
   };
   const visits = [...visitsOf(node, team).filter((each) => each.device !== device), visit].slice(-DEVICES_MAX);

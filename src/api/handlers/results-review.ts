@@ -7,35 +7,26 @@ import {
   type ResultsReview,
   type ReviewedSubmission,
   reviewOf,
-  standingDoubts,
 } from "../../../sessions/index.ts";
-import { endOf, type ResultNotes, resultNoteLines, withOvertime } from "../../../protocol/contest/index.ts";
-import { claimsSinceFinalizing, unacceptedClaims } from "../../../protocol/ledger/administration/caveats.ts";
+import { endOf, type ResultNotes, withOvertime } from "../../../protocol/contest/index.ts";
+import { claimsSinceFinalizing } from "../../../protocol/ledger/administration/caveats.ts";
 import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
 import { timeToAccept } from "../../../protocol/ledger/attestation.ts";
 import { displayNameOf, teamOf } from "../../../protocol/ledger/clusters/history.ts";
 import { hasLateFacts } from "../../../protocol/ledger/facts/finalizing.ts";
 import { resultNotesOf } from "../../../protocol/ledger/facts/notes.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
-import { doubtText } from "../../../protocol/model/doubts.ts";
 import { isHiddenFreeze } from "../../../protocol/model/hidden-scoreboard.ts";
 import { counted, supports } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
-import { namedDoubts } from "./guarded.ts";
-import { namedAt, type ServiceNode } from "./node-info.ts";
+import type { ServiceNode } from "./node-info.ts";
 import { unheardGuests } from "./unheard-guests.ts";
+import { openItemsAt } from "./open-items/list.ts";
 
 /** A script may finalize in the first moment after the end, before anyone could answer the roll call. */
 const ROLL_CALL_MS = 3000;
 const POLL_MS = 100;
-const NAMES_MAX = 20;
 const LISTED_MAX = 200;
-
-function unheardText({ unheard: { total, items } }: ResultsReview): string {
-  const names = items.slice(0, NAMES_MAX).map(({ displayName }) => displayName);
-  const more = total > names.length ? ` and ${total - names.length} more` : "";
-  return `not heard since before the end: ${names.join(", ")}${more}`;
-}
 
 function isCalling(node: ServiceNode): boolean {
   const { live, now } = node.stateNow?.() ?? node.state;
@@ -80,27 +71,20 @@ export function assertRevisable({ state: { live } }: ServiceNode): void {
   const detail =
     length === 0
       ? "and nothing has arrived that they lack"
-      : `but ${counted(length, "submission has", "submissions have")} arrived with an unconfirmed time before the end; see \`dikast contest state\`, and add --accept-times to include that`;
+      : `but ${counted(length, "submission has", "submissions have")} arrived with an unconfirmed time before the end; see \`dikast decide\`, and add --accept-times to include that`;
   throw new ApiError("DIKAST_FINALIZED", `the results are already final, ${detail}`);
 }
 
-/** What the results that were just finalized may lack or rest on. Each sentence is a line of its own. */
+/** What the results that were just finalized may lack. Each sentence is a line of its own. */
 export async function finalizationWarnings(node: ServiceNode): Promise<readonly string[]> {
   for (let waitedMs = 0; waitedMs < ROLL_CALL_MS && isCalling(node); waitedMs += POLL_MS) await sleep(POLL_MS);
-  const { state } = node;
-  const review = namedAt(node, reviewAt(node));
-  if (review === null || state.live === null) return [];
-  const missing = namedDoubts(node, standingDoubts(state, state.live)).map(doubtText);
-  if (review.unheard.total > 0) missing.push(unheardText(review));
-  const notes = namedAt(node, resultNotesOf(state.live.ledger, state.now));
-  const times = resultNoteLines({ ...notes, finalizations: [] });
-  const claims = unacceptedClaims(state.live.ledger).length;
-  const uncounted = `${counted(claims, "submission claims", "submissions claim")} a time before the end that no one confirmed`;
+  const open = await openItemsAt(node);
+  if (open.length === 0) return [];
+  const mayArrive = open.some(({ kind }) => kind === "unheard" || kind === "machines");
   return [
-    ...(claims > 0 ? [`${uncounted}; review with: dikast contest accept-time`] : []),
-    ...missing,
-    ...(missing.length > 0 ? ["if more work arrives, you will be told, and can finalize again"] : []),
-    ...times.map((line) => `${line}; review with: dikast contest times`),
+    ...open.map(({ text }) => text),
+    ...(mayArrive ? ["if more work arrives, you will be told, and can finalize again"] : []),
+    "answer what is still open with: dikast decide",
   ];
 }
 

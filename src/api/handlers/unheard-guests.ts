@@ -2,11 +2,12 @@
  * Which guests' browsers may still hold work from before the end. A page reports right after its end that it has
  * delivered everything, or earlier when it is closed. The organizers' desk keeps that with the browser's visit.
  */
-import { endOf, ownTimeline, withOvertime } from "../../../protocol/contest/index.ts";
+import { endOf, ownTimeline } from "../../../protocol/contest/index.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
-import { type NodeId, supports } from "../../../protocol/model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import type { Visit } from "../../classroom/rules/outages/index.ts";
 import type { ServiceNode } from "./node-info.ts";
+import { outagesAt } from "./outages.ts";
 import { amendVisit, visitsOf } from "./presence.ts";
 
 interface Report {
@@ -25,31 +26,31 @@ function ownEndOf({ administration: { timeline } }: Ledger, team: NodeId): numbe
 export async function noteReport(node: ServiceNode, team: NodeId, device: string, report: Report): Promise<void> {
   const ledger = node.state.live?.ledger;
   const visit = visitsOf(node, team).find((each) => each.device === device);
-  if (ledger === undefined || visit === undefined || !supports(ledger.basis.manifest, "facts")) return;
+  if (ledger === undefined || visit === undefined) return;
   const endsAt = ownEndOf(ledger, team);
-  if ((visit.doneAt ?? 0) >= endsAt) return;
   const { hasUndelivered, heardAt, isLeaving } = report;
   const hasLeft = isLeaving && !hasUndelivered;
   // A host that wakes up finds old requests in its sockets, so the time of arrival would prove nothing.
   const isDone = !hasUndelivered && heardAt >= endsAt;
-  if (isDone) await amendVisit(node, team, { ...visit, doneAt: heardAt });
+  // Whether it has left matters even after it was done, because the contest may be reopened.
+  if (isDone && (visit.doneAt ?? 0) < endsAt) await amendVisit(node, team, { ...visit, doneAt: heardAt, hasLeft });
   else if (hasLeft !== (visit.hasLeft === true)) await amendVisit(node, team, { ...visit, hasLeft });
 }
 
-/** Empty while the contest runs. A guest who has only used contestants' hosts has no visit, and is never listed. */
+/** Only those whose time is over. A guest who has only used contestants' hosts is never listed. */
 export function unheardGuests(node: ServiceNode): readonly NodeId[] {
   const { live, now } = node.stateNow?.() ?? node.state;
   if (live === null) return [];
   const { ledger, basis } = live;
-  const { timeline, disqualified } = ledger.administration;
-  if ((endOf(withOvertime(timeline)) ?? Number.POSITIVE_INFINITY) > now) return [];
+  const writtenOff = outagesAt(node).filter(({ answer }) => answer === "accept");
+  const mayHoldWork = ({ at, host, doneAt = 0, hasLeft }: Visit, endsAt: number): boolean => {
+    if (at < basis.startsAt || doneAt >= endsAt || hasLeft === true) return false;
+    return !writtenOff.some(({ by, until }) => by === host && at < until);
+  };
   return [...ledger.maps.guests.keys()].filter((team) => {
-    const working = visitsOf(node, team).filter(({ at }) => at >= basis.startsAt);
-    return !disqualified.has(team) && mayHoldWork(working, ownEndOf(ledger, team));
+    const endsAt = ownEndOf(ledger, team);
+    if (endsAt > now || ledger.administration.disqualified.has(team)) return false;
+    // A pupil whose laptop lost the network may finish on another one, and leave a submission on the first.
+    return visitsOf(node, team).some((visit) => mayHoldWork(visit, endsAt));
   });
-}
-
-/** Someone who was there at the end on one device has given up the others. */
-function mayHoldWork(visits: readonly Visit[], endsAt: number): boolean {
-  return !visits.some(({ doneAt = 0 }) => doneAt >= endsAt) && visits.some(({ hasLeft }) => hasLeft !== true);
 }

@@ -1,21 +1,12 @@
 /** Handlers for a class: the teacher's choices, grades, individual windows and extra time. */
-import {
-  blockersAt,
-  blockerText,
-  finalTestsOrder,
-  logOf,
-  settlingCommands,
-  confirmationProgress,
-} from "../../../sessions/index.ts";
-import { extraTimeFromNow, isOver } from "../../../protocol/contest/index.ts";
-import { type Caveat, caveatsOf } from "../../../protocol/ledger/administration/caveats.ts";
+import { blockersAt, blockerText, finalTestsOrder, logOf, confirmationProgress } from "../../../sessions/index.ts";
+import { extraTimeFromNow } from "../../../protocol/contest/index.ts";
+import { caveatsOf } from "../../../protocol/ledger/administration/caveats.ts";
 import { hasFallback } from "../../../protocol/ledger/clusters/attendance.ts";
 import { rankedOf } from "../../../protocol/ledger/clusters/history.ts";
 import { DURATION_MS_MAX } from "../../../protocol/model/messages/manifest.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
 import { keptBackupIn, rootOf } from "../../node/config/index.ts";
-import { contestGradesOf, lateWorkWarnings } from "../../classroom/rules/grades/index.ts";
-import { conflictWarnings, outdatedWarnings } from "../handlers/marks.ts";
 import { ApiError } from "../client/errors.ts";
 import { classroomOf, failedTestOf, setFailedTests } from "../handlers/classroom.ts";
 import { awaitImminentEnd, boardWith, judgeWaiting, resultsAt } from "../handlers/grades.ts";
@@ -28,7 +19,8 @@ import type { CLASSROOM_OPERATIONS } from "../operations/classroom.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 import { withMachineNames } from "../handlers/guarded.ts";
-import { outageReportAt, outageWarnings } from "../handlers/outages.ts";
+import { openItemsAt } from "../handlers/open-items/list.ts";
+import { settle } from "../handlers/ordering.ts";
 
 export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> = {
   classroom: async (context) => ({ type: "classroom", ...(await classroomOf(context)) }),
@@ -57,31 +49,8 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
     const blockers = state.live === null ? [] : blockersAt(state, state.live);
     return { type: "blockers", blockers: blockers.map((each) => ({ ...each, text: blockerText(each) })) };
   },
-  settle: async (context, request) => {
-    const { state } = context;
-    if (state.live === null) throw new ApiError("DIKAST_NOT_STARTED", "the contest has not started");
-    const blocker = blockersAt(state, state.live).find(({ type }) => type === request.blocker);
-    if (blocker === undefined)
-      throw new ApiError(
-        "DIKAST_CANNOT_SETTLE",
-        "there is nothing of that kind to settle now; see `dikast contest state`",
-      );
-    if (!blocker.canSettle)
-      throw new ApiError(
-        "DIKAST_CANNOT_SETTLE",
-        `a contest from before dikast 0.5.0 cannot skip this: ${blockerText(blocker)}`,
-      );
-    const decision = { force: request.force, ...(request.despite && { despite: request.despite }) };
-    for (const command of settlingCommands(state, state.live, blocker)) {
-      try {
-        await withMachineNames(context.node, askMachine(context, { ...orderOf(command), ...decision }));
-      } catch (error) {
-        // Once one problem's final tests have begun, the organizer's machines start the others automatically.
-        if (command.type !== "final-tests" || context.signal.aborted || awaitsFinalTests(context, command.problem))
-          throw error;
-      }
-    }
-  },
+  settle: async (context, { blocker, force, despite }) =>
+    await settle(context, blocker, { force, ...(despite && { despite }) }),
   "rejudge-and-apply": async ({ node }, request) => ({
     type: "rejudging-started",
     rejudging: await rejudgeAndApply(node, problemId(node, request.problem)),
@@ -101,27 +70,16 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
   grades: async ({ node, signal }, { judgeHere, platform }) => {
     await awaitImminentEnd(node, signal);
     const local = judgeHere ? await judgeWaiting(node, signal) : undefined;
-    const results = await resultsAt(node);
+    const open = await openItemsAt(node);
+    const results = await resultsAt(node, open);
     const { state } = node;
     const log = logOf(state);
     if (results === null || log === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has not started");
-    const open = caveatsOf(log.ledger, state.now);
     const here = local && boardWith(log.ledger, local);
     const gradedBoard = here?.board ?? results.gradedBoard;
-    const caveats = open.flatMap((each): readonly Caveat[] => {
-      if (each.type !== "unjudged" || here === undefined) return [each];
-      return here.left === 0 ? [] : [{ type: "unjudged", count: here.left }];
-    });
-    const { gradesOf } = await import("../../archive/index.ts");
-    const sheet = await gradesOf({ ...results, gradedBoard }, !isOver(results.rules, state.now), caveats, platform);
-    const warnings = [...outageWarnings(outageReportAt(node)), ...sheet.warnings, ...lateWorkWarnings(results)];
-    const { marks } = results;
-    if (marks === undefined || (marks.conflicts ?? marks.outdated) === undefined) return { ...sheet, warnings };
-    const grades = contestGradesOf(node.contest, results);
-    return {
-      ...sheet,
-      warnings: [...conflictWarnings(grades, marks), ...outdatedWarnings(grades, marks), ...warnings],
-    };
+    const warnings = open.filter(({ kind }) => kind !== "unjudged" || here?.left !== 0).map(({ text }) => text);
+    const { gradeSpreadsheet } = await import("../../archive/index.ts");
+    return await gradeSpreadsheet({ ...results, gradedBoard }, warnings, platform);
   },
   "start-window": async (context) => await askMachine<"started">(context, { type: "start" }),
   "reopen-time": async ({ node, state: { live, now } }, { team, fromNowMs, reason }) => {
@@ -146,10 +104,3 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
     return { type: "team-times", windowMs, teams };
   },
 };
-
-function awaitsFinalTests({ node }: Context, problem: string): boolean {
-  const { state } = node;
-  return blockersAt(state, startedContest(state)).some(
-    ({ type, ids }) => type === "final-tests-due" && ids.includes(problem),
-  );
-}

@@ -14,6 +14,7 @@ import { SUBMISSION_HANDLERS } from "./submissions.ts";
 import { VENUE_HANDLERS } from "./venue.ts";
 import { MARK_HANDLERS } from "./marks.ts";
 import { RESCUE_HANDLERS } from "./rescue.ts";
+import { OPEN_ITEM_HANDLERS } from "./open-items.ts";
 
 export const LIVE_ROUTES: Routes<Context> = implement(OPERATIONS, {
   ...CLASSROOM_HANDLERS,
@@ -21,6 +22,7 @@ export const LIVE_ROUTES: Routes<Context> = implement(OPERATIONS, {
   ...JURY_HANDLERS,
   ...MARK_HANDLERS,
   ...RESCUE_HANDLERS,
+  ...OPEN_ITEM_HANDLERS,
   ...NODE_HANDLERS,
   ...ORGANIZER_HANDLERS,
   ...ROSTER_HANDLERS,

@@ -1,5 +1,5 @@
 /** Handlers for marks and late work. */
-import { gradesAt } from "../handlers/grades.ts";
+import { gradesAt, pointsAt } from "../handlers/grades.ts";
 import { problemId } from "../handlers/machine.ts";
 import { setLateWork, setMark, setWeight } from "../handlers/marks.ts";
 import type { MARK_OPERATIONS } from "../operations/marks.ts";
@@ -12,7 +12,7 @@ export const MARK_HANDLERS: Handlers<typeof MARK_OPERATIONS, Context> = {
     return { type: "marks", grades: await gradesAt(node), class: record ? { id: record.id, name: record.name } : null };
   },
   mark: async ({ node }, { problem, ...request }) =>
-    await setMark(node, await gradesAt(node), {
+    await setMark(node, await pointsAt(node), {
       ...request,
       problem: problem === null ? null : problemId(node, problem),
     }),

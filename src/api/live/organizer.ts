@@ -8,7 +8,6 @@ import {
   logOf,
   standingDoubts,
 } from "../../../sessions/index.ts";
-import { withOvertime } from "../../../protocol/contest/index.ts";
 import { rejudgeable } from "../../../protocol/ledger/administration/rejudging.ts";
 import { type NodeId, protocolOf, toHex } from "../../../protocol/model/index.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
@@ -22,18 +21,10 @@ import { type ORGANIZER_OPERATIONS, REASON_LENGTH_MAX } from "../operations/orga
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 import { auditLogOf } from "../handlers/authors.ts";
-import { assertRevisable, claimsAt, finalizationWarnings, reviewAt } from "../handlers/results-review.ts";
-import { namedDoubts, withMachineNames } from "../handlers/guarded.ts";
-import {
-  afterConfirmations,
-  afterMissedRejudgings,
-  despiteStoppedJudge,
-  waitForWarmUp,
-} from "../handlers/finalizing.ts";
-import { awaitImminentEnd } from "../handlers/grades.ts";
+import { claimsAt, reviewAt } from "../handlers/results-review.ts";
+import { namedDoubts } from "../handlers/guarded.ts";
+import { giveOrder } from "../handlers/ordering.ts";
 import { startContest } from "../handlers/starting.ts";
-import { waitForOldTests } from "../handlers/rejudging.ts";
-import { releaseFinalTests } from "../handlers/outages.ts";
 
 function withProblemIds(node: ServiceNode, command: AdminCommand): AdminCommand {
   if (command.type === "rejudge")
@@ -75,26 +66,8 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
       node,
       reason: reason.slice(0, REASON_LENGTH_MAX).toWellFormed(),
     }),
-  order: async (context, { wish: given, force, despite }) => {
-    const { node } = context;
-    const command = withProblemIds(node, given);
-    if (command.type === "rejudge") await waitForOldTests(node, command.selection);
-    if (command.type === "finalize") {
-      assertRevisable(node);
-      await awaitImminentEnd(node, context.signal, withOvertime);
-    }
-    await releaseFinalTests(context, command);
-    await waitForWarmUp(context, command);
-    const ordered = despiteStoppedJudge(node, command, async (attempt) => {
-      const order = { ...orderOf(attempt), force, ...(despite && { despite }) };
-      const send = async () => await askMachine<"ordered">(context, order);
-      return await afterMissedRejudgings(node, attempt, async () => await afterConfirmations(context, send));
-    });
-    const reply: Awaited<typeof ordered> & { warning?: string } = await withMachineNames(node, ordered);
-    const warnings = command.type === "finalize" ? await finalizationWarnings(node) : [];
-    if (warnings.length === 0) return reply;
-    return { ...reply, warning: [reply.warning ?? [], warnings].flat().join("\n") };
-  },
+  order: async (context, { wish, force, despite }) =>
+    await giveOrder(context, withProblemIds(context.node, wish), { force, ...(despite && { despite }) }),
   doubts: ({ node, state }) => {
     const isOpen = state.live?.ledger.administration.finalized === null && node.isReadOnly !== true;
     const doubts = state.live !== null && isOpen ? namedDoubts(node, standingDoubts(state, state.live)) : [];

@@ -4,7 +4,8 @@ import { collectedDraftsOf, judgeDraft } from "../handlers/collected-drafts.ts";
 import { importWork } from "../handlers/delivery.ts";
 import { problemId } from "../handlers/machine.ts";
 import { outdatedMarksAt } from "../handlers/marks.ts";
-import { answerOutages, holdsFinalTests, outageReportAt } from "../handlers/outages.ts";
+import { holdsFinalTests } from "../handlers/open-items/final-tests.ts";
+import { answerOutages, outageReportAt } from "../handlers/outages.ts";
 import type { RESCUE_OPERATIONS } from "../operations/rescue.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
@@ -15,7 +16,7 @@ export const RESCUE_HANDLERS: Handlers<typeof RESCUE_OPERATIONS, Context> = {
     return {
       type: "grade-caveats",
       outage,
-      holdsFinalTests: holdsFinalTests(node, outage),
+      holdsFinalTests: holdsFinalTests(node),
       outdatedMarks: outdatedMarksAt(node).length,
     };
   },

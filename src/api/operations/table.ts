@@ -12,6 +12,7 @@ import { SUBMISSION_OPERATIONS } from "./submissions.ts";
 import { VENUE_OPERATIONS } from "./venue.ts";
 import { MARK_OPERATIONS } from "./marks.ts";
 import { RESCUE_OPERATIONS } from "./rescue.ts";
+import { OPEN_ITEM_OPERATIONS } from "./open-items.ts";
 
 export const OPERATIONS = {
   ...JURY_OPERATIONS,
@@ -26,6 +27,7 @@ export const OPERATIONS = {
   ...CLASSROOM_OPERATIONS,
   ...MARK_OPERATIONS,
   ...RESCUE_OPERATIONS,
+  ...OPEN_ITEM_OPERATIONS,
 };
 
 export type OperationName = keyof typeof OPERATIONS;

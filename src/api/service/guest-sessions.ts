@@ -7,7 +7,6 @@ import {
   decodeMessage,
   GUEST_ENTRY_KIND,
   guestEntry,
-  hashOfText,
   type NodeId,
   type SignedMessage,
   type Verifier,
@@ -16,6 +15,7 @@ import {
 import { ApiError, malformed } from "../client/errors.ts";
 import { isReplacedLogin } from "../handlers/logins.ts";
 import type { ServiceNode } from "../handlers/node-info.ts";
+import { deviceIdOf } from "../handlers/presence.ts";
 
 /** Each tab has a session. The least recently used one is dropped first, and its browser enters again. */
 const SESSIONS_MAX = 10_000;
@@ -24,9 +24,6 @@ const ENTRY_BYTES_MAX = 1_024;
 const LATE_MS_MAX = 60_000;
 /** A guest counts as present for this long after a request. */
 const PRESENT_MS = 120_000;
-
-/** The length of the hash that stands for a device. */
-const DEVICE_CHARACTERS = 32;
 
 interface Session {
   readonly guest: NodeId;
@@ -62,7 +59,7 @@ export class GuestSessions {
     this.#sessions.set(session, {
       guest: message.signer,
       login: body.login?.key,
-      device: device && hashOfText(`${this.#contest}/${device}`).slice(0, DEVICE_CHARACTERS),
+      device: deviceIdOf(this.#contest, device),
       usedMs: performance.now(),
     });
     const [oldest] = this.#sessions.keys();

@@ -69,6 +69,8 @@ export interface OwnGrade {
   readonly possible: number | null;
   readonly isLate: boolean;
   readonly isExcused: boolean;
+  /** Each problem's share of `points` and `possible`, with its weight. A host before 0.8.0 does not say. */
+  readonly rows?: readonly { readonly problem: string; readonly points: number; readonly possible: number | null }[];
   /** The problems whose points are not the scoreboard's, with the reason. */
   readonly adjusted?: readonly {
     readonly problem: string;

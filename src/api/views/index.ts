@@ -9,3 +9,4 @@ export type * from "./roster.ts";
 export type * from "./classes.ts";
 export * from "./devices.ts";
 export type * from "./resources.ts";
+export * from "./open-items.ts";

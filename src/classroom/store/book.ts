@@ -24,10 +24,12 @@ import {
 export interface SavedGrades extends ContestGrades {
   /** Null before the start, and during a pause. */
   readonly endsAt: number | null;
+  /** The time of the last block that they include. */
+  readonly logAt?: number;
   readonly marks: Marks;
   /** Why the grades may still change, apart from the time that is left. */
   readonly warnings: readonly string[];
-  /** The warnings about an open outage. They are kept apart too, because an archive does not know who was there. */
+  /** The warnings that an archive's log does not show, such as who has not been heard. */
   readonly outage?: readonly string[];
 }
 

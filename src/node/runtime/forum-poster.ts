@@ -10,7 +10,13 @@ import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { boardOf } from "../../../sessions/index.ts";
 import { formatInvite, type Invite, membershipIn, rootOf } from "../config/index.ts";
 import type { LwwMap } from "../desk/index.ts";
-import { type Details, type Posting, RESULT_ROWS_MAX, WEB_ADDRESS } from "../directory/details.ts";
+import {
+  DESCRIPTION_CHARACTERS_MAX,
+  type Details,
+  type Posting,
+  RESULT_ROWS_MAX,
+  WEB_ADDRESS,
+} from "../directory/details.ts";
 import { type DirectoryEntry, type EntrySource, signEntry } from "../directory/entry.ts";
 import { fastVerifier } from "../identity/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
@@ -63,6 +69,7 @@ export class ForumPoster {
   #posted: { readonly content: string; readonly registered: number; readonly atMs: number } | undefined;
   #failed: { readonly reason: string; readonly count: number; readonly retryAtMs: number } | undefined;
   #signedAt = 0;
+  #openItems = 0;
   #adoption: Promise<void> | undefined;
 
   constructor(options: ForumPosterOptions) {
@@ -127,6 +134,11 @@ export class ForumPoster {
     await this.#lock.withLock(() => ([this.#posted, this.#failed] = [undefined, undefined]));
     await this.#post(POST_TIMEOUT_MS);
     return this.status();
+  }
+
+  /** Open items do not keep the results from being posted, but the entry says that they may change. */
+  noteOpenItems(count: number): void {
+    this.#openItems = count;
   }
 
   /** The contest's entry as of now, or the reason why this machine cannot sign one. */
@@ -194,7 +206,7 @@ export class ForumPoster {
       opening: this.#options.desk.get(OPENING_KEY)?.value ?? undefined,
       authorities: machine.seats()?.chain ?? [],
       details: {
-        description,
+        description: board !== null && this.#openItems > 0 ? withOpenNote(description) : description,
         organizer,
         durationMs: startsAt === null || endsAt === null ? (durationMs ?? 0) : Math.max(0, endsAt - startsAt),
         registered: board?.rows.length ?? registered(),
@@ -206,6 +218,12 @@ export class ForumPoster {
 }
 
 type Source = Omit<EntrySource, "details"> & { readonly details: Omit<Details, "at"> };
+
+/** It goes into the description, because a forum of an earlier release refuses an entry with a new field. */
+function withOpenNote(description: string): string {
+  const note = "\n\nThese results may still be revised: the organizer has open items to decide.";
+  return (description.slice(0, DESCRIPTION_CHARACTERS_MAX - note.length).toWellFormed() + note).trim();
+}
 
 /** The divisions share the rows, so that a large one does not push the others' winners out. */
 export function resultsOf({ rules, rows, scorePrecision }: Board): Details["results"] {

@@ -55,7 +55,8 @@ const RIGHTS = {
     stop-contest store-for-page submit take-back take-from-library team-sign-in team-sign-out trace try
     undo-class-change upload-end`,
   "owner socket": `connect connections in-charge is-last-judge unofficial-board`,
-  organizer: `answer-outage blockers caveats collected-draft collected-drafts colour-balloon combine-standings
+  organizer: `answer-items open-items preview-answer
+    answer-outage blockers caveats collected-draft collected-drafts colour-balloon combine-standings
     contest-folder copy-hosted decide-held devices dismiss-helper doubts exchange-tests forum function-starter
     generate-answers generate-input grade-caveats grades hand-over held-commands helpers import-roster import-work
     invitation invite-helper judge-draft judges late-work machines mark marks move-team name-desk orders place-team

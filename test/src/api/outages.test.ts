@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { problemsWithPretests } from "../../../protocol/ledger/secrecy/final-tests.ts";
-import { answerOutages, holdsFinalTests, releaseFinalTests } from "../../../src/api/handlers/outages.ts";
+import { holdsFinalTests, releaseFinalTests } from "../../../src/api/handlers/open-items/final-tests.ts";
+import { answerOutages } from "../../../src/api/handlers/outages.ts";
 import { noteDelivered, recordVisit, visitsOf } from "../../../src/api/handlers/presence.ts";
 import { begin } from "../../sim/forks/script.ts";
 import { serviceNode } from "../../support/service-node.ts";

@@ -105,7 +105,9 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     const press = async (name, within = page) => await within.getByRole("button", { name, exact: true }).click();
     await page.goto(laptop.pageOf(w.contest));
     await page.getByRole("link", { name: "Dashboard" }).click();
+    await page.getByText("The final tests are waiting").waitFor();
     await press("Start the final tests");
+    await press("Start the final tests", dialog);
     await dialog.getByText(/“Spare” does not answer.*will end it early/).waitFor();
     assert.equal(await page.getByText("No warnings.").count(), 0);
     await checkView(page, "guard-final-tests");
@@ -119,11 +121,14 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     await page.keyboard.press("Escape");
 
     await spare.start(["sage"]);
-    const held = (text) => page.locator(".caveats li").filter({ hasText: text });
+    const held = (text) => page.locator(".open-items [data-kind]").filter({ hasText: text });
     await held("Everyone has won.").scrollIntoViewIfNeeded();
     await checkView(page, "guard-held");
     await press("Confirm", held("Room 2"));
+    await press("Confirm", dialog);
+    await held("Room 2").waitFor({ state: "detached" });
     await press("Discard", held("Everyone has won."));
+    await press("Discard", dialog);
     await held("removed machine").waitFor({ state: "hidden" });
     const { notices } = await w.read(laptop, "clarifications");
     assert.deepEqual(

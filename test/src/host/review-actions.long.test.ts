@@ -142,17 +142,17 @@ describe("the organizer's review", { concurrency: 2, skip: NO_BROWSER }, () => {
     await until("the contest is online", async () => laptop.known(contest).isRunning);
     await lone.start(["join"]);
     await w.judged(2);
-    assert.match((await laptop.ok("contest", "state")).stdout, /after you finalized.*\n.* Lone +sum\n.*--accept-times/);
+    assert.match((await laptop.ok("decide")).stdout, /submission of Lone .* missed the end[^]*Lone: points 0 → 1/);
     await assert.rejects(command(laptop, "contest", "finalize"), /1 submission has arrived .* add --accept-times/);
     const [before] = await command(laptop, "grades");
-    assert.deepEqual([before.final, /1 delayed submission/.test(before.warnings.join())], [true, true]);
+    assert.deepEqual([before.final, /1 submission of Lone/.test(before.warnings.join())], [true, true]);
 
     const page = await w.page();
-    await page.getByText("Work has arrived that the final results do not include.").waitFor();
+    await page.getByText("1 submission of Lone to problem A").waitFor();
     await page.getByRole("link", { name: "Results", exact: true }).click();
-    await page.getByRole("link", { name: "Lone · Problem A" }).waitFor();
+    await page.getByRole("heading", { name: "could still change these results" }).waitFor();
     await checkView(page, "review-claims");
-    await press(page, "Accept the times and finalize again");
+    await press(page, "Accept the time");
     await until("it is final again", async () => (await w.review()).finalizations.length === 2);
 
     const archive = w.file("final.dikast-archive");
@@ -206,10 +206,11 @@ describe("the organizer's review", { concurrency: 2, skip: NO_BROWSER }, () => {
     await assert.rejects(command(laptop, "contest", "held", "--confirm", "all"), /confirm each by its id/);
 
     const page = await w.page();
-    const extension = page.getByRole("listitem").filter({ hasText: "+10 minutes" });
+    const extension = page.getByRole("listitem").filter({ hasText: "extend +10 min" });
     await extension.getByRole("button", { name: "Keep as it is" }).waitFor();
     await checkView(page, "review-conflict");
     await extension.getByRole("button", { name: "Use the overruled one" }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Use the overruled one" }).click();
     await until("it is in force", async () => (await life()).endsAt === planned + 600_000);
     assert.equal((await command(laptop, "contest", "held", "--discard", "all"))[0].commands.length, 1);
     assert.deepEqual((await w.review()).conflicts, []);
@@ -227,6 +228,7 @@ describe("the organizer's review", { concurrency: 2, skip: NO_BROWSER }, () => {
       };
     }, JSON.stringify(disagreement));
     await page.getByRole("link", { name: "Results", exact: true }).click();
+    await page.getByText("Recorded times").click();
     await press(page, "Correct its clock");
     await page.getByText(/are moved back by 0:00:30/).waitFor();
     await page.getByRole("button", { name: "Undo" }).click();

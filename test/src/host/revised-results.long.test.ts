@@ -89,11 +89,11 @@ describe("revised results", { concurrency: 2, skip: NO_BROWSER }, () => {
     await late.start(["join"]);
     await command(late, "peers", "--connect", `127.0.0.1:${port}`);
     await until("the organizer is told", async () => /"review-needed","reason":"late"/.test(running.stdout()), LONG_MS);
-    assert.match((await spare.ok("contest", "state")).stdout, /do not include this yet:\n.* Late +sum +added/);
+    assert.match((await spare.ok("contest", "state")).stdout, /do not include: 1 submission of Late/);
     assert.deepEqual(await w.solvers(spare), ["Ada"]);
 
     const page = await resultsPage(t, spare, contest);
-    await page.getByRole("link", { name: "Late · Problem A" }).first().waitFor();
+    await page.getByText("Late: points 0 → 1").waitFor();
     await checkView(page, "review-late");
     await page.getByRole("button", { name: "Finalize again" }).click();
     await page
@@ -126,8 +126,8 @@ describe("revised results", { concurrency: 2, skip: NO_BROWSER }, () => {
     const outages = async () => (await command(laptop, "contest", "times"))[0].outages;
     const [{ id }] = await until("the outage is logged", async () => (await outages()).length > 0 && (await outages()));
     const named = /machine was asleep or off for a while, so the other machines timed 1 submission/;
+    assert.match((await laptop.ok("decide")).stdout, /vouched-times[^]*Reject these times\n +Ada: points 1 → 0/);
     const { stderr } = await w.finalize(laptop);
-    assert.match(stderr, named);
     assert.doesNotMatch(stderr, /not heard/);
     assert.deepEqual(await w.solvers(laptop), ["Ada"]);
     assert.match((await ada.ok("board")).stdout, named);
@@ -137,6 +137,7 @@ describe("revised results", { concurrency: 2, skip: NO_BROWSER }, () => {
     assert.match(await readFile(html, "utf8"), /These results are final.*other machines timed 1 submission/s);
 
     const page = await resultsPage(t, laptop, contest);
+    await page.getByText("Recorded times").click();
     await page.getByRole("button", { name: "Reject these times" }).waitFor();
     await checkView(page, "review-outage");
     await page.getByRole("link", { name: "Scoreboard" }).first().click();

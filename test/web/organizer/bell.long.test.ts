@@ -62,9 +62,10 @@ test("an exam's host fails around the end: no grade looks settled while work may
 
       // A suspended host finds the closed tab's request in its socket, but cannot know that nothing else was left.
       const missing = /work may be missing.*\bcloses\b/;
+      await reach(1);
       assert.match((await until("it answers", async () => await ask("grades", {}))).warnings.join("\n"), missing);
       const page = await teacherAt(exam, "/results");
-      await page.locator(".outage").getByText("closes", { exact: true }).waitFor();
+      await page.locator("[data-kind=unheard]").getByText("closes").waitFor();
       assert.equal(await page.getByText(SETTLED).count(), 0);
       await look(page, "outage");
       assert.match((await home("grade-book", { classes: [] })).warnings.join("\n"), missing);
@@ -79,15 +80,15 @@ test("an exam's host fails around the end: no grade looks settled while work may
         const pressedAt = Date.now();
         await press(page, "Give the time back");
         await press(page.getByRole("dialog"), "Give the time back");
-        await page.getByText("The lost time has been given back.").waitFor();
+        await page.locator("[data-kind=lost-time]").waitFor({ state: "detached" });
         assert.ok((await ask("life")).life.endsAt >= Math.max(endsAt, pressedAt) + outage.teams[0].lostMs - 1_000);
         await assert.rejects(ask("answer-outage", { answer: "give-back" }), /no lost time left/);
-        // The pupil opens the same browser again, and the warning goes away.
+        // The pupil opens the same browser again.
         const again = await closes.context().newPage();
         await again.goto(waits.url());
-        await page.locator(".outage").waitFor({ state: "detached" });
-        assert.equal((await ask("jury-submissions", { team: "closes" })).total, 1);
+        await until("it has delivered", async () => (await ask("jury-submissions", { team: "closes" })).total === 1);
         await until("the exam is over", async () => (await ask("status")).status.phase === "ended");
+        await until("everyone is heard", async () => !missing.test((await ask("grades", {})).warnings.join()));
       } else {
         await reach(Math.max(15, moment.until) + 4);
         const pending = async () => (await ask("status")).status.secrecy.pretests;

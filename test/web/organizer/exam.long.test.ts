@@ -113,7 +113,7 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
 
   await visit("/results");
   await page.getByRole("row", { name: "ben" }).getByText("submitted").waitFor();
-  await page.getByText("A later sitting is still running").waitFor();
+  await page.getByText("Extra time is still running for ben").waitFor();
   assert.equal(await page.getByRole("button", { name: /End now|Change end time/ }).count(), 0);
   await look(page, "grades");
   await press(page, "Weights");

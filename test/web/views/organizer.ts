@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openDashboard } from "../../../scripts/screenshots/dashboard.ts";
 import { spreadsheetOf } from "../../../src/archive/spreadsheet.ts";
-import { SETTLED_TYPES } from "../../../protocol/model/blocker-types.ts";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { hashOf } from "../contest.ts";
@@ -53,18 +52,19 @@ test("page: dashboard: announcements render Markdown, and an error toast goes aw
   await page.locator(".toast").waitFor({ state: "detached", timeout: 2_000 });
 });
 
-test("page: grades: unjudged and disputed submissions have a button that settles them", {
+test("page: results: open items can be reviewed and answered, and then the results can be finalized", {
   skip: NO_BROWSER,
 }, async (t) => {
-  let submissions = [];
-  const caveats = [
-    { type: "unjudged", count: 2 },
-    { type: "disputes", count: 1 },
+  const decline = { label: "Close without a hearing", text: "The verdicts stand." };
+  let items = [
+    { id: "1", kind: "unjudged", text: "2 submissions have no verdict yet: Ada", teams: [], isWaiting: true },
+    { id: "2", kind: "disputes", text: "1 verdict is disputed: Ben", teams: [], isWaiting: true, decline },
   ];
   const stage = await openDashboard({
-    caveats: () => ({ type: "caveats", caveats }),
-    "jury-submissions": () => ({ type: "jury-submissions", total: 0, submissions }),
-    order: { type: "ordered", id: hashOf(1) },
+    "open-items": () => ({ type: "open-items", items, canFinalize: items.length === 0 }),
+    "preview-answer": { type: "preview", changes: [], more: 0, needsJudging: false },
+    "answer-items": { type: "done" },
+    "jury-submissions": () => ({ type: "jury-submissions", total: 0, submissions: [] }),
     grades: async () => await spreadsheetOf("grades", [["Name"]], []),
   });
   t.after(async () => await leave(stage));
@@ -72,11 +72,12 @@ test("page: grades: unjudged and disputed submissions have a button that settles
   const page = await (await newContext()).newPage();
   await page.goto(stage.address);
   await page.getByRole("link", { name: "Results" }).click();
-  await page.locator(".caveats li", { hasText: "dispute" }).getByRole("link", { name: "Review" }).click();
+  await page.getByText("2 open items").waitFor();
+  await page.locator(".open-items li", { hasText: "dispute" }).getByRole("link", { name: "Review" }).click();
   await eventually("the list is filtered", () => asked("jury-submissions").at(-1)?.request.verdict === "disputed");
 
   await page.goBack();
-  await checkView(page, "caveats");
+  await checkView(page, "open-items");
   const isCut = await page.locator(".brand > span").evaluate((name) => name.scrollWidth > name.clientWidth);
   assert.ok(!isCut, "the contest's name fits beside the organizer's links");
   const download = page.waitForEvent("download");
@@ -84,42 +85,15 @@ test("page: grades: unjudged and disputed submissions have a button that settles
   assert.equal((await download).suggestedFilename(), "grades.xlsx");
   assert.deepEqual(asked("grades")[0].request, { judgeHere: true });
 
-  submissions = [{ submission: hashOf(7), problem: "p0", verdict: "WA", scoreMicros: 0 }];
-  await page.getByRole("button", { name: "Keep the verdict" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: "Keep the verdict" }).click();
-  await eventually("it is overridden with itself", () => asked("order").length === 1);
-  assert.partialDeepStrictEqual(asked("order")[0].request.wish, {
-    type: "override",
-    submission: hashOf(7),
-    verdict: "WA",
-  });
-});
-
-test("page: results: everything that blocks finalizing has a button that settles it", {
-  skip: NO_BROWSER,
-}, async (t) => {
-  const ids = [hashOf(1), hashOf(2)];
-  let blockers = SETTLED_TYPES.slice(2).map((type) => ({ type, ids, canSettle: true }));
-  const stage = await openDashboard({ blockers: () => ({ type: "blockers", blockers }), settle: { type: "done" } });
-  t.after(async () => await leave(stage));
-  const page = await (await newContext()).newPage();
-  await page.goto(stage.address);
-  await page.getByRole("link", { name: "Results" }).click();
-  await page
-    .locator(".blockers")
-    .getByRole("button")
-    .nth(blockers.length - 1)
-    .waitFor();
-  await checkView(page, "blockers");
   const finalize = page.getByRole("button", { name: "Finalize results" });
   assert.equal(await finalize.isEnabled(), false);
 
   await page.getByRole("button", { name: "Close without a hearing" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Close without a hearing" }).click();
-  const sent = () => stage.asked.find(({ operation }) => operation === "settle")?.request;
+  const sent = () => stage.asked.find(({ operation }) => operation === "answer-items")?.request;
   await eventually("the command is sent", () => sent() !== undefined);
-  assert.deepEqual(sent(), { blocker: "disputes" });
-  blockers = [];
-  stage.emit({ type: "changed", what: ["blockers"] });
+  assert.deepEqual(sent(), { ids: ["2"], answer: "decline" });
+  items = [];
+  stage.emit({ type: "changed", what: ["open-items"] });
   await eventually("it can be finalized", async () => await finalize.isEnabled());
 });

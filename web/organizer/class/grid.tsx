@@ -19,7 +19,7 @@ import { t } from "../../texts/index.ts";
 import { Warnings } from "../dashboard/overview.tsx";
 import { OpenQuestions } from "../dashboard/question-card.tsx";
 import { machines, openQuestions, submissions } from "../dashboard/state.ts";
-import { CaveatList, caveats } from "../end/caveats.tsx";
+import { OpenItems, openItems } from "../end/open-items.tsx";
 import { ExtraTimeButton } from "../jury/extra-time.tsx";
 import { juryPath, problemPath, teamPath } from "../jury/paths.ts";
 import { teams } from "../roster/state.ts";
@@ -30,7 +30,6 @@ import { remarkOn } from "./marks.tsx";
 import { PupilActions } from "./pupil-actions.tsx";
 import { rules as contestRules } from "../../state/rules.ts";
 import { rescueTexts } from "../../texts/en/organizer/rescue.ts";
-import { GradeCaveats, gradeCaveats } from "./outage.tsx";
 
 const times = resource("team-times", {});
 const marks = resource("marks", {});
@@ -116,9 +115,8 @@ export function ClassGrid() {
   return (
     <div class="class-view">
       <AddressWarning />
-      <GradeCaveats />
+      <OpenItems onDashboard />
       <Warnings />
-      <CaveatList shown={(caveats.value ?? []).filter(({ type }) => !["running", "unjudged"].includes(type))} />
       {openQuestions.value.length > 0 && (
         <section>
           <h2>{dashboardTexts().questions.waiting}</h2>
@@ -204,8 +202,8 @@ function Grid({ all }: { readonly all: readonly Pupil[] }) {
 }
 
 function absence(pupil: NodeId, cells: readonly Cell[]): string {
-  const { absence: kind } = gradeCaveats.value?.outage?.teams.find(({ team }) => team === pupil) ?? {};
-  if (kind === "not-back") return rescueTexts().notBack;
+  if (openItems.value?.some(({ kind, teams: named }) => kind === "unheard" && named.includes(pupil)))
+    return rescueTexts().unheard;
   const hasStarted =
     times.value?.windowMs != null && times.value.teams.some((each) => each.team === pupil && each.startedAt);
   const wasHere = hasStarted || presence.value?.seen.includes(pupil) || cells.some(({ made }) => made.length > 0);

@@ -16,7 +16,7 @@ import { urlAt } from "../../base.ts";
 import { call, type ReplyOf } from "../../node.ts";
 import { points } from "../../parts/quantity.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
-import { Notes, Pending } from "../classes/parts.tsx";
+import { Pending } from "../classes/parts.tsx";
 import { classPath } from "../classes/state.ts";
 import { FormDialog } from "../jury/form-dialog.tsx";
 import { useReply } from "../jury/reply.ts";
@@ -70,8 +70,6 @@ export function MarksTable() {
   const close = (): void => setChosen(null);
   return (
     <div class="class-view classes-marks">
-      {marks.conflicts !== undefined && <Notes notes={value.grades.warnings} />}
-      {drafts.length > 0 && <p class="message tone-pending">{rescueTexts().drafts(drafts.length)}</p>}
       <div class="classes-bar">
         <span>{words.lateRule(marks.lateDeduction)}</span>
         <button type="button" class="button" onClick={() => setChosen("late-work")}>

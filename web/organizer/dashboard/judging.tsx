@@ -1,4 +1,4 @@
-/** Lists delayed submissions and judging errors, and replaces a problem's tests. */
+/** Lists judging errors, and replaces a problem's tests. */
 import { useEffect, useState } from "preact/hooks";
 import type { AdministrationView } from "../../../sessions/index.ts";
 import { call } from "../../node.ts";
@@ -10,13 +10,12 @@ import { hasLobby, labelOf, life, problems, status } from "../../state/contest.t
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { roundTexts } from "../../texts/en/organizer/round.ts";
 import { t } from "../../texts/index.ts";
-import { CaveatList, decisions } from "../end/caveats.tsx";
+import { OpenItems } from "../end/open-items.tsx";
 import { form } from "../setup/editor/form.ts";
 import { RunningTests } from "../setup/running-tests.tsx";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
-import { DelayedSubmissions } from "./delayed.tsx";
 import { ordersReply, organizerName } from "./state.ts";
 import { Merges } from "./merges.tsx";
 import { useUnsavedProblem } from "../setup/editor/unsaved.ts";
@@ -33,9 +32,8 @@ export function JudgingTab() {
     <div class="dashboard-columns">
       <section>
         <Merges />
-        <CaveatList shown={decisions.value} />
+        <OpenItems onDashboard except="judge-errors" />
         <RunningTests />
-        <DelayedSubmissions />
         <Corrections />
         <div class="dashboard-bar">
           <h2>{words.deadLetters}</h2>

@@ -9,39 +9,25 @@ import { duration } from "../../parts/time.tsx";
 import type { Tone } from "../../parts/verdict.tsx";
 import { life, nodeInfo, status } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
-import { CaveatList, decisions } from "../end/caveats.tsx";
+import { notableItems, OpenItems } from "../end/open-items.tsx";
 import { AddressWarning, presence, useGuests } from "../setup/guest-address.tsx";
 import type { Warning } from "./warnings.ts";
 import { LatestSubmissions, Progress } from "./activity.tsx";
 import { OpenQuestions } from "./question-card.tsx";
-import {
-  deadLetters,
-  delayed,
-  machines,
-  nodes,
-  warnings,
-  openQuestions,
-  waitingBalloons,
-  waitingPrints,
-} from "./state.ts";
+import { machines, nodes, warnings, openQuestions, waitingBalloons, waitingPrints } from "./state.ts";
 import { LastSage } from "./last-sage.tsx";
 import { Standbys } from "./standbys.tsx";
 import { attendance } from "./start.tsx";
 import { TeamTimes } from "./team-times.tsx";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
-import { mergeTexts } from "../../texts/en/organizer/merges.ts";
-import { UnheardResume } from "./unheard-resume.tsx";
 import { BackupState } from "../../parts/backup-state.tsx";
 import { usePolled } from "../../parts/polled.ts";
 import { resource } from "../../resource.ts";
-import { GuardWarning, hasGuardWarning } from "./guard.tsx";
 import { confirmations } from "../end/confirmations.tsx";
-import { hasReviewWarning, ReviewWarnings } from "../end/review.tsx";
 import { confirmationTexts } from "../../texts/en/organizer/confirmations.ts";
 import { FailedCommands } from "./failed-commands.tsx";
 import { isClass } from "../../state/classroom.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
-import { GradeCaveats, gradeCaveats } from "../class/outage.tsx";
 
 const backupReply = resource("kept-backup", {});
 
@@ -52,6 +38,7 @@ export function OverviewTab() {
   return (
     <div class="dashboard-columns">
       <section>
+        {!isBefore && <OpenItems onDashboard />}
         {isBefore ? <Registered /> : <Waiting />}
         {isBefore && !isClass.value && <LastSage />}
         {openQuestions.value.length > 0 && (
@@ -67,19 +54,10 @@ export function OverviewTab() {
         <Facts />
         <h2>{words.warnings}</h2>
         <AddressWarning />
-        {!isBefore && <GradeCaveats />}
-        <CaveatList shown={decisions.value} />
-        <UnheardResume />
         <FailedCommands />
-        <GuardWarning />
-        <ReviewWarnings />
         <Warnings />
-        {warnings.value.length + decisions.value.length === 0 &&
-          gradeCaveats.value?.outage == null &&
-          life.value?.unheardResume === undefined &&
+        {warnings.value.length + notableItems.value.length === 0 &&
           life.value?.failedCommands === undefined &&
-          !hasGuardWarning() &&
-          !hasReviewWarning() &&
           backupReply.value?.kept?.fault == null && (
             <p class="message tone-good">
               <Icon name="check" />
@@ -116,19 +94,14 @@ export function Warnings() {
 function Waiting() {
   const words = dashboardTexts().now;
   const isWrong = warnings.value.some((each) => toneOf(each) === "bad");
-  const merges = status.value?.final === true ? [] : (life.value?.merges ?? []);
-  const findings = merges.reduce((sum, { decisions }) => sum + decisions, 0);
   // After the end, the page of the results lists them.
   const corrected = status.value?.phase === "ended" ? 0 : (confirmations.value?.corrected ?? 0);
   const waiting = [
     { count: waitingBalloons.value.length, text: words.balloons, href: "/dashboard/balloons" },
     { count: waitingPrints.value.length, text: words.prints, href: "/dashboard/printing" },
-    { count: deadLetters.value.length, text: words.deadLetters, href: "/dashboard/judging" },
-    { count: findings, text: mergeTexts().count, href: "/dashboard/judging" },
     { count: corrected, text: confirmationTexts().toReview, href: "/dashboard/judging" },
-    { count: delayed.value.length, text: outageTexts().delayedCount, href: "/dashboard/judging" },
-    { count: life.value?.unfinished.rejudgings ?? 0, text: words.rejudgings, href: "/rejudging" },
   ].filter(({ count }) => count > 0);
+  if (waiting.length === 0 && notableItems.value.length > 0 && status.value?.phase !== "ended") return null;
   if (waiting.length === 0 && openQuestions.value.length === 0)
     return (
       <div class="card padded dashboard-bar dashboard-idle">

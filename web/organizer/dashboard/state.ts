@@ -92,7 +92,6 @@ export const waitingBalloons = computed(() =>
     : [],
 );
 export const waitingPrints = computed(() => (printsReply.value?.prints ?? []).filter(({ isPrinted }) => !isPrinted));
-export const delayed = computed(() => (status.value?.final === true ? [] : (life.value?.delayed ?? [])));
 export const deadLetters = computed(() => life.value?.deadLetters.filter(({ practice }) => !practice) ?? []);
 
 /** All submissions that count for the scoreboard. */

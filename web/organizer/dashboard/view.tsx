@@ -9,15 +9,7 @@ import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { ClockControls } from "./clock-controls.tsx";
 import { OverviewTab } from "./overview.tsx";
-import {
-  deadLetters,
-  delayed,
-  devicesReply,
-  unanswered,
-  useMachines,
-  waitingBalloons,
-  waitingPrints,
-} from "./state.ts";
+import { deadLetters, devicesReply, unanswered, useMachines, waitingBalloons, waitingPrints } from "./state.ts";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
 import { contestNow } from "../../state/contest.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
@@ -87,7 +79,7 @@ function countOf(tab: Tab): number {
     );
   if (tab === "balloons") return waitingBalloons.value.length;
   if (tab === "printing" || tab === "more") return waitingPrints.value.length;
-  return tab === "judging" ? deadLetters.value.length + delayed.value.length : 0;
+  return tab === "judging" ? deadLetters.value.length : 0;
 }
 
 /** A class has one list of people, which is on the home page. */

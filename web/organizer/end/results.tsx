@@ -15,30 +15,32 @@ import { order } from "../commands.ts";
 import { Unfreeze } from "../dashboard/clock-controls.tsx";
 import { NextContest } from "../setup/copy.tsx";
 import { Grades } from "../setup/grades.tsx";
-import { BlockerList, blockers } from "./blockers.tsx";
 import { type Overruling, overruling } from "../../../protocol/model/doubts.ts";
-import { caveats } from "./caveats.tsx";
+import { OpenItems, openItems, openReply, Sentences } from "./open-items.tsx";
+import { openTexts } from "../../texts/en/organizer/open-items.ts";
+import { usePolled } from "../../parts/polled.ts";
+import { resource } from "../../resource.ts";
 import { Files } from "./files.tsx";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
-import { doubtsReply, GuardWarning } from "../dashboard/guard.tsx";
 import { doubtsText } from "../doubts.ts";
 import { finalizingPublishes } from "./publishing.ts";
 import { Website } from "./website.tsx";
 import { websiteTexts } from "../../texts/en/organizer/website.ts";
-import { UnheardResume } from "../dashboard/unheard-resume.tsx";
 import { ConfirmationProgress, confirmations } from "./confirmations.tsx";
 import { confirmationTexts } from "../../texts/en/organizer/confirmations.ts";
 import { reviewTexts } from "../../texts/en/organizer/review.ts";
-import { hasLateWork, hasReviewWarning, Review, reviewReply, unheardText } from "./review.tsx";
+import { hasLateWork, reviewReply, TimeRecords } from "./times.tsx";
+
+const doubtsReply = resource("doubts", {});
 
 export function ResultsView() {
   return (
     <div class="sheet">
       <h1>{isClass.value ? t().frame.grades : endTexts().title}</h1>
-      <GuardWarning />
+      <OpenItems />
       <div class="setup setup-after">{life.value !== null && <Grades />}</div>
       {isClass.value ? (
-        <details class="class-folded" {...(hasReviewWarning() && { open: true })}>
+        <details class="class-folded">
           <summary>{gradeTexts().other}</summary>
           <Steps />
         </details>
@@ -60,7 +62,7 @@ function Steps() {
     <ol class="end-steps">
       <Step title={words.steps.finalize} isDone={isFinal && !hasLateWork()}>
         <ConfirmationProgress />
-        <Review />
+        <TimeRecords />
         <Finalize />
       </Step>
       <Step title={words.steps.reveal} isDone={isShown}>
@@ -111,9 +113,11 @@ function Finalize() {
   const [skipConfirmations, setSkipConfirmations] = useState(false);
   const request = useRef<AbortController | null>(null);
   const level = status.value?.secrecy?.level;
-  const left = blockers.value;
-  if (left === null || life.value === null) return null;
-  const doubts = doubtsReply.value?.doubts ?? [];
+  const doubts = usePolled(doubtsReply)?.doubts ?? [];
+  if (openItems.value === null) return null;
+  const canFinalize = openReply.value?.canFinalize === true;
+  // Finalizing settles the first two, and the warning below has the third.
+  const left = openItems.value.filter(({ kind }) => !["late-facts", "vouched-times", "machines"].includes(kind));
   const warning = doubts.length > 0 && (
     <p class={`message ${canRevise ? "tone-slow" : "tone-bad"} end-warning`} role="alert">
       {doubtsText(doubts)} {canRevise ? reviewTexts().canRevise : mergeTexts().losses.finalize}
@@ -136,25 +140,14 @@ function Finalize() {
     }
   };
   const { waiting = 0, stuck = [] } = confirmations.value ?? {};
-  const staysOutdated = caveats.value?.some(({ type }) => type === "replaced-tests" || type === "delayed") === true;
   const consequences = [
     isAgain ? reviewTexts().finalizeAgainMore : canRevise ? reviewTexts().finalizeMore : words.more,
-    unheardText(),
-    staysOutdated ? gradeTexts().finalizeAnyway : "",
     status.value?.isExam === true ? gradeTexts().noLaterSitting : "",
     isAgain ? "" : finalizingPublishes(withholdKeys),
   ];
   return (
     <>
-      <UnheardResume />
-      {left.length === 0 ? (
-        !isAgain && <p>{staysOutdated ? gradeTexts().finalizeAnyway : words.nothing}</p>
-      ) : (
-        <>
-          <p>{words.open}</p>
-          <BlockerList />
-        </>
-      )}
+      {!canFinalize && <p>{openTexts().blocked}</p>}
       {!isAgain && (level === "solvers" || level === "organizers") && (
         <label>
           <input
@@ -165,7 +158,7 @@ function Finalize() {
           {secrecyTexts().withhold}
         </label>
       )}
-      {left.length === 0 && (waiting + stuck.length > 0 || skipConfirmations) && (
+      {canFinalize && (waiting + stuck.length > 0 || skipConfirmations) && (
         <label>
           <input
             type="checkbox"
@@ -177,12 +170,18 @@ function Finalize() {
       )}
       <ActionButton
         class="primary"
-        disabled={left.length > 0}
+        disabled={!canFinalize}
         confirm={{
           title: button,
           text: (
             <>
               {warning}
+              {left.length > 0 && (
+                <div class="message tone-slow end-warning">
+                  <strong>{openTexts().stayOpen}</strong>
+                  <Sentences items={left} />
+                </div>
+              )}
               {consequences.join(" ")}
               {!skipConfirmations && <WaitForConfirmations onLeave={() => request.current?.abort()} />}
             </>

@@ -2,14 +2,14 @@
 import { useState } from "preact/hooks";
 import { Icon } from "../../parts/icon.tsx";
 import { ActionButton } from "../action-button.tsx";
-import { Caveats, saveGrades } from "../end/caveats.tsx";
+import { saveGrades } from "../end/save-grades.ts";
 import { nextTexts } from "../../texts/en/organizer/next.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { call } from "../../node.ts";
 import { PlatformButtons } from "../classes/platforms.tsx";
 import { MarksTable } from "../class/marks.tsx";
 import { isClass } from "../../state/classroom.ts";
-import { ImportWork } from "../class/outage.tsx";
+import { ImportWork } from "../class/import-work.tsx";
 
 export function Grades() {
   const text = nextTexts();
@@ -19,7 +19,6 @@ export function Grades() {
     <section class="card padded setup-section" aria-label={text.grades}>
       <h2>{text.grades}</h2>
       <p class="muted">{text.gradesMore}</p>
-      <Caveats />
       <div class="setup-buttons">
         <ActionButton class="primary" onAction={async () => await saveGrades("xlsx")}>
           <Icon name="download" />

@@ -4,7 +4,7 @@ import { toast } from "../../parts/announce.tsx";
 import { hasLobby } from "../../state/contest.ts";
 import { roundTexts } from "../../texts/en/organizer/round.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
-import { rejudgeAfterChange } from "../end/caveats.tsx";
+import { rejudgeAfterChange } from "../commands.ts";
 
 /** @throws NodeError */
 export async function afterEdit(

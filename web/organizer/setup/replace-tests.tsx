@@ -4,7 +4,7 @@ import type { TestChanges } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { Dialog } from "../../parts/dialog.tsx";
-import { rejudgeAfterChange } from "../end/caveats.tsx";
+import { rejudgeAfterChange } from "../commands.ts";
 import { DropZone, ErrorMessage } from "./drop-zone.tsx";
 import { RejudgeChoice } from "./rejudge-choice.tsx";
 import { messageOf } from "./state.ts";

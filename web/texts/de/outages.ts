@@ -18,16 +18,6 @@ export const outages: Translation<typeof outageTexts> = {
     `Dein Rechner hat ${given} Bewertungszeit beigetragen, deine Einsendungen haben ${used} verbraucht. Bei hoher Last kommt zuerst dran, wer so viel beiträgt wie verbraucht. Auf die Punkte hat das keinen Einfluss.`,
   forkWarning: (blocks) =>
     `Das Log hat sich bei Block ${blocks} verzweigt: Die Rechner der Veranstalter waren getrennt, oder ein Rechner hat zwei Versionen signiert. Prüfe ausgeschlossene Rechner und verzögerte Einsendungen.`,
-  delayed: "Verzögerte Einsendungen",
-  delayedMore:
-    "Diese Teams konnten niemanden erreichen, der die Zeit bestätigt. Die angegebene Zeit stammt von ihrem eigenen Rechner und ist kein Beweis.",
-  claimed: "Angegeben",
-  received: "Empfangen",
-  afterEnd: "nach dem Ende",
-  accept: "Angegebene Zeit anerkennen",
-  acceptMore: (team) =>
-    `Die Einsendung von ${team} zählt zur angegebenen Zeit. Das wird protokolliert und ist endgültig.`,
   given: "Geleistete Arbeit",
   used: "Genutzte Arbeit",
-  delayedCount: (count) => (count === 1 ? "Einsendung wurde verzögert" : "Einsendungen wurden verzögert"),
 };

@@ -32,6 +32,8 @@ export const outcome: Translation<typeof outcomeTexts> = {
     hiddenTests: "Das ist nicht endgültig: Die verdeckten Tests sind noch nicht fertig.",
     teacher: "Deine Lehrkraft kann diese Punkte noch ändern.",
     provisional: "Das kann sich noch ändern, bis die Veranstalter die Ergebnisse abschließen.",
+    claimed:
+      "Eine Abgabe wurde rechtzeitig abgeschickt, kam aber erst nach dem Ende an. Ob sie zählt, ist noch nicht entschieden.",
     final: "Die Veranstalter haben dieses Ergebnis abgeschlossen.",
     practice: "Zum Üben öffne unten eine Aufgabe und sende wie bisher ein. Das ändert die Rangliste nicht.",
     practiceInClass:

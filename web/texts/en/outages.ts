@@ -14,15 +14,6 @@ export const outageTexts = translated("outages", {
   forkWarning: (blocks: string) =>
     `The log forked at block ${blocks}: either the organizers' machines were cut off, or a machine signed two versions. Check for excluded machines and delayed submissions.`,
   close: "Got it",
-  delayed: "Delayed submissions",
-  delayedCount: (count: number): string => (count === 1 ? "submission was delayed" : "submissions were delayed"),
-  delayedMore:
-    "These teams could not reach anyone who could confirm the time. The claimed time comes from the team's own machine and is not proof.",
-  claimed: "Claimed",
-  received: "Received",
-  afterEnd: "after the end",
-  accept: "Accept claimed time",
-  acceptMore: (team: string) => `The submission of ${team} will count at the claimed time. This is logged and final.`,
   ownDelayed: (claimed: string, received: string) =>
     `You submitted at ${claimed}, but no one could confirm that time, so the submission counts at ${received}. The organizers can accept the earlier time.`,
   given: "Work given",

@@ -31,6 +31,8 @@ export const outcomeTexts = translated("outcome", {
     hiddenTests: "This is not final: the hidden tests have not finished yet.",
     teacher: "Your teacher can still change these points.",
     provisional: "This can still change until the organizers finalize the results.",
+    claimed:
+      "Some of your work was sent in time but arrived after the end. The organizers have yet to decide whether it counts.",
     final: "The organizers have finalized this result.",
     practice: "To practice, open a problem below and submit as before. That does not affect the scoreboard.",
     practiceInClass:

@@ -14,15 +14,6 @@ export const outages: Translation<typeof outageTexts> = {
   forkWarning: (blocks) =>
     `El registro se bifurcó en el bloque ${blocks}: las máquinas de la organización quedaron aisladas, o una máquina firmó dos versiones. Revisa las máquinas excluidas y los envíos retrasados.`,
   close: "Entendido",
-  delayed: "Envíos retrasados",
-  delayedCount: (count) => (count === 1 ? "envío llegó con retraso" : "envíos llegaron con retraso"),
-  delayedMore:
-    "Estos equipos no pudieron contactar con nadie que confirmara la hora. La hora declarada procede de la máquina del equipo y no es una prueba.",
-  claimed: "Declarado",
-  received: "Recibido",
-  afterEnd: "después del final",
-  accept: "Aceptar la hora declarada",
-  acceptMore: (team) => `El envío de ${team} contará con la hora declarada. Queda registrado y es definitivo.`,
   ownDelayed: (claimed, received) =>
     `Enviaste a las ${claimed}, pero nadie pudo confirmar esa hora, así que el envío cuenta a las ${received}. La organización puede aceptar la hora anterior.`,
   given: "Trabajo aportado",

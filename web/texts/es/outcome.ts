@@ -31,6 +31,7 @@ export const outcome: Translation<typeof outcomeTexts> = {
     hiddenTests: "No es definitivo: las pruebas ocultas aún no han terminado.",
     teacher: "Tu docente aún puede cambiar estos puntos.",
     provisional: "Esto aún puede cambiar hasta que los organizadores cierren los resultados.",
+    claimed: "Un envío se hizo a tiempo, pero llegó después del final. La organización aún debe decidir si cuenta.",
     final: "Los organizadores han cerrado este resultado.",
     practice: "Para practicar, abre un problema de abajo y envía como antes. No afecta a la clasificación.",
     practiceInClass:

@@ -19,16 +19,6 @@ export const outages: Translation<typeof outageTexts> = {
     `Votre machine a fourni ${given} d’évaluation, et vos soumissions en ont utilisé ${used}. En cas de charge, ceux qui fournissent autant qu’ils utilisent passent en premier. Les scores ne changent pas.`,
   forkWarning: (blocks) =>
     `Le journal a divergé au bloc ${blocks} : les machines des organisateurs étaient isolées, ou une machine a signé deux versions. Vérifiez les machines exclues et les soumissions retardées.`,
-  delayed: "Soumissions retardées",
-  delayedMore:
-    "Ces équipes n’ont pu joindre personne pour confirmer l’heure. L’heure déclarée vient de leur propre machine et n’est pas une preuve.",
-  claimed: "Déclarée",
-  received: "Reçue",
-  afterEnd: "après la fin",
-  accept: "Accepter l’heure déclarée",
-  acceptMore: (team) =>
-    `La soumission de ${team} comptera à l’heure déclarée. Cette décision est consignée et définitive.`,
   given: "Travail fourni",
   used: "Travail utilisé",
-  delayedCount: (count) => (count === 1 ? "soumission a été retardée" : "soumissions ont été retardées"),
 };

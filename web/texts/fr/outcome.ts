@@ -31,6 +31,8 @@ export const outcome: Translation<typeof outcomeTexts> = {
     hiddenTests: "Ce n’est pas définitif : les tests cachés ne sont pas terminés.",
     teacher: "Votre enseignant peut encore modifier ces points.",
     provisional: "Cela peut encore changer jusqu’à ce que les organisateurs valident les résultats.",
+    claimed:
+      "Une soumission a été envoyée à temps, mais est arrivée après la fin. Les organisateurs doivent encore décider si elle compte.",
     final: "Les organisateurs ont validé ce résultat.",
     practice:
       "Pour vous entraîner, ouvrez un problème ci-dessous et soumettez comme avant. Cela ne change pas le classement.",

@@ -30,6 +30,7 @@ export const outcome: Translation<typeof outcomeTexts> = {
     hiddenTests: "まだ確定していません。非公開テストが終わっていません。",
     teacher: "先生がこの点数を変更することがあります。",
     provisional: "主催者が結果を確定するまでは変わることがあります。",
+    claimed: "時間内に送信された提出が終了後に届きました。有効とするかどうかは主催者がこれから判断します。",
     final: "主催者がこの結果を確定しました。",
     practice: "練習するには、下の問題を開いてこれまでどおり提出してください。順位表には影響しません。",
     practiceInClass:

@@ -18,15 +18,6 @@ export const outages: Translation<typeof outageTexts> = {
     `Sua máquina contribuiu com ${given} de julgamento, e suas submissões usaram ${used}. Sob carga, quem contribui tanto quanto usa é julgado primeiro. A pontuação não muda.`,
   forkWarning: (blocks) =>
     `O registro se dividiu no bloco ${blocks}: as máquinas dos organizadores ficaram isoladas, ou uma máquina assinou duas versões. Verifique as máquinas excluídas e as submissões atrasadas.`,
-  delayed: "Submissões atrasadas",
-  delayedMore:
-    "Estas equipes não alcançaram ninguém que confirmasse o horário. O horário declarado vem da própria máquina e não é prova.",
-  claimed: "Declarado",
-  received: "Recebido",
-  afterEnd: "após o fim",
-  accept: "Aceitar o horário declarado",
-  acceptMore: (team) => `A submissão de ${team} contará no horário declarado. Isso fica registrado e é definitivo.`,
   given: "Trabalho fornecido",
   used: "Trabalho usado",
-  delayedCount: (count) => (count === 1 ? "submissão atrasou" : "submissões atrasaram"),
 };

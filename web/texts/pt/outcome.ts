@@ -31,6 +31,8 @@ export const outcome: Translation<typeof outcomeTexts> = {
     hiddenTests: "Não é definitivo: os testes ocultos ainda não terminaram.",
     teacher: "O professor ainda pode mudar estes pontos.",
     provisional: "Isto ainda pode mudar até que os organizadores finalizem os resultados.",
+    claimed:
+      "Uma submissão foi enviada a tempo, mas chegou depois do fim. A organização ainda vai decidir se ela conta.",
     final: "Os organizadores finalizaram este resultado.",
     practice: "Para praticar, abra um problema abaixo e envie como antes. Isso não afeta o placar.",
     practiceInClass:

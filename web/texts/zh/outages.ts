@@ -16,14 +16,6 @@ export const outages: Translation<typeof outageTexts> = {
     `你的机器贡献了 ${given} 的评测时间，你的提交使用了 ${used}。负载高时，贡献不少于使用的选手优先评测。不影响得分。`,
   forkWarning: (blocks) =>
     `日志在区块 ${blocks} 处分叉：组织者的机器曾断开，或某台机器签署了两个版本。请检查被排除的机器和延迟的提交。`,
-  delayed: "延迟的提交",
-  delayedMore: "这些队伍未能联系到可确认时间的节点。声称的时间来自其自己的机器，不能作为证明。",
-  claimed: "声称时间",
-  received: "收到时间",
-  afterEnd: "结束后",
-  accept: "接受声称的时间",
-  acceptMore: (team) => `${team} 的提交将按声称的时间计算。此操作会被记录且不可撤销。`,
   given: "贡献的工作量",
   used: "使用的工作量",
-  delayedCount: () => "个提交被延迟",
 };

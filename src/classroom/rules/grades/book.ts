@@ -167,6 +167,7 @@ const FLAG_NOTES = [
   ["pending", "Waiting for the hidden tests"],
   ["in-progress", "In progress, not counted yet"],
   ["missing-work", OUTAGE_NOTES["missing-work"]],
+  ["undecided", OUTAGE_NOTES.undecided],
   ["lost-time", OUTAGE_NOTES["lost-time"]],
 ] as const;
 

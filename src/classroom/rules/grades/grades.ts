@@ -45,7 +45,7 @@ export function gradeSheet(contest: ContestResults): Sheet {
     const notes = [
       grade.outage && OUTAGE_NOTES[grade.outage],
       isWaiting && "Has work that counts once you finalize again",
-      !(isWaiting && note === NO_SUBMISSIONS) && note,
+      !((isWaiting || grade.outage === "missing-work") && note === NO_SUBMISSIONS) && note,
     ];
     const results = [
       ...cells.map((cell) => (isGraded(grade, cell, now) ? pointsFrom(cell.micros) : "")),

@@ -80,7 +80,8 @@ export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
         ...(decision && { decision }),
       };
       if (decision?.type === "excused") return { ...facts, micros: 0, source: "excused" };
-      if (decision?.type === "mark") return { ...facts, micros: Math.round(decision.points * MICROS), source: "mark" };
+      if (decision?.type === "mark" && decision.isMinimum !== true)
+        return { ...facts, micros: Math.round(decision.points * MICROS), source: "mark" };
       const chosen = decision?.type === "override" ? own.find(({ id }) => id === decision.submission) : undefined;
       if (chosen !== undefined && isOverridden(chosen)) return { ...facts, micros: awardOf(chosen), source: "mark" };
       const tried = own.filter(({ problem }) => problem === cell.problem);
@@ -94,7 +95,7 @@ export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
       if (!isLate || counted.length === 0) return { ...facts, micros: onTime };
       return { ...facts, micros: Math.max(onTime, ...counted), source: "late" };
     };
-    const grades = cells.map(gradeOf);
+    const grades = cells.map(gradeOf).map(withMinimum);
     const shownLate = ownLate.filter(
       (each) => grades[cells.findIndex(({ problem }) => problem === each.problem)]?.late !== undefined,
     );
@@ -111,6 +112,12 @@ export function teamGradesOf(results: ContestResults): readonly TeamGrade[] {
       dueAt: endOf(ownTimeline(rules, team)),
     };
   });
+}
+
+function withMinimum(grade: ProblemGrade): ProblemGrade {
+  const { awaits, ...settled } = grade;
+  const micros = grade.decision?.type === "mark" ? Math.round(grade.decision.points * MICROS) : 0;
+  return micros > grade.micros && awaits !== "tests" ? { ...settled, micros, source: "mark" } : grade;
 }
 
 /** The log's caveats leave late work out, because only the teacher's marks say whether it counts. */
@@ -208,6 +215,7 @@ function betterOf(first: ProblemGrade, second: ProblemGrade): ProblemGrade {
   return first.awaits === "work" && second.awaits !== "work" ? second : first;
 }
 
-function isTeachers({ source }: ProblemGrade): boolean {
+function isTeachers({ source, decision }: ProblemGrade): boolean {
+  if (decision?.type === "mark" && decision.isMinimum === true) return false;
   return source === "mark" || source === "excused";
 }

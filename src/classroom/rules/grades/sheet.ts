@@ -14,7 +14,8 @@ export interface ListedTeam {
 
 /** What a teacher has decided about one person's work on one problem. */
 export type Decision =
-  | { readonly type: "mark"; readonly points: number }
+  /** With `isMinimum`, these are the points of a draft or of late work, and better work that counts replaces them. */
+  | { readonly type: "mark"; readonly points: number; readonly isMinimum?: true }
   /** This submission's override is the mark, for as long as it has one. */
   | { readonly type: "override"; readonly submission: string }
   /** Late work counts, less this many percent. */
@@ -46,12 +47,13 @@ export interface Entrant {
   readonly isErased?: true | undefined;
   /** Why this person is no longer in the class: they have left, or the import that added them was undone. */
   readonly departure?: "left" | "undone";
-  /** Present while an outage is open: the person's work may be missing, or they have only lost time. */
-  readonly outage?: "missing-work" | "lost-time" | undefined;
+  /** Present while an open item concerns this person. Saved grades and `--json` have it under this name. */
+  readonly outage?: keyof typeof OUTAGE_NOTES | undefined;
 }
 
 export const OUTAGE_NOTES = {
-  "missing-work": "Work may be missing after an outage",
+  "missing-work": "Work may be missing",
+  undecided: "Has work that awaits your decision",
   "lost-time": "Lost time in an outage",
 } as const;
 

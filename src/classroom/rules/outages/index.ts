@@ -18,7 +18,8 @@ export interface Outage {
 }
 
 export const OUTAGE_ANSWERS = ["give-back", "accept"] as const;
-export type OutageAnswer = (typeof OUTAGE_ANSWERS)[number];
+/** `decline` gives no time back. `accept` also stops waiting for those who have not been back. */
+export type OutageAnswer = (typeof OUTAGE_ANSWERS)[number] | "decline";
 
 /** A browser's last recorded contact. After an outage, it is recorded again once it has delivered everything. */
 export interface Visit {
@@ -29,7 +30,7 @@ export interface Visit {
   readonly formerHosts?: readonly NodeId[];
   /** When it reported after its end that it has nothing left to deliver. */
   readonly doneAt?: number;
-  /** Its page was closed with nothing left to deliver, and has not been opened since. */
+  /** Its page was closed with nothing left to deliver, or the organizer stopped waiting. It has not reported since. */
   readonly hasLeft?: boolean;
 }
 
@@ -70,7 +71,7 @@ export interface OutageFacts {
 }
 
 /** Work from the last seconds before the end may still be on its way when the host fails. */
-const DELIVERY_MS = 5_000;
+export const DELIVERY_MS = 5_000;
 
 /** Null if no outage is left to decide about. */
 export function outageReport(facts: OutageFacts): OutageReport | null {
@@ -110,7 +111,7 @@ function effectOf(
   }
   const atHost = working.filter(({ host }) => host === outage.by);
   if (atHost.length === 0 && !dependsOnHost) return { lostMs: 0 };
-  if (atHost.every(({ at }) => at >= outage.until)) return { lostMs };
+  if (atHost.every(({ at, hasLeft }) => at >= outage.until || hasLeft === true)) return { lostMs };
   return { lostMs, absence: working.some(({ at }) => at >= outage.until) ? "other-device" : "not-back" };
 }
 

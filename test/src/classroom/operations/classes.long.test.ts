@@ -75,7 +75,7 @@ async function placesWith(root, pattern) {
 }
 
 /** Whether a crash counts as an outage depends on how long the test takes. */
-const linesOf = (rows) => rows.map((row) => row.join().replace("Work may be missing after an outage: Homework", ""));
+const linesOf = (rows) => rows.map((row) => row.join().replace("Work may be missing: Homework", ""));
 
 test("classes: a term follows its people", async (t) => {
   const { at, teacher, run, start, signIn } = await laptop(t);

@@ -52,7 +52,10 @@ describe("real processes", { concurrency: true }, () => {
       warnings().map((warning) => warning.submission),
       [submission],
     );
-    assert.match((await run("contest", "state", "--data-dir", network.at("sage"))).stdout, /^delayed +1 submission;/m);
+    assert.match(
+      (await run("decide", "--data-dir", network.at("sage"))).stdout,
+      /1 submission of Bob .* missed the end/,
+    );
     const listed = await run("contest", "accept-time", "--data-dir", network.at("sage"));
     assert.match(listed.stdout, new RegExp(`${submission.slice(0, 8)}.*Bob.*${new Date(claimedAt).toISOString()}`));
     await at(network, "sage", "contest", "accept-time", submission.slice(0, 8));

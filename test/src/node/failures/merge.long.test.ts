@@ -39,10 +39,10 @@ test("real processes: the link between two rooms fails: a pause, an override and
     assert.deepEqual([merged?.verdict, merged?.receivedAt], ["AC", wrong.receivedAt], `the override at ${name}`);
   }
   assert.ok(NODES.some((name) => network.lines(name).some(({ type }) => type === "fork")));
-  const isNamed = async () => /vouches for these times:\n.* Far /.test((await order("contest", "state")).stdout);
+  const isNamed = async () => /vouches for these times:\n.* Far /.test((await order("contest", "times")).stdout);
   await until("the organizer sees whose time the other room's submission has", isNamed);
   assert.ok((await contest.submissions("sage")).every(({ receivedAt }) => receivedAt < acceptedAt));
-  assert.match((await order("contest", "state")).stdout, / Near .*\n.*because the network was split/);
+  assert.match((await order("contest", "times")).stdout, / Near .*\n.*because the network was split/);
 
   await near.sees("Accepted");
   await near.submit(RIGHT);

@@ -18,7 +18,7 @@ test("judge errors: they are shown with their reason, retried and dismissed", { 
   page.setDefaultTimeout(GIVEN_UP_MS);
   await page.goto(await hall.page("sage"));
   await hall.network.submit("p2", "lamps", "python3", UNJUDGED);
-  await page.getByText("submission could not be judged").waitFor();
+  await page.getByText(/of p2 to problem . could not be judged/).waitFor();
   const user = new User(page);
   await judgeAgain(user, "the fake was told to");
   await dismiss(user, "the fake was told to");

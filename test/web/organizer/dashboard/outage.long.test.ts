@@ -41,7 +41,7 @@ test("a fork is shown to all, and the organizer accepts a delayed submission", {
   await organizer.getByRole("heading", { name: "Warnings" }).waitFor();
 
   await organizer.getByRole("link", { name: "Results", exact: true }).click();
-  await organizer.getByText(/Not heard since before the end: p\d, p\d, p\d, p\d/).waitFor();
+  await organizer.getByText(/not heard since before the end: p\d, p\d, p\d, p\d/).waitFor();
   await organizer.getByRole("button", { name: "Finalize results" }).click();
   await organizer.getByRole("dialog").getByText("Not heard since before the end").waitFor();
   await checkView(organizer, "cut-off");
@@ -62,11 +62,10 @@ test("a fork is shown to all, and the organizer accepts a delayed submission", {
 
   await team.goto(new URL(`/submissions/${late}`, team.url()).href);
   await team.getByText("no one could confirm that time").waitFor();
-  await organizer.getByText("submission was delayed").click();
-  await organizer.getByRole("button", { name: "Accept claimed time" }).waitFor();
+  await organizer.getByRole("button", { name: "Accept the time" }).waitFor();
   await checkView(organizer, "delayed");
-  await organizer.getByRole("button", { name: "Accept claimed time" }).click();
-  await organizer.getByRole("dialog").getByRole("button", { name: "Accept claimed time" }).click();
+  await organizer.getByRole("button", { name: "Accept the time" }).click();
+  await organizer.getByRole("dialog").getByRole("button", { name: "Accept the time" }).click();
   await team.getByText("no one could confirm that time").waitFor({ state: "detached" });
   const solved = async () =>
     (await sage().ask("board", { full: true })).board.rows.find((row) => row.displayName === "p1").solved;

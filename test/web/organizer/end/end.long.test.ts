@@ -67,9 +67,9 @@ test("the end of a contest: every step by its clicks", { skip: NO_BROWSER }, asy
     await user.press("End now");
     await user.press("End now", page.getByRole("dialog"));
     await page.getByRole("link", { name: "Results", exact: true }).click();
-    await page.getByText("The contest is still running.").waitFor({ state: "detached" });
+    await page.getByText("The contest has not ended yet.").waitFor({ state: "detached" });
     assert.equal(await page.getByRole("button", { name: "Finalize results" }).isEnabled(), false);
-    await page.locator(".blockers li", { hasText: "1 question is unanswered." }).getByRole("link").click();
+    await page.locator(".open-items li", { hasText: "is not answered." }).getByRole("link").click();
     await user.press("Yes.", page.getByRole("listitem").filter({ hasText: "Is there cake?" }));
   });
 

@@ -136,7 +136,7 @@ test("the classroom guide leads from a class list and a folder of tests to grade
   await inspect(page, "edit-problems");
 
   await teacher.click(tab());
-  await page.getByText("The contest is still running.").first().waitFor();
+  await page.getByText("The contest has not ended yet.").first().waitFor();
   await inspect(page, "grades-open");
   await teacher.click(button());
   await confirm();

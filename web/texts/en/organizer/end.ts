@@ -5,78 +5,9 @@ export const endTexts = translated("organizer/end", {
   title: "Results",
   steps: { finalize: "Finalize", reveal: "Reveal", files: "Export", thanks: "Closing page" },
   finalize: {
-    open: "Before you can finalize the results:",
-    nothing: "All submissions are judged and all questions are answered.",
     button: "Finalize results",
     more: "You will sign the final scoreboard. After that, nothing can change it. This cannot be undone.",
     done: "The results are final.",
-  },
-  blockers: {
-    heardAt: (time: string) => `The hearing begins at ${time}.`,
-    tooOld: "A contest from before dikast 0.5.0 cannot skip this.",
-    running: {
-      text: (): string => "The contest is still running.",
-      button: "End the contest",
-      more: "The contest ends in five seconds.",
-    },
-    "extra-time": {
-      text: (count: number) =>
-        count === 1 ? "1 contestant has extra time left." : `${count} contestants have extra time left.`,
-      button: "End the extra time",
-      more: "All extra time ends in five seconds.",
-    },
-    delivering: { text: (): string => "Submissions or commands from an outage are still being recorded." },
-    unjudged: {
-      text: (count: number) =>
-        count === 1 ? "1 submission is still being judged." : `${count} submissions are still being judged.`,
-      button: "Dismiss without a verdict",
-      more: "These submissions will not count. This cannot be undone, so do it only if no machine can judge them.",
-    },
-    "judge-errors": {
-      text: (count: number) =>
-        count === 1 ? "1 submission could not be judged." : `${count} submissions could not be judged.`,
-      button: "Dismiss",
-      more: "These submissions will not count. This cannot be undone.",
-    },
-    questions: {
-      text: (count: number) => (count === 1 ? "1 question is unanswered." : `${count} questions are unanswered.`),
-      button: "Answer “No comment”",
-      more: "Each contestant gets this answer privately.",
-    },
-    rejudgings: {
-      text: (count: number) =>
-        count === 1 ? "1 rejudging has not finished." : `${count} rejudgings have not finished.`,
-      button: "Cancel rejudging",
-      more: "The old verdicts stand.",
-    },
-    "new-verdicts": {
-      text: (count: number) => (count === 1 ? "1 rejudging needs review." : `${count} rejudgings need review.`),
-      button: "Apply the new verdicts",
-      more: "The new verdicts replace the old ones.",
-    },
-    disputes: {
-      text: (count: number) => (count === 1 ? "1 dispute is still open." : `${count} disputes are still open.`),
-      button: "Close without a hearing",
-      more: "The verdicts stand, and cannot be disputed again.",
-    },
-    "final-tests-due": {
-      text: (): string => "The final tests have not started.",
-      button: "Start the final tests",
-      more: "After that, the contest cannot be extended.",
-    },
-    "final-test-errors": {
-      text: (count: number) =>
-        count === 1
-          ? "1 submission got no verdict on the final tests."
-          : `${count} submissions got no verdict on the final tests.`,
-      button: "Count the pretests",
-      more: "Each submission is overridden with its result on the pretests, or with no points in an optimization problem. To decide otherwise, review it and override it yourself.",
-    },
-    "final-tests-running": {
-      text: (): string => "The final tests are running.",
-      button: "Stop the final tests",
-      more: "The results so far are applied. The other submissions are tried again later, unless you decide them first.",
-    },
   },
   reveal: {
     more: "The ceremony reveals the hidden results, team by team, from last place to first.",

@@ -23,18 +23,12 @@ export const mergeTexts = translated("organizer/merges", {
     `The contest ran in two parts between ${from} and ${until}. The merge added ${counted(submissions, "submission")} and kept ${counted(commands, "command")} from that time.`,
   waiting: (count: number) => `${counted(count, "command is", "commands are")} still waiting for verdicts.`,
   noAction: "No action needed.",
-  count: (count: number): string => (count === 1 ? "result of an outage to review" : "results of an outage to review"),
   review: "Review submission",
   findings,
   cutOff: (reachable: number, members: number) =>
     members === 1
       ? "This machine cannot reach the contest's only other machine."
       : `This machine can reach ${reachable === 0 ? "none" : `only ${reachable}`} of the contest's ${members} machines.`,
-  mayMissSome: "Most of the contest's machines are out of reach. They may have submissions that this machine lacks.",
-  unheardResume: (time: string) =>
-    `Teams that were out of reach when you resumed the contest stayed paused for another ${time}.`,
-  giveTimeBack: "Give the time back",
-  giveTimeBackMore: "This extends the contest for all teams, including those that could compete meanwhile.",
   doubts: {
     silent: (name: string) => `The organizer's machine “${name}” does not answer.`,
     ahead: (name: string) => `“${name}” has submissions or commands that have not arrived here yet.`,
@@ -55,9 +49,6 @@ export const mergeTexts = translated("organizer/merges", {
     finalize: "Submissions and commands that were accepted elsewhere will not count.",
     "publish-keys": "Teams that still compete elsewhere will get the tests and everyone's programs.",
   },
-  decisions: { confirm: "Confirm", discard: "Discard" },
-  finalTestsWait: "The final tests are waiting, because the contest may have been extended elsewhere.",
-  startFinalTests: "Start the final tests",
   cannotBeUndone: "This cannot be undone",
   continueAnyway: "Continue anyway",
   finalizeAnyway: "Finalize anyway",

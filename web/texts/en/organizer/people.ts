@@ -85,6 +85,7 @@ export const peopleTexts = translated("organizer/people", {
     dropped: "not counted",
     marked: "your mark",
     "in-progress": "in progress",
+    undecided: "awaits your decision",
     "missing-work": "work may be missing",
     "lost-time": "lost time",
   },

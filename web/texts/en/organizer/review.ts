@@ -3,19 +3,12 @@ import { counted } from "../../plural.ts";
 import { translated } from "../../translated.ts";
 
 export const reviewTexts = translated("organizer/review", {
-  unheard: (names: string) => `Not heard since before the end: ${names}.`,
   canRevise: "If more work arrives later, you will be told, and can finalize again.",
-  late: "The final results do not include this yet.",
-  lateArrived: "Work has arrived that the final results do not include.",
-  claims:
-    "These submissions arrived after you finalized. They claim a time before the end, but only their teams vouch for it.",
-  includeClaims: "Accept the times and finalize again",
-  changes: { added: "arrived late", removed: "no longer counts", moved: "has another time" },
+  times: "Recorded times",
   finalizeMore:
     "You will sign the final scoreboard. After that, it changes only if you include work that arrives later.",
   finalizeAgain: "Finalize again",
   finalizeAgainMore: "The scoreboard changes for everyone, and says that it was revised.",
-  toResults: "Review",
   submissions: (count: number) => counted(count, "submission"),
   more: (count: number) => `and ${count} more`,
   outage: (machine: string, from: string, until: string) =>
@@ -33,11 +26,4 @@ export const reviewTexts = translated("organizer/review", {
   corrected: (machine: string, time: string, isBack: boolean) =>
     `The times of “${machine}” are moved ${isBack ? "back" : "forward"} by ${time}.`,
   undo: "Undo",
-  conflict: "These decisions were made without knowing of each other.",
-  inForce: "In force",
-  overruled: "Overruled",
-  alsoGiven: "Also given",
-  keep: "Keep as it is",
-  useOther: "Use the overruled one",
-  held: "A removed machine made these decisions. They have no effect unless you confirm them.",
 });

@@ -5,75 +5,9 @@ export const end: Translation<typeof endTexts> = {
   title: "Resultados",
   steps: { finalize: "Finalizar", reveal: "Revelar", files: "Exportar", thanks: "Página de cierre" },
   finalize: {
-    open: "Antes de finalizar los resultados:",
-    nothing: "Todos los envíos están evaluados y todas las preguntas respondidas.",
     button: "Finalizar los resultados",
     more: "Firmarás la clasificación final. Después nada podrá cambiarla. No se puede deshacer.",
     done: "Los resultados son definitivos.",
-  },
-  blockers: {
-    heardAt: (time) => `La revisión empieza a las ${time}.`,
-    tooOld: "Un concurso anterior a dikast 0.5.0 no puede omitir esto.",
-    running: {
-      text: () => "El concurso sigue en marcha.",
-      button: "Terminar el concurso",
-      more: "El concurso termina en cinco segundos.",
-    },
-    "extra-time": {
-      text: (count) =>
-        count === 1 ? "A 1 equipo le queda tiempo extra." : `A ${count} equipos les queda tiempo extra.`,
-      button: "Terminar el tiempo extra",
-      more: "Todo el tiempo extra termina en cinco segundos.",
-    },
-    delivering: { text: () => "Aún se están registrando envíos u órdenes de una interrupción." },
-    unjudged: {
-      text: (count) => (count === 1 ? "1 envío espera su veredicto." : `${count} envíos esperan su veredicto.`),
-      button: "Descartar sin veredicto",
-      more: "Estos envíos no contarán. No se puede deshacer, así que hazlo solo si ninguna máquina puede evaluarlos.",
-    },
-    "judge-errors": {
-      text: (count) => (count === 1 ? "1 envío no se pudo evaluar." : `${count} envíos no se pudieron evaluar.`),
-      button: "Descartar",
-      more: "Estos envíos no contarán. No se puede deshacer.",
-    },
-    questions: {
-      text: (count) => (count === 1 ? "1 pregunta no tiene respuesta." : `${count} preguntas no tienen respuesta.`),
-      button: "Responder «No comment»",
-      more: "Cada equipo recibe esta respuesta en privado.",
-    },
-    rejudgings: {
-      text: (count) => (count === 1 ? "1 reevaluación no ha terminado." : `${count} reevaluaciones no han terminado.`),
-      button: "Cancelar la reevaluación",
-      more: "Se mantienen los veredictos anteriores.",
-    },
-    "new-verdicts": {
-      text: (count) => (count === 1 ? "Falta revisar 1 reevaluación." : `Falta revisar ${count} reevaluaciones.`),
-      button: "Aplicar los nuevos veredictos",
-      more: "Los nuevos veredictos sustituyen a los anteriores.",
-    },
-    disputes: {
-      text: (count) => (count === 1 ? "Queda 1 impugnación abierta." : `Quedan ${count} impugnaciones abiertas.`),
-      button: "Cerrar sin revisión",
-      more: "Los veredictos se mantienen y no se pueden volver a impugnar.",
-    },
-    "final-tests-due": {
-      text: () => "Las pruebas finales no han empezado.",
-      button: "Iniciar las pruebas finales",
-      more: "Después no se podrá prolongar el concurso.",
-    },
-    "final-test-errors": {
-      text: (count) =>
-        count === 1
-          ? "1 envío quedó sin veredicto en las pruebas finales."
-          : `${count} envíos quedaron sin veredicto en las pruebas finales.`,
-      button: "Contar las pruebas preliminares",
-      more: "Cada envío recibe su resultado de las pruebas preliminares, o cero puntos en un problema de optimización. Para decidir otra cosa, revísalo y cambia tú el resultado.",
-    },
-    "final-tests-running": {
-      text: () => "Las pruebas finales están en marcha.",
-      button: "Detener las pruebas finales",
-      more: "Se aplican los resultados obtenidos. Los demás envíos se reintentarán más tarde, salvo que los decidas antes.",
-    },
   },
   reveal: {
     moreHidden: "La ceremonia revela los resultados concursante a concursante, del último puesto al primero.",

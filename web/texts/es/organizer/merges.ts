@@ -1,8 +1,5 @@
 import type { mergeTexts } from "../../en/organizer/merges.ts";
-import { pluralOf } from "../../plural.ts";
 import type { Translation } from "../../translated.ts";
-
-const plural = pluralOf("es");
 
 export const merges: Translation<typeof mergeTexts> = {
   title: "Fusionado tras un corte de red",
@@ -10,8 +7,6 @@ export const merges: Translation<typeof mergeTexts> = {
     `El concurso funcionó en dos partes entre ${from} y ${until}. Envíos fusionados: ${submissions}. Órdenes fusionadas: ${commands}.`,
   waiting: (count) => `Órdenes que esperan veredictos: ${count}.`,
   noAction: "No hace falta hacer nada.",
-  count: (count) =>
-    plural(count, { one: "resultado de un corte por revisar", other: "resultados de un corte por revisar" }),
   review: "Revisar el envío",
   findings: {
     "during-pause": "Se envió durante una pausa que el equipo no podía conocer. Cuenta.",
@@ -28,11 +23,6 @@ export const merges: Translation<typeof mergeTexts> = {
       "Ambas partes movieron el final del concurso, y se aplican los dos cambios. Revisa la hora de finalización.",
   },
   cutOff: (reachable, members) => `Esta máquina solo alcanza ${reachable} de las ${members} máquinas del concurso.`,
-  unheardResume: (time) =>
-    `Los equipos que estaban sin conexión cuando reanudaste el concurso siguieron en pausa ${time} más.`,
-  giveTimeBack: "Devolver el tiempo",
-  giveTimeBackMore:
-    "Esto prolonga el concurso para todos los equipos, incluidos los que pudieron competir mientras tanto.",
   doubts: {
     silent: (name) => `La máquina de la organización «${name}» no responde.`,
     ahead: (name) => `«${name}» tiene envíos u órdenes que aún no han llegado aquí.`,
@@ -53,9 +43,6 @@ export const merges: Translation<typeof mergeTexts> = {
     finalize: "No contarán los envíos ni las órdenes que se aceptaron en otras máquinas.",
     "publish-keys": "Los equipos que aún compiten en otra parte recibirán las pruebas y todos los programas.",
   },
-  decisions: { confirm: "Confirmar", discard: "Descartar" },
-  finalTestsWait: "Las pruebas finales esperan, porque el concurso pudo prolongarse en otra máquina.",
-  startFinalTests: "Iniciar las pruebas finales",
   cannotBeUndone: "Esto no se puede deshacer",
   continueAnyway: "Continuar de todos modos",
   finalizeAnyway: "Finalizar de todos modos",

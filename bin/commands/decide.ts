@@ -1,0 +1,77 @@
+/** `dikast decide`: shows what could still change a rank or a grade, and takes the organizer's answers. */
+import { type Command, Option } from "commander";
+import type { ApiClient } from "../../src/api/client/index.ts";
+import { type Answer, OPEN_KINDS, type OpenItem, previewLines, sentenceOf } from "../../src/api/views/index.ts";
+import { byPrefix, FORCE_HELP, withConfirmation } from "../support/admin-commands.ts";
+import { withReading } from "../support/api.ts";
+import { confirm } from "../support/confirm.ts";
+import { ANSWERS, openItemsText } from "../support/open-items.ts";
+import { type SharedOptions, withSharedOptions } from "../support/options.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
+
+interface DecideOptions extends SharedOptions {
+  readonly accept?: readonly string[];
+  readonly decline?: readonly string[];
+  readonly dryRun?: true;
+  readonly yes?: true;
+  readonly force?: true;
+}
+
+const EXAMPLES = `
+Examples:
+  dikast decide
+  dikast decide --accept 3f9c
+  dikast decide --accept drafts --dry-run
+  dikast decide --decline unheard late-work
+`;
+
+export function registerDecide(program: Command): void {
+  withSharedOptions(program.command("decide"))
+    .description("list everything that could still change a rank or a grade, and accept or decline it")
+    .option("--accept <item...>", "the beginning of an item's id, or a kind for all of its items")
+    .addOption(new Option("--decline <item...>", "the same, for the other answer").conflicts("accept"))
+    .option("--dry-run", "only show what the answer would change")
+    .option("--yes", "do not ask first")
+    .option("--force", FORCE_HELP)
+    .addHelpText("after", EXAMPLES)
+    .action(async (options: DecideOptions) => await withReading(options, async (api) => await decide(api, options)));
+}
+
+async function decide(api: ApiClient, options: DecideOptions): Promise<void> {
+  const answer = ANSWERS.find((each) => options[each] !== undefined);
+  if (answer === undefined && options.dryRun === true)
+    throw new CommandError("DIKAST_USAGE", "--dry-run needs --accept or --decline", EXIT_USAGE);
+  if (answer !== undefined) await giveAnswer(api, options, answer);
+  if (options.dryRun === true) return;
+  const reply = await api.call("open-items", { previews: true });
+  if (options.json === true) printJson(reply);
+  else print(openItemsText(reply.items));
+}
+
+async function giveAnswer(api: ApiClient, options: DecideOptions, answer: Answer): Promise<void> {
+  const { items } = await api.call("open-items", {});
+  const chosen = (options[answer] ?? []).flatMap((name) => itemsNamed(items, name, answer));
+  const request = { ids: chosen.map(({ id }) => id), answer };
+  // A script may answer a kind of which nothing is open this time.
+  const none = { type: "preview", changes: [], more: 0, needsJudging: false };
+  const preview = chosen.length === 0 ? none : await api.call("preview-answer", request);
+  const effects = new Set(chosen.map((item) => `${item[answer]?.label}: ${item[answer]?.text}`));
+  const lines = [...chosen.map(sentenceOf), ...effects, ...previewLines(preview).map((line) => `  ${line}`)];
+  if (options.json !== true)
+    print(chosen.length === 0 ? "Nothing of that kind is open." : lines.map(printable).join("\n"));
+  else if (options.dryRun === true) printJson(preview);
+  if (options.dryRun === true || chosen.length === 0) return;
+  if (options.json !== true && options.yes !== true && (await confirm("Continue?")) === false)
+    throw new CommandError("DIKAST_FAILURE", "nothing was changed");
+  await withConfirmation(options, async (decision) => await api.call("answer-items", { ...request, ...decision }));
+  if (options.json !== true) print("Done.\n");
+}
+
+function itemsNamed(items: readonly OpenItem[], name: string, answer: Answer): readonly OpenItem[] {
+  if (name === "") throw new CommandError("DIKAST_USAGE", `--${answer} needs an id or a kind`, EXIT_USAGE);
+  if (!OPEN_KINDS.some((kind) => kind === name)) return [byPrefix(items, ({ id }) => id, name, "open item or kind")];
+  const ofKind = items.filter(({ kind }) => kind === name);
+  const answerable = ofKind.filter((item) => item[answer] !== undefined);
+  // If none takes this answer, the node says so.
+  return answerable.length > 0 ? answerable : ofKind;
+}

@@ -1,0 +1,42 @@
+/** The list of open items as text. */
+import type { ApiClient } from "../../src/api/client/index.ts";
+import { type OpenItem, previewLines, sentenceOf } from "../../src/api/views/index.ts";
+import { printable, printNote, styled } from "./output.ts";
+
+export const ANSWERS = ["accept", "decline"] as const;
+/** `--dry-run` shows more. */
+const CHANGES_MAX = 3;
+const WARNINGS_MAX = 20;
+
+export function openItemsText(items: readonly OpenItem[]): string {
+  if (items.length === 0) return "Nothing is open that could change these results.";
+  const hint = "Answer one, or all of a kind: dikast decide --accept|--decline ID|KIND";
+  return [...items.map(itemText), hint].join("\n\n");
+}
+
+function itemText(item: OpenItem): string {
+  const { id, kind, isWaiting, advice, holdsTestsUntil } = item;
+  const lines = [sentenceOf(item), ...(advice === undefined ? [] : [advice])];
+  if (holdsTestsUntil !== undefined)
+    lines.push(`The hidden tests wait for this until ${new Date(holdsTestsUntil).toLocaleTimeString()}.`);
+  for (const answer of ANSWERS) {
+    const { label, preview } = item[answer] ?? {};
+    if (label !== undefined) lines.push(`--${answer.padEnd(9)}${label}`);
+    if (preview !== undefined) lines.push(...previewLines(preview, CHANGES_MAX).map((line) => " ".repeat(11) + line));
+  }
+  const title = `${id.slice(0, 8)}  ${kind}`;
+  return [
+    isWaiting ? `${title} (waiting)` : styled("yellow", title),
+    ...lines.map((line) => `  ${printable(line)}`),
+  ].join("\n");
+}
+
+/** For exports. Only an organizer's node has the list, and one of an earlier release does not know it. */
+export async function warnOfOpenItems(api: ApiClient): Promise<void> {
+  const { items = [] } = (await api.call("open-items", {}).catch(() => undefined)) ?? {};
+  // The line about the results' age says these two.
+  const shown = items.filter(({ kind }) => kind !== "running" && kind !== "late-facts");
+  for (const { text } of shown.slice(0, WARNINGS_MAX)) printNote(`warning: ${printable(text)}\n`);
+  if (shown.length > WARNINGS_MAX)
+    printNote(`warning: ${shown.length - WARNINGS_MAX} more are open; see \`dikast decide\`\n`);
+}

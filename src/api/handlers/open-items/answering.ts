@@ -1,0 +1,114 @@
+/** Carries out the organizer's answer to open items. */
+import Mutex from "p-mutex";
+import { failureOf, hasLateFacts } from "../../../../sessions/index.ts";
+import { validateAdminCommand } from "../../../../protocol/ledger/administration/orders.ts";
+import type { Overruling } from "../../../../protocol/model/doubts.ts";
+import { orderOf } from "../../../../protocol/model/order-request.ts";
+import { ApiError, refused } from "../../client/errors.ts";
+import type { Answer, Preview } from "../../views/index.ts";
+import { pointsAt } from "../grades.ts";
+import { askMachine, assertComplete, assertOnline, sendToLog, startedContest } from "../machine.ts";
+import { setMark } from "../marks.ts";
+import type { ServiceNode } from "../node-info.ts";
+import { type Caller, giveOrder, settle } from "../ordering.ts";
+import { answerOutages } from "../outages.ts";
+import { writeOffVisits } from "../presence.ts";
+import { rejudgeAndApply } from "../rejudging.ts";
+import { close } from "./closed.ts";
+import { idOf, type Situation, type Step } from "./item.ts";
+import { itemsIn, situationAt } from "./list.ts";
+import { previewOf } from "./preview.ts";
+import { blockersOf } from "../../../../protocol/ledger/administration/blockers.ts";
+
+/** The other steps need the log, and so a contest that is open. */
+const DESK_STEPS: ReadonlySet<Step["type"]> = new Set(["mark", "close", "stop-waiting", "answer-outages"]);
+
+const locks = new WeakMap<ServiceNode, Mutex>();
+
+function stepsFor(situation: Situation | null, ids: readonly string[], answer: Answer): readonly Step[] {
+  const items = new Map((situation === null ? [] : itemsIn(situation)).map((item) => [idOf(item), item]));
+  const steps = [...new Set(ids)].flatMap((id): readonly Step[] => {
+    const item = items.get(id);
+    if (item === undefined)
+      throw new ApiError("DIKAST_NOT_FOUND", "that item has changed or is no longer open; look at the list again");
+    const plan = item[answer];
+    if (plan === undefined)
+      throw new ApiError("DIKAST_CANNOT_SETTLE", `there is nothing to ${answer} here: ${item.text}`);
+    return plan.steps.length === 0 ? [{ type: "close", subjects: [id] }] : plan.steps;
+  });
+  // A draft and late work may both raise one cell, and the higher mark has to be the one that stays.
+  return steps.toSorted((a, b) => pointsOf(a) - pointsOf(b));
+}
+
+function pointsOf(step: Step): number {
+  return step.type === "mark" && step.decision?.type === "mark" ? step.decision.points : 0;
+}
+
+/** @throws ApiError */
+export async function previewAnswer(node: ServiceNode, ids: readonly string[], answer: Answer): Promise<Preview> {
+  const situation = await situationAt(node);
+  const steps = stepsFor(situation, ids, answer);
+  return (situation && previewOf(situation, steps)) ?? { changes: [], more: 0, needsJudging: false };
+}
+
+/** @throws ApiError */
+export async function answerItems(
+  { node, signal }: Caller,
+  ids: readonly string[],
+  answer: Answer,
+  overruling: Overruling = {},
+): Promise<void> {
+  assertComplete(node);
+  const lock = locks.get(node) ?? new Mutex();
+  locks.set(node, lock);
+  // Two presses at once must not both find the item open.
+  const steps = await lock.withLock(async () => {
+    const planned = stepsFor(await situationAt(node), ids, answer);
+    if (planned.some(({ type }) => !DESK_STEPS.has(type))) assertOnline(node);
+    for (const step of planned) await take({ node, signal }, step, overruling);
+    return planned;
+  });
+  if (!steps.some(({ type }) => type === "finalize-again")) return;
+  const { state } = node;
+  const live = startedContest(state);
+  // An accepted submission may lack its verdict. The list then says so, and offers to finalize afterwards.
+  const canWait = steps.length > 1 && blockersOf(live.ledger, state.now).length > 0;
+  if (hasLateFacts(live.ledger) && !canWait) await giveOrder({ node, signal }, { type: "finalize" }, overruling);
+}
+
+async function take(caller: Caller, step: Step, overruling: Overruling): Promise<unknown> {
+  const { node } = caller;
+  switch (step.type) {
+    case "order": {
+      const { command } = step;
+      const { state } = node;
+      // An earlier step may have accepted the same claim, or used up the team's last attempt.
+      const fault =
+        command.type === "accept-time" && validateAdminCommand(startedContest(state).ledger, command, state.now);
+      return fault === "not-earlier" || fault === "too-many" ? undefined : await sendToLog(node, orderOf(command));
+    }
+    case "mark":
+      return await setMark(node, await pointsAt(node), step);
+    case "close":
+      return await close(node, step.subjects);
+    case "settle":
+      return await settle(caller, step.blocker, overruling);
+    case "decide-held": {
+      await askMachine(caller, step);
+      const failure = failureOf(node.state, step.command);
+      if (failure !== undefined) throw refused(failure);
+      return undefined;
+    }
+    case "answer-outages":
+      return await answerOutages(node, step.answer);
+    case "stop-waiting":
+      await writeOffVisits(node, step.teams);
+      return await close(node, step.teams);
+    case "rejudge":
+      return await rejudgeAndApply(node, step.problem);
+    case "trust-clock":
+      return await askMachine(caller, step);
+    case "finalize-again":
+      return undefined;
+  }
+}

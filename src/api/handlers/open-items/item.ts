@@ -1,0 +1,79 @@
+/** An open item as the host knows it. Its answers are lists of steps, which both the preview and the answer follow. */
+import type { AdminCommand, ParticipantState } from "../../../../sessions/index.ts";
+import type { Ledger } from "../../../../protocol/ledger/state.ts";
+import type { SettledType } from "../../../../protocol/model/blocker-types.ts";
+import { type Hash, hashOfText, type NodeId } from "../../../../protocol/model/index.ts";
+import type { Decision, Marks } from "../../../classroom/rules/grades/index.ts";
+import type { Choice, OpenItem } from "../../views/index.ts";
+import { nameOf } from "../jury.ts";
+import type { ServiceNode } from "../node-info.ts";
+
+export type Step =
+  | { readonly type: "order"; readonly command: AdminCommand }
+  | { readonly type: "mark"; readonly team: NodeId; readonly problem: string; readonly decision: Decision | null }
+  /** Notes on the organizers' desk that these are answered. */
+  | { readonly type: "close"; readonly subjects: readonly string[] }
+  | { readonly type: "settle"; readonly blocker: SettledType }
+  | { readonly type: "decide-held"; readonly command: Hash; readonly decision: "confirm" | "discard" }
+  | { readonly type: "answer-outages"; readonly answer: "give-back" | "decline" }
+  | { readonly type: "stop-waiting"; readonly teams: readonly NodeId[] }
+  | { readonly type: "rejudge"; readonly problem: string }
+  | { readonly type: "trust-clock"; readonly clock: "contest" | "own" }
+  /** Taken once, after all other steps, and only if the final results lack something. */
+  | { readonly type: "finalize-again" };
+
+export interface Plan extends Omit<Choice, "preview"> {
+  readonly steps: readonly Step[];
+}
+
+export interface Item extends Omit<OpenItem, "id" | "accept" | "decline" | "teams" | "isWaiting"> {
+  /** Tells it from the others of its kind. */
+  readonly subject: string;
+  readonly teams?: readonly NodeId[];
+  readonly isWaiting?: boolean;
+  readonly accept?: Plan;
+  readonly decline?: Plan;
+}
+
+/** What the list is made from. */
+export interface Situation {
+  readonly node: ServiceNode;
+  readonly state: ParticipantState;
+  readonly live: NonNullable<ParticipantState["live"]>;
+  /** With the verdicts decrypted. */
+  readonly ledger: Ledger;
+  readonly marks: Marks;
+  /** Work after the end is late work in a class, and only practice elsewhere. */
+  readonly isClass: boolean;
+}
+
+const ID_CHARACTERS = 16;
+/** A warning is one line. */
+const NAMES_MAX = 40;
+
+export function idOf({ kind, subject }: Item): string {
+  return hashOfText(`${kind}/${subject}`).slice(0, ID_CHARACTERS);
+}
+
+export function order(command: AdminCommand): Step {
+  return { type: "order", command };
+}
+
+/** An answer that only takes its item off the list. */
+export function leaving(label: string, text = "The results stay as they are."): Plan {
+  return { label, text, steps: [] };
+}
+
+export function namesOf(node: ServiceNode, teams: readonly NodeId[]): string {
+  const all = [...new Set(teams)];
+  const names = all.slice(0, NAMES_MAX).map((team) => nameOf(node, team));
+  return names.join(", ") + (all.length > names.length ? ` and ${all.length - names.length} more` : "");
+}
+
+export function labelOf({ basis }: Ledger, problem: string): string {
+  return basis.manifest.problems.find(({ id }) => id === problem)?.label ?? problem;
+}
+
+export function isErased(node: ServiceNode, team: NodeId): boolean {
+  return node.organizing.roster.recordOf(team)?.isErased === true;
+}

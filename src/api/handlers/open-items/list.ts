@@ -1,0 +1,70 @@
+/** The one list of everything that could still change a rank or a grade. No view has a list of its own. */
+import { logOf, reviewOf } from "../../../../sessions/index.ts";
+import type { Choice, OpenItem } from "../../views/index.ts";
+import { classroomOf } from "../classroom.ts";
+import { marksAt } from "../marks.ts";
+import type { ServiceNode } from "../node-info.ts";
+import { isClosed } from "./closed.ts";
+import {
+  clockItems,
+  decisionItems,
+  lateFactItems,
+  machineItems,
+  markItems,
+  splitItems,
+  timeItems,
+} from "./conflicts.ts";
+import { type Item, idOf, type Plan, type Situation } from "./item.ts";
+import { judgingItems } from "./judging.ts";
+import { missingItems } from "./missing.ts";
+import { previewOf } from "./preview.ts";
+import { workItems } from "./work.ts";
+
+/** Each preview ranks everyone again. A list goes through no more submissions and teams than this for all of them. */
+const PREVIEW_WORK_MAX = 20_000;
+
+/** Null before the start. */
+export async function situationAt(node: ServiceNode): Promise<Situation | null> {
+  if (node.state.live === null) return null;
+  const { isClass } = await classroomOf({ node, dataDirectory: node.settings?.dataDirectory ?? "" });
+  const state = node.stateNow?.() ?? node.state;
+  const [{ live }, log] = [state, logOf(state)];
+  return live && log && { node, state, live, ledger: log.ledger, marks: marksAt(node), isClass };
+}
+
+/** In the order in which they are best answered. */
+export function itemsIn(situation: Situation): readonly Item[] {
+  const { node, state } = situation;
+  const review = reviewOf(state);
+  const items = [
+    ...clockItems(situation),
+    ...machineItems(situation, review),
+    ...decisionItems(situation, review),
+    ...missingItems(node),
+    ...splitItems(situation),
+    ...timeItems(situation, review),
+    ...workItems(situation),
+    ...markItems(situation),
+    ...judgingItems(situation),
+    ...lateFactItems(situation, review),
+  ];
+  return items.filter((item) => !isClosed(node, idOf(item)));
+}
+
+export async function openItemsAt(node: ServiceNode, { previews = false } = {}): Promise<readonly OpenItem[]> {
+  const situation = await situationAt(node);
+  if (situation === null) return [];
+  const { submissions, standings } = situation.ledger;
+  let previewsLeft = previews ? Math.floor(PREVIEW_WORK_MAX / (1 + submissions.size + standings.teams.size)) : 0;
+  const choiceOf = ({ steps, ...choice }: Plan): Choice => {
+    const preview = previewsLeft > 0 ? previewOf(situation, steps) : undefined;
+    if (preview === undefined) return choice;
+    previewsLeft -= 1;
+    return { ...choice, preview };
+  };
+  return itemsIn(situation).map((item) => {
+    const { subject: _subject, accept, decline, teams = [], isWaiting = false, ...shown } = item;
+    const answers = { ...(accept && { accept: choiceOf(accept) }), ...(decline && { decline: choiceOf(decline) }) };
+    return { id: idOf(item), ...shown, teams, isWaiting, ...answers };
+  });
+}

@@ -1,0 +1,196 @@
+/** Work that is here and could earn more than it does: claimed times, late work and drafts. */
+import { endOf, ownTimeline } from "../../../../protocol/contest/index.ts";
+import { declineMessageId } from "../../../../protocol/ledger/administration/announced.ts";
+import { formatDuration } from "../../../../protocol/model/format.ts";
+import { counted, type NodeId } from "../../../../protocol/model/index.ts";
+import {
+  type ContestResults,
+  contestGradesOf,
+  decisionKey,
+  lateWorkWarnings,
+  MICROS,
+  pointsFrom,
+  type ProblemGrade,
+} from "../../../classroom/rules/grades/index.ts";
+import { resultsIn } from "../../../classroom/rules/results/index.ts";
+import { draftScoresOf } from "../draft-scores.ts";
+import { nameOf } from "../jury.ts";
+import { hasLateRule } from "../marks.ts";
+import { acceptanceOf, type Claim, openClaims } from "./claims.ts";
+import { isClosed } from "./closed.ts";
+import { type Item, isErased, labelOf, leaving, namesOf, order, type Situation, type Step } from "./item.ts";
+import { claimsMatter } from "./preview.ts";
+import { validateAdminCommand } from "../../../../protocol/ledger/administration/orders.ts";
+
+interface Cell extends ProblemGrade {
+  readonly team: NodeId;
+  readonly problem: string;
+  readonly maxMicros: number | null;
+}
+
+export function workItems(situation: Situation): readonly Item[] {
+  const { node, ledger, marks, isClass } = situation;
+  // A team must not get the time of its solution without that of its earlier attempts, so they are decided together.
+  const groups = Map.groupBy(openClaims(node, ledger), ({ submission }) =>
+    decisionKey(submission.submitter, submission.problem),
+  );
+  const claimed = [...groups.values()].filter((claims) => {
+    const team = (claims[0] as Claim).submission.submitter;
+    return ledger.standings.teams.has(team) && !isErased(node, team) && claimsMatter(situation, team, claims);
+  });
+  const items = claimed.map((claims) => claimItem(situation, claims));
+  const hasMarks = marks.lateDeduction !== null || Object.keys(marks.decisions).length > 0;
+  if (!isClass && !hasMarks && ledger.basis.manifest.registration.collectDrafts !== true) return items;
+  const results = { ...resultsIn(ledger), marks };
+  const cells = openCells(situation, results);
+  const isUndecided = isClass && !hasLateRule(node);
+  return [
+    ...items,
+    ...(isUndecided ? lateItems(situation, results, cells, claimed.flat()) : []),
+    ...lateWorkWarnings(results).map(
+      (text): Item => ({
+        kind: "late-work",
+        subject: `${text}/${results.late?.length}`,
+        text,
+        isWaiting: ledger.administration.finalized === null,
+        decline: leaving("Stop waiting"),
+      }),
+    ),
+    ...draftItems(situation, cells),
+  ];
+}
+
+function claimItem({ node, state, ledger }: Situation, claims: readonly Claim[]): Item {
+  const { submission, at } = claims.at(-1) as Claim;
+  const { submitter: team, problem } = submission;
+  const ids = claims.map((each) => each.submission.id);
+  const what = `${counted(claims.length, "submission")} of ${nameOf(node, team)} to problem ${labelOf(ledger, problem)}`;
+  const delay = `${formatDuration(submission.at - at)} after being signed`;
+  const audience = ledger.standings.teams.get(team)?.displayName ?? "";
+  const envelope = { type: "message", to: [team], audience, problem } as const;
+  const messages = ids.map((id): Step => {
+    const text = `The time that your submission ${id.slice(0, 8)} claims was not accepted. It counts from its arrival.`;
+    return order({ ...envelope, message: declineMessageId(id), text });
+  });
+  const empty = { ...envelope, message: submission.id, content: { type: "open", text: "" } } as const;
+  const canTell = node.isReadOnly !== true && validateAdminCommand(ledger, empty, state.now) === undefined;
+  const revision = ledger.administration.finalized === null ? "" : " The results are then finalized again.";
+  return {
+    kind: "claimed-times",
+    subject: ids.join(),
+    teams: [team],
+    submission: submission.id,
+    text: `${what} arrived ${delay}${submission.practice ? ", and missed the end" : ""}`,
+    advice: "Only their own device vouches for the earlier time.",
+    accept: {
+      label: "Accept the time",
+      text: `The work counts from when it was signed. This is logged.${revision}`,
+      steps: [...claims.map((claim) => order(acceptanceOf(claim))), { type: "finalize-again" }],
+    },
+    decline: {
+      label: "Decline",
+      text: `The work counts from its arrival${canTell ? ", and its author is told" : ""}.`,
+      steps: [...(canTell ? messages : []), { type: "close", subjects: ids }],
+    },
+  };
+}
+
+/** The cells that count, that the teacher has not marked, and whose tests have run. The key is `decisionKey`. */
+function openCells({ node }: Situation, results: ContestResults): ReadonlyMap<string, Cell> {
+  const { teams, problems } = contestGradesOf("", results);
+  const cells = new Map<string, Cell>();
+  for (const { team, cells: own } of teams.filter((each) => !isErased(node, each.team))) {
+    for (const [index, { id: problem, weight, maxMicros }] of problems.entries()) {
+      const cell = own[index];
+      if (cell === undefined || weight === 0 || cell.awaits === "tests" || isMarked(cell)) continue;
+      cells.set(decisionKey(team, problem), { ...cell, team, problem, maxMicros });
+    }
+  }
+  return cells;
+}
+
+function isMarked({ source, decision }: ProblemGrade): boolean {
+  if (decision?.type === "mark") return decision.isMinimum !== true;
+  return source === "mark" || source === "excused";
+}
+
+/** The cell gets at least these points, so the order of the teacher's answers makes no difference. */
+function raise({ team, problem }: Cell, micros: number): Step {
+  return { type: "mark", team, problem, decision: { type: "mark", points: micros / MICROS, isMinimum: true } };
+}
+
+function lateItems(
+  situation: Situation,
+  results: ContestResults,
+  cells: ReadonlyMap<string, Cell>,
+  claims: readonly Claim[],
+): readonly Item[] {
+  const { node, ledger } = situation;
+  const claimed = new Set<string>(claims.map(({ submission }) => submission.id));
+  const undecided = (results.late ?? []).filter(({ id }) => !claimed.has(id) && !isClosed(node, id));
+  if (undecided.length === 0) return [];
+  const byCell = Map.groupBy(undecided, ({ submitter, problem }) => decisionKey(submitter, problem));
+  return [...openCells(situation, { ...results, late: undecided })].flatMap(([key, { late }]): readonly Item[] => {
+    const cell = cells.get(key);
+    if (cell === undefined || late === undefined || late.micros <= cell.micros) return [];
+    const { team, problem, decision } = cell;
+    if (decision?.type === "late") return [];
+    const ids = (byCell.get(key) ?? []).map(({ id }) => id);
+    const lateMs = late.at - (endOf(ownTimeline(ledger.administration.timeline, team)) ?? late.at);
+    const when = `${lateMs > 0 ? `${formatDuration(lateMs)} ` : ""}after the end`;
+    return [
+      {
+        kind: "late-work",
+        subject: ids.join(),
+        teams: [team],
+        submission: late.submission,
+        text: `work of ${nameOf(node, team)} on problem ${labelOf(ledger, problem)} was submitted ${when}`,
+        accept: {
+          label: "Count it",
+          text: "Its points become a mark. They count in the grades, but not on the scoreboard.",
+          steps: [raise(cell, late.micros)],
+        },
+        decline: { ...leaving("Decline"), steps: [{ type: "close", subjects: ids }] },
+      },
+    ];
+  });
+}
+
+function draftItems({ node, ledger }: Situation, cells: ReadonlyMap<string, Cell>): readonly Item[] {
+  const items: Item[] = [];
+  const unjudged: { readonly team: NodeId; readonly id: string }[] = [];
+  for (const { team, problem, id, micros, isLate } of draftScoresOf(node)) {
+    const cell = cells.get(decisionKey(team, problem));
+    if (cell === undefined || isClosed(node, id)) continue;
+    if ((micros ?? cell.maxMicros ?? Number.POSITIVE_INFINITY) <= cell.micros) continue;
+    if (micros === undefined) {
+      unjudged.push({ team, id });
+      continue;
+    }
+    const draft = `the last draft of ${nameOf(node, team)} for problem ${labelOf(ledger, problem)} was not submitted`;
+    const text = "Its points become a mark. They count in the grades, but not on the scoreboard.";
+    items.push({
+      kind: "drafts",
+      subject: `${id}/${micros}`,
+      teams: [team],
+      text: `${draft}, and ${micros === null ? "could not be scored" : `would earn ${counted(pointsFrom(micros), "point")}`}`,
+      ...(isLate && { advice: "It arrived after the end. Only their own device says that it was written in time." }),
+      ...(micros === null
+        ? { advice: "Read it under Grades, and give a mark." }
+        : { accept: { label: "Count it", text, steps: [raise(cell, micros)] } }),
+      decline: { ...leaving("Decline"), steps: [{ type: "close", subjects: [id] }] },
+    });
+  }
+  if (unjudged.length === 0) return items;
+  const [teams, subjects] = [unjudged.map(({ team }) => team), unjudged.map(({ id }) => id)];
+  const waiting: Item = {
+    kind: "drafts",
+    subject: subjects.join(),
+    teams,
+    text: `${counted(unjudged.length, "draft has", "drafts have")} yet to be tested: ${namesOf(node, teams)}`,
+    ...(node.isReadOnly === true && { advice: "Open the contest to have them tested." }),
+    isWaiting: true,
+    decline: { ...leaving("Ignore them"), steps: [{ type: "close", subjects }] },
+  };
+  return [...items, waiting];
+}

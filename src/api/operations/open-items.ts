@@ -1,0 +1,31 @@
+/** What the organizer must still decide or wait for, and the two answers. */
+import * as v from "valibot";
+import type { OpenItem, Preview } from "../views/index.ts";
+import { type Contracts, typed } from "./operation.ts";
+import { flag, overruling } from "./schemas.ts";
+
+const IDS_MAX = 20_000;
+const ID_CHARACTERS_MAX = 64;
+
+const answered = {
+  ids: v.pipe(v.array(v.pipe(v.string(), v.maxLength(ID_CHARACTERS_MAX))), v.minLength(1), v.maxLength(IDS_MAX)),
+  answer: v.picklist(["accept", "decline"]),
+};
+
+export const OPEN_ITEM_OPERATIONS = {
+  /** Everything that could still change a rank or a grade. `previews` adds the effects of the first items' answers. */
+  "open-items": {
+    request: v.object({ previews: flag }),
+    reply: typed<{ type: "open-items"; items: readonly OpenItem[]; canFinalize: boolean }>(),
+    allow: ["organizer"],
+    invalidatedBy: ["caught-up", "contest-changed", "phase-changed", "desk-changed", "rejudged", "submission-delayed"],
+  },
+  /** What `answer-items` would do to points and ranks. */
+  "preview-answer": {
+    request: v.object(answered),
+    reply: typed<{ type: "preview" } & Preview>(),
+    allow: ["organizer"],
+  },
+  /** It changes nothing unless all of the items are still open, and take that answer. */
+  "answer-items": { request: v.object({ ...answered, ...overruling }), allow: ["organizer"] },
+} satisfies Contracts;

@@ -1,0 +1,93 @@
+/** The list of everything that could still change a rank or a grade. */
+import type { NodeId } from "../../../protocol/model/index.ts";
+import { SETTLED_TYPES } from "../../../protocol/model/blocker-types.ts";
+
+export const OPEN_KINDS = [
+  ...SETTLED_TYPES,
+  "delivering",
+  "unheard",
+  "lost-time",
+  "claimed-times",
+  "drafts",
+  "late-work",
+  "marks",
+  "replaced-tests",
+  "late-facts",
+  "conflicts",
+  "held",
+  "machines",
+  "vouched-times",
+  "clocks",
+] as const;
+export type OpenKind = (typeof OPEN_KINDS)[number];
+
+export type Answer = "accept" | "decline";
+
+export interface Standing {
+  /** The grade, in which a solved ICPC problem is one point. Null until the hidden tests have run. */
+  readonly points: number | null;
+  /** Null if the team has no rank. */
+  readonly rank: number | null;
+  readonly penaltyMinutes: number;
+}
+
+export interface Preview {
+  /** The teams whose points or penalty change come first. */
+  readonly changes: readonly {
+    readonly team: NodeId;
+    readonly name: string;
+    readonly before: Standing;
+    readonly after: Standing;
+  }[];
+  /** How many further teams change. */
+  readonly more: number;
+  /** True if the outcome also depends on programs that have yet to be judged. */
+  readonly needsJudging: boolean;
+}
+
+export interface Choice {
+  readonly label: string;
+  /** What it does, in full sentences. */
+  readonly text: string;
+  /** Absent if no result changes at once, and far down a long list. `preview-answer` always has it. */
+  readonly preview?: Preview;
+}
+
+export interface OpenItem {
+  /** It changes with the item's subject, so an answer never covers more than was shown. */
+  readonly id: string;
+  readonly kind: OpenKind;
+  /** What happened and to whom, as a clause that can follow "warning:". */
+  readonly text: string;
+  readonly advice?: string;
+  readonly teams: readonly NodeId[];
+  /** It can go away without an answer. */
+  readonly isWaiting: boolean;
+  /** Until when the final tests wait for it. */
+  readonly holdsTestsUntil?: number;
+  readonly submission?: string;
+  readonly rejudging?: string;
+  readonly accept?: Choice;
+  readonly decline?: Choice;
+}
+
+/** For example "Ada: points 0 → 100, rank 3 → 1". */
+export function previewLines({ changes, more, needsJudging }: Preview, changesMax = changes.length): readonly string[] {
+  const lines = changes.slice(0, changesMax).map(({ name, before, after }) => {
+    const parts = [
+      before.points !== after.points && `points ${before.points ?? "?"} → ${after.points ?? "?"}`,
+      before.penaltyMinutes !== after.penaltyMinutes && `penalty ${before.penaltyMinutes} → ${after.penaltyMinutes}`,
+      before.rank !== after.rank && `rank ${before.rank ?? "none"} → ${after.rank ?? "none"}`,
+    ];
+    return `${name}: ${parts.filter(Boolean).join(", ")}`;
+  });
+  const unlisted = more + changes.length - lines.length;
+  if (unlisted > 0) lines.push(`and ${unlisted} more`);
+  if (needsJudging) lines.push("The points depend on tests that have yet to run.");
+  return lines.length === 0 ? ["No points or ranks change now."] : lines;
+}
+
+/** No item's text begins with a name, which would have to keep its case. */
+export function sentenceOf({ text }: Pick<OpenItem, "text">): string {
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+}

@@ -1,0 +1,31 @@
+/** What a host does about open items without being asked: it starts final tests, tests drafts and tells the forum. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { openItemsAt, scoreDrafts } from "../api/classes/index.ts";
+import type { RunningNode } from "../node/runtime/index.ts";
+import { superviseFinalTests } from "./final-tests.ts";
+
+const DRAFTS_MS = 1_000;
+const FORUM_MS = 5_000;
+
+/** Returns a function that stops it. */
+export function superviseOpenItems(node: RunningNode): () => void {
+  const stopping = new AbortController();
+  const { signal } = stopping;
+  const repeat = async (everyMs: number, work: () => Promise<void>): Promise<void> => {
+    // What fails, for instance on a full disk, stays in the list and is tried again.
+    while (!signal.aborted)
+      await sleep(everyMs, undefined, { signal, ref: false })
+        .then(work)
+        .catch(() => undefined);
+  };
+  const stopFinalTests = superviseFinalTests(node);
+  void repeat(DRAFTS_MS, async () => await scoreDrafts(node, signal));
+  void repeat(FORUM_MS, async () => {
+    if (node.forum.status().url !== "" && node.status().final)
+      node.forum.noteOpenItems((await openItemsAt(node)).length);
+  });
+  return () => {
+    stopFinalTests();
+    stopping.abort();
+  };
+}

@@ -1,0 +1,132 @@
+/** The real handlers and desk on the sage of a simulated exam, whose pupils' browsers the test plays. */
+import { HIDDEN_FREEZE_MS } from "../../../../protocol/model/hidden-scoreboard.ts";
+import { submissionIdOf } from "../../../../protocol/model/index.ts";
+import { statusOf } from "../../../../sessions/index.ts";
+import { GUEST_KEYS_FROM } from "../../../../sim/contest/scenario.ts";
+import { signProgram } from "../../../../sim/contest/signed-submission.ts";
+import { areFinalTestsFree, gradesAt, openItemsAt } from "../../../../src/api/classes/index.ts";
+import { pointsIn } from "../../../../src/api/handlers/grades.ts";
+import { answerItems, previewAnswer } from "../../../../src/api/handlers/open-items/answering.ts";
+import { lastOutageEnd } from "../../../../src/api/handlers/outages.ts";
+import { deviceIdOf, noteDelivered, recordVisit } from "../../../../src/api/handlers/presence.ts";
+import { noteReport } from "../../../../src/api/handlers/unheard-guests.ts";
+import { LwwMap } from "../../../../src/node/desk/index.ts";
+import { begin } from "../../../sim/forks/script.ts";
+import { MemoryStore } from "../../../support/memory-store.ts";
+import { serviceNode } from "../../../support/service-node.ts";
+
+const REGISTRATION = {
+  opensAt: null,
+  closesAt: null,
+  policy: "open",
+  tokenHash: null,
+  allowed: [],
+  late: true,
+  collectDrafts: true,
+};
+export const PUBLIC_ROUND = { freezeMs: undefined, scoring: undefined, manifest: undefined };
+
+/** It returns at second 20 with everyone at work. The exam lasts a minute, and its problem is worth a point. */
+export async function openExam({ pupils: count = 3, ...scenario } = {}) {
+  const s = begin({
+    seed: 1,
+    participants: 1,
+    problems: 1,
+    evaluators: "organizers",
+    durationMs: 60_000,
+    freezeMs: HIDDEN_FREEZE_MS,
+    scoring: { rules: { type: "ioi" }, kinds: ["program"] },
+    manifest: { registration: REGISTRATION },
+    guests: Array.from({ length: count }, () => ({ comesMs: 0, submissions: [] })),
+    ...scenario,
+  });
+  const run = (ms) => s.world.runUntil(s.world.now + ms * 1000);
+  const clockOffsetMs = s.state().now - s.world.now / 1000;
+  const now = () => Math.floor(s.world.now / 1000 + clockOffsetMs);
+  const signers = Array.from({ length: count }, (_, index) => s.contest.keys.signer(GUEST_KEYS_FROM + index));
+  const teams = signers.map(({ id }) => ({ id, name: s.ledger().maps.guests.get(id).displayName, login: null }));
+  const store = new MemoryStore();
+  const organizing = {
+    isOrganizer: true,
+    desk: new LwwMap(store, () => {}, now),
+    roster: { teams: async () => teams, recordOf: () => undefined },
+    classLink: {},
+    logins: { newerKeyOf: () => undefined },
+  };
+  const node = serviceNode({
+    id: s.id(0),
+    contest: s.contest.contest,
+    organizing,
+    settings: { dataDirectory: "/nonexistent" },
+    stateNow: () => s.state(),
+    status: () => statusOf(s.state()),
+    manifest: () => s.state().manifest,
+    command(body, reply) {
+      const replies = s.command(0, body);
+      const outcome = () => replies.find(({ type }) => type !== "sent");
+      for (let steps = 0; steps < 300 && outcome() === undefined; steps += 1) run(50);
+      reply(outcome(), true);
+      return () => {};
+    },
+  });
+  Object.defineProperty(node, "state", { get: () => s.state() });
+  const { signal } = new AbortController();
+  const [device, firstLedger] = [deviceIdOf(node.contest, "laptop"), s.ledger()];
+  let serial = 0;
+  const pupils = teams.map((team, index) => ({
+    ...team,
+    outbox: [],
+    sign(verdict = "AC") {
+      const program = { signer: signers[index], at: now(), serial: (serial += 1), verdict, costMs: 5 };
+      this.outbox.push(signProgram(s.contest, firstLedger, program));
+      return submissionIdOf(this.outbox.at(-1));
+    },
+    deliver() {
+      for (const message of this.outbox.splice(0)) s.command(0, { type: "present", message });
+    },
+    async report({ isLeaving = false, heardAt = now() } = {}) {
+      const hasUndelivered = this.outbox.length > 0;
+      if (!hasUndelivered) await noteDelivered(node, team.id, device, { since: lastOutageEnd(node), heardAt });
+      await noteReport(node, team.id, device, { hasUndelivered, heardAt, isLeaving });
+    },
+    points: async () => pointsIn(await gradesAt(node), team.id).points,
+  }));
+  for (const { id } of pupils) await recordVisit(node, id, device);
+  const isUp = () => s.world.hosts[0].status === "up" && s.state()?.live != null;
+  const list = async () => await openItemsAt(node, { previews: true });
+  return {
+    s,
+    node,
+    signal,
+    pupils,
+    now,
+    isUp,
+    list,
+    kinds: async () => (await list()).map(({ kind }) => kind),
+    /** The host allows the final tests as a real one does. */
+    wait(seconds) {
+      for (let passed = 0; passed < seconds; passed += 1) {
+        if (isUp()) s.command(0, { type: "allow-final-tests", forMs: areFinalTestsFree(node) ? 5_000 : 0 });
+        run(1000);
+      }
+    },
+    /** Returns the preview. */
+    async answer(items, answer) {
+      const chosen = Array.isArray(items) ? items : (await list()).filter(({ kind }) => kind === items);
+      const ids = chosen.map(({ id }) => id);
+      const preview = await previewAnswer(node, ids, answer);
+      await answerItems({ node, signal }, ids, answer);
+      return preview;
+    },
+    async restart() {
+      organizing.desk = new LwwMap(store, () => {}, now);
+      await organizing.desk.load();
+      s.world.start(0);
+    },
+    /** As another of the organizer's machines would note a draft that it has tested. */
+    async collectDraft({ id: team }, points) {
+      const draft = { team, problem: "p0", id: `${team}-${points}`, at: now(), micros: points * 1e6 };
+      await organizing.desk.write(`draft/${team}/p0`, JSON.stringify({ ...draft, host: "standby", revision: 0 }), "");
+    },
+  };
+}

@@ -1,0 +1,129 @@
+/** Single cases of the list of open items, on a simulated contest. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { submissionOf } from "../../../../sessions/index.ts";
+import { gradesAt } from "../../../../src/api/classes/index.ts";
+import { giveOrder } from "../../../../src/api/handlers/ordering.ts";
+import { previewLines } from "../../../../src/api/views/index.ts";
+import { openExam, PUBLIC_ROUND } from "./exam.ts";
+import { checkExam } from "./model.ts";
+
+const HIDDEN_TESTS = { finalTests: true, sessionMs: 60_000 };
+
+async function reportAll({ pupils }) {
+  for (const pupil of pupils) await pupil.report();
+}
+
+test("open items: an ordinary lesson, which one pupil leaves early: the list ends empty", async () => {
+  const exam = await openExam({ pupils: 2 });
+  const [ann, ben] = exam.pupils;
+  ann.sign();
+  ann.deliver();
+  await ann.report({ isLeaving: true });
+  exam.wait(50);
+  assert.deepEqual(
+    (await exam.list()).map(({ kind, teams }) => [kind, teams]),
+    [["unheard", [ben.id]]],
+  );
+  await ben.report();
+  assert.deepEqual(await exam.list(), []);
+});
+
+test("open items: a pupil is cut off at the end: the hidden tests wait, but not for ever", async () => {
+  const exam = await openExam({ pupils: 1, ...HIDDEN_TESTS });
+  exam.wait(90);
+  assert.deepEqual(await exam.kinds(), ["unheard", "final-tests-due"]);
+  exam.wait(30);
+  assert.deepEqual(await exam.kinds(), ["unheard"]);
+  assert.equal((await gradesAt(exam.node)).teams[0].outage, "missing-work");
+});
+
+test("open items: a hundred contestants vanish from a public round: one item, which holds nothing up", async () => {
+  const exam = await openExam({ pupils: 100, ...PUBLIC_ROUND, ...HIDDEN_TESTS });
+  exam.wait(70);
+  assert.deepEqual(
+    (await exam.list()).map(({ kind, teams }) => [kind, teams.length]),
+    [["unheard", 100]],
+  );
+  assert.match((await giveOrder(exam, { type: "finalize" }, {})).warning, /not heard .* and 60 more/);
+  await assert.rejects(exam.answer("unheard", "accept"), /nothing to accept/);
+  await exam.answer("unheard", "decline");
+  assert.deepEqual(await exam.list(), []);
+});
+
+test("open items: claims arrive after finalizing: one is accepted, one declined, and a futile one is not listed", async () => {
+  const exam = await openExam(PUBLIC_ROUND);
+  const [ann, ben, cyd] = exam.pupils;
+  const [, declined] = [ann.sign(), ben.sign(), cyd.sign("WA")];
+  exam.wait(50);
+  await giveOrder(exam, { type: "finalize" }, {});
+  for (const pupil of exam.pupils) pupil.deliver();
+  await reportAll(exam);
+  exam.wait(5);
+  const items = await exam.list();
+  const of = ({ id }) => items.filter(({ teams }) => teams.includes(id));
+  assert.equal(items.length, 2);
+  assert.ok(submissionOf(exam.s.state(1), declined).claimedAt > 0);
+  await exam.answer(of(ben), "decline");
+  const lines = previewLines(await exam.answer(of(ann), "accept"));
+  assert.deepEqual(lines.slice(0, 2), ["guest 0: points 0 → 1", "guest 1: rank 1 → 2"]);
+  assert.deepEqual([await ann.points(), await ben.points(), await exam.list()], [1, 0, []]);
+  assert.equal(submissionOf(exam.s.state(1), declined).claimedAt, undefined, "every machine knows of the decline");
+  await assert.rejects(exam.answer(of(ben), "accept"), /no longer open/);
+});
+
+for (const [protocol, kind] of [
+  [7, "lost-time"],
+  [6, "claimed-times"],
+])
+  test(`open items: ${kind} is accepted after an outage, in protocol ${protocol}: late work stays late`, async () => {
+    const exam = await openExam({ pupils: 2, protocol });
+    const [ann, ben] = exam.pupils;
+    exam.wait(20);
+    exam.s.world.crash(0);
+    exam.wait(10);
+    ann.sign();
+    exam.wait(20);
+    await exam.restart();
+    exam.wait(20);
+    const late = ben.sign();
+    for (const pupil of exam.pupils) pupil.deliver();
+    await reportAll(exam);
+    exam.wait(5);
+    assert.deepEqual(previewLines(await exam.answer(kind, "accept")), ["guest 0: points 0 → 1"]);
+    assert.deepEqual([await ann.points(), await ben.points()], [1, 0]);
+    assert.equal(submissionOf(exam.s.state(), late).claimedAt, undefined);
+    assert.ok((await exam.kinds()).includes("late-work"));
+  });
+
+test("open items: a draft is counted before a better claim: the better one wins", async () => {
+  const exam = await openExam({ pupils: 1 });
+  const [ann] = exam.pupils;
+  ann.sign();
+  await exam.collectDraft(ann, 0.5);
+  exam.wait(50);
+  await exam.answer("drafts", "accept");
+  assert.equal(await ann.points(), 0.5);
+  ann.deliver();
+  exam.wait(3);
+  await exam.answer("claimed-times", "accept");
+  assert.equal(await ann.points(), 1);
+});
+
+test("open items: a question and a rejudging are listed, and their answers reach the log", async () => {
+  const exam = await openExam({ pupils: 0, ...PUBLIC_ROUND });
+  exam.s.submit(1);
+  exam.s.command(1, { type: "ask", problem: null, text: "Is there cake?" });
+  exam.wait(5);
+  const selection = { submission: null, problem: "p0", language: null, verdict: null };
+  exam.s.order({ type: "rejudge", selection, reason: "" });
+  exam.wait(50);
+  assert.deepEqual(await exam.kinds(), ["questions", "new-verdicts"]);
+  await exam.answer("questions", "decline");
+  assert.deepEqual((await exam.answer("new-verdicts", "accept")).changes, []);
+  assert.deepEqual(await exam.list(), []);
+});
+
+test("open items: a drawn exam agrees with the model", async () => {
+  assert.notDeepEqual(await checkExam(2), []);
+});

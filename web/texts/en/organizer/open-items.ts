@@ -1,0 +1,34 @@
+/** Around the list of open items. The items' own words come from the host, as they do for commands and exports. */
+import type { OpenKind } from "../../../../src/api/views/index.ts";
+import { counted } from "../../plural.ts";
+import { translated } from "../../translated.ts";
+
+const kinds: Partial<Record<OpenKind, string>> = {
+  "claimed-times": "Claimed times",
+  drafts: "Drafts",
+  "late-work": "Late work",
+  marks: "Marks",
+  "judge-errors": "Judging errors",
+  questions: "Questions",
+  conflicts: "Conflicting decisions",
+  held: "Decisions of a removed machine",
+};
+
+export const openTexts = translated("organizer/open-items", {
+  title: "Open items",
+  summary: (count: number) => `${counted(count, "open item")} could still change these results`,
+  settled: "Nothing is open that could change these results.",
+  unknown: "This page cannot reach dikast, so it does not know what is open.",
+  waiting: "Waiting",
+  decide: "Decide",
+  holds: (time: string) => `The hidden tests wait for this until ${time}.`,
+  ofKind: (kind: OpenKind, count: number) => `${kinds[kind] ?? "Similar items"} (${count})`,
+  all: { accept: "Accept all", decline: "Decline all" },
+  effect: { accept: "If you accept:", decline: "If you decline:" },
+  showAll: (count: number) => `Show all ${count}`,
+  more: (count: number) => `and ${count} more`,
+  review: "Review",
+  judgeHere: "Judge here and download",
+  blocked: "Some of the open items above have to be settled first.",
+  stayOpen: "This is still open, and the results will not include it:",
+});
