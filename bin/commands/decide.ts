@@ -8,6 +8,7 @@ import { confirm } from "../support/confirm.ts";
 import { ANSWERS, openItemsText } from "../support/open-items.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
+import { printEarlyState } from "./contest/before-start.ts";
 
 interface DecideOptions extends SharedOptions {
   readonly accept?: readonly string[];
@@ -18,6 +19,8 @@ interface DecideOptions extends SharedOptions {
 }
 
 const EXAMPLES = `
+Before the start, it shows who is ready.
+
 Examples:
   dikast decide
   dikast decide --accept 3f9c
@@ -44,8 +47,11 @@ async function decide(api: ApiClient, options: DecideOptions): Promise<void> {
   if (answer !== undefined) await giveAnswer(api, options, answer);
   if (options.dryRun === true) return;
   const reply = await api.call("open-items", { previews: true });
-  if (options.json === true) printJson(reply);
-  else print(openItemsText(reply.items));
+  if (options.json === true) return printJson(reply);
+  const { status } = await api.call("status", {});
+  const isEarly = (status.phase === "waiting" || status.phase === "joining") && status.council.length === 0;
+  if (isEarly) await printEarlyState(api, status, options);
+  if (!isEarly || reply.items.length > 0) print(openItemsText(reply.items));
 }
 
 async function giveAnswer(api: ApiClient, options: DecideOptions, answer: Answer): Promise<void> {

@@ -2,7 +2,7 @@
 import type { AdminCommand } from "../../sessions/index.ts";
 import type { Overruling } from "../../protocol/model/doubts.ts";
 import type { Hash } from "../../protocol/model/index.ts";
-import { stream } from "../node.ts";
+import { call, stream } from "../node.ts";
 import { isJuryLink } from "../state/contest.ts";
 
 /** Without a leader nothing is logged. The node then queues the command until one is elected. */

@@ -25,8 +25,13 @@ const DESK_STEPS: ReadonlySet<Step["type"]> = new Set(["mark", "close", "stop-wa
 
 const locks = new WeakMap<ServiceNode, Mutex>();
 
-function stepsFor(situation: Situation | null, ids: readonly string[], answer: Answer): readonly Step[] {
-  const items = new Map((situation === null ? [] : itemsIn(situation)).map((item) => [idOf(item), item]));
+function stepsFor(
+  node: ServiceNode,
+  situation: Situation | null,
+  ids: readonly string[],
+  answer: Answer,
+): readonly Step[] {
+  const items = new Map(itemsIn(node, situation).map((item) => [idOf(item), item]));
   const steps = [...new Set(ids)].flatMap((id): readonly Step[] => {
     const item = items.get(id);
     if (item === undefined)
@@ -47,7 +52,7 @@ function pointsOf(step: Step): number {
 /** @throws ApiError */
 export async function previewAnswer(node: ServiceNode, ids: readonly string[], answer: Answer): Promise<Preview> {
   const situation = await situationAt(node);
-  const steps = stepsFor(situation, ids, answer);
+  const steps = stepsFor(node, situation, ids, answer);
   return (situation && previewOf(situation, steps)) ?? { changes: [], more: 0, needsJudging: false };
 }
 
@@ -63,7 +68,7 @@ export async function answerItems(
   locks.set(node, lock);
   // Two presses at once must not both find the item open.
   const steps = await lock.withLock(async () => {
-    const planned = stepsFor(await situationAt(node), ids, answer);
+    const planned = stepsFor(node, await situationAt(node), ids, answer);
     if (planned.some(({ type }) => !DESK_STEPS.has(type))) assertOnline(node);
     for (const step of planned) await take({ node, signal }, step, overruling);
     return planned;

@@ -152,7 +152,7 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
   );
 }
 
-export function clockItems({ node }: Situation): readonly Item[] {
+export function clockItems(node: ServiceNode): readonly Item[] {
   const warning = node.status().clockWarning;
   if (warning === undefined || warning.cause === "corrected" || node.isReadOnly === true) return [];
   const trusting = (clock: "contest" | "own", label: string): Plan => ({

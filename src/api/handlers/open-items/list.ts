@@ -32,12 +32,12 @@ export async function situationAt(node: ServiceNode): Promise<Situation | null> 
   return live && log && { node, state, live, ledger: log.ledger, marks: marksAt(node), isClass };
 }
 
-/** In the order in which they are best answered. */
-export function itemsIn(situation: Situation): readonly Item[] {
-  const { node, state } = situation;
-  const review = reviewOf(state);
+/** In the order in which they are best answered. Before the start, only the clock can be in doubt. */
+export function itemsIn(node: ServiceNode, situation: Situation | null): readonly Item[] {
+  if (situation === null) return clockItems(node);
+  const review = reviewOf(situation.state);
   const items = [
-    ...clockItems(situation),
+    ...clockItems(node),
     ...machineItems(situation, review),
     ...decisionItems(situation, review),
     ...missingItems(node),
@@ -53,16 +53,15 @@ export function itemsIn(situation: Situation): readonly Item[] {
 
 export async function openItemsAt(node: ServiceNode, { previews = false } = {}): Promise<readonly OpenItem[]> {
   const situation = await situationAt(node);
-  if (situation === null) return [];
-  const { submissions, standings } = situation.ledger;
-  let previewsLeft = previews ? Math.floor(PREVIEW_WORK_MAX / (1 + submissions.size + standings.teams.size)) : 0;
+  const size = situation === null ? 0 : situation.ledger.submissions.size + situation.ledger.standings.teams.size;
+  let previewsLeft = previews ? Math.floor(PREVIEW_WORK_MAX / (1 + size)) : 0;
   const choiceOf = ({ steps, ...choice }: Plan): Choice => {
-    const preview = previewsLeft > 0 ? previewOf(situation, steps) : undefined;
+    const preview = situation !== null && previewsLeft > 0 ? previewOf(situation, steps) : undefined;
     if (preview === undefined) return choice;
     previewsLeft -= 1;
     return { ...choice, preview };
   };
-  return itemsIn(situation).map((item) => {
+  return itemsIn(node, situation).map((item) => {
     const { subject: _subject, accept, decline, teams = [], isWaiting = false, ...shown } = item;
     const answers = { ...(accept && { accept: choiceOf(accept) }), ...(decline && { decline: choiceOf(decline) }) };
     return { id: idOf(item), ...shown, teams, isWaiting, ...answers };

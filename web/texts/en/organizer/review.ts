@@ -4,6 +4,7 @@ import { translated } from "../../translated.ts";
 
 export const reviewTexts = translated("organizer/review", {
   canRevise: "If more work arrives later, you will be told, and can finalize again.",
+  lateArrived: "Work has arrived that the final results do not include.",
   times: "Recorded times",
   finalizeMore:
     "You will sign the final scoreboard. After that, it changes only if you include work that arrives later.",
