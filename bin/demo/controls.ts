@@ -9,6 +9,7 @@ import {
 } from "../../src/api/operations/demo.ts";
 import type { Hash, NodeId, Verdict } from "../../protocol/model/index.ts";
 import { submit } from "./campaign.ts";
+import { cheat } from "./cheating.ts";
 import { clustersForLie, deceive } from "./deception.ts";
 import { overviewOf, waitFor } from "./log-reader.ts";
 import type { Narrator } from "./narrator.ts";
@@ -30,7 +31,7 @@ const LIAR_MARK_MS = 3_000;
 /** The page asks for the controls' state several times a second. */
 const OVERVIEW_MS = 500;
 /** These run one at a time, because each would otherwise be credited with what another has caused. */
-const EXPERIMENTS: readonly Control[] = ["kill-leader", "lying-judge", "lying-cluster", "split", "heal"];
+const EXPERIMENTS: readonly Control[] = ["kill-leader", "lying-judge", "lying-cluster", "split", "heal", "cheat"];
 const UNAVAILABLE = { type: "unavailable" } as const;
 const TIMEOUT = { type: "timeout" } as const;
 
@@ -91,13 +92,14 @@ export class Controls {
   }
 
   #obstacleTo(control: Control): Obstacle | undefined {
+    if (this.#presses.get("cheat")?.type === "caught") return "over";
     if (control === "submit") return this.#examples.language === undefined ? "exhausted" : undefined;
     if (control === "heal" || this.#presses.get(control) === null) return undefined;
     if (!this.#network.isControllable) return "exhausted";
     if (this.#cutOff.length > 0) return "split";
     if (this.#killed.size > 0 || EXPERIMENTS.some((each) => this.#presses.get(each) === null)) return "busy";
     const overview = this.#overview;
-    if (control === "kill-leader" || overview === undefined) return undefined;
+    if (control === "kill-leader" || control === "cheat" || overview === undefined) return undefined;
     if (control === "split") return overview.clusters.length === 0 ? "clusters" : undefined;
     if (this.#examples.wrong() === undefined || overview.board?.frozen === true) return "exhausted";
     const by = control === "lying-judge" ? "judge" : "cluster";
@@ -108,7 +110,9 @@ export class Controls {
 
   /** Whether the visitor is following a submission, from which others would distract. */
   get isShowingSubmission(): boolean {
-    return (["submit", "lying-judge", "lying-cluster"] as const).some((each) => this.#presses.get(each) === null);
+    return (["submit", "lying-judge", "lying-cluster", "cheat"] as const).some(
+      (each) => this.#presses.get(each) === null,
+    );
   }
 
   isReachable(node: NodeId | undefined): boolean {
@@ -147,6 +151,8 @@ export class Controls {
         return await this.#split();
       case "heal":
         return await this.#heal();
+      case "cheat":
+        return await cheat(this.#network);
     }
   }
 

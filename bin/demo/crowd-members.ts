@@ -24,6 +24,8 @@ export type CrowdRequest =
   | { readonly type: "add"; readonly name: string; readonly directory: string }
   | { readonly type: "hold-results" }
   | { readonly type: "lie"; readonly names: readonly string[]; readonly submission: string | undefined }
+  /** `organizer` is the data directory with the key. */
+  | { readonly type: "rig-results"; readonly organizer: string }
   /** No connection can cross between the two sides. Empty sides heal the network. */
   | { readonly type: "split"; readonly sides: readonly [readonly NodeId[], readonly NodeId[]] }
   /** Replies with the cluster that would get each task now, or null. */

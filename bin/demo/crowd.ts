@@ -20,6 +20,7 @@ import { placeTask } from "../../protocol/ledger/scheduling/placement.ts";
 import type { NodeId } from "../../protocol/model/index.ts";
 import type { CrowdRequest, KilledLeader } from "./crowd-members.ts";
 import { Liars } from "./lies.ts";
+import { riggedResults } from "./rigging.ts";
 
 type Invite = ReturnType<typeof openInvite>;
 
@@ -138,6 +139,15 @@ async function answer(request: CrowdRequest): Promise<unknown> {
       return liars.hold();
     case "lie":
       return liars.set(request.names, request.submission);
+    case "rig-results": {
+      const organizer = fastSigner(await loadOrCreateKey(request.organizer));
+      for (const { node } of await Promise.all(joining)) {
+        const { live } = node.state;
+        if (live === null || live.ledger.facts.final !== null || !node.status().isCentralLeader) continue;
+        for (const message of riggedResults(live.ledger, live.chain.committed.head, organizer)) node.receive(message);
+      }
+      return undefined;
+    }
     case "split":
       sides = request.sides;
       for (const { node } of await Promise.all(joining)) applySplit(node);

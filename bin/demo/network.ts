@@ -203,6 +203,11 @@ export class DemoNetwork {
     await this.#askAll({ type: "lie", names, submission });
   }
 
+  /** Gives the central leader final results that leave out the winner, signed with the organizer's key. */
+  async rigResults(): Promise<void> {
+    await this.#askAll({ type: "rig-results", organizer: this.sage.dataDirectory });
+  }
+
   /** Cuts these participants off from all other nodes. An empty list heals the network. */
   async split(cutOff: readonly NodeId[]): Promise<void> {
     const others = this.nodes.flatMap(({ id }) => (id === undefined || cutOff.includes(id) ? [] : [id]));

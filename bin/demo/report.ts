@@ -47,6 +47,8 @@ export function describeOutcome(outcome: ControlOutcome): string {
         : good(`the others keep judging without ${list(outcome.cutOff)}`);
     case "healed":
       return good(`healed: all ${outcome.machines} machines have the same ${outcome.blocks} blocks`);
+    case "caught":
+      return good(`${outcome.machines} machines caught the organizer leaving out ${outcome.victim}`);
     case "unavailable":
       return styled("yellow", "nothing was done: there are no suitable machines or solutions right now");
     case "timeout":

@@ -31,7 +31,9 @@ test("demo: every control acts on the real nodes", { skip: NO_BROWSER }, async (
     const text = await outcome.innerText();
     t.diagnostic(text);
     assert.match(text, pattern);
-    const [submission] = await outcome.locator("a").evaluateAll((links) => links.map(({ href }) => href.slice(-64)));
+    const [submission] = await outcome
+      .getByRole("link", { name: "Replay" })
+      .evaluateAll((links) => links.map(({ href }) => href.slice(-64)));
     const logged = submission && (await ask("submission", { submission })).submission;
     return { names: pattern.exec(text).slice(1), logged };
   };
@@ -86,6 +88,14 @@ test("demo: every control acts on the real nodes", { skip: NO_BROWSER }, async (
   await eventually("the contest still works", async () => (await status()).judged > judged, LONG_MS);
 
   await page.locator(".top-teams").getByText("caught lying", { exact: true }).first().waitFor();
+  const fraud = await press("Make the organizer cheat", "cheat", /left out the winner, (.+)\. \d+ machines/);
+  await page.locator("[data-control=cheat]").getByRole("link", { name: "Scoreboard" }).click();
+  await page.locator(".result-check").getByText("1 change has no explanation.").waitFor();
+  await page.getByRole("button", { name: "See the list" }).click();
+  await page.getByText(`${fraud.names[0]}: left off the scoreboard`).waitFor();
+  await checkView(page, "differences");
+  await page.goBack();
+
   const { contest } = await status();
   await page.getByRole("button", { name: "Start again" }).click();
   const second = async () => (await ask("status", {}, "2/sage").catch(() => undefined))?.status;

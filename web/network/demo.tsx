@@ -17,6 +17,7 @@ const ICONS: Readonly<Record<Control, IconName>> = {
   "lying-cluster": "warning",
   split: "close",
   heal: "network",
+  cheat: "results",
 };
 const OUTCOMES_SHOWN = 3;
 
@@ -95,6 +96,7 @@ export function DemoControls() {
         {button("lying-judge")}
         {button("lying-cluster")}
         {button(cutOff.length > 0 ? "heal" : "split")}
+        {button("cheat")}
       </div>
       {fault.value !== null && (
         <p class="message tone-bad" role="alert">
@@ -113,6 +115,7 @@ export function DemoControls() {
               {outcome !== null && "submission" in outcome && outcome.submission !== null && (
                 <a href={`/network/${outcome.submission}`}>{networkTexts().replay}</a>
               )}
+              {outcome?.type === "caught" && <a href="/board">{t().frame.board}</a>}
             </p>
           ))}
       </div>
@@ -135,6 +138,8 @@ function describe(outcome: ControlOutcome): string {
       return outcome.submission === null ? words.healedEarly : words.split(listOf(outcome.cutOff));
     case "healed":
       return words.healed(outcome.machines, outcome.blocks);
+    case "caught":
+      return words.caught(outcome.victim, outcome.machines);
     case "unavailable":
     case "timeout":
       return words[outcome.type];

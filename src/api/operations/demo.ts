@@ -3,14 +3,15 @@ import * as v from "valibot";
 import type { Hash, NodeId, Verdict } from "../../../protocol/model/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 
-export const CONTROLS = ["submit", "kill-leader", "lying-judge", "lying-cluster", "split", "heal"] as const;
+export const CONTROLS = ["submit", "kill-leader", "lying-judge", "lying-cluster", "split", "heal", "cheat"] as const;
 export type Control = (typeof CONTROLS)[number];
 
 /**
  * Why a control cannot work now. `busy`: another experiment is under way. `split`: the network must be healed first.
  * `clusters`: no cluster suits it until the next draw. `exhausted`: only a new demo can help.
+ * `over`: the organizer has ended the contest in order to cheat.
  */
-export type Obstacle = "busy" | "split" | "clusters" | "exhausted";
+export type Obstacle = "busy" | "split" | "clusters" | "exhausted" | "over";
 
 /** What came of a control, according to the log. Machines are given by name. */
 export type ControlOutcome =
@@ -32,6 +33,8 @@ export type ControlOutcome =
   /** `submission` was judged during the split. It is null if the network was healed before that. */
   | { readonly type: "split"; readonly submission: Hash | null; readonly cutOff: readonly string[] }
   | { readonly type: "healed"; readonly machines: number; readonly blocks: number }
+  /** This many participants have found that the final results leave out `victim`. */
+  | { readonly type: "caught"; readonly victim: string; readonly machines: number }
   /** `unavailable`: there are no suitable machines or solutions now. `timeout`: the log did not show it in time. */
   | { readonly type: "unavailable" | "timeout" };
 

@@ -564,6 +564,11 @@ export class RunningNode {
     this.#network.block(peers);
   }
 
+  /** For the demo and tests: handles a message as if its signer had sent it. It is checked like any other. */
+  receive(message: SignedMessage): void {
+    this.#driver.onMessage(message.signer, message);
+  }
+
   async stop(): Promise<void> {
     this.#warmUp?.abort();
     clearInterval(this.#forecastTimer);

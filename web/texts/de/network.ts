@@ -78,6 +78,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "Ganzen Cluster lügen lassen",
       split: "Netzwerk teilen",
       heal: "Netzwerk verbinden",
+      cheat: "Veranstalter betrügen lassen",
     },
     restart: "Neu starten",
     obstacles: {
@@ -85,6 +86,7 @@ export const network: Translation<typeof networkTexts> = {
       split: "Verbinde zuerst das Netz wieder",
       clusters: "Warte auf neue Cluster",
       exhausted: "In diesem Wettbewerb nicht möglich",
+      over: "Der Wettbewerb ist vorbei",
     },
     underWay: {
       submit: "Dein Rechner sendet eine Lösung ein …",
@@ -93,6 +95,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "Ein ganzer Cluster wird eine falsche Lösung akzeptieren …",
       split: "Einige Rechner werden von den anderen getrennt …",
       heal: "Die Rechner verbinden sich wieder und holen auf …",
+      cheat: "Der Veranstalter beendet den Wettbewerb und wird falsche Ergebnisse signieren …",
     },
     outcomes: {
       judged: (judges, verdict) => `Deine Einsendung wurde von ${judges} ausgeführt und mit „${verdict}“ signiert.`,
@@ -103,6 +106,8 @@ export const network: Translation<typeof networkTexts> = {
       corrected: (liars, judges, verdict) =>
         `${liars} haben eine falsche Lösung akzeptiert. Sie wurde von ${judges} erneut ausgeführt und auf „${verdict}“ korrigiert.`,
       split: (names) => `Ohne ${names} haben die anderen weiter bewertet.`,
+      caught: (name, count) =>
+        `Im Endergebnis des Veranstalters fehlt der erste Platz, ${name}. ${count} Rechner haben es geprüft und das bemerkt.`,
       healedEarly: "Das Netzwerk wurde vor dem nächsten Ergebnis wieder verbunden.",
       healed: (count, blocks) => `Verbunden: Alle ${count} Rechner haben dasselbe Log mit ${blocks} Blöcken.`,
       unavailable: "Gerade gibt es keine geeigneten Rechner. Versuche es nach der nächsten Auslosung erneut.",

@@ -76,6 +76,7 @@ export const networkTexts = translated("network", {
       "lying-cluster": "Make a whole cluster lie",
       split: "Split the network",
       heal: "Heal the network",
+      cheat: "Make the organizer cheat",
     },
     restart: "Start again",
     obstacles: {
@@ -83,6 +84,7 @@ export const networkTexts = translated("network", {
       split: "Heal the network first",
       clusters: "Wait for new clusters",
       exhausted: "Not possible in this contest",
+      over: "The contest is over",
     },
     underWay: {
       submit: "Submitting a solution from your machine…",
@@ -91,6 +93,7 @@ export const networkTexts = translated("network", {
       "lying-cluster": "A whole cluster will accept a wrong solution…",
       split: "Cutting some machines off from the others…",
       heal: "Reconnecting. The machines are catching up…",
+      cheat: "The organizer is ending the contest, and will sign false results…",
     },
     outcomes: {
       judged: (judges: string, verdict: string) => `${judges} ran your submission and signed ${verdict}.`,
@@ -102,6 +105,8 @@ export const networkTexts = translated("network", {
       corrected: (liars: string, judges: string, verdict: string) =>
         `${liars} accepted a wrong solution. ${judges} ran it again and corrected the verdict to ${verdict}.`,
       split: (names: string) => `With ${names} cut off, the others kept judging.`,
+      caught: (name: string, count: number) =>
+        `The organizer's final results left out the winner, ${name}. ${count} machines checked them and caught it.`,
       healedEarly: "The network was healed before the next verdict.",
       healed: (count: number, blocks: number) => `Healed: all ${count} machines have the same log of ${blocks} blocks.`,
       unavailable: "There are no suitable machines right now. Try again when new clusters are drawn.",

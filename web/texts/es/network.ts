@@ -75,6 +75,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "Hacer mentir a un clúster",
       split: "Dividir la red",
       heal: "Reparar la red",
+      cheat: "Hacer que el organizador haga trampa",
     },
     restart: "Empezar de nuevo",
     obstacles: {
@@ -82,6 +83,7 @@ export const network: Translation<typeof networkTexts> = {
       split: "Repara primero la red",
       clusters: "Espera a nuevos clústeres",
       exhausted: "No es posible en este concurso",
+      over: "El concurso terminó",
     },
     underWay: {
       submit: "Enviando una solución desde tu máquina…",
@@ -90,6 +92,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "Todo un clúster aceptará una solución incorrecta…",
       split: "Aislando algunas máquinas de las demás…",
       heal: "Reconectando. Las máquinas se están poniendo al día…",
+      cheat: "El organizador termina el concurso y firmará resultados falsos…",
     },
     outcomes: {
       judged: (judges, verdict) => `Tu envío obtuvo «${verdict}», con la firma de ${judges}.`,
@@ -99,6 +102,8 @@ export const network: Translation<typeof networkTexts> = {
       corrected: (liars, judges, verdict) =>
         `${liars} aceptaron una solución incorrecta. Tras ejecutarla de nuevo en ${judges}, el veredicto se corrigió a «${verdict}».`,
       split: (names) => `Sin ${names}, los demás siguieron evaluando.`,
+      caught: (name, count) =>
+        `Los resultados del organizador omitieron a quien ganó, ${name}. ${count} máquinas los comprobaron y lo detectaron.`,
       healedEarly: "La red se reparó antes del siguiente veredicto.",
       healed: (count, blocks) => `Reparada: las ${count} máquinas tienen el mismo registro de ${blocks} bloques.`,
       unavailable: "Ahora no hay máquinas adecuadas. Inténtalo cuando se sorteen nuevos clústeres.",

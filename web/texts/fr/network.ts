@@ -78,6 +78,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "Faire mentir une grappe",
       split: "Couper le réseau",
       heal: "Rétablir le réseau",
+      cheat: "Faire tricher l’organisateur",
     },
     restart: "Recommencer",
     obstacles: {
@@ -85,6 +86,7 @@ export const network: Translation<typeof networkTexts> = {
       split: "Réparez d’abord le réseau",
       clusters: "Attendez de nouveaux clusters",
       exhausted: "Impossible dans ce concours",
+      over: "Le concours est terminé",
     },
     underWay: {
       submit: "Votre machine soumet une solution…",
@@ -93,6 +95,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "Toute une grappe va accepter une solution fausse…",
       split: "Quelques machines vont être isolées des autres…",
       heal: "Reconnexion. Les machines rattrapent leur retard…",
+      cheat: "L’organisateur termine le concours et va signer de faux résultats…",
     },
     outcomes: {
       judged: (judges, verdict) => `Votre soumission a obtenu « ${verdict} », signé par ${judges}.`,
@@ -103,6 +106,8 @@ export const network: Translation<typeof networkTexts> = {
       corrected: (liars, judges, verdict) =>
         `${liars} ont accepté une solution fausse. Après une nouvelle exécution par ${judges}, le verdict est « ${verdict} ».`,
       split: (names) => `Sans ${names}, les autres ont continué à juger.`,
+      caught: (name, count) =>
+        `Les résultats de l’organisateur omettent la première place, ${name}. ${count} machines les ont vérifiés et l’ont détecté.`,
       healedEarly: "Le réseau a été rétabli avant le verdict suivant.",
       healed: (count, blocks) => `Rétabli : les ${count} machines ont le même journal de ${blocks} blocs.`,
       unavailable: "Aucune machine ne convient pour le moment. Réessayez après le prochain tirage des grappes.",

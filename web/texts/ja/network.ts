@@ -74,6 +74,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "クラスタ全体に嘘をつかせる",
       split: "ネットワークを分断",
       heal: "ネットワークを復旧",
+      cheat: "主催者に不正をさせる",
     },
     restart: "最初からやり直す",
     obstacles: {
@@ -81,6 +82,7 @@ export const network: Translation<typeof networkTexts> = {
       split: "先にネットワークを復旧",
       clusters: "新しいクラスター待ち",
       exhausted: "このコンテストでは不可",
+      over: "コンテストは終了しました",
     },
     underWay: {
       submit: "あなたのマシンから解答を提出しています…",
@@ -89,6 +91,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "クラスタ全体が誤った解答を正解にします…",
       split: "一部のマシンを切り離しています…",
       heal: "再接続し、ログを同期しています…",
+      cheat: "主催者がコンテストを終了し、偽の結果に署名します…",
     },
     outcomes: {
       judged: (judges, verdict) => `${judges} があなたの提出を実行し、「${verdict}」に署名しました。`,
@@ -98,6 +101,8 @@ export const network: Translation<typeof networkTexts> = {
       corrected: (liars, judges, verdict) =>
         `${liars} が誤った解答を正解にしました。${judges} が再実行し、「${verdict}」に訂正しました。`,
       split: (names) => `${names} が切断されても、残りのマシンは採点を続けました。`,
+      caught: (name, count) =>
+        `主催者の最終結果から優勝者の ${name} が除かれていました。${count} 台のマシンが検証して見破りました。`,
       healedEarly: "次の結果が出る前にネットワークが復旧しました。",
       healed: (count, blocks) => `復旧しました。${count} 台すべてが ${blocks} ブロックの同じログを持っています。`,
       unavailable: "今は適したマシンがありません。新しいクラスタが決まってからお試しください。",

@@ -78,6 +78,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "Fazer um cluster mentir",
       split: "Dividir a rede",
       heal: "Restaurar a rede",
+      cheat: "Fazer o organizador trapacear",
     },
     restart: "Recomeçar",
     obstacles: {
@@ -85,6 +86,7 @@ export const network: Translation<typeof networkTexts> = {
       split: "Repare a rede primeiro",
       clusters: "Aguarde novos clusters",
       exhausted: "Não é possível nesta competição",
+      over: "A competição terminou",
     },
     underWay: {
       submit: "Submetendo uma solução da sua máquina…",
@@ -93,6 +95,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "Um cluster inteiro vai aceitar uma solução errada…",
       split: "Isolando algumas máquinas das outras…",
       heal: "Reconectando. As máquinas estão se atualizando…",
+      cheat: "O organizador está encerrando a competição e vai assinar resultados falsos…",
     },
     outcomes: {
       judged: (judges, verdict) => `Sua submissão obteve “${verdict}”, assinado por ${judges}.`,
@@ -102,6 +105,8 @@ export const network: Translation<typeof networkTexts> = {
       corrected: (liars, judges, verdict) =>
         `${liars} aceitaram uma solução errada. Após nova execução por ${judges}, o veredito foi corrigido para “${verdict}”.`,
       split: (names) => `Sem ${names}, os outros continuaram julgando.`,
+      caught: (name, count) =>
+        `Os resultados do organizador omitiram quem venceu, ${name}. ${count} máquinas os verificaram e perceberam.`,
       healedEarly: "A rede foi restaurada antes do veredito seguinte.",
       healed: (count, blocks) => `Restaurada: as ${count} máquinas têm o mesmo registro de ${blocks} blocos.`,
       unavailable: "Não há máquinas adequadas agora. Tente de novo após o próximo sorteio de clusters.",

@@ -78,6 +78,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "Заставить кластер солгать",
       split: "Разделить сеть",
       heal: "Восстановить сеть",
+      cheat: "Заставить организатора сжульничать",
     },
     restart: "Начать заново",
     obstacles: {
@@ -85,6 +86,7 @@ export const network: Translation<typeof networkTexts> = {
       split: "Сначала восстановите сеть",
       clusters: "Дождитесь новых кластеров",
       exhausted: "В этом соревновании невозможно",
+      over: "Соревнование окончено",
     },
     underWay: {
       submit: "Ваш компьютер отправляет решение…",
@@ -93,6 +95,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "Целый кластер примет неверное решение…",
       split: "Часть узлов отрезается от остальных…",
       heal: "Связь восстанавливается. Узлы догоняют остальных…",
+      cheat: "Организатор завершает соревнование и подпишет ложные результаты…",
     },
     outcomes: {
       judged: (judges, verdict) => `Ваша посылка получила «${verdict}». Подписи: ${judges}.`,
@@ -103,6 +106,8 @@ export const network: Translation<typeof networkTexts> = {
       corrected: (liars, judges, verdict) =>
         `${liars} приняли неверное решение. После повторного запуска (${judges}) вердикт исправлен на «${verdict}».`,
       split: (names) => `Отрезаны: ${names}. Остальные продолжили проверку.`,
+      caught: (name, count) =>
+        `В итогах организатора нет победителя: ${name}. Компьютеров, заметивших это при проверке: ${count}.`,
       healedEarly: "Сеть восстановлена раньше следующего вердикта.",
       healed: (count, blocks) =>
         `Сеть восстановлена: журнал одинаков на всех узлах (узлов: ${count}, блоков: ${blocks}).`,

@@ -74,6 +74,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "让整个集群说谎",
       split: "分割网络",
       heal: "恢复网络",
+      cheat: "让主办方作弊",
     },
     restart: "重新开始",
     obstacles: {
@@ -81,6 +82,7 @@ export const network: Translation<typeof networkTexts> = {
       split: "请先恢复网络",
       clusters: "请等待新的集群",
       exhausted: "在本场比赛中无法进行",
+      over: "比赛已结束",
     },
     underWay: {
       submit: "正在从你的机器提交解答…",
@@ -89,6 +91,7 @@ export const network: Translation<typeof networkTexts> = {
       "lying-cluster": "整个集群将判错误的解答通过…",
       split: "正在隔离部分机器…",
       heal: "正在重新连接并同步日志…",
+      cheat: "主办方正在结束比赛，并将签署虚假的结果…",
     },
     outcomes: {
       judged: (judges, verdict) => `${judges} 运行了你的提交，并签名“${verdict}”。`,
@@ -98,6 +101,7 @@ export const network: Translation<typeof networkTexts> = {
       corrected: (liars, judges, verdict) =>
         `${liars} 判错误的解答通过。${judges} 重新运行后将结果更正为“${verdict}”。`,
       split: (names) => `${names} 被隔离后，其他机器继续评测。`,
+      caught: (name, count) => `主办方的最终结果删去了第一名 ${name}。${count} 台机器在核验时发现了这一点。`,
       healedEarly: "网络在下一个结果产生前已恢复。",
       healed: (count, blocks) => `已恢复：全部 ${count} 台机器拥有相同的日志，共 ${blocks} 个区块。`,
       unavailable: "目前没有合适的机器，请在集群重新抽签后再试。",
