@@ -71,7 +71,7 @@ test("review: the sage was away: the scoreboard says so, and rejecting the outag
   assert.match(notes(s).join("\n"), /^revised .*: 1 submission removed, 1 decision added$/);
 
   s.order({ type: "reject-outage", machine, from, out: false, reason: "" });
-  assert.doesNotMatch(notes(s).join("\n"), /machines alone/);
+  assert.doesNotMatch(notes(s).join("\n"), /other machines timed/);
 });
 
 test("review: a clock is corrected after finalizing: the next finalization moves the time, and still withholds the keys", () => {

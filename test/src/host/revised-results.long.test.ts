@@ -150,7 +150,7 @@ describe("revised results", { concurrency: 2, skip: NO_BROWSER }, () => {
     await mayChange.waitFor();
     const exported = await laptop.ok("export", "--out", html);
     for (const text of [exported.stderr, await readFile(html, "utf8")])
-      for (const expected of [late, /machines alone: Ada/]) assert.match(text, expected);
+      for (const expected of [late, named]) assert.match(text, expected);
     assert.match((await laptop.ok("export", "--archive", w.archive)).stderr, late);
     assert.match((await run("site", w.archive, "--out", path.join(w.directory, "site"), "--dry-run")).stdout, late);
     assert.deepEqual(await w.solvers(laptop), ["Ada"]);
