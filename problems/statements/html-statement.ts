@@ -4,9 +4,19 @@ import { Equations } from "./equations.ts";
 import { type Html, plainText } from "./html.ts";
 import { sanitize, type SanitizeOptions } from "./sanitize.ts";
 
+const TRIPLE_DOLLARS = /\${3}([\w\\][^$\n]{0,500})\${3}/;
+
 export function readHtml(source: string, title: string, { images, budget }: SanitizeOptions): Html[] {
   const equations = new Equations(budget);
-  const withFormulas = (text: string): Html[] => {
+  let usesTripleDollars = false;
+  // Code Jam writes `<code>Case #$$$x$$$</code>`. In a statement without such formulas, dollars in code are data.
+  const inCode = (tex: string): Html => ({
+    type: "deferred",
+    resolve: () => (usesTripleDollars ? equations.formula(tex, false) : `$$$${tex}$$$`),
+  });
+  const withFormulas = (text: string, isCode: boolean): Html[] => {
+    if (isCode) return text.split(TRIPLE_DOLLARS).map((part, index) => (index % 2 === 0 ? part : inCode(part)));
+    usesTripleDollars ||= TRIPLE_DOLLARS.test(text);
     const nodes: Html[] = [];
     let from = 0;
     for (const { start, end, tex, display } of new FormulaFinder(text).all()) {

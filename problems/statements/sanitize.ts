@@ -14,8 +14,8 @@ type Attributes = Readonly<Record<string, string>>;
 export interface SanitizeOptions {
   readonly images: Images;
   readonly budget: Budget;
-  /** Converts text outside code, for example to find formulas in it. */
-  readonly text?: (text: string) => Html[];
+  /** Converts text, for example to find formulas in it. */
+  readonly text?: (text: string, isCode: boolean) => Html[];
   /** Returns the node for `<dikast-node n="…">`, which only the Markdown renderer can write. */
   readonly placeholder?: (index: number, children: readonly Html[]) => Html[];
 }
@@ -78,8 +78,8 @@ export function sanitize(source: string, options: SanitizeOptions): Html[] {
   let elements = 0;
   const flush = (): OpenElement => {
     const parent = stack.at(-1) ?? root;
-    const convert = parent.isVerbatim || parent.isHidden ? undefined : options.text;
-    if (text !== "") for (const node of convert?.(text) ?? [text]) parent.children.push(node);
+    const convert = parent.isMath || parent.isHidden ? undefined : options.text;
+    if (text !== "") for (const node of convert?.(text, parent.isVerbatim) ?? [text]) parent.children.push(node);
     text = "";
     return parent;
   };

@@ -131,6 +131,8 @@ const fonts: Readonly<Record<string, Command>> = {
     const colour = latex.reader.argument();
     return formatted(latex.argument(), "span", colourClass(colour));
   },
+  // Pandoc wraps every heading in this.
+  hypertarget: (latex) => (latex.reader.argument(), latex.argument()),
   colorbox: (latex) => (latex.reader.argument(), formatted(latex.argument(), "span", { class: "framed" })),
 };
 
