@@ -1,4 +1,5 @@
 /** `dikast problems` and `dikast statement`: list and show the problems. */
+import { existsSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -12,6 +13,7 @@ import { ask, checked, withApi } from "../support/api.ts";
 import { type Downloaded, downloadProblem, TEMPLATE_OPTION, templateOf } from "../support/download.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import {
+  columns,
   CommandError,
   counted,
   EXIT_USAGE,
@@ -23,9 +25,9 @@ import {
   styled,
   table,
 } from "../support/output.ts";
-import { limitsText, printStatement, type SerializedStatement, stateText } from "../support/print-statement.ts";
+import { limitsText, problemText, type SerializedStatement, stateText } from "../support/print-statement.ts";
 import { assertFolderIsFor, withFolderOptions } from "../support/problem-folder.ts";
-import { folderOf } from "../support/sample-files.ts";
+import { downloadedPath, folderOf } from "../support/sample-files.ts";
 
 const ALL_TESTS_FOLDER = "all-tests";
 const WAIT_POLL_MS = 500;
@@ -192,14 +194,19 @@ Examples:
       const { problem } = options;
       if (problem === undefined)
         throw new CommandError("DIKAST_USAGE", "name the problem, as in `dikast statement A`", EXIT_USAGE);
-      const { statement, samples } = await withApi(options, async (api) => ({
-        ...checked(await api.request({ type: "statement", problem })),
-        samples: options.json === true ? [] : (await api.call("problem-page", { problem })).page.samples,
-      }));
-      if (options.out !== undefined) return await writeOut(statement, options.out, options.json === true);
-      if (options.json === true) return printJson({ type: "statement", ...statement });
-      printStatement(statement, samples, options.language);
+      if (options.out === undefined && options.json !== true) {
+        const { page } = await withApi(options, (api) => api.call("problem-page", { problem }));
+        const here = named === undefined && { pathOf: pathHere };
+        return print(problemText(page, { columns: columns() || 80, language: options.language, ...here }));
+      }
+      const { statement } = await ask(options, { type: "statement", problem });
+      if (options.out === undefined) printJson({ type: "statement", ...statement });
+      else await writeOut(statement, options.out, options.json === true);
     });
+}
+
+function pathHere(file: string): string | undefined {
+  return existsSync(downloadedPath(file)) ? downloadedPath(file) : undefined;
 }
 
 async function writeOut({ label, files }: SerializedStatement, out: string, json: boolean): Promise<void> {

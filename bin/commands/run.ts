@@ -22,8 +22,10 @@ import {
 import { CHECKS_ARE_OFF, explanationText } from "./judging/explanation.ts";
 import { findCause, type Findings, nodeTester, type Program, runningNode, unlessRefused } from "./judging/test-run.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
+import { type MacroOptions, noteUnusedMacros, withMacroOptions, withMacros } from "../solution/macros.ts";
+import { mainFileHere, noteNewerSolution } from "../support/folder-programs.ts";
 
-interface RunOptions extends SharedOptions {
+interface RunOptions extends SharedOptions, MacroOptions {
   readonly stdin?: string;
   readonly timeLimit: number;
   readonly memory: number;
@@ -36,7 +38,7 @@ interface RunOptions extends SharedOptions {
 }
 
 export function registerRun(program: Command): void {
-  withSharedOptions(program.command("run"))
+  withMacroOptions(withSharedOptions(program.command("run")))
     .description(
       `Compile a program and run it once in the sandbox that judges submissions.
 
@@ -44,8 +46,8 @@ The program's output goes to standard output. Its error output, and a summary of
 
 A run that fails is repeated to find the line. The exit code is 0 if the program exited with 0 within its limits and no check failed, and 3 if not.`,
     )
-    .argument("<file>", "the main source file")
-    .argument("[more...]", "additional headers and modules")
+    .argument("[file]", "the main source file (default: the solution in this folder)")
+    .argument("[more...]", "further files; those that it imports are found automatically")
     .option("--stdin <file>", "read the program's input from a file (default: standard input)")
     .option("--time-limit <seconds>", "time limit, in virtual seconds", positiveNumber, 10)
     .option("--memory <MiB>", "memory limit", positiveNumber, 2048)
@@ -66,7 +68,8 @@ Examples:
   dikast run sum.cpp --stdin input.txt
 `,
     )
-    .action(async (file: string, more: string[], options: RunOptions, command: Command) => {
+    .action(async (named: string | undefined, more: string[], options: RunOptions, command: Command) => {
+      const file = named ?? (await mainFileHere("run"));
       const files = [file, ...more];
       // The node's sandbox always applies the default limits.
       const hasDefaultLimits = ["sandbox", "timeLimit", "memory", "output"].every(
@@ -74,6 +77,9 @@ Examples:
       );
       const program = await readProgramOf(files, options.language);
       checkInstruments(program.language, options);
+      await noteNewerSolution("run", files);
+      noteUnusedMacros(program.language, options);
+      const compiled = withMacros(program, options);
       await withInterrupt(async (signal) => {
         const stdin = await readStdin(options.stdin, signal);
         // The first use of `performance` takes milliseconds.
@@ -81,8 +87,8 @@ Examples:
         const show: Show = (result, explain) =>
           report(file, program, { result, explain }, (process.uptime() - startSeconds) * 1000, options);
         const mayUseNode = hasDefaultLimits && options.library === undefined;
-        if (!mayUseNode || !(await runInNode(program, stdin, options, signal, show)))
-          await runInSandbox(program, stdin, options, signal, show);
+        if (!mayUseNode || !(await runInNode(compiled, stdin, options, signal, show)))
+          await runInSandbox(compiled, stdin, options, signal, show);
       });
     });
 }

@@ -1,6 +1,7 @@
 /** `dikast stop`: shuts down the running node. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
+import { undeliveredWarning } from "../../protocol/model/undelivered.ts";
 import { askProcess } from "../../src/host/control-client.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
 import { ask, withApi } from "../support/api.ts";
@@ -24,6 +25,7 @@ export function registerStop(program: Command): void {
         options.all === true || isIdle ? running.map(({ contest }) => ({ ...options, contest })) : [options];
       const warnings = (await Promise.all(stopped.map(warningsAbout))).flat();
       for (const warning of warnings) printNote(`${warning}\n`);
+      await Promise.all(stopped.map(noteUndelivered));
       // Only a person at a terminal is asked. A script gets the warnings and goes ahead.
       const mayAsk = options.json !== true && options.yes !== true;
       if (warnings.length > 0 && mayAsk && (await confirm("Stop it anyway?")) === false)
@@ -57,6 +59,13 @@ async function noteLastSage(options: SharedOptions): Promise<void> {
   const successors = await withApi(options, async (api) => await api.call("successors", {})).catch(() => undefined);
   const note = stoppedSageNote(successors);
   if (note !== null) printNote(`${note}\n`);
+}
+
+async function noteUndelivered(options: SharedOptions): Promise<void> {
+  await withApi(options, async (api) => {
+    const { count } = await api.request({ type: "undelivered" });
+    if (count > 0) printNote(`warning: ${undeliveredWarning(count)}\n`);
+  }).catch(() => undefined);
 }
 
 /** Released scripts stop a finalized contest without a question, so this is only a note too. */

@@ -17,12 +17,12 @@ import {
   printNote,
   Progress,
 } from "../support/output.ts";
-import { helperBeside, solutionHere } from "../support/folder-programs.ts";
+import { helperBeside, mainFileHere, noteNewerSolution } from "../support/folder-programs.ts";
 import { markerIn, TEST_FOLDER, withRunningFolderOptions } from "../support/problem-folder.ts";
-import { CHECKS_ARE_OFF, explanationText } from "./judging/explanation.ts";
+import { explanationText } from "./judging/explanation.ts";
 import { languageOption, positiveNumber, readProgramOf, withInterrupt } from "./judging/sandbox-choice.ts";
 import { findCause, type Program, type Tester, withTester } from "./judging/test-run.ts";
-import { beginning, printFailed } from "./judging/tried.ts";
+import { beginning, runText } from "./judging/tried.ts";
 
 interface StressOptions extends SharedOptions {
   readonly brute?: string;
@@ -45,7 +45,7 @@ export function registerStress(program: Command): void {
 The generator gets a seed as its first argument and prints an input. The brute force gives the right answer for it. The first failure is followed by a short search for a smaller one, which is saved next to the solution, or in test/ in a problem's folder. The exit code is 0 if all cases pass, and 3 if not.`,
     )
     .argument("[file]", "the solution's main source file (default: the solution in this folder)")
-    .argument("[more...]", "additional headers and modules")
+    .argument("[more...]", "further files; those that it imports are found automatically")
     .option("--brute <file>", "a slow solution that is right (default: brute.*, slow.* or naive.* beside the solution)")
     .option("--generator <file>", "a program that prints a small random input (default: gen.* beside the solution)")
     .option(
@@ -68,8 +68,8 @@ Examples:
   dikast stress solution.cpp --brute slow.py --generator gen.py --problem A
 `,
     )
-    .action(async (named: string | undefined, others: string[], given: StressOptions) => {
-      const [file, ...more] = named === undefined ? solutionHere("stress") : ([named, ...others] as const);
+    .action(async (named: string | undefined, more: string[], given: StressOptions) => {
+      const file = named ?? (await mainFileHere("stress"));
       const filled = withRunningFolderOptions(given, file);
       if (filled === undefined && given.problem === undefined)
         printNote(
@@ -81,6 +81,7 @@ Examples:
         brute: await readProgramOf([options.brute ?? helperBeside(file, "brute")], undefined),
         generator: await readProgramOf([options.generator ?? helperBeside(file, "generator")], undefined),
       };
+      await noteNewerSolution("stress", [file, ...more, options.brute ?? file, options.generator ?? file]);
       const place = { ...options, sandbox: "wasm", mayUseNode: options.problem !== undefined } as const;
       await withInterrupt((signal) =>
         withTester(programs.solution, place, signal, (tester) => stress(tester, file, programs, options)),
@@ -125,20 +126,14 @@ async function report(
 ): Promise<void> {
   process.exitCode = EXIT_NOT_ACCEPTED;
   const saved = await save(file, input, run.expected ?? "");
-  if (json !== true) {
-    print(
-      `${run.verdict} with seed ${seed}, the smallest failure among ${counted(cases, "case")}\n\ninput\n${beginning(input)}`.trimEnd(),
-    );
-    printFailed(run, "");
-  }
+  if (json !== true) print(`${run.verdict} with seed ${seed}, the smallest failure among ${counted(cases, "case")}`);
   const more = await findCause(tester, input, { verdict: run.verdict });
   const explanation = more.explanation ?? run.explanation;
   if (json === true) {
     const failure = { seed, verdict: run.verdict, input, expected: run.expected, output: run.output, ...saved };
     return printJson({ type: "stress", cases, failure: { ...failure, explanation: explanation ?? null } });
   }
-  if (explanation?.cause != null) print(`\n${explanationText(explanation, solution.sources).trimEnd()}`);
-  if (more.checksAreOff === true) print(`\n${CHECKS_ARE_OFF}`);
+  print(`\n${runText({ ...run, input }, { name: `seed ${seed}`, sources: solution.sources, found: more })}`);
   print(`\nSaved as ${printable(saved.inputFile)} and ${printable(saved.answerFile)}.`);
 }
 

@@ -127,7 +127,7 @@ function rowOf(view: SubmissionView, labels: Labels, info: NodeInfo, status: Sta
 }
 
 function outcomeOf(view: SubmissionView): string {
-  if (isWaiting(view)) return "waiting";
+  if (isWaiting(view)) return view.phase === "queued" ? "waiting, not delivered" : "waiting";
   const outcome = view.verdict === null ? phaseText(view) : verdictText(view.verdict);
   const practice = view.heldOut === undefined ? "practice" : HELD_OUT[view.heldOut];
   const notes = [

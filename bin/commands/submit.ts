@@ -21,7 +21,10 @@ import {
 import { noteIfSlow, SLOW_MS } from "../support/slow.ts";
 import { withFolderOptions } from "../support/problem-folder.ts";
 import { titleAmong } from "../support/problem-names.ts";
-import { readProgramFiles } from "../support/program-files.ts";
+import { isTemplate } from "../solution/choice.ts";
+import { DISK } from "../solution/files.ts";
+import { mainFileHere, noteNewerSolution } from "../support/folder-programs.ts";
+import { encodedFiles, readProgramFiles } from "../support/program-files.ts";
 import { phaseText, verdictLines, withDetail } from "../support/submissions.ts";
 import { SOURCE_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { mayBeAnswers, packAnswers } from "../support/answer-files.ts";
@@ -30,11 +33,6 @@ interface SubmitOptions extends SharedOptions {
   readonly problem?: string;
   readonly language?: string;
   readonly watch?: true;
-}
-
-interface FileOfCommand {
-  readonly filename: string;
-  readonly source: string;
 }
 
 export function registerSubmit(program: Command): void {
@@ -53,6 +51,7 @@ export function registerSubmit(program: Command): void {
     .addHelpText(
       "after",
       `
+The files that the solution imports are submitted with it, exactly as \`dikast test\` runs them.
 Your node signs and stores the submission, and keeps trying to deliver it even if the network is down. The command does
 not wait for that. With --watch it waits for the verdict, and exits with 0 if the solution is accepted and 3 if not.
 \`dikast submissions\` shows your verdicts at any time.
@@ -61,17 +60,23 @@ Examples:
   dikast submit --watch                      # in the folder of a problem
   dikast submit sum.cpp --problem A --watch
   dikast submit main.py --problem lanterns
-  dikast submit main.cpp graph.h --problem B
+  dikast submit Main.java Graph.java --problem B
   dikast submit 01.out 02.out --problem C
 `,
     )
     .action(async (named: readonly string[], flags: SubmitOptions, command: Command) => {
-      const files = named.length > 0 ? named : await solutionToSubmit(flags);
+      const files = named.length > 0 ? named : [await solutionToSubmit()];
       const options = withFolderOptions(flags, files[0] ?? "");
       const problem =
         options.problem ?? command.error("error: required option '-p, --problem <problem>' not specified");
-      const read = async (): Promise<Submitted> =>
-        await readProgramFiles(files, options.language, SOURCE_BYTES_MAX).catch(asUsage);
+      const read = async (): Promise<Submitted> => {
+        const solution = await readProgramFiles(files, options.language, SOURCE_BYTES_MAX).catch(asUsage);
+        const { paths } = solution;
+        if (paths.length > named.length && options.json !== true)
+          printNote(`submitting ${printable(paths.join(", "))}\n`);
+        await noteNewerSolution("submit", paths);
+        return solution;
+      };
       const early = options.language === "text" || mayBeAnswers(files) ? undefined : await read();
       await withApi(options, async (api) => {
         const { problems, contest, name: contestName } = await api.call("outline", {});
@@ -80,30 +85,36 @@ Examples:
           problems.find(({ label }) => label.toLowerCase() === problem.toLowerCase());
         const { language, files: given } =
           early ?? (await (to?.isOutputOnly ? readAnswers(api, to.id, files) : read()));
-        const [main, ...companions] = given.map(({ filename, source }) => ({
-          filename,
-          source: Buffer.from(source).toString("base64"),
-        })) as [FileOfCommand, ...FileOfCommand[]];
-        const submit = { type: "submit", problem, language, ...main, companions } as const;
+        const submit = { type: "submit", problem, language, ...encodedFiles(given) } as const;
         const note = "no answer yet; still trying, so do not submit it again";
         const { submission } = checked(await noteIfSlow(note, api.request(submit)));
-        if (options.json === true) printJson({ type: "submitted", submission, contest, contestName, problem: to?.id });
+        // A node of an earlier release does not know this operation.
+        const waiting = await api.request({ type: "undelivered" }).catch(() => ({ count: 1, reason: null }));
+        const delivered = waiting.count === 0;
+        if (options.json === true)
+          printJson({ type: "submitted", submission, contest, contestName, problem: to?.id, delivered });
         else
           print(
             `submitted ${submission}\nto ${printable(`${contestName}`)}, problem ${titleAmong(problems, to?.id ?? problem)}`,
           );
         if (options.watch === true) await watch(api, submission, options.json === true);
+        else if (!delivered && options.json !== true) printNote(undeliveredNote(waiting.reason));
       });
     });
 }
 
-async function solutionToSubmit({ json }: SubmitOptions): Promise<readonly string[]> {
-  const { isUnchangedTemplate, solutionHere } = await import("../support/folder-programs.ts");
-  const files = solutionHere("submit");
-  if (isUnchangedTemplate(files[0]))
-    throw new CommandError("DIKAST_USAGE", `${files[0]} is still your template; save your solution first`, EXIT_USAGE);
-  if (json !== true) printNote(`submitting ${printable(files.join(", "))}\n`);
-  return files;
+async function solutionToSubmit(): Promise<string> {
+  const file = await mainFileHere("submit");
+  if (await isTemplate(file, DISK))
+    throw new CommandError("DIKAST_USAGE", `${file} is still your template; save your solution first`, EXIT_USAGE);
+  return file;
+}
+
+/** A node learns of a lost connection only after some seconds, so having no reason is no sign of delivery. */
+function undeliveredNote(reason: string | null): string {
+  if (reason === null)
+    return "your node is still delivering it; keep dikast running, and check with: dikast submissions\n";
+  return `warning: it is not delivered yet, so keep dikast running\n${printable(reason)}\n`;
 }
 
 interface Submitted {
@@ -141,12 +152,14 @@ function asUsage(error: unknown): never {
 
 async function watch(api: ApiClient, submission: Hash, json: boolean): Promise<void> {
   const progress = new Progress();
+  let last: SubmissionView | undefined;
   process.once("SIGINT", () => {
     progress.clear();
-    process.stderr.write("dikast: stopped watching; the submission is still being judged\n");
+    const isDelivered = last !== undefined && last.phase !== "queued";
+    const state = isDelivered ? "still being judged" : "not delivered yet, so keep dikast running";
+    process.stderr.write(`dikast: stopped watching; the submission is ${state}\n`);
     process.exit(EXIT_INTERRUPTED);
   });
-  let last: SubmissionView | undefined;
   let shown = "";
   const show = (view: SubmissionView): void => {
     last = view;

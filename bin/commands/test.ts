@@ -5,11 +5,23 @@ import { type Command, Option } from "commander";
 import { expandPatterns } from "../../system/platform/index.ts";
 import { runOnEverySave } from "./judging/watch.ts";
 import type { Language } from "../../protocol/model/language.ts";
-import { solutionHere } from "../support/folder-programs.ts";
+import { filesOf } from "../solution/choice.ts";
+import { DISK } from "../solution/files.ts";
+import { type MacroOptions, noteUnusedMacros, withMacroOptions, withMacros } from "../solution/macros.ts";
+import { mainFileHere, noteNewerSolution } from "../support/folder-programs.ts";
 import { NO_OWN_TESTS, ownTestsIn } from "../support/own-tests.ts";
 import { markerIn, problemFolderOf, TEST_FOLDER, withFolderOptions } from "../support/problem-folder.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, EXIT_NOT_ACCEPTED, Progress, EXIT_USAGE } from "../support/output.ts";
+import {
+  CommandError,
+  EXIT_NOT_ACCEPTED,
+  EXIT_USAGE,
+  print,
+  printable,
+  printJson,
+  printNote,
+  Progress,
+} from "../support/output.ts";
 import {
   languageOption,
   readInput,
@@ -20,11 +32,22 @@ import {
   withWarmSandbox,
 } from "./judging/sandbox-choice.ts";
 import { interactByHand, interactFromFile } from "./judging/talk.ts";
-import { runSamples } from "./judging/samples.ts";
-import type { ShownResult } from "./judging/tried.ts";
-import { type Program, withTester } from "./judging/test-run.ts";
+import { FULL, SHORT } from "./judging/excerpts.ts";
+import { explainFailure, runSamples } from "./judging/samples.ts";
+import {
+  causeText,
+  firstFailure,
+  idOfRun,
+  passedText,
+  printTestRunJson,
+  runText,
+  type ShownRun,
+  tableText,
+} from "./judging/tried.ts";
+import { type Program, type Tester, withTester } from "./judging/test-run.ts";
 
-interface TestOptions extends SharedOptions {
+interface TestOptions extends SharedOptions, MacroOptions {
+  readonly full?: true;
   readonly problem?: string;
   readonly jury?: string | true;
   readonly input?: string;
@@ -34,16 +57,16 @@ interface TestOptions extends SharedOptions {
 }
 
 export function registerTest(program: Command): void {
-  withSharedOptions(program.command("test"))
+  withMacroOptions(withSharedOptions(program.command("test")))
     .description(
       `Compile a solution and judge it on a problem's samples, without submitting it.
 
 In a folder from \`problems --download\`, it needs no arguments, and also runs the tests that you add: test/NAME.in, with or without an answer in NAME.out.
 
-For a wrong answer, the start of your output is shown with the expected output. For an interactive problem, both sides of the interaction are shown. The first failed sample is explained: with its line for a crash, and with a profile for a time limit. The exit code is 0 if all samples pass, and 3 if not.`,
+The first failed test is shown with its cause, its input, and the lines around the first difference or both sides of the interaction. The exit code is 0 if all samples pass, and 3 if not.`,
     )
     .argument("[file]", "the main source file (default: the solution in this folder)")
-    .argument("[more...]", "additional headers and modules")
+    .argument("[more...]", "further files; those that it imports are found automatically")
     .option(
       "-p, --problem <problem>",
       "the problem's letter or short name (needs your running node), or the folder of a problem package",
@@ -59,6 +82,7 @@ For a wrong answer, the start of your output is shown with the expected output. 
       ).conflicts("jury"),
     )
     .option("-w, --watch", "run the samples again whenever you save the source or a test")
+    .option("--full", "show long inputs and outputs, up to 64 KiB each")
     .addOption(languageOption())
     .addOption(sandboxOption())
     .addHelpText(
@@ -68,6 +92,7 @@ If your node is running, the test uses its sandbox, which is the one that judges
 
 Examples:
   dikast test                                # in the folder of a problem
+  dikast test -DLOCAL                        # with your debug macros
   dikast test sum.cpp --problem A
   dikast test sum.cpp --problem A --watch
   dikast test sum.cpp --problem packages/sum
@@ -77,7 +102,7 @@ Examples:
 `,
     )
     .action(async (named: string | undefined, more: string[], given: TestOptions, command: Command) => {
-      const files = named === undefined ? solutionHere("test") : ([named, ...more] as const);
+      const files = [named ?? (await mainFileHere("test")), ...more] as const;
       const options = given.jury === undefined ? withFolderOptions(given, files[0]) : given;
       const folder = ownFolderOf(files[0], options.problem);
       const { problem, jury, watch } = options;
@@ -92,7 +117,9 @@ Examples:
       const mayUseNode = command.getOptionValueSource("sandbox") === "default";
       const run = async (signal: AbortSignal): Promise<void> => {
         const program = await readProgramOf(files, options.language);
-        if (jury !== undefined) await playInteractor(program, options, signal);
+        await noteNewerSolution("test", files);
+        noteUnusedMacros(program.language, options);
+        if (jury !== undefined) await playInteractor(withMacros(program, options), options, signal);
         else await testSamples(program, { ...options, problem: problem ?? "", mayUseNode, folder }, signal);
       };
       await withInterrupt(async (signal) => {
@@ -101,7 +128,10 @@ Examples:
         for (const each of expandPatterns(files)) await readInput(each, Infinity);
         const tests = folder === undefined ? [] : [path.join(folder, TEST_FOLDER)];
         const watched = [...expandPatterns(files), ...(typeof jury === "string" ? [jury] : [])];
-        await runOnEverySave(watched, { json: options.json === true, signal, folders: tests }, run);
+        await runOnEverySave(watched, { json: options.json === true, signal, folders: tests }, async (cancelled) => {
+          watched.push(...(await filesOf(files[0], DISK)).filter((file) => !watched.includes(file)));
+          await run(cancelled);
+        });
       });
     });
 }
@@ -114,28 +144,62 @@ interface SampleOptions extends TestOptions {
 }
 
 async function testSamples(program: Program, options: SampleOptions, signal: AbortSignal): Promise<void> {
-  const { problem, folder } = options;
+  const { problem, folder, json } = options;
   const progress = new Progress();
-  const input = options.input === undefined ? null : `${options.input}\n`;
-  const own = folder === undefined || input !== null ? NO_OWN_TESTS : ownTestsIn(folder);
-  try {
-    await withTester(program, options, signal, (tester) =>
-      runSamples(tester, program, {
-        problem,
-        input,
-        own,
-        json: options.json === true,
-        progress,
-        onResult: setExitCode,
-      }),
-    );
-  } finally {
+  const input = inputOf(options);
+  const own = folder === undefined || input !== null ? NO_OWN_TESTS : await ownTestsIn(folder);
+  const test = async (tester: Tester): Promise<void> => {
+    const onProgress = (text: string): void => progress.show(text);
+    const result = await runSamples(tester, { problem, input, own: own.tests, signal, onProgress });
+    const { verdict, compileLog, skipped = [] } = result;
     progress.clear();
-  }
+    for (const note of own.notes) printNote(`note: ${printable(note)}\n`);
+    if (json === true) printTestRunJson(result, await tester.costPerVirtualMs());
+    else {
+      if (compileLog !== "") printNote(`${printable(compileLog).trimEnd()}\n`);
+      print(tableText(result));
+    }
+    if (verdict !== "AC") process.exitCode = EXIT_NOT_ACCEPTED;
+    const failed = firstFailure(result);
+    if (failed !== undefined) await reportFailure(tester, failed, program, options);
+    else if (json !== true) printParagraph(passedText(result, options.full ? FULL : SHORT));
+    if (skipped.length > 0) throw new CommandError("DIKAST_BAD_TEST", skipped.join("\n"));
+  };
+  await withTester(withMacros(program, options), options, signal, test).finally(() => progress.clear());
 }
 
-function setExitCode({ verdict }: ShownResult): void {
-  if (verdict !== "AC") process.exitCode = EXIT_NOT_ACCEPTED;
+function inputOf({ input }: TestOptions): string | null {
+  return input === undefined ? null : `${input}\n`;
+}
+
+function printParagraph(text: string): void {
+  if (text !== "") print(`\n${text}`);
+}
+
+async function reportFailure(
+  tester: Tester,
+  failed: ShownRun,
+  { sources }: Program,
+  options: TestOptions,
+): Promise<void> {
+  const name = idOfRun(failed);
+  if (options.json === true) {
+    const { explanation = failed.explanation } = await explainFailure(tester, failed, inputOf(options));
+    if (explanation?.cause != null) printJson({ type: "explanation", id: name, ...explanation });
+    return;
+  }
+  const context = { name, sources, room: options.full ? FULL : SHORT };
+  // The checker has named the cause of a wrong answer. A checked run takes seconds, and rarely adds to it.
+  const isExplained = failed.verdict === "WA";
+  if (isExplained) printParagraph(runText(failed, context));
+  const progress = new Progress();
+  progress.show("looking for the cause …");
+  const found = await explainFailure(tester, failed, inputOf(options)).finally(() => progress.clear());
+  const cause = causeText(failed, { ...context, found });
+  if (!isExplained) printParagraph(runText(failed, { ...context, found }));
+  else if (cause !== causeText(failed, context)) printParagraph(cause);
+  if (failed.turns?.every(({ instance }) => instance === undefined) === true)
+    printParagraph("To try other replies, play the interactor yourself: dikast test FILE --jury");
 }
 
 /** The folder of the file, if it is that of the problem being tested. */

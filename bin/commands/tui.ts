@@ -5,24 +5,26 @@ import process from "node:process";
 import type { Command } from "commander";
 import { attempt, ifUnreadable } from "../../system/files/index.ts";
 import { connectApi } from "../../src/api/client/index.ts";
+import { undeliveredWarning } from "../../protocol/model/undelivered.ts";
+import { type MacroOptions, withMacroOptions } from "../solution/macros.ts";
 import { withApi } from "../support/api.ts";
 import { TEMPLATE_OPTION, templateOf } from "../support/download.ts";
 import { rootDirectory, runningDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, EXIT_USAGE } from "../support/output.ts";
+import { CommandError, EXIT_USAGE, printNote } from "../support/output.ts";
 import { assertFolderIsFor, markerIn, withRunningFolderOptions } from "../support/problem-folder.ts";
 import { folderOf } from "../support/sample-files.ts";
 import { Screen } from "../tui/screen.ts";
 
-interface TuiOptions extends SharedOptions {
+interface TuiOptions extends SharedOptions, MacroOptions {
   readonly template?: string;
 }
 
 export function registerTui(program: Command): void {
-  withSharedOptions(program.command("tui"))
+  withMacroOptions(withSharedOptions(program.command("tui")))
     .description(
       `Show the clock, the problems, your submissions, the scoreboard and the announcements on one screen.
 
-Each problem gets a folder at the start. Whenever you save a solution there, its samples and your own tests run. The keys are shown on the screen. Your node must be running, and keeps running when you quit.`,
+Each problem gets a folder at the start. Whenever you save a solution there, its samples and your own tests run. Press ? to see the keys. Your node must be running, and keeps running when you quit.`,
     )
     .argument(
       "[directory]",
@@ -52,7 +54,14 @@ Each problem gets a folder at the start. Whenever you save a solution there, its
       for (const { label } of problems) assertFolderIsFor(folderOf(directory, label), contest, options);
       const target = { directory, dataDir: rootDirectory(options), contest, template };
       const nodeDirectory = runningDirectory(options);
-      await new Screen({ connect: () => connectApi(nodeDirectory), first: { info, status }, target }).run();
+      const screen = new Screen({
+        connect: () => connectApi(nodeDirectory),
+        first: { info, status },
+        target,
+        macros: flags,
+      });
+      await screen.run();
+      if (screen.undelivered > 0) printNote(`warning: ${undeliveredWarning(screen.undelivered)}\n`);
     });
 }
 

@@ -67,10 +67,14 @@ export class GitRepository {
     return (await this.#text("rev-list", "--ignore-missing", "--no-walk", commit, "--")) !== "";
   }
 
-  /** The entries of the file's folder, as they were committed. */
+  /** The files in this file's folder, as they were committed, without links and folders. */
   async filesBeside(commit: string, file: string): Promise<readonly string[]> {
-    const names = await this.#text("ls-tree", "--name-only", "-z", commit, "--", `${path.posix.dirname(file)}/`);
-    return names.split("\0").filter((name) => name !== "");
+    const entries = await this.#text("ls-tree", "-z", commit, "--", `${path.posix.dirname(file)}/`);
+    return entries.split("\0").flatMap((entry) => /^100\d+ blob \w+\t(.+)/s.exec(entry)?.[1] ?? []);
+  }
+
+  async folders(commit: string): Promise<readonly string[]> {
+    return (await this.#text("ls-tree", "-r", "-d", "--name-only", "-z", commit)).split("\0").slice(0, -1);
   }
 
   async message(commit: string): Promise<string> {

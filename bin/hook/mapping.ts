@@ -1,6 +1,9 @@
 /** Decides from a committed file's path whether it is a solution, and for which problem. */
 import { type Language, languageOfFile } from "../../protocol/model/index.ts";
 import { starterLanguageOf } from "../../protocol/model/starter-code.ts";
+import { isProgramName } from "../solution/names.ts";
+
+export { type HelperRole, helperRoleOf, isSolutionName } from "../solution/names.ts";
 
 export interface HookProblem {
   readonly id: string;
@@ -46,49 +49,11 @@ function named(name: string, problems: readonly HookProblem[]): HookProblem | un
 
 /** `problems --download` writes these folders. Their programs come from the jury. */
 const DOWNLOADED = /(?:^|\/)(?:attachments|statement)\//;
-const HELPERS = {
-  generator: /^(?:gen|generate|generator|random)$/,
-  brute: /^(?:brute|bruteforce|bf|slow|naive)$/,
-  other: /^(?:stress|check|checker|validator|interactor|grader|test|tests|tester|testing|template)$/,
-} as const;
-export type HelperRole = keyof typeof HELPERS;
-const SOLUTION_NAMES = ["solution", "sol", "main"];
 
 export function isProgram(path: string): boolean {
-  return languageOfFile(path) !== undefined && !/(?:^|\/)\./.test(path) && !DOWNLOADED.test(path);
+  return isProgramName(path.slice(path.lastIndexOf("/") + 1)) && !/(?:^|\/)\./.test(path) && !DOWNLOADED.test(path);
 }
 
 export function isStarter(path: string): boolean {
   return starterLanguageOf(path.split("/").slice(-2).join("/")) !== undefined;
-}
-
-/** Why a program is not submitted, or undefined if it is the solution. `rivals` are the problem's other programs. */
-export function objectionTo(path: string, rivals: readonly string[], problem: HookProblem): string | undefined {
-  const { label } = problem;
-  const isNamed = (file: string): boolean => isSolutionName(file, problem);
-  const isHelper = (file: string): boolean => !isNamed(file) && helperRoleOf(file) !== undefined;
-  if (isHelper(path)) return "its name is that of a generator, brute force or test";
-  const candidates = [path, ...rivals].filter((file) => !isHelper(file));
-  const [only, other] = candidates.some(isNamed) ? candidates.filter(isNamed) : candidates;
-  if (other !== undefined) return `${other} could also be the solution of ${label}; choose with \`dikast submit FILE\``;
-  return only === path ? undefined : `the solution of ${label} is ${only}`;
-}
-
-export function isSolutionName(path: string, { id, label }: HookProblem): boolean {
-  return [...SOLUTION_NAMES, id.toLowerCase(), label.toLowerCase()].includes(stemOf(path).toLowerCase());
-}
-
-/** What a program is for, if its name says that it is not a solution. */
-export function helperRoleOf(path: string): HelperRole | undefined {
-  const words = wordsOf(stemOf(path));
-  return (Object.keys(HELPERS) as HelperRole[]).find((role) => words.some((word) => HELPERS[role].test(word)));
-}
-
-function stemOf(path: string): string {
-  return path.slice(path.lastIndexOf("/") + 1, path.lastIndexOf("."));
-}
-
-/** `gen_big2` and `genBig` both begin with the word `gen`. */
-function wordsOf(stem: string): readonly string[] {
-  return stem.split(/[^A-Za-z]+|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
 }

@@ -1,11 +1,11 @@
 /** The hook's requests to a contest's node. */
-import path from "node:path";
 import type { ApiClient } from "../../src/api/client/index.ts";
-import { readProgram } from "../../protocol/model/index.ts";
+import type { GivenFile } from "../../protocol/model/index.ts";
 import { type KnownContest, rootOf } from "../../src/node/config/index.ts";
 import { checked, withApi } from "../support/api.ts";
 import type { SharedOptions } from "../support/options.ts";
 import { CommandError } from "../support/output.ts";
+import { encodedFiles } from "../support/program-files.ts";
 import type { HookNode } from "./run.ts";
 
 /** Git waits for the hook. A node that is slower than this sends the commit itself when it can. */
@@ -23,20 +23,11 @@ export const RUNNING_NODES: HookNode = {
         throw signal.aborted ? new CommandError("DIKAST_API_BUSY", "your node has not answered yet") : error;
       }
     }),
-  submit: async (known, { path: file, problem, language }, bytes) => {
-    const read = readProgram([{ filename: path.posix.basename(file), source: bytes }], language);
-    if (read.type !== "program") throw new CommandError("DIKAST_BAD_SOURCE", read.reason);
-    const [{ filename, source }] = read.files;
-    const command = {
-      type: "submit",
-      problem,
-      language,
-      filename,
-      source: Buffer.from(source).toString("base64"),
-    } as const;
+  submit: async (known, { problem, language }, files) => {
+    const command = { type: "submit", problem, language, ...encodedFiles(files) } as const;
     return await withApi(optionsFor(known), async (api) => {
       // If the earlier source cannot be read in time, a repeated attempt is better than a missing one.
-      if (await repeatsLatest(api, command).catch(() => false))
+      if (await repeatsLatest(api, command, files).catch(() => false))
         throw new CommandError("DIKAST_EXISTS", "the same content was already submitted");
       return checked(await api.request(command)).submission;
     });
@@ -46,7 +37,8 @@ export const RUNNING_NODES: HookNode = {
 /** People commit what they have just submitted by hand or in the page. That must not cost a second penalty. */
 async function repeatsLatest(
   api: ApiClient,
-  { problem, language, source }: Record<"problem" | "language" | "source", string>,
+  { problem, language }: Record<"problem" | "language", string>,
+  given: readonly GivenFile[],
 ): Promise<boolean> {
   const signal = AbortSignal.timeout(ANSWER_MS_MAX);
   const { node } = await api.call("node", {}, { signal });
@@ -54,7 +46,7 @@ async function repeatsLatest(
   const latest = submissions.find((each) => each.problem === problem);
   if (latest?.language !== language || latest.refusal !== null || latest.practice) return false;
   const { files } = await api.call("source", { submission: latest.submission }, { signal });
-  return files[0]?.text === Buffer.from(source, "base64").toString();
+  return given.every(({ source }, index) => files[index]?.text === Buffer.from(source).toString());
 }
 
 function optionsFor({ directory, contest }: KnownContest): SharedOptions {

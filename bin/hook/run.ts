@@ -2,15 +2,20 @@
 import { createHash } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
-import { isAsDownloaded, markerIn } from "../support/problem-folder.ts";
+import { choose, filesOf, isTemplate } from "../solution/choice.ts";
+import type { Files } from "../solution/files.ts";
+import { helperRoleOf, isSolutionName } from "../solution/names.ts";
+import { markerIn } from "../support/problem-folder.ts";
+import { type ProgramFiles, readProgramFiles } from "../support/program-files.ts";
 import { type Language, languageOfFile } from "../../protocol/model/index.ts";
 import { SOURCE_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { contestsIn, type KnownContest } from "../../src/node/config/index.ts";
 import { lockSoon } from "../../src/node/store/index.ts";
 import { titleOf } from "../support/contests.ts";
+import { committedFiles, pathIn } from "./committed.ts";
 import { contestAt, obviousContest, placeOf, type Target } from "./contests.ts";
 import type { GitRepository } from "./git.ts";
-import { type HookProblem, isProgram, isStarter, objectionTo, type Solution, solutionOf } from "./mapping.ts";
+import { type HookProblem, isProgram, isStarter, type Solution, solutionOf } from "./mapping.ts";
 import { type HookState, type Queued, setWaiting, STATE_FILE, stateIn } from "./state.ts";
 
 /** What the hook needs of the contests' nodes. Both methods throw errors with a `DIKAST_*` code. */
@@ -20,7 +25,7 @@ export interface HookNode {
     contest: KnownContest,
   ): Promise<{ readonly problems: readonly HookProblem[]; readonly startsAt: number | null }>;
   /** Returns the submission's id. */
-  submit(contest: KnownContest, solution: Solution, source: Buffer): Promise<string>;
+  submit(contest: KnownContest, solution: Solution, files: ProgramFiles["files"]): Promise<string>;
 }
 
 export interface HookReport {
@@ -35,11 +40,12 @@ const SUBMITTED_MAX = 2_000;
 const QUEUE_MAX = 500;
 /** A commit with more solutions is probably an import of old work. */
 const SOLUTIONS_PER_COMMIT_MAX = 8;
+const PROGRAMS_READ_MAX = 30;
 const LOCK_WAIT_MS = 60_000;
 const SKIP = /\[(?:skip dikast|dikast skip|no submit)\]/i;
 /** Another attempt would get the same answer. After any other error, the commit stays in the queue. */
 const REFUSED =
-  /^DIKAST_(?:EXISTS|NOT_STARTED|NOT_A_PARTICIPANT|DISQUALIFIED|FINALIZED|UNKNOWN_PROBLEM|LANGUAGE_NOT_ALLOWED|SOURCE_TOO_LARGE|BAD_\w+|TOO_MANY|TOO_LONG|API_MALFORMED)$/;
+  /^DIKAST_(?:EXISTS|NOT_STARTED|NOT_A_PARTICIPANT|DISQUALIFIED|FINALIZED|UNKNOWN_PROBLEM|LANGUAGE_NOT_ALLOWED|(?:SOURCE|FILE)_TOO_LARGE|NO_FILE|BAD_\w+|TOO_MANY|TOO_LONG|API_MALFORMED)$/;
 
 interface Run {
   readonly repository: GitRepository;
@@ -164,22 +170,27 @@ async function keepSolutions(run: Run, queued: Queued, problems?: readonly HookP
     return problems?.find(({ id }) => id === found?.problem) ?? null;
   };
   const files = queued.files.map((file) => ({ ...file, problem: file.problem ?? byPath(file.path) }));
+  const committed = committedFiles(run.repository, queued.commit);
+  const imported = await importedIn(run, queued, committed);
   const kept: Queued["files"] = [];
   for (const [index, { path: file, problem }] of files.entries()) {
     let objection = problem === null && problems !== undefined ? "its path names no problem" : undefined;
     const isDownloaded = queued.files[index]?.problem !== null;
+    // One problem's solution may import another's, but `A/lib/a.js` is no solution of A.
+    const isBelowImporter = path.posix.dirname(file).startsWith(`${path.posix.dirname(imported.get(file) ?? file)}/`);
+    const isOwnSolution = problem !== null && isSolutionName(file, problem) && !isBelowImporter;
+    const importer = isOwnSolution ? undefined : imported.get(file);
+    // It is submitted with the program that imports it.
+    if (files.some((each) => each.path === importer)) continue;
+    if (importer !== undefined)
+      objection = `it is part of ${importer}, which has not changed; to submit both, use \`dikast submit\``;
     // A problem that was known before has been checked before.
-    if (problem !== null && isDownloaded === (problems === undefined)) {
+    else if (problem !== null && isDownloaded === (problems === undefined)) {
       const beside = (await run.repository.filesBeside(queued.commit, file)).filter(
         (each) => isProgram(each) && (isDownloaded || byPath(each) === problem),
       );
       const changed = files.flatMap((each) => (each.problem?.id === problem.id ? [each.path] : []));
-      const rivals: string[] = [];
-      for (const each of new Set([...beside, ...changed]))
-        if (each !== file && !(await isTemplate(run, queued.commit, each))) rivals.push(each);
-      objection = (await isTemplate(run, queued.commit, file))
-        ? "it is still your template"
-        : objectionTo(file, rivals, problem);
+      objection = await objectionTo(run, [...new Set([file, ...beside, ...changed])], problem, committed);
     }
     if (objection === undefined) kept.push({ path: file, problem });
     else skip(run, file, objection);
@@ -187,13 +198,42 @@ async function keepSolutions(run: Run, queued: Queued, problems?: readonly HookP
   queued.files = kept;
 }
 
-async function isTemplate({ repository }: Run, commit: string, file: string): Promise<boolean> {
-  const name = path.posix.basename(file);
-  const marker = markerIn(path.join(repository.top, path.posix.dirname(file)));
-  if (marker?.downloaded?.[name] === undefined) return false;
-  // A file that is too large is no template, and is refused when it is sent.
-  const content = await repository.content(commit, file, SOURCE_BYTES_MAX).catch(() => undefined);
-  return content !== undefined && isAsDownloaded(marker, name, content);
+/** Maps each imported file to the program that imports it, which is beside a changed file, or in a folder above. */
+async function importedIn({ repository }: Run, queued: Queued, files: Files): Promise<ReadonlyMap<string, string>> {
+  const folders = new Set(queued.files.map((file) => path.posix.dirname(file.path)));
+  for (const folder of folders) folders.add(path.posix.dirname(folder));
+  const changed = new Set(queued.files.map((file) => file.path));
+  const importers = new Map<string, string>();
+  for (const folder of folders) {
+    const programs = (await repository.filesBeside(queued.commit, `${folder}/file`)).filter(isProgram);
+    // Git waits for the hook, and a folder with hundreds of old solutions is not worth reading.
+    const read = programs.length > PROGRAMS_READ_MAX ? programs.filter((file) => changed.has(file)) : programs;
+    const absolute = read.map((file) => path.join(repository.top, file));
+    const { candidates } = await choose(absolute, { id: "", label: "" }, files);
+    for (const main of candidates)
+      for (const file of (await filesOf(main, files)).filter((each) => !candidates.includes(each)))
+        if (!changed.has(importers.get(pathIn(repository, file)) ?? ""))
+          importers.set(pathIn(repository, file), pathIn(repository, main));
+  }
+  return importers;
+}
+
+/** Why the first of a problem's programs is not submitted, or undefined if it is the solution. */
+async function objectionTo(
+  { repository }: Run,
+  programs: readonly string[],
+  problem: HookProblem,
+  files: Files,
+): Promise<string | undefined> {
+  const absolute = programs.map((each) => path.join(repository.top, each));
+  const [file = ""] = absolute;
+  const names = { ...problem, title: markerIn(path.dirname(file))?.title };
+  if (await isTemplate(file, files)) return "it is still your template";
+  if (helperRoleOf(file, names) !== undefined) return "its name is that of a generator, brute force or test";
+  const [only, other] = (await choose(absolute, names, files)).best.map((each) => pathIn(repository, each));
+  if (other !== undefined)
+    return `${other} could also be the solution of ${problem.label}; choose with \`dikast submit FILE\``;
+  return only === programs[0] ? undefined : `the solution of ${problem.label} is ${only}`;
 }
 
 /** Keeps the order of the commits, so it stops at the first that has to wait. `latest` was made just now. */
@@ -250,7 +290,9 @@ async function sendCommit(run: Run, queued: Queued, problems: readonly HookProbl
 async function sendSolution(run: Run, commit: string, solution: Solution, { known, node }: Receiver): Promise<void> {
   const { repository, state, report } = run;
   const { path: file, problem, language } = solution;
-  const source = await repository.content(commit, file, SOURCE_BYTES_MAX);
+  const committed = committedFiles(repository, commit);
+  const { files } = await readProgramFiles([path.join(repository.top, file)], language, SOURCE_BYTES_MAX, committed);
+  const source = Buffer.concat(files.map((each) => each.source));
   const keyIn = (contest: string): string =>
     createHash("sha256").update(`${contest}${problem}\0${language}\0`).update(source).digest("hex");
   // Up to 0.4.0, the hash had no contest.
@@ -260,7 +302,7 @@ async function sendSolution(run: Run, commit: string, solution: Solution, { know
   for (const starter of attachments.filter(isStarter))
     if (await repository.isSameContent(commit, file, starter))
       return skip(run, file, `it is the same as ${starter}; to submit it anyway, use \`dikast submit\``);
-  const submission = await node.submit(known, solution, source);
+  const submission = await node.submit(known, solution, files);
   state.submitted = [...state.submitted, keyIn(known.contest)].slice(-SUBMITTED_MAX);
   report.submitted.push({ path: file, problem, submission, contest: known.contest, title: titleOf(known) });
 }

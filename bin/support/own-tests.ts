@@ -1,17 +1,16 @@
 /** The tests that a contestant adds to `test/` in a problem's folder, as with online-judge-tools. */
-import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
-import { decodeText, withPlainLineEnds } from "../../protocol/model/text.ts";
-import { filesIn } from "./folder-programs.ts";
+import { OWN_TEST_BYTES_MAX, plainTest } from "../../protocol/model/own-test.ts";
+import { filesIn, readInput, statOf } from "../solution/files.ts";
 import { CommandError } from "./output.ts";
 import { isAsDownloaded, markerIn, TEST_FOLDER } from "./problem-folder.ts";
 
 export interface OwnTest {
   /** Such as `test/big`. */
   readonly id: string;
-  readonly input: string;
-  /** Without one, the output is only shown. */
-  readonly answer?: string;
+  readonly inputFile: string;
+  /** Without one, the output is only shown. More than one is a mistake. */
+  readonly answerFiles: readonly string[];
 }
 
 export interface OwnTests {
@@ -22,49 +21,65 @@ export interface OwnTests {
 
 export const NO_OWN_TESTS: OwnTests = { tests: [], notes: [] };
 
-/** A test and a source must fit into one request to the node, in which a line break takes two bytes. */
-const TEST_BYTES_MAX = 2 * 2 ** 20;
-const TESTS_MAX = 200;
-
 const refusal = (message: string): CommandError => new CommandError("DIKAST_BAD_TEST", message);
 
-/** Downloaded samples are left out unless they were edited. @throws CommandError if a test cannot be run */
-export function ownTestsIn(problemFolder: string): OwnTests {
+/** Downloaded samples are left out unless they were edited. The other tests are read only when their turn comes. */
+export async function ownTestsIn(problemFolder: string): Promise<OwnTests> {
   const marker = markerIn(problemFolder);
-  const folder = path.join(problemFolder, TEST_FOLDER);
-  const names = filesIn(folder);
-  const isDownloaded = (name: string): boolean =>
-    /^sample-\d+\.(?:in|out)$/.test(name) &&
+  const pathOf = (name: string): string => path.join(problemFolder, TEST_FOLDER, name);
+  const isDownloaded = async (name: string): Promise<boolean> => {
+    if (!/^sample-\d+\.(?:in|out)$/.test(name)) return false;
     // Earlier releases did not record what they wrote.
-    (marker?.downloaded === undefined ||
-      isAsDownloaded(marker, `${TEST_FOLDER}/${name}`, readFileSync(path.join(folder, name))));
-  const used = new Set<string>();
+    if (marker?.downloaded === undefined) return true;
+    const content = await readInput(pathOf(name), OWN_TEST_BYTES_MAX).catch(() => undefined);
+    return content !== undefined && isAsDownloaded(marker, `${TEST_FOLDER}/${name}`, content);
+  };
+  const names = filesIn(pathOf(".")).toSorted(new Intl.Collator("en", { numeric: true }).compare);
   const tests: OwnTest[] = [];
-  for (const input of names.filter((name) => /\.in$/i.test(name))) {
-    const stem = input.slice(0, -".in".length);
-    const answers = names.filter((name) => name.startsWith(stem) && /^\.(?:out|ans)$/i.test(name.slice(stem.length)));
-    const files = [input, ...answers];
-    for (const name of files) used.add(name);
-    if (files.every(isDownloaded)) continue;
-    if (tests.length === TESTS_MAX) throw refusal(`${TEST_FOLDER}/ has more than ${TESTS_MAX} tests of your own`);
-    tests.push(readTest(folder, `${TEST_FOLDER}/${stem}`, files));
+  const unused = new Set(names);
+  const byStem = new Map(names.map((name) => [path.parse(name).name, [] as string[]]));
+  for (const name of names) byStem.get(path.parse(name).name)?.push(name);
+  for (const [stem, files] of byStem) {
+    const input = files.find((name) => /\.in$/i.test(name));
+    if (input === undefined) continue;
+    const answers = files.filter((name) => /\.(?:out|ans)$/i.test(name));
+    for (const name of [input, ...answers]) unused.delete(name);
+    if ((await Promise.all([input, ...answers].map(isDownloaded))).includes(false))
+      tests.push({ id: `${TEST_FOLDER}/${stem}`, inputFile: pathOf(input), answerFiles: answers.map(pathOf) });
   }
-  const notes = names
-    .filter((name) => !used.has(name))
-    .map((name) => `${TEST_FOLDER}/${name} is not used; a test is NAME.in, with its answer in NAME.out or NAME.ans`);
+  const notes = Array.from(
+    unused,
+    (name) => `${TEST_FOLDER}/${name} is not used; a test is NAME.in, with its answer in NAME.out or NAME.ans`,
+  );
   return { tests, notes };
 }
 
-function readTest(folder: string, id: string, names: readonly string[]): OwnTest {
-  if (names.length > 2) throw refusal(`${id} has two answers, ${names[1]} and ${names[2]}; remove one`);
-  if (names.reduce((sum, name) => sum + statSync(path.join(folder, name)).size, 0) > TEST_BYTES_MAX)
-    throw refusal(`${id} is larger than 2 MiB; move it out of ${TEST_FOLDER}/, and use \`dikast run FILE < INPUT\``);
-  const [input = "", answer] = names.map((name) => {
-    const decoded = decodeText(readFileSync(path.join(folder, name)));
-    if (decoded.type === "refused") throw refusal(`${TEST_FOLDER}/${name} is not a text file; save it as UTF-8`);
-    const text = withPlainLineEnds(decoded.text);
-    // Many editors save no final line break, but the judges' tests have one.
-    return text === "" || text.endsWith("\n") ? text : `${text}\n`;
-  });
-  return { id, input, ...(answer !== undefined && { answer }) };
+export interface OwnTestData {
+  readonly input: Uint8Array;
+  readonly answer?: Uint8Array | undefined;
+  /** Absolute paths, for a node that reads a large test itself. */
+  readonly files: { readonly inputFile: string; readonly answerFile?: string };
+}
+
+/** @throws CommandError if the test cannot be run */
+export async function readOwnTest({ inputFile, answerFiles }: OwnTest): Promise<OwnTestData> {
+  const [answerFile, other] = answerFiles;
+  if (other !== undefined)
+    throw refusal(`it has two answers, ${answerFiles.map((file) => path.basename(file)).join(" and ")}; remove one`);
+  if ([inputFile, ...answerFiles].reduce((sum, file) => sum + (statOf(file)?.size ?? 0), 0) > OWN_TEST_BYTES_MAX)
+    throw refusal(`it is larger than ${OWN_TEST_BYTES_MAX / 2 ** 20} MiB`);
+  return {
+    input: await readPlain(inputFile),
+    answer: answerFile === undefined ? undefined : await readPlain(answerFile),
+    files: {
+      inputFile: path.resolve(inputFile),
+      ...(answerFile !== undefined && { answerFile: path.resolve(answerFile) }),
+    },
+  };
+}
+
+async function readPlain(file: string): Promise<Uint8Array> {
+  const plain = plainTest(await readInput(file, OWN_TEST_BYTES_MAX));
+  if (plain === undefined) throw refusal(`${path.basename(file)} is not a text file; save it as UTF-8`);
+  return plain;
 }

@@ -1,10 +1,10 @@
-/** Prints a problem: its limits, its statement as plain text, and its samples. */
-import { statementFiles } from "../../protocol/model/statement-files.ts";
-import type { Sample } from "../../src/api/operations/index.ts";
+/** A problem as text: its limits, its statement and its samples. */
+import type { ProblemPage, Sample } from "../../src/api/views/index.ts";
 import type { ProblemText, ProblemView } from "../../src/node/runtime/index.ts";
-import { INTERACTION_LEGEND, printTurns } from "../commands/judging/tried.ts";
-import { CommandError, counted, forTerminal, isTerminal, print, printable, styled } from "./output.ts";
-import { plainStatement, withLongLines } from "./statement-text.ts";
+import { INTERACTION_LEGEND, turnsText } from "../commands/judging/tried.ts";
+import { CommandError, counted, printable, styled } from "./output.ts";
+import { statementText } from "./statement-text.ts";
+import { wrapText } from "./text-width.ts";
 
 /** The API writes bytes as base64. */
 export type SerializedStatement = Omit<ProblemText, "files"> & {
@@ -47,45 +47,62 @@ export function stateText({ state, chunksDone, chunksTotal, fault }: ProblemView
   }
 }
 
-export function printStatement(
-  statement: SerializedStatement,
-  samples: readonly Sample[],
-  language: string | undefined,
-): void {
-  const { label, name, files } = statement;
-  print(styled("bold", `${printable(label)}  ${printable(name)}`));
-  print(forTerminal(`${limitsText(statement)}\n`));
-  const text = statementAsText(statement, language);
-  print(isTerminal() ? forTerminal(withLongLines(text)) : text);
-  for (const sample of samples) {
-    print(styled("bold", `\nSample ${printable(sample.name)}`));
-    if (sample.type === "interaction") {
-      print(`${INTERACTION_LEGEND}:`);
-      printTurns(sample.turns);
-    } else print(`input:\n${printable(sample.input).trimEnd()}\noutput:\n${printable(sample.answer).trimEnd()}`);
-  }
-  const attachments = files.filter(({ path: file }) => file.startsWith("attachments/"));
-  if (attachments.length > 0)
-    print(`\n${counted(attachments.length, "attachment")}: dikast statement ${printable(label)} --out DIR`);
+export interface ProblemLayout {
+  readonly columns: number;
+  /** English by default, or else the first. */
+  readonly language?: string | undefined;
+  /** Where a file of the package is on this machine, if the problem has been downloaded. */
+  readonly pathOf?: (file: string) => string | undefined;
 }
 
-function statementAsText({ label, files }: SerializedStatement, language: string | undefined): string {
-  const found = statementFiles(files.map((file) => file.path));
-  const languages = [...new Set(found.map((each) => each.language))];
-  const wanted = language ?? (languages.includes("en") ? "en" : languages[0]);
-  const inLanguage = found.filter((each) => each.language === wanted);
-  if (language !== undefined && inLanguage.length === 0)
+/** @throws CommandError if there is no statement in the language */
+export function problemText(page: ProblemPage, { columns, language, pathOf }: ProblemLayout): string {
+  const { label, statements, samples, attachments } = page;
+  const statement = statements.find((each) => each.language === (language ?? each.language));
+  if (language !== undefined && statement === undefined)
     throw new CommandError(
       "DIKAST_NO_STATEMENT",
-      `there is no statement in "${language}"; available languages: ${languages.join(", ")}`,
+      `there is no statement in "${language}"; available languages: ${statements.map((each) => each.language).join(", ")}`,
     );
-  const readable = inLanguage.find(({ type }) => type !== "pdf");
-  if (readable !== undefined)
-    return plainStatement(decoded(files.find((file) => file.path === readable.path)?.bytes ?? ""), readable.type);
-  if (inLanguage.length > 0) return `The statement is a PDF: dikast statement ${printable(label)} --out DIR`;
-  return "The package has no statement.";
+  const wrapped = (text: string): string => wrapText(printable(text), columns).join("\n");
+  const saving = `\`dikast statement ${label} --out DIR\``;
+  const placeOf = (file: string | undefined): string => {
+    if (file === undefined) return "see it in the page, with `dikast open`";
+    const saved = pathOf?.(file);
+    return saved === undefined ? `${saving} saves it as ${file}` : `see ${saved}`;
+  };
+  const unplaced = new Map(samples.entries());
+  const sample = (index: number): string => {
+    const placed = unplaced.get(index);
+    unplaced.delete(index);
+    return placed === undefined ? "" : sampleText(placed, saving);
+  };
+  const body =
+    statement?.format === "html"
+      ? statementText(statement.html, { columns, figure: placeOf, sample })
+      : wrapped(statement ? `The statement is a PDF: ${placeOf(statement.file)}` : "The package has no statement.");
+  const attached = attachments.map(({ file }) => pathOf?.(file));
+  const where = attached.includes(undefined) ? saving : attached.join(", ");
+  return [
+    `${styled("bold", printable(`${label}  ${statement?.title ?? page.name}`))}\n${wrapped(limitsText(page))}`,
+    body,
+    ...[...unplaced.keys()].map(sample),
+    ...(attached.length === 0 ? [] : [wrapped(`${counted(attached.length, "attachment")}: ${where}`)]),
+  ].join("\n\n");
 }
 
-function decoded(base64: string): string {
-  return printable(Buffer.from(base64, "base64").toString("utf8").replaceAll("\r\n", "\n"));
+const verbatim = (text: string): string => printable(text.replaceAll("\r\n", "\n")).replace(/\n$/, "");
+
+function sampleText(sample: Sample, saving: string): string {
+  const title = styled("bold", `Sample ${printable(sample.name)}`);
+  if (sample.type === "run") {
+    const note = sample.cut ? `\n… shortened; ${printable(saving)} saves all of it` : "";
+    return `${title}\ninput:\n${verbatim(sample.input)}\noutput:\n${verbatim(sample.answer)}${note}`;
+  }
+  const passes = [...new Set(sample.turns.map(({ pass }) => pass))];
+  const texts = passes.map((pass) => {
+    const turns = turnsText(sample.turns.filter((turn) => turn.pass === pass));
+    return passes.length > 1 ? `pass ${pass}\n${turns}` : turns;
+  });
+  return [title, `${INTERACTION_LEGEND}:`, ...texts].join("\n");
 }

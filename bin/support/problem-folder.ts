@@ -17,6 +17,11 @@ const saved = v.object({
   problem: v.string(),
   /** The fingerprints of the samples and the template, which tell them from the contestant's own work. */
   downloaded: v.optional(v.record(v.string(), v.string())),
+  title: v.optional(v.string()),
+  /** The fingerprint of the statement, samples and limits, which shows whether the jury has changed them since. */
+  edition: v.optional(v.string()),
+  /** The program that the contestant has chosen among several. */
+  solution: v.optional(v.string()),
 });
 type Marker = v.InferOutput<typeof saved>;
 const FILE = stateFile(".dikast-problem.json", saved, { hasSpare: false });

@@ -1,47 +1,71 @@
-/** Reads the programs and input files named on the command line. */
-import { readFileSync, statSync } from "node:fs";
+/** Reads a program for `test`, `run`, `stress`, `submit`, the screen and the hook, so that all get the same bytes. */
 import path from "node:path";
-import { attempt, ifMissing } from "../../system/files/index.ts";
-import { type GivenFile, type Language, readProgram } from "../../protocol/model/index.ts";
+import { COMPANIONS_MAX, type GivenFile, type Language, readProgram } from "../../protocol/model/index.ts";
 import { substitutionNote } from "../../protocol/model/language-table.ts";
 import { expandPatterns } from "../../system/platform/index.ts";
+import { DISK, type Files } from "../solution/files.ts";
+import { flattened } from "../solution/flatten.ts";
+import { partsOf } from "../solution/imports.ts";
 import { CommandError } from "./output.ts";
 
+export { readInput } from "../solution/files.ts";
+
+export interface ProgramFiles {
+  readonly language: Language;
+  /** As they are run and submitted, the main one first. */
+  readonly files: readonly [GivenFile, ...GivenFile[]];
+  /** The files that were read. */
+  readonly paths: readonly string[];
+}
+
 /**
- * Reads a program, main file first. UTF-16 is converted and file names are made portable. The language comes from
- * `named`, the file extension or the source.
+ * Reads the given files, main file first, and those that they import. UTF-16 is converted and file names are made
+ * portable. The language comes from `named`, the file extension or the source.
  * @throws CommandError if a file is missing, too large, empty or binary, or if the language is unknown.
  */
 export async function readProgramFiles(
-  files: readonly string[],
+  patterns: readonly string[],
   named: string | undefined,
   bytesMax: number,
-): Promise<{ readonly language: Language; readonly files: readonly [GivenFile, ...GivenFile[]] }> {
+  from: Files = DISK,
+): Promise<ProgramFiles> {
   const note = substitutionNote(named ?? "");
   if (note !== undefined) process.stderr.write(`note: ${note}\n`);
-  const given: GivenFile[] = [];
-  for (const file of expandPatterns(files))
-    given.push({ filename: path.basename(file), source: await readInput(file, bytesMax) });
-  const read = readProgram(given as [GivenFile, ...GivenFile[]], named);
-  if (read.type === "program") return read;
-  throw read.fault === "language"
-    ? new CommandError("DIKAST_NO_LANGUAGE", read.reason)
-    : new CommandError("DIKAST_BAD_SOURCE", read.reason);
+  const paths = new Map(expandPatterns(patterns).map((file) => [path.resolve(file), file]));
+  const given = new Map<string, GivenFile>();
+  for (const file of paths.values()) {
+    const [filename, source] = [path.basename(file), await from.read(file, bytesMax)];
+    // An empty `__init__.py` was not left unsaved. It comes back below if its package is imported.
+    if (given.size === 0 || filename !== "__init__.py") given.set(file, { filename, source });
+  }
+  const program = readProgram([...given.values()] as [GivenFile, ...GivenFile[]], named);
+  if (program.type === "refused")
+    throw new CommandError(program.fault === "language" ? "DIKAST_NO_LANGUAGE" : "DIKAST_BAD_SOURCE", program.reason);
+  const { language } = program;
+  // An editor may save in between, so each file is read only once.
+  const read = async (file: string): Promise<Uint8Array> =>
+    given.get(file)?.source ?? (await from.read(file, bytesMax));
+  const parts = await partsOf([...given.keys()], { ...from, read }, bytesMax, language);
+  const files = flattened(
+    parts,
+    program.files.map(({ filename }) => filename),
+    language,
+  );
+  if (files.length > Math.max(COMPANIONS_MAX + 1, given.size))
+    throw new CommandError(
+      "DIKAST_BAD_SOURCE",
+      `"${parts[0]?.file}" and what it imports are more than ${COMPANIONS_MAX + 1} files, which is too many to submit; import only what you use`,
+    );
+  return { language, files: files as ProgramFiles["files"], paths: parts.map(({ file }) => file) };
 }
 
-/** @throws CommandError if the path is not a file, is too large, or is unreadable. */
-export async function readInput(file: string, bytesMax: number): Promise<Uint8Array> {
-  // Loading the asynchronous functions would take longer than reading a source.
-  const info = attempt(() => statSync(file), ifMissing(undefined));
-  if (info?.isDirectory() === true) throw new CommandError("DIKAST_NO_FILE", `"${file}" is a folder, not a file`);
-  if (info?.isFile() !== true) throw new CommandError("DIKAST_NO_FILE", `the file "${file}" does not exist`);
-  if (info.size > bytesMax) {
-    const mib = bytesMax / 1024 / 1024;
-    throw new CommandError("DIKAST_FILE_TOO_LARGE", `"${file}" is larger than ${mib} MiB`);
-  }
-  try {
-    return new Uint8Array(readFileSync(file));
-  } catch (error) {
-    throw new CommandError("DIKAST_NO_FILE", `"${file}" cannot be read: ${(error as Error).message}`);
-  }
+type EncodedFile = Readonly<Record<"filename" | "source", string>>;
+
+/** The files as the operation `submit` takes them. */
+export function encodedFiles(files: readonly GivenFile[]): EncodedFile & { readonly companions: EncodedFile[] } {
+  const [main, ...companions] = files.map(({ filename, source }) => ({
+    filename,
+    source: Buffer.from(source).toString("base64"),
+  }));
+  return { ...(main as EncodedFile), companions };
 }

@@ -1,11 +1,13 @@
 /** Statements and samples as files, in the layout that `oj test` of online-judge-tools reads. */
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { stripVTControlCharacters } from "node:util";
 import { ifMissing } from "../../system/files/index.ts";
 import { keepOriginal } from "../../system/files/replaced/index.ts";
 import { languageOfFile } from "../../protocol/model/index.ts";
 import { statementFiles } from "../../protocol/model/statement-files.ts";
-import { plainStatement } from "./statement-text.ts";
+import type { ProblemPage } from "../../src/api/views/index.ts";
+import { problemText } from "./print-statement.ts";
 
 /** A file of a problem's package, with its content in base64. */
 interface PackageFile {
@@ -45,7 +47,12 @@ async function save(file: string, bytes: Buffer): Promise<void> {
   await writeFile(file, bytes);
 }
 
-const asText = (source: string): string => source.replace(/\.tex$/, ".txt");
+/** Where a statement, a figure or an attachment is saved, relative to the problem's folder. */
+export function downloadedPath(file: string): string {
+  const parts = file.split("/").filter((part) => part !== ".." && !part.includes("\\"));
+  if (parts[0] === "attachments") return path.join(...parts);
+  return path.join("statement", ...parts.slice(/^(?:problem_)?statement\//.test(file) ? 1 : 0));
+}
 
 /**
  * Writes the statement in every language, with its images, to `LABEL/statement/`, and `LABEL/attachments/`. People
@@ -60,22 +67,33 @@ export async function writeStatement(
   const kept: string[] = [];
   const statements = new Set(statementFiles(files.map((file) => file.path)).map((file) => file.path));
   for (const file of files) {
-    const [first = "", ...rest] = file.path.split("/").filter((part) => part !== ".." && !part.includes("\\"));
-    const isStatement = statements.has(file.path) || /^(?:problem_)?statement$/.test(first);
-    if (!isStatement && first !== "attachments") continue;
-    const name = rest.length === 0 ? [first] : rest;
-    const target = path.join(folderOf(directory, label), isStatement ? "statement" : first, ...name);
+    const isShown = /^(?:(?:problem_)?statement|attachments)\/|\.(?:png|jpe?g|gif|svg|webp|pdf)$/i.test(file.path);
+    if (!isShown && !statements.has(file.path)) continue;
+    const target = path.join(folderOf(directory, label), downloadedPath(file.path));
     await mkdir(path.dirname(target), { recursive: true });
     const existing = languageOfFile(target) && (await readFile(target, "base64").catch(ifMissing(undefined)));
     const differs = existing !== undefined && existing !== file.bytes;
     if (differs) kept.push(target);
-    const bytes = Buffer.from(file.bytes, "base64");
-    await save(differs ? `${target}.new` : target, bytes);
-    // Few contestants have LaTeX, or the style files that a statement needs.
-    if (statements.has(file.path) && !files.some((other) => other.path === asText(file.path)))
-      await save(asText(target), Buffer.from(`${plainStatement(bytes.toString(), "tex")}\n`));
+    await save(differs ? `${target}.new` : target, Buffer.from(file.bytes, "base64"));
   }
   return kept;
+}
+
+const TEXT_COLUMNS = 80;
+
+/** Few contestants have LaTeX, or the style files that a statement needs, so each gets a text file beside it. */
+export async function writePlainStatements(
+  folder: string,
+  files: readonly PackageFile[],
+  page: ProblemPage,
+): Promise<void> {
+  const paths = files.map((file) => file.path);
+  for (const { path: source, language, type } of statementFiles(paths)) {
+    const name = source.replace(/\.\w+$/, ".txt");
+    if (type === "pdf" || paths.includes(name) || !page.statements.some((each) => each.language === language)) continue;
+    const text = problemText(page, { columns: TEXT_COLUMNS, language, pathOf: downloadedPath });
+    await save(path.join(folder, downloadedPath(name)), Buffer.from(`${stripVTControlCharacters(text)}\n`));
+  }
 }
 
 /** The label comes from the organizer, so it must not be able to name another folder. */

@@ -1,13 +1,14 @@
 /** Notices when an editor saves a file, however it does that. */
-import { type FSWatcher, statSync, watch } from "node:fs";
+import { type FSWatcher, watch } from "node:fs";
 import path from "node:path";
-import { filesIn } from "./folder-programs.ts";
+import { filesIn, statOf } from "../solution/files.ts";
 
 /** Editors save in several steps: truncate and write, or write a copy and rename it. */
 const DEBOUNCE_MS = 40;
 /** Network drives and folders shared with a virtual machine send no change events. */
 const POLL_INTERVAL_MS = 1_000;
 
+/** The lists are read at every check, so their owner can add a file that the solution has begun to import. */
 export interface Watched {
   readonly files: readonly string[];
   /** Folders in which any file counts, including new ones. */
@@ -21,13 +22,19 @@ export function watchSaves(
   { debounceMs = DEBOUNCE_MS, pollMs = POLL_INTERVAL_MS } = {},
 ): () => void {
   let state = stateOf(watched);
+  let checkedAt = Date.now();
   let debounce: NodeJS.Timeout | undefined;
   const check = (): void => {
     debounce = undefined;
     const before = state;
     state = stateOf(watched);
-    const all = new Set([...before.keys(), ...state.keys()]);
-    const changed = [...all].filter((file) => before.get(file) !== state.get(file));
+    watchFolders();
+    const changed = [...new Set([...before.keys(), ...state.keys()])].filter((file) => {
+      // A file that has just joined the list has no earlier state to compare with.
+      const wasWatched = (before.has(file) && state.has(file)) || watched.folders.includes(path.dirname(file));
+      return wasWatched ? before.get(file) !== state.get(file) : (statOf(file)?.mtimeMs ?? 0) > checkedAt;
+    });
+    checkedAt = Date.now();
     if (changed.length > 0) onSave(changed);
   };
   // A log file that grows beside the solution must not postpone the check for ever, so the timer is not restarted.
@@ -36,12 +43,16 @@ export function watchSaves(
   };
   const poll = setInterval(checkSoon, pollMs);
   // A watch on a file itself is lost when an editor replaces the file.
-  const folders = new Set([...watched.folders, ...watched.files.map((file) => path.dirname(file))]);
-  const watchers = Array.from(folders, (folder) => watchFolder(folder, checkSoon));
+  const watchers = new Map<string, FSWatcher | undefined>();
+  const watchFolders = (): void => {
+    for (const folder of [...watched.folders, ...watched.files.map((file) => path.dirname(file))])
+      watchers.set(folder, watchers.get(folder) ?? watchFolder(folder, checkSoon));
+  };
+  watchFolders();
   return () => {
     clearInterval(poll);
     clearTimeout(debounce);
-    for (const watcher of watchers) watcher?.close();
+    for (const watcher of watchers.values()) watcher?.close();
   };
 }
 
@@ -49,7 +60,7 @@ function stateOf({ files, folders }: Watched): ReadonlyMap<string, string> {
   const inFolders = folders.flatMap((folder) => filesIn(folder).map((name) => path.join(folder, name)));
   return new Map(
     [...files, ...inFolders].map((file) => {
-      const found = statSync(file, { throwIfNoEntry: false });
+      const found = statOf(file);
       return [file, `${found?.ino}:${found?.size}:${found?.mtimeMs}`];
     }),
   );

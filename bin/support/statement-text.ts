@@ -1,106 +1,144 @@
-/** Statements for a terminal: the usual commands and formulas as plain text. Rarer commands stay as they are. */
+/** Lays out a statement for a terminal. It reads no LaTeX or Markdown, but only the tree that the page shows. */
+import { formulaText } from "./statement/formula.ts";
+import {
+  type FigurePlace,
+  NO_BREAK,
+  paragraphText,
+  styledWords,
+  verbatimText,
+  withWholeNumbers,
+} from "./statement/inline.ts";
+import { tableLines } from "./statement/table.ts";
+import { type Element, elementsIn, hasClass, type Tree, treeOf } from "./statement/tree.ts";
+import { wrapText } from "./text-width.ts";
 
-import type { StatementType } from "../../protocol/model/statement-files.ts";
-
-export function plainStatement(text: string, type: StatementType): string {
-  const plain =
-    type === "tex"
-      ? fromTex(text)
-      : type === "html"
-        ? withPlainFormulas(fromHtml(text))
-        : type === "md"
-          ? withPlainFormulas(text)
-          : text;
-  const lines = plain.replaceAll("\r\n", "\n");
-  return lines.replaceAll(/\n{3,}/g, "\n\n").trim();
+export interface StatementLayout {
+  readonly columns: number;
+  readonly figure: FigurePlace;
+  /** The text of a sample that the statement puts in a place of its own. */
+  readonly sample: (index: number) => string;
 }
 
-/**
- * Joins the lines of a paragraph, so that it can be wrapped to another width than its author's. Only long lines of
- * prose are joined, which leaves code, lists and input formats as they are.
- */
-export function withLongLines(text: string): string {
-  const lines = text.split("\n");
-  let isCode = false;
-  return lines
-    .map((line, index) => {
-      if (line.startsWith("```")) isCode = !isCode;
-      const isProse = !isCode && line.length >= 50 && /^[^\s#|]/.test(line) && /\p{L}{2} \p{L}{2}/u.test(line);
-      return isProse && /^(?![-*+#|>`]|\d+[.)] )\S/.test(lines[index + 1] ?? "") ? `${line.trimEnd()} ` : `${line}\n`;
-    })
-    .join("")
-    .trimEnd();
+interface Layout extends StatementLayout {
+  readonly isInTable?: true;
 }
 
-const RULES: readonly (readonly [RegExp, string])[] = [
-  [/\\problemname\{[^{}]*\}\s*/g, ""],
-  [/\\(?:section|subsection|paragraph)\*?\{([^{}]*)\}/g, "\n$1\n"],
-  [/\\(?:begin|end)\{(?:itemize|enumerate|center|figure|quote)\}(?:\[[^\]]*\])?/g, ""],
-  [/\\item\s*/g, "  - "],
-  [/\\includegraphics(?:\[[^\]]*\])?\{([^{}]*)\}/g, "[image $1]"],
-  [/\\illustration\{[^{}]*\}\{([^{}]*)\}\{[^{}]*\}/g, "[image $1]"],
-  [/\\(?:emph|textbf|textit|texttt|verb|underline)\{([^{}]*)\}/g, "$1"],
-  [/\\href\{([^{}]*)\}\{([^{}]*)\}/g, "$2 ($1)"],
-  [/\\url\{([^{}]*)\}/g, "$1"],
-  [/``|''/g, '"'],
-  [/---/g, "—"],
-  [/\\([%&#_$])/g, "$1"],
-  [/\\\\$/gm, ""],
-  [/~/g, " "],
-];
+/** The lines of a paragraph or the like. An empty line separates it from the next. */
+type Block = readonly string[];
 
-function fromTex(text: string): string {
-  const withoutComments = text.replaceAll(/(^|[^\\])%.*$/gm, "$1");
-  return RULES.reduce(
-    (done, [pattern, replacement]) => done.replaceAll(pattern, replacement),
-    withPlainFormulas(withoutComments),
+const BLOCK =
+  /^(?:h\d|p|div|ul|ol|dl|li|dt|dd|table|tr|caption|pre|figure|figcaption|blockquote|section|hr|details|summary)$/;
+/** Deep lists are not indented any further. */
+const COLUMNS_MIN = 20;
+
+/** Only verbatim text, and a table that cannot fit, are wider than `columns`. */
+export function statementText(html: string, layout: StatementLayout): string {
+  return separated(blocksIn(treeOf(html), layout))
+    .join("\n")
+    .replaceAll(NO_BREAK, " ");
+}
+
+function separated(blocks: readonly Block[]): Block {
+  return blocks.flatMap((block, index) => (index === 0 ? block : ["", ...block]));
+}
+
+function isBlock(tree: Tree): boolean {
+  if (typeof tree === "string") return false;
+  if (tree.tag === "math") return tree.attributes["display"] === "block";
+  return BLOCK.test(tree.tag) || tree.children.some(isBlock);
+}
+
+function blocksIn(trees: readonly Tree[], layout: Layout): readonly Block[] {
+  const blocks: (readonly Block[])[] = [];
+  let run: Tree[] = [];
+  const endParagraph = (): void => {
+    blocks.push([wrapped(paragraphText(run, layout.figure), layout)]);
+    run = [];
+  };
+  for (const tree of trees) {
+    if (typeof tree === "string" || !isBlock(tree)) run.push(tree);
+    else {
+      endParagraph();
+      blocks.push(blocksOf(tree, layout));
+    }
+  }
+  endParagraph();
+  return blocks.flat().filter((block) => block.length > 0);
+}
+
+function wrapped(text: string, { columns }: Layout): Block {
+  return text === "" ? [] : wrapText(text, columns, { splitsWords: true });
+}
+
+function blocksOf(element: Element, layout: Layout): readonly Block[] {
+  const { tag, attributes, children } = element;
+  if (attributes["data-sample"] !== undefined) return [layout.sample(Number(attributes["data-sample"])).split("\n")];
+  if (/^(?:h\d|dt)$/.test(tag)) return [wrapped(styledWords("bold", paragraphText(children, layout.figure)), layout)];
+  switch (tag) {
+    case "math":
+      return [indented("    ", layout, (inner) => wrapped(withWholeNumbers(formulaText(element)), inner))];
+    case "pre":
+      return [verbatimText(element, layout.figure).replaceAll(" ", NO_BREAK).split("\n")];
+    case "hr":
+      return [["─".repeat(COLUMNS_MIN)]];
+    case "s":
+      return [["[struck out:"], ...blocksIn(children, layout), ["]"]];
+    case "blockquote":
+    case "dd":
+      return [indented("    ", layout, (inner) => separated(blocksIn(children, inner)))];
+    case "ul":
+    case "ol":
+      return [listLines(element, layout)];
+    case "table":
+      // A cell is laid out twice, so tables inside one another would take exponential time.
+      return layout.isInTable ? blocksIn(children, layout) : tableBlocks(element, layout);
+    case "tr":
+      return [
+        wrapped(
+          elementsIn(element)
+            .map((cell) => blocksIn([cell], layout).flat().join(" "))
+            .join(" | "),
+          layout,
+        ),
+      ];
+    default:
+      return blocksIn(children, layout);
+  }
+}
+
+/** `mark` begins the first line, and the others are indented as far. */
+function indented(mark: string, layout: Layout, linesOf: (inner: Layout) => Block): Block {
+  const margin = layout.columns - mark.length < COLUMNS_MIN ? "" : " ".repeat(mark.length);
+  const [first = "", ...rest] = linesOf({ ...layout, columns: layout.columns - margin.length });
+  return [mark + first, ...rest.map((line) => line && margin + line)];
+}
+
+function tableBlocks(table: Element, layout: Layout): readonly Block[] {
+  const captions = table.children.filter((child) => typeof child === "string" || child.tag === "caption");
+  const lines = tableLines(table, layout.columns, (cell, columns) =>
+    blocksIn(cell.children, { ...layout, columns, isInTable: true }).flat(),
   );
+  return [...blocksIn(captions, layout), lines];
 }
 
-/** Code and escaped dollars are matched first, so that they stay. As in Markdown, `$5 and $6` is no formula. */
-const CODE_OR_FORMULA =
-  /```[^`]{0,10000}```|`[^`'\n]{1,500}`|\\[\\$]|\${2,3}([^$]{1,2000})\${2,3}|\$([^$]{1,2000})\$(?!\d)|\\[([](.{1,2000}?)\\[)\]]/gs;
-
-const SYMBOLS = new Map(
-  `le=≤ leq=≤ leqslant=≤ ge=≥ geq=≥ geqslant=≥ ne=≠ neq=≠ lt=< gt=> cdot=· times=× div=÷ pm=± oplus=⊕ approx=≈ equiv=≡ in=∈
-  to=→ ldots=… dots=… cdots=… infty=∞ sum=Σ prod=Π sqrt=√ pi=π mid=| lfloor=⌊ rfloor=⌋ lceil=⌈ rceil=⌉ ell=ℓ bmod=mod
-  min=min max=max log=log gcd=gcd left= right= quad=`
-    .split(/\s+/)
-    .map((pair) => pair.split("=") as [string, string]),
-);
-
-const grouped = (term: string): string => (/^[\w.]+$/.test(term) ? term : `(${term})`);
-
-function withPlainFormulas(text: string): string {
-  return text.replaceAll(CODE_OR_FORMULA, (all, ...groups: (string | undefined)[]) => {
-    const formula = groups[0] ?? groups[1] ?? groups[2];
-    return formula === undefined ? all : plainFormula(formula);
+function listLines({ tag, attributes, children }: Element, layout: Layout): Block {
+  let number = Number(attributes["start"] ?? 1) - 1;
+  return children.flatMap((item) => {
+    if (typeof item === "string") return blocksIn([item], layout).flat();
+    const linesOf = (inner: Layout): Block => blocksIn([item], inner).flat();
+    if (item.tag !== "li") return indented("  ", layout, linesOf);
+    number = Number(item.attributes["value"] ?? number + 1);
+    const mark = tag === "ul" ? "• " : `${numeral(number, attributes["type"])}. `;
+    return indented(hasClass(item, "labelled") ? "  " : mark, layout, linesOf);
   });
 }
 
-function plainFormula(formula: string): string {
-  return formula
-    .replaceAll(/\\(?:text\w{0,2}|math\w{2,3}|operatorname)\{([^{}]*)\}/g, "$1")
-    .replaceAll(/([_^]|\\sqrt)\{([^{}]*)\}/g, (_, sign: string, term: string) => sign + grouped(term))
-    .replaceAll(/\\[dt]?frac\{([^{}]*)\}\{([^{}]*)\}/g, (_, a: string, b: string) => `${grouped(a)}/${grouped(b)}`)
-    .replaceAll(/\\([a-z]+)/gi, (command, name: string) => SYMBOLS.get(name) ?? command)
-    .replaceAll(/\\[,;: ]/g, " ")
-    .replaceAll("{,}", ",")
-    .replaceAll(/\\([{}])/g, "$1")
-    .trim();
-}
+const ROMAN_UNITS = ["", "i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix"];
 
-const MARKS = new Map(Object.entries({ sup: "^", sub: "_", img: "[image]" }));
-const ENTITIES = new Map(
-  Object.entries({ lt: "<", gt: ">", amp: "&", quot: '"', nbsp: " ", le: "≤", ge: "≥", times: "×" }),
-);
-
-function fromHtml(html: string): string {
-  return html
-    .replaceAll(/<(style|script|title)\b[^<>]*>[^<]*/gi, "")
-    .replaceAll(/<\/?([a-z][a-z0-9]*)\b[^<>]*>|<![^<>]*>/gi, (tag, name: string | undefined = "") => {
-      if (/^(?:p|div|br|tr|li|pre|h\d)$/i.test(name)) return "\n";
-      return /^<(?:sup|sub|img|t[dh])\b/i.test(tag) ? (MARKS.get(name.toLowerCase()) ?? "\t") : "";
-    })
-    .replaceAll(/&(\w{1,8});/g, (entity, name: string) => ENTITIES.get(name) ?? entity);
+/** The text may refer to "case (b)", so a list keeps its kind of numbers. */
+function numeral(number: number, type = "1"): string {
+  if (type === "1" || number < 1 || number > 26) return `${number}`;
+  const roman = "x".repeat(Math.floor(number / 10)) + ROMAN_UNITS[number % 10];
+  const lower = /a/i.test(type) ? (number + 9).toString(36) : roman;
+  return /[AI]/.test(type) ? lower.toUpperCase() : lower;
 }

@@ -45,7 +45,7 @@ export function pointsText({ problem, verdict, scoreMicros }: SubmissionView, { 
 }
 
 export function phaseText(view: SubmissionView): string {
-  if (view.waits !== undefined) return `waiting: ${view.waits}`;
+  if (view.waits !== undefined) return `waiting: ${view.phase === "queued" ? "not delivered yet; " : ""}${view.waits}`;
   if (view.place !== undefined && !view.practice) return `in queue, number ${view.place}`;
   switch (view.phase) {
     case "queued":

@@ -84,11 +84,41 @@ function wrapLine(line: string, columns: number, { indent, splitsWords }: WrapOp
     const isSpace = word.startsWith(" ");
     const mustSplit = splitsWords === true && !isSpace && margin + width > columns;
     if (!isSpace && !mustSplit && used > margin && used + width > columns) breakLine();
-    for (const [cell, cellColumns] of mustSplit ? cellsOf(word) : [[word, width] as const]) {
+    for (const [cell, cellColumns] of mustSplit ? piecesOf(word, columns - margin) : [[word, width] as const]) {
       if (mustSplit && used + cellColumns > columns) breakLine();
       current += cell;
       used += cellColumns;
     }
   }
   return [...lines, current.trimEnd()];
+}
+
+/** Chinese and Japanese have no spaces, so a line may end anywhere but inside a number or a name that fits on one. */
+function* piecesOf(word: string, columns: number): Generator<readonly [piece: string, width: number]> {
+  for (const [index, part] of word.split(COLOUR_OR_TERM).entries()) {
+    const width = widthOf(part);
+    if (index % 2 === 1 && width <= columns) yield [part, width];
+    else yield* cellsOf(part);
+  }
+}
+
+// eslint-disable-next-line no-control-regex -- it finds our own colours
+const COLOUR_OR_TERM = /(\u001b\[[\d;]*m|-?\w+(?:[.,^·×\u00a0]\d+)*)/;
+
+const CONTINUED = "↪";
+
+/** Breaks a line of code or data. It loses no space, and each line that continues another says so. */
+export function foldLine(line: string, columns: number): readonly string[] {
+  if (widthOf(line) <= columns) return [line];
+  const lines = [""];
+  let used = 0;
+  for (const [piece, width] of piecesOf(line, columns - CONTINUED.length)) {
+    if (used + width > columns) {
+      lines.push(CONTINUED);
+      used = CONTINUED.length;
+    }
+    lines[lines.length - 1] += piece;
+    used += width;
+  }
+  return lines;
 }

@@ -2,9 +2,10 @@
 import type { SubmissionView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { ReplyOf } from "../../src/api/operations/index.ts";
-import { explanationText } from "../commands/judging/explanation.ts";
-import { beginning, printFailed } from "../commands/judging/tried.ts";
-import { print, printable, styled, verdictText } from "./output.ts";
+import { runOfDetail } from "../../protocol/model/run-description.ts";
+import { runText } from "../commands/judging/tried.ts";
+import { print, printable, styled } from "./output.ts";
+import { noteIfSlow } from "./slow.ts";
 
 type SourceFiles = ReplyOf<"source">["files"];
 
@@ -20,25 +21,32 @@ export function printSource(files: SourceFiles): void {
 }
 
 export function printTestDetail(detail: ReplyOf<"test-detail">["detail"], files: SourceFiles): void {
-  const { test, verdict, input, checkerMessage, explanation } = detail;
-  const label = `${printable(test)}: `;
-  print(`\n${styled("bold", label)}${verdictText(verdict)}\n\n${label}input\n${beginning(input)}`.trimEnd());
-  const { explanation: _explanation, ...run } = detail;
-  printFailed({ ...run, sample: null, cut: detail.truncated, remark: checkerMessage || null }, label);
   const sources = files.map(({ filename, text }) => ({ name: filename, bytes: Buffer.from(text ?? "") }));
-  if (explanation?.cause != null) print(`\n${explanationText(explanation, sources).trimEnd()}`);
+  print(`\n${runText(runOfDetail(detail), { name: printable(detail.test), sources })}`);
 }
 
 /** Prints the source, and the first test that failed. It prints nothing until the tests are released. */
-export async function printForUpsolving(
-  api: ApiClient,
-  { submission, tests, language }: SubmissionView,
-): Promise<void> {
-  if (!(await api.call("practice", {})).testsReleased || language === "text") return;
-  const { files } = await api.call("source", { submission });
+export async function printForUpsolving(api: ApiClient, view: SubmissionView): Promise<void> {
+  if (!(await api.call("practice", {})).testsReleased || view.language === "text") return;
+  const { files } = await api.call("source", { submission: view.submission });
   printSource(files);
-  const test = tests?.find(({ verdict }) => verdict !== "AC")?.id;
-  if (test === undefined) return;
-  printTestDetail((await api.call("test-detail", { submission, test, explain: true })).detail, files);
+  const detail = await failedTestOf(api, view);
+  if (detail === undefined) return;
+  printTestDetail(detail, files);
   print("\nFor the whole of every test, run: dikast problems --download DIR --all-tests");
+}
+
+async function failedTestOf(
+  api: ApiClient,
+  { submission, verdict, tests }: SubmissionView,
+): Promise<ReplyOf<"test-detail">["detail"] | undefined> {
+  const test = tests?.find((each) => each.verdict !== "AC")?.id;
+  if (test !== undefined) return (await api.call("test-detail", { submission, test, explain: true })).detail;
+  // An accepted solution may have failed a subtask, unless its list shows that it passed the hidden tests.
+  const isListed = tests?.some(({ id }) => !id.startsWith("sample/")) === true;
+  if (verdict === null || verdict === "CE" || verdict === "JE" || (verdict === "AC" && isListed)) return undefined;
+  // At a secret level only the samples are listed, so the node runs the tests again.
+  const search = api.call("failed-test", { submission });
+  const { failed } = await noteIfSlow("looking for the first failed test …", search);
+  return failed === null ? undefined : { ...failed.detail, test: failed.detail.test || `test ${failed.number}` };
 }

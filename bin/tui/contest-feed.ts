@@ -17,6 +17,10 @@ export interface ContestData {
   readonly messages: Pick<ReplyOf<"clarifications">, "notices" | "questions">;
 }
 
+export function undeliveredIn({ submissions }: ContestData): number {
+  return submissions.filter(({ phase }) => phase === "queued").length;
+}
+
 export interface FeedListener {
   onChange(): void;
   /** The problems may have opened. `areReplaced` means that a statement or its samples may be new. */
@@ -84,7 +88,7 @@ export class ContestFeed {
       this.#update({ isConnected: true });
       this.refresh(...PARTS);
       this.#listener.onProblems(true);
-    } else if (event.type === "status") this.#update({ status: event.status });
+    } else if (event.type === "status") this.#onStatus(event.status);
     else if (event.type === "standings") this.refresh("board");
     else if (event.type === "submission") this.#onSubmission(event.submission);
     else if (event.type === "changed") {
@@ -92,6 +96,12 @@ export class ContestFeed {
       this.refresh(...PARTS.filter((part) => what.has(part)));
       if (what.has("problem-page")) this.#listener.onProblems(true);
     }
+  }
+
+  #onStatus(status: Status): void {
+    // A submission that begins to wait causes no event of its own.
+    if (status.waits !== this.data.status.waits) this.refresh("submissions");
+    this.#update({ status });
   }
 
   #onSubmission(changed: SubmissionView): void {

@@ -5,7 +5,7 @@ import type { Status } from "../../sessions/index.ts";
 import { counted, printable, styled } from "../support/output.ts";
 import { problemTitle } from "../support/problem-names.ts";
 import { fitted, padded, widthOf, wrapText } from "../support/text-width.ts";
-import type { ContestData } from "./contest-feed.ts";
+import { type ContestData, undeliveredIn } from "./contest-feed.ts";
 import { messagesOf } from "./messages.ts";
 import { type Pane, paneOf } from "./panes.ts";
 import { ownRowIndex, sideLines, spread } from "./side.ts";
@@ -37,7 +37,7 @@ export function layOut(view: View, size: Size): Layout {
   const top = [headerLine(view, columns), tabsLine(view, columns)];
   const footer = view.dialog === undefined ? footerLines(view, columns) : dialogLines(view.dialog, columns);
   const rows = size.rows - top.length - footer.length - 1;
-  const hasSide = columns >= SIDE_FROM_COLUMNS && view.tab !== "Scoreboard";
+  const hasSide = columns >= SIDE_FROM_COLUMNS && view.tab !== "Scoreboard" && !view.showsHelp;
   const sideWidth = Math.min(36, Math.floor(columns * 0.32));
   const sideColumns = hasSide ? sideWidth + BORDER.length : 0;
   const pane = paneOf(view, columns - sideColumns, rows);
@@ -100,11 +100,11 @@ function tabsLine({ tab, unread }: View, columns: number): string {
   return widthOf(line(false)) <= columns ? line(false) : line(true);
 }
 
-function footerLines({ data, note, unread }: View, columns: number): readonly string[] {
-  const latest = messagesOf(data).find(({ isFromJury }) => isFromJury);
+function footerLines({ data, works, note, unread }: View, columns: number): readonly string[] {
+  const latest = messagesOf({ data, works }).find(({ isFromJury }) => isFromJury);
   const message = latest === undefined ? "" : oneLine(`${timeOfDay(latest.at)} ${latest.heading}: ${latest.text}`);
   const actions = data.status.window?.mayStart === true ? ["b begin"] : ["e edit", "t test", "s submit"];
-  const keys = ["←→ problem", "↑↓ scroll", "1-5 view", ...actions, "a ask", "q quit"];
+  const keys = ["←→ problem", "1-5 view", ...actions, "a ask", "? help", "q quit"];
   // A key and its meaning stay on one line.
   const keyLines = wrapText(keys.map((key) => key.replace(" ", "_")).join("  "), columns);
   return [
@@ -114,9 +114,16 @@ function footerLines({ data, note, unread }: View, columns: number): readonly st
   ];
 }
 
-function nodeText({ isConnected, status, info }: ContestData): string {
+function nodeText(data: ContestData): string {
+  const { isConnected, status, info } = data;
+  const count = undeliveredIn(data);
+  const undelivered = count === 0 ? "" : `${counted(count, "submission is", "submissions are")} not delivered yet. `;
   if (!isConnected)
-    return styled("red", "Your node is not running. Start it with `dikast join`, and this screen continues.");
+    return styled(
+      "red",
+      `${undelivered}Your node is not running. Start it with \`dikast join\`, and this screen continues.`,
+    );
+  if (count > 0) return styled("yellow", `${undelivered}Keep your node running.`);
   const warning = info.batteryWarning ?? info.diskWarning ?? status.waits;
   if (warning != null) return styled("yellow", oneLine(warning));
   if (status.evaluating + status.queued === 0) return "Your node is idle.";

@@ -2,7 +2,7 @@
 import { checkText } from "../../protocol/contest/index.ts";
 import { titleAmong } from "../support/problem-names.ts";
 import { changeText, listedDifferences } from "../support/result-check.ts";
-import type { ContestData } from "./contest-feed.ts";
+import type { View } from "./view.ts";
 
 export interface Message {
   readonly at: number;
@@ -13,8 +13,11 @@ export interface Message {
   readonly isFromJury: boolean;
 }
 
+const CHANGED = "Read its statement, samples and limits again.";
+
 /** Newest first, without what the user cannot decrypt. */
-export function messagesOf({ messages, problems, info, submissions, status, check }: ContestData): readonly Message[] {
+export function messagesOf({ data, works }: Pick<View, "data" | "works">): readonly Message[] {
+  const { messages, problems, info, submissions, status, check } = data;
   const about = (problem: string | null): string => (problem === null ? "" : ` about ${titleAmong(problems, problem)}`);
   const all: Message[] = messages.notices.map(({ at, problem, text, audience }) => {
     const heading = `${audience === undefined ? "Announcement" : `Message to ${audience}`}${about(problem)}`;
@@ -41,5 +44,8 @@ export function messagesOf({ messages, problems, info, submissions, status, chec
     const text = [checkText(check), ...listedDifferences(check)].join("\n");
     all.push({ at: status.asOf ?? 0, heading: "Results", text, isFromJury: true });
   }
+  for (const [problem, { changedAt = [] }] of works)
+    for (const at of changedAt)
+      all.push({ at, heading: `${titleAmong(problems, problem)} has changed`, text: CHANGED, isFromJury: true });
   return all.sort((a, b) => b.at - a.at);
 }

@@ -1,14 +1,16 @@
 /** The main pane, with one function for each tab. */
 import path from "node:path";
 import type { Board } from "../../protocol/contest/index.ts";
-import type { ProblemView } from "../../src/api/views/index.ts";
+import type { ProblemPage, ProblemView } from "../../src/api/views/index.ts";
 import { boardText } from "../support/board.ts";
 import { fitted, printable, styled } from "../support/output.ts";
-import { stateText } from "../support/print-statement.ts";
+import { problemText, stateText } from "../support/print-statement.ts";
 import { problemTitle } from "../support/problem-names.ts";
 import { ageLines } from "../support/results-age.ts";
+import { styledWords } from "../support/statement/inline.ts";
 import { phaseText, verdictLines } from "../support/submissions.ts";
-import { wrapText } from "../support/text-width.ts";
+import { downloadedPath } from "../support/sample-files.ts";
+import { foldLine, wrapText } from "../support/text-width.ts";
 import { messagesOf } from "./messages.ts";
 import { ownRowIndex, startAround } from "./side.ts";
 import { oneLine, type Tab, timeOfDay, type View } from "./view.ts";
@@ -25,9 +27,9 @@ const CHARACTERS_MAX = 100_000;
 const SUBMISSIONS_MAX = 50;
 
 export function paneOf(view: View, columns: number, rows: number): Pane {
-  const { tab, scroll, data } = view;
-  if (tab === "Scoreboard" && data.board !== null) return boardPane(view, data.board, columns, rows);
-  const all = wrapped(TEXTS[tab](view), columns);
+  const { tab, scroll, data, showsHelp } = view;
+  if (tab === "Scoreboard" && data.board !== null && !showsHelp) return boardPane(view, data.board, columns, rows);
+  const all = wrapped(showsHelp ? HELP : TEXTS[tab](view, columns), columns);
   const first = Math.max(0, Math.min(scroll ?? 0, all.length - rows));
   return { lines: all.slice(first, first + rows), first, total: all.length };
 }
@@ -44,8 +46,25 @@ function wrapped(text: string, columns: number): readonly string[] {
   return lastWrapped.lines;
 }
 
-const TEXTS: Readonly<Record<Tab, (view: View) => string>> = {
-  Statement: (view) => forProblem(view, ({ id }) => view.works.get(id)?.statement || "Loading …"),
+const HELP = `Keys
+
+  ← →, h l        choose the problem
+  1-5, Tab        choose the view
+  ↑ ↓, j k        scroll; also Space, PgUp, PgDn, Home and End
+  e               edit the solution in your EDITOR
+  t               test it again; saving it does that too
+  f               make another file in the folder the solution
+  s               submit it, after a confirmation
+  a               ask the organizers
+  b               begin, if you have your own time
+  Ctrl-Z          go to the shell; fg brings you back
+  q, Ctrl-C       quit; your node keeps running
+  ?, Esc          close this help
+
+Your own tests are test/NAME.in in the problem's folder, with or without an answer in test/NAME.out.`;
+
+const TEXTS: Readonly<Record<Tab, (view: View, columns: number) => string>> = {
+  Statement: (view, columns) => forProblem(view, (problem) => statementText(view, problem, columns)),
   Tests: (view) => forProblem(view, (problem) => testsText(view, problem)),
   Submissions: (view) => forProblem(view, (problem) => submissionsText(view, problem)),
   Scoreboard: () => "The scoreboard appears at the start.",
@@ -62,7 +81,26 @@ function forProblem({ problem, data, directory, works }: View, render: (problem:
   return `${fault === undefined ? "" : `${styled("red", printable(fault))}\n\n`}${render(problem)}`;
 }
 
-function testsText({ works, directory }: View, problem: ProblemView): string {
+const laidOut = new WeakMap<ProblemPage, { readonly columns: number; readonly text: string }>();
+
+function statementText({ works }: View, { id }: ProblemView, columns: number): string {
+  const { page, folder = "", changedAt = [] } = works.get(id) ?? {};
+  if (page === undefined) return "Loading …";
+  if (laidOut.get(page)?.columns !== columns) {
+    const text = problemText(page, { columns, pathOf: (file) => path.join(folder, downloadedPath(file)) });
+    const lines = text.replaceAll("\t", "    ").split("\n");
+    laidOut.set(page, { columns, text: lines.flatMap((line) => foldLine(line, columns)).join("\n") });
+  }
+  const notes = changedAt.slice(-1).map((at) => styled("yellow", `This problem was updated at ${timeOfDay(at)}.`));
+  return [...notes, laidOut.get(page)?.text].join("\n\n");
+}
+
+function testsText(view: View, problem: ProblemView): string {
+  const doubt = view.works.get(problem.id)?.doubt;
+  return `${doubt === undefined ? "" : `${styledWords("yellow", oneLine(doubt))}\n\n`}${lastRunText(view, problem)}`;
+}
+
+function lastRunText({ works, directory }: View, problem: ProblemView): string {
   const { run, folder = problem.label } = works.get(problem.id) ?? {};
   if (run === undefined)
     return [
@@ -71,7 +109,7 @@ function testsText({ works, directory }: View, problem: ProblemView): string {
     ].join("\n\n");
   const title = styled("bold", oneLine(`${problem.label}/${path.basename(run.file)} at ${timeOfDay(run.at)}`));
   const outcome = run.outcome && `: ${styled(run.outcome.passed ? "green" : "red", run.outcome.text)}`;
-  return `${title}${outcome ?? ""}\n\n${run.text}${run.progress === "" ? "" : `\n${run.progress}`}`;
+  return `${title}${outcome ?? ""}\n${run.progress}\n${run.text}`;
 }
 
 function submissionsText({ data }: View, problem: ProblemView): string {
@@ -91,8 +129,8 @@ function submissionsText({ data }: View, problem: ProblemView): string {
   return [styled("bold", problemTitle(problem)), ...parts].join("\n\n");
 }
 
-function messagesText({ data }: View): string {
-  const parts = messagesOf(data).map(({ at, heading, text, quote }) => {
+function messagesText(view: View): string {
+  const parts = messagesOf(view).map(({ at, heading, text, quote }) => {
     const quoted = quote === undefined ? [] : [printable(quote).replaceAll(/^/gm, "  > ")];
     const body = printable(text).replaceAll(/^/gm, "  ");
     return [styled("bold", `${timeOfDay(at)}  ${oneLine(heading)}`), ...quoted, body].join("\n");

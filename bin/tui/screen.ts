@@ -9,11 +9,15 @@ import type { ApiClient } from "../../src/api/client/index.ts";
 import type { ProblemView } from "../../src/api/views/index.ts";
 import { readProgramOf } from "../commands/judging/sandbox-choice.ts";
 import type { Program } from "../commands/judging/test-run.ts";
+import { isTemplate } from "../solution/choice.ts";
+import { DISK } from "../solution/files.ts";
+import type { MacroOptions } from "../solution/macros.ts";
 import type { DownloadTarget } from "../support/download.ts";
-import { isUnchangedTemplate, withCompanions } from "../support/folder-programs.ts";
+import { newerSolutionThan } from "../support/folder-programs.ts";
 import { CommandError } from "../support/output.ts";
 import { problemTitle } from "../support/problem-names.ts";
-import { type ContestData, ContestFeed } from "./contest-feed.ts";
+import { encodedFiles } from "../support/program-files.ts";
+import { type ContestData, ContestFeed, undeliveredIn } from "./contest-feed.ts";
 import { type Layout, layOut } from "./frame.ts";
 import { messagesOf } from "./messages.ts";
 import { type Frame, openTerminal, type Size, type Terminal } from "./terminal.ts";
@@ -25,6 +29,7 @@ export interface ScreenOptions {
   readonly connect: () => Promise<ApiClient>;
   readonly first: Pick<ContestData, "info" | "status">;
   readonly target: DownloadTarget;
+  readonly macros?: MacroOptions;
 }
 
 const NOTE_MS = 8_000;
@@ -43,6 +48,7 @@ export class Screen {
   #tab: Tab = "Statement";
   /** By tab and problem, so that a statement keeps its place while the tests are shown. */
   readonly #scrolls = new Map<string, number>();
+  #showsHelp = false;
   #readMessages = 0;
   #dialog: Dialog | undefined;
   /** A question that could not be sent, so that it need not be typed again. */
@@ -50,19 +56,23 @@ export class Screen {
   #note = { text: "", untilMs: 0 };
   #isDrawScheduled = false;
 
-  constructor({ connect, first, target }: ScreenOptions) {
+  constructor({ connect, first, target, macros }: ScreenOptions) {
     const onChange = (): void => this.#drawSoon();
     this.#directory = target.directory;
     this.#feed = new ContestFeed(connect, first, {
       onChange,
       onProblems: (areReplaced) => this.#workspace.open(this.#feed.data.problems, areReplaced),
     });
-    this.#workspace = new Workspace(target, {
-      api: () => this.#feed.api,
-      onChange,
-      onSave: (problem) => this.#onSave(problem),
-      onNote: (text) => this.#say(text),
-    });
+    this.#workspace = new Workspace(
+      target,
+      {
+        api: () => this.#feed.api,
+        onChange,
+        onSave: (problem) => this.#onSave(problem),
+        onNote: (text) => this.#say(text),
+      },
+      macros,
+    );
   }
 
   /** Resolves when the user quits. */
@@ -86,18 +96,24 @@ export class Screen {
     }
   }
 
+  /** The number of submissions that the contest had not received when the screen last heard of them. */
+  get undelivered(): number {
+    return undeliveredIn(this.#feed.data);
+  }
+
   get #problem(): ProblemView | undefined {
     const { problems } = this.#feed.data;
     return problems.find(({ id }) => id === this.#problemId) ?? problems[0];
   }
 
   get #scrollKey(): string {
+    if (this.#showsHelp) return "help";
     return this.#tab === "Scoreboard" || this.#tab === "Messages" ? this.#tab : `${this.#tab}/${this.#problem?.id}`;
   }
 
   #frame(size: Size): Frame {
     const { data } = this.#feed;
-    const fromJury = messagesOf(data).filter(({ isFromJury }) => isFromJury).length;
+    const fromJury = messagesOf({ data, works: this.#workspace.works }).filter(({ isFromJury }) => isFromJury).length;
     if (this.#tab === "Messages") this.#readMessages = fromJury;
     const nowMs = Date.now();
     const { frame, pane } = layOut(
@@ -107,6 +123,7 @@ export class Screen {
         directory: this.#directory,
         problem: this.#problem,
         tab: this.#tab,
+        showsHelp: this.#showsHelp,
         scroll: this.#scrolls.get(this.#scrollKey),
         unread: Math.max(0, fromJury - this.#readMessages),
         dialog: this.#dialog,
@@ -152,6 +169,7 @@ export class Screen {
   }
 
   #show(tab: Tab): void {
+    this.#showsHelp = false;
     this.#tab = tab;
     this.#scrolls.delete(this.#scrollKey);
   }
@@ -173,12 +191,14 @@ export class Screen {
       up: -1, k: -1, down: 1, j: 1, "page-up": -page, "page-down": page, " ": page, home: -Infinity, end: Infinity,
     };
     if (scrolls[key] !== undefined) return this.#scroll(scrolls[key]);
+    this.#showsHelp = key === "?" && !this.#showsHelp;
     const tab = TABS[Number(key) - 1];
     if (tab !== undefined) this.#tab = tab;
     else if (key === "tab" || key === "shift-tab") this.#tab = neighbour(TABS, this.#tab, key === "tab" ? 1 : -1);
     else if (key === "left" || key === "h") this.#selectProblem(-1);
     else if (key === "right" || key === "l") this.#selectProblem(1);
     else if (key === "t") this.#attempt(() => this.#test());
+    else if (key === "f") this.#attempt(() => this.#switchSolution());
     else if (key === "s") this.#attempt(() => this.#offerToSubmit());
     else if (key === "e") this.#attempt(() => this.#edit());
     else if (key === "a") this.#dialog = { type: "ask", problem: this.#problem, text: this.#unsent };
@@ -203,47 +223,51 @@ export class Screen {
     return this.#feed.api;
   }
 
-  #solution(): { readonly problem: ProblemView; readonly file: string } {
+  async #solution(): Promise<{ readonly problem: ProblemView; readonly file: string }> {
     const problem = this.#problem;
-    const folder = problem && this.#workspace.works.get(problem.id)?.folder;
-    if (problem === undefined || folder === undefined) throw refusal("This problem is not open yet.");
-    const file = this.#workspace.solutionOf(problem.id);
-    if (file === undefined)
-      throw refusal(`${folder} has no solution yet. Save one there, such as main.cpp or main.py.`);
-    return { problem, file };
+    if (problem === undefined) throw refusal("This problem is not open yet.");
+    return { problem, file: await this.#workspace.solutionOf(problem.id) };
   }
 
   async #test(): Promise<void> {
-    const { problem } = this.#solution();
     this.#show("Tests");
-    await this.#workspace.test(problem.id);
+    await this.#workspace.test(this.#problem?.id ?? "");
+  }
+
+  async #switchSolution(): Promise<void> {
+    const name = await this.#workspace.switchSolution(this.#problem?.id ?? "");
+    this.#say(`The solution is now ${name}, also for dikast test and dikast submit.`);
+    await this.#test();
   }
 
   async #offerToSubmit(): Promise<void> {
     const outline = (await this.#api().call("outline", {})).problems.find(({ id }) => id === this.#problem?.id);
     if (outline?.isOutputOnly === true) throw refusal("This problem takes answer files. Use `dikast submit FILE…`.");
-    const { problem, file } = this.#solution();
-    if (isUnchangedTemplate(file)) throw refusal(`${file} is still your template. Save your solution first.`);
-    const program = await readProgramOf(withCompanions(file), undefined);
-    const { run } = this.#workspace.works.get(problem.id) ?? {};
+    const { problem, file } = await this.#solution();
+    if (await isTemplate(file, DISK)) throw refusal(`${file} is still your template. Save your solution first.`);
+    const program = await readProgramOf([file], undefined);
+    const { run, files = [] } = this.#workspace.works.get(problem.id) ?? {};
     const tested = (isDeepStrictEqual(run?.program, program) && run?.outcome?.text) || "not tested";
-    const files = [path.basename(file), ...program.sources.slice(1).map(({ name }) => name)].join(", ");
-    const question = `Submit ${files} (${LANGUAGE_NAMES[program.language]}, ${tested}) to ${problemTitle(problem)}?`;
+    const imported = files.slice(1).map((each) => path.relative(path.dirname(file), each));
+    const names = [path.basename(file), ...(imported.length > 3 ? [`${imported.length} more files`] : imported)];
+    const newer = await newerSolutionThan(file);
+    const warning = newer === undefined ? "" : `${path.basename(newer)} is newer. `;
+    const question = `${warning}Submit ${names.join(", ")} (${LANGUAGE_NAMES[program.language]}, ${tested}) to ${problemTitle(problem)}?`;
     this.#dialog ??= { type: "confirm", question, onYes: () => this.#submit(problem, program) };
   }
 
   async #submit(problem: ProblemView, { language, sources }: Program): Promise<void> {
-    const files = sources.map(({ name, bytes }) => ({ filename: name, source: Buffer.from(bytes).toString("base64") }));
-    const [main, ...companions] = files as [(typeof files)[0], ...typeof files];
-    const request = this.#api().call("submit", { problem: problem.id, language, ...main, companions });
+    const files = encodedFiles(sources.map(({ name, bytes }) => ({ filename: name, source: bytes })));
+    const request = this.#api().call("submit", { problem: problem.id, language, ...files });
     this.#say("Submitting …", Number.POSITIVE_INFINITY);
-    const { submission } = await request.catch((error: NodeJS.ErrnoException) => {
+    await request.catch((error: NodeJS.ErrnoException) => {
       if (error.code !== "DIKAST_API_CLOSED") throw refusal(`Not submitted: ${error.message}`);
       throw refusal(
         "Your node stopped before it answered. When it is back, check your submissions before you submit again.",
       );
     });
-    this.#say(`Submitted ${submission.slice(0, 8)} to ${problemTitle(problem)}.`);
+    // Only the node has it so far. The pane and the footer follow its delivery.
+    this.#say("", 0);
     this.#feed.refresh("submissions");
     this.#problemId = problem.id;
     this.#show("Submissions");
@@ -252,7 +276,7 @@ export class Screen {
   async #edit(): Promise<void> {
     const editor = process.env["VISUAL"] || process.env["EDITOR"];
     if (!editor) throw refusal("Set the variable EDITOR to edit from here, or save the solution in any editor.");
-    const { file } = this.#solution();
+    const { file } = await this.#solution();
     // The setting may have arguments, so a shell reads it. The file's name is passed as a variable, and stays text.
     const command = `${editor} "${process.platform === "win32" ? "%SOLUTION_FILE%" : "$SOLUTION_FILE"}"`;
     const env = { ...process.env, SOLUTION_FILE: path.resolve(file) };

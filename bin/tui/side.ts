@@ -85,6 +85,7 @@ function problemState({ id, state, chunksDone, chunksTotal }: ProblemView, data:
   if (counted.length === 0) return "";
   if (isAccepted && data.status.secrecy?.pretests.includes(id) === true) return styled("cyan", "pretests");
   if (isAccepted && data.info.points === null) return styled("green", "solved");
+  if (counted.some(({ phase }) => phase === "queued")) return styled("yellow", "not delivered");
   if (counted.some(({ verdict }) => verdict === null)) return styled("yellow", "judging");
   const cell = data.board?.rows[ownRowIndex(data)]?.cells.find(({ problem }) => problem === id);
   if (data.info.points !== null && cell !== undefined)
@@ -102,7 +103,7 @@ function submissionLine(view: SubmissionView, { problems, info }: ContestData, c
 
 function progressOf({ phase, progress, refusal, waits }: SubmissionView): string {
   if (progress !== null) return `test ${progress.done} of ${progress.total}`;
-  if (refusal !== null) return "not delivered";
+  if (refusal !== null || (phase === "queued" && waits !== undefined)) return "not delivered";
   if (waits !== undefined) return "waiting";
   const texts = { queued: "sending", accepted: "in queue", assigned: "judging", settled: "judged" };
   return phase === "dead-letter" ? "not judged" : texts[phase];

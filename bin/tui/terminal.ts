@@ -1,5 +1,6 @@
 /** The only file that knows Ink. Ink reads the keys, repaints what changed, and restores the terminal at the end. */
 import process from "node:process";
+import { setTimeout as delay } from "node:timers/promises";
 import type { Key } from "ink";
 import type { ReactNode } from "react";
 
@@ -48,6 +49,17 @@ function keysOf(input: string, key: Key): readonly string[] {
   return Array.from(input, (character) => (character === "\r" || character === "\n" ? "enter" : character));
 }
 
+const SIGNAL_DELIVERY_MS = 50;
+
+/**
+ * In raw mode the terminal sends no signal for Ctrl-Z. This one goes to the whole job, which may include a launcher.
+ * The system drops it if no shell could resume the job, so waiting for SIGCONT might never end.
+ */
+async function suspend(): Promise<void> {
+  process.kill(0, "SIGTSTP");
+  await delay(SIGNAL_DELIVERY_MS);
+}
+
 function sizeOfTerminal(): Size {
   const { columns, rows } = process.stdout;
   // The Windows console scrolls when its last cell is written, so Ink would clear it for each frame of full height.
@@ -82,6 +94,7 @@ export async function openTerminal(client: TerminalClient): Promise<Terminal> {
   function Screen({ frame, size }: { readonly frame: Frame; readonly size: Size }): ReactNode {
     lend = useApp().suspendTerminal;
     useInput((input, key) => {
+      if (key.ctrl && input === "z" && process.platform !== "win32") void lend?.(suspend);
       for (const each of keysOf(input, key)) client.onKey(each);
     });
     usePaste((text) => client.onPaste(text));

@@ -19,6 +19,8 @@ export interface View {
   readonly directory: string;
   readonly problem: ProblemView | undefined;
   readonly tab: Tab;
+  /** The help takes the place of the tab. */
+  readonly showsHelp: boolean;
   /** The first line that is shown. Undefined until the user scrolls. */
   readonly scroll: number | undefined;
   readonly unread: number;

@@ -9,6 +9,18 @@ export interface CheckerMessage {
   readonly expected: string;
   readonly got: string;
   readonly difference: string;
+  /** Both texts around the difference, if it is far from their beginning. */
+  readonly nearby?: { readonly output: Excerpt; readonly expected: Excerpt };
+}
+
+/** Some consecutive lines of a text. */
+export interface Excerpt {
+  readonly lines: readonly string[];
+  /** The numbers of lines that are left out. */
+  readonly before: number;
+  readonly after: number;
+  /** The index in `lines` of the first difference, which is beyond them if the text ends before it. */
+  readonly differsAt: number | undefined;
 }
 
 type Tokens = Pick<Record<string, string>, "expected" | "got" | "difference">;

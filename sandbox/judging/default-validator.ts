@@ -6,6 +6,8 @@
  * Where the reference works on C strings, this works on bytes: a NUL is a character like any other.
  */
 import { type CheckerMessage, describeCheckerMessage } from "../../protocol/model/checker-messages.ts";
+import { linesAround } from "./nearby-lines.ts";
+import { SHOWN_BYTES_MAX } from "./report.ts";
 import { isSpace, parseFloatToken } from "./tokens.ts";
 
 export interface ComparisonRules {
@@ -190,7 +192,13 @@ class Comparer {
   #wrong(code: CheckerMessage["code"], tokens: Partial<CheckerMessage> = {}): Comparison {
     const line = lineAt(this.#output, this.#outputAt);
     const answerLine = lineAt(this.#answer, this.#answerAt);
-    const mismatch = { code, line, answerLine, expected: "", got: "", difference: "", ...tokens };
+    const far = Math.max(this.#outputAt, this.#answerAt) > SHOWN_BYTES_MAX / 2 && {
+      nearby: {
+        output: linesAround(this.#output, this.#outputAt, line),
+        expected: linesAround(this.#answer, this.#answerAt, answerLine),
+      },
+    };
+    const mismatch = { code, line, answerLine, expected: "", got: "", difference: "", ...tokens, ...far };
     return { accepted: false, message: describeCheckerMessage(mismatch), mismatch };
   }
 }

@@ -3,7 +3,8 @@ import { flushCompileCache } from "node:module";
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sandbox } from "../../sandbox/index.ts";
-import { Activity, type NodeService, type TeamLogin } from "../api/service/index.ts";
+import { undeliveredWarning } from "../../protocol/model/undelivered.ts";
+import { Activity, type NodeService, type TeamLogin, undeliveredAt } from "../api/service/index.ts";
 import { type ApiServer, serveApi } from "../servers/socket/index.ts";
 import { allowWrites, writeIn } from "../../system/files/index.ts";
 import type { Signer } from "../../protocol/model/index.ts";
@@ -207,6 +208,8 @@ export class ContestRun {
       if (parts.node !== undefined && isCleanStop(reason)) {
         const outcome = await handOver(parts.node, shared.hurried, this.plan.onWarning);
         parts.log?.logger.info({ outcome }, "the hand-over has ended");
+        const { count } = undeliveredAt({ node: parts.node, teamLogin: parts.teamLogin });
+        if (count > 0 && !parts.node.isReadOnly) this.plan.onWarning?.(undeliveredWarning(count));
       }
       return reason;
     } catch (error) {
@@ -235,6 +238,7 @@ interface Parts {
   store?: Store;
   sandbox?: Promise<Sandbox>;
   node?: RunningNode;
+  teamLogin?: TeamLogin;
   api?: ApiServer;
   summary?: SummaryKeeper;
   stopSupervising?: () => void;
@@ -287,7 +291,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   if (!isReadOnly) parts.stopSupervising = superviseOpenItems(node);
   const { follow, forget } = keepNotices(node);
   let page: string | null = null;
-  const teamLogin = await openTeamLogin(node, directory);
+  const teamLogin = (parts.teamLogin = await openTeamLogin(node, directory));
   const onStop = (): void => shared.onStop(run);
   const options = { node, dataDirectory: directory, version: version(), activity: run.activity, meter: shared.meter };
   parts.api = await serveApi({ ...options, teamLogin, pageAddress: () => page, helpers: () => parts.helpers, onStop });

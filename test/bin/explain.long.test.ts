@@ -56,7 +56,7 @@ test("explanations and stress tests in the terminal", async (t) => {
     const { stdout } = await run("test crash.py --problem ./maximum");
     assert.match(
       stdout,
-      /uncaught IndexError: list index out of range\n {2}at <module>, crash\.py:2\n +print\(a\[9\]\)\n$/,
+      /uncaught IndexError: list index out of range\n {2}at <module>, crash\.py:2\n +print\(a\[9\]\)\n\nsample\/\w+: input\n/,
     );
   });
 

@@ -130,7 +130,7 @@ test("test: a wrong sample: its output beside the expected one, exit code 3", as
 });
 
 test("test: a letter without a node, or no problem at all: the message names what is missing", async () => {
-  const file = join(import.meta.dirname, "judging.test.ts");
+  const file = join(import.meta.dirname, "../support/properties.ts");
   const letter = await dikast(["test", file, "--problem", "A", "--data-dir", "/tmp/dikast-test-none"]);
   assert.deepEqual([letter.code, /start your node first/.test(letter.stderr)], [1, true], letter.stderr);
   assert.equal((await dikast(["test", file])).code, 2);

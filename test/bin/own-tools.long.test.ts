@@ -5,7 +5,6 @@ import { globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { writeSamples, writeStatement } from "../../bin/support/sample-files.ts";
-import { plainStatement } from "../../bin/support/statement-text.ts";
 import { dikast } from "../support/in-process.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { writeTree } from "../support/trees.ts";
@@ -27,15 +26,8 @@ test("statements: saved with their images and attachments, and never outside the
   assert.deepEqual(written.map((name) => name.replaceAll(path.sep, "/")).sort(), [
     "A/attachments/a.txt",
     "A/statement/problem.en.tex",
-    "A/statement/problem.en.txt",
     "A/statement/x.png",
   ]);
-});
-
-test("statements: formulas are plain text in a terminal, and code and prices stay", () => {
-  const tex = String.raw`Given $1 \le n \leq 10^{5}$ and $a_{i+1} \ne 1\,000$, pay \$5 for \(\frac{n}{2k+1}\).`;
-  assert.equal(plainStatement(tex, "tex"), "Given 1 ≤ n ≤ 10^5 and a_(i+1) ≠ 1 000, pay $5 for n/(2k+1).");
-  assert.equal(plainStatement("$1000$ or `$x$`, $5 and $6", "md"), "1000 or `$x$`, $5 and $6");
 });
 
 test("samples: numbered in natural order, beside the contestant's files, and never outside the folder", async (t) => {

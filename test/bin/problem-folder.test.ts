@@ -1,12 +1,17 @@
 /** What commands find in a problem's folder. */
 import assert from "node:assert/strict";
-import { symlink } from "node:fs/promises";
+import { readFile, symlink, truncate, utimes } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
 import { test } from "node:test";
-import { candidatesIn, helperBeside, withCompanions } from "../../bin/support/folder-programs.ts";
-import { ownTestsIn } from "../../bin/support/own-tests.ts";
+import { runSamples } from "../../bin/commands/judging/samples.ts";
+import { choose, filesOf } from "../../bin/solution/choice.ts";
+import { DISK } from "../../bin/solution/files.ts";
+import { addTemplate, templateOf } from "../../bin/support/download.ts";
+import { choiceIn, helperBeside, newerSolutionThan } from "../../bin/support/folder-programs.ts";
+import { ownTestsIn, readOwnTest } from "../../bin/support/own-tests.ts";
 import { fingerprintOf, markProblemFolder } from "../../bin/support/problem-folder.ts";
+import { readProgramFiles } from "../../bin/support/program-files.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { writeTree } from "../support/trees.ts";
 
@@ -20,6 +25,7 @@ async function folderWith(t, files, isRecorded = true) {
   return folder;
 }
 
+const textOf = (bytes) => Buffer.from(bytes).toString();
 const namesOf = (files) => files.map((file) => path.basename(file));
 
 test("problem folder: the solution is not the untouched template, a helper, a module or an editor's copy", async (t) => {
@@ -29,17 +35,18 @@ test("problem folder: the solution is not the untouched template, a helper, a mo
     "gen.py": "",
     "slow.py": "",
     ".#try.py": "",
+    "tempCodeRunnerFile.py": "",
     "notes.txt": "",
   };
   const folder = await folderWith(t, { ...files, "main.cpp": "int main() {}\r\n" });
-  assert.deepEqual(namesOf(candidatesIn(folder)), ["try.py"]);
-  assert.deepEqual(namesOf(withCompanions(path.join(folder, "try.py"))), ["try.py", "lib.py"]);
+  assert.deepEqual(namesOf((await choiceIn(folder)).candidates), ["try.py"]);
+  assert.deepEqual(namesOf(await filesOf(path.join(folder, "try.py"), DISK)), ["try.py", "lib.py"]);
   assert.equal(path.basename(helperBeside(path.join(folder, "try.py"), "brute")), "slow.py");
 });
 
 test("problem folder: a solution takes the headers that it includes, and no others", async (t) => {
   const folder = await folderWith(t, { "main.cpp": '#include "a.h"\n', "a.h": '#include "b.h"', "b.h": "", "c.h": "" });
-  assert.deepEqual(namesOf(withCompanions(path.join(folder, "main.cpp"))), ["main.cpp", "a.h", "b.h"]);
+  assert.deepEqual(namesOf(await filesOf(path.join(folder, "main.cpp"), DISK)), ["main.cpp", "a.h", "b.h"]);
 });
 
 test("problem folder: a solution takes the modules that it imports, but not an input that it reads", async (t) => {
@@ -53,7 +60,9 @@ test("problem folder: a solution takes the modules that it imports, but not an i
   const beside = { "input.txt": "", "lib.js": "", "lib.h": "", "lib.py": "", "other.py": "" };
   const folder = await folderWith(t, { ...sources, ...beside });
   assert.deepEqual(
-    Object.keys(sources).map((name) => namesOf(withCompanions(path.join(folder, name))).join(" ")),
+    await Promise.all(
+      Object.keys(sources).map(async (name) => namesOf(await filesOf(path.join(folder, name), DISK)).join(" ")),
+    ),
     ["a.js lib.js", "b.mjs lib.js", "c.cpp lib.h", "d.py lib.py other.py", "e.py lib.py"],
   );
 });
@@ -63,22 +72,121 @@ const NEEDS_LINKS = { skip: process.platform === "win32" && "links need a privil
 test("problem folder: a link that leads to itself is skipped", NEEDS_LINKS, async (t) => {
   const folder = await folderWith(t, {});
   await symlink("lib.h", path.join(folder, "lib.h"));
-  assert.deepEqual(namesOf(candidatesIn(folder)), ["main.cpp"]);
+  assert.deepEqual(namesOf((await choiceIn(folder)).candidates), ["main.cpp"]);
 });
 
 test("own tests: added and edited files run however they were saved, and a stray file is named", async (t) => {
   const utf16 = Buffer.from("\uFEFF5 6\r\n", "utf16le");
   const folder = await folderWith(t, { "test/sample-2.IN": utf16, "test/sample-2.ans": "11", "test/lost.out": "" });
-  const { tests, notes } = ownTestsIn(folder);
-  assert.deepEqual(tests, [{ id: "test/sample-2", input: "5 6\n", answer: "11\n" }]);
+  const { tests, notes } = await ownTestsIn(folder);
+  const { input, answer } = await readOwnTest(tests[0]);
+  assert.deepEqual([...tests.map(({ id }) => id), textOf(input), textOf(answer)], ["test/sample-2", "5 6\n", "11\n"]);
   assert.match(notes.join(), /^test\/lost\.out is not used/);
-  assert.equal(ownTestsIn(await folderWith(t, { "test/sample-1.out": "4\n" })).tests[0].answer, "4\n");
-  assert.deepEqual(ownTestsIn(await folderWith(t, {}, false)).tests, []);
+  assert.equal((await ownTestsIn(await folderWith(t, { "test/sample-1.out": "4\n" }))).tests.length, 1);
+  assert.deepEqual((await ownTestsIn(await folderWith(t, {}, false))).tests, []);
 });
 
-test("own tests: two answers, or too much data: refused with the test's name", async (t) => {
-  const twice = await folderWith(t, { "test/x.in": "", "test/x.out": "", "test/x.ans": "" });
-  assert.throws(() => ownTestsIn(twice), /test\/x has two answers/);
-  const large = await folderWith(t, { "test/big.in": "1".repeat(2 ** 21 + 1) });
-  assert.throws(() => ownTestsIn(large), /test\/big is larger than 2 MiB/);
+test("own tests: one that cannot be run is named, and the others run", async (t) => {
+  const files = {
+    "test/a.in": "",
+    "test/a.out": "",
+    "test/a.ans": "",
+    "test/b.in": "",
+    "test/c.in": "1".repeat(2 ** 22),
+  };
+  const folder = await folderWith(t, files);
+  await truncate(path.join(folder, "test/b.in"), 2 ** 28);
+  const tester = {
+    run: async ({ input }) => ({ verdict: "AC", compileLog: "", runs: [{ output: input?.input.length }] }),
+  };
+  const { tests: own } = await ownTestsIn(folder);
+  const { runs, skipped } = await runSamples(tester, {
+    input: null,
+    own,
+    signal: t.signal,
+    onProgress: () => undefined,
+  });
+  assert.deepEqual(
+    runs.map(({ output }) => output),
+    [undefined, 2 ** 22 + 1],
+  );
+  assert.match(
+    skipped.join(),
+    /^test\/a was not run: it has two answers.*test\/b was not run: it is larger than 250 MiB$/,
+  );
+});
+
+test("solution: several programs for a problem: names decide, even if no file can be read", async () => {
+  for (const [names, expected] of [
+    ["x.py", "x.py"],
+    ["gen.py", ""],
+    ["fast.cpp gen_big.py BruteForce.java slow2.py sol-naive.py", "fast.cpp"],
+    ["genome.py", "genome.py"],
+    ["sol.py g.py other.cpp", "sol.py"],
+    ["A.cpp g.py", "A.cpp"],
+    ["x.py y.py", "x.py y.py"],
+    ["sol.py sol.cpp x.c", "sol.py sol.cpp"],
+    ["checker.py x.py", "checker.py"],
+    ["A_Slow_Sum.py slow.py", "A_Slow_Sum.py"],
+  ]) {
+    const { best } = await choose(names.split(" "), { id: "checker", label: "A", title: "Slow Sum" }, DISK);
+    assert.equal(best.join(" "), expected, names);
+  }
+});
+
+test("solution: a newer program is pointed out, unless it is a module, a helper or the template", async (t) => {
+  const folder = await folderWith(t, { "main.py": "import lib", "lib.py": "", "gen.py": "" });
+  const main = path.join(folder, "main.py");
+  await utimes(main, 1, 1);
+  assert.equal(await newerSolutionThan(main), undefined);
+  await writeTree(folder, { "main2.py": "" });
+  assert.equal(await newerSolutionThan(main), path.join(folder, "main2.py"));
+});
+
+async function programOf(t, files) {
+  const folder = await folderWith(t, files);
+  const program = await readProgramFiles([path.join(folder, Object.keys(files)[0])], undefined, 2 ** 20);
+  return Object.fromEntries(program.files.map(({ filename, source }) => [filename, textOf(source)]));
+}
+
+test("solution: headers in other folders get distinct names, and only their paths change", async (t) => {
+  const program = await programOf(t, {
+    "main.cpp": '// é\r\n#include "lib/a.h"\r\n#include "../lib/a.h"\n#include "./b.h"\n#include "../key"\n',
+    "lib/a.h": '#include "../b.h"\n#include "bits/stdc++.h"',
+    "../lib/a.h": "int shared;",
+    "../key": "secret",
+    "bits/stdc++.h": "",
+    "b.h": "",
+  });
+  assert.deepEqual(program, {
+    "main.cpp": '// é\r\n#include "lib-a.h"\r\n#include "2-lib-a.h"\n#include "./b.h"\n#include "../key"\n',
+    "lib-a.h": '#include "b.h"\n#include "bits/stdc++.h"',
+    "2-lib-a.h": "int shared;",
+    "b.h": "",
+  });
+});
+
+test("solution: Python's imports are followed in all their forms, but not in strings and comments", async (t) => {
+  const source =
+    'from lib import (  # (two)\n a as x,\n b)\ntry: import c\nexcept: pass\n"""\nimport old\n"""\n# x; import old';
+  const modules = { "lib/a.py": "from .deep import d", "lib/deep/d.py": "from .. import e" };
+  const empty = ["lib/__init__", "lib/b", "lib/e", "lib/unused", "c", "old"].map((name) => [`${name}.py`, ""]);
+  const program = await programOf(t, {
+    "main.py": Buffer.from(`\uFEFF${source}`, "utf16le"),
+    ...modules,
+    ...Object.fromEntries(empty),
+  });
+  assert.equal(
+    Object.keys(program).join(" "),
+    "main.py lib.__init__.py lib.a.py lib.b.py c.py lib.deep.d.py lib.e.py lib.py",
+  );
+  assert.equal(program["main.py"], source);
+});
+
+test("template: what it includes is copied with it", async (t) => {
+  const home = await writeTree(await temporaryDirectory(t), { "t.cpp": '#include "lib/d.h"', "lib/d.h": "int d;" });
+  const folder = path.join(home, "round", "A");
+  await markProblemFolder(folder, { dataDir: "", contest: "c", problem: "sum" });
+  await addTemplate(folder, { languages: ["cpp"] }, await templateOf({ template: path.join(home, "t.cpp") }));
+  assert.equal(await readFile(path.join(folder, "lib", "d.h"), "utf8"), "int d;");
 });

@@ -47,6 +47,6 @@ test("difference: every line of both sides appears once, in order", () => {
 test("difference: outputs with nothing in common are shown at once", () => {
   const [mine, expected] = ["a", "b"].map((word) => Array.from({ length: 5000 }, (_, index) => `${word}${index}`));
   const startedAt = performance.now();
-  assert.equal(rowsOf(mine?.join("\n") ?? "", expected?.join("\n") ?? "").length, 500);
+  assert.equal(rowsOf(mine?.join("\n") ?? "", expected?.join("\n") ?? "").length, 5000);
   assert.ok(performance.now() - startedAt < 2000);
 });

@@ -1,22 +1,17 @@
 /** The results of running a draft. */
 import { useEffect, useRef } from "preact/hooks";
-import type { SourceFile } from "../editor/files.ts";
 import { marks } from "../editor/marks.ts";
-import { CopyButton } from "../parts/copy-button.tsx";
 import { bytes, milliseconds, points } from "../parts/quantity.ts";
 import { VerdictBadge } from "../parts/verdict.tsx";
-import { Turns } from "../problem/samples.tsx";
 import { t } from "../texts/index.ts";
-import { checkerText } from "./checker-text.ts";
-import { Difference } from "./difference.tsx";
 import { Explained } from "./explained.tsx";
-import { withLinks } from "./line-link.tsx";
 import { compilerMarks } from "./places.ts";
 import { SandboxNote } from "./sandbox-note.tsx";
 import type { Runner, RunState, TestRun } from "./runner.ts";
-import { type CallReport, describeCall } from "../../protocol/model/functions/call-report.ts";
-import { functionTexts } from "../texts/en/functions.ts";
 import { workTexts } from "../texts/en/work.ts";
+import { Output, RunSections } from "./sections.tsx";
+
+export { Output };
 
 interface ResultsProps {
   readonly state: RunState;
@@ -113,10 +108,6 @@ export function Run({
     first?.run === run ? { ...first, marksEditor: true } : run.explanation && { explanation: run.explanation };
   const words = t().run;
   const isOwn = run.sample === null;
-  const isWrong = run.expected !== null && run.verdict !== "AC";
-  // The explanation says the same in the reader's language.
-  const isPlain = run.remark === null || run.remark === "" || (run.explanation !== undefined && run.verdict !== "WA");
-  const errors = run.errors !== "" && <Output title={words.errors} text={run.errors} files={runner?.files} />;
   return (
     <details
       class={run.verdict === "AC" ? "run" : "run failed"}
@@ -138,61 +129,11 @@ export function Run({
           {run.exitCode !== null && run.exitCode !== 0 && ` · ${words.exitCode(run.exitCode)}`}
         </span>
       </summary>
-      {run.call && <CallLine call={run.call} />}
-      {!isPlain && (run.call === undefined || run.isWithoutChecker) && (
-        <p class="remark">{checkerText(run, run.remark ?? "")}</p>
-      )}
-      {explained && <Explained {...explained} files={runner?.files} />}
-      {/* After a crash, standard error matters more than the output. */}
-      {run.verdict === "RE" && errors}
-      {run.call ? (
-        <CallOutput call={run.call} result={run.output} />
-      ) : run.turns !== null ? (
-        <Turns turns={run.turns} />
-      ) : isWrong && run.expected !== null ? (
-        <Difference mine={run.output} expected={run.expected} />
-      ) : (
-        <Output title={words.output} text={run.output} />
-      )}
-      {run.verdict !== "RE" && errors}
-      {run.cut && <p class="muted small">{words.cut}</p>}
+      <RunSections
+        run={run}
+        files={runner?.files}
+        cause={explained && <Explained {...explained} files={runner?.files} />}
+      />
     </details>
-  );
-}
-
-export function CallLine({ call }: { readonly call: CallReport }) {
-  return <p class="remark call">{describeCall(call, functionTexts())}</p>;
-}
-
-/** What a function printed, and its result if that was too long for the sentence. */
-export function CallOutput({ call, result }: { readonly call: CallReport; readonly result: string }) {
-  return (
-    <>
-      {result.trim() !== call.returned && <Output title={t().problems.result} text={result} />}
-      {call.printed !== "" && <Output title={functionTexts().printed} text={call.printed} />}
-    </>
-  );
-}
-
-interface OutputProps {
-  readonly title: string;
-  readonly text: string;
-  /** Where the text names a line of these files, it leads to the editor. */
-  readonly files?: readonly SourceFile[] | undefined;
-}
-
-export function Output({ title, text, files }: OutputProps) {
-  return (
-    <section class="output">
-      <div class="output-head">
-        <h3>{title}</h3>
-        {text !== "" && <CopyButton text={text} label={title} />}
-      </div>
-      {text === "" ? (
-        <p class="muted">{t().run.noOutput}</p>
-      ) : (
-        <pre tabIndex={0}>{files ? withLinks(text, files) : text}</pre>
-      )}
-    </section>
   );
 }

@@ -1,10 +1,9 @@
 /** Aligns two outputs line by line and marks those that differ. */
 import { diffArrays } from "diff";
-import { hasSameTokens } from "./tokens.ts";
+import { lineComparison, linesOf } from "../../protocol/model/run-description.ts";
 
 /** Beyond this many edits lines are paired by position, because the diff takes quadratic time. */
 const EDITS_MAX = 400;
-const LINES_MAX = 500;
 
 export interface Row {
   readonly mine: string | null;
@@ -12,19 +11,8 @@ export interface Row {
   readonly isSame: boolean;
 }
 
-function linesOf(text: string): readonly string[] {
-  const lines = text.split(/\r?\n/);
-  if (lines.at(-1) === "") lines.pop();
-  return lines.slice(0, LINES_MAX);
-}
-
-function hasSameLayout(a: string, b: string): boolean {
-  return a.trimEnd() === b.trimEnd();
-}
-
 export function rowsOf(mine: string, expected: string): readonly Row[] {
-  // If all the words agree, the spaces are what is left to show.
-  const isSame = hasSameTokens(mine, expected) ? hasSameLayout : hasSameTokens;
+  const isSame = lineComparison(mine, expected);
   const [left, right] = [linesOf(mine), linesOf(expected)];
   const pairs = (from: number, to: number, count: number): Row[] =>
     Array.from({ length: count }, (_, index) => {

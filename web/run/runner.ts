@@ -7,7 +7,7 @@ import { stream } from "../node.ts";
 import { base64Of, type SourceFile } from "../editor/files.ts";
 import { marks, NO_MARKS } from "../editor/marks.ts";
 import type { ExplanationProps } from "./explanation.tsx";
-import { hasSameTokens } from "./tokens.ts";
+import { hasSameTokens } from "../../protocol/model/run-description.ts";
 import type { FunctionView } from "../../src/api/views/index.ts";
 
 type Progress = Extract<ProgressOf<"try">, { readonly type: "try-progress" }>;

@@ -1,82 +1,77 @@
-/** Runs a solution on the samples and the contestant's own tests, and explains the first failure. */
-import type { Verdict } from "../../../protocol/model/index.ts";
-import { ApiError } from "../../../src/api/client/index.ts";
-import type { TestRunResult } from "../../../src/api/views/index.ts";
-import { CommandError, print, printable, printJson, printNote, type Progress } from "../../support/output.ts";
-import type { OwnTest, OwnTests } from "../../support/own-tests.ts";
-import { CHECKS_ARE_OFF, explanationText } from "./explanation.ts";
-import { findCause, type Program, type Tester } from "./test-run.ts";
-import { idOfRun, printTestRun, printTestRunJson, type ShownResult, type ShownRun } from "./tried.ts";
+/** Runs a solution on the samples and the contestant's own tests. */
+import type { ApiError } from "../../../src/api/client/index.ts";
+import { CommandError, printable } from "../../support/output.ts";
+import { type OwnTest, readOwnTest } from "../../support/own-tests.ts";
+import { findCause, type Findings, type Tester } from "./test-run.ts";
+import type { ShownResult, ShownRun } from "./tried.ts";
 
 export interface SampleRun {
   readonly problem: string;
   /** Runs instead of the samples. */
   readonly input: string | null;
-  readonly own: OwnTests;
-  readonly json: boolean;
-  readonly progress: Pick<Progress, "show" | "clear">;
-  /** Called once the results are printed. Finding the cause of a failure takes longer. */
-  readonly onResult: (result: ShownResult) => void;
+  readonly own: readonly OwnTest[];
+  readonly signal: AbortSignal;
+  readonly onProgress: (text: string) => void;
 }
 
-export async function runSamples(tester: Tester, program: Program, options: SampleRun): Promise<void> {
-  const { own, json, progress } = options;
-  const result = await runAll(tester, options);
-  progress.clear();
-  if (result.runs.length === 0 && result.verdict !== "CE" && result.verdict !== "JE") {
-    const way = (await tester.isInteractive())
-      ? "; it is interactive, so play the interactor yourself with --jury"
-      : "";
-    throw new CommandError("DIKAST_NO_SAMPLES", `"${options.problem}" has no samples to run${way}`);
-  }
-  for (const note of own.notes) printNote(`note: ${printable(note)}\n`);
-  if (json) printTestRunJson(result, await tester.costPerVirtualMs());
-  else printTestRun(result);
-  options.onResult(result);
-  const failed = result.runs.find((run) => run.verdict !== "AC");
-  if (failed === undefined) return;
-  if (!json) progress.show("looking for the cause …");
-  const { verdict, sample } = failed;
-  const more = await findCause(tester, failed.own?.input ?? options.input, { verdict, sample: sample ?? "" });
-  progress.clear();
-  const explanation = more.explanation ?? failed.explanation;
-  if (json) {
-    if (explanation?.cause != null) printJson({ type: "explanation", id: idOfRun(failed), ...explanation });
-    return;
-  }
-  if (explanation?.cause != null) print(`\n${explanationText(explanation, program.sources).trimEnd()}`);
-  if (more.checksAreOff === true) print(`\n${CHECKS_ARE_OFF}`);
-  if (failed.turns?.every(({ instance }) => instance === undefined) === true)
-    print("\nTo try other replies, play the interactor yourself: dikast test FILE --jury");
-}
+/** As much as the sandbox keeps of an output. */
+const INPUT_SHOWN_BYTES_MAX = 64 * 1024;
 
-async function runAll(tester: Tester, { input, own, progress }: SampleRun): Promise<ShownResult> {
-  const samples = await tester
-    .run({ input }, (text) => progress.show(text))
-    .catch((error: unknown) => {
-      // Where the interactor is secret, the contestant's own tests are all that can be run.
-      if (own.tests.length === 0 || (error as ApiError).code !== "DIKAST_SECRET_INTERACTOR") throw error;
-      return { type: "tried", verdict: "AC", compileLog: "", runs: [] } as const;
-    });
-  let result: ShownResult = samples;
-  for (const test of own.tests) {
-    if (result.verdict === "CE" || result.verdict === "JE") break;
-    progress.show(printable(test.id));
-    const tried = await runOwn(tester, test);
-    const runs = tried.runs.map((run): ShownRun => ({ ...run, own: test }));
-    const verdict: Verdict = result.verdict === "AC" || runs.length === 0 ? tried.verdict : result.verdict;
-    const compileLog = runs.length === 0 ? tried.compileLog : result.compileLog || tried.compileLog;
-    result = { verdict, compileLog, runs: [...result.runs, ...runs] };
-  }
-  return result;
-}
-
-async function runOwn(tester: Tester, { id, input, answer }: OwnTest): Promise<TestRunResult> {
-  const tried = await tester.run({ input, ...(answer !== undefined && { answer }) }).catch((error: unknown) => {
-    throw error instanceof ApiError ? new ApiError(error.code, `${printable(id)}: ${error.message}`) : error;
+/** One of the contestant's tests that cannot be run is skipped. @throws CommandError if there is nothing to run */
+export async function runSamples(tester: Tester, options: SampleRun): Promise<ShownResult> {
+  const { input, own, signal, onProgress } = options;
+  const samples = await tester.run({ input }, onProgress).catch((error: unknown) => {
+    // Where the interactor is secret, the contestant's own tests are all that can be run.
+    if (own.length === 0 || (error as ApiError).code !== "DIKAST_SECRET_INTERACTOR") throw error;
+    return { type: "tried", verdict: "AC", compileLog: "", runs: [] } as const;
   });
+  if (samples.verdict === "CE" || samples.verdict === "JE") return samples;
+  if (samples.runs.length + own.length === 0) throw await noSamples(tester, options.problem);
+  const runs: ShownRun[] = [...samples.runs];
+  const skipped: string[] = [];
+  let verdict: ShownResult["verdict"] = samples.verdict;
+  let { compileLog } = samples;
+  for (const test of own) {
+    onProgress(printable(test.id));
+    try {
+      const tried = await runOwn(tester, test);
+      if (tried.verdict === "CE") return tried;
+      runs.push(...tried.runs);
+      if (verdict === "AC") verdict = tried.verdict;
+      compileLog ||= tried.compileLog;
+    } catch (error) {
+      const { code = "", message } = error as NodeJS.ErrnoException;
+      if (signal.aborted || !code.startsWith("DIKAST_") || code === "DIKAST_API_CLOSED") throw error;
+      skipped.push(printable(`${test.id} was not run: ${message}`));
+    }
+  }
+  if (runs.length === 0) throw new CommandError("DIKAST_BAD_TEST", skipped.join("\n"));
+  return { verdict, compileLog, runs, skipped };
+}
+
+async function noSamples(tester: Tester, problem: string): Promise<CommandError> {
+  const way = (await tester.isInteractive()) ? "; it is interactive, so play the interactor yourself with --jury" : "";
+  return new CommandError("DIKAST_NO_SAMPLES", `"${problem}" has no samples to run${way}`);
+}
+
+async function runOwn(tester: Tester, own: OwnTest): Promise<ShownResult> {
+  const test = await readOwnTest(own);
+  const tried = await tester.run({ input: test });
+  if (tried.verdict === "JE" && tried.runs.length === 0) throw new CommandError("DIKAST_BAD_TEST", tried.compileLog);
   // An earlier release ignores the answer, and accepts any output.
-  if (answer !== undefined && tried.runs.some(({ expected }) => expected === null))
-    throw new CommandError("DIKAST_BAD_TEST", `${printable(id)} has an answer, but the node is too old to check it`);
-  return tried;
+  if (test.answer !== undefined && tried.runs.some(({ expected }) => expected === null))
+    throw new CommandError("DIKAST_BAD_TEST", "it has an answer, but the node is too old to check it");
+  const shown = tried.verdict !== "AC" && {
+    input: new TextDecoder().decode(test.input.subarray(0, INPUT_SHOWN_BYTES_MAX)),
+    ...(test.input.length > INPUT_SHOWN_BYTES_MAX && { isTestCut: true }),
+  };
+  return { ...tried, runs: tried.runs.map((run) => ({ ...run, ...shown, own })) };
+}
+
+/** Repeats a failed run to find its cause. `input` is the custom input, if that was run. */
+export async function explainFailure(tester: Tester, failed: ShownRun, input: string | null): Promise<Findings> {
+  const { verdict, sample, own } = failed;
+  // The file may be gone by now, which leaves only what the first run has shown.
+  const test = own === undefined ? input : await readOwnTest(own).catch(() => undefined);
+  return test === undefined ? {} : await findCause(tester, test, { verdict, sample: sample ?? "" });
 }

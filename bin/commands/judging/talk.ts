@@ -6,7 +6,9 @@ import { EXIT_NOT_ACCEPTED, print, printable, verdictText } from "../../support/
 import { ScriptedInteractor, type Interaction } from "./interactor.ts";
 import { readInput } from "./sandbox-choice.ts";
 import type { Program } from "./test-run.ts";
-import { printTurns, INTERACTION_LEGEND } from "./tried.ts";
+import { INTERACTION_LEGEND, turnsText } from "./tried.ts";
+
+const TURNS_SHOWN_MAX = 40;
 
 const TALK_BYTES_MAX = 1024 * 1024;
 
@@ -22,7 +24,7 @@ export async function interactFromFile(
   const talk = await interactor.talk(said, signal);
   if (talk.verdict === "CE") return compileError(talk);
   print(`${INTERACTION_LEGEND}:`);
-  printTurns(talk.turns);
+  print(turnsText(talk.turns, TURNS_SHOWN_MAX));
   return printOutcome(talk);
 }
 

@@ -11,6 +11,7 @@ import { wake } from "../../support/api.ts";
 import { contestNamed, notRunningText } from "../../support/contests.ts";
 import { rootDirectory, runningDirectory, type SharedOptions } from "../../support/options.ts";
 import { CommandError } from "../../support/output.ts";
+import type { OwnTestData } from "../../support/own-tests.ts";
 import { type SandboxKind, withWarmSandbox } from "./sandbox-choice.ts";
 
 export interface Program {
@@ -20,9 +21,7 @@ export interface Program {
 
 export interface TestRequest {
   /** Null runs all samples. */
-  readonly input: string | null;
-  /** The right output for `input`. */
-  readonly answer?: string;
+  readonly input: string | OwnTestData | null;
   readonly explain?: ExplainRequest;
   readonly stress?: TestRunRequest["stress"];
 }
@@ -38,7 +37,11 @@ export interface Tester {
 export type Findings = Pick<TestRunResult, "explanation" | "checksAreOff">;
 
 /** The result has been shown already, so a node that is too busy for the reruns only leaves it unexplained. */
-export async function findCause(tester: Tester, input: string | null, explain: ExplainRequest): Promise<Findings> {
+export async function findCause(
+  tester: Tester,
+  input: TestRequest["input"],
+  explain: ExplainRequest,
+): Promise<Findings> {
   return (await tester.run({ input, explain }).catch(unlessRefused)) ?? {};
 }
 
@@ -96,21 +99,28 @@ async function isFolderOnly(problem: string): Promise<boolean> {
   return await isFolder(path.join(problem, "data", "secret"));
 }
 
+/** A test and a source must fit into one request to the node, in which a line break takes two bytes. */
+const SENT_TEST_BYTES_MAX = 2 * 2 ** 20;
+
+const textOf = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
+
 export function nodeTester(api: ApiClient, program: Program, problem: string | null, signal: AbortSignal): Tester {
   const encoded = ({ language, sources }: Program) => ({
     language,
     files: sources.map(({ name, bytes }) => ({ filename: name, source: Buffer.from(bytes).toString("base64") })),
   });
   return {
-    run: async ({ stress, ...request }, onProgress) => {
+    run: async ({ stress, input, ...request }, onProgress) => {
       const helpers = stress && {
         stress: { ...stress, brute: encoded(stress.brute), generator: encoded(stress.generator) },
       };
-      return await api.call(
-        "try",
-        { problem, ...encoded(program), ...request, ...helpers },
-        { signal, onProgress: (update) => showProgress(update, onProgress) },
-      );
+      const run = { problem, ...encoded(program), ...request, ...helpers };
+      const hooks = { signal, onProgress: (update: TestRunProgress) => showProgress(update, onProgress) };
+      if (input === null || typeof input === "string") return await api.call("try", { ...run, input }, hooks);
+      if (input.input.length + (input.answer?.length ?? 0) > SENT_TEST_BYTES_MAX)
+        return await api.request({ type: "try-files", run, ...input.files }, signal);
+      const texts = { input: textOf(input.input), ...(input.answer && { answer: textOf(input.answer) }) };
+      return await api.call("try", { ...run, ...texts }, hooks);
     },
     costPerVirtualMs: async () => (await api.request({ type: "node" })).judge.costPerVirtualMs,
     isInteractive: async () => problem !== null && (await api.call("problem-page", { problem })).page.interactive,
@@ -145,7 +155,7 @@ async function withOwnTester<T>(
           ...program,
           ...request,
           problem: folder ?? null,
-          input: input === null ? null : Buffer.from(input),
+          ...(typeof input === "string" ? { input: Buffer.from(input) } : (input ?? { input })),
         };
         return testRun({ library, sandbox: async () => sandbox }, asked, {
           signal,

@@ -1,17 +1,25 @@
-/** Prints the result of a test run, as text or as JSON Lines. */
+/** The result of a test run, as text or as JSON Lines. */
 import { formatBytes, formatExactPoints, formatMs } from "../../../protocol/model/format.ts";
 import type { TestRun } from "../../../src/api/operations/index.ts";
 import type { TestRunResult } from "../../../src/api/views/index.ts";
 import { type Column, formatHeader, formatRow } from "../../support/figures.ts";
-import { print, printable, printJson, printNote, styled } from "../../support/output.ts";
+import { counted, printable, printJson, styled, verdictText } from "../../support/output.ts";
 import type { OwnTest } from "../../support/own-tests.ts";
-import { type CallReport, describeCall } from "../../../protocol/model/functions/call-report.ts";
+import { describeCall } from "../../../protocol/model/functions/call-report.ts";
+import { type DescribedRun, describeRun, type RunSection, type Turn } from "../../../protocol/model/run-description.ts";
+import type { SourceFile } from "../../../sandbox/index.ts";
+import { beginning, bothEnds, differenceTexts, type Room, SHORT } from "./excerpts.ts";
+import { CHECKS_ARE_OFF, explanationText } from "./explanation.ts";
 
-const LINES_SHOWN_MAX = 20;
-const TURNS_SHOWN_MAX = 40;
+export { beginning };
 
 export type ShownRun = TestRun & { readonly own?: OwnTest };
-export type ShownResult = Pick<TestRunResult, "verdict" | "compileLog"> & { readonly runs: readonly ShownRun[] };
+
+export interface ShownResult extends Pick<TestRunResult, "verdict" | "compileLog"> {
+  readonly runs: readonly ShownRun[];
+  /** A sentence for each of the contestant's tests that could not be run. */
+  readonly skipped?: readonly string[];
+}
 
 export function printTestRunJson({ verdict, compileLog, runs }: ShownResult, costPerVirtualMs: number): void {
   for (const run of runs) {
@@ -23,73 +31,114 @@ export function printTestRunJson({ verdict, compileLog, runs }: ShownResult, cos
   printJson({ type: "summary", verdict, tests: runs.length, right, compileLog });
 }
 
-export function printTestRun({ verdict, compileLog, runs }: ShownResult): void {
-  if (compileLog !== "") printNote(`${printable(compileLog).trimEnd()}\n`);
-  if (runs.length === 0) return print(verdict);
+export function tableText({ verdict, runs }: ShownResult): string {
+  if (runs.length === 0) return verdict;
   const columns: readonly Column[] = [
     { title: "sample", width: Math.max(6, ...runs.map((run) => idOfRun(run).length)) },
     { title: "verdict", width: 7 },
     { title: "time", width: 9, align: "right" },
     { title: "memory", width: 10, align: "right" },
   ];
-  print(formatHeader(columns));
-  for (const run of runs) {
+  const rows = runs.map((run) => {
     const outcome = isUnchecked(run) ? "ran" : run.verdict;
-    print(formatRow(columns, [idOfRun(run), outcome, formatMs(run.virtualMs), formatBytes(run.memoryBytes)]));
-  }
-  for (const run of runs)
-    if (run.valueMicros !== undefined) print(`${idOfRun(run)}: value ${formatExactPoints(run.valueMicros)}`);
-  const failed = runs.find((run) => run.verdict !== "AC");
-  if (failed !== undefined) printFailed(failed);
-  else for (const run of runs.filter(isWorthShowing)) printFailed(run);
+    return formatRow(columns, [idOfRun(run), outcome, formatMs(run.virtualMs), formatBytes(run.memoryBytes)]);
+  });
+  const values = runs.flatMap((run) =>
+    run.valueMicros === undefined ? [] : [`${idOfRun(run)}: value ${formatExactPoints(run.valueMicros)}`],
+  );
+  return [formatHeader(columns), ...rows, ...values].join("\n");
+}
+
+export function firstFailure({ runs }: ShownResult): ShownRun | undefined {
+  return runs.find(({ verdict }) => verdict !== "AC");
 }
 
 /** One of the contestant's own tests, which ended well and has nothing to be judged against. */
 export function isUnchecked({ own, verdict, turns }: ShownRun): boolean {
-  return own !== undefined && own.answer === undefined && turns === null && verdict === "AC";
+  return own !== undefined && own.answerFiles.length === 0 && turns === null && verdict === "AC";
 }
 
-/** The output for a test without an answer is always shown, and so is what a right function printed. */
-function isWorthShowing({ sample, own, call, errors }: ShownRun): boolean {
-  return (sample === null && own?.answer === undefined) || (call !== undefined && call.printed + errors !== "");
+/** What passed tests have to say: standard error, what a function printed, and output that nothing has judged. */
+export function passedText({ runs }: ShownResult, room: Room = SHORT): string {
+  const texts = runs.flatMap((run) => {
+    const isJudged = run.sample !== null || run.own?.answerFiles.length === 1;
+    if (isJudged && run.errors === "" && !run.call?.printed) return [];
+    return describeRun(run)
+      .filter(({ type }) => !isJudged || !["output", "turns", "remark", "result"].includes(type))
+      .map((section) => sectionText(section, run, { name: idOfRun(run), sources: [], room }));
+  });
+  return paragraphs(texts);
 }
 
-function printCall({ errors, remark, isWithoutChecker }: TestRun, call: CallReport, label: string): void {
-  print(`\n${label}${printable(describeCall(call))}`);
-  if (isWithoutChecker === true) print(printable(remark ?? ""));
-  if (call.printed !== "") print(`\n${label}printed (not judged)\n${beginning(call.printed)}`.trimEnd());
-  if (errors !== "") print(`\n${label}standard error\n${beginning(errors)}`.trimEnd());
+export interface RunContext {
+  /** The test's name, which begins each heading. */
+  readonly name: string;
+  readonly sources: readonly SourceFile[];
+  /** What repeating the run has found. */
+  readonly found?: Pick<TestRunResult, "explanation" | "checksAreOff">;
+  readonly room?: Room;
 }
 
-/** The explanation follows separately, because finding it takes a moment. */
-export function printFailed(run: ShownRun, label = `${idOfRun(run)}: `): void {
-  if (run.call !== undefined) return printCall(run, run.call, label);
-  const { output, errors, expected, turns, remark, explanation } = run;
-  if (turns !== null) {
-    print(`\n${label}interaction (${INTERACTION_LEGEND})`);
-    printTurns(turns);
-  } else if (expected !== null)
-    print(`\n${label}expected\n${beginning(expected)}\n${label}got\n${beginning(output)}`.trimEnd());
-  else if (output !== "") print(`\n${label}got\n${beginning(output)}`.trimEnd());
-  if (remark !== null && explanation === undefined) print(`\n${printable(remark)}`);
-  if (errors !== "") print(`\n${label}standard error\n${beginning(errors)}`.trimEnd());
+/** The verdict and its cause, the input, and what the program did. */
+export function runText(run: DescribedRun, context: RunContext): string {
+  const sections = describeRun(run).map((section) => sectionText(section, run, context));
+  return `${styled("bold", `${context.name}:`)} ${verdictText(run.verdict)}\n${paragraphs(sections)}`;
+}
+
+export function paragraphs(texts: readonly string[]): string {
+  return texts
+    .map((text) => text.trimEnd())
+    .filter((text) => text !== "")
+    .join("\n\n");
+}
+
+export function causeText({ explanation: known }: DescribedRun, { found, sources }: RunContext): string {
+  const explanation = found?.explanation ?? known;
+  const cause = explanation?.cause == null ? "" : explanationText(explanation, sources);
+  return paragraphs([cause, found?.checksAreOff === true ? CHECKS_ARE_OFF : ""]);
+}
+
+const HEADINGS = { input: "input", output: "got", result: "result", printed: "printed (not judged)" } as const;
+
+function sectionText(section: RunSection, run: DescribedRun, context: RunContext): string {
+  const { name, room = SHORT } = context;
+  switch (section.type) {
+    case "call":
+      return `${name}: ${printable(describeCall(section.call))}`;
+    case "remark":
+      return printable(section.text);
+    case "cause":
+      return causeText(run, context);
+    case "difference": {
+      const { expected, output } = differenceTexts({ ...section, mismatch: run.mismatch }, room);
+      return `${name}: expected\n${expected}\n\n${name}: got\n${output}`;
+    }
+    case "turns":
+      return `${name}: interaction (${INTERACTION_LEGEND})\n${turnsText(section.turns, 2 * room.lines)}`;
+    case "errors":
+      return `${name}: standard error\n${bothEnds(section.text, room)}`;
+    case "cut":
+      return "Only the beginning of a long text is kept, so more may be left out than is counted above.";
+    case "input":
+    case "output":
+    case "result":
+    case "printed":
+      return `${name}: ${HEADINGS[section.type]}\n${beginning(section.text, room)}`;
+  }
 }
 
 export const INTERACTION_LEGEND = "< interactor, > your program";
 
-export function printTurns(
-  turns: readonly { readonly from: "judge" | "submission"; readonly text: string; readonly instance?: number }[],
-): void {
+export function turnsText(turns: readonly Turn[], linesMax: number = Infinity): string {
   const lines = turns.flatMap(({ from, text, instance = "" }) =>
     printable(text)
       .replace(/\n$/, "")
       .split("\n")
       .map((line) => (from === "judge" ? `${instance}< ${line}` : styled("bold", `${instance}> ${line}`))),
   );
-  const skipped = lines.length - TURNS_SHOWN_MAX;
   // The last lines matter most, because that is where it went wrong.
-  if (skipped > 0) print(`  … ${skipped} earlier lines`);
-  for (const line of lines.slice(-TURNS_SHOWN_MAX)) print(`  ${line}`);
+  const skipped = lines.length > linesMax ? [`… ${counted(lines.length - linesMax, "earlier line")}`] : [];
+  return [...skipped, ...lines.slice(-linesMax)].map((line) => `  ${line}`).join("\n");
 }
 
 export function idOf(sample: string | null): string {
@@ -98,12 +147,4 @@ export function idOf(sample: string | null): string {
 
 export function idOfRun({ sample, own }: ShownRun): string {
   return own === undefined ? idOf(sample) : printable(own.id);
-}
-
-export function beginning(text: string): string {
-  const lines = printable(text.slice(0, 8_192).replaceAll("\r\n", "\n")).split("\n").slice(0, LINES_SHOWN_MAX);
-  return `${lines
-    .map((line) => `  ${line.slice(0, 200)}`)
-    .join("\n")
-    .trimEnd()}\n`;
 }

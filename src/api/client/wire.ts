@@ -46,6 +46,8 @@ type Infallible =
   | "invite"
   | "file"
   | "submissions"
+  | "try-files"
+  | "undelivered"
   | "status"
   | "board"
   | "peers";

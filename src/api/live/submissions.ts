@@ -6,6 +6,8 @@ import { sendToEditors } from "../handlers/editor.ts";
 import { exportTests } from "../handlers/export-tests.ts";
 import { askMachine, assertOnline, problemId, startedContest } from "../handlers/machine.ts";
 import { testRunAt } from "../handlers/node-info.ts";
+import { readTestFiles } from "../handlers/test-files.ts";
+import { undeliveredAt } from "../handlers/undelivered.ts";
 import { requestPrint } from "../handlers/printing.ts";
 import { renderPage } from "../handlers/problem-page.ts";
 import { proofOf } from "../handlers/proof.ts";
@@ -41,6 +43,13 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
     emit({ type: "try-progress", phase: evaluating + queued > 0 ? "waiting" : "compiling", done: 0, total: 0 });
     return await testRunAt(node, request, { signal, onProgress: emit });
   },
+  "try-files": async ({ node, signal }, { run, inputFile, answerFile }) =>
+    await testRunAt(
+      node,
+      { ...run, ...(await readTestFiles(inputFile, answerFile)) },
+      { signal, onProgress: () => undefined },
+    ),
+  undelivered: (context) => ({ type: "undelivered", ...undeliveredAt(context) }),
   submissions: ({ node, state, guest, explain }, request) => {
     const of = guest ?? request.of;
     const count = guest === null ? request.countMax : Math.min(request.countMax, GUEST_LIST_MAX);

@@ -4,6 +4,7 @@ import type { Hash } from "../../../protocol/model/index.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { SourceReply } from "../handlers/source-reply.ts";
 import type { TestDetailReply } from "../handlers/test-detail.ts";
+import type { Undelivered } from "../handlers/undelivered.ts";
 import type { Proof, Trace, TestRunProgress, TestRunResult, VirtualParticipation } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { submissionsRequest, submitRequest, testDetailRequest, testRunRequest } from "./requests.ts";
@@ -27,6 +28,13 @@ export const SUBMISSION_OPERATIONS = {
     allow: ["owner"],
     team: "if-sealed",
   },
+  /** The same on a test that is too large for a request. The node reads it from this machine's disk. */
+  "try-files": {
+    request: v.object({ run: testRunRequest, inputFile: absolutePath, answerFile: v.optional(absolutePath) }),
+    reply: typed<TestRunResult>(),
+    allow: ["socket"],
+  },
+  undelivered: { reply: typed<{ type: "undelivered" } & Undelivered>(), allow: ["socket"] },
   /** Lists submissions, newest first: those of the node `of`, or everyone's. Guests get only their own. */
   submissions: {
     request: submissionsRequest,

@@ -14,3 +14,4 @@ export { askMachine } from "../handlers/machine.ts";
 export { nodeAddresses } from "../handlers/addresses.ts";
 export { precautionsOf } from "../live/standbys.ts";
 export { Activity } from "../handlers/activity.ts";
+export { undeliveredAt } from "../handlers/undelivered.ts";

@@ -16,6 +16,10 @@ export interface TestRun {
   readonly errors: string;
   /** True if `output` or `errors` was truncated. */
   readonly cut: boolean;
+  /** The input of a sample that failed, unless it is meant for an interactor. */
+  readonly input?: string;
+  /** `input` or `expected` was truncated. */
+  readonly isTestCut?: boolean;
   /** Optimization problems: the checker's value, in millionths. */
   readonly valueMicros?: number;
   /** Null if there is no single correct answer. */

@@ -17,7 +17,7 @@ export interface TestRunRequest {
   /** Null runs every sample. */
   readonly input: Uint8Array | null;
   /** With `input`: the answer that the output is judged against. */
-  readonly answer?: string | undefined;
+  readonly answer?: string | Uint8Array | undefined;
   readonly explain?: ExplainRequest | undefined;
   readonly stress?: Omit<StressTask, "judged"> | undefined;
 }
@@ -46,7 +46,8 @@ interface Opened {
 
 /** The limits of `dikast run` without a problem. */
 const LIMITS = { timeLimitMs: 10_000, memoryLimitMiB: 2_048, outputLimitMiB: 8 } as const;
-const EXPECTED_BYTES_MAX = 64 * 1024;
+/** As much of a test as the sandbox keeps of an output. */
+const SHOWN_BYTES_MAX = 64 * 1024;
 
 /** @throws the signal's reason, SandboxError when too many wait already */
 export async function testRun<Reference>(
@@ -92,7 +93,7 @@ function samplesTask({ problem, directory }: Opened, { language, sources, input,
     packageDirectory: directory,
     tests: "samples",
     ...(input && { ownInput: input }),
-    ...(input && answer !== undefined && { ownAnswer: new TextEncoder().encode(answer) }),
+    ...(input && answer !== undefined && { ownAnswer: bytesOf(answer) }),
   };
 }
 
@@ -126,8 +127,8 @@ async function stressTest(
   if (failure !== undefined) {
     const { report } = failure;
     const hasChecker = opened !== undefined && opened.problem.validator.type !== "default";
-    const answers = new Map([[report.id, decodeOutput(failure.answer)]]);
-    const run = withCheckerNote(testRunOf(report, sandbox, false, answers), opened?.problem);
+    const expected = decodeOutput(failure.answer);
+    const run = withCheckerNote({ ...testRunOf(report, sandbox, false), expected }, opened?.problem);
     return {
       ...tried,
       stress: { nextSeed, failure: { seed: failure.seed, input: decodeOutput(failure.input), run, hasChecker } },
@@ -153,7 +154,7 @@ async function runOn(
 ): Promise<TestRunResult> {
   const runs: TestRun[] = [];
   const isSample = request.input === null;
-  const expected = isSample ? await answersOf(opened) : new Map<string, string>();
+  const samples = isSample ? await samplesOf(opened) : undefined;
   const result = await sandbox.judge(samplesTask(opened, request), {
     signal,
     isTestRun: true,
@@ -161,10 +162,11 @@ async function runOn(
     onTest: (report) => {
       const valueMicros = opened.problem.optimization && report.scoreMicros;
       const value = valueMicros === undefined ? {} : { valueMicros };
-      const given = !isSample &&
-        request.answer !== undefined && { expected: request.answer.slice(0, EXPECTED_BYTES_MAX) };
+      const test = samples?.get(report.id) ?? {
+        answer: request.answer === undefined ? undefined : bytesOf(request.answer),
+      };
       const run = withCheckerNote(
-        { ...testRunOf(report, sandbox, isSample, expected), ...value, ...given },
+        { ...testRunOf(report, sandbox, isSample), ...value, ...shownOf(test, report) },
         opened.problem,
       );
       runs.push(run);
@@ -174,12 +176,7 @@ async function runOn(
   return { type: "tried", verdict: result.verdict, compileLog: result.compileLog, runs };
 }
 
-function testRunOf(
-  report: TestReport,
-  { profile }: Sandbox,
-  isSample: boolean,
-  expected: ReadonlyMap<string, string>,
-): TestRun {
+function testRunOf(report: TestReport, { profile }: Sandbox, isSample: boolean): TestRun {
   const { id, verdict, cost, memoryBytes, exitCode, stdout, stderr, isCut, turns, remark, explanation } = report;
   return {
     sample: isSample ? id.replace(/^sample\//, "") : null,
@@ -190,7 +187,7 @@ function testRunOf(
     output: decodeOutput(stdout),
     errors: decodeOutput(stderr),
     cut: isCut,
-    expected: expected.get(id) ?? null,
+    expected: null,
     turns: turns?.map(({ bytes, ...turn }) => ({ ...turn, text: decodeOutput(bytes) })) ?? null,
     remark: remark === "" ? null : remark,
     ...(report.mismatch && { mismatch: report.mismatch }),
@@ -199,19 +196,41 @@ function testRunOf(
   };
 }
 
-/** The answers of samples that have only one correct answer. A custom validator may accept others. */
-async function answersOf({
+interface ShownTest {
+  readonly input?: Uint8Array | undefined;
+  readonly answer: Uint8Array | undefined;
+}
+
+/** A sample has an answer here only if no other is right. A custom validator may accept others. */
+async function samplesOf({
   problem: { validator, root },
   directory,
   read,
-}: Opened): Promise<ReadonlyMap<string, string>> {
-  if (validator.type !== "default") return new Map();
-  const samples = testsOf(root).filter(({ id }) => id.startsWith("sample/"));
-  const answers = samples.map(async ({ id, answerFile }): Promise<readonly [string, string]> => {
-    const bytes = await (read?.(answerFile) ?? readPackageFile(directory, answerFile));
-    return [id, decodeOutput(bytes.subarray(0, EXPECTED_BYTES_MAX))];
-  });
-  return new Map(await Promise.all(answers));
+}: Opened): Promise<ReadonlyMap<string, ShownTest>> {
+  const samples = new Map<string, ShownTest>();
+  if (validator.type === "interactive") return samples;
+  const contentOf = async (file: string): Promise<Uint8Array> =>
+    await (read?.(file) ?? readPackageFile(directory, file));
+  for (const { id, inputFile, answerFile } of testsOf(root).filter((test) => test.id.startsWith("sample/"))) {
+    const answer = validator.type === "default" ? await contentOf(answerFile) : undefined;
+    samples.set(id, { input: await contentOf(inputFile), answer });
+  }
+  return samples;
+}
+
+function shownOf(
+  { input, answer }: ShownTest,
+  { verdict }: TestReport,
+): Pick<TestRun, "input" | "expected" | "isTestCut"> {
+  const beginning = (bytes: Uint8Array): string => decodeOutput(bytes.subarray(0, SHOWN_BYTES_MAX));
+  const expected = answer === undefined ? null : beginning(answer);
+  if (verdict === "AC") return { expected };
+  const isTestCut = Math.max(input?.length ?? 0, answer?.length ?? 0) > SHOWN_BYTES_MAX;
+  return { expected, ...(input && { input: beginning(input) }), ...(isTestCut && { isTestCut }) };
+}
+
+function bytesOf(text: string | Uint8Array): Uint8Array {
+  return typeof text === "string" ? new TextEncoder().encode(text) : text;
 }
 
 async function runFreely(

@@ -6,7 +6,7 @@ import { test, type TestContext } from "node:test";
 import { promisify } from "node:util";
 import { fc } from "../../support/properties.ts";
 import { GitRepository } from "../../../bin/hook/git.ts";
-import { objectionTo, solutionOf } from "../../../bin/hook/mapping.ts";
+import { solutionOf } from "../../../bin/hook/mapping.ts";
 import { forgetWaiting, setContest, submitCommit, submitWaiting } from "../../../bin/hook/run.ts";
 import { REPOSITORIES_FILE } from "../../../bin/hook/state.ts";
 import { fingerprintOf, markProblemFolder } from "../../../bin/support/problem-folder.ts";
@@ -112,7 +112,8 @@ async function worldOf(t, ...names) {
       if (node.off.includes(name)) throw new Error("no node runs");
       return node;
     },
-    async submit({ name }, { problem, path: file }, source) {
+    async submit({ name }, { problem, path: file }, files) {
+      const source = files.map((each) => Buffer.from(each.source)).join(" + ");
       if (node.refusals[problem]) throw Object.assign(new Error("refused"), { code: node.refusals[problem] });
       return `submission ${node.sent.push(`${name} ${problem} ${file} ${source}`)}`;
     },
@@ -137,27 +138,14 @@ async function worldOf(t, ...names) {
   };
 }
 
-test("hook: several programs for a problem: at most one is the solution", () => {
-  for (const [names, expected] of [
-    ["x.py", "x.py"],
-    ["gen.py", ""],
-    ["fast.cpp gen_big.py BruteForce.java slow2.py sol-naive.py", "fast.cpp"],
-    ["genome.py", "genome.py"],
-    ["sol.py g.py other.cpp", "sol.py"],
-    ["A.cpp g.py", "A.cpp"],
-    ["x.py y.py", ""],
-    ["sol.py sol.cpp x.c", ""],
-    ["checker.py x.py", "checker.py"],
-  ]) {
-    const files = names.split(" ");
-    const isSolution = (file) =>
-      objectionTo(
-        file,
-        files.filter((each) => each !== file),
-        { id: "checker", label: "A" },
-      ) === undefined;
-    assert.equal(files.filter(isSolution).join(" "), expected, names);
-  }
+test("hook: a solution is submitted with what it imports, and a module never alone", async (t) => {
+  const { git, node, commit, download } = await worldOf(t, "One");
+  await download("A", "One");
+  await writeTree(git.top, { ".gitignore": "ignored.js", "A/ignored.js": "2" });
+  const first = await commit({ "A/x.js": "require('./lib/a'); require('./ignored')", "A/lib/a.js": "1" });
+  assert.deepEqual(first.skipped, []);
+  assert.match((await commit({ "A/lib/a.js": "3" })).skipped.join(), /a\.js was not submitted: it is part of A\/x\.js/);
+  assert.deepEqual(node.sent, ["One hello A/x.js require('./lib-a.js'); require('./ignored') + 1 + 2"]);
 });
 
 for (const isDownloaded of [false, true])

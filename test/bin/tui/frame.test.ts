@@ -2,8 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { stripVTControlCharacters } from "node:util";
 import { boardText } from "../../../bin/support/board.ts";
-import { otherTerminal } from "../../../bin/support/output.ts";
-import { printStatement } from "../../../bin/support/print-statement.ts";
+import { problemText } from "../../../bin/support/print-statement.ts";
 import { widthOf, wrapText } from "../../../bin/support/text-width.ts";
 import { layOut } from "../../../bin/tui/frame.ts";
 import { TABS } from "../../../bin/tui/view.ts";
@@ -87,10 +86,8 @@ test("a problem's label cannot control the terminal from a scoreboard or a state
   const label = "\u001b[2J";
   let printed = boardText({ rules: "icpc", problems: [{ label }], rows: [] }, 80);
   const limits = { timeMs: 1_000, memoryMiB: 256 };
-  const files = ["attachments/a.txt", "statement/problem.en.pdf"].map((path) => ({ path, bytes: "" }));
-  otherTerminal.run({ isTerminal: false, write: (_stream, text) => (printed += text) }, () =>
-    printStatement({ label, name: "Sum", limits, files }, [], undefined),
-  );
+  const statements = [{ language: "en", title: label, format: "pdf", file: label }];
+  printed += problemText({ label, limits, statements, samples: [], attachments: [{ file: label }] }, { columns: 80 });
   assert.match(printed, /is a PDF[^]*1 attachment/);
   assert.ok(!printed.includes(label), JSON.stringify(printed));
 });

@@ -40,7 +40,7 @@ test("terminal: a whole contest", { skip: WITHOUT_TMUX, timeout: 600_000 }, asyn
   await open(0);
 
   await t.test("before the start it shows its keys, and at the start the statement and the clock", async () => {
-    await tmux.sees(/not started[^]*A Sum +locked[^]*s submit {2}a ask {2}q quit\s*$/);
+    await tmux.sees(/not started[^]*A Sum +locked[^]*s submit {2}a ask {2}\? help {2}q quit\s*$/);
     const waiting = round.spawn(NAME, ["problems", "--download", path.join(work, "early"), "--wait"]);
     await round.run("sage", "contest", "start");
     await tmux.sees(/1 h 5\d min left[^]*Ada keeps a list/);
@@ -54,8 +54,7 @@ test("terminal: a whole contest", { skip: WITHOUT_TMUX, timeout: 600_000 }, asyn
   await t.test("a save runs the tests, and shows a crash with its line or the difference", async () => {
     await writeFile(path.join(folder, "main.py"), `${TEMPLATE}print(numbers[2])\n`);
     await tmux.sees(/\[2 Tests\][^]*0 of 2 tests passed/);
-    await tmux.press("End");
-    await tmux.sees(/main\.py:2/);
+    await tmux.sees(/sample\/1: RE[^]*IndexError[^]*main\.py:2[^]*sample\/1: input/);
     // Vim and others write a copy, and rename it.
     await writeFile(path.join(folder, ".copy"), WRONG_ON_SECRET);
     await rename(path.join(folder, ".copy"), path.join(folder, "main.py"));
@@ -121,6 +120,20 @@ test("terminal: a whole contest", { skip: WITHOUT_TMUX, timeout: 600_000 }, asyn
     }
   });
 
+  await t.test("Ctrl-Z returns to the shell, and fg to the screen", async () => {
+    await tmux.enter(round.tuiCommand(NAME));
+    await tmux.sees(/B Double +solved/);
+    await tmux.press("C-z");
+    await tmux.sees(/Stopped/);
+    assert.equal(await tmux.run("display-message", "-p", "#{alternate_on} #{cursor_flag}"), "0 1\n");
+    await tmux.enter("fg");
+    await tmux.sees(/B Double +solved/);
+    await tmux.press("?");
+    await tmux.sees(/close this help/);
+    await tmux.press("q");
+    await tmux.sees(/Stopped/);
+  });
+
   await t.test("in a problem's folder, the commands need no arguments", async () => {
     await writeTree(folder, {
       "test/shown.in": "40 2\n",
@@ -136,9 +149,18 @@ test("terminal: a whole contest", { skip: WITHOUT_TMUX, timeout: 600_000 }, asyn
     assert.match((await inFolder("stress", "--cases", "5")).stdout, /Saved as test\/main-stress-1\.in/);
     await round.run(NAME, "problems", "--download", path.dirname(folder), "--template", path.join(work, "template.py"));
     assert.equal(await readFile(path.join(folder, "main.py"), "utf8"), WRONG_ON_SECRET);
-    await writeFile(path.join(folder, "main.py"), RIGHT);
-    assert.match((await inFolder("test")).stdout, /test\/main-stress-1 +AC[^]*test\/shown: got\n +42/);
-    assert.match((await inFolder("submit", "--watch")).stdout, /problem A \(Sum\)[^]*^AC/m);
+    await writeTree(folder, {
+      "main.py": "import lib.sum",
+      "lib/__init__.py": "",
+      "lib/sum.py": RIGHT,
+      "test/large.in": `1${" ".repeat(2 ** 23)}2\r\n`,
+      "test/large.out": "3",
+    });
+    assert.match(
+      (await inFolder("test")).stdout,
+      /test\/large +AC.*\ntest\/main-stress-1 +AC[^]*test\/shown: got\n +42/,
+    );
+    assert.match((await inFolder("submit", "main.py", "--watch")).stdout, /problem A \(Sum\)[^]*^AC/m);
   });
 
   await t.test("once the tests are released, it shows the source and the failed test, and downloads all", async () => {

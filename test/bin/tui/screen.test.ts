@@ -1,9 +1,11 @@
 /** What the keys do, with a terminal and a node that the test plays. */
 import assert from "node:assert/strict";
-import { once } from "node:events";
+import { EventEmitter, on } from "node:events";
+import { utimes } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { stripVTControlCharacters } from "node:util";
+import { choiceIn } from "../../../bin/support/folder-programs.ts";
 import { markProblemFolder } from "../../../bin/support/problem-folder.ts";
 import { Screen } from "../../../bin/tui/screen.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
@@ -21,9 +23,18 @@ const REPLIES = {
   outline: { problems },
   board: { board: null },
   clarifications: { notices: [], questions: [] },
-  submissions: { submissions: [] },
-  "problem-page": { page: { samples: [], languages: ["python3"] } },
+  try: { verdict: "CE", compileLog: "", runs: [] },
+  "problem-page": { page: { ...statement, statements: [], attachments: [], samples: [], languages: ["python3"] } },
   submit: { submission: "3fa2".repeat(16) },
+};
+const QUEUED = {
+  ...REPLIES.submit,
+  problem: "sum",
+  phase: "queued",
+  verdict: null,
+  refusal: null,
+  progress: null,
+  sentAt: 0,
 };
 
 async function openScreen(t) {
@@ -31,15 +42,18 @@ async function openScreen(t) {
   const folder = await writeTree(path.join(directory, "A"), { "main.py": SOURCE });
   await markProblemFolder(folder, { dataDir: directory, contest: "c", problem: "sum" });
   const submitted = [];
+  const replies = { ...REPLIES, statement };
+  const events = new EventEmitter();
   const api = {
-    request: async () => ({ type: "statement", statement }),
+    request: async () => ({ type: "statement", statement: replies.statement }),
     async call(name, request) {
       if (name === "submit") submitted.push(atob(request.source));
-      return REPLIES[name];
+      if (name === "submissions") return { submissions: submitted.map(() => QUEUED) };
+      return replies[name];
     },
     async *stream(_request, signal) {
       yield { type: "hello" };
-      await once(signal, "abort");
+      for await (const [event] of on(events, "event", { signal })) yield event;
     },
     close: () => undefined,
   };
@@ -61,7 +75,7 @@ async function openScreen(t) {
     closed.resolve();
     await running;
   };
-  return { submitted, press: onKey, paste: onPaste, text, sees, quit };
+  return { folder, replies, events, submitted, press: onKey, paste: onPaste, text, sees, quit };
 }
 
 test("screen: only y confirms a submission, and any other key cancels it", async (t) => {
@@ -80,8 +94,46 @@ test("screen: only y confirms a submission, and any other key cancels it", async
     paste("y");
     assert.deepEqual(submitted, []);
     press("y");
-    await sees(/Submitted 3fa23fa2/);
+    await sees(/A Sum +not delivered[^]*1 submission is not delivered yet/);
     assert.deepEqual(submitted, [SOURCE]);
+  } finally {
+    await quit();
+  }
+});
+
+test("screen: a second solution is named, and f makes it the solution for the commands too", async (t) => {
+  const { folder, submitted, press, sees, quit } = await openScreen(t);
+  try {
+    await sees(/256 MiB/);
+    await utimes(path.join(folder, "main.py"), 1, 1);
+    await writeTree(folder, { "main2.py": "print(4)", "tempCodeRunnerFile.py": "pri" });
+    await sees(/main2\.py is newer, but the solution is main\.py/);
+    press("s");
+    await sees(/main2\.py is newer\. Submit main\.py/);
+    press("n");
+    press("f");
+    await sees(/A\/main2\.py at/);
+    assert.deepEqual((await choiceIn(folder)).best, [path.join(folder, "main2.py")]);
+    press("s");
+    await sees(/Submit main2\.py/);
+    press("y");
+    assert.deepEqual(submitted, ["print(4)"]);
+  } finally {
+    await quit();
+  }
+});
+
+test("screen: ? shows the keys, and a changed figure is a new message", async (t) => {
+  const { replies, events, press, text, sees, quit } = await openScreen(t);
+  try {
+    await sees(/256 MiB/);
+    press("?");
+    assert.match(text(), /Ctrl-Z/);
+    press("escape");
+    assert.doesNotMatch(text(), /Ctrl-Z|has changed/);
+    replies.statement = { ...statement, files: [{ path: "statement/map.png", bytes: "AAAA" }] };
+    events.emit("event", { type: "changed", what: ["problem-page"] });
+    await sees(/Messages \(1 new\)[^]*This problem was updated[^]*A \(Sum\) has changed/);
   } finally {
     await quit();
   }

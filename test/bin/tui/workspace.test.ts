@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { isUnchangedTemplate } from "../../../bin/support/folder-programs.ts";
+import { isTemplate } from "../../../bin/solution/choice.ts";
+import { DISK } from "../../../bin/solution/files.ts";
 import { markProblemFolder } from "../../../bin/support/problem-folder.ts";
 import { Workspace } from "../../../bin/tui/workspace.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
@@ -30,7 +31,7 @@ test("screen: a folder that was downloaded earlier gets the template, and keeps 
   workspace.close();
   assert.equal(workspace.works.get("sum").fault, undefined);
   assert.equal(await readFile(path.join(folder, "main.py"), "utf8"), "import sys\n");
-  assert.ok(isUnchangedTemplate(path.join(folder, "main.py")));
+  assert.ok(await isTemplate(path.join(folder, "main.py"), DISK));
   assert.equal(await readFile(path.join(folder, "test", "sample-1.in"), "utf8"), "edited");
 });
 
@@ -40,7 +41,7 @@ test("screen: after a restart of the node, a test waits until the problem is ope
   const states = ["wanted", "open"];
   const restarted = { call: async () => ({ problems: [{ id: "sum", state: states.shift() }] }) };
   const workspace = new Workspace({ directory }, { api: () => restarted, onChange: () => undefined });
-  workspace.works.set("sum", { folder, statement: "" });
+  workspace.works.set("sum", { folder });
   await workspace.test("sum");
   assert.deepEqual(states, []);
 });

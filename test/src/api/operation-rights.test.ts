@@ -67,7 +67,7 @@ const RIGHTS = {
     results-review successors team-times trust-clock upload-begin upload-pieces weight write-website`,
   "organizer socket": `ban confirmations open-contest`,
   socket: `backup export export-contest-package export-feed export-tests invite-until page readiness registrations
-    root-keys run stop transfer-authority verify-problems wake watch withdraw`,
+    root-keys run stop transfer-authority try-files undelivered verify-problems wake watch withdraw`,
 };
 
 const folder = path.resolve(import.meta.dirname, "../../../src/api/operations");

@@ -198,7 +198,7 @@ function Test(request: RequestOf<"jury-test">) {
           <Output title={t().run.expected} text={expected} />
         </>
       ) : (
-        <Difference title={juryTexts().output} mine={output} expected={expected} />
+        <Difference title={juryTexts().output} mine={output} expected={expected} mismatch={reply.detail.mismatch} />
       )}
       {checkerMessage !== "" && (reply.detail.explanation === undefined || verdict === "WA") && (
         <Output title={juryTexts().checker} text={checkerText(reply.detail, checkerMessage)} />

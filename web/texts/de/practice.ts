@@ -24,9 +24,7 @@ export const practice: Translation<typeof practiceTexts> = {
   noSolutions: "Die Jury hat zu dieser Aufgabe keine Lösungen veröffentlicht.",
   author: "Von",
   reference: "Musterlösung",
-  input: "Eingabe",
   expected: "Erwartete Antwort",
-  checker: "Meldung des Checkers",
   loadingTest: "Dieser Test wird erneut ausgeführt…",
   truncated: "Von langen Texten wird nur der Anfang gezeigt.",
 };

@@ -24,9 +24,7 @@ export const practiceTexts = translated("practice", {
   noSolutions: "The organizer did not publish any solutions to this problem.",
   author: "Author",
   reference: "Reference solution",
-  input: "Input",
   expected: "Expected answer",
-  checker: "Checker message",
   loadingTest: "Running this test again…",
   truncated: "Only the beginning of long texts is shown.",
 });

@@ -25,9 +25,7 @@ export const practice: Translation<typeof practiceTexts> = {
   noSolutions: "La organización no publicó soluciones de este problema.",
   author: "Autor",
   reference: "Solución de referencia",
-  input: "Entrada",
   expected: "Respuesta esperada",
-  checker: "Mensaje del verificador",
   loadingTest: "Ejecutando esta prueba de nuevo…",
   truncated: "Solo se muestra el principio de los textos largos.",
 };

@@ -24,9 +24,7 @@ export const practice: Translation<typeof practiceTexts> = {
   noSolutions: "Aucune solution n’a été publiée pour ce problème.",
   author: "Auteur",
   reference: "Solution de référence",
-  input: "Entrée",
   expected: "Réponse attendue",
-  checker: "Message du vérificateur",
   loadingTest: "Nouvelle exécution de ce test…",
   truncated: "Seul le début des textes longs est affiché.",
 };

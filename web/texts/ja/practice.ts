@@ -24,9 +24,7 @@ export const practice: Translation<typeof practiceTexts> = {
   noSolutions: "この問題の解答は公開されていません。",
   author: "提出者",
   reference: "想定解",
-  input: "入力",
   expected: "正解の出力",
-  checker: "チェッカーのメッセージ",
   loadingTest: "このテストを再実行中…",
   truncated: "長いテキストは先頭だけを表示しています。",
 };

@@ -24,9 +24,7 @@ export const practice: Translation<typeof practiceTexts> = {
   noSolutions: "A organização não publicou soluções para este problema.",
   author: "Autor",
   reference: "Solução de referência",
-  input: "Entrada",
   expected: "Resposta esperada",
-  checker: "Mensagem do corretor",
   loadingTest: "Executando este teste de novo…",
   truncated: "Só o início dos textos longos é mostrado.",
 };

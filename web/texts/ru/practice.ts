@@ -24,9 +24,7 @@ export const practice: Translation<typeof practiceTexts> = {
   noSolutions: "Организатор не опубликовал решений этой задачи.",
   author: "Автор",
   reference: "Авторское решение",
-  input: "Ввод",
   expected: "Правильный ответ",
-  checker: "Сообщение чекера",
   loadingTest: "Повторный запуск этого теста…",
   truncated: "У длинных текстов показано только начало.",
 };

@@ -23,9 +23,7 @@ export const practice: Translation<typeof practiceTexts> = {
   noSolutions: "主办方没有发布这道题的代码。",
   author: "作者",
   reference: "标准程序",
-  input: "输入",
   expected: "标准答案",
-  checker: "检查器信息",
   loadingTest: "正在重新运行该测试点…",
   truncated: "较长的内容只显示开头。",
 };

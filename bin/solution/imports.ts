@@ -1,0 +1,142 @@
+/** Follows a program's imports to the contestant's other files. It ignores conditions, as it must without running. */
+import path from "node:path";
+import { type Language, languageOfFile } from "../../protocol/model/index.ts";
+import { toUtf8 } from "../../protocol/model/text.ts";
+import type { Files } from "./files.ts";
+
+/** One file of a solution. */
+export interface Part {
+  readonly file: string;
+  /** In UTF-8. */
+  readonly content: Uint8Array;
+  readonly imports: readonly Import[];
+}
+
+export interface Import {
+  readonly file: string;
+  /** The bytes of the source that name the file. A Python import has none, because it is never rewritten. */
+  readonly place?: { readonly start: number; readonly end: number };
+}
+
+interface Importer {
+  /** One character for each byte. */
+  readonly text: string;
+  readonly folder: string;
+  /** The main file's folder. */
+  readonly root: string;
+  /** The first of these files that exists. */
+  readonly find: (files: readonly string[]) => Promise<string | undefined>;
+}
+
+/** Far more than a submission may have. It also ends the search in a folder that contains a link to itself. */
+const PARTS_MAX = 300;
+
+/** The named files, and then all that they import, directly or through each other. @throws as `Files.read` */
+export async function partsOf(
+  named: readonly string[],
+  files: Files,
+  bytesMax: number,
+  language: Language | undefined = languageOfFile(named[0] ?? ""),
+): Promise<readonly Part[]> {
+  const root = path.dirname(named[0] ?? "");
+  // One file can be reached by several paths.
+  const found = new Map(named.map((file) => [path.resolve(file), file]));
+  const exists = existenceIn(files);
+  const find = async (candidates: readonly string[]): Promise<string | undefined> => {
+    for (const file of candidates) if (await exists(file)) return found.get(path.resolve(file)) ?? file;
+    return undefined;
+  };
+  const parts: Part[] = [];
+  for (const file of found.values()) {
+    const content = toUtf8(await files.read(file, bytesMax));
+    const text = Buffer.from(content).toString("latin1");
+    const imports = (await FOLLOWERS[language ?? "text"]?.({ text, folder: path.dirname(file), root, find })) ?? [];
+    for (const each of imports) if (found.size < PARTS_MAX) found.set(path.resolve(each.file), each.file);
+    parts.push({ file, content, imports });
+  }
+  return parts;
+}
+
+/** The judges tell `Queue.py` from `queue.py`, so the name must match even where the disk ignores case. */
+function existenceIn(files: Files): (file: string) => Promise<boolean> {
+  const listings = new Map<string, ReadonlySet<string>>();
+  return async (file) => {
+    const folder = path.dirname(file);
+    const names = listings.get(folder) ?? new Set(await files.list(folder));
+    listings.set(folder, names);
+    return names.has(path.basename(file)) && (await files.isFile(file));
+  };
+}
+
+const FOLLOWERS: Partial<Record<Language, (importer: Importer) => Promise<readonly Import[]>>> = {
+  c: includesOf,
+  cpp: includesOf,
+  python3: pythonImportsOf,
+  javascript: scriptImportsOf,
+  typescript: scriptImportsOf,
+};
+
+/** Finds the files behind the paths that are `pattern`'s first group. */
+async function quotedImports(
+  { text, find }: Importer,
+  pattern: RegExp,
+  candidatesFor: (written: string) => readonly string[],
+): Promise<readonly Import[]> {
+  const imports: Import[] = [];
+  for (const match of text.matchAll(pattern)) {
+    const [start, end] = match.indices?.[1] ?? [0, 0];
+    const file = await find(candidatesFor(Buffer.from(text.slice(start, end), "latin1").toString()));
+    if (file !== undefined) imports.push({ file, place: { start, end } });
+  }
+  return imports;
+}
+
+const INCLUDE = /^[ \t]*#[ \t]*include[ \t]*"([^"\n]{1,300})"/dgm;
+const C_SOURCE = /\.(?:[ch]|cc|hh|[chit]pp|[ch]xx|[ch]\+\+|inc|inl|tcc)$/i;
+
+/** Starter code comes from others. It must not be able to put `../../.ssh/id_rsa` into a submission. */
+async function includesOf(importer: Importer): Promise<readonly Import[]> {
+  return await quotedImports(importer, INCLUDE, (written) => {
+    const name = path.posix.normalize(written.replaceAll("\\", "/"));
+    // People copy `bits/stdc++.h` for a compiler that lacks it, but the judges have their own.
+    if (/^(?:\/|\w:|bits\/(?:stdc|extc)\+\+\.h$)/.test(name)) return [];
+    if (C_SOURCE.test(name)) return [path.join(importer.folder, name), path.join(importer.root, name)];
+    return /^\w[^/]*$/.test(name) ? [path.join(importer.folder, name)] : [];
+  });
+}
+
+/** A path elsewhere in a program is usually that of a local input, which must not be submitted. */
+const SCRIPT_IMPORT = /\b(?:require|import|from)[\s(]{0,99}["'`](\.\.?\/[^"'`\n]{1,300})["'`]/dg;
+const SCRIPT_ENDINGS = ["", ".js", ".cjs", ".mjs", ".json", ".ts", "/index.js", "/index.ts"];
+
+async function scriptImportsOf(importer: Importer): Promise<readonly Import[]> {
+  const isInside = (file: string): boolean => !/^\.|[\\/]\./.test(path.relative(importer.root, file));
+  return await quotedImports(importer, SCRIPT_IMPORT, (written) =>
+    [...SCRIPT_ENDINGS.map((ending) => written + ending), written.replace(/js$/, "ts")]
+      .map((name) => path.join(importer.folder, name))
+      .filter((file) => /\.[cm]?[jt]s$/.test(file) || (file.endsWith(".json") && isInside(file))),
+  );
+}
+
+/** Strings and comments, and a backslash that continues a line. */
+const PYTHON_IGNORED = /"""[^]*?(?:"""|$)|'''[^]*?(?:'''|$)|"(?:[^"\\\n]+|\\.)*"?|'(?:[^'\\\n]+|\\.)*'?|#.*|\\\r?\n/g;
+const PYTHON_IMPORT = /(?:^|[;:])[ \t]*(?:from\b[ \t]*([\w.]+)[ \t]*)?\bimport\b[ \t]*(\([\w\s,]*|[\w.,* \t]*)/gm;
+
+async function pythonImportsOf({ text, folder, root, find }: Importer): Promise<readonly Import[]> {
+  const imports = new Set<string>();
+  for (const [, from = "", list = ""] of text.replaceAll(PYTHON_IGNORED, " ").matchAll(PYTHON_IMPORT)) {
+    const dots = from.search(/[^.]|$/);
+    const start = dots === 0 ? root : path.join(folder, "../".repeat(dots - 1));
+    if (path.relative(root, start).startsWith("..")) continue;
+    for (const item of list.split(",")) {
+      // Each name on the way may be a package or a module: `lib`, `lib.tools` and `lib.tools.plus`.
+      const names = `${from}.${/[\w.]+/.exec(item)?.[0] ?? ""}`.split(".", 20).filter((name) => name !== "");
+      for (let count = 1; count <= names.length; count += 1) {
+        const module = path.join(start, ...names.slice(0, count));
+        const file = await find([path.join(module, "__init__.py"), `${module}.py`]);
+        if (file !== undefined) imports.add(file);
+      }
+    }
+  }
+  return Array.from(imports, (file) => ({ file }));
+}
