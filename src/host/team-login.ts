@@ -185,6 +185,9 @@ class StoredLogin implements TeamLogin {
       get name() {
         return guest.name.peek() ?? saved.name;
       },
+      get undelivered() {
+        return guest.unsent.peek().length;
+      },
       ask: async (name, ...rest) => await guest.ask(name as "status", ...(rest as [object, () => void])),
       listen: (onEvent, onLost) => guest.listen(onEvent as never, onLost),
     };

@@ -147,6 +147,6 @@ async function firstFailure(node: ServiceNode, id: Hash, signal: AbortSignal): P
   const name = tests[index]?.test;
   if (name === undefined) return null;
   const detail = await testOf(node, id, name, signal, true, checksAreOff(node));
-  // A test's name often gives the mistake away.
-  return { number: index + 1, detail: { ...detail, test: "" } };
+  // A test's name often gives the mistake away, so it is hidden until the tests are released.
+  return { number: index + 1, detail: { ...detail, test: node.practice?.areTestsReleased() === true ? name : "" } };
 }

@@ -74,6 +74,8 @@ export interface ServiceOptions {
 export interface TeamClient {
   readonly id: NodeId;
   readonly name: string;
+  /** The number of the team's submissions that have no receipt yet. */
+  readonly undelivered?: number;
   ask(name: string, request: unknown, onProgress: (progress: unknown) => void, signal?: AbortSignal): Promise<unknown>;
   listen(onEvent: (event: never) => void, onLost: () => void): () => void;
 }

@@ -7,9 +7,9 @@ export interface Undelivered {
   readonly reason: string | null;
 }
 
-export function undeliveredAt({ node }: Pick<ServiceOptions, "node" | "teamLogin">): Undelivered {
+export function undeliveredAt({ node, teamLogin }: Pick<ServiceOptions, "node" | "teamLogin">): Undelivered {
   const { undelivered, waits, isCentralLeader } = node.status();
   const isAlone = !isCentralLeader && !node.peers().some(({ connected }) => connected);
   const reason = waits ?? (isAlone ? "this machine is not connected to any other" : null);
-  return { count: undelivered, reason };
+  return { count: undelivered + (teamLogin?.team?.undelivered ?? 0), reason };
 }

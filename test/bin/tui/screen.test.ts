@@ -22,6 +22,7 @@ const REPLIES = {
   problems: { problems },
   outline: { problems },
   board: { board: null },
+  "result-check": { check: null },
   clarifications: { notices: [], questions: [] },
   try: { verdict: "CE", compileLog: "", runs: [] },
   "problem-page": { page: { ...statement, statements: [], attachments: [], samples: [], languages: ["python3"] } },
