@@ -225,10 +225,11 @@ async function importList(given: string, files: readonly string[], options: Opti
     answers: await answersTo(questions, options),
   });
   if (options.json === true) return printJson(reply);
-  const { changes, notes } = reply;
+  const { changes, notes, disclosure = [] } = reply;
   if (changes.length > 0)
     printTable(changes.map(({ type, name, from = "" }) => ({ name, change: `${CHANGES[type]} ${from}`.trim() })));
   for (const note of notes) print(styled("yellow", `note: ${printable(note)}`));
+  for (const sentence of disclosure) print(printable(sentence));
   if (options.dryRun === true)
     print(`Nothing was changed. The import would make ${counted(changes.length, "change")}.`);
   else print(`Made ${counted(changes.length, "change")}. No password has changed.${changes.length > 0 ? UNDO : ""}`);

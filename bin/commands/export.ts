@@ -13,6 +13,7 @@ import {
   standingsTsv,
 } from "../../protocol/contest/export/index.ts";
 import { forFormat } from "./export/divisions.ts";
+import { withExternalIds } from "./export/external-ids.ts";
 import { API_VERSIONS, type ApiVersion } from "../../src/clics/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { Status } from "../../sessions/index.ts";
@@ -373,7 +374,9 @@ async function standings(options: ExportOptions): Promise<ExportedStandings> {
     const medals = options.format === "icpc" ? (await api.call("medals", {})).medals : null;
     const notes = await notesAt(api, status);
     for (const line of noteLines(notes)) printNote(`${line}\n`);
-    const standings = { contestName: status.name ?? "Contest", board, medals, age: ageIn(status), notes };
+    // A web page is made to be published.
+    const shown = formatOf(options) === "html" ? board : await withExternalIds(api, board);
+    const standings = { contestName: status.name ?? "Contest", board: shown, medals, age: ageIn(status), notes };
     // A node of an earlier release does not know the operation.
     const counts = board.frozen ? undefined : await api.call("confirmations", {}).catch(() => undefined);
     if (counts === undefined) return standings;

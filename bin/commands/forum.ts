@@ -67,10 +67,7 @@ async function post(given: string | undefined, options: PostOptions): Promise<vo
   if (reply.fault !== null) process.exitCode = EXIT_FAILURE;
   if (options.json === true) printJson(reply);
   else if (reply.url === "") print("the contest is no longer posted; the forum keeps its last entry");
-  else
-    print(
-      `${forumText(reply)}${reply.fault === null ? `\nits organizer is shown as ${printable(reply.organizer)}` : ""}`,
-    );
+  else print(`${forumText(reply)}${reply.fault === null ? `\n${organizerText(reply.organizer)}` : ""}`);
 }
 
 async function textIn(file: string): Promise<string> {
@@ -81,4 +78,10 @@ async function textIn(file: string): Promise<string> {
   const read = decodeText(await readFile(file));
   if (read.type === "refused") throw refuse(read.reason);
   return read.text;
+}
+
+function organizerText(name: string): string {
+  return name === ""
+    ? "it names no organizer; add one with --organizer"
+    : `its organizer is shown as ${printable(name)}`;
 }

@@ -126,7 +126,8 @@ function withDetails(command: Command): Command {
     .option("--unofficial", "show the team on the scoreboard without a rank")
     .option("--hidden", "keep the team off the scoreboard, such as the jury's test account")
     .option("--division <name>", "the team's division, which has its own ranks, medals and first solves")
-    .option("--external-id <id>", "the team's id in another system, such as the ICPC's")
+    .option("--icpc-id <id>", "the team's ICPC id, which is public")
+    .option("--external-id <id>", "an id that only organizers see, such as a student number")
     .option("--label <text>", "the team's number")
     .option("--room <name>", "the team's room")
     .option("--seat <text>", "the team's seat");
@@ -142,6 +143,7 @@ function changeOf({
   unofficial,
   hidden,
   division,
+  icpcId,
   externalId,
   label,
   room,
@@ -158,6 +160,7 @@ function changeOf({
     unofficial,
     hidden,
     division,
+    icpcId,
     externalId,
     label,
     room,
@@ -225,7 +228,8 @@ function cellsOf(
     unofficial: team.unofficial ? "yes" : "",
     hidden: team.hidden ? "yes" : "",
     division: team.division ?? "",
-    "external id": team.externalId ?? "",
+    "icpc id": team.icpcId ?? "",
+    "external id": team.externalId === team.icpcId ? "" : (team.externalId ?? ""),
     label: team.label ?? "",
     room: team.room ?? "",
     seat: team.seat ?? "",
@@ -287,13 +291,14 @@ async function filesOf(
   );
 }
 
-function printPreview({ table: layout, rows, notes, added, updated }: RosterPreview): void {
+function printPreview({ table: layout, rows, notes, disclosure = [], added, updated }: RosterPreview): void {
   const columns = layout?.columns.map((column, index) => `${layout.headings?.[index] || index + 1} → ${column}`);
   if (columns !== undefined) print(`Columns: ${printable(columns.join(", "))}\n`);
   if (rows.length > 0) printTable(rows.map((row) => cellsOf({ ...row, password: null })));
   if (rows.length < added + updated) print(`… and ${added + updated - rows.length} more`);
   print();
   for (const note of notes) print(styled("yellow", `note: ${printable(note)}`));
+  for (const sentence of disclosure) print(printable(sentence));
 }
 
 function showLogin(team: RosterTeam, { json }: SharedOptions): void {

@@ -34,7 +34,9 @@ export class Images {
 
   /** A file beside the statement. */
   file(name: string, use: FileUse = "listing"): PackageFile | undefined {
-    return this.#use(resolved(this.#folder, name), use);
+    // In a contest's booklet, a statement names its files from the contest's folder: `hello/problem_statement/a.txt`.
+    const fromContest = name.replace(/^[\w-]+\/(?=(?:problem_)?statement\/)/, "../");
+    return this.#use(resolved(this.#folder, name), use) ?? this.#use(resolved(this.#folder, fromContest), use);
   }
 
   /** A LaTeX file that the statement includes. */

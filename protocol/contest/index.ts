@@ -92,3 +92,4 @@ export {
   resultNotes,
 } from "./result-notes.ts";
 export * from "./differences.ts";
+export { FIELD_AUDIENCES, maySee, visibleTo } from "./field-audiences.ts";

@@ -1,14 +1,16 @@
 /** `access`: which endpoints there are, with every property that their objects may have. */
 import type { TeamEntry } from "../../protocol/model/index.ts";
 import type { ContestEndpoints } from "./endpoints.ts";
+import { externalIdIn } from "./teams.ts";
 import type { ApiObject, ContestView } from "./view.ts";
 
 const when = (isPresent: boolean, names: string): string => (isPresent ? names : "");
 
 export function accessOf(
-  { ledger, role, version, knowledge }: Pick<ContestView, "ledger" | "role" | "version" | "knowledge">,
+  view: Pick<ContestView, "ledger" | "role" | "version" | "knowledge">,
   capabilities: readonly string[] = [],
 ): ApiObject {
+  const { ledger, role, version, knowledge } = view;
   const isIcpc = ledger.basis.manifest.rules.type === "icpc";
   /** Some properties belong to one kind of rules, one version or one role. */
   const icpc = (names: string): string => (isIcpc ? names : "");
@@ -29,7 +31,10 @@ export function accessOf(
     ? when(penaltyRounding !== undefined, "penalty_rounding")
     : when(scorePrecision !== undefined, "score_precision");
   const official = [
-    ofTeams("externalId", "icpc_id"),
+    when(
+      [...ledger.administration.teams.keys()].some((team) => externalIdIn(view, team) !== undefined),
+      "icpc_id",
+    ),
     ofTeams("room"),
     ofTeams("seat"),
     when(Object.keys(adjustments).length > 0, "adjustment"),

@@ -79,11 +79,20 @@ export function organizationsOf(view: ContestView): readonly ApiObject[] {
   }));
 }
 
+/** Only admins get an id that is not in the log. */
+export function externalIdIn(
+  { ledger, role, knowledge }: Pick<ContestView, "ledger" | "role" | "knowledge">,
+  team: NodeId,
+): string | undefined {
+  return countedDetailsOf(ledger, team).externalId ?? (role === "admin" ? knowledge?.externalIdOf?.(team) : undefined);
+}
+
 export function teamsOf(view: ContestView): readonly ApiObject[] {
   const { administration, standings } = view.ledger;
   const labels = new Set([...administration.teams.values()].map(({ label }) => label));
   return view.teams.map(({ id, displayName }, place) => {
-    const { division, externalId, label, room, seat } = countedDetailsOf(view.ledger, id);
+    const { division, label, room, seat } = countedDetailsOf(view.ledger, id);
+    const externalId = externalIdIn(view, id);
     const details = standings.teams.get(id);
     // The Contest API has neither unranked rows nor divisions, so such teams are hidden from its main scoreboard.
     const isRanked = details !== undefined && competesForRank(details);

@@ -1,7 +1,9 @@
 /** The handlers of a draft. The home page offers them to its owner, who is the draft's organizer. */
+import { readContest } from "../../problems/packages/index.ts";
 import { DRAFT_OPERATIONS } from "../api/operations/draft.ts";
 import type { TypesOf } from "../api/operations/operation.ts";
 import { implement, route, type Routes } from "../api/operations/router.ts";
+import { distributionOf } from "../api/service/index.ts";
 import type { ContestSetup } from "./contest-setup.ts";
 import { EDITOR_HANDLERS, type EditorTarget, UPLOAD_HANDLERS } from "./editor-operations.ts";
 import { draftRosterOf, folderOf, previewDraftRoster, removeDraftRoster, saveDraftRoster } from "./roster.ts";
@@ -45,6 +47,10 @@ const ROUTES: Routes<{ setup: ContestSetup; folder: EditorTarget }> = implement(
   "preview-library": async ({ setup }, { directory }) => ({
     type: "preview",
     page: await setup.previewFromLibrary(directory),
+  }),
+  "draft-distribution": async ({ setup }) => ({
+    type: "distribution",
+    problems: await distributionOf(await readContest(await folderOf(setup))),
   }),
   "add-language": ({ setup }, { language }) => setup.addLanguage(language),
   rehearse: ({ setup }, { participants }) => setup.rehearse(participants),

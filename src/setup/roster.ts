@@ -2,7 +2,14 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import { previewOf, readFolderRoster, readUpload, type RosterUpload, rowsToImport } from "../api/service/index.ts";
-import { loginKeysOf, matchPeople, ROSTER_FILE, rosterCsv, type RosterRow } from "../classroom/rules/roster/index.ts";
+import {
+  disclosureOf,
+  loginKeysOf,
+  matchPeople,
+  ROSTER_FILE,
+  rosterCsv,
+  type RosterRow,
+} from "../classroom/rules/roster/index.ts";
 import { writeAtomic } from "../../system/files/index.ts";
 import type { ContestSetup } from "./contest-setup.ts";
 import { SetupError } from "./errors.ts";
@@ -16,9 +23,11 @@ export async function folderOf(setup: ContestSetup): Promise<string> {
 }
 
 /** @throws RosterError */
-export async function draftRosterOf(folder: string): Promise<{ count: number; notes: readonly string[] }> {
+export async function draftRosterOf(
+  folder: string,
+): Promise<{ count: number; notes: readonly string[]; disclosure: readonly string[] }> {
   const read = await readFolderRoster(folder);
-  return { count: read?.rows.length ?? 0, notes: read?.notes ?? [] };
+  return { count: read?.rows.length ?? 0, notes: read?.notes ?? [], disclosure: disclosureOf(read?.rows ?? []) };
 }
 
 /** @throws RosterError */

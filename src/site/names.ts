@@ -1,6 +1,7 @@
 /** Replaces the contestants' names and keys, and finds their names in sources and announcements. */
 import { createHash } from "node:crypto";
 import type { ArchivedContest, ContestRecord } from "../api/archive/index.ts";
+import { visibleTo } from "../../protocol/contest/index.ts";
 import type { NodeId } from "../../protocol/model/index.ts";
 import { isPseudonym } from "../classroom/store/index.ts";
 import { fastSigner } from "../node/identity/index.ts";
@@ -106,14 +107,14 @@ export class Pseudonyms {
   /** A key identifies a person in every contest, so keys are replaced too. */
   apply(record: ContestRecord): ContestRecord {
     const without = (text: string): string => this.finder.without(text);
-    const teams = record.teams.map(({ id, unofficial, division }) => ({
-      id,
-      displayName: this.#others.get(id)?.name ?? "",
-      ...(unofficial && { unofficial }),
-      ...(division && { division }),
+    const teams = record.teams.map((team) => ({
+      ...visibleTo("anonymized", "team", team),
+      id: team.id,
+      displayName: this.#others.get(team.id)?.name ?? "",
     }));
     const adjustments = Object.entries(record.rules.adjustments ?? {}).map(
-      ([team, adjustment]) => [team, { ...adjustment, reason: without(adjustment.reason) }] as const,
+      ([team, adjustment]) =>
+        [team, { ...adjustment, reason: visibleTo("anonymized", "adjustment", adjustment).reason ?? "" }] as const,
     );
     const { check } = record;
     const differences = (check?.differences ?? []).map(({ team, displayName: _name, reason, ...rest }) => {

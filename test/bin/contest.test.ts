@@ -19,12 +19,16 @@ test("contest: new, check, pack: packed twice with the same keys gives the same 
   const created = await dikast(["contest", "new", "spring", "--json"], at);
   assert.deepEqual([created.exitCode, created.json[0]?.["type"]], [0, "contest-created"], created.stderr);
   const checked = await dikast(["contest", "check", "spring", "--json"], at);
-  const secrecy = checked.json[0]?.["secrecy"];
+  const [{ secrecy, distribution }] = checked.json;
   assert.deepEqual(
     [checked.exitCode, checked.json],
-    [0, [{ type: "summary", contest: "spring", problems: 1, errors: 0, warnings: 0, secrecy }]],
+    [
+      0,
+      [{ type: "summary", contest: "spring", problems: 1, errors: 0, warnings: 0, secrecy, distribution, roster: [] }],
+    ],
   );
   assert.match(JSON.stringify(secrecy), /"level":"all".*keeps nothing secret/);
+  assert.partialDeepStrictEqual(distribution, [{ groups: [{ to: "machines", paths: ["data/secret/"] }] }]);
 
   const first = await dikast(["contest", "pack", "spring", "--out", "a", "--json"], at);
   assert.equal(first.exitCode, 0, first.stderr);

@@ -23,6 +23,8 @@ import { eventually, within } from "./eventually.ts";
 import { secretKeyFor } from "./keys.ts";
 
 export interface LiveNetworkOptions {
+  /** This node starts without `--name`. */
+  readonly unnamed?: string;
   readonly directory: string;
   readonly contest: string;
   readonly participants: number;
@@ -240,7 +242,12 @@ export class LiveNetwork {
     const dataDirectory = path.join(this.#options.directory, name);
     await mkdir(dataDirectory, { recursive: true });
     const guestsRun = process.env["DIKAST_GUESTS_RUN"] ?? "host";
-    const flags = { dataDirectory, name, listen: "/ip4/127.0.0.1/tcp/0", guestsRun };
+    const flags = {
+      dataDirectory,
+      ...(name !== this.#options.unnamed && { name }),
+      listen: "/ip4/127.0.0.1/tcp/0",
+      guestsRun,
+    };
     const settings = await loadSettings({
       flags,
       environment: { DIKAST_WARM_UP: "off", DIKAST_LOW_BATTERY: "0" },

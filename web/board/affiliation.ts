@@ -5,7 +5,7 @@ import { boardTexts } from "../texts/en/board.ts";
 /** For example `Unofficial · Northfield University · Year 9`. Empty if the team has no details. */
 export function affiliationOf(team: TeamDetails & Pick<BoardRow, "adjustment">): string {
   const { unofficial, division, organization, category, adjustment } = team;
-  const adjusted = adjustment && `${formatAdjustment(adjustment)} (${adjustment.reason})`;
+  const adjusted = adjustment && formatAdjustment(adjustment) + (adjustment.reason && ` (${adjustment.reason})`);
   return [
     unofficial && boardTexts().teams.unofficial,
     division,
@@ -15,4 +15,12 @@ export function affiliationOf(team: TeamDetails & Pick<BoardRow, "adjustment">):
   ]
     .filter(Boolean)
     .join(" · ");
+}
+
+/** The ceremony honours a team, so it does not say what the team was penalized for. */
+export function ceremonyAffiliationOf({
+  adjustment: _adjustment,
+  ...team
+}: TeamDetails & Pick<BoardRow, "adjustment">): string {
+  return affiliationOf(team);
 }

@@ -4,12 +4,14 @@ import { type Command, InvalidArgumentError } from "commander";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import { checkContest, type Finding, formatFinding } from "../../../problems/packages/check/index.ts";
 import type { ProblemPackage } from "../../../problems/packages/index.ts";
+import { distributionOf } from "../../../src/node/packing/index.ts";
 import { counted, EXIT_FAILURE, print, printJson, printable, styled } from "../../support/output.ts";
 import { withPackageFolder } from "../../support/package-source.ts";
 import { withGeneration } from "../judging/generation.ts";
 import { type SandboxKind, sandboxOption, withSandbox } from "../judging/sandbox-choice.ts";
-import { rosterFindings } from "./roster-findings.ts";
+import { rosterDisclosure, rosterFindings } from "./roster-findings.ts";
 import { jobsFor, jobsOption, Workers } from "../judging/workers.ts";
+import { printDistribution } from "./distribution.ts";
 import { checkRules } from "./rules.ts";
 import { verifyPackage } from "./verification.ts";
 import { secrecyReport } from "./secrecy.ts";
@@ -60,6 +62,10 @@ async function check(directory: string, options: Options): Promise<void> {
     async (generation) => await checkContest(directory, { ...checkRules(), sandbox: options.sandbox, generation }),
   );
   const findings = [...ofContest, ...(await rosterFindings(directory))];
+  const distribution = contest === undefined ? [] : await distributionOf(contest);
+  // A class's contest does not use the folder's list.
+  const roster = contest?.settings.class === undefined ? await rosterDisclosure(directory) : [];
+  if (options.json !== true) for (const problem of distribution) printDistribution(problem);
   for (const finding of findings) show(finding, options);
   const verified =
     options.verify === true && packages.length > 0
@@ -72,8 +78,18 @@ async function check(directory: string, options: Options): Promise<void> {
   const isContest = contest !== undefined && contest.problems[0]?.package.directory !== contest.directory;
   const secrecy = isContest ? secrecyReport(contest, options.teams, verified?.measured ?? new Map()) : undefined;
   if (options.json === true)
-    printJson({ type: "summary", contest: contest?.id ?? null, problems: packages.length, errors, warnings, secrecy });
+    printJson({
+      type: "summary",
+      contest: contest?.id ?? null,
+      problems: packages.length,
+      errors,
+      warnings,
+      secrecy,
+      distribution,
+      roster,
+    });
   else {
+    if (roster.length > 0) print(printable(`note: roster.csv: ${roster.join(" ")}`));
     for (const note of secrecy?.notes ?? []) print(`note: ${note}`);
     const name = contest === undefined ? "the contest cannot be read" : counted(packages.length, "problem");
     const text = `${name}: ${counted(errors, "error")}, ${counted(warnings, "warning")}`;

@@ -1,5 +1,5 @@
 /** What `dikast contest check` says about a folder's roster.csv, which is imported without a preview. */
-import { ROSTER_FILE } from "../../../src/classroom/rules/roster/index.ts";
+import { disclosureOf, ROSTER_FILE } from "../../../src/classroom/rules/roster/index.ts";
 import { readFolderRoster } from "../../../src/node/roster/index.ts";
 import type { Finding, Severity } from "../../../problems/packages/check/index.ts";
 import { RosterError } from "../../../src/classroom/lists/index.ts";
@@ -12,6 +12,11 @@ export async function rosterFindings(directory: string): Promise<readonly Findin
     if (!(error instanceof RosterError)) throw error;
     return [findingOf("error", "roster-unreadable", error.message)];
   }
+}
+
+/** Empty if there is no readable list. */
+export async function rosterDisclosure(directory: string): Promise<readonly string[]> {
+  return disclosureOf((await readFolderRoster(directory).catch(() => undefined))?.rows ?? []);
 }
 
 function findingOf(severity: Severity, rule: string, text: string): Finding {

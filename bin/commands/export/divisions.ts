@@ -33,7 +33,7 @@ function checkForIcpc({ rules, rows }: Board): void {
   const names = rows.filter((row) => !row.unofficial && row.externalId === undefined).map((row) => row.displayName);
   if (names.length === 0) return;
   const some = names.slice(0, TEAMS_NAMED_MAX).join(", ") + (names.length > TEAMS_NAMED_MAX ? ", …" : "");
-  warn(`${counted(names.length, "team has", "teams have")} no ICPC id (${some}); see dikast team edit --external-id`);
+  warn(`${counted(names.length, "team has", "teams have")} no ICPC id (${some}); see dikast team edit --icpc-id`);
 }
 
 function warn(text: string): void {

@@ -28,6 +28,7 @@ export async function enroll(options: JoinOptions, given: Settings): Promise<Con
     throw new CommandError("DIKAST_USAGE", `--from needs addresses such as sage:9000, not "${from}"`, EXIT_USAGE);
   // In a container, the host name is the one that the engine lists.
   const settings = { ...given, name: given.name || hostname().slice(-NAME_LENGTH_MAX) };
+  if (!given.name) printNote(`contestants will see this machine as "${settings.name}"; --name chooses another name\n`);
   const reasons = {
     unreachable: `no sage answers at ${from}`,
     "no-invite": `the node at ${from} gives no invite (it needs --judge-secret-file or --standby-secret-file)`,

@@ -35,6 +35,7 @@ import { printGuests } from "../../support/guests-address.ts";
 import { forumText } from "../../support/forum-text.ts";
 import { openInvite } from "../../support/invites.ts";
 import { settleContest } from "../judging/verification.ts";
+import { reportExposures } from "./exposures.ts";
 import { sageFolder } from "./place.ts";
 import { withRequestedAddresses, reportChanges } from "./restart.ts";
 import { describeLevel } from "../../../protocol/contest/index.ts";
@@ -86,6 +87,7 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
     },
     onReady: (node, _end, places, follow) => {
       onReady(node, json, options.verbose === true, places, follow);
+      void reportExposures(places.service, json);
       if (options.forum !== undefined) void postToForum(places, options.forum, json);
       if (served === undefined || source === null) return;
       const compared = { source, keys: options.keys, organized: served, overrides: overridesOf(options) };

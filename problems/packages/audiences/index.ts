@@ -41,7 +41,7 @@ const SAMPLE_FILE = /^(.+?)\.(?:(?:in|ans|out|interaction)(?:\.statement|\.downl
 const INTERACTOR_INPUT = /^data\/sample\/.*\.(?:in|ans|args|files\/.*)$/;
 /** This only finds editorials to publish. One with another name stays with the organizer like any unused file. */
 const EDITORIAL =
-  /^((?:solution|(?:problem_)?statement)\/)(?:solution|editorial|analysis|tutorial)(\.[\w-]+)?\.(tex|md|html|pdf)$/;
+  /^((?:solution|(?:problem_)?statement)\/)(?:solution|editorial|analysis|tutorial)(\.[\w-]+)?\.(tex|md|html|txt|pdf)$/;
 
 /** @throws PackageError, or errors of the disk. */
 export async function filesFor(tree: PackageTree, recipient: Recipient): Promise<HandedFile[]> {

@@ -52,6 +52,16 @@ export async function unpackBundle(
   }
 }
 
+/** Reads only the list of files. @throws BundleError as `unpackBundle`. */
+export async function readBundleIndex(source: AsyncIterable<Uint8Array>): Promise<BundleIndex> {
+  const bytes = new ByteSource(source);
+  try {
+    return await readIndex(bytes);
+  } finally {
+    await bytes.stop();
+  }
+}
+
 /** Unpacks a small bundle into memory: at most `bytesMax` bytes of files. @throws BundleError as `unpackBundle`. */
 export async function readBundle(
   source: AsyncIterable<Uint8Array>,

@@ -45,17 +45,26 @@ export function emptyMacros(sources: readonly string[]): ReadonlySet<string> {
 
 function withoutSkippedText(text: string, macros: ReadonlySet<string>): string {
   const tokens = new RegExp(TOKEN);
+  const definitions = new Map(Array.from(text.matchAll(DEFINITION), ({ index, groups = {} }) => [index, groups]));
+  // A definition in this source counts only from its own place onward.
+  const empty = new Set(macros);
+  for (const { name = "" } of definitions.values()) empty.delete(name);
   let kept = "";
   let from = 0;
   for (let token = tokens.exec(text); token !== null; token = tokens.exec(text)) {
     const command = token.groups?.["command"] ?? "";
     const start = tokens.lastIndex;
+    const { name, empty: body } = definitions.get(token.index) ?? {};
+    if (name !== undefined) {
+      if (body !== undefined && (command === "renewcommand" || macros.has(name))) empty.add(name);
+      else empty.delete(name);
+    }
     // `\newcommand{\hide}{\iffalse}` hides nothing where it stands.
     if (command === "iffalse" && text[start] !== "}") {
       kept += text.slice(from, start);
       from = endOfBranch(text, tokens);
-    } else if (macros.has(command) && text[start] === "{") {
-      kept += text.slice(from, start + 1);
+    } else if (empty.has(command) && /^ ?\{/.test(text.slice(start, start + 2))) {
+      kept += `${text.slice(from, start)}{`;
       from = endOfGroup(text, tokens);
     }
   }

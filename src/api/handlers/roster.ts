@@ -1,5 +1,5 @@
 /** Reads uploaded rosters, and describes teams. */
-import { officialOf, type RosterRow } from "../../classroom/rules/roster/index.ts";
+import { disclosureOf, type OfficialDetails, officialOf, type RosterRow } from "../../classroom/rules/roster/index.ts";
 import type { ReadRoster, RosterFile, RosterOptions } from "../../classroom/lists/index.ts";
 import {
   type ImportPlan,
@@ -47,8 +47,9 @@ export function previewOf(read: ReadRoster, plan: ImportPlan = planImport([], re
   return {
     added: plan.rows.length - updated,
     updated,
-    rows: plan.rows.slice(0, PREVIEW_ROWS).map(({ row }) => ({ ...row, listed: undefined })),
+    rows: plan.rows.slice(0, PREVIEW_ROWS).map(({ row }) => ({ ...row, ...officialView(row), listed: undefined })),
     notes: [...read.notes, ...plan.notes],
+    disclosure: disclosureOf(plan.rows.map(({ row }) => row)),
     questions: plan.questions ?? [],
     table: read.table,
     encoding: read.encoding,
@@ -68,10 +69,15 @@ export function teamViews(teams: readonly TeamRecord[]): readonly RosterTeam[] {
     organization,
     country,
     unofficial,
-    ...officialOf(rest),
+    ...officialView(rest),
     lookAlike: alike.get(name) ?? null,
     listed: listed ?? null,
   }));
+}
+
+/** Scripts that were written for 0.7.0 read the ICPC id from `externalId`. */
+function officialView(team: OfficialDetails): ReturnType<typeof officialOf> {
+  return officialOf({ ...team, externalId: team.externalId || team.icpcId });
 }
 
 export async function teamView(node: ServiceNode, id: string): Promise<RosterTeam> {

@@ -1,8 +1,9 @@
 /** Handlers for a public round. */
 import { isSecretLevel } from "../../../protocol/model/secrecy.ts";
 import { malformed } from "../client/errors.ts";
+import { exposuresOf } from "../handlers/exposures.ts";
 import { askMachine } from "../handlers/machine.ts";
-import { nameOf, organizersOf } from "../handlers/machines.ts";
+import { organizersOf } from "../handlers/machines.ts";
 import type { ServiceNode } from "../handlers/node-info.ts";
 import type { ROUND_OPERATIONS } from "../operations/rounds.ts";
 import type { Handlers } from "../operations/router.ts";
@@ -15,14 +16,14 @@ export const ROUND_HANDLERS: Handlers<typeof ROUND_OPERATIONS, Context> = {
     const before = posterOf(node).status();
     const url = (request.url ?? before.url).trim();
     if (request.url === undefined && url === "") throw malformed("this contest has no forum yet; give its address");
-    await node.organizing.introduce();
     const { checkedPosting } = await import("../../node/directory/index.ts");
     const description = request.description ?? before.description;
-    const name = request.organizer ?? (before.organizer || nameOf(node, node.id));
+    const name = request.organizer ?? (before.organizer || node.organizing.publicName());
     const posting = checkedPosting({ url, description, organizer: name }, malformed);
     return { type: "forum", ...(await posterOf(node).change(posting)) };
   },
   "directory-entry": ({ node }) => ({ type: "directory-entry", entry: posterOf(node).entry() }),
+  exposures: async ({ node }) => ({ type: "exposures", problems: await exposuresOf(node) }),
   successors: async (context) => {
     const { node, state } = context;
     const manifest = node.manifest();

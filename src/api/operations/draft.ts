@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { LANGUAGES } from "../../../protocol/model/language-table.ts";
 import { TIME_LIMIT_MS_MAX } from "../../../protocol/model/problem.ts";
-import type { ProblemPage, RosterPreview } from "../views/index.ts";
+import type { Distribution, ProblemPage, RosterPreview } from "../views/index.ts";
 import { EDITOR_OPERATIONS, line, UPLOAD_OPERATIONS, whole } from "./editor.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { rosterUpload } from "./roster.ts";
@@ -83,7 +83,7 @@ export const DRAFT_OPERATIONS = {
   },
   /** Counts the teams in the folder's roster.csv, and says what was guessed or skipped in it. */
   "draft-roster": {
-    reply: typed<{ type: "draft-roster"; count: number; notes: readonly string[] }>(),
+    reply: typed<{ type: "draft-roster"; count: number; notes: readonly string[]; disclosure: readonly string[] }>(),
     allow: ["owner"],
   },
   "draft-roster-preview": {
@@ -123,6 +123,11 @@ export const DRAFT_OPERATIONS = {
   preview: {
     request: v.object({ problem: line }),
     reply: typed<{ type: "preview"; page: ProblemPage }>(),
+    allow: ["owner"],
+  },
+  /** Who will get each file of the problems. */
+  "draft-distribution": {
+    reply: typed<{ type: "distribution"; problems: readonly Distribution[] }>(),
     allow: ["owner"],
   },
   /** Starts building a language's pack. The contest's view shows the progress. */

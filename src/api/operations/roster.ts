@@ -44,6 +44,7 @@ const details = {
   unofficial: v.optional(v.boolean()),
   hidden: v.optional(v.boolean()),
   division: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
+  icpcId: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
   externalId: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
   label: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
   room: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),

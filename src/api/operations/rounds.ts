@@ -1,8 +1,9 @@
-/** Operations for a public round: its entry in a forum, and who can take it over during registration. */
+/** Operations for a public round: its entry in a forum, what its bundles give away, and who can take it over. */
 import * as v from "valibot";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { DirectoryEntry } from "../../node/directory/index.ts";
 import type { ForumStatus } from "../../node/runtime/index.ts";
+import type { Exposure } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { text } from "./schemas.ts";
 
@@ -32,6 +33,8 @@ export const ROUND_OPERATIONS = {
   },
   /** The signed entry for a directory file, or the reason why this machine cannot sign it. */
   "directory-entry": { reply: typed<{ type: "directory-entry"; entry: DirectoryEntry | string }>(), allow: ["owner"] },
+  /** What the bundles give away, if an earlier release packed them. */
+  exposures: { reply: typed<{ type: "exposures"; problems: readonly Exposure[] }>(), allow: ["organizer"] },
   successors: {
     reply: typed<SuccessorsReply>(),
     allow: ["organizer"],

@@ -8,6 +8,7 @@ export {
 } from "../handlers/node-info.ts";
 export { type GuestCall, GuestService, isLargeOperation } from "./guest-service.ts";
 export { NodeService, type ProblemFile } from "./service.ts";
+export { distributionOf } from "../../node/packing/index.ts";
 export { readFolderRoster } from "../../node/roster/index.ts";
 export { previewOf, readUpload, type RosterUpload, rowsToImport } from "../handlers/roster.ts";
 export { askMachine } from "../handlers/machine.ts";

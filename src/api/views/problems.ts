@@ -98,3 +98,34 @@ export interface FunctionView {
   /** How the first sample's result is compared, such as `any_order`. Empty if a checker decides. */
   readonly comparison: readonly string[];
 }
+
+/** Who gets a file of a package. */
+export type Destination =
+  /** Contestants read or download it from the start. */
+  | "contestants"
+  /** It is not shown, but every contestant's machine can open it from the start. */
+  | "machines"
+  | "judges"
+  /** It is encrypted until the end. */
+  | "final"
+  /** It stays with the organizer, who can publish it after the contest. */
+  | "solutions"
+  | "organizer";
+
+export interface Distribution {
+  readonly problem: string;
+  readonly label: string;
+  /** Each file is in the group that gets it first. `data/secret/` and `data/secret/*.in` stand for several files. */
+  readonly groups: readonly { readonly to: Destination; readonly paths: readonly string[] }[];
+  /** The files that contestants get without their comments or metadata. */
+  readonly redacted: readonly string[];
+}
+
+/** What an earlier release packed into the bundle that every member opens, although no one needs it. */
+export interface Exposure {
+  readonly problem: string;
+  readonly label: string;
+  readonly unused: readonly string[];
+  /** These still have their comments or metadata. */
+  readonly unredacted: readonly string[];
+}

@@ -34,6 +34,8 @@ export interface RosterPreview {
   readonly rows: readonly RosterRow[];
   /** What was guessed, skipped or changed, in full sentences. */
   readonly notes: readonly string[];
+  /** What the import makes public and what it ranks separately, in full sentences. Absent before 0.8.0. */
+  readonly disclosure?: readonly string[];
   /** The rows that need an answer before anything is saved. */
   readonly questions: readonly ImportQuestion[];
   /** How a class list was read. Null for DOMjudge's files. */

@@ -221,7 +221,7 @@ export function domjudgeRows(files: readonly DomjudgeFile[], notes: string[]): r
       ...officialOf({
         hidden,
         division: groupIds.map((each) => divisions.get(each)).find(Boolean),
-        externalId: textIn(team, "icpc_id"),
+        icpcId: textIn(team, "icpc_id"),
         label: textIn(team, "label") || (/^\d{1,9}$/.test(textIn(team, "id")) ? id : ""),
         room: textIn(team, "room"),
         seat: textIn(locationOf(team), "description") || textIn(team, "location"),

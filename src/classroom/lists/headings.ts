@@ -7,6 +7,7 @@ const HEADING_CHARACTERS_MAX = 100;
 const BY_PRIORITY: readonly Heading[] = [
   "other",
   "external-id",
+  "icpc-id",
   "label",
   "seat",
   "room",

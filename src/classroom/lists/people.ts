@@ -63,6 +63,7 @@ export function rowReaderOf(
       ...(columns.includes("hidden") && { hidden: flag("hidden") }),
       ...officialOf({
         division: given(raw("division")),
+        icpcId: given(raw("icpc-id")),
         externalId: given(raw("external-id")),
         label: given(raw("label")),
         room: given(raw("room")),

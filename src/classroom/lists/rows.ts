@@ -1,12 +1,17 @@
 /** Turns what a file says into rows that the log accepts. Every change that matters gets a note. */
-import { officialOf, PASSWORD_CHARACTERS_MAX, type RosterRow, USERNAME_CHARACTERS_MAX } from "../rules/roster/index.ts";
+import {
+  OFFICIAL_TEXTS,
+  officialOf,
+  PASSWORD_CHARACTERS_MAX,
+  type RosterRow,
+  USERNAME_CHARACTERS_MAX,
+} from "../rules/roster/index.ts";
 import {
   DISPLAY_NAME_CHARACTERS_MAX,
   TEAM_LABEL_CHARACTERS_MAX,
   TEAM_MEMBERS_MAX,
   withoutJoiners,
 } from "../../../protocol/model/index.ts";
-import { OFFICIAL_TEXTS } from "../../../protocol/model/messages/teams.ts";
 import { RosterError } from "./errors.ts";
 
 export const EMPTY_ROW: RosterRow = {

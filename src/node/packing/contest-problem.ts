@@ -22,6 +22,8 @@ import { neutralTitle, sealTitle } from "../../../protocol/model/hidden-titles.t
  * `Problem`.
  */
 export const PROBLEM_FILE = ".dikast/problem.json";
+/** Names the audience for which a bundle's files were chosen. Bundles of 0.7.0 and earlier lack it. */
+export const AUDIENCE_FILE = ".dikast/audience";
 /** A pass-fail problem is worth 100 points; its verdict's score for that is 1,000,000. */
 const PASS_POINTS_MICROS = 100_000_000;
 const PASS_SCORE_MICROS = 1_000_000;
@@ -140,6 +142,7 @@ async function contentsOf(
   const files = (await filesFor(tree, part)).filter(({ isTooLarge }) => !isTooLarge);
   const problem = await withoutUnused(tree, part.problem);
   const extra: Record<string, Uint8Array> = {
+    [AUDIENCE_FILE]: new TextEncoder().encode(part.audience),
     [PROBLEM_FILE]: new TextEncoder().encode(describe(problem, new Set(judgingFiles(problem)))),
   };
   for (const { path, bytes } of files) if (bytes !== undefined) extra[path.normalize("NFC")] = bytes;

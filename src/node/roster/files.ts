@@ -2,7 +2,7 @@
 import { readdir, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
-import { ROSTER_FILE, rosterCsv, type RosterRow } from "../../classroom/rules/roster/index.ts";
+import { disclosureOf, ROSTER_FILE, rosterCsv, type RosterRow } from "../../classroom/rules/roster/index.ts";
 import { ifMissing, ifUnreadable, stateFile, writeAtomic } from "../../../system/files/index.ts";
 import { keepCopy } from "../../../system/files/replaced/index.ts";
 import { rootOf } from "../config/index.ts";
@@ -24,7 +24,7 @@ export async function keepInitialRoster(
   const read = contestFolder === null ? undefined : await readFolderRoster(contestFolder);
   if (read === undefined) await dropInitialRoster(dataDirectory);
   else await INITIAL_FILE.write(dataDirectory, read.rows);
-  return read?.notes ?? [];
+  return read === undefined ? [] : [...read.notes, `${ROSTER_FILE}: ${disclosureOf(read.rows).join(" ")}`];
 }
 
 /** Undefined if the folder has no roster.csv. `notes` says what was guessed or skipped. @throws RosterError */

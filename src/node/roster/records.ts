@@ -1,6 +1,6 @@
 /** What organizers' machines store about a team, and what of it goes into the log. */
 import { pbkdf2Sync, randomBytes } from "node:crypto";
-import { type Appearance, isAmongTeams } from "../../../protocol/contest/index.ts";
+import { type Appearance, isAmongTeams, visibleTo } from "../../../protocol/contest/index.ts";
 import { type ListedRows, type OfficialDetails, officialOf } from "../../classroom/rules/roster/index.ts";
 import {
   type ContestId,
@@ -105,6 +105,7 @@ function labelOf(text = ""): string {
 /** The public part of a record, without its vault. */
 export function entryOf(record: TeamRecord, revision: number): TeamEntry {
   const { id, name, members, category, organization, country, unofficial, login, pseudonym } = record;
+  const { icpcId, ...official } = visibleTo("public", "roster", officialOf(record));
   return {
     id,
     revision,
@@ -114,8 +115,9 @@ export function entryOf(record: TeamRecord, revision: number): TeamEntry {
     ...(organization === "" ? {} : { organization }),
     ...(country === "" ? {} : { country }),
     ...(unofficial ? { unofficial } : {}),
+    ...official,
     // An id from another system would give away who is behind a pseudonym.
-    ...officialOf(pseudonym === undefined ? record : { ...record, externalId: "" }),
+    ...(icpcId !== undefined && pseudonym === undefined && { externalId: icpcId }),
     ...(login === null ? {} : { enrolled: true }),
     ...(login?.loginKey == null ? {} : { login: idOfKey(login.loginKey) }),
   };

@@ -191,12 +191,20 @@ export class Organizing {
     return this.#machines.look();
   }
 
-  /** An organizer's name defaults to the machine's name. */
+  /** The name that the organizer has chosen, or an empty string. It is never the host name, unless that was given. */
+  publicName(): string {
+    const { name, network } = this.#options;
+    const { value = "", by = "" } = this.desk.get(nameKeyOf(network.id)) ?? {};
+    // Earlier releases stored the host name as if the organizer had typed it.
+    return by === "" || by === hostname() ? name : value;
+  }
+
+  /** Among the organizers, a machine without a name goes by its host name. Such an entry has no author. */
   async introduce(): Promise<void> {
     const { name, network } = this.#options;
     const key = nameKeyOf(network.id);
     if (!this.isOrganizer || this.desk.get(key) !== undefined) return;
     const called = name === "" ? hostname() : name;
-    await this.desk.write(key, called.slice(0, 60).toWellFormed(), called).catch(() => undefined);
+    await this.desk.write(key, called.slice(0, 60).toWellFormed(), name).catch(() => undefined);
   }
 }

@@ -33,7 +33,7 @@ export type ToolsNode = Pick<
   | "settings"
 > &
   ProbedNode &
-  Partial<Pick<RunningNode, "damage">>;
+  Partial<Pick<RunningNode, "damage" | "organizing">>;
 
 export interface NodeBackendOptions {
   readonly node: ToolsNode;
@@ -104,6 +104,7 @@ export class NodeBackend implements ToolsBackend {
       costPerVirtualMs: this.#node.profile.costPerVirtualMs,
       testsOf: (submission) => testsOf(this.#node.state, submission),
       appearance: this.#appearance,
+      externalIdOf: (team) => this.#node.organizing?.roster.recordOf(team)?.externalId || undefined,
       hasSource: (submission) => isOrganizers && isCollected(this.#node.state, submission),
       isComing: (submission) => isOrganizers && !isCollected(this.#node.state, submission),
     };

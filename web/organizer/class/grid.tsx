@@ -17,6 +17,7 @@ import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { t } from "../../texts/index.ts";
 import { Warnings } from "../dashboard/overview.tsx";
+import { Exposures } from "../dashboard/exposures.tsx";
 import { OpenQuestions } from "../dashboard/question-card.tsx";
 import { machines, openQuestions, submissions } from "../dashboard/state.ts";
 import { OpenItems, openItems } from "../end/open-items.tsx";
@@ -116,6 +117,7 @@ export function ClassGrid() {
     <div class="class-view">
       <AddressWarning />
       <OpenItems onDashboard />
+      <Exposures />
       <Warnings />
       {openQuestions.value.length > 0 && (
         <section>

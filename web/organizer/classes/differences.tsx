@@ -5,7 +5,7 @@ import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { Notes } from "./parts.tsx";
 
 export function Differences({
-  preview: { class: target, changes, notes, updated },
+  preview: { class: target, changes, notes, disclosure, updated },
 }: {
   readonly preview: ClassImport;
 }) {
@@ -14,6 +14,7 @@ export function Differences({
   return (
     <section class="roster-result">
       <Notes notes={notes} />
+      <p>{disclosure?.join(" ")}</p>
       <h3>{title}</h3>
       {updated > 0 && <p>{changes.length === 0 ? words.noChanges : words.keepsPasswords}</p>}
       {changes.length > 0 && (

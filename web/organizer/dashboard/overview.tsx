@@ -15,6 +15,7 @@ import type { Warning } from "./warnings.ts";
 import { LatestSubmissions, Progress } from "./activity.tsx";
 import { OpenQuestions } from "./question-card.tsx";
 import { machines, nodes, warnings, openQuestions, waitingBalloons, waitingPrints } from "./state.ts";
+import { Exposures, hasExposures } from "./exposures.tsx";
 import { LastSage } from "./last-sage.tsx";
 import { Standbys } from "./standbys.tsx";
 import { attendance } from "./start.tsx";
@@ -55,9 +56,11 @@ export function OverviewTab() {
         <h2>{words.warnings}</h2>
         <AddressWarning />
         <FailedCommands />
+        <Exposures />
         <Warnings />
         {warnings.value.length + notableItems.value.length === 0 &&
           life.value?.failedCommands === undefined &&
+          !hasExposures() &&
           backupReply.value?.kept?.fault == null && (
             <p class="message tone-good">
               <Icon name="check" />

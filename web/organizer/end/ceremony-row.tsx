@@ -3,7 +3,7 @@ import { type Board, type BoardCell, type BoardRow, rankText, formatPenalty } fr
 import { clockOf } from "../../board/row.tsx";
 import { memo } from "../../parts/memo.ts";
 import { points, totalPoints } from "../../parts/quantity.ts";
-import { affiliationOf } from "../../board/affiliation.ts";
+import { ceremonyAffiliationOf } from "../../board/affiliation.ts";
 
 interface RowProps {
   readonly row: BoardRow;
@@ -21,7 +21,7 @@ export const CeremonyRow = memo(({ row, type, problems, precision, rank, next, r
   <>
     <span class="rank">{row.solved > 0 || row.pointsMicros > 0 ? rankText({ rank }) : ""}</span>
     <span class="team">
-      {row.displayName} <small>{affiliationOf(row)}</small>
+      {row.displayName} <small>{ceremonyAffiliationOf(row)}</small>
     </span>
     <Cells cells={row.cells} type={type} problems={problems} next={next} revealed={revealed} />
     <strong class="score">{type === "icpc" ? row.solved : totalPoints(row.pointsMicros, precision)}</strong>

@@ -4,7 +4,7 @@ import type { Award, Stage } from "../../../protocol/contest/index.ts";
 import { endTexts } from "../../texts/en/organizer/end.ts";
 import type { Stages } from "./ceremony-state.ts";
 import { photoOf } from "./photos.ts";
-import { affiliationOf } from "../../board/affiliation.ts";
+import { ceremonyAffiliationOf } from "../../board/affiliation.ts";
 
 export function Honours({
   stage: { happened, rows },
@@ -27,7 +27,7 @@ export function Honours({
       <Photo key={row.team} team={row.displayName} />
       <p class="honours-rank">{words.rank(ceremony.ranks.get(row.team) ?? row.rank)}</p>
       <h1>{row.displayName}</h1>
-      {[affiliationOf(row), row.members?.join(", ")].map(
+      {[ceremonyAffiliationOf(row), row.members?.join(", ")].map(
         (line) =>
           line && (
             <p key={line} class="honours-team">

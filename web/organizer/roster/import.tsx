@@ -250,6 +250,7 @@ const OPTIONAL_FIELDS = [
   "unofficial",
   "hidden",
   "division",
+  "icpcId",
   "externalId",
   "label",
   "room",
@@ -263,6 +264,7 @@ function Result({ preview }: { readonly preview: RosterPreview }) {
   if (isOfClass(preview)) return <Differences preview={preview} />;
   const cellsOf = (row: (typeof rows)[number]) => ({
     ...row,
+    externalId: row.externalId === row.icpcId ? "" : row.externalId,
     members: row.members.join(", "),
     unofficial: row.unofficial === true ? "✓" : "",
     hidden: row.hidden === true ? "✓" : "",
@@ -277,6 +279,7 @@ function Result({ preview }: { readonly preview: RosterPreview }) {
           ))}
         </ul>
       )}
+      <p>{preview.disclosure?.join(" ")}</p>
       <h3>
         {text.result}: {text.teams(added + updated)}
       </h3>

@@ -130,11 +130,12 @@ export function RosterCard({ making, isShort = false }: { readonly making: Setup
 
 function OwnList() {
   const text = rosterTexts();
-  const { count = 0, notes = [] } = saved.value ?? {};
+  const { count = 0, notes = [], disclosure = [] } = saved.value ?? {};
   if (saved.fault !== null) return <p class="message tone-bad">{saved.fault}</p>;
   return (
     <>
       <p class={count === 0 ? "muted" : ""}>{count === 0 ? text.setupLead : text.setupCount(count)}</p>
+      {disclosure.length > 0 && <p class="muted small">{disclosure.join(" ")}</p>}
       {notes.length > 0 && (
         <ul class="message tone-slow roster-notes">
           {notes.map((note) => (

@@ -20,6 +20,7 @@ const LENGTHS_MAX = {
   organization: 120,
   country: 3,
   division: 120,
+  icpcId: 120,
   externalId: 120,
   label: 120,
   room: 120,
@@ -74,7 +75,7 @@ function SharedFields({ of }: { readonly of: readonly RosterTeam[] }) {
       <Field name="division" value={official("division")} hint={text.divisionMore} />
       <Field name="room" value={official("room")} />
       {of.length <= 1 &&
-        (["seat", "label", "externalId"] as const).map((name) => (
+        (["seat", "label", "icpcId", "externalId"] as const).map((name) => (
           <Field key={name} name={name} value={of[0]?.[name] ?? ""} />
         ))}
       <label class="roster-check">

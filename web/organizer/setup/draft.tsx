@@ -1,6 +1,7 @@
 /** The draft contest: problems, settings, rehearsal and registration. */
 import { useEffect } from "preact/hooks";
 import type { Setup } from "../../../src/api/operations/index.ts";
+import { DistributionCard } from "./distribution.tsx";
 import { Findings } from "./findings.tsx";
 import { Registration } from "./registration.tsx";
 import { Problems } from "./problems.tsx";
@@ -63,6 +64,7 @@ export function Draft({ making }: { readonly making: Setup }) {
       )}
       <RosterCard making={making} />
       <SecrecyChoice making={making} />
+      <DistributionCard making={making} />
       <Settings making={making} />
       <Rehearsal making={making} />
       <Registration making={making} />

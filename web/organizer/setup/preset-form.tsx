@@ -9,6 +9,7 @@ import { libraryTexts } from "../../texts/en/organizer/library.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { RosterCard } from "../roster/setup-card.tsx";
+import { DistributionCard } from "./distribution.tsx";
 import { Drop } from "./drop.tsx";
 import { openSaved } from "./editor/form.ts";
 import { Findings } from "./findings.tsx";
@@ -68,6 +69,7 @@ export function PresetForm({ making, preset }: { readonly making: Setup; readonl
         </button>
         <InviteClass making={making} preset={preset} lacksTime={asksForDate && !hasDate} />
       </div>
+      <DistributionCard making={making} />
     </div>
   );
 }

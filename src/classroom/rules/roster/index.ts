@@ -32,11 +32,13 @@ export {
   namesakeLabeler,
   plainNameOf,
 } from "./identity.ts";
+export { disclosureOf } from "./disclosure.ts";
 export { boundedLists, type ListedRows, ownListOf } from "./listed.ts";
 
 export {
   droppedOfficialNotes,
   OFFICIAL_HEADINGS,
+  OFFICIAL_TEXTS,
   type OfficialDetails,
   officialFieldsIn,
   officialOf,
@@ -79,6 +81,7 @@ export const ROSTER_COLUMNS = [
   "label",
   "room",
   "seat",
+  "icpc-id",
 ] as const;
 export type RosterColumn = (typeof ROSTER_COLUMNS)[number];
 

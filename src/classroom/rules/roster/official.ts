@@ -1,5 +1,9 @@
 /** What an official contest knows about a team beyond its name. A field that is absent or empty means "none". */
-import { OFFICIAL_FIELDS, OFFICIAL_TEXTS, type OfficialText } from "../../../../protocol/model/messages/teams.ts";
+
+/** `icpcId` is public. `externalId` is any other id, such as a student number, and stays with the organizers. */
+export const OFFICIAL_TEXTS = ["division", "icpcId", "externalId", "label", "room", "seat"] as const;
+type OfficialText = (typeof OFFICIAL_TEXTS)[number];
+const OFFICIAL_FIELDS = [...OFFICIAL_TEXTS, "hidden"] as const;
 
 export type OfficialDetails = { readonly [Field in OfficialText]?: string | undefined } & {
   readonly hidden?: boolean | undefined;
@@ -10,6 +14,7 @@ type GivenDetails = { readonly [Field in OfficialText]?: string } & { readonly h
 /** As in roster.csv. */
 export const OFFICIAL_HEADINGS: Readonly<Record<keyof OfficialDetails, string>> = {
   division: "Division",
+  icpcId: "ICPC ID",
   externalId: "External ID",
   label: "Label",
   room: "Room",

@@ -27,7 +27,7 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
     const { people, notes, questions } = await run();
     return {
       rows: people.map(({ id, username }, index) => ({
-        row: { ...(rows[index] as RosterRow), username },
+        row: { ...withoutOfficial(rows[index] as RosterRow), username },
         known: teams.get(id),
       })),
       notes: [`This changes ${record.name} in all of its contests.`, ...notes],

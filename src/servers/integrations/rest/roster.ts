@@ -17,6 +17,7 @@ const Team = object({
   password: v.nullable(text),
   ...details,
   ...officialDetails,
+  icpcId: v.optional(text),
   hidden: v.optional(bool),
   looks_like: described(v.nullable(text), "Another team's name that looks the same."),
 });
@@ -25,6 +26,7 @@ const Imported = object({
   added: count,
   updated: count,
   notes: described(list(text), "What was guessed, skipped or changed."),
+  disclosure: described(list(text), "What the import makes public, and what it ranks separately."),
   questions: described(
     list(
       object({
@@ -59,6 +61,7 @@ function importedObject({
   added,
   updated,
   notes,
+  disclosure = [],
   table,
   rows,
   questions,
@@ -78,7 +81,15 @@ function importedObject({
     suggestion,
     candidates: [...candidates],
   }));
-  return { added, updated, notes: [...notes], questions: asked, columns: table && [...table.columns], teams };
+  return {
+    added,
+    updated,
+    notes: [...notes],
+    disclosure: [...disclosure],
+    questions: asked,
+    columns: table && [...table.columns],
+    teams,
+  };
 }
 
 function importRoute(name: "roster-preview" | "import-roster", path: string, id: string, summary: string): Route {

@@ -214,7 +214,7 @@ test("official fields: they survive DOMjudge's files and roster.csv, and dropped
     ]),
   });
   const official = [
-    { division: "Companies", externalId: "900042", label: "42", room: "Lab", seat: "17" },
+    { division: "Companies", icpcId: "900042", label: "42", room: "Lab", seat: "17" },
     { hidden: true },
   ];
   assert.deepEqual(rows.map(officialOf), official);

@@ -270,7 +270,11 @@ test("packing: at a secret level the statement, the pretests and the final tests
   );
   async function opened(bundle, key) {
     await openSealed([bundles.get(bundle)], key, path.join(out, bundle));
-    const { [PROBLEM_FILE]: described, ...files } = await readTree(path.join(out, bundle));
+    const {
+      [PROBLEM_FILE]: described,
+      ".dikast/audience": _audience,
+      ...files
+    } = await readTree(path.join(out, bundle));
     const problem = JSON.parse(described);
     return [
       idsOf(problem).length,

@@ -47,6 +47,7 @@ export async function startContest(
   participants: number,
   more = {},
   sandbox: Sandbox = new FakeSandbox(),
+  networkOptions = {},
 ) {
   const folder = await writeFolder({
     "contest/contest.yaml": `name: Secrets\nproblems: [a, b]\nchecks_percent: 0\n${yaml}`,
@@ -66,6 +67,7 @@ export async function startContest(
     sandbox,
     isOpenedByHand: true,
     onMessage: (name, message) => void (received.get(name)?.push(message) ?? received.set(name, [message])),
+    ...networkOptions,
   });
   const closers: (() => unknown)[] = [];
   t.after(async () => {
@@ -143,7 +145,7 @@ export async function startContest(
       };
       const guest = await openGuest({ address, storage, checks: false });
       await guest.register(`guest of ${host}`, null);
-      return guest;
+      return Object.assign(guest, { hostUrl: address });
     },
     /** Exports the archive at a sage, audits it, and judges every submission that can be decrypted again. */
     async audit(at = "sage", keys?: AuditOptions["keys"]) {

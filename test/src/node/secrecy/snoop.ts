@@ -43,7 +43,7 @@ function isKey(key: unknown): key is Uint8Array {
   return key instanceof Uint8Array && key.length === 32;
 }
 
-async function filesBelow(directory: string): Promise<Buffer[]> {
+export async function filesBelow(directory: string): Promise<Buffer[]> {
   const entries = await readdir(directory, { recursive: true, withFileTypes: true });
   const files = entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
   // The database replaces its files while the node runs.

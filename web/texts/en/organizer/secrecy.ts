@@ -19,6 +19,25 @@ export const secrecyTexts = translated("organizer/secrecy", {
   },
   recommended: (level: string) => `${level} (recommended)`,
   stayOnline: "Keep this machine, or another trusted judge, online during the contest.",
+  distribution: {
+    title: "What contestants will receive",
+    destinations: {
+      contestants: "Contestants receive",
+      machines: "Not shown, but on the machine of every contestant who runs dikast",
+      judges: "Only judges receive",
+      final: "Encrypted until the end",
+      solutions: "Stays behind until you publish the solutions",
+      organizer: "Stays behind",
+    },
+    redacted: "Comments and metadata are removed from",
+  },
+  exposures: {
+    title: "An earlier version packed this contest with more than contestants need.",
+    unused: (files: string) => `Unused files: ${files}.`,
+    unredacted: (files: string) => `Comments or metadata in: ${files}.`,
+    advice:
+      "This version does not show these parts, but from the start they are on the disk of everyone who runs dikast. If they give a solution away, create the contest again before it starts. If it has started, treat them as known. Replacing a problem does not take them back.",
+  },
   judges: {
     title: "Trusted judges",
     more: "They hold the hidden tests and read every solution. Submissions wait while none is online.",

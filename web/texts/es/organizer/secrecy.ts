@@ -19,6 +19,25 @@ export const secrecy: Translation<typeof secrecyTexts> = {
   },
   recommended: (level) => `${level} (recomendado)`,
   stayOnline: "Mantén conectada esta máquina, u otro juez de confianza, durante el concurso.",
+  distribution: {
+    title: "Qué recibirán los concursantes",
+    destinations: {
+      contestants: "Los concursantes reciben",
+      machines: "No se muestra, pero está en la máquina de cada concursante que ejecuta dikast",
+      judges: "Solo los jueces reciben",
+      final: "Cifrado hasta el final",
+      solutions: "No se distribuye hasta que publiques las soluciones",
+      organizer: "No se distribuye",
+    },
+    redacted: "Se quitan los comentarios y metadatos de",
+  },
+  exposures: {
+    title: "Una versión anterior empaquetó este concurso con más de lo que necesitan los concursantes.",
+    unused: (files: string) => `Archivos sin usar: ${files}.`,
+    unredacted: (files: string) => `Comentarios o metadatos en: ${files}.`,
+    advice:
+      "Esta versión no muestra estas partes, pero desde el inicio están en el disco de quien ejecute dikast. Si revelan una solución, crea el concurso de nuevo antes de que empiece. Si ya ha empezado, dalas por conocidas. Reemplazar un problema no las retira.",
+  },
   judges: {
     title: "Jueces de confianza",
     more: "Tienen las pruebas ocultas y leen todas las soluciones. Los envíos esperan si no hay ninguno conectado.",

@@ -1,0 +1,53 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { filesUsedBy, withoutComments } from "../../../problems/statements/index.ts";
+import { statementFiles } from "../../../protocol/model/statement-files.ts";
+
+/** The type, the source, and what is left of it if that differs. */
+for (const [type, text, expected = text] of [
+  ["tex", "a% note\n  b 5\\% c \\\\% note", "a%\n  b 5\\% c \\\\%"],
+  ["tex", "%% plainproblemname: Sum\n%% note", "%% plainproblemname: Sum\n%"],
+  ["tex", "\\verb|a%b| \\lstinline{a%b} \\url{http://a.test/%20} \\begin{verbatim}% \\iffalse\\end{verbatim} c"],
+  ["tex", "% \\begin{verbatim}\n% note", "%\n%"],
+  ["tex", "\\verbatiminput{a} % note", "\\verbatiminput{a} %"],
+  ["tex", "\\iffalse $a \\iff b$ \\ifx a \\else b \\fi % \\fi\n note \\else c\\fi", "\\iffalse\\else c\\fi"],
+  ["tex", "\\let\\ifdraft\\iffalse a"],
+  ["tex", "a\\begin{comment}note\\end{comment}b", "a\\begin{comment}\n\\end{comment}b"],
+  ["tex", "\\def\\x#1{}\\x{a {b} \\} c}d", "\\def\\x#1{}\\x{}d"],
+  ["tex", "\\newcommand{\\x}[1]{}\\renewcommand{\\x}[1]{#1}\\x{a}"],
+  ["tex", "\\emph{a}\\renewcommand{\\emph}[1]{}\\emph {b}", "\\emph{a}\\renewcommand{\\emph}[1]{}\\emph{}"],
+  ["tex", "\\def\\x#1{#1}\\renewcommand{\\x}[1]{}\\x{a}", "\\def\\x#1{#1}\\renewcommand{\\x}[1]{}\\x{}"],
+  ["tex", "a\n\\end{document}\nnote", "a\n\\end{document}"],
+  ["md", "a\n\n<!-- n > 1\n\n```\nnote\n```\n-->\nb <!-- note -->", "a\n\n<!-- -->\nb <!-- -->"],
+  ["md", "`<!-- a -->` \\<!-- b -->\n\n```\n<!-- c -->\n```\n\n    <!-- d -->\n"],
+  ["md", "a ` b\n\n<!-- note ` -->", "a ` b\n\n<!-- -->"],
+  ["md", '[//]: # (note)\n[comment]: <> "note"\n[a]: b.png', "[//]: #\n[comment]: <>\n[a]: b.png"],
+  ["html", '<img alt="<!-- a -->"><!-- note -->b<!-- note', '<img alt="<!-- a -->"><!-- -->b<!-- -->'],
+  ["txt", "a % b <!-- c -->"],
+])
+  test(`comments: ${type}: ${JSON.stringify(text)}`, () => {
+    assert.deepEqual(withoutComments([{ type, text }]), [expected]);
+    assert.deepEqual(withoutComments([{ type, text: expected }]), [expected]);
+  });
+
+const BESIDE = ["a.pdf", "a.svg", "b c.png", "d.tex", "e.py", "f.eps"];
+
+for (const [type, text, expected] of [
+  ["tex", "See d.tex. \\newcommand{\\unused}{\\input{d}}", []],
+  ["tex", "\\newcommand{\\fig}[1]{\\includegraphics{#1.png}}\\fig{b c}", ["b c.png"]],
+  ["tex", "\\includegraphics{a.pdf} \\includegraphics{f.eps}", ["a.pdf", "a.svg", "f.eps"]],
+  ["tex", "\\begin{tikzpicture}\\node{\\includegraphics{b c}};\\input{d}\\end{tikzpicture}", ["b c.png", "d.tex"]],
+  ["tex", "\\inputminted{python}{e.py}", ["e.py"]],
+  ["tex", "\\lstinputlisting{sum/statement/e.py}", ["e.py"]],
+  ["md", "![](b%20c.png) [tool](e.py)", ["b c.png", "e.py"]],
+  ["html", '<a href="e.py#top">tool</a> <a href="https://a.test/d.tex">d</a>', ["e.py"]],
+])
+  test(`files that a statement uses: ${text}`, () => {
+    const own = `statement/problem.${type}`;
+    const files = BESIDE.map((name) => ({ path: `statement/${name}`, bytes: new Uint8Array() }));
+    const used = filesUsedBy(statementFiles([own]), [...files, { path: own, bytes: Buffer.from(text) }]);
+    assert.deepEqual(
+      BESIDE.filter((name) => used.has(`statement/${name}`)),
+      expected,
+    );
+  });
