@@ -53,7 +53,7 @@ const RIGHTS = {
     print recover refresh-backup rehearse rejoin-contest rejudging rejudgings reset-person resources restore
     restore-generation save-draft-roster serve-guests set-setting solution solutions start-virtual start-window
     stop-contest store-for-page submit take-back take-from-library team-sign-in team-sign-out trace try
-    undo-class-change upload-end`,
+    undo-class-change upload-end draft-distribution`,
   "owner socket": `connect connections in-charge is-last-judge unofficial-board`,
   organizer: `answer-items open-items preview-answer
     answer-outage blockers caveats collected-draft collected-drafts colour-balloon combine-standings
@@ -64,7 +64,7 @@ const RIGHTS = {
     rejudge-and-apply rejudgeable remove-standby reopen-time replace-recovery-key replace-tests roster roster-add
     roster-edit roster-file roster-preview roster-remove roster-reset roster-undo run-final-tests save-basics
     save-problem send-message set-login-addresses settle show-failed-tests standby-invite standbys start-conditions
-    results-review successors team-times trust-clock upload-begin upload-pieces weight write-website`,
+    exposures results-review successors team-times trust-clock upload-begin upload-pieces weight write-website`,
   "organizer socket": `ban confirmations open-contest`,
   socket: `backup export export-contest-package export-feed export-tests invite-until page readiness registrations
     root-keys run stop transfer-authority try-files undelivered verify-problems wake watch withdraw`,
