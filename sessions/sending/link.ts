@@ -109,6 +109,8 @@ export class Link {
     }
     this.connection = undefined;
     for (const [serial, item] of this.#unconfirmed) this.#sendAgain(serial, item);
+    // Gossip takes other ways.
+    for (const item of this.waiting) if (item.cargo.type === "gossip") this.#remove(item);
   }
 
   signal(frame: Frame): void {
@@ -250,6 +252,9 @@ export class Link {
     if (this.connection !== undefined) {
       this.connection.known.expire(nowMs);
       this.connection.repeatableMs.expire(nowMs);
+      // A message is kept until it is confirmed. A window is also stuck if its last confirmation was lost.
+      const { window } = this.connection;
+      this.connection.wantsProbe ||= (this.#unconfirmed.size > 0 || !this.hasRoom) && window.isQuiet(nowMs);
       return;
     }
     for (const item of this.waiting) {

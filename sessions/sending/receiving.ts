@@ -23,6 +23,7 @@ export type Assembled =
   | { readonly type: "invalid" | "too-much" };
 
 export class Receiver {
+  heardMs = 0;
   /** When a piece last arrived that did not complete its part. */
   arrivingMs = Number.NEGATIVE_INFINITY;
   /** The answer to the latest probe, which is repeated if the way back breaks. */

@@ -9,7 +9,7 @@ import { Lanes } from "./lanes.ts";
 import { type Item, type Line, Link } from "./link.ts";
 import { Offers } from "./offers.ts";
 import { Pace } from "./pace.ts";
-import { PartCache } from "./part-cache.ts";
+import { PartCache, REMEMBERED_MS } from "./part-cache.ts";
 import { Receiver } from "./receiving.ts";
 import { Reporter } from "./reporting.ts";
 import type { Passage, Path, Via, Wire } from "./wire.ts";
@@ -83,15 +83,18 @@ export class Uplink {
   }
 
   open(peer: NodeId, path: Path): void {
-    const link = this.#linkTo(peer);
-    link?.open(path);
-    const confirmation = this.#receivers.get(peer)?.confirmation;
-    if (confirmation !== undefined) link?.signal(confirmation);
+    this.#linkTo(peer)?.open(path);
   }
 
   /** What was written to the peer may not have arrived. */
   close(peer: NodeId): void {
-    if (this.#links.has(peer)) this.#linkTo(peer)?.close();
+    const link = this.#links.get(peer);
+    if (link === undefined) return;
+    const confirmation = link.connection && this.#receivers.get(peer)?.confirmation;
+    link.close();
+    // The peer's window would stay full without it.
+    if (confirmation !== undefined) link.signal(confirmation);
+    this.#touched.add(link);
   }
 
   /** The peer may be reachable now, so the driver is asked again if anything waits for it. */
@@ -118,6 +121,7 @@ export class Uplink {
   receive(from: NodeId, packet: readonly Frame[], nowMs: number): void {
     const receiver = this.#receivers.get(from) ?? new Receiver(this.#line.cache, this.#line.wire.compression);
     this.#receivers.set(from, receiver);
+    receiver.heardMs = nowMs;
     for (const frame of packet) this.#onFrame(from, receiver, frame, nowMs);
   }
 
@@ -249,7 +253,7 @@ export class Uplink {
       if (connection?.isProbeDue(nowMs, nowMs - this.#busyMs < pace.pieceBytes / pace.bytesPerMs) === true)
         connection.probe(++this.#line.serial, nowMs);
       connection?.flush();
-      if (link.needsConnection) wire.connect(link.peer);
+      if (link.needsConnection) wire.connect(link.peer, link.waiting.size > 0);
     }
     if (this.#reporter.dueMs <= nowMs) wire.report(this.#reporter.take(this.#links.values(), pace, nowMs));
     const turnMs = paced.size > 0 && !pace.hasCredit ? nowMs + pace.waitMs : Number.POSITIVE_INFINITY;
@@ -260,9 +264,13 @@ export class Uplink {
     this.#expiredMs = nowMs;
     this.#line.cache.expire(nowMs);
     this.#offers.expire(nowMs);
-    for (const receiver of this.#receivers.values()) receiver.expire(nowMs);
+    for (const [peer, receiver] of this.#receivers) {
+      receiver.expire(nowMs);
+      if (nowMs - receiver.heardMs >= REMEMBERED_MS) this.#receivers.delete(peer);
+    }
     for (const [peer, link] of this.#links) {
       link.expire(nowMs);
+      if (link.connection?.wantsProbe === true) this.#touched.add(link);
       const isUnused = link.connection === undefined && link.waiting.size === 0;
       if (isUnused && !this.#receivers.has(peer)) this.#links.delete(peer);
     }

@@ -78,6 +78,10 @@ export class Window {
     return this.#probes.length > 0;
   }
 
+  isQuiet(nowMs: number): boolean {
+    return nowMs - this.#probedMs >= PROBE_EVERY_MS;
+  }
+
   add(bytes: number): void {
     this.#writtenBytes += bytes;
   }
@@ -92,6 +96,7 @@ export class Window {
 
   probe(serial: number, lineBytes: number, nowMs: number): void {
     this.#probes.push({ serial, sentMs: nowMs, peerBytes: this.#writtenBytes, lineBytes });
+    if (this.#probes.length > 2 * PROBES_MAX) this.#probes.splice(PROBES_MAX, 1);
     this.#probedBytes = this.#writtenBytes;
     this.#probedMs = nowMs;
     if (this.roomBytes <= this.#bytesMax / 2) this.#usedMs = nowMs;

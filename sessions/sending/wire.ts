@@ -7,8 +7,8 @@ import type { Compression } from "./part-cache.ts";
 export type Via = "direct" | "gossip";
 
 export interface Wire {
-  /** Something waits for this peer. The driver calls `open` once it has a connection. */
-  connect(peer: NodeId): void;
+  /** Something waits for this peer, so the driver calls `open` when it can. Mere confirmations are not worth a dial. */
+  connect(peer: NodeId, isWorthDialling: boolean): void;
   /** The packets of a connection arrive in order, until the driver calls `close`. */
   write(peer: NodeId, packet: readonly Frame[]): void;
   deliver(from: NodeId, message: SignedMessage, via: Via): void;

@@ -74,8 +74,8 @@ export class DirectMessages {
       onClosed: (peer) => this.#use().close(peer),
     });
     this.#uplink = new Uplink({
-      connect: (peer) => {
-        if (!this.#outgoing.open(peer)) events.onWanted(peer);
+      connect: (peer, isWorthDialling) => {
+        if (!this.#outgoing.open(peer) && isWorthDialling) events.onWanted(peer);
       },
       write: (peer, packet) => this.#outgoing.write(peer, 0, prefixed(encodePacket(packet))),
       deliver: (from, message, via) => events.onMessage(from, message, via),

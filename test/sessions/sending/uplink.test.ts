@@ -56,6 +56,18 @@ test("uplink: a connection that breaks: long messages are sent again on the next
   assertGot(net.nodes[1], sources);
 });
 
+test("uplink: confirmations that are lost on the way back: the transfer continues", () => {
+  const net = homes(2).greet();
+  const source = sourceOf("a", 60_000);
+  net.nodes[0].isDeaf = true;
+  net.send(0, 1, source);
+  net.run(500);
+  net.nodes[0].isDeaf = false;
+  net.nodes[1].uplink.close("0");
+  net.run(1000);
+  assertGot(net.nodes[1], [source]);
+});
+
 test("uplink: a large source that the peer has from someone else: is only named", () => {
   const net = homes(3).greet();
   const source = sourceOf("a", 60_000);
@@ -177,7 +189,7 @@ test("uplink: a part with a false name, one that inflates too far, and an imposs
   const piece = (name, bytes, packed = false) => ({ type: "piece", name, at: 0, of: bytes.length, packed, bytes });
   const [part, huge] = [noise("a", 60_000), new Uint8Array(MESSAGE_BYTES_MAX + 1)];
   const outlineOf = (count, at) => {
-    const holes = Array.from({ length: count }, () => ({ at, name: nameOf(part) }));
+    const holes = Array(count).fill({ at, name: nameOf(part) });
     return { type: "outline", serial: 1, gossip: false, outline: { message: sourceOf("", 5), holes, rest: null } };
   };
   const invalid = [

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ContestWorld, idealKeys, plainScenario } from "../../../sim/index.ts";
 
-test("4 MB of answers are judged within 15 s at 100 Mbit/s, with fewer than 75 copies", () => {
+test("4 MB of answers are judged within 15 s at 100 Mbit/s, with fewer than 15 copies", () => {
   const scenario = plainScenario({
     participants: 6,
     sessionMs: 600_000,
@@ -17,5 +17,5 @@ test("4 MB of answers are judged within 15 s at 100 Mbit/s, with fewer than 75 c
   contest.begin();
   world.runWhile(() => judged() === 0, 20e6);
   assert.equal(judged(), 1);
-  assert.ok(world.network.sentBytes.reduce((sum, bytes) => sum + bytes) < 75 * 4e6);
+  assert.ok(world.network.sentBytes.reduce((sum, bytes) => sum + bytes) < 15 * 4e6);
 });

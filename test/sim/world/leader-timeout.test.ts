@@ -6,6 +6,7 @@ import { describe, it } from "node:test";
 import type { Notice } from "../../../sessions/index.ts";
 import type { Host } from "../../../sim/world/host.ts";
 import { ContestWorld, idealKeys, plainScenario, withShortCuts } from "../../../sim/index.ts";
+import { UNLIMITED_LINE } from "../../../sessions/line.ts";
 
 const SECOND = 1_000_000;
 
@@ -56,6 +57,22 @@ describe("simulator: detecting a failed leader", () => {
       led.world.runUntil(led.world.now + 10 * SECOND);
       const silent = led.replacedAfter((node) => led.world.pause(node));
       assert.ok(silent < 550, `${silent} ms`);
+    });
+  });
+
+  it("its heartbeats stop while its bytes keep arriving: replaced later, but within a bound", () => {
+    withShortCuts({}, () => {
+      const led = new Led();
+      const { world } = led;
+      const line = { ...UNLIMITED_LINE, arriving: [world.hosts[led.leader].id] };
+      const trickle = () => {
+        for (const host of world.hosts)
+          host.handle(() => ({ type: "line-measured", at: host.clock.read(world.now), line }));
+        world.after(0.1 * SECOND, trickle);
+      };
+      trickle();
+      const gone = led.replacedAfter((node) => world.pause(node));
+      assert.ok(gone > 2500 && gone < 4000, `${gone} ms`);
     });
   });
 
