@@ -112,12 +112,12 @@ async function solutionFiles(tree: PackageTree): Promise<HandedFile[]> {
     ...whole.map(({ path }) => unchanged(path)),
     ...(await documentFiles(tree, editorials, candidates)),
   ]);
-  const moved = (path: string): string => path.replace(/^(?:problem_)?statement\//, "solution/");
   // The page looks for an editorial called `solution`, which may include the others by their own names.
   const hasUsualName = editorials.some(({ path }) => path.includes("/solution."));
   const published = new Map<string, HandedFile>();
   for (const file of files) {
-    const publishedAs = moved(hasUsualName ? file.path : file.path.replace(EDITORIAL, "$1solution$2.$3"));
+    const renamed = hasUsualName ? file.path : file.path.replace(EDITORIAL, "$1solution$2.$3");
+    const publishedAs = renamed.replace(/^(?:problem_)?statement\//, "solution/");
     if (!published.has(publishedAs)) published.set(publishedAs, { ...file, publishedAs });
   }
   return [...published.values()];

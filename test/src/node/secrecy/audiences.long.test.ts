@@ -62,7 +62,9 @@ async function everyReply(call, { root }, submission) {
   }
   // A refusal repeats the name that was asked for.
   for (const { problem, file } of FILES) replies.push(await call("file", { problem, path: file }).catch(() => ""));
-  const text = JSON.stringify(replies, (_, value) => (value instanceof Uint8Array ? `${Buffer.from(value)}` : value));
+  const text = JSON.stringify(replies, (_, value) =>
+    value instanceof Uint8Array ? Buffer.from(value).toString() : value,
+  );
   return text + (await filesBelow(out)).join();
 }
 
