@@ -223,7 +223,7 @@ export interface Live {
   /** @owner submissions/ */
   readonly attested: Backlog<Attested>;
   /** By team and problem. @owner submissions/ */
-  readonly uploads: Map<string, Upload>;
+  readonly uploads: Map<string, readonly Upload[]>;
   /** @owner council/ */
   readonly watched: Map<
     Hash,

@@ -100,6 +100,7 @@ export function statusOf(m: Machine): Status {
     isCentralLeader: live?.leading?.status === "active",
     clock: { offsetMs: Math.round(m.clock.offsetMs), uncertaintyMs: uncertaintyMs(m) },
     ...(upgrade === undefined ? {} : { upgrade }),
+    ...(m.line.isSlow && { isConnectionSlow: true }),
     ...(m.clock.warning === null ? {} : { clockWarning: m.clock.warning }),
   };
 }

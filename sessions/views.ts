@@ -98,6 +98,8 @@ export interface Status {
   readonly clock: { readonly offsetMs: number; readonly uncertaintyMs: number | null };
   readonly upgrade?: UpgradeStatus;
   readonly clockWarning?: ClockWarning;
+  /** This node's own line cannot keep up with what it has to send. */
+  readonly isConnectionSlow?: true;
 }
 
 /**

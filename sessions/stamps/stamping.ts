@@ -16,7 +16,7 @@ import { knownDecisions } from "../administration/deciding.ts";
 import { mayAdministerSoon } from "../administration/entitled.ts";
 import { isTimeSuspect } from "../clock/doubt.ts";
 import { believedReplacements, mayStillDeliver } from "../submissions/cut-off-council.ts";
-import { arrivalTime } from "../submissions/uploads.ts";
+import { completeUpload } from "../submissions/uploads.ts";
 import type { Live, Machine } from "../state.ts";
 import { IN_FLIGHT_MS, outageAround, outageOfSighting, outageSince, timeBefore } from "./outages.ts";
 import { addItem } from "./signing.ts";
@@ -68,7 +68,7 @@ function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash, latestT
   // A lost laptop's attestation counts only until that laptop is locked out, unless its successor repeats it.
   const singles = countedMarks(book, id).filter(({ stamp }) => stamp.isSingle === true);
   const known = ownTime(m, book, id);
-  const arrivedAt = fact.type === "submission" ? arrivalTime(m, live, fact) : m.now;
+  const arrivedAt = fact.type === "submission" ? completeUpload(m, live, fact) : m.now;
   const hadAt = Math.min(arrivedAt, known?.at ?? m.now, ...[...own, ...singles].map(({ at }) => at));
   const latestAt = latestTimeOf(fact);
   const times = councilStamps.map(({ at }) => Math.min(at, latestAt));

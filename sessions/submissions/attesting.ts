@@ -30,7 +30,7 @@ import { isPracticeFull, validateSubmission } from "./admissible.ts";
 import { believedCouncils, isBeingMerged } from "../log/merging.ts";
 import { type CouncilProof, cutOffProof, cutOffTime, earliestProof, wasOnCutOffCouncil } from "./cut-off-council.ts";
 import { isRush, logShowsRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
-import { arrivalTime } from "./uploads.ts";
+import { completeUpload } from "./uploads.ts";
 import { holdMsMax } from "./window.ts";
 import { takesAttestedTime } from "../../protocol/ledger/facts/entries.ts";
 import { submissionIn } from "../../protocol/result/reading.ts";
@@ -93,7 +93,7 @@ export function attest(m: Machine, live: Live, message: SignedMessage, sender?: 
   if (known?.submission == null && !hasRoom(live, message)) return;
   const header = decodeBody("submission", message.body)?.header;
   const fact = header && submissionIn(header);
-  const at = arrivalTime(m, live, fact);
+  const at = completeUpload(m, live, fact);
   if (fact !== undefined) stampArrival(m, live, fact, at);
   const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at });
   if (known?.submission == null || !known.attestations.has(m.self)) hold(m, live, id, [own, message]);

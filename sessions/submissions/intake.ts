@@ -21,7 +21,7 @@ import { hasRoomOverall, takeToken } from "./rate.ts";
 import { isOvertakenByPause, RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
 import { attest, attestedEntry, hasStamp, overtakesPractice } from "./attesting.ts";
 import { isRush } from "./rush.ts";
-import { arrivalTime } from "./uploads.ts";
+import { completeUpload } from "./uploads.ts";
 
 type Intake =
   | { readonly type: "new" | "logged" }
@@ -47,7 +47,7 @@ export function onSubmission(
 
   switch (intake.type) {
     case "new": {
-      const at = arrivalTime(m, live, body.header && submissionIn(body.header));
+      const at = completeUpload(m, live, body.header && submissionIn(body.header));
       enqueueOnce(m, live, id, { type: "receipt", id, message, submission: body, at });
       break;
     }

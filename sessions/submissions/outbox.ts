@@ -32,7 +32,7 @@ import type { CommandFailure, ParticipantCommand } from "../commands.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
 import { backOff, forward, notify, store } from "../effects.ts";
 import { plannedStartOf } from "../lobby/ledger.ts";
-import { sendHeader } from "./uploads.ts";
+import { sendHeader, sendHeldHeaders } from "./uploads.ts";
 import type { Live, Machine } from "../state.ts";
 import { OUTBOX_TIMER, type OutboxItem } from "./state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
@@ -229,6 +229,7 @@ export function deliver(m: Machine, submitter?: NodeId): void {
   let soonest = Number.POSITIVE_INFINITY;
   for (const each of isPartial ? [submitter] : outbox.submitters()) {
     const held = holdBack(m, live, outbox.of(each));
+    sendHeldHeaders(m, live, each, held);
     for (const [id, item] of outbox.of(each)) {
       if (!isWaiting(live, id, item) || held.has(item)) continue;
       const maySend = passesWindow(m, live, id, item);

@@ -5,6 +5,8 @@ import { Backlog } from "./backlog.ts";
 export const OUTBOX_TIMER = "outbox";
 
 export interface OutboxItem {
+  /** Its header has been sent ahead. */
+  isAnnounced?: boolean;
   readonly message: SignedMessage;
   readonly submission: Submission;
   refusal: string | null;
@@ -119,4 +121,6 @@ export interface Upload {
   readonly signedAt: number;
   /** When it arrived, on this machine's uncorrected clock. */
   readonly localMs: number;
+  /** The time that this node has given to the complete submission. */
+  datedAt?: Instant;
 }

@@ -3,11 +3,12 @@
  *
  * Suppose that Ann submits 100 kB two seconds before the end, and her line needs five seconds for them. The header has
  * the hash of her source, so she cannot change it meanwhile. Nor can she announce several programs and deliver the best
- * one, because only her latest header for each problem is kept, and not for much longer than its upload can take.
+ * one, because a header counts only once her earlier ones for that problem have their sources, and not for long.
  */
+import { isOverFor } from "../../protocol/contest/index.ts";
 import { takesPart } from "../../protocol/ledger/clusters/history.ts";
 import { limitFault } from "../../protocol/ledger/scheduling/limits.ts";
-import { type Instant, later, type NodeId, rule, type SignedMessage } from "../../protocol/model/index.ts";
+import { type Instant, instant, type NodeId, rule, type SignedMessage } from "../../protocol/model/index.ts";
 import type { SubmissionFact } from "../../protocol/result/facts.ts";
 import { isOpenFor } from "../../protocol/result/outcomes.ts";
 import { submissionIn } from "../../protocol/result/reading.ts";
@@ -15,7 +16,7 @@ import { forward } from "../effects.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { keepSightings } from "../stamps/sightings.ts";
 import type { Live, Machine } from "../state.ts";
-import type { OutboxItem } from "./state.ts";
+import type { OutboxItem, Upload } from "./state.ts";
 
 /** A smaller source takes about a tenth of a second on the slowest line. */
 const LARGE_BYTES = 8 * 1024;
@@ -23,12 +24,36 @@ const LARGE_BYTES = 8 * 1024;
 const UPLOAD_MS_MIN = 15_000;
 const BYTES_PER_MS_MIN = 4;
 const UPLOAD_MS_MAX = 300_000;
+/** For one team and problem. */
+const UPLOADS_MAX = 4;
 
 const slotOf = ({ team, problem }: SubmissionFact): string => `${team}/${problem}`;
 
+function isSlowToSend({ line }: Machine, { message }: OutboxItem): boolean {
+  return line.isFull || message.body.length >= LARGE_BYTES;
+}
+
 /** Call this before the submission itself is sent. `isLate`: it should have had its receipt by now. */
-export function sendHeader(m: Machine, live: Live, { submission, message }: OutboxItem, isLate: boolean): void {
-  if (submission.header === undefined || !(isLate || message.body.length >= LARGE_BYTES)) return;
+export function sendHeader(m: Machine, live: Live, item: OutboxItem, isLate: boolean): void {
+  if (isLate || isSlowToSend(m, item)) announce(m, live, item);
+}
+
+/** A correction that waits for its predecessor's upload keeps its time too. The headers go in their order. */
+export function sendHeldHeaders(m: Machine, live: Live, submitter: NodeId, held: ReadonlySet<OutboxItem>): void {
+  if (held.size === 0) return;
+  const unlogged = [...m.outbox.of(submitter)].flatMap(([id, item]) => (live.ledger.submissions.has(id) ? [] : [item]));
+  for (const all of Map.groupBy(unlogged, ({ submission }) => submission.problem).values()) {
+    const queue = all.sort((a, b) => a.submission.at - b.submission.at);
+    const hasNews = queue.some((item) => held.has(item) && item.isAnnounced !== true);
+    if (!hasNews || queue.length > UPLOADS_MAX || !queue.some((item) => isSlowToSend(m, item))) continue;
+    for (const item of queue) announce(m, live, item);
+  }
+}
+
+function announce(m: Machine, live: Live, item: OutboxItem): void {
+  const { submission } = item;
+  if (submission.header === undefined) return;
+  item.isAnnounced = true;
   const { ledger, leader, chain } = live;
   const receivers = new Set<NodeId>([...ledger.administration.seats.holders(), ...chain.committed.councils.flat()]);
   if (leader !== null) receivers.add(leader.leader);
@@ -42,26 +67,36 @@ export const onHeader = rule((m: Machine, live: Live, header: SignedMessage): Va
   // These two checks bound the number of slots.
   if (!takesPart(ledger.maps, fact.team)) return ignore("not-in-roster");
   if (!basis.manifest.problems.some(({ id }) => id === fact.problem)) return ignore("unknown-problem");
-  const known = uploads.get(slotOf(fact));
-  // Headers are public, so a rival could send an old one to displace the current one.
-  if (ledger.submissions.has(fact.id) || fact.signedAt <= (known?.signedAt ?? -1)) return ignore("known");
+  const known = uploads.get(slotOf(fact)) ?? [];
+  // Headers are public, so a rival could send an old one again.
+  if (ledger.submissions.has(fact.id) || known.some(({ signedAt }) => signedAt >= fact.signedAt))
+    return ignore("known");
+  const earlier = known.filter((each) => isRecent(m, live, fact, each) && !ledger.submissions.has(each.id));
+  if (earlier.length >= UPLOADS_MAX) return ignore("too-many");
   if (m.stamping.contact.poll !== null) keepSightings(m, live, [fact.id], fact.team);
   // A submission that has to wait for the end of a pause or of an interval counts from then.
-  if (!isOpenFor(ledger.facts.result, fact, m.now)) return ignore("not-open");
+  const isPractice = isOverFor(ledger.administration.timeline, fact.team, m.now);
+  if (!isPractice && !isOpenFor(ledger.facts.result, fact, m.now)) return ignore("not-open");
   const attempt = { submitter: fact.team, problem: fact.problem, at: m.now };
   if (limitFault(ledger.limits, basis.manifest, attempt) !== undefined) return ignore("over-the-limit");
-  uploads.set(slotOf(fact), { id: fact.id, signedAt: fact.signedAt, localMs: m.clock.localMs });
+  uploads.set(slotOf(fact), [...earlier, { id: fact.id, signedAt: fact.signedAt, localMs: m.clock.localMs }]);
   return ACCEPT;
 });
 
-/** When a submission that is complete now began to arrive. */
-export function arrivalTime(m: Machine, { uploads, basis }: Live, fact: SubmissionFact | undefined): Instant {
-  const upload = fact && uploads.get(slotOf(fact));
-  if (upload === undefined || upload.id !== fact?.id) return m.now;
-  const tookMs = m.clock.localMs - upload.localMs;
-  const bytes = basis.manifest.problems.find(({ id }) => id === fact.problem)?.sourceBytesMax ?? 0;
-  const allowedMs = Math.min(UPLOAD_MS_MAX, UPLOAD_MS_MIN + bytes / BYTES_PER_MS_MIN);
-  if (tookMs < 0 || tookMs > allowedMs) return m.now;
+function isRecent({ clock }: Machine, { basis }: Live, { problem }: SubmissionFact, { localMs }: Upload): boolean {
+  const bytes = basis.manifest.problems.find(({ id }) => id === problem)?.sourceBytesMax ?? 0;
+  return clock.localMs - localMs <= Math.min(UPLOAD_MS_MAX, UPLOAD_MS_MIN + bytes / BYTES_PER_MS_MIN);
+}
+
+/** The source has reached this node or the log. Returns when the submission began to arrive. */
+export function completeUpload(m: Machine, live: Live, fact: SubmissionFact | undefined): Instant {
+  const uploads = (fact && live.uploads.get(slotOf(fact))) ?? [];
+  const upload = uploads.find(({ id }) => id === fact?.id);
+  if (fact === undefined || upload === undefined || !isRecent(m, live, fact, upload)) return m.now;
   // A clock that has been corrected meanwhile must not date it before it was made.
-  return later(m.now, -Math.max(0, Math.min(tookMs, m.now - fact.signedAt)));
+  let at = Math.max(fact.signedAt, m.now - (m.clock.localMs - upload.localMs));
+  for (const { id, datedAt } of uploads.slice(0, uploads.indexOf(upload)))
+    at = Math.max(at, 1 + (datedAt ?? live.ledger.submissions.get(id)?.at ?? m.now));
+  upload.datedAt = instant(Math.min(m.now, Math.ceil(at)));
+  return upload.datedAt;
 }

@@ -1,5 +1,5 @@
 /**
- * Invariant 22, for worlds in which each node has its own line: however slow those are, work keeps getting done, and a
+ * Invariant 23, for worlds in which each node has its own line: however slow those are, work keeps getting done, and a
  * receipt keeps its time. It has no exemptions.
  */
 import { TOLERANCE_MS } from "../results/promises.ts";
@@ -8,7 +8,7 @@ import { EPOCH_MS } from "../world/clock.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 import { longest } from "./one-log.ts";
 
-const NAME = "22-slow-lines";
+const NAME = "23-slow-lines";
 /** The slowest line copies the largest program to ten nodes in a third of this time. */
 const STALL_MS = 60_000;
 

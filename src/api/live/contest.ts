@@ -26,7 +26,7 @@ import type { Context } from "./context.ts";
 export function guestStatus(state: Context["state"]): Status {
   const duties = { evaluating: 0, queued: 0, isClusterLeader: false, isCentralLeader: false, cluster: null };
   // These warnings are for the host's owner.
-  const { clockWarning: _clock, upgrade: _upgrade, ...status } = statusOf(state);
+  const { clockWarning: _clock, upgrade: _upgrade, isConnectionSlow: _line, ...status } = statusOf(state);
   return { ...status, ...duties };
 }
 

@@ -42,7 +42,7 @@ export function infoAsTeam(info: NodeInfo, { id, name }: TeamClient): NodeInfo {
   return { ...info, node: id, displayName: name };
 }
 
-/** The host knows the team's time and submissions, but only this node knows its own duties, clock and disk. */
+/** The host knows the team's time and submissions, but only this node knows its own duties, clock, line and disk. */
 export function statusAsTeam(hosts: Status, own: Status): Status {
   const { repair: _repair, clockWarning: _clockWarning, secrecy, ...ofTeam } = hosts;
   const { cluster, evaluating, queued, isClusterLeader, isCentralLeader, clock, repair, clockWarning } = own;
@@ -53,6 +53,7 @@ export function statusAsTeam(hosts: Status, own: Status): Status {
     ...(clock.uncertaintyMs !== null && { clock }),
     ...(repair && { repair }),
     ...(clockWarning && { clockWarning }),
+    ...(own.isConnectionSlow && { isConnectionSlow: true }),
     ...(secrecy && { secrecy: { ...secrecy, judge: own.secrecy?.judge ?? "no" } }),
   };
 }

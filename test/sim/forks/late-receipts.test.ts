@@ -92,7 +92,7 @@ test("late receipts: an old block hides below a fresh one: the council takes it 
 for (const [what, names, delivered, expected] of [
   ["its source follows in ten seconds: it counts from the header", ["a"], 40, 30],
   ["its source is held back: it counts from the source", ["a"], 65, 65],
-  ["another header for the problem follows: it counts from the source", ["a", "b"], 40, 40],
+  ["an earlier one never gets its source: it counts from the source", ["older", "a"], 40, 40],
   ["a rival replays an older one: it counts from the header", ["a", "older"], 40, 30],
 ] as const)
   test(`uploads: a header arrives, and ${what}`, () => {
@@ -100,7 +100,7 @@ for (const [what, names, delivered, expected] of [
     const team = bystander(s);
     const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], nonce: new Uint8Array(16) };
     const made = (name) => {
-      const at = EPOCH_MS + { older: 25_000, a: 29_900, b: 30_000 }[name];
+      const at = EPOCH_MS + { older: 25_000, a: 29_900 }[name];
       return s.sign(team, "submission", { ...program, source: new TextEncoder().encode(`// AC 50 ${at}`), at });
     };
     s.until(30);
