@@ -7,6 +7,7 @@ import { noteDeliveries } from "./council/spreading.ts";
 import { publish, signed } from "./effects.ts";
 import { watchOrStand } from "./election/central-election.ts";
 import { deposeClusterLeader } from "./election/cluster-election.ts";
+import { reportSlowLine } from "./evaluation/slow-judges.ts";
 import { leadsCluster } from "./liveness/heartbeats.ts";
 import { noteArrivals } from "./liveness/state.ts";
 import { ACCEPT, ignore, type Validity } from "./routing.ts";
@@ -32,6 +33,7 @@ export function onLineMeasured(m: Machine, line: LineReport): void {
     pump(m, live);
     announceQueue(m, leading);
   }
+  reportSlowLine(m, live);
   if (isOverstrained(m, live)) handOver(m, live);
 }
 

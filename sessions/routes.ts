@@ -32,7 +32,14 @@ import { onCentralVoteRequest } from "./election/central-voter.ts";
 import { learnClusterLeader, onClusterVote } from "./election/cluster-election.ts";
 import { onClusterVoteRequest } from "./election/cluster-voter.ts";
 import { countAbstention } from "./evaluation/abstentions.ts";
-import { onAbstention, onAssignments, onCommitment, onResult, onTaskProgress } from "./evaluation/coordinator.ts";
+import {
+  onAbstention,
+  onAssignments,
+  onCommitment,
+  onResult,
+  onTaskProgress,
+  onMemberDied,
+} from "./evaluation/coordinator.ts";
 import { onStalled, onVerdict } from "./evaluation/dispatch.ts";
 import { onAsked } from "./evaluation/evaluator.ts";
 import { onCommitmentSet } from "./evaluation/revealing.ts";
@@ -61,6 +68,7 @@ import { onDroppedPart } from "./log/review.ts";
 import { onLogRequest } from "./log/catch-up.ts";
 import { onCommitted, onLogRange } from "./log/following.ts";
 import { onHeader } from "./submissions/uploads.ts";
+import { onSlowLine } from "./evaluation/slow-judges.ts";
 import { answerPoll, notePollAnswer, onSightings } from "./stamps/polling.ts";
 import type { Live, Machine } from "./state.ts";
 import { ACCEPT, ignore, reject, type Route, type RouteOf, route, type Validity } from "./routing.ts";
@@ -439,6 +447,13 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   header: during("header", {
     isQuoted: true,
     handle: (m, live, _body, _signer, _from, message) => onHeader(m, live, message),
+  }),
+  "slow-line": members("slow-line", {
+    handle(m, live, body, signer) {
+      const validity = onSlowLine(m, live, body, signer);
+      if (validity === ACCEPT) onMemberDied(m, live, signer);
+      return validity;
+    },
   }),
   sightings: members("sightings", { handle: onSightings }),
   "clock-report": route("clock-report", { handle: onClockReport }),

@@ -42,6 +42,7 @@ import { openAssignment } from "./evaluator.ts";
 import { isStalled, markHungMembers, noteWork } from "./hung-judges.ts";
 import { failureReason } from "./no-verdict-reason.ts";
 import { dropDeputyTask, deputiesOf } from "./deputy.ts";
+import { hasSlowLine } from "./slow-judges.ts";
 import { askingOrder, canJudge, taskId } from "./task.ts";
 import { logShowsRush, slowBackOff } from "../submissions/rush.ts";
 import { slackMs } from "../line.ts";
@@ -197,7 +198,9 @@ function askMore(m: Machine, live: Live, held: CoordinatedTask, count: number, e
   );
   const isLast = (member: NodeId): boolean =>
     live.suspects.has(member) || live.ledger.excluded.has(member) || departedBefore(live, held.task, member);
-  const fresh = [...able.filter((member) => !isLast(member)), ...able.filter(isLast)]
+  const rankOf = (member: NodeId): number => (isLast(member) ? 2 : Number(hasSlowLine(m, live, member)));
+  const fresh = able
+    .sort((a, b) => rankOf(a) - rankOf(b))
     .filter((member) => !held.asked.has(member))
     .slice(0, count);
   if (fresh.length === 0) return;
@@ -434,6 +437,8 @@ function remindLate(m: Machine, live: Live, held: CoordinatedTask): void {
 
 function isLate(m: Machine, live: Live, member: NodeId, heardAt: number): boolean {
   if (live.suspects.has(member)) return true;
+  // Asking one more member costs a copy of the source, which a full line cannot spare.
+  if (hasSlowLine(m, live, member) && !m.line.isFull) return true;
   return m.now - heardAt >= m.timing.evaluationSilentMs && !isWorkingOffQueue(m, live, member);
 }
 
@@ -444,7 +449,7 @@ function isWorkingOffQueue(m: Machine, { tasks, evaluator }: Live, member: NodeI
   return tasks.size >= LONG_QUEUE && m.now - (evaluator.workedAt.get(member) ?? 0) < m.timing.evaluationSilentMs;
 }
 
-/** Gives a dead member's tasks to others at once. */
+/** Gives a dead or slow member's tasks to others at once. */
 export function onMemberDied(m: Machine, live: Live, member: NodeId): void {
   for (const held of live.tasks.values()) {
     if (held.certificate === null && held.asked.has(member) && !held.results.has(member)) advance(m, live, held);

@@ -78,6 +78,8 @@ export interface Evaluator {
   readonly finished: Map<string, UnsignedResult>;
   /** At a leader (hung-judges.ts): when each member last showed work, and those that are overdue. */
   readonly workedAt: Map<NodeId, Instant>;
+  /** When each member last said that its line has a queue. */
+  readonly slowLineAt: Map<NodeId, number>;
   readonly hung: Set<NodeId>;
   /** How long trusted judges have lately taken, by problem and language. */
   readonly tookMs: Map<string, number>;

@@ -58,6 +58,7 @@ const RIGHTS = [
   ["time-request", "follower", ANYONE, "ok"],
   ["time-answer", "follower", SERVING, "ok"],
   ["clock-report", "organizer", ["sage"], "ok"],
+  ["slow-line", "leader", SERVING, "ok"],
   ["sightings", "organizer", SERVING, "ok"],
   ["suspects", "follower", ["leader"], "ok"],
   ["absence", "leader", COUNCIL, "ok"],

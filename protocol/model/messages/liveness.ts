@@ -76,3 +76,6 @@ export const syncReport = struct({
 
 /** sage → sage: it is stopping after the end, and holds nothing beside its log (§10). */
 export const signOff = struct({ head: logHead, at: integer(0, INSTANT_MAX) });
+
+/** judge → cluster leader: work is queueing for its line at this time. */
+export const slowLine = struct({ at: integer(0, INSTANT_MAX) });

@@ -44,6 +44,7 @@ import {
   heartbeat,
   hello,
   clockReport,
+  slowLine,
   fence,
   signOff,
   syncReport,
@@ -319,6 +320,7 @@ export const MESSAGES = {
   "time-answer": row(timeAnswer, 64, "urgent", "any node", "any node", "tells it"),
   "clock-report": row(clockReport, 128, "urgent", "sage", "sage", "the time, and whether it has been confirmed"),
   header: row(submissionHeader, HEADER_BYTES_MAX, "urgent", "member", "council", "goes ahead of a slow source"),
+  "slow-line": row(slowLine, 64, "urgent", "member", "cluster leader", "other judges would answer sooner"),
   sightings: row(sightings, SIGHTINGS_BYTES_MAX, "urgent", "member", "sage", "names the facts that are on their way"),
   append: row(append, MESSAGE_BYTES_MAX, "urgent", "central leader", "council", "a block to be acknowledged", {
     ...ONLY_NEWEST,
