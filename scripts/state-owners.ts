@@ -3,9 +3,9 @@
  * or a file of sessions/. Only the owner may assign to the field or to anything inside it, or call a method that
  * changes it. Other modules read it, and call the owner's functions.
  *
- * The check reads text. It follows `m`, `live`, other parameters of those types, and names that are bound directly to
- * one of their fields. It does not follow an element that was taken out of a collection and given a name, a field that
- * is passed to another function, or an assignment by destructuring.
+ * The check reads text. It follows `m`, `live`, other parameters of those types, and names that are bound to one of
+ * their fields or to something inside it, such as an element of a collection. It does not follow a value that is passed
+ * to another function or returned by one, or an assignment by destructuring.
  */
 
 const STATE_FILES = ["sessions/state.ts", "sessions/council/state.ts"];
@@ -106,6 +106,13 @@ export function writesIn(text: string): readonly Write[] {
   return writes;
 }
 
+/** Matches `const fact = m.requests.get(id)` and `for (const [id, item] of outbox)`, but no copy such as `.slice()`. */
+const INNER_BINDING = new RegExp(
+  String.raw`(?:const|let) (\w+|\[[\w, ]+\]|\{[\w, ]+\}) (?:=|of) (?:(${ROOT})\.(?!(?:live|leading)\b)(\w+)|(\w+))` +
+    String.raw`(?:\??\.(?:values|entries|get|find|findLast)\((?:[^()]|\([^()]*\))*\)|${STEP})*(?:[;)]| \?\? | as )`,
+  "g",
+);
+
 /** Finds `const election = live.centralElection`, `const { forks } = live` and the parameter `{ forks }: Live`. */
 function aliasesIn(scope: string): ReadonlyMap<string, string> {
   const aliases = new Map<string, string>();
@@ -120,6 +127,11 @@ function aliasesIn(scope: string): ReadonlyMap<string, string> {
     }
   }
   for (const root of Object.keys(ROOT_NAMES)) aliases.delete(root);
+  for (const [, names = "", root, field, alias = ""] of scope.matchAll(INNER_BINDING)) {
+    const owned = root === undefined ? aliases.get(alias) : `${rootNamed(root)}.${field}`;
+    if (owned === undefined) continue;
+    for (const [name] of names.matchAll(/\w+/g)) if (!(name in ROOT_NAMES)) aliases.set(name, owned);
+  }
   return aliases;
 }
 

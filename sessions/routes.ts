@@ -73,7 +73,7 @@ import { answerPoll, notePollAnswer, onSightings } from "./stamps/polling.ts";
 import type { Live, Machine } from "./state.ts";
 import { ACCEPT, ignore, reject, type Route, type RouteOf, route, type Validity } from "./routing.ts";
 import { onRecovery, onRecoveryVote } from "./recovery/recovery.ts";
-import { heardDetail } from "./submissions/details.ts";
+import {heardDetail, noteProgress} from "./submissions/details.ts";
 import { logAttestations, onSubmission } from "./submissions/intake.ts";
 import { deliverNext, onRefusal } from "./submissions/outbox.ts";
 import { onReminder, onResend } from "./submissions/reminders.ts";
@@ -395,9 +395,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     handle(m, live, body, signer, from, message) {
       onTaskProgress(m, live, body, signer);
       if (body.total > 0) relayToTeammates(m, live, body.submission, from, message);
-      const detailOf = m.details.get(body.submission);
-      if (detailOf === undefined || body.total === 0 || body.done <= (detailOf.progress?.done ?? -1)) return ACCEPT;
-      detailOf.progress = { done: body.done, total: body.total };
+      if (!noteProgress(m, body.submission, body.done, body.total)) return ACCEPT;
       notify(m, { type: "progress", submission: body.submission, done: body.done, total: body.total });
       notifyWatchers(m, body.submission);
       return ACCEPT;

@@ -2,7 +2,7 @@
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
 import type { LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import type { Machine } from "../state.ts";
-import type { DetailUsage, Shortage, SubmissionDetail, EvaluatorReport } from "./state.ts";
+import type { DetailUsage, SubmissionDetail, EvaluatorReport } from "./state.ts";
 
 /** The number of own submissions, and separately of guests', whose test results and compiler output are kept. */
 const DETAILS_MAX = 1000;
@@ -132,7 +132,7 @@ export function noteProgress(m: Machine, id: Hash, done: number, total: number):
   return true;
 }
 
-export function noteShortage(detail: SubmissionDetail, shortage: Shortage): void {
+export function noteShortage(detail: SubmissionDetail, shortage: NonNullable<SubmissionDetail["shortage"]>): void {
   detail.shortage = shortage;
 }
 

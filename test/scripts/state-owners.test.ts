@@ -56,6 +56,9 @@ for (const [field, code] of [
   ["Live.forks", inFunction("const { forks } = live;\n  delete forks.listWeight;")],
   ["Live.forks", inFunction("live.forks\n    .seen.push(1);")],
   ["Live.forks", inFunction("live.forks.fetches.get(peer)!.parts = [];")],
+  ["Live.forks", inFunction("const fetch = live.forks.fetches.get(keyOf(peer));\n  fetch.parts = [];")],
+  ["Live.forks", inFunction("for (const [peer, fetch] of live.forks.fetches) fetch.parts.pop();")],
+  ["Live.forks", inFunction("for (const fetch of forks.fetches.values()) fetch.at = 0;", "{ forks }: Live")],
   ["Leading.queued", inFunction("live.leading!.queued.add(id);")],
 ]) {
   test(`state owners: ${JSON.stringify(code)}: a write to ${field} from elsewhere`, () => {
