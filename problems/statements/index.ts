@@ -75,7 +75,7 @@ export function filesUsedBy(documents: readonly StatementFile[], files: readonly
       for (const name of mentionedFiles(textOf(source), type)) images.mention(name);
     return images.used;
   });
-  // Of several uses, the last one counts.
+  // A file with several uses gets the last of these.
   const uses = new Map<string, FileUse>();
   for (const use of ["file", "source", "listing"] as const)
     for (const { path } of found.flatMap((used) => [...used[use]])) uses.set(path, use);

@@ -1,6 +1,6 @@
 /**
  * Decides which parts of a package each audience gets. A file goes out because something uses it, and never because it
- * lies beside such a file. Bundles, downloads, previews, archives and `contest check` all ask {@link filesFor}.
+ * is in the same folder. Bundles, downloads, previews, archives and `contest check` all ask {@link filesFor}.
  */
 import { constantsInText } from "../../../protocol/model/constants.ts";
 import { type Problem, testsOf } from "../../../protocol/model/problem.ts";

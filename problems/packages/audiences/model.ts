@@ -1,7 +1,7 @@
 /** The terms in which a package is divided among its audiences. */
 
 export type Audience =
-  /** Whoever reads the problem once it is open: on the page, in a download or through an API. */
+  /** People who read the problem once it is open: on the page, in a download or through an API. */
   | "readers"
   /** Contestants' machines from the start, where the tests are secret. They can also run the samples. */
   | "contestants"
