@@ -43,7 +43,14 @@ function rowText(trees: readonly Tree[], style: Style): string {
 }
 
 function piecesIn(trees: readonly Tree[], style: Style): Piece[] {
-  return trees.flatMap((tree) => piecesOf(tree, style));
+  const pieces: Piece[] = [];
+  for (const piece of trees.flatMap((tree) => piecesOf(tree, style))) {
+    // The page draws `\nicefrac` as a superscript, a slash and a subscript.
+    const above = pieces.at(-1)?.text === "/" && piece.text.startsWith("_") ? pieces.at(-2)?.text : undefined;
+    if (above?.startsWith("^") !== true) pieces.push(piece);
+    else pieces.splice(-2, 2, { kind: "fraction", text: `${above.slice(1)}/${piece.text.slice(1)}` });
+  }
+  return pieces;
 }
 
 function piecesOf(tree: Tree, style: Style): Piece[] {
@@ -153,9 +160,9 @@ function listItem(tree: Tree, style: Style): string {
   return joined(pieces, style);
 }
 
-/** A script or half of a fraction. Only one number or one character goes without parentheses. */
+/** A script or half of a fraction. Only one integer or one character goes without parentheses. */
 export function grouped(text: string): string {
-  return /^(?:\d+(?:\.\d+)?|[^\p{Ps}\p{Pe}+-])$/u.test(text) ? text : `(${text})`;
+  return /^(?:\d+|[^\p{Ps}\p{Pe}+-])$/u.test(text) ? text : `(${text})`;
 }
 
 function operand(tree: Tree): string {
@@ -187,6 +194,8 @@ function joined(all: readonly Piece[], style: Style): string {
   );
   const isSpaced = (index: number): boolean => {
     const piece = pieces[index];
+    // `2^k/2` could be read as `2^(k/2)`.
+    if (piece?.text === "/") return pieces[index - 1]?.kind === "scripted";
     if (piece?.kind !== "operator") return false;
     if (/^\p{L}/u.test(piece.text)) return true;
     const opensBars = pieces[index - 1]?.text === "|" && !endsOperand(pieces[index - 2]);

@@ -55,6 +55,8 @@ function withGaps(text: string): string {
 interface Context {
   readonly figure: FigurePlace;
   readonly spaces: "collapsed" | "code" | "verbatim";
+  /** The styles around the text. Repeating one would only lengthen every word. */
+  readonly styles?: ReadonlySet<unknown>;
 }
 
 function inlineText(trees: readonly Tree[], context: Context): string {
@@ -85,6 +87,9 @@ function elementText(element: Element, before: Tree | undefined, context: Contex
     const isQuoted = typeof before === "string" && /["'“‘„«`]$/.test(before);
     return isQuoted || code === "" || /[\n`]/.test(code) ? code : `\`${code}\``;
   }
+  const style = STYLES.get(tag);
+  if (style !== undefined && context.styles?.has(style) !== true)
+    return styledWords(style, inlineText(children, { ...context, styles: new Set(context.styles).add(style) }));
   const text = inlineText(children, context);
   if (tag === "sup" && hasClass(element, "note")) return `[${text}]`;
   if (tag === "sup" || tag === "sub")
@@ -93,8 +98,7 @@ function elementText(element: Element, before: Tree | undefined, context: Contex
   if (tag === "q") return `“${text}”`;
   if (tag === "a" && !/^(?:https?:|www\.)/.test(textIn(element)))
     return `${text} (${printable(attributes["href"] ?? "")})`;
-  const style = STYLES.get(tag);
-  return style === undefined ? text : styledWords(style, text);
+  return text;
 }
 
 function inlineFormula(math: Element): string {

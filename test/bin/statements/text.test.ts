@@ -30,6 +30,7 @@ const CASES = [
     "`$x$`, $5 and $6, [struck out: 10]\n\n  a  b\n\n\n$c$",
   ],
   ["tex", raw`\hypertarget{cost}{Cost} $|-1| - 2$`, "Cost |-1| - 2"],
+  ["tex", raw`$2^k/2$, $2^{0.5}$, $\nicefrac{a+b}{2}n$`, "2^k / 2, 2^(0.5), ((a+b)/2)n"],
   ["html", "2<sup>k-1</sup> 2<sup>2</sup>k &#27;[2J", "2^(k-1) 2^2 k �[2J"],
   ["html", "<code>Case #$$$x_1$$$: $y$</code> for $$$x$$$", "`Case #x_1: $y$` for x"],
   ["html", "<pre>$$$x$$$</pre>", "$$$x$$$"],
