@@ -163,7 +163,7 @@ async function testSamples(program: Program, options: SampleOptions, signal: Abo
     const failed = firstFailure(result);
     if (failed !== undefined) await reportFailure(tester, failed, program, options);
     else if (json !== true) printParagraph(passedText(result, options.full ? FULL : SHORT));
-    if (skipped.length > 0) throw new CommandError("DIKAST_BAD_TEST", skipped.join("\n"));
+    if (skipped.length > 0) throw new CommandError("DIKAST_BAD_TEST", skipped.join("\n"), failed && EXIT_NOT_ACCEPTED);
   };
   await withTester(withMacros(program, options), options, signal, test).finally(() => progress.clear());
 }

@@ -106,6 +106,6 @@ test("statement text: formulas with different structure never print alike", () =
     assertAllDiffer(groupings(...parts)),
   );
   fc.assert(property, { numRuns: 40 });
-  const small = [...SYMBOLS, ...WITH_ONE_PART.map((each) => each("2"))];
-  assertAllDiffer(WITH_TWO_PARTS.flatMap((each) => small.flatMap((a) => small.map((b) => each(a, b)))));
+  const small = [...SYMBOLS, ...[...WITH_ONE_PART, ...WITH_TWO_PARTS].map((each) => each("2", "2"))];
+  assertAllDiffer(WITH_TWO_PARTS.flatMap((each) => small.flatMap((a) => [each(a, "2"), each("2", a)])));
 });
