@@ -4,7 +4,8 @@ export type { OperationHooks, RemoteServiceOptions } from "../src/api/client/ind
 import type { ReplyOf } from "../src/api/operations/index.ts";
 export type ToldStatement = ReplyOf<"statement">["statement"];
 export type { NodeInfo, Trace, TraceSpan } from "../src/api/operations/index.ts";
-export type { ServiceNode, ServiceNode as ApiNode, ServiceOptions } from "../src/api/service/index.ts";
+export type { ServiceNode, ServiceNode as ApiNode, ServiceOptions, ApiServerOptions } from "./partial-node.ts";
 export { ApiError as OperationError } from "../src/api/client/index.ts";
-export { inviteOf, NodeService } from "../src/api/service/index.ts";
-export * from "../src/servers/socket/index.ts";
+export { inviteOf } from "../src/api/service/index.ts";
+export type { ApiServer } from "../src/servers/socket/index.ts";
+export { NodeService, serveApi } from "./partial-node.ts";

@@ -177,7 +177,8 @@ export const MOVED_MODULES = {
   "src/api/downloads": ["src/api/handlers/downloads"],
   "src/api/guests/desk": ["src/api/service/guest-service"],
   "src/api/guests/index": [
-    "src/api/service/index: type GuestCall, GuestService as GuestDesk, type ProblemFile as GuestFile",
+    "src/api/service/index: type GuestCall, type ProblemFile as GuestFile",
+    "compat/partial-node: GuestDesk",
   ],
   "src/api/guests/sessions": ["src/api/service/guest-sessions"],
   "src/api/guests/trials": ["src/api/service/guest-runs"],

@@ -18,7 +18,7 @@ for (const [name, run] of [
   ["method", RunningNode.prototype.tryProgram.bind(running)],
 ] as const)
   test(`released: the ${name} tryProgram: its progress reaches the released hook`, async () => {
-    const service = new NodeService({ node: serviceNode({ tryProgram: run }), dataDirectory: "", version: "1" });
+    const service = new NodeService({ node: { ...serviceNode(), tryProgram: run }, dataDirectory: "", version: "1" });
     const heard = [];
     const reply = await service.call("try", REQUEST, { onNews: ({ type }) => heard.push(type) });
     assert.deepEqual([...heard, reply.type], ["try-progress", "try-run", "tried"]);

@@ -1,11 +1,14 @@
-/** A node for the API without answers of its own. Each test supplies the ones that it needs. */
+/** A node whose answers a test supplies, for the API's clients and for simulated contests. See also `memoryNode`. */
+import { LwwMap } from "../../src/node/desk/index.ts";
+import { completeNode } from "../../compat/partial-node.ts";
 import { FakeSandbox } from "../../sandbox/index.ts";
 import type { ServiceNode } from "../../src/api/service/index.ts";
 import { type ContestId, hashOf, nobleSigner } from "../../protocol/model/index.ts";
 import { secretKeyFor } from "./keys.ts";
+import { MemoryStore } from "./memory-store.ts";
 
 export function serviceNode(given: Partial<ServiceNode> = {}): ServiceNode {
-  return {
+  return completeNode({
     id: nobleSigner(secretKeyFor("api")).id,
     contest: hashOf(new Uint8Array()) as ContestId,
     organized: undefined,
@@ -33,10 +36,13 @@ export function serviceNode(given: Partial<ServiceNode> = {}): ServiceNode {
     problemNamed: () => undefined,
     organizing: {
       isOrganizer: false,
+      desk: new LwwMap(new MemoryStore(), () => undefined),
+      roster: { recordOf: () => null },
+      classLink: {},
       watch: () => () => undefined,
     } as ServiceNode["organizing"],
     ...given,
-  };
+  });
 }
 
 const READS = new Set(["status", "life", "board", "peers", "clarifications", "submissions", "submission", "disputes"]);

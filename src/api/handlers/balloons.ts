@@ -14,7 +14,7 @@ export async function balloonViews(node: ServiceNode): Promise<readonly BalloonV
   if (standings === null) return [];
   const { desk } = node.organizing;
   // The colours in contest.yaml apply until an organizer chooses others.
-  const { problems = {} } = (await node.archived?.appearance?.()) ?? {};
+  const { problems = {} } = (await node.archived.appearance()) ?? {};
   const teams = new Map(standings.teams.map((team) => [team.id, team]));
   const labels = new Map(standings.rules.problems.map(({ id, label }) => [id, label]));
   const fold = newStandings(standings.rules, standings.teams);

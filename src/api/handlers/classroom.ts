@@ -118,7 +118,7 @@ export async function failedTestOf(
   const submission = logged(node, id);
   if (submission.submitter !== caller)
     throw new ApiError("DIKAST_NOT_YOURS", "only the submitter can see this submission's tests");
-  const policy = node.practice?.areTestsReleased() === true ? "at-once" : failedTestsIn(dataDirectory);
+  const policy = node.practice.areTestsReleased() ? "at-once" : failedTestsIn(dataDirectory);
   const timeline = node.state.live?.ledger.administration.timeline;
   const isOver = timeline !== undefined && isOverForAll(timeline, node.state.now);
   if (submission.verdict === null || policy === "never" || (policy === "after-end" && !isOver)) throw testsHidden();
@@ -137,7 +137,7 @@ export async function failedTestOf(
 }
 
 function checksAreOff(node: ServiceNode): boolean {
-  return node.manifest()?.checkedRuns === false && node.practice?.areTestsReleased() !== true;
+  return node.manifest()?.checkedRuns === false && !node.practice.areTestsReleased();
 }
 
 async function firstFailure(node: ServiceNode, id: Hash, signal: AbortSignal): Promise<FailedTest | null> {
@@ -148,5 +148,5 @@ async function firstFailure(node: ServiceNode, id: Hash, signal: AbortSignal): P
   if (name === undefined) return null;
   const detail = await testOf(node, id, name, signal, true, checksAreOff(node));
   // A test's name often gives the mistake away, so it is hidden until the tests are released.
-  return { number: index + 1, detail: { ...detail, test: node.practice?.areTestsReleased() === true ? name : "" } };
+  return { number: index + 1, detail: { ...detail, test: node.practice.areTestsReleased() ? name : "" } };
 }

@@ -42,7 +42,7 @@ export function collectedDraftsOf(
   { node, dataDirectory }: Pick<ServiceOptions, "node" | "dataDirectory">,
   team: NodeId,
 ): readonly CollectedDraft[] {
-  const { live, now, config } = node.stateNow?.() ?? node.state;
+  const { live, now, config } = node.stateNow();
   if (live?.basis.manifest.registration.collectDrafts !== true) return [];
   const { timeline } = live.ledger.administration;
   if (!isOverFor(timeline, team, now)) return [];
@@ -94,7 +94,6 @@ export async function judgeDraft(
   const scored = ledger.standings.rules.problems.find(({ id }) => id === problem);
   if (draft === undefined || scored === undefined)
     throw new ApiError("DIKAST_NOT_FOUND", "no draft was collected for this problem");
-  if (node.withTests === undefined) throw new ApiError("DIKAST_FAILURE", "this node cannot run programs");
   const sources = draft.files.map(({ name, text }) => ({ name, bytes: new TextEncoder().encode(text) }));
   if (sources.reduce((sum, { bytes }) => sum + bytes.length, 0) > SOURCE_BYTES_MAX)
     throw new ApiError("DIKAST_SOURCE_TOO_LARGE", "this draft is larger than a submission may be");

@@ -158,7 +158,7 @@ export class Devices {
   }
 
   get #now(): number {
-    return (this.#node.stateNow?.() ?? this.#node.state).now;
+    return this.#node.stateNow().now;
   }
 
   get #isOneDevice(): boolean {

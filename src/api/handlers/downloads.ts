@@ -15,7 +15,7 @@ import type { Hash } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { DownloadKind } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
-import { namedAt, archivedBy, type ServiceNode, type ServiceOptions } from "./node-info.ts";
+import { namedAt, type ServiceNode, type ServiceOptions } from "./node-info.ts";
 import { confirmationCounts } from "../../../protocol/ledger/confirmation/status.ts";
 import { resultsAgeOf } from "../../../protocol/ledger/results-age.ts";
 import { notesFor } from "./results-review.ts";
@@ -109,7 +109,7 @@ async function write(
     return { ...(await writeArchive(node, target, parts)), isFrozen: false };
   }
   const { exportFeed } = await import("../../archive/index.ts");
-  const { bytes, frozen } = await exportFeed(archivedBy(node), target, API_VERSIONS[0]);
+  const { bytes, frozen } = await exportFeed(node.archived, target, API_VERSIONS[0]);
   return { bytes, missing: [], isFrozen: frozen };
 }
 
@@ -126,7 +126,7 @@ export async function writeArchive(
     missing.push(submission);
     if (isErased) erased.push(submission);
   };
-  const source = { ...archivedBy(node), onMissing };
+  const source = { ...node.archived, onMissing };
   const bytes =
     parts === null
       ? await exportSubmissions(source, target, (_team, name) => namedAt(node, name))

@@ -32,7 +32,7 @@ interface Stored extends DraftScore {
 const opened = new WeakMap<ServiceNode, Map<NodeId, { version: number; drafts: readonly DraftScore[] }>>();
 
 function draftsHere(node: ServiceNode, team: NodeId): readonly DraftScore[] {
-  const dataDirectory = node.settings?.dataDirectory ?? "";
+  const dataDirectory = node.settings.dataDirectory;
   const teams = opened.get(node) ?? new Map();
   opened.set(node, teams);
   const version = draftsVersionOf(dataDirectory, team);
@@ -54,7 +54,7 @@ function revisionOf({ administration }: Ledger, problem: string): number {
 }
 
 function finishedTeams(node: ServiceNode): readonly NodeId[] {
-  const { live, now } = node.stateNow?.() ?? node.state;
+  const { live, now } = node.stateNow();
   if (live?.basis.manifest.registration.collectDrafts !== true || !node.organizing.isOrganizer) return [];
   return [...live.ledger.maps.guests.keys()].filter((team) =>
     isOverFor(live.ledger.administration.timeline, team, now),
@@ -83,11 +83,11 @@ export function draftScoresOf(node: ServiceNode): readonly DraftScore[] {
 
 /** Judges the drafts that have no score yet, one at a time. @throws the signal's reason */
 export async function scoreDrafts(node: ServiceNode, signal: AbortSignal): Promise<void> {
-  const options = { node, dataDirectory: node.settings?.dataDirectory ?? "" };
+  const options = { node, dataDirectory: node.settings.dataDirectory };
   for (const team of finishedTeams(node)) {
     // Other requests must not wait while a whole class's drafts are opened.
     await nextTurn(undefined, { signal });
-    const { live, now } = node.stateNow?.() ?? node.state;
+    const { live, now } = node.stateNow();
     if (live === null || !isOverFor(live.ledger.administration.timeline, team, now)) continue;
     for (const draft of scoresOf(node, team).filter(({ micros }) => micros === undefined)) {
       const revision = revisionOf(live.ledger, draft.problem);

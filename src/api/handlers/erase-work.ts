@@ -20,7 +20,7 @@ export async function eraseWork(
   teams: readonly NodeId[],
 ): Promise<void> {
   for (const team of teams) await eraseDrafts(dataDirectory, team);
-  const untilMs = performance.now() + (node.isReadOnly === true ? 0 : JUDGING_WAIT_MS);
+  const untilMs = performance.now() + (node.isReadOnly ? 0 : JUDGING_WAIT_MS);
   while (submissionsOf(node, teams).some((id) => isInUse(node, id)) && performance.now() < untilMs)
     await delay(POLL_MS);
   const all = submissionsOf(node, teams);
@@ -30,14 +30,14 @@ export async function eraseWork(
     node.state.live?.bodies.delete(id);
     node.state.live?.uncollected.delete(id);
   }
-  await node.archived?.store.write(
+  await node.archived.store.write(
     erased.flatMap((id) => [
       // An empty record stays, so that the node does not fetch the source from another machine.
       { key: STORED.body + id, value: new Uint8Array(0) },
       ...[STORED.outbox, STORED.attested, RESULTS_PREFIX].map((prefix) => ({ key: prefix + id, value: undefined })),
     ]),
   );
-  await node.archived?.store.purge?.();
+  await node.archived.store.purge?.();
   await removeDownloads(dataDirectory, node.manifest()?.name);
   if (erased.length < all.length)
     throw new ApiError(
@@ -54,5 +54,5 @@ function submissionsOf({ state }: ServiceNode, teams: readonly NodeId[]): readon
 /** Without its source, it would wait for a verdict forever and keep the contest from being finalized. */
 function isInUse({ state: { live, outbox }, isReadOnly }: ServiceNode, id: Hash): boolean {
   const isOpen = live !== null && (live.ledger.pending.has(id) || live.ledger.disputes.open.has(id));
-  return isReadOnly === true ? isOpen && live.ledger.administration.finalized === null : isOpen || outbox.has(id);
+  return isReadOnly ? isOpen && live.ledger.administration.finalized === null : isOpen || outbox.has(id);
 }

@@ -13,7 +13,7 @@ export async function exportTests(
   directory: string,
   signal: AbortSignal,
 ): Promise<number> {
-  if (practice?.areTestsReleased() !== true) throw testsHidden();
+  if (!practice.areTestsReleased()) throw testsHidden();
   const opened = await practice.judge.use(problem, signal);
   try {
     const tests = testsOf(opened.problem.root);

@@ -19,7 +19,7 @@ export async function exposuresOf(node: ServiceNode): Promise<readonly Exposure[
 }
 
 async function inspect(node: ServiceNode): Promise<readonly Exposure[]> {
-  const [manifest, files] = [node.manifest(), node.archived?.files];
+  const [manifest, files] = [node.manifest(), node.archived.files];
   if (manifest === null || files === undefined) return [];
   const audience = isSecretLevel(manifest) ? "contestants" : "judges";
   const found: Exposure[] = [];

@@ -82,7 +82,7 @@ export async function waitForWarmUp(
   command: AdminCommand,
 ): Promise<void> {
   if (command.type !== "finalize" || command.skipConfirmations === true) return;
-  while (node.isWarmingUp === true) {
+  while (node.isWarmingUp) {
     await sleep(POLL_MS);
     signal.throwIfAborted();
   }

@@ -80,7 +80,7 @@ export async function resultsAt(node: ServiceNode, open: readonly OpenItem[] = [
     classList,
     usernames: new Map(teams.flatMap(({ name, login }) => (login === null ? [] : [[name, login.username] as const]))),
     marks: marksAt(node),
-    now: (node.stateNow?.() ?? node.state).now,
+    now: node.stateNow().now,
   };
 }
 
@@ -127,7 +127,7 @@ const latestGrades = new WeakMap<ServiceNode, { readonly key: string; readonly g
 /** Null before the start, and on a machine that is not an organizer's. It ignores the freeze. */
 export async function ownGrade(node: ServiceNode, team: NodeId): Promise<OwnGrade | null> {
   const { live } = node.state;
-  if (live === null || !node.organizing.isOrganizer || node.damage?.view()?.missing != null) return null;
+  if (live === null || !node.organizing.isOrganizer || node.damage.view()?.missing != null) return null;
   const key = `${live.chain.committed.head.hash} ${node.organizing.desk.digest()}`;
   const known = latestGrades.get(node);
   const grades = known?.key === key ? known.grades : pointsAt(node);
@@ -174,7 +174,7 @@ export async function awaitImminentEnd(
   signal: AbortSignal,
   whose = (timeline: Timeline): Timeline => timeline,
 ): Promise<void> {
-  const { live, now } = node.stateNow?.() ?? node.state;
+  const { live, now } = node.stateNow();
   const leftMs = ((live && endOf(whose(live.ledger.administration.timeline))) ?? now) - now;
   if (leftMs > 0 && leftMs <= ENDING_MS) await delay(leftMs + TIMER_ERROR_MS, undefined, { signal });
 }

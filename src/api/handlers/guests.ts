@@ -100,7 +100,7 @@ export interface LogReply {
 export async function logFrom(node: ServiceNode, from: number): Promise<LogReply> {
   const { rosterCertificate } = node.state;
   const range = { from: logKey(from), to: `${STORED.log}~`, bytesMax: LOG_BYTES_MAX };
-  const records = (await node.archived?.store.read(range)) ?? [];
+  const records = await node.archived.store.read(range);
   const last = records.at(-1)?.key.slice(STORED.log.length) ?? "";
   return {
     type: "log",

@@ -201,8 +201,7 @@ async function withProgram<T>(
 ): Promise<T> {
   const found = logged(node, id);
   const ledger = node.state.live?.ledger;
-  if (ledger === undefined || node.withTests === undefined)
-    throw new ApiError("DIKAST_FAILURE", "this node cannot run programs");
+  if (ledger === undefined) throw new ApiError("DIKAST_FAILURE", "this node cannot run programs");
   await waitForSource(node, id);
   const sources = (await sourceFiles(node, id)).map(({ filename, source }) => ({ name: filename, bytes: source }));
   const revision = judgedRevision(found) ?? currentRevision(ledger, found.problem);

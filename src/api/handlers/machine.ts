@@ -72,12 +72,12 @@ export function problemId<Name extends string | null>(
 
 /** @throws ApiError if the contest was opened only for reading */
 export function assertOnline(node: Pick<ServiceNode, "isReadOnly">): void {
-  if (node.isReadOnly !== true) return;
+  if (!node.isReadOnly) return;
   throw new ApiError("DIKAST_READ_ONLY", "this contest is open only for reading, so nothing can be sent or changed");
 }
 
 export function assertComplete(node: Pick<ServiceNode, "damage">): void {
-  const missing = node.damage?.view()?.missing;
+  const missing = node.damage.view()?.missing;
   if (missing != null) throw new ApiError("DIKAST_DAMAGED", `${missing}; see \`dikast repair\``);
 }
 

@@ -4,8 +4,7 @@ import { expiringToken } from "../../../sage/index.ts";
 import { hasFallback } from "../../../protocol/ledger/clusters/attendance.ts";
 import { type Manifest, type NodeId, protocolOf } from "../../../protocol/model/index.ts";
 import { formatInvite } from "../../node/config/index.ts";
-import type { RunningNode, TestRunHooks, TestRunRequest } from "../../node/runtime/index.ts";
-import { ApiError } from "../client/errors.ts";
+import type { RunningNode } from "../../node/runtime/index.ts";
 import type { NodeInfo, ResourceUse } from "../views/index.ts";
 import type { Activity } from "./activity.ts";
 import { countsLast } from "../../../protocol/contest/index.ts";
@@ -33,33 +32,31 @@ export type ServiceNode = Pick<
   | "profile"
   | "manifest"
   | "organizing"
-> & {
-  readonly library: Pick<RunningNode["library"], "openCount"> & Partial<Pick<RunningNode["library"], "verifyAll">>;
-  readonly archived?: Omit<RunningNode["archived"], "appearance" | "rootKeys" | "open"> &
-    Partial<RunningNode["archived"]>;
-  readonly named?: RunningNode["named"];
-  readonly limits?: RunningNode["limits"];
-  readonly setLimits?: RunningNode["setLimits"];
-  readonly damage?: RunningNode["damage"];
-  readonly battery?: Pick<RunningNode["battery"], "warning">;
-  readonly isReadOnly?: boolean;
-  readonly isWarmingUp?: boolean;
-  readonly testRun?: RunningNode["testRun"];
-  readonly escrow?: RunningNode["escrow"];
-  readonly forum?: RunningNode["forum"];
-  readonly sageSource?: RunningNode["sageSource"];
-  readonly successors?: RunningNode["successors"];
-  readonly stateNow?: RunningNode["stateNow"];
-  readonly explain?: RunningNode["explain"];
-  readonly connectivity?: RunningNode["connectivity"];
-  readonly reachability?: RunningNode["reachability"];
-  readonly withTests?: RunningNode["withTests"];
-  readonly forBrowsers?: RunningNode["forBrowsers"];
-  readonly practice?: RunningNode["practice"];
-  readonly settings?: Pick<RunningNode["settings"], "dataDirectory" | "editorPorts" | "slots">;
-  readonly subscribeUnfiltered?: RunningNode["subscribeUnfiltered"];
-  readonly tracing?: Pick<RunningNode["tracing"], "stepsAt">;
-};
+  | "library"
+  | "archived"
+  | "named"
+  | "limits"
+  | "setLimits"
+  | "damage"
+  | "battery"
+  | "isReadOnly"
+  | "isWarmingUp"
+  | "testRun"
+  | "escrow"
+  | "forum"
+  | "sageSource"
+  | "successors"
+  | "stateNow"
+  | "explain"
+  | "connectivity"
+  | "reachability"
+  | "withTests"
+  | "forBrowsers"
+  | "practice"
+  | "settings"
+  | "subscribeUnfiltered"
+  | "tracing"
+>;
 
 export interface ServiceOptions {
   readonly node: ServiceNode;
@@ -90,16 +87,12 @@ export interface TeamLogin {
   subscribe(listener: () => void): () => void;
 }
 
-/** A node that another program has put together may have the method only under its released name. */
-export const testRunAt = (node: ServiceNode, request: TestRunRequest, { signal, onProgress }: TestRunHooks) =>
-  node.testRun?.(request, { signal, onProgress }) ?? node.tryProgram(request, { signal, onNews: onProgress });
-
 export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): NodeInfo {
   const teamSeat = mandateStatus(node.state);
   const manifest = node.manifest();
   const isFallback =
-    node.organized !== undefined && manifest !== null && hasFallback(manifest) && node.settings?.slots !== 0;
-  const damage = node.damage?.view();
+    node.organized !== undefined && manifest !== null && hasFallback(manifest) && node.settings.slots !== 0;
+  const damage = node.damage.view();
   const { region } = node.state.config;
   const work = node.state.live?.ledger.work.get(node.id);
   return {
@@ -127,21 +120,15 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
     },
     problemsOpen: node.library.openCount,
     diskWarning: node.diskWarning(),
-    ...(node.battery?.warning !== undefined && { batteryWarning: node.battery.warning }),
+    ...(node.battery.warning !== undefined && { batteryWarning: node.battery.warning }),
     ...(damage == null ? {} : { damage }),
     counters: node.counters(),
   };
 }
 
-/** @throws ApiError */
 /** Puts the names of a class in place of the log's pseudonyms. */
 export function namedAt<T>(node: Pick<ServiceNode, "named">, value: T): T {
-  return node.named?.(value) ?? value;
-}
-
-export function archivedBy({ archived }: ServiceNode): NonNullable<ServiceNode["archived"]> {
-  if (archived === undefined) throw new ApiError("DIKAST_FAILURE", "this node stores nothing that could be exported");
-  return archived;
+  return node.named(value);
 }
 
 export function pointsOf(manifest: Manifest | null): NodeInfo["points"] {

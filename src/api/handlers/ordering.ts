@@ -46,7 +46,7 @@ export async function giveOrder(
 
 /** Removes one kind of thing that blocks finalizing. @throws ApiError */
 export async function settle(context: Caller, kind: SettledType, decision: Overruling): Promise<void> {
-  const state = context.node.stateNow?.() ?? context.node.state;
+  const state = context.node.stateNow();
   if (state.live === null) throw new ApiError("DIKAST_NOT_STARTED", "the contest has not started");
   const blocker = blockersAt(state, state.live).find(({ type }) => type === kind);
   if (blocker === undefined)

@@ -34,7 +34,7 @@ function keyOf({ by, from }: Outage): string {
 
 /** The times when an organizer's machine was off or asleep, oldest first. */
 export function outagesAt(node: ServiceNode): readonly Outage[] {
-  const state = node.stateNow?.() ?? node.state;
+  const state = node.stateNow();
   if (state.live === null) return [];
   const logged = outagesOf(state.live.ledger).flatMap(({ machine, off }) =>
     off.map((each) => ({ ...each, by: machine })),
@@ -87,7 +87,7 @@ export async function answerOutages(node: ServiceNode, answer: OutageAnswer): Pr
     const report = outageReportAt(node);
     if (report === null) throw new ApiError("DIKAST_NOT_FOUND", "there is no outage to decide about");
     // The answer would also cover the rest of this outage, which may yet reach across the end.
-    if (node.isReadOnly === true && !isOverNow(node))
+    if (node.isReadOnly && !isOverNow(node))
       throw new ApiError("DIKAST_READ_ONLY", "this contest is closed and still losing time; open it, and then answer");
     if (answer === "give-back") await giveTimeBack(node, report);
     await node.organizing.desk.writeAll(new Map(report.outages.map((outage) => [keyOf(outage), answer])), "");
@@ -106,7 +106,7 @@ async function giveTimeBack(node: ServiceNode, report: OutageReport): Promise<vo
     }
     await sendToLog(node, orderOf({ type: "notice", problem: null, text: TIME_GIVEN_BACK }));
   }
-  const state = node.stateNow?.() ?? node.state;
+  const state = node.stateNow();
   const { ledger } = startedContest(state);
   const mayExtend = validateAdminCommand(ledger, { type: "extend", byMs: 1 }, state.now) !== "final-tests-begun";
   const { extensionMs, extraTimes } = compensationFor(report, ledger.administration.timeline, state.now, mayExtend);
@@ -131,6 +131,6 @@ export function claimsOfOutages(node: ServiceNode, { outages, teams }: OutageRep
 }
 
 export function isOverNow(node: ServiceNode): boolean {
-  const { live, now } = node.stateNow?.() ?? node.state;
+  const { live, now } = node.stateNow();
   return live !== null && isOverForAll(live.ledger.administration.timeline, now);
 }

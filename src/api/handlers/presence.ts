@@ -78,7 +78,7 @@ function wasJustWritten({ organizing: { desk } }: ServiceNode, team: NodeId): bo
 }
 
 async function recordGuest(node: ServiceNode, team: NodeId, device: string): Promise<void> {
-  if (!node.organizing.isOrganizer || node.isReadOnly === true) return;
+  if (!node.organizing.isOrganizer || node.isReadOnly) return;
   if (wasJustWritten(node, team) && visitsOf(node, team).length > 2) return;
   // A full disk must not lock a pupil out. The browser's next request tries again.
   await recordVisit(node, team, device).catch(() => undefined);
@@ -86,7 +86,7 @@ async function recordGuest(node: ServiceNode, team: NodeId, device: string): Pro
 
 function isLeavingAgain(node: ServiceNode, team: NodeId): boolean {
   const times = lastLeft.get(node) ?? new Map<NodeId, number>();
-  const { now } = node.stateNow?.() ?? node.state;
+  const { now } = node.stateNow();
   if (Math.abs(now - (times.get(team) ?? 0)) < WRITE_INTERVAL_MS) return true;
   lastLeft.set(node, times.set(team, now));
   return false;
@@ -103,7 +103,7 @@ export async function writeOffVisits(node: ServiceNode, teams: readonly NodeId[]
 
 /** Replaces the visit of the same device. It never rejects. */
 export async function amendVisit(node: ServiceNode, team: NodeId, visit: Visit): Promise<void> {
-  if (!node.organizing.isOrganizer || node.isReadOnly === true) return;
+  if (!node.organizing.isOrganizer || node.isReadOnly) return;
   if (visit.hasLeft === true && isLeavingAgain(node, team)) return;
   const visits = visitsOf(node, team).map((each) => (each.device === visit.device ? visit : each));
   await node.organizing.desk.write(VISITS_PREFIX + team, JSON.stringify(visits), "").catch(() => undefined);
@@ -118,7 +118,7 @@ export async function recordVisit(node: ServiceNode, team: NodeId, device: strin
       : hostsOf(earlier)
           .filter((host) => host !== node.id)
           .slice(-FORMER_HOSTS_MAX);
-  const at = (node.stateNow?.() ?? node.state).now;
+  const at = node.stateNow().now;
   const timeline = node.state.live?.ledger.administration.timeline;
   const isLatecomer = earlier === undefined && timeline !== undefined && isOverFor(timeline, team, at);
   const doneAt = isLatecomer ? at : earlier?.doneAt;

@@ -75,12 +75,12 @@ interface StoredBlock {
 
 /** Reads committed blocks on demand. */
 export class StoredBlocks {
-  readonly #store: Store | undefined;
+  readonly #store: Store;
   readonly #contest: ServiceNode["contest"];
   readonly #known = new Map<number, StoredBlock>();
 
   constructor({ archived, contest }: ServiceNode) {
-    this.#store = archived?.store;
+    this.#store = archived.store;
     this.#contest = contest;
   }
 
@@ -99,7 +99,7 @@ export class StoredBlocks {
 
   /** Groups are stored under the index of their last block. */
   async #read(index: number): Promise<void> {
-    const [group] = (await this.#store?.read({ from: logKey(index), to: `${STORED.log}~`, countMax: 1 })) ?? [];
+    const [group] = await this.#store.read({ from: logKey(index), to: `${STORED.log}~`, countMax: 1 });
     const body = group && codec.decode(committed, group.value, LOG_RANGE_BYTES_MAX);
     for (const message of body?.blocks ?? []) {
       const block = codec.decode(blockShape, message.body, 4 * BLOCK_BYTES_MAX);

@@ -30,13 +30,13 @@ export async function sourceOf(node: ServiceNode, id: Hash, guest: NodeId | null
 }
 
 export function submitterOf({ id: self, state, practice }: ServiceNode, id: Hash): NodeId | undefined {
-  if (practice?.submissions.has(id) === true) return self;
+  if (practice.submissions.has(id)) return self;
   return state.live?.ledger.submissions.get(id)?.submitter ?? state.outbox.get(id)?.message.signer;
 }
 
 /** Does not check who is asking. @throws ApiError if this node does not have the files */
 export async function sourceFiles(node: ServiceNode, id: Hash): Promise<readonly SourceFile[]> {
-  if (node.practice?.submissions.has(id) === true) return await node.practice.submissions.files(id);
+  if (node.practice.submissions.has(id)) return await node.practice.submissions.files(id);
   const [submitter, body] = [submitterOf(node, id), await submissionIn(node, id)];
   const program = submitter && body && programOf(node.state, submitter, body);
   if (program !== undefined) return sourceFilesOf(program);
@@ -52,7 +52,7 @@ const SOURCE_POLL_MS = 100;
 /** An organizer's node collects sources a moment after their receipts, so a quick verdict can arrive first. */
 export async function waitForSource(node: ServiceNode, id: Hash): Promise<void> {
   const receivedAt = node.state.live?.ledger.submissions.get(id)?.at;
-  if (receivedAt === undefined || node.archived === undefined || node.state.now - receivedAt > NEW_SOURCE_MS) return;
+  if (receivedAt === undefined || node.state.now - receivedAt > NEW_SOURCE_MS) return;
   const endMs = performance.now() + SOURCE_WAIT_MS;
   while (performance.now() < endMs && (await submissionIn(node, id)) === undefined) await delay(SOURCE_POLL_MS);
 }
@@ -60,7 +60,7 @@ export async function waitForSource(node: ServiceNode, id: Hash): Promise<void> 
 /** As it was signed, so at a secret level its files are encrypted. */
 async function submissionIn(node: ServiceNode, id: Hash): Promise<Submission | undefined> {
   const queued = node.state.outbox.get(id)?.submission;
-  if (queued !== undefined || node.archived === undefined) return queued;
+  if (queued !== undefined) return queued;
   const { storedSubmission } = await import("../../archive/index.ts");
   return (await storedSubmission(node.archived.store, id))?.body;
 }

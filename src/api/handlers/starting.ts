@@ -19,7 +19,7 @@ export async function startContest(
   inMs: number | null,
 ): Promise<MachineReply<"opening"> & { readonly startsAt?: number }> {
   const { node } = context;
-  const { now } = node.stateNow?.() ?? node.state;
+  const { now } = node.stateNow();
   if (now + (inMs ?? 0) > INSTANT_MAX) throw malformed("that start is too far in the future");
   const { hasLobby = false, startsAt: planned } = node.status();
   if (planned === null || node.state.live !== null)

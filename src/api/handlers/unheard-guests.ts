@@ -39,7 +39,7 @@ export async function noteReport(node: ServiceNode, team: NodeId, device: string
 
 /** Only those whose time is over. A guest who has only used contestants' hosts is never listed. */
 export function unheardGuests(node: ServiceNode): readonly NodeId[] {
-  const { live, now } = node.stateNow?.() ?? node.state;
+  const { live, now } = node.stateNow();
   if (live === null) return [];
   const { ledger, basis } = live;
   const writtenOff = outagesAt(node).filter(({ answer }) => answer === "accept");

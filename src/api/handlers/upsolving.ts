@@ -19,7 +19,7 @@ export async function ownTestDetail(
   guest: NodeId | null = null,
 ): Promise<TestDetailReply> {
   const { practice } = node;
-  if (practice?.areTestsReleased() !== true) throw testsHidden();
+  if (!practice.areTestsReleased()) throw testsHidden();
   const view = practice.submissions.view(id) ?? submissionOf(node.state, id);
   if (view === undefined) throw new ApiError("DIKAST_UNKNOWN_SUBMISSION", "there is no such submission");
   if (view.submitter !== (guest ?? node.id))

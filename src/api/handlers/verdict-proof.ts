@@ -30,7 +30,7 @@ export async function verdictProofOf(node: ServiceNode, guest: NodeId, id: Hash)
     throw new ApiError("DIKAST_UNKNOWN_SUBMISSION", "you have no such submission");
   const reply = { type: "verdict-proof", proof: null, verdicts: ledger.verdicts.length } as const;
   const { verdict } = logged;
-  if (verdict === null || !supports(ledger.basis.manifest, "checkpoints") || node.isReadOnly === true) return reply;
+  if (verdict === null || !supports(ledger.basis.manifest, "checkpoints") || node.isReadOnly) return reply;
   let inclusion = inclusionOf(node.state, verdict);
   for (let requests = 0; inclusion === undefined && requests < REQUESTS_MAX; requests += 1) {
     await askMachine({ node }, { type: "request-checkpoint" });

@@ -104,7 +104,7 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
   "board-filters": ({ state }) => ({ type: "board-filters", choices: filterChoicesOf(boardOf(state)?.rows ?? []) }),
   // The appearance follows later edits of contest.yaml, as the feed's awards do.
   medals: async ({ node }) => {
-    const appearance = await node.archived?.appearance?.();
+    const appearance = await node.archived.appearance();
     return { type: "medals", medals: (appearance ?? node.organized)?.medals ?? null };
   },
   peers: ({ node, state, guest }) => ({

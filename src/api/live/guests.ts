@@ -22,7 +22,6 @@ import {
 } from "../handlers/guests.ts";
 import { assertNotErased, hasLoginsAt, unlock } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
-import { testRunAt } from "../handlers/node-info.ts";
 import { ownGrades } from "../handlers/own-grades.ts";
 import { sourceOf } from "../handlers/source.ts";
 import { type GUEST_OPERATIONS, loginAttempt } from "../operations/guests.ts";
@@ -132,7 +131,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     if (!node.organizing.isOrganizer) throw new ApiError("DIKAST_NO_SAGE", "only the organizer's host keeps drafts");
     const author = authorOf(node, drafts);
     admit(author);
-    await saveDrafts(dataDirectory, author, drafts, (node.stateNow?.() ?? node.state).now);
+    await saveDrafts(dataDirectory, author, drafts, node.stateNow().now);
   },
   "compare-copies": ({ node, caller }, { copies }) => {
     const { missing, receipts } = compareCopies(node.state, caller, copies);
@@ -159,7 +158,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     if (guestNameOf(node.state, caller) === undefined)
       throw new ApiError("DIKAST_NOT_REGISTERED", "register for the contest before you run programs");
     emit({ type: "try-progress", phase: "waiting", done: 0, total: 0 });
-    return await queueRun(async () => await testRunAt(node, request, { signal, onProgress: emit }));
+    return await queueRun(async () => await node.testRun(request, { signal, onProgress: emit }));
   },
   "run-kit": async ({ node, caller, signal }, request) => {
     if (guestNameOf(node.state, caller) === undefined)

@@ -2,13 +2,11 @@
 import { isKeptFor } from "../../../protocol/model/page-storage.ts";
 import { malformed } from "../client/errors.ts";
 import { askMachine } from "../handlers/machine.ts";
-import { archivedBy, nodeInfo } from "../handlers/node-info.ts";
+import { nodeInfo } from "../handlers/node-info.ts";
 import { storedEntries, storeEntry } from "../handlers/page-storage.ts";
 import type { NODE_OPERATIONS } from "../operations/node.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
-
-const NO_LIMITS = "this node has no limits to show or change";
 
 export const NODE_HANDLERS: Handlers<typeof NODE_OPERATIONS, Context> = {
   node: (context) => {
@@ -20,13 +18,11 @@ export const NODE_HANDLERS: Handlers<typeof NODE_OPERATIONS, Context> = {
     const hidden = { pid: 0, dataDirectory: "", addresses: [], invite: null, diskWarning: null, counters: null };
     return { ...shared, ...hidden, node: context.guest, role: "participant" };
   },
-  connections: ({ node }) => ({ type: "connections", peers: node.peers(), network: node.connectivity?.() ?? null }),
+  connections: ({ node }) => ({ type: "connections", peers: node.peers(), network: node.connectivity() }),
   resources: async ({ node, meter }) => {
-    if (node.limits === undefined) throw malformed(NO_LIMITS);
     return { type: "resources", use: (await meter?.measure()) ?? null, limits: node.limits };
   },
   "limit-resources": async ({ node }, limits) => {
-    if (node.setLimits === undefined) throw malformed(NO_LIMITS);
     await node.setLimits(limits);
   },
   network: async ({ node, state }) => {
@@ -34,10 +30,10 @@ export const NODE_HANDLERS: Handlers<typeof NODE_OPERATIONS, Context> = {
     return { type: "network", network: await networkOverview(node, state) };
   },
   readiness: async ({ node }) => ({ type: "readiness", readiness: await node.readiness() }),
-  "verify-problems": async ({ node }) => await node.library.verifyAll?.(),
+  "verify-problems": async ({ node }) => await node.library.verifyAll(),
   "accept-loss": async (context) => {
     await askMachine<"status">(context, { type: "accept-loss" });
-    context.node.damage?.dismiss();
+    context.node.damage.dismiss();
   },
   "confirm-original": async (context) => {
     await askMachine<"status">(context, { type: "confirm-original" });
@@ -53,13 +49,13 @@ export const NODE_HANDLERS: Handlers<typeof NODE_OPERATIONS, Context> = {
   },
   "export-feed": async ({ node }, request) => {
     const { exportFeed } = await import("../../archive/index.ts");
-    const written = await exportFeed(archivedBy(node), request.file, request.version, request.division);
+    const written = await exportFeed(node.archived, request.file, request.version, request.division);
     return { type: "exported-feed", file: request.file, ...written };
   },
   "export-contest-package": async ({ node, version: programVersion }, request) => {
     const { exportContestPackage } = await import("../../archive/index.ts");
     const options = { version: request.version, programVersion, costPerVirtualMs: node.profile.costPerVirtualMs };
-    const written = await exportContestPackage(archivedBy(node), request.directory, options);
+    const written = await exportContestPackage(node.archived, request.directory, options);
     return { type: "exported-contest-package", directory: request.directory, ...written };
   },
   "page-storage": async ({ dataDirectory }) => ({ type: "page-storage", entries: await storedEntries(dataDirectory) }),

@@ -4,25 +4,24 @@ import { malformed } from "../client/errors.ts";
 import { exposuresOf } from "../handlers/exposures.ts";
 import { askMachine } from "../handlers/machine.ts";
 import { organizersOf } from "../handlers/machines.ts";
-import type { ServiceNode } from "../handlers/node-info.ts";
 import type { ROUND_OPERATIONS } from "../operations/rounds.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 
 export const ROUND_HANDLERS: Handlers<typeof ROUND_OPERATIONS, Context> = {
-  forum: ({ node }) => ({ type: "forum", ...posterOf(node).status() }),
+  forum: ({ node }) => ({ type: "forum", ...node.forum.status() }),
   "post-to-forum": async ({ node }, request) => {
-    await posterOf(node).adoptAnnouncement();
-    const before = posterOf(node).status();
+    await node.forum.adoptAnnouncement();
+    const before = node.forum.status();
     const url = (request.url ?? before.url).trim();
     if (request.url === undefined && url === "") throw malformed("this contest has no forum yet; give its address");
     const { checkedPosting } = await import("../../node/directory/index.ts");
     const description = request.description ?? before.description;
     const name = request.organizer ?? (before.organizer || node.organizing.publicName());
     const posting = checkedPosting({ url, description, organizer: name }, malformed);
-    return { type: "forum", ...(await posterOf(node).change(posting)) };
+    return { type: "forum", ...(await node.forum.change(posting)) };
   },
-  "directory-entry": ({ node }) => ({ type: "directory-entry", entry: posterOf(node).entry() }),
+  "directory-entry": ({ node }) => ({ type: "directory-entry", entry: node.forum.entry() }),
   exposures: async ({ node }) => ({ type: "exposures", problems: await exposuresOf(node) }),
   successors: async (context) => {
     const { node, state } = context;
@@ -42,8 +41,3 @@ export const ROUND_HANDLERS: Handlers<typeof ROUND_OPERATIONS, Context> = {
     return { type: "successors", isLastSage: true, registered: present.length, nodes };
   },
 };
-
-function posterOf({ forum }: ServiceNode): NonNullable<ServiceNode["forum"]> {
-  if (forum === undefined) throw malformed("this node cannot post to a forum");
-  return forum;
-}

@@ -28,7 +28,7 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
     const { pages, hosts } = state.guests;
     // Commands that import the service must not load libp2p.
     const { entryPoints, isPublicUrl } = await import("../../node/network/index.ts");
-    const self = { id: node.id, addresses: node.connectivity?.().addresses ?? [] };
+    const self = { id: node.id, addresses: node.connectivity().addresses };
     const onlySage = (nodes: readonly NodeId[]): StandbyView | undefined =>
       nodes.length === 1 ? machines.find((each) => each.node === nodes[0]) : undefined;
     const publicHosts = [[node.id, { pages }] as const, ...hosts].filter(([, host]) => host.pages.some(isPublicUrl));
@@ -37,20 +37,20 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
       areEnough: (some) => state.joining.seats?.areMajority(some.map((each) => each.node)) === true,
       allowsStandbys: supports(node.manifest() ?? {}, "standbys"),
       hosts: hosts.size + Math.min(1, pages.length),
-      isOnlyRelay: (node.connectivity?.().dependents.length ?? 0) > 0,
+      isOnlyRelay: node.connectivity().dependents.length > 0,
       onlyReachable: onlySage(entryPoints([self, ...node.peers().filter(({ connected }) => connected)])),
       onlyPublicHost: onlySage(publicHosts.map(([id]) => id)),
     });
     const hasKey = node.organized?.recoverySecret !== undefined;
-    const copies = (await node.escrow?.copies()) ?? 0;
+    const copies = await node.escrow.copies();
     const precautions = precautionsOf(node, dataDirectory);
     return { type: "standbys", machines, risk, hasKey, copies, precautions };
   },
   "standby-invite": ({ node, state }) => {
     const { contest, organized } = node;
     const expiresAt = Date.now() + INVITE_VALID_MS;
-    const token = node.escrow?.inviteToken(expiresAt);
-    if (token === undefined || organized === undefined || node.escrow?.hasOutdatedKey === true) throw noKey(node);
+    const token = node.escrow.inviteToken(expiresAt);
+    if (token === undefined || organized === undefined || node.escrow.hasOutdatedKey) throw noKey(node);
     // A partner's sage must not see the token.
     const sages = node.sages().filter(({ id }) => id === node.id);
     const invite = formatInvite({ contest, sages, token, protocol: protocolOf(organized.manifest) });
@@ -59,7 +59,7 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
   "remove-standby": async ({ node }, { node: other }) => {
     if (node.organized?.recoverySecret === undefined) throw noKey(node);
     if (other === node.id) throw malformed("a machine cannot remove itself; remove it on one of the others");
-    if ((await node.sageSource?.remove(other)) !== true) throw malformed("that machine is not one that you can remove");
+    if (!(await node.sageSource.remove(other))) throw malformed("that machine is not one that you can remove");
   },
   "recovery-key": async ({ node }) => await showKey(node),
   "replace-recovery-key": async ({ node, state }) => {
@@ -73,7 +73,7 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
     const others = namedOrganizers(node).filter(
       (each) => !each.isSelf && state.joining.seats?.heldBy(each.node).includes(seat),
     );
-    if ((await node.sageSource?.replaceRecoveryKey()) !== true)
+    if (!(await node.sageSource.replaceRecoveryKey()))
       throw new ApiError(
         "DIKAST_RECOVERY_KEY",
         "the key was not replaced, because another replacement came first or the contest has changed machines too often",
@@ -82,7 +82,7 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
   },
   "unofficial-board": ({ node, state }) => ({
     type: "board",
-    board: unofficialBoard(node, node.stateNow?.() ?? state),
+    board: unofficialBoard(node, node.stateNow()),
   }),
   "in-charge": ({ node, state }) => {
     const { seats } = state.joining;
@@ -91,7 +91,7 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
     return { ...reply, former: seats.mayReclaim(node.id) ? "may-reclaim" : "removed" };
   },
   "is-last-judge": ({ node, state }) => {
-    const ledger = node.isReadOnly === true ? undefined : state.live?.ledger;
+    const ledger = node.isReadOnly ? undefined : state.live?.ledger;
     const isLast =
       ledger !== undefined &&
       isTrustedJudge(ledger, node.id) &&
@@ -103,7 +103,7 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
     return { type: "is-last-judge", isLast: false, lateUnjudged };
   },
   connect: async ({ node }, { address }) => {
-    if ((await node.successors?.connect(nodeAddresses(address))) !== true)
+    if (!(await node.successors.connect(nodeAddresses(address))))
       throw new ApiError("DIKAST_UNREACHABLE", `no node answers at ${address}`);
   },
 };
@@ -124,7 +124,7 @@ function keysChangedAt(dataDirectory: string): number {
 
 async function showKey(node: ServiceNode): Promise<{ type: "recovery-key"; key: string; name: string }> {
   const secret = node.organized?.recoverySecret;
-  if (secret === undefined || node.escrow?.hasOutdatedKey === true) throw noKey(node);
+  if (secret === undefined || node.escrow.hasOutdatedKey) throw noKey(node);
   // A full disk, or a contest that is open only for reading, must not keep the organizer from the key.
   await node.organizing.desk.write(KEY_SHOWN, node.state.joining.seats?.recoveryKey ?? "", "").catch(() => undefined);
   return { type: "recovery-key", key: formatRecoveryKey(secret), name: node.manifest()?.name ?? "" };
@@ -144,7 +144,7 @@ async function sagesAt(node: ServiceNode): Promise<readonly StandbyView[]> {
   const all = namedOrganizers(node);
   return await Promise.all(
     all.map(async ({ node: id, name, isSelf }): Promise<StandbyView> => {
-      const status = await node.sageSource?.statusOf(id);
+      const status = await node.sageSource.statusOf(id);
       return {
         node: id,
         name,
@@ -158,7 +158,7 @@ async function sagesAt(node: ServiceNode): Promise<readonly StandbyView[]> {
 }
 
 function noKey(node: ServiceNode): ApiError {
-  if (node.escrow?.hasOutdatedKey === true)
+  if (node.escrow.hasOutdatedKey)
     return new ApiError(
       "DIKAST_RECOVERY_KEY",
       "the recovery key has been replaced, and this machine has only the old one",

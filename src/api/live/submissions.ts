@@ -5,7 +5,6 @@ import { refused } from "../client/errors.ts";
 import { sendToEditors } from "../handlers/editor.ts";
 import { exportTests } from "../handlers/export-tests.ts";
 import { askMachine, assertOnline, problemId, startedContest } from "../handlers/machine.ts";
-import { testRunAt } from "../handlers/node-info.ts";
 import { readTestFiles } from "../handlers/test-files.ts";
 import { undeliveredAt } from "../handlers/undelivered.ts";
 import { requestPrint } from "../handlers/printing.ts";
@@ -26,11 +25,7 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
   submit: async (context, request) => {
     const { practice } = context.node;
     const id = problemId(context.node, request.problem);
-    if (
-      practice === undefined ||
-      !(practice.judgesAlone ?? practice.areTestsReleased)() ||
-      context.node.problemNamed(id) === undefined
-    ) {
+    if (!(practice.judgesAlone ?? practice.areTestsReleased)() || context.node.problemNamed(id) === undefined) {
       assertOnline(context.node);
       return await askMachine<"submitted">(context, { type: "submit", ...request, problem: id });
     }
@@ -41,7 +36,7 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
   try: async ({ node, signal, emit }, request) => {
     const { evaluating, queued } = node.status();
     emit({ type: "try-progress", phase: evaluating + queued > 0 ? "waiting" : "compiling", done: 0, total: 0 });
-    return await testRunAt(node, request, { signal, onProgress: emit });
+    return await node.testRun(request, { signal, onProgress: emit });
   },
   "try-files": async ({ node, signal }, { run, inputFile, answerFile }) =>
     await testRunAt(
@@ -53,14 +48,14 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
   submissions: ({ node, state, guest, explain }, request) => {
     const of = guest ?? request.of;
     const count = guest === null ? request.countMax : Math.min(request.countMax, GUEST_LIST_MAX);
-    const local = of === node.id ? (node.practice?.submissions.views() ?? []) : [];
+    const local = of === node.id ? node.practice.submissions.views() : [];
     return explain({
       type: "submissions",
       submissions: [...local, ...submissionsOf(state, of, count)].slice(0, count),
     });
   },
   submission: ({ node, state, guest, explain }, request) => {
-    const local = guest === null ? node.practice?.submissions.view(request.submission) : undefined;
+    const local = guest === null ? node.practice.submissions.view(request.submission) : undefined;
     const submission = local ?? submissionOf(state, request.submission);
     if (submission === undefined)
       throw refused({
@@ -71,10 +66,9 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
     return explain({ type: "submission", submission });
   },
   watch: async (context, request) => {
-    const local = context.node.practice?.submissions;
-    const view = local?.view(request.submission);
-    if (local === undefined || view === undefined)
-      return await askMachine<"submission">(context, { type: "watch", ...request });
+    const local = context.node.practice.submissions;
+    const view = local.view(request.submission);
+    if (view === undefined) return await askMachine<"submission">(context, { type: "watch", ...request });
     const emit = (submission: typeof view): void => context.emit({ type: "submission", submission });
     return { type: "submission", submission: await watchLocal(local, view, context.signal, emit) };
   },
@@ -93,7 +87,7 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
   print: async ({ node }, request) => ({ type: "printing", id: await requestPrint(node, request) }),
   practice: ({ node }) => ({
     type: "practice",
-    testsReleased: node.practice?.areTestsReleased() === true,
+    testsReleased: node.practice.areTestsReleased(),
     virtual: null,
   }),
   "test-detail": async (context, { submission, test, explain }) => {
@@ -109,6 +103,6 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
   "open-in-editor": async ({ node }, { problem: name, url }) => {
     const page = await renderPage(await node.statement(problemId(node, name)), []);
     const request = { page, contest: node.manifest()?.name ?? "", url };
-    return { type: "opened-in-editor", editors: await sendToEditors(request, node.settings?.editorPorts ?? []) };
+    return { type: "opened-in-editor", editors: await sendToEditors(request, node.settings.editorPorts) };
   },
 };

@@ -43,7 +43,7 @@ export function ownerAudience({ node, version }: ServiceOptions): Audience {
       node: node.id,
       version,
       at: Date.now(),
-      ...(node.isReadOnly === true ? { isReadOnly: true } : {}),
+      ...(node.isReadOnly ? { isReadOnly: true } : {}),
       ...(node.organizing.isOrganizer ? { organizes: true } : {}),
     }),
     status: () => node.status(),
@@ -70,9 +70,9 @@ export function guestAudience({ node, version }: ServiceOptions): Audience {
   return {
     roles: () => ["guest"],
     // A guest may see its own verdicts during the freeze, even though the host's owner may not.
-    subscribe: (listener) => node.subscribeUnfiltered?.(listener) ?? node.subscribe(listener),
+    subscribe: (listener) => node.subscribeUnfiltered(listener),
     stateOf: (guest) => seenBy(node.state, guest),
-    hello: (guest) => ({ node: guest, version, at: (node.stateNow?.() ?? node.state).now }),
+    hello: (guest) => ({ node: guest, version, at: node.stateNow().now }),
     // Later updates are usually shared by all guests, whose browsers fill in their own id.
     status: (guest) => ({
       ...toTheMinute(guestStatus(seenBy(node.state, guest))),

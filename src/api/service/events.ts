@@ -99,7 +99,7 @@ export class EventHub {
 
   #start(): () => void {
     const unsubscribe = this.#audience.subscribe((notice) => this.#onNotice(notice as Notice));
-    const stopLocal = this.#node.practice?.submissions.subscribe((submission) =>
+    const stopLocal = this.#node.practice.submissions.subscribe((submission) =>
       this.#emit(submission.submitter, { type: "submission", submission }),
     );
     const poll = setInterval(() => {
@@ -110,7 +110,7 @@ export class EventHub {
       clearInterval(poll);
       this.#places.clear();
       unsubscribe();
-      stopLocal?.();
+      stopLocal();
     };
   }
 

@@ -39,13 +39,13 @@ export function wasAddedByMistake(node: ServiceNode, team: NodeId): boolean {
 }
 
 function isUnderWay(node: ServiceNode): boolean {
-  if (!isExam(node) || node.isReadOnly === true) return false;
-  const { live, now } = node.stateNow?.() ?? node.state;
+  if (!isExam(node) || node.isReadOnly) return false;
+  const { live, now } = node.stateNow();
   return live !== null && now >= live.basis.startsAt && !isOverForAll(live.ledger.administration.timeline, now);
 }
 
 function isTaking(node: ServiceNode, team: NodeId): boolean {
-  const { live, now } = node.stateNow?.() ?? node.state;
+  const { live, now } = node.stateNow();
   if (live === null || !isUnderWay(node) || wasAddedByMistake(node, team)) return false;
   const { timeline } = live.ledger.administration;
   return !awaitsStart(timeline, team) && !isOverFor(timeline, team, now);

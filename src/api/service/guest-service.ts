@@ -127,7 +127,7 @@ export class GuestService {
     readonly hasLogins: () => Promise<boolean>;
   } {
     const { node } = this.#options;
-    const { name, phase } = statusOf(node.stateNow?.() ?? node.state);
+    const { name, phase } = statusOf(node.stateNow());
     const stage = phase === "ended" ? "finished" : phase === "running" ? "running" : "upcoming";
     return { name: name ?? "", stage, hasLogins: async () => await hasLoginsAt(node) };
   }
@@ -151,7 +151,7 @@ export class GuestService {
   /** Whether the time of this session's guest is nearly over. @throws ApiError if the session is unknown */
   isLastMinute(session: string | null): boolean {
     const { node } = this.#options;
-    return isLastMinuteFor(node.stateNow?.() ?? node.state, this.#sessions.guestOf(session));
+    return isLastMinuteFor(node.stateNow(), this.#sessions.guestOf(session));
   }
 
   others(): readonly GuestHost[] {
@@ -273,7 +273,7 @@ export class GuestService {
       addresses: this.#addresses,
       admit: (guest) => this.#gate.admit(guest, origin, "delivery"),
       enter: (entry, device) => {
-        const entered = this.#sessions.enter(entry, (node.stateNow?.() ?? node.state).now, device);
+        const entered = this.#sessions.enter(entry, node.stateNow().now, device);
         const refusal = this.#gate.refusalOf(entered.guest, {
           ...origin,
           device: this.#sessions.deviceOf(entered.session),

@@ -113,7 +113,7 @@ export class LoginGate {
 
   /** Trying a login beforehand, on any device, must not decide where the team will sit. */
   #hasStarted(guest: NodeId): boolean {
-    const state = this.#node.stateNow?.() ?? this.#node.state;
+    const state = this.#node.stateNow();
     return state.live !== null && state.now >= state.live.basis.startsAt && !isClosed(seenBy(state, guest));
   }
 }

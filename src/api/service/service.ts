@@ -92,9 +92,9 @@ export class NodeService {
 
 export function contextOf(options: ServiceOptions, guest: NodeId | null): Context {
   const { node } = options;
-  const state = node.stateNow?.() ?? node.state;
+  const state = node.stateNow();
   if (guest !== null) return { ...options, guest, state: seenBy(state, guest), explain: (reply) => reply };
-  return { ...options, guest, state, explain: (reply) => node.explain?.(reply) ?? reply };
+  return { ...options, guest, state, explain: (reply) => node.explain(reply) };
 }
 
 /** A file of an open problem that contestants may see. */

@@ -1,6 +1,7 @@
 /** A fleet is usually started, scaled and tried out before its contest begins. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { completeNode } from "../../../compat/partial-node.ts";
 import { signKeyReplacement } from "../../../sage/index.ts";
 import { judgesView } from "../../../sessions/secrecy/view.ts";
 import { peersOf } from "../../../sessions/view.ts";
@@ -106,7 +107,7 @@ test("lock-out before the start: the standby cannot ban a contestant", () => {
 test("lock-out: browsers are no longer sent to the standby", () => {
   const { contest, world, sage } = waiting({ sages: 2, appointed: { 1: "standby" }, participants: 2 }, 3);
   sage.guests.hosts.set(world.hosts[1].id, { pages: ["http://standby.example"], at: sage.now, heardAt: sage.now });
-  const node = { state: sage, manifest: () => sage.manifest, organizing: { desk: new Map() } };
+  const node = completeNode({ state: sage, manifest: () => sage.manifest, organizing: { desk: new Map() } });
   assert.equal(offeredHosts(node).length, 1);
   replaceKey({ contest, world, sage });
   world.runUntil(5e6);

@@ -16,7 +16,12 @@ const ADA = network.guests[0].id;
 function devicesWith(registration = { oneDevice: true, loginAddresses: "192.0.2.0/24" }) {
   const state = { ...network.state(0) };
   const desk = new LwwMap(new MemoryStore(), () => {});
-  const devices = new Devices({ state, manifest: () => ({ registration }), organizing: { desk } });
+  const devices = new Devices({
+    state,
+    stateNow: () => state,
+    manifest: () => ({ registration }),
+    organizing: { desk },
+  });
   const refusals = () => [DESK, PHONE, HOME].map((origin) => devices.reasonAgainst(ADA, origin) ?? "allowed");
   return { devices, state, refusals };
 }

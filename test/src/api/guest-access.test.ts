@@ -1,6 +1,7 @@
 /** Which browsers get a session, which contests an exam closes, and which notices a guest's page is sent. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { completeNode } from "../../../compat/partial-node.ts";
 import { codec, encodeMessage, GUEST_ENTRY_KIND, guestEntry, signMessage } from "../../../protocol/model/index.ts";
 import { countersign } from "../../../protocol/model/messages/countersignature.ts";
 import { guestAudience, ownerAudience } from "../../../src/api/service/audiences.ts";
@@ -53,10 +54,10 @@ test("guest sessions: a reset ends the old login's at once, and the new login's 
   const both = [enter(entryOf(ANN)), enter(entryOf(ANN, countersigned()))];
   const areReset = (logged, newer) => {
     const teams = new Map([[ANN.id, { login: logged }]]);
-    const node = {
+    const node = completeNode({
       state: { live: { ledger: { administration: { teams } } } },
       organizing: { logins: { newerKeyOf: () => newer }, roster: { recordOf: () => null } },
-    };
+    });
     return both.map((session) => sessions.isReset(session, node));
   };
   assert.equal(areReset(undefined, undefined)[0], false);
@@ -88,12 +89,12 @@ function served({ exam = true, now = 50_000, root = "school", timeline, departur
     recordOf: (team) => (team === "stranger" ? null : { person: team }),
     teamsLike: ({ person }) => (person === pupil ? [pupil] : []),
   };
-  const node = {
+  const node = completeNode({
     isReadOnly,
     manifest: () => ({ registration: { exam } }),
     state: { now, live: { basis, ledger: { basis, administration } } },
     organizing: { roster, classLink: { departureOf: () => departure } },
-  };
+  });
   return { node, root };
 }
 

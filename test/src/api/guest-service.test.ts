@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
+import { completeNode } from "../../../compat/partial-node.ts";
 import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
 import { codec, encodeMessage, GUEST_ENTRY_KIND, guestEntry, signMessage } from "../../../protocol/model/index.ts";
 import { sealedBox, sealPayload } from "../../../protocol/model/sealed-box.ts";
@@ -45,7 +46,7 @@ function hostOf(t, registration = {}, network = ORDINARY) {
   const state = Object.assign(Object.create(network.state(0)), { problemKeys: { body: Uint8Array.of(1) } });
   const listeners = new Set();
   const resets = new Map();
-  const node = {
+  const node = completeNode({
     id: state.self,
     contest: network.contest,
     state,
@@ -65,7 +66,7 @@ function hostOf(t, registration = {}, network = ORDINARY) {
       roster: { recordOf: () => null },
       logins: { newerKeyOf: (team) => resets.get(team), areOffered: async () => true },
     },
-  };
+  });
   const options = { node, dataDirectory: "unused", version: "1", activity: new Activity() };
   const service = new GuestService(options);
   service.open(PAGES);
@@ -417,13 +418,13 @@ test("audiences: the owner's page learns whether its node organizes or only read
   t.mock.method(Date, "now", () => 5);
   const stopped = [];
   const organizing = { isOrganizer: false, watch: () => () => stopped.push("desk") };
-  const node = {
+  const node = completeNode({
     id: "node",
     state: {},
     status: () => "status",
     subscribe: () => () => stopped.push("notices"),
     organizing,
-  };
+  });
   const owner = ownerAudience({ node, version: "1" });
   assert.deepEqual([owner.hello(), owner.roles()], [{ node: "node", version: "1", at: 5 }, ["owner"]]);
   [node.isReadOnly, organizing.isOrganizer] = [true, true];

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { completeNode } from "../../../compat/partial-node.ts";
 import { LoginGate } from "../../../src/api/service/login-gate.ts";
 import { LwwMap } from "../../../src/node/desk/index.ts";
 import { AdministeredContest } from "../../sessions/administration/network.ts";
@@ -8,11 +9,11 @@ import { MemoryStore } from "../../support/memory-store.ts";
 test("login gate: an exam: only a login at its place reads it, and afterwards only those who were there", () => {
   const network = new AdministeredContest(3, {}, 0, 2);
   const [ada, ill] = network.guests.map(({ id }) => id);
-  const node = {
+  const node = completeNode({
     state: { ...network.machines[0].state },
     manifest: () => ({ registration: { exam: true, oneDevice: true, loginAddresses: "192.0.2.0/24" } }),
     organizing: { isOrganizer: true, desk: new LwwMap(new MemoryStore(), () => {}), roster: { recordOf: () => null } },
-  };
+  });
   const gate = new LoginGate({ node, dataDirectory: "unused" });
   const open = (guest, device = "desk", address = "192.0.2.1") => gate.admit(guest, { device, address }, "work");
   open(ada);
@@ -37,7 +38,7 @@ test("login gate: a wrong import is undone during an exam: its people are kept o
       roster: { recordOf: (person) => ({ person }), teamsLike: ({ person }) => [person] },
       classLink: { departureOf: (person) => (person === stranger ? "undone" : undefined) },
     };
-    const node = { state: network.machines[0].state, manifest: () => ({ registration }), organizing };
+    const node = completeNode({ state: network.machines[0].state, manifest: () => ({ registration }), organizing });
     const gate = new LoginGate({ node, dataDirectory: "unused" });
     gate.setServed(true);
     t.after(() => gate.setServed(false));

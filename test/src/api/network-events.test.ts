@@ -57,7 +57,7 @@ function contestWithOneVerdict(t, isFrozen) {
     async timeline() {
       const head = { index: blocks.length - 1, hash: hashOf(bodyOf(blocks.length - 1)) };
       const events = await recentEvents(
-        {},
+        { archived: {} },
         { self: judges[0], now: at, live: { ledger, chain: { committed: { head } } } },
       );
       return events.map(({ type, verdict }) => verdict ?? type).join();

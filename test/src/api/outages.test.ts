@@ -24,7 +24,7 @@ test("a request that waited in a sleeping host's socket does not show that its b
   assert.equal(visitsOf(node, "ada")[0].at, 10);
   await noteDelivered(node, "ada", "desk", { since: 75, heardAt: 76 });
   assert.equal(visitsOf(node, "ada")[0].at, 76);
-  await noteDelivered({ ...node, id: "standby" }, "ada", "desk", { since: 75, heardAt: 76 });
+  await noteDelivered(serviceNode({ ...node, id: "standby" }), "ada", "desk", { since: 75, heardAt: 76 });
   assert.deepEqual(visitsOf(node, "ada")[0].formerHosts, [node.id]);
 });
 

@@ -1,6 +1,7 @@
 /** The router's check of rights, and what a helper's link adds to it. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { completeNode } from "../../../compat/partial-node.ts";
 import { implement, route } from "../../../src/api/operations/router.ts";
 import { allows, OPERATIONS, STALE_AFTER } from "../../../src/api/operations/table.ts";
 import { openCall, sealCall } from "../../../protocol/model/sealed-call.ts";
@@ -35,7 +36,7 @@ test("table: a fork makes every reply stale that anything makes stale", () => {
 });
 
 test("helper's link: it calls with its own name and roles, and never sees the invite or a file", async () => {
-  const node = {
+  const node = completeNode({
     call: async (type, request, { roles }) => ({
       type,
       request,
@@ -44,7 +45,7 @@ test("helper's link: it calls with its own name and roles, and never sees the in
       addresses: ["here"],
       dataDirectory: "here",
     }),
-  };
+  });
   const link = new ScopedBackend({ name: "Ann", scopes: ["jury"] }, node);
   assert.deepEqual(await link.call("helper"), { type: "helper", name: "Ann", scopes: ["jury"], elsewhere: [] });
   for (const sent of ["text", { by: "Bob" }]) {

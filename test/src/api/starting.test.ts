@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { completeNode } from "../../../compat/partial-node.ts";
 import { ORGANIZER_HANDLERS } from "../../../src/api/live/organizer.ts";
 
 const NOW = 1_000_000;
@@ -8,7 +9,7 @@ const TOMORROW = NOW + 86_400_000;
 /** Returns the reply, and the commands that would change the contest. */
 async function started(status, inMs) {
   const changes = [];
-  const node = {
+  const node = completeNode({
     state: { live: null, now: NOW },
     status: () => status,
     command(command, onReply) {
@@ -21,7 +22,7 @@ async function started(status, inMs) {
       onReply(replies[command.type], true);
       return () => {};
     },
-  };
+  });
   return [await ORGANIZER_HANDLERS["open-contest"]({ node }, { inMs }), changes];
 }
 

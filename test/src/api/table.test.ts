@@ -25,7 +25,7 @@ test("table: guests and helpers: they get exactly these operations, and none tha
   assert.deepEqual(
     namesFor("guest"),
     words(`board board-filters board-part clarifications classroom disputable disputes failed-test file life network
-      node peers practice problem-page problems proof result-notes rules standings statement status submission
+      node peers practice problem-page problems proof result-check result-notes rules standings statement status submission
       submissions test-detail`),
   );
   assert.deepEqual(namesFor("visitor"), []);

@@ -14,6 +14,6 @@ export function isClosed(node: ServiceNode, subject: string): boolean {
 }
 
 export async function close(node: ServiceNode, subjects: readonly string[]): Promise<void> {
-  const { now } = node.stateNow?.() ?? node.state;
+  const { now } = node.stateNow();
   await node.organizing.desk.writeAll(new Map(subjects.map((each) => [CLOSED_PREFIX + each, String(now)])), "");
 }

@@ -18,7 +18,7 @@ export function holdsFinalTests(node: ServiceNode): boolean {
 
 /** Whether the contest is over, its final tests have yet to begin, and no open item holds them. */
 export function areFinalTestsFree(node: ServiceNode): boolean {
-  const { live, now } = node.stateNow?.() ?? node.state;
+  const { live, now } = node.stateNow();
   if (live === null || !node.organizing.isOrganizer) return false;
   const { ledger } = live;
   if (ledger.secrecy.finalRuns.size > 0 || !isOverForAll(ledger.administration.timeline, now)) return false;
@@ -35,7 +35,7 @@ export async function releaseFinalTests(
   command: AdminCommand,
 ): Promise<void> {
   if (!asksForResults(node, command) || !holdsFinalTests(node)) return;
-  await node.organizing.desk.write(RELEASED_KEY, String((node.stateNow?.() ?? node.state).now), "");
+  await node.organizing.desk.write(RELEASED_KEY, String(node.stateNow().now), "");
   if (command.type !== "finalize") return;
   for (let waitedMs = 0; waitedMs < FINAL_TESTS_MS_MAX && awaitsFinalTests(node); waitedMs += POLL_MS) {
     await sleep(POLL_MS);

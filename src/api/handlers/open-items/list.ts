@@ -26,8 +26,8 @@ const PREVIEW_WORK_MAX = 20_000;
 /** Null before the start. */
 export async function situationAt(node: ServiceNode): Promise<Situation | null> {
   if (node.state.live === null) return null;
-  const { isClass } = await classroomOf({ node, dataDirectory: node.settings?.dataDirectory ?? "" });
-  const state = node.stateNow?.() ?? node.state;
+  const { isClass } = await classroomOf({ node, dataDirectory: node.settings.dataDirectory });
+  const state = node.stateNow();
   const [{ live }, log] = [state, logOf(state)];
   return live && log && { node, state, live, ledger: log.ledger, marks: marksAt(node), isClass };
 }

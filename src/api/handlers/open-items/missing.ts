@@ -21,7 +21,7 @@ export const RELEASED_KEY = "final-tests-released";
 const HOLD_MS_MAX = 10 * 60_000;
 
 export function missingItems(node: ServiceNode): readonly Item[] {
-  const state = node.stateNow?.() ?? node.state;
+  const state = node.stateNow();
   const { live } = state;
   if (live === null || !node.organizing.isOrganizer) return [];
   return [...unheardItems({ node, state, live }), ...lostTimeItems({ node, state, live })];

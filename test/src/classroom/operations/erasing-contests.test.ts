@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
+import { completeNode } from "../../../../compat/partial-node.ts";
 import { hashOfText } from "../../../../protocol/model/index.ts";
 import { erasePerson, finishErasing } from "../../../../src/classroom/operations/erasing.ts";
 import { GRADES_FILE, isErased, personBehind, readRegistry, saveEdit } from "../../../../src/classroom/store/index.ts";
@@ -103,13 +104,13 @@ test("erasing: in a contest, only erased and dropped teams lose their notes and 
   const [teams, erased] = [[], []];
   const desk = { entries: () => [], get: () => undefined, writeAll: async () => {} };
   const classLink = { follow: async () => teams.push({ id: "his", isErased: true }, { id: "another" }) };
-  const node = {
+  const node = completeNode({
     organizing: { classLink, desk, roster: { teams: async () => teams, droppedKeys: () => ["dropped"] } },
     settings: { dataDirectory: path.join(root, "contests", "Quiz") },
     state: { live: null, outbox: { of: (team) => erased.push(team) && new Map() } },
     manifest: () => null,
     damage: { view: () => ({ missing: "a part of the log is missing" }) },
-  };
+  });
   opener.withNode = (_known, use) => use(node);
   assert.match((await finishErasing(host)).join(), /^Quiz may still have .*a part of the log is missing/);
   assert.deepEqual(

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { test } from "node:test";
+import { completeNode } from "../../../../compat/partial-node.ts";
 import type { NodeService } from "../../../../src/api/service/index.ts";
 import type { NodeNotice } from "../../../../src/node/runtime/index.ts";
 import { collectorIn, exportTraces } from "../../../../src/servers/integrations/traces/index.ts";
@@ -51,14 +52,14 @@ test("traces: a failing collector is reported once, and a participant exports on
   });
   assert.ok(typeof collector === "object");
   const listeners = new Set<(notice: NodeNotice) => void>();
-  const node = {
+  const node = completeNode({
     id: NODE as never,
     organizing: { isOrganizer: false },
     subscribe: (listener: (notice: NodeNotice) => void) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-  };
+  });
   const span = { name: "deliver", node: NODE, displayName: "Ada", attempt: null, from: 1, to: 2 };
   const service = {
     ask: async () => ({ type: "trace", trace: { submission: VIEW, spans: [span], silent: [] } }),
