@@ -67,6 +67,8 @@ export interface ContestPlan {
 }
 
 export interface Contest extends ContestPlan {
+  /** The problems with points, if only they make a contest that also has others rank by points. */
+  readonly pointsImpliedBy?: readonly string[];
   /** Absolute. */
   readonly directory: string;
   /** Short, for URLs and commands: lower-case letters, digits, `-`, `_`, `.`. */

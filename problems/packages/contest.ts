@@ -67,7 +67,8 @@ export async function readContest(
   }
   const libraries = yaml.libraries === undefined ? {} : { libraries: await readLibraries(root, yaml.libraries) };
   const defaults = defaultFactors ? defaultTimeFactors(yaml.timeFactors, yaml.languages, javascriptFactor) : {};
-  const scoring = problems.some((problem) => problem.package.problem.type === "scoring");
+  const scoring = problems.filter((problem) => problem.package.problem.type === "scoring");
+  const isImplied = yaml.stated.rules === undefined && scoring.length > 0 && scoring.length < problems.length;
   const id =
     yaml.id ??
     (basename(root)
@@ -76,7 +77,7 @@ export async function readContest(
       .replace(/^[^a-z0-9]+/, "")
       .slice(0, 64) ||
       "contest");
-  const stated = { ...yaml.stated, rules: yaml.stated.rules ?? (scoring ? "score" : "pass-fail") };
+  const stated = { ...yaml.stated, rules: yaml.stated.rules ?? (scoring.length > 0 ? "score" : "pass-fail") };
   const ownSettings = problems.flatMap((problem, index) =>
     Object.entries(entries?.[index]?.texts ?? {}).map(([key, text]) => [`${problem.id}: ${key}`, text] as const),
   );
@@ -93,6 +94,7 @@ export async function readContest(
     groups: yaml.groups,
     settings: withDefaults(stated),
     stated,
+    ...(isImplied && { pointsImpliedBy: scoring.map((problem) => problem.id) }),
     problemSettings: { ...yaml.problemSettings, ...Object.fromEntries(ownSettings) },
     problems: withFinalTests(problems, yaml.finalTests, (index) => entries?.[index]?.finalTests).map((problem) => ({
       ...withFeedback(problem, yaml.settings.feedback),
@@ -168,14 +170,18 @@ function idsOf(entries: readonly ProblemEntry[]): string {
   return entries.map(({ id }) => id.toLowerCase()).join();
 }
 
-/** Every folder with a `problem.yaml`, in bytewise order of names. */
+function withPaddedNumbers(name: string): string {
+  return name.replaceAll(/\d+/g, (digits) => digits.padStart(20, "0"));
+}
+
+/** Every folder with a `problem.yaml`, in bytewise order of names, except that `task2` comes before `task10`. */
 async function allPackages(root: string, warnings: Warning[]): Promise<ContestProblem[]> {
   if (await isPackage(root)) return [labelled(await readPackage(root), "A", undefined)];
   for (const parent of ["", "problems"]) {
     const folder = join(root, parent);
     const names = (await readdir(folder).catch(ifMissing([])))
       .filter((name) => !name.startsWith("."))
-      .sort(compareNames);
+      .sort((a, b) => compareNames(withPaddedNumbers(a), withPaddedNumbers(b)) || compareNames(a, b));
     const packages: string[] = [];
     for (const name of names) if (await isPackage(join(folder, name))) packages.push(name);
     if (packages.length === 0) continue;

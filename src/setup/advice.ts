@@ -66,6 +66,7 @@ const AGAIN = "fix it in the package, then upload the package again";
 
 const ADVICE: Readonly<Record<string, string>> = {
   "no-problems": "drop problem packages above",
+  "ranking-implied": "choose the ranking under Rules, or leave it",
   "points-unused": "choose the scoreboard with points in the settings, or leave it",
   "problem-missing": "drop its package above, or leave it out",
   "unknown-key": "correct the key in the file, or delete its line",

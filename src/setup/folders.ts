@@ -63,7 +63,7 @@ async function remember(home: string, folder: string): Promise<void> {
 /** The level that the page recommends. */
 const CONTEST_SETTINGS = { evaluators: "evaluators: solvers" };
 
-/** The folder gets a contest.yaml that explains every setting, and no problem yet. */
+/** The folder gets a contest.yaml, and no problem yet. */
 export async function newFolder(home: string, name: string, preset?: Preset): Promise<string> {
   return await createFolder(home, name, async (folder, title) => await begin(folder, title, preset));
 }

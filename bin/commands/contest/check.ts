@@ -15,6 +15,8 @@ import { printDistribution } from "./distribution.ts";
 import { checkRules } from "./rules.ts";
 import { verifyPackage } from "./verification.ts";
 import { secrecyReport } from "./secrecy.ts";
+import { rulesSummary } from "../../support/rules-summary.ts";
+import { LANGUAGES } from "../../../protocol/model/language.ts";
 
 interface Options {
   readonly verify?: true;
@@ -90,6 +92,8 @@ async function check(directory: string, options: Options): Promise<void> {
     });
   else {
     if (roster.length > 0) print(printable(`note: roster.csv: ${roster.join(" ")}`));
+    const available = options.sandbox === "docker" ? LANGUAGES : (checkRules().embeddedLanguages ?? LANGUAGES);
+    if (isContest) print(rulesSummary(contest, available));
     for (const note of secrecy?.notes ?? []) print(`note: ${note}`);
     const name = contest === undefined ? "the contest cannot be read" : counted(packages.length, "problem");
     const text = `${name}: ${counted(errors, "error")}, ${counted(warnings, "warning")}`;

@@ -10,8 +10,8 @@ export function registerNew(contest: Command): void {
   contest
     .command("new")
     .alias("create")
-    .summary("create a folder with a commented contest.yaml and a sample problem")
-    .description("Create a contest folder with a commented contest.yaml and a small problem.")
+    .summary("create a folder with a short contest.yaml and a sample problem")
+    .description("Create a contest folder with a short contest.yaml and a small problem.")
     .argument("<dir>", "a new or empty folder")
     .addOption(new Option("--preset <name>", "start with the settings for a class").choices(PRESET_NAMES))
     .option(

@@ -8,7 +8,7 @@ import { packLanguagesOf } from "../../../sandbox/packs/using/index.ts";
 import { LANGUAGE_NAMES } from "../../../protocol/model/language-table.ts";
 import { BundleFiles } from "../../../src/node/bundles/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
-import { type Invite, membershipIn, rootOf, type Settings } from "../../../src/node/config/index.ts";
+import { contestsIn, type Invite, membershipIn, rootOf, type Settings } from "../../../src/node/config/index.ts";
 import {
   keepDueDate,
   keepOrganized,
@@ -45,6 +45,7 @@ import { precautionsOf } from "../../../src/api/service/index.ts";
 import { PRECAUTION_ADVICE } from "../../support/survival.ts";
 import { withContestInHints } from "../../support/command-scope.ts";
 import { labelOf } from "../../support/contests.ts";
+import { rulesSummary } from "../../support/rules-summary.ts";
 
 const WARNINGS_SHOWN_MAX = 12;
 export const LEAD_MS = 5_000;
@@ -71,9 +72,14 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
   const { directory, source } = await sageFolder(rootOf(given.dataDirectory), choice);
   const isNew = joined === undefined && membershipIn(directory) === undefined;
   const common = isNew ? await commonPort({ ...given, dataDirectory: directory }) : undefined;
+  // A machine keeps its name from one round to the next.
+  const earlier = isNew
+    ? contestsIn(rootOf(given.dataDirectory)).find(({ role }) => role === "sage")
+    : membershipIn(directory);
+  const name = given.name || (earlier?.displayName ?? "");
   let served: OrganizedContest | undefined;
   return {
-    settings: { ...given, ...common?.settings, dataDirectory: directory },
+    settings: { ...given, ...common?.settings, name, dataDirectory: directory },
     prepare: async (context) => {
       served = await loadOrganized(directory);
       if (common !== undefined && !json) {
@@ -212,6 +218,7 @@ async function organizeFrom(
       : "--sandbox docker";
     printNote(`note: the contest will not offer ${LANGUAGE_NAMES[language]}, which needs ${remedy}\n`);
   }
+  if (options.json !== true) print(`${rulesSummary(read, profile.languages)}\n`);
   const contest =
     "entries" in read
       ? read

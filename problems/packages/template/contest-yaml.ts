@@ -12,23 +12,25 @@ import {
   settingsIn,
 } from "../../../protocol/contest/settings/index.ts";
 
-const WIDTH = 100;
+const WIDTH = 80;
 
-const HEADER = `# The settings of a dikast contest. To change one that is a comment, remove the "# " before it.
-# Write durations like 90 minutes, 1h30m or 1:30:00. Check this file with: dikast contest check .
-`;
+const HEADER = `# Remove "# " to use a setting. Check this file with: dikast contest check .
+# The reference has all other settings: dikast help contest.yaml`;
 
-const SAMPLE_PROBLEM = [
-  "problems:",
-  "  - id: sum",
-  "    label: A",
-  "    color: gold",
-  '    rgb: "#ffd700"',
-  ...PROBLEM_SETTINGS.flatMap(({ keys, example }) => (example === undefined ? [] : `    # ${keys[0]}: ${example}`)),
-].join("\n");
+const SAMPLE_PROBLEM = 'problems:\n  - id: sum\n    label: A\n    color: gold\n    rgb: "#ffd700"';
+
+/** What an organizer decides first, each with the comment above it. */
+const FIRST: Readonly<Partial<Record<SettingName, string>>> = {
+  name: "",
+  rules: "Ranking: pass-fail (ICPC) or score (IOI). If omitted, any points mean score.",
+  languages: "",
+  evaluators: "Who judges and sees the tests: all, or solvers or organizers for secret tests.",
+  registration: "Who may join: token (anyone with the invite), open or allow-list.",
+  start: "",
+};
 
 /**
- * With `problems: "later"`, the list of problems is empty and the sample is a comment. `given` has lines of YAML that
+ * With `problems: "later"`, the list of problems is empty. `given` has lines of YAML that
  * replace the usual ones, by key.
  */
 export function contestYaml(
@@ -38,14 +40,30 @@ export function contestYaml(
 ): string {
   const values: Readonly<Record<string, string>> = {
     id: `id: ${id}`,
-    problems: problems === "sample" ? SAMPLE_PROBLEM : `${commented(SAMPLE_PROBLEM)}\nproblems: []`,
+    problems: problems === "sample" ? SAMPLE_PROBLEM : "problems: []",
     ...given,
   };
+  const first = Object.entries(FIRST).flatMap(([name, comment]) => {
+    const row: Setting = CONTEST_SETTINGS[name as SettingName];
+    return [...(comment === "" ? [] : [commented(comment)]), values[row.keys[0]] ?? entry(row)];
+  });
+  const others = Object.entries<Setting>(CONTEST_SETTINGS)
+    .filter(([name]) => !Object.hasOwn(FIRST, name))
+    .flatMap(([, row]) => values[row.keys[0]] ?? (row.initial === undefined ? [] : entry(row)));
+  return `${[HEADER, ...first, ...others].join("\n")}\n`;
+}
+
+/** Every setting with its explanation, as a file that lines can be copied from. */
+export function explainedContestYaml(): string {
+  const own = PROBLEM_SETTINGS.flatMap(({ keys, example }) =>
+    example === undefined ? [] : `    # ${keys[0]}: ${example}`,
+  );
+  const values: Readonly<Record<string, string>> = { id: "id: spring", problems: [SAMPLE_PROBLEM, ...own].join("\n") };
   const sections = Object.entries(SECTIONS).flatMap(([section, title]) => [
     `${`# --- ${title} `.padEnd(WIDTH, "-")}\n`,
     ...settingsIn(section as Section).map((row) => `${explanation(row)}\n${values[row.keys[0]] ?? entry(row)}\n`),
   ]);
-  return [HEADER, ...sections].join("\n");
+  return ["# Write durations like 90 minutes, 1h30m or 1:30:00.\n", ...sections].join("\n");
 }
 
 /** A preset's lines of YAML by key, for `given`. */

@@ -14,7 +14,7 @@ import { sampleProblem } from "./sample-problem.ts";
 import type { Example } from "./examples.ts";
 import type { Preset } from "../../../protocol/contest/settings/index.ts";
 
-export { contestYaml, presetLines } from "./contest-yaml.ts";
+export { contestYaml, explainedContestYaml, presetLines } from "./contest-yaml.ts";
 export { readExample } from "./examples.ts";
 
 /**

@@ -9,7 +9,7 @@ import { formatDurationText } from "../../../protocol/model/duration-text.ts";
 import { readContestYaml } from "../../../problems/packages/contest-yaml/index.ts";
 import { readSettings } from "../../../problems/packages/contest-yaml/values.ts";
 import { parseDurationMs, parseInstantMs, readContest } from "../../../problems/packages/index.ts";
-import { contestYaml } from "../../../problems/packages/template/index.ts";
+import { contestYaml, explainedContestYaml } from "../../../problems/packages/template/index.ts";
 import { parseYaml } from "../../../problems/packages/yaml.ts";
 import { readStudy } from "../../../sim/laboratory/scenario/index.ts";
 import { packageFiles, writeFolder } from "../../support/folders.ts";
@@ -30,9 +30,9 @@ test("contest.yaml: the reference page matches the table", async () => {
   assert.equal(await readFile(REFERENCE_FILE, "utf8"), contestYamlReference(), "run scripts/contest-yaml-reference.ts");
 });
 
-test("contest.yaml: every row is in the template, and its default can be read back", () => {
+test("contest.yaml: every row is in the help, and its default can be read back", () => {
   for (const [name, row] of Object.entries<Setting>(CONTEST_SETTINGS)) {
-    assert.match(contestYaml("x"), new RegExp(`^(?:# )?${row.keys[0]}:\\s`, "m"));
+    assert.match(explainedContestYaml(), new RegExp(`^(?:# )?${row.keys[0]}:\\s`, "m"));
     if (row.default === undefined) continue;
     const values = readSettings(parseYaml(`${row.keys[0]}: ${defaultText(row)}`, "", fail), () => fail(name));
     assert.equal((values as Record<string, unknown>)[name], row.default);
@@ -154,4 +154,11 @@ test("contest: a library cannot distribute files from outside the contest", NEED
   });
   await symlink(path.join(outside.directory, "private.h"), path.join(folder.directory, "lib", "b.h"));
   await assert.rejects(readContest(folder.directory), /leads out of the contest's folder/);
+});
+
+test("contest.yaml: a new one fits on a screen, and sets the keys that scripts edit", () => {
+  const text = contestYaml("x");
+  assert.match(text, /^(?:.{0,80}\n){1,23}$/);
+  const keys = "name languages registration duration scoreboard_freeze_duration penalty_time id problems";
+  assert.equal(text.match(/^\w+(?=:)/gm).join(" "), keys);
 });

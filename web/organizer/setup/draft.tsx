@@ -7,7 +7,7 @@ import { Registration } from "./registration.tsx";
 import { Problems } from "./problems.tsx";
 import { Rehearsal } from "./rehearsal.tsx";
 import { SecrecyChoice } from "./secrecy.tsx";
-import { Settings } from "./settings.tsx";
+import { Rules, Settings } from "./settings.tsx";
 import { countFixable, isChoosing, applyFix, preset, reloadFromDisk } from "./state.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
@@ -47,6 +47,8 @@ export function Draft({ making }: { readonly making: Setup }) {
           {text.opening.again(making.served)} {editorTexts().notApplied}
         </p>
       )}
+      <Rules making={making} />
+      <SecrecyChoice making={making} />
       <Problems making={making} />
       {making.findings.length > 0 && (
         <section class="card padded">
@@ -63,7 +65,6 @@ export function Draft({ making }: { readonly making: Setup }) {
         </p>
       )}
       <RosterCard making={making} />
-      <SecrecyChoice making={making} />
       <DistributionCard making={making} />
       <Settings making={making} />
       <Rehearsal making={making} />

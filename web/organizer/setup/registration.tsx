@@ -7,7 +7,7 @@ import { Dialog } from "../../parts/dialog.tsx";
 import { stored } from "../../state/settings.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { Choice } from "./choice.tsx";
-import { attempt, WANTS_GUESTS } from "./state.ts";
+import { afterSaves, attempt, WANTS_GUESTS } from "./state.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import type { Preset } from "../../../protocol/contest/settings/index.ts";
@@ -15,6 +15,7 @@ import { ActionButton } from "../action-button.tsx";
 import { hasLogins } from "../roster/setup-card.tsx";
 import { homeworkAddress } from "./handed-out.ts";
 import { untilSaved } from "./settings.tsx";
+import { RulesSummary } from "./rules-summary.tsx";
 
 const PORT = 9000;
 
@@ -78,30 +79,23 @@ export function Registration({ making }: { readonly making: Setup }) {
         </button>
         {making.problems.length === 0 && <span class="muted">{text.needsProblems}</span>}
       </div>
-      {isOpen && (
-        <Where
-          served={making.served}
-          errors={errors}
-          isClass={making.settings["points_per_test"] === "true"}
-          onClose={() => setOpen(false)}
-        />
-      )}
+      {isOpen && <Where making={making} errors={errors} onClose={() => setOpen(false)} />}
     </section>
   );
 }
 
 interface WhereProps {
-  readonly served: string | null;
+  readonly making: Setup;
   readonly errors: number;
-  readonly isClass: boolean;
   readonly onClose: () => void;
 }
 
-function Where({ served, errors, isClass, onClose }: WhereProps) {
+function Where({ making, errors, onClose }: WhereProps) {
+  const { served, settings } = making;
   const text = setupTexts().opening;
   const [isFar, setFar] = useState(false);
   const [isNew, setNew] = useState(false);
-  const [hasGuests, setGuests] = useState(isClass);
+  const [hasGuests, setGuests] = useState(settings["points_per_test"] === "true" || hasLogins(making));
   const [host, setHost] = useState(publicHost.peek());
   const [port, setPort] = useState(String(PORT));
   const [fault, setError] = useState("");
@@ -109,6 +103,7 @@ function Where({ served, errors, isClass, onClose }: WhereProps) {
   const open = async (): Promise<void> => {
     setBusy(true);
     const refused = await attempt(async () => {
+      await afterSaves();
       const place = isFar ? { port: Number(port), announce: host } : { port: 0, announce: "" };
       const { path } = (await call("open-registration", { ...place, isNew })) as { readonly path?: string };
       if (isFar) publicHost.value = host;
@@ -143,6 +138,7 @@ function Where({ served, errors, isClass, onClose }: WhereProps) {
             <Choice group="again" isChosen={isNew} text={{ name: text.another }} onChoose={() => setNew(true)} />
           </fieldset>
         )}
+        {(served === null || isNew) && <RulesSummary making={making} />}
         <fieldset>
           <legend>{text.where}</legend>
           <Choice group="where" isChosen={!isFar} text={text.near} onChoose={() => setFar(false)} />

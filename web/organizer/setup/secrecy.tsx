@@ -3,16 +3,15 @@ import { useState } from "preact/hooks";
 import type { Setup } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
 import { secrecyTexts } from "../../texts/en/organizer/secrecy.ts";
-import { attempt } from "./state.ts";
+import { attempt, saveSetting, withUnsaved } from "./state.ts";
 
 export function SecrecyChoice({ making }: { readonly making: Setup }) {
   const text = secrecyTexts();
   const [error, setError] = useState<string | null>(null);
-  const chosen = making.settings["evaluators"] ?? "all";
+  const chosen = withUnsaved(making.settings)["evaluators"] ?? "all";
   // Pupils take part from browsers, which judge nothing.
   const recommended = making.settings["points_per_test"] === "true" ? "organizers" : "solvers";
-  const choose = async (value: string): Promise<void> =>
-    setError(await attempt(async () => await call("set-setting", { key: "evaluators", value })));
+  const choose = async (value: string): Promise<void> => setError(await saveSetting("evaluators", value));
   return (
     <div class="card padded setup-section" role="radiogroup" aria-label={text.title}>
       <h2>{text.title}</h2>

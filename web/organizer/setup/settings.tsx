@@ -4,6 +4,7 @@ import { Fragment } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";
 import type { Setup } from "../../../src/api/operations/index.ts";
 import {
+  CONTEST_SETTINGS,
   controlOf,
   type Section,
   SECTIONS,
@@ -12,13 +13,16 @@ import {
 } from "../../../protocol/contest/settings/index.ts";
 import { call } from "../../node.ts";
 import { Control, type Value } from "./setting-controls.tsx";
-import { attempt, preset } from "./state.ts";
+import { attempt, preset, saveSetting, withUnsaved } from "./state.ts";
 import { withoutCommands } from "../../without-commands.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 
-const MORE_SECTIONS = (Object.keys(SECTIONS) as Section[]).filter(
-  (section) => section !== "basics" && settingsIn(section).some((row) => controlOf(row) !== "none"),
-);
+const { rules, languages, registration, allowed, due, window: ownWindow } = CONTEST_SETTINGS;
+/** These come before the problems. */
+const RULES: readonly Setting[] = [rules, languages, registration, allowed];
+const FOR_HOMEWORK: ReadonlySet<Setting> = new Set([due, ownWindow]);
+/** What is typed stays in its field anyway, also if it is refused. */
+const CLICKED: ReadonlySet<string> = new Set(["boolean", "choice", "languages"]);
 
 /** "allow-list" was chosen but cannot be saved yet, because the file is invalid without a list. */
 const wantsList = signal(false);
@@ -36,31 +40,45 @@ export function Settings({ making }: { readonly making: Setup }) {
   const text = setupTexts().settings;
   // The grades' settings must not move while one of them is being changed.
   const [isClass] = useState(preset.peek() !== undefined);
+  const shown = isClass
+    ? [...settingsIn("basics"), ...settingsIn("grades")]
+    : settingsIn("basics").filter((row) => !FOR_HOMEWORK.has(row));
+  const isFolded = (row: Setting): boolean => controlOf(row) !== "none" && !shown.includes(row) && !RULES.includes(row);
   return (
     <section class="card padded setup-section">
       <h2>{text.title}</h2>
       <p class="muted">{text.lead}</p>
-      <Table section="basics" making={making} />
-      {isClass && <Table section="grades" making={making} />}
+      <Table rows={shown} making={making} />
       <details>
         <summary>{text.more}</summary>
-        {MORE_SECTIONS.filter((section) => !isClass || section !== "grades").map((section) => (
-          <Fragment key={section}>
-            <h3>{text.groups[section] ?? SECTIONS[section]}</h3>
-            <Table section={section} making={making} />
-          </Fragment>
-        ))}
+        {(Object.keys(SECTIONS) as Section[])
+          .filter((section) => settingsIn(section).some(isFolded))
+          .map((section) => (
+            <Fragment key={section}>
+              <h3>{text.groups[section] ?? SECTIONS[section]}</h3>
+              <Table rows={settingsIn(section).filter(isFolded)} making={making} />
+            </Fragment>
+          ))}
       </details>
     </section>
   );
 }
 
-function Table({ section, making }: { readonly section: Section; readonly making: Setup }) {
+export function Rules({ making }: { readonly making: Setup }) {
+  return (
+    <section class="card padded setup-section">
+      <h2>{setupTexts().settings.rules}</h2>
+      <Table rows={RULES} making={making} />
+    </section>
+  );
+}
+
+function Table({ rows, making }: { readonly rows: readonly Setting[]; readonly making: Setup }) {
   const isListed = wantsList.value || making.settings["registration"] === "allow-list";
   const isHidden = making.settings["hide_scoreboard"] === "true";
   return (
     <div class="setup-settings">
-      {settingsIn(section)
+      {rows
         .filter((row) => controlOf(row) !== "none" && (row.keys[0] !== "allow_list" || isListed))
         .filter((row) => row.keys[0] !== "scoreboard_freeze_duration" || !isHidden)
         .filter((row) => row.keys[0] !== "duration" || making.settings["due_date"] === undefined)
@@ -99,13 +117,14 @@ function Field({ row, making, isShort = false }: FieldProps) {
       wantsList.value = value === "allow-list" && making.settings["allow_list"] === undefined;
       if (wantsList.value) return;
     }
-    const saving = attempt(async () => await call("set-setting", { key: name, value }));
+    const saving = saveSetting(name, value);
     saves.set(id, saving);
     const refused = await saving;
     if (name === "allow_list" && refused === null) wantsList.value = false;
     setError(refused ?? "");
   };
-  const settings = wantsList.value ? { ...making.settings, registration: "allow-list" } : making.settings;
+  const current = CLICKED.has(controlOf(row)) ? withUnsaved(making.settings) : making.settings;
+  const settings = wantsList.value ? { ...current, registration: "allow-list" } : current;
   return (
     <div class={isShort ? "field" : "setup-setting"} role="group" aria-labelledby={id} aria-describedby={`${id}-more`}>
       <strong id={id}>{text.name}</strong>

@@ -21,6 +21,32 @@ export function shownFindings(findings: Setup["findings"]): Setup["findings"] {
   return findings.filter(({ isStyle }) => showsStyle.value || !isStyle);
 }
 
+/** What the user has chosen and the node has not confirmed yet. The next click builds on it. */
+const unsaved = signal<readonly { readonly key: string; readonly value: SettingValue }[]>([]);
+let lastSave: Promise<unknown> = Promise.resolve();
+
+type SettingValue = string | readonly string[] | null;
+
+/** Saves take turns, so that the last choice wins. Returns the error message, or null on success. */
+export async function saveSetting(key: string, value: SettingValue): Promise<string | null> {
+  const request = { key, value };
+  unsaved.value = [...unsaved.peek(), request];
+  const saving = lastSave.then(async () => await attempt(async () => await call("set-setting", request)));
+  lastSave = saving;
+  const refused = await saving;
+  unsaved.value = unsaved.peek().filter((each) => each !== request);
+  return refused;
+}
+
+export async function afterSaves(): Promise<void> {
+  await lastSave;
+}
+
+export function withUnsaved(settings: Setup["settings"]): Setup["settings"] {
+  const chosen = unsaved.value.flatMap(({ key, value }) => (value === null ? [] : [[key, value] as const]));
+  return { ...settings, ...Object.fromEntries(chosen) };
+}
+
 /** Undefined while loading, and null if no draft is open. */
 export const making = computed<Setup | null | undefined>(() => reply.value?.making);
 

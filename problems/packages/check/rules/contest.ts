@@ -49,6 +49,13 @@ export function checkContestRules(
       at("scoreboard_type", "scoreboard-type", "rules"),
       `points do not count under ICPC rules, but ${scoring.map(({ id }) => `"${id}"`).join(", ")} give points`,
     );
+  if (contest.pointsImpliedBy !== undefined)
+    report(
+      "warning",
+      "ranking-implied",
+      at(),
+      `the whole contest ranks by points because of ${contest.pointsImpliedBy.map((id) => `"${id}"`).join(", ")}; choose with "scoreboard_type: score" or "scoreboard_type: pass-fail"`,
+    );
   const { rules, rankBy, tieBreak } = contest.settings;
   const conflict = measureConflict(
     rules === "score" ? "ioi" : "icpc",

@@ -23,7 +23,9 @@ export function checkLimits({ package: read, tests, lineOf }: PackageSubject, re
       "warning",
       "time-limit-missing",
       at,
-      `no time limit is stated: ${limits.timeMs / 1000} s are used; "dikast verify" measures one`,
+      read.submissions.length === 0
+        ? `no time limit is stated, and there is no solution to measure one: ${limits.timeMs / 1000} s are used`
+        : 'no time limit is stated: one is measured when registration opens, and "dikast verify" shows it',
     );
   } else if (limits.timeMs > TIME_MS_LONG) {
     report("warning", "time-limit-long", at, `the time limit of ${limits.timeMs / 1000} s is unusually long`);

@@ -6,7 +6,7 @@ import { nobleSigner } from "../../../../protocol/model/index.ts";
 import { planPackageBundle } from "../../../../problems/packages/bundle/index.ts";
 import { checkContest, formatFinding } from "../../../../problems/packages/check/index.ts";
 import { readContest } from "../../../../problems/packages/index.ts";
-import { contestYaml, createContest } from "../../../../problems/packages/template/index.ts";
+import { explainedContestYaml, createContest } from "../../../../problems/packages/template/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { secretKeyFor } from "../../../support/keys.ts";
 import { type Tree, writeTree } from "../../../support/trees.ts";
@@ -41,14 +41,14 @@ test("check: a new contest: nothing to complain about", async (t) => {
 
 test("check: the template's comments: every one of them is a setting that can be read", async (t) => {
   const directory = await newContest(t);
-  const keys = [...contestYaml("x").matchAll(/^ *# ([a-z_]+): (.+)$/gm)];
+  const keys = [...explainedContestYaml().matchAll(/^ *# ([a-z_]+): (.+)$/gm)];
   assert.ok(keys.length >= 9, `${keys.length}`);
   await mkdir(path.join(directory, "lib"));
   await writeFile(path.join(directory, "lib", "dsu.hpp"), "struct dsu;\n");
   for (const [line] of keys) {
     // The example names a folder of tests that the sample problem does not have.
     if (line.includes("final_tests")) continue;
-    const text = contestYaml("x").replace(line, line.replace("# ", ""));
+    const text = explainedContestYaml().replace(line, line.replace("# ", ""));
     // The list needs its policy, and real ids in place of the template's shortened ones.
     const fitting = line.includes("allow_list")
       ? text

@@ -73,6 +73,7 @@ export interface SetupTexts {
     readonly ofContest: Text;
   };
   readonly settings: {
+    readonly rules: string;
     readonly title: Text;
     readonly lead: Text;
     readonly more: Text;

@@ -78,6 +78,7 @@ export const setupTexts = translated<SetupTexts>("organizer/setup", {
     ofContest: "Contest issues",
   },
   settings: {
+    rules: "Rules",
     title: "Settings",
     lead: "Changes are saved as you make them.",
     more: "More settings",

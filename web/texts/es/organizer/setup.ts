@@ -82,6 +82,7 @@ export const setup: Translation<typeof setupTexts> = {
     ofContest: "Incidencias del concurso",
   },
   settings: {
+    rules: "Reglas",
     days: "días",
     title: "Ajustes",
     lead: "Los cambios se guardan al momento.",
