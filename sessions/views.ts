@@ -179,6 +179,8 @@ export interface SubmissionView {
 export interface PeerView {
   readonly peer: NodeId;
   readonly displayName: string;
+  /** The name of an organizer's machine. Only the organizer's other machines know it. */
+  readonly machineName?: string;
   readonly role: "participant" | "juror" | "sage" | "unknown";
   /** The team that has signed in on this node. The node does not compete itself. */
   readonly team?: NodeId;

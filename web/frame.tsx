@@ -48,12 +48,15 @@ const Banners = lazy(async () => (await import("./banners.tsx")).Banners, { isQu
 
 const NAVIGATION = ["problems", "submissions", "board", "questions", "network"] as const satisfies readonly IconName[];
 
+/** If everyone uses a browser, the organizer's machine does everything, and there is no network to show. */
+const isOneMachine = computed(() => guest.value !== null && status.value?.registered === 0);
+
 /** A sage does not submit. A contestant who took over the contest gets both sets of links. */
 const navigation = computed(() => {
   if (import.meta.site && siteKind() === "problems") return ["practice", "problems", "submissions"] as const;
   if (isArchived.value) return ["practice", ...NAVIGATION.filter((each) => each !== "network")] as const;
   if (hello.value?.organizes !== true)
-    return NAVIGATION.filter((each) => each !== "network" || !isClass.value || isJudge.value);
+    return NAVIGATION.filter((each) => each !== "network" || isJudge.value || (!isClass.value && !isOneMachine.value));
   if (isClass.value && status.value?.role === "sage") return TEACHER_NAVIGATION;
   return status.value?.role === "sage" ? ORGANIZER_NAVIGATION : [...new Set([...ORGANIZER_NAVIGATION, ...NAVIGATION])];
 });

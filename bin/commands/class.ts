@@ -6,6 +6,7 @@ import { CommandError, counted, EXIT_USAGE, print, printable, printJson, styled 
 import { callClasses } from "./class/call.ts";
 import { type ImportOptions, printTable, uploadOf, withListOptions } from "./roster.ts";
 import { answersTo } from "./roster/questions.ts";
+import { formatTime } from "../../system/platform/index.ts";
 
 interface Options extends ImportOptions {
   readonly club?: boolean;
@@ -78,7 +79,7 @@ function addClassCommands(command: NewCommand): void {
     report(
       options,
       reply,
-      `Undid the ${type === "import" ? "import into" : `${type} of`} ${name} (${new Date(at).toLocaleString()}).`,
+      `Undid the ${type === "import" ? "import into" : `${type} of`} ${name} (${formatTime(at)}).`,
     );
   });
   command("rename", "rename a class")

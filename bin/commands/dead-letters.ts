@@ -7,6 +7,7 @@ import { byPrefix, deliver } from "../support/admin-commands.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, table } from "../support/output.ts";
 import { orderOf } from "../../protocol/model/order-request.ts";
 import { formatTimeOfDay } from "../../system/platform/index.ts";
+import { titlesAt } from "../support/problem-names.ts";
 
 export function registerDeadLetters(program: Command): void {
   const letters = program.command("dead-letters").description("manage submissions that could not be judged (JE)");
@@ -14,12 +15,13 @@ export function registerDeadLetters(program: Command): void {
     .description("list submissions that need an organizer's decision")
     .action(async (options: SharedOptions) => {
       const { life } = await ask(options, { type: "life" });
+      const titleOf = await withApi(options, titlesAt);
       if (options.json === true) printJson({ type: "dead-letters", deadLetters: life.deadLetters });
       else
         print(
           life.deadLetters.length === 0
             ? "no submissions are waiting for a decision"
-            : table(life.deadLetters.map(rowOf)),
+            : table(life.deadLetters.map((each) => rowOf({ ...each, problem: titleOf(each.problem) }))),
         );
     });
   withSharedOptions(letters.command("replay"))

@@ -6,6 +6,7 @@ import { checked, withApi, withContestOf } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver } from "../support/admin-commands.ts";
 import { counted, print, printable, printJson, shortId, styled, table, verdictText } from "../support/output.ts";
+import { type TitleOf, titlesAt } from "../support/problem-names.ts";
 
 type Disputes = Extract<DisputeReply, { readonly type: "disputes" }>;
 
@@ -51,18 +52,19 @@ async function dispute(
 async function show(api: ApiClient, { json }: SharedOptions): Promise<void> {
   const { disputes, left }: Disputes = checked(await api.request({ type: "disputes" }));
   if (json === true) return printJson({ type: "disputes", disputes, left });
-  print(disputes.length === 0 ? "there are no disputes" : table(disputes.map(rowOf)));
+  const titleOf = await titlesAt(api);
+  print(disputes.length === 0 ? "there are no disputes" : table(disputes.map((each) => rowOf(each, titleOf))));
   const { status } = checked(await api.request({ type: "status" }));
   // An organizer rejudges instead.
   if (status.role !== "sage") print(`you have ${counted(left, "dispute", "disputes")} left`);
 }
 
-function rowOf(view: DisputeView): string[] {
+function rowOf(view: DisputeView, titleOf: TitleOf): string[] {
   const { submission, displayName, problem, before, after, liars, liarNames = liars.map(shortId) } = view;
   const verdicts = [before, after === before ? null : after].filter((verdict) => verdict !== null).map(verdictText);
   return [
     submission.slice(0, 8),
-    `${printable(displayName)} on ${problem}`,
+    `${printable(displayName)} on ${titleOf(problem)}`,
     originOf(view),
     verdicts.join(" → "),
     stateText(view),

@@ -6,6 +6,7 @@ import process from "node:process";
 import { type Command, Option } from "commander";
 import {
   type ExportedStandings,
+  icpcResultsCsv,
   icpcResultsTsv,
   standingsCsv,
   standingsHtml,
@@ -35,6 +36,7 @@ const FORMATS = {
   json: standingsJson,
   html: standingsHtml,
   icpc: icpcResultsTsv,
+  "icpc-csv": icpcResultsCsv,
 } as const;
 type Format = keyof typeof FORMATS;
 const NAMES = Object.keys(FORMATS) as Format[];
@@ -106,7 +108,7 @@ Any node can export the standings. Sources, and the verdicts that a freeze hides
 be running. Missing sources are listed. During the contest, participants' nodes export neither submissions nor an archive.
 
   tsv   scoreboard.tsv for the ICPC's tools
-  icpc  results.tsv, which the ICPC's registration system takes
+  icpc  the older results.tsv; the ICPC's registration site takes icpc-csv
   csv   for spreadsheets; names cannot become formulas
   json  with the field names of the CLICS Contest API
   html  a single page without scripts
@@ -114,7 +116,7 @@ be running. Missing sources are listed. During the contest, participants' nodes 
 Examples:
   dikast export --out standings.html
   dikast export --format csv > standings.csv
-  dikast export --format icpc --full --out results.tsv --data-dir ~/sage
+  dikast export --format icpc-csv --full --out results.csv --data-dir ~/sage
   dikast export --full --out unfrozen.csv --data-dir ~/sage
   dikast export --archive spring.dikast-archive --data-dir ~/sage
   dikast export --submissions spring.zip --data-dir ~/sage
@@ -371,7 +373,7 @@ async function standings(options: ExportOptions): Promise<ExportedStandings> {
     const { status } = checked(await api.request({ type: "status" }));
     noteAge(status, board.frozen);
     await warnOfOpenItems(api);
-    const medals = options.format === "icpc" ? (await api.call("medals", {})).medals : null;
+    const medals = options.format?.startsWith("icpc") === true ? (await api.call("medals", {})).medals : null;
     const notes = await notesAt(api, status);
     for (const line of noteLines(notes)) printNote(`${line}\n`);
     // A web page is made to be published.

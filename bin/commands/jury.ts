@@ -22,6 +22,8 @@ import {
 import { phaseText, pointsText } from "../support/submissions.ts";
 import { showProblem, showSimilar, showTeam } from "./jury-summaries.ts";
 import { explanationText } from "./judging/explanation.ts";
+import { formatTimeOfDay } from "../../system/platform/index.ts";
+import { type TitleOf, titlesAt } from "../support/problem-names.ts";
 
 type Listed = ReplyOf<"jury-submissions">["submissions"][number];
 interface Options extends SharedOptions, Pick<RequestOf<"jury-submissions">, "team" | "problem" | "limit"> {
@@ -125,7 +127,8 @@ async function list(api: ApiClient, options: Options): Promise<void> {
   const { total, submissions } = await api.call("jury-submissions", options);
   if (options.json === true) return submissions.forEach((submission) => printJson({ type: "submission", submission }));
   const info = await api.call("node", {});
-  print(total === 0 ? "no submissions match" : table(submissions.map((each) => rowOf(each, info))));
+  const titleOf = await titlesAt(api);
+  print(total === 0 ? "no submissions match" : table(submissions.map((each) => rowOf(each, info, titleOf))));
   if (total > submissions.length)
     print(`${total - submissions.length} older ones are not shown; raise --limit to see them`);
 }
@@ -142,21 +145,26 @@ async function follow(api: ApiClient, options: Options): Promise<never> {
     const changed = submissions.filter((each) => known?.get(each.submission) !== resultOf(each));
     for (const submission of (known === undefined ? changed.slice(0, options.limit) : changed).toReversed()) {
       if (options.json === true) printJson({ type: "submission", submission });
-      else print(rowOf(submission, info).join("  ").trimEnd());
+      else
+        print(
+          rowOf(submission, info, await titlesAt(api))
+            .join("  ")
+            .trimEnd(),
+        );
     }
     known = new Map(submissions.map((each) => [each.submission, resultOf(each)]));
   }
 }
 
-function rowOf(view: Listed, info: NodeInfo): readonly string[] {
-  const time = new Date(view.receivedAt ?? 0).toLocaleTimeString("en-GB");
+function rowOf(view: Listed, info: NodeInfo, titleOf: TitleOf): readonly string[] {
+  const time = formatTimeOfDay(view.receivedAt ?? 0);
   const outcome = view.verdict === null ? phaseText(view) : verdictText(view.verdict);
   const note = view.override === undefined ? "" : " (overridden)";
   return [
     view.submission.slice(0, 8),
     time,
     printable(view.displayName),
-    view.problem,
+    titleOf(view.problem),
     view.language,
     outcome + note,
     pointsText(view, info),

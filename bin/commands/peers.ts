@@ -52,7 +52,9 @@ async function peersAt(api: ApiClient): Promise<readonly PeerView[]> {
 
 function peersText(peers: readonly PeerView[], connections: readonly PeerStatus[]): string {
   const byId = new Map(connections.map((connection) => [connection.id, connection]));
-  const names = new Map(peers.map(({ peer, displayName }) => [peer, printable(displayName)]));
+  const names = new Map(
+    peers.map(({ peer, displayName, machineName }) => [peer, printable(machineName ?? displayName)]),
+  );
   const nameOf = (node: NodeId): string => names.get(node) || shortId(node);
   const connectionCells = (node: NodeId): readonly string[] => {
     const { connected = false, path, roundTripMs } = byId.get(node) ?? {};

@@ -29,6 +29,7 @@ import {
   verdictText,
 } from "../support/output.ts";
 import { formatTimeOfDay } from "../../system/platform/index.ts";
+import { type TitleOf, titlesAt } from "../support/problem-names.ts";
 
 interface RejudgeOptions extends SharedOptions {
   readonly submission?: string;
@@ -89,7 +90,7 @@ Examples:
       const options = command.optsWithGlobals<SharedOptions>();
       await withApi(options, async (api) => {
         const { id } = byPrefix(await rejudgingsOf(api), (each) => each.id, prefix, "rejudging");
-        show(await previewOf(api, id), options);
+        show(await previewOf(api, id), options, await titlesAt(api));
       });
     });
   end(rejudge, "apply", "apply the new verdicts", "applied");
@@ -133,7 +134,7 @@ async function start(api: ApiClient, options: RejudgeOptions): Promise<void> {
     preview = await previewOf(api, id);
   }
   progress.clear();
-  show(preview, options);
+  show(preview, options, await titlesAt(api));
   if (options.apply === true) {
     const apply = { type: "rejudge-apply", rejudging: id } as const;
     await deliver(api, options, orderOf(apply), "applied");
@@ -211,7 +212,7 @@ function rowOf({ id, at, status, judged, submissions, changed, reason }: Rejudgi
   return [id.slice(0, 8), time, status, `${judged}/${submissions} judged`, `${changed} changed`, printable(reason)];
 }
 
-function show(preview: RejudgingPreview, options: SharedOptions): void {
+function show(preview: RejudgingPreview, options: SharedOptions, titleOf: TitleOf): void {
   if (options.json === true) {
     printJson({ type: "rejudging", rejudging: preview });
     return;
@@ -226,7 +227,7 @@ function show(preview: RejudgingPreview, options: SharedOptions): void {
         changes.map((each) => [
           `  ${each.submission.slice(0, 8)}`,
           printable(each.displayName),
-          each.problem,
+          titleOf(each.problem),
           each.language,
           `${verdictText(each.before)} → ${verdictText(each.after)}`,
         ]),

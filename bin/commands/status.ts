@@ -82,7 +82,7 @@ interface People {
 /** A sage knows every participant as it registers. Other nodes know them from the start of the contest. */
 async function peopleOf(api: ApiClient, { role }: Status, pausedFor: string): Promise<People> {
   const { peers } = await api.request({ type: "peers" });
-  const byId = new Map(peers.map(({ peer, displayName }) => [peer, displayName]));
+  const byId = new Map(peers.map(({ peer, displayName, machineName }) => [peer, machineName ?? displayName]));
   const teamNodes = peers.filter(({ team }) => team !== undefined).length;
   if (role === "sage") {
     const reply = await api.request({ type: "registrations" });
@@ -103,7 +103,9 @@ function registeredText(status: Status, { names, teamNodes }: People, { teamSeat
   const all = role === "sage" || names.length === 0 || phase === "joining" ? names : [...names, "you"];
   // Before the start, only a sage knows of guests.
   const registered = Math.max(nodes + guests - teamNodes - (teamSeat === "holder" ? 1 : 0), all.length);
-  if (all.length === 0) return `${registered}`;
+  // Until the start, a contestant knows only how many had registered before it.
+  if (all.length === 0)
+    return role !== "sage" && phase === "waiting" && registered > 0 ? `at least ${registered}` : `${registered}`;
   const shown: string[] = [];
   for (const name of all.map(printable).sort()) {
     if (widthOf([...shown, name].join(", ")) > NAMES_CHARACTERS_MAX) break;
@@ -165,7 +167,7 @@ function statusText(
         : `${cluster.index} of ${status.clusters}, led by ${leader(cluster.leader, status, people)}${cluster.leader !== null && cluster.isElecting ? ", which is not responding; a new leader is being elected" : ""}`,
     ],
     ["central leader", leader(central?.leader ?? null, status, people)],
-    ["log", counted(status.blocks, "block")],
+    ...(status.role === "sage" ? [["log", counted(status.blocks, "block")]] : []),
     [
       "submissions",
       `${status.judged} judged, ${status.pending} pending${status.disputed === 0 ? "" : `, ${counted(status.disputed, "verdict")} disputed`}; own: ${status.outbox} unsettled, ${status.undelivered} undelivered`,
@@ -186,8 +188,6 @@ function statusText(
   if (direct.length > 0) rows.push(["address", direct.map(shortAddress).join(", ")]);
   if (network != null) rows.push(["network", networkText(network)]);
   if (status.waits !== undefined) rows.push(["waiting", styled("yellow", status.waits)]);
-  if (status.forks !== undefined)
-    rows.push(["forks", styled("yellow", `the log forked at block ${status.forks.join(", ")}`)]);
   for (const line of [...(info.damage?.findings ?? []), info.damage?.missing, info.damage?.advice])
     if (line != null) rows.push(["damage", styled("yellow", printable(line))]);
   if (status.repair?.isIncomplete === false) rows.push(["repair", "asking the other machines for newer data"]);

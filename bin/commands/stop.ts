@@ -8,7 +8,7 @@ import { ask, withApi } from "../support/api.ts";
 import { stoppedSageNote } from "../support/last-sage.ts";
 import { dependentsWarning } from "../support/network.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { counted, print, printable, printJson, printNote } from "../support/output.ts";
+import { counted, forTerminal, print, printable, printJson, printNote } from "../support/output.ts";
 import { confirm } from "../support/confirm.ts";
 
 export function registerStop(program: Command): void {
@@ -58,7 +58,7 @@ async function untilRunning(root: string, countMax: number): Promise<void> {
 async function noteLastSage(options: SharedOptions): Promise<void> {
   const successors = await withApi(options, async (api) => await api.call("successors", {})).catch(() => undefined);
   const note = stoppedSageNote(successors);
-  if (note !== null) printNote(`${note}\n`);
+  if (note !== null) printNote(`${forTerminal(note, undefined, "stderr")}\n`);
 }
 
 async function noteUndelivered(options: SharedOptions): Promise<void> {

@@ -23,6 +23,7 @@ import { problemTitle } from "../support/problem-names.ts";
 import { printForUpsolving, printSource, printTestDetail } from "../support/upsolving.ts";
 import { noteIfSlow } from "../support/slow.ts";
 import { namedTests, phaseText, pointsText, timeText, verdictLines } from "../support/submissions.ts";
+import { formatTimeOfDay } from "../../system/platform/index.ts";
 
 interface SubmissionsOptions extends SharedOptions {
   readonly source?: true;
@@ -160,5 +161,5 @@ function wholeOf(view: SubmissionView, labels: Labels, info: NodeInfo, status: S
 function timeOf({ receivedAt, attestedAt, sentAt }: SubmissionView): string {
   const at = receivedAt ?? attestedAt ?? sentAt;
   const note = (receivedAt ?? attestedAt) === undefined ? " (not fixed yet)" : "";
-  return at === null ? "" : new Date(at).toLocaleTimeString() + note;
+  return at === null ? "" : formatTimeOfDay(at) + note;
 }

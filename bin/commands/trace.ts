@@ -18,6 +18,7 @@ import {
 } from "../support/output.ts";
 import { phaseText } from "../support/submissions.ts";
 import { choiceText } from "../support/choice-text.ts";
+import { type TitleOf, titlesAt } from "../support/problem-names.ts";
 
 const SEARCHED_MAX = 10_000;
 const NONE = "there are no submissions yet";
@@ -61,7 +62,7 @@ Examples:
           prefix === undefined ? last : byPrefix(submissions, (each) => each.submission, prefix, "submission");
         const { trace } = await api.call("trace", { submission });
         if (options.json === true) printJson({ type: "trace", ...trace });
-        else print(formatTrace(trace));
+        else print(formatTrace(trace, await titlesAt(api)));
       });
     });
 }
@@ -71,7 +72,7 @@ function wordsOf(name: TraceSpan["name"], attempt: number | null): string {
   return name === "assign" ? `assigns it again (attempt ${attempt})` : `${WORDS[name]} (attempt ${attempt})`;
 }
 
-function formatTrace({ submission, spans, silent, choices = [] }: Trace): string {
+function formatTrace({ submission, spans, silent, choices = [] }: Trace, titleOf: TitleOf): string {
   const { problem, language, verdict } = submission;
   const begun = spans[0]?.from ?? 0;
   const whole = spans.reduce((latest, { to }) => Math.max(latest, to), begun) - begun;
@@ -86,7 +87,7 @@ function formatTrace({ submission, spans, silent, choices = [] }: Trace): string
       wordsOf(name, attempt),
     ]);
   const header = ["at", "took", "node", "activity"].map((text) => styled("bold", text));
-  const lines = [submission.submission, `${problem}, ${language}: ${outcome}, ${formatMs(whole)} total`, ""];
+  const lines = [submission.submission, `${titleOf(problem)}, ${language}: ${outcome}, ${formatMs(whole)} total`, ""];
   lines.push(table([header, ...rows], [0, 1]));
   if (choices.length > 0) lines.push("");
   for (const { cluster, ...choice } of choices)

@@ -44,9 +44,9 @@ export function takeContestName(): string | undefined {
   return scope.label.name;
 }
 
-/** A suggested command stands in backticks, on an indented line, or after a colon or one of a few words. */
+/** A suggested command stands in backticks or brackets, on an indented line, or after a colon or one of a few words. */
 const HINT =
-  /(?<=`|: | {2}|\b(?:run|or|with|then|see) )dikast ([a-z-]+)( [a-z][a-z-]*)?(?![a-z-]|[^`\n]*\s*--contest)/g;
+  /(?<=[`(]|: | {2}|\b(?:run|or|with|then|see) )dikast ([a-z-]+)( [a-z][a-z-]*)?(?![a-z-]|[^`\n]*\s*--contest)/g;
 
 /**
  * Adds `--contest` to the commands that a text suggests. This happens on the way out because many hints come from the

@@ -45,6 +45,10 @@ export async function nodeNamed(
 /** As {@link nodeNamed}; also another sage of the contest. */
 export async function nodeOrSageNamed(options: SharedOptions, text: string): Promise<NamedNode> {
   const { peers } = await ask(options, { type: "peers" });
-  const sages = peers.flatMap(({ peer, role, displayName }) => (role === "sage" ? [{ node: peer, displayName }] : []));
+  const sages = peers.flatMap(({ peer, role, displayName, machineName }) =>
+    role === "sage"
+      ? [{ node: peer, displayName: machineName?.toLowerCase() === text.toLowerCase() ? machineName : displayName }]
+      : [],
+  );
   return await nodeNamed(options, text, sages);
 }

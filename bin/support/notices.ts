@@ -16,6 +16,34 @@ const REVIEW_TEXTS = {
   ignored: "a removed machine has made decisions, which are ignored\n  review them with `dikast contest held`",
 } as const;
 
+const CHANGES: Readonly<Record<string, string>> = {
+  "accept-time": "accepted a submission's time",
+  adjust: "adjusted a team's score",
+  "close-disputes": "closed the disputes",
+  "correct-clock": "corrected a clock",
+  dismiss: "dismissed a submission",
+  disqualify: "disqualified or reinstated a team",
+  extend: "moved the end of the contest",
+  "extra-time": "changed a team's time",
+  "final-tests": "started the final tests",
+  finalize: "finalized the results",
+  freeze: "froze the scoreboard",
+  "open-verdicts": "revealed the hidden verdicts",
+  override: "changed a verdict",
+  pause: "paused the contest",
+  "publish-keys": "released the tests",
+  rejudge: "started a rejudging",
+  "rejudge-apply": "applied a rejudging",
+  "rejudge-cancel": "cancelled a rejudging",
+  replace: "replaced a problem",
+  replay: "sent submissions back to the judges",
+  "restart-window": "let a team start again",
+  resume: "resumed the contest",
+  schedule: "moved the start of the contest",
+  unfreeze: "revealed the scoreboard",
+  withdraw: "withdrew or restored a problem",
+};
+
 export interface NoticeNames {
   /** A node's display name. */
   node(id: NodeId): string;
@@ -174,7 +202,7 @@ export function noticeLine(
     case "submission-delayed":
       return styled(
         "yellow",
-        `submission ${notice.submission.slice(0, 8)} of ${name(notice.submitter)} arrived ${formatDuration(notice.at - notice.claimedAt)} late\n  no one attested the time that it claims\n  an organizer can accept it with \`dikast contest accept-time\``,
+        `${name(notice.submitter) === "you" ? "your" : `${name(notice.submitter)}'s`} submission ${notice.submission.slice(0, 8)} arrived ${formatDuration(notice.at - notice.claimedAt)} late\n  no one attested the time that it claims\n  an organizer can accept it with \`dikast contest accept-time\``,
       );
     case "council-recovered":
       return styled("cyan", `the log continues with the new council:\n  ${list(notice.council)}`);
@@ -226,8 +254,7 @@ export function noticeLine(
       if (notice.change === "judge") return "the trusted judges have changed: dikast judges list";
       // A pupil's first sign-in can cause this one.
       if (notice.change === "teams") return "the list of teams has changed";
-      if (notice.change === "extend") return styled("bold", `${name(notice.by)} moved the end of the contest`);
-      return styled("bold", `${name(notice.by)} changed the contest: ${notice.change}`);
+      return styled("bold", `${name(notice.by)} ${CHANGES[notice.change] ?? "made a decision"}`);
     case "window-opened":
       return `${name(notice.team)} pressed Start`;
     case "verdict-overridden":

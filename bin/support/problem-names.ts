@@ -1,4 +1,5 @@
 /** The one way in which messages name a problem: "B (Double)". */
+import type { ApiClient } from "../../src/api/client/index.ts";
 import { printable } from "./output.ts";
 
 export interface NamedProblem {
@@ -14,4 +15,12 @@ export function problemTitle({ label, name }: Pick<NamedProblem, "label" | "name
 export function titleAmong(problems: readonly NamedProblem[], id: string): string {
   const problem = problems.find((each) => each.id === id);
   return problem === undefined ? printable(id) : problemTitle(problem);
+}
+
+/** Turns a short name into the problem's title. */
+export type TitleOf = (id: string) => string;
+
+export async function titlesAt(api: ApiClient): Promise<TitleOf> {
+  const { problems } = await api.call("problems", {});
+  return (id) => titleAmong(problems, id);
 }

@@ -36,7 +36,7 @@ const GROUPS: readonly (readonly [Purpose, readonly string[]])[] = [
   [reads("running", ...OVER), ["export"]],
   [READS_NEXT, ["invite"]],
   [READS_AS_JURY, [
-    "jury", "team show", "rejudge list", "rejudge show", "dead-letters list", "mark", "contest keys", "contest settle", "contest held",
+    "decide", "jury", "team show", "rejudge list", "rejudge show", "dead-letters list", "mark", "contest keys", "contest settle", "contest held",
     "contest times", "contest outage", "contest accept-time",
   ]],
   // Only a running contest counts a submission. In a finished one it is practice, which changes no result.
@@ -75,6 +75,7 @@ export const OTHER_PURPOSES: Readonly<Record<string, readonly [Purpose, ...strin
   dispute: [{ phases: ["running", "ended"] }, ARGUMENT],
   limit: [CHANGES_MACHINE, "slots", "cacheMib", "relayLimit"],
   jury: [DECIDES_RESULTS, "rejudge", "override", "points", "removeOverride"],
+  decide: [DECIDES_RESULTS, "accept", "decline"],
   mark: [DECIDES_RESULTS, ARGUMENT],
   "recovery-key": [DECIDES_ALWAYS, "replace"],
   "forum post": [DECIDES_ALWAYS, ARGUMENT, "description", "descriptionFile", "organizer", "stop"],

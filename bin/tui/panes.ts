@@ -14,6 +14,7 @@ import { foldLine, wrapText } from "../support/text-width.ts";
 import { messagesOf } from "./messages.ts";
 import { ownRowIndex, startAround } from "./side.ts";
 import { oneLine, type Tab, timeOfDay, type View } from "./view.ts";
+import { divisionStarts, lineOfPlace } from "../../protocol/contest/index.ts";
 
 export interface Pane {
   readonly lines: readonly string[];
@@ -142,17 +143,26 @@ function messagesText(view: View): string {
 
 /** Only the visible rows are formatted, because there can be thousands. */
 function boardPane({ data, scroll }: View, board: Board, columns: number, rows: number): Pane {
-  const own = ownRowIndex(data);
+  const divisions = divisionStarts(board.rows);
+  const own = lineOfPlace(divisions, ownRowIndex(data));
   const age = ageLines(data.status, board.frozen).map((line) => styled("dim", fitted(`  ${line}`, columns)));
   const count = Math.max(1, rows - 1 - age.length - Number(board.frozen));
-  const total = board.rows.length;
+  const total = board.rows.length + divisions.length;
   const first = scroll === undefined ? startAround(own, count, total) : Math.max(0, Math.min(scroll, total - count));
-  // Headings of divisions and notes on adjustments would shift the rows away from the mark.
-  const shown = board.rows.slice(first, first + count).map(({ division, adjustment: _adjustment, ...row }) => {
-    const name = division === undefined ? row.displayName : `${row.displayName} (${division})`;
-    return { ...row, displayName: oneLine(name) };
-  });
+  const placeAt = (line: number): number => line - divisions.filter(({ place }, index) => place + index < line).length;
+  // Separate tables and notes on adjustments would shift the rows away from the mark.
+  const shown = board.rows
+    .slice(placeAt(first), placeAt(first + count))
+    .map(({ division: _division, adjustment: _adjustment, ...row }) => ({
+      ...row,
+      displayName: oneLine(row.displayName),
+    }));
   const lines = boardText({ ...board, rows: shown }, columns - 2).split("\n");
+  for (const [index, { place, division }] of divisions.entries()) {
+    const line = place + index - first;
+    const heading = styled("bold", fitted(oneLine(division ?? "No division"), columns - 2));
+    if (line >= 0 && line < count) lines.splice(line + 1, 0, heading);
+  }
   const marked = lines.map(
     (line, index) => `${own >= first && index === own - first + 1 && index <= count ? ">" : " "} ${line}`,
   );

@@ -14,6 +14,8 @@ export interface Medals extends MedalCounts {
   readonly divisions?: Readonly<Record<string, MedalCounts>>;
 }
 
+export const DEFAULT_MEDALS: Medals = { gold: 1, silver: 1, bronze: 1 };
+
 export type Medal = keyof MedalCounts;
 
 export type Award =
@@ -50,6 +52,16 @@ export function awardsOf(
 export function medalsIn(medals: Medals, division: string | undefined): MedalCounts {
   const wanted = division?.toLowerCase();
   return Object.entries(medals.divisions ?? {}).find(([name]) => name.toLowerCase() === wanted)?.[1] ?? medals;
+}
+
+export function unusedMedalNotes(
+  medals: Medals | null | undefined,
+  teams: readonly { readonly division?: string | undefined }[],
+): readonly string[] {
+  const known = new Set(teams.map(({ division }) => division?.toLowerCase()));
+  return Object.keys(medals?.divisions ?? {})
+    .filter((name) => !known.has(name.toLowerCase()))
+    .map((name) => `"medals" names the division "${name}", but no team is in it`);
 }
 
 /** Teams without a solved problem get no award. */

@@ -1,5 +1,6 @@
 /** The rows of a scoreboard that one viewer has on the screen, with the totals that only the whole can give. */
 import type { Board, BoardRow } from "./board.ts";
+import { type DivisionStart, divisionStarts } from "./divisions.ts";
 
 export const PART_ROWS_MAX = 400;
 export const FAVOURITES_MAX = 1_000;
@@ -22,6 +23,8 @@ export interface BoardPart {
   /** The place of the first of them among the `total` rows that match the filter. */
   readonly from: number;
   readonly total: number;
+  /** Among all rows that match. Absent if no team has a division. */
+  readonly divisions?: readonly DivisionStart[];
   /** The viewer's row, if it matches. */
   readonly own: { readonly place: number; readonly row: BoardRow } | null;
   /** In the order of `Board.problems`. */
@@ -32,7 +35,9 @@ export function partOf(board: Board, viewer: string | null, filter?: RowFilter, 
   const rows = filter === undefined ? board.rows : matching(board.rows, viewer, filter);
   const place = rows.findIndex(({ team }) => team === viewer);
   const row = rows[place];
+  const divisions = divisionStarts(rows);
   return {
+    ...(divisions.length > 0 && { divisions }),
     board: { ...board, rows: rows.slice(from, from + count) },
     from,
     total: rows.length,

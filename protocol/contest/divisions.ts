@@ -10,13 +10,31 @@ export function divisionsOf({ rows }: Pick<Board, "rows">): readonly (string | u
 /** Each division has its own ranks, so its rows stand under a heading. That is null if there is only one. */
 export function sectionsOf<Row extends { readonly division?: string | undefined }>(
   rows: readonly Row[],
-  unnamed = "No division",
 ): readonly { readonly heading: string | null; readonly rows: readonly Row[] }[] {
   const divisions = [...new Set(rows.map(({ division }) => division))];
   return divisions.map((division) => ({
-    heading: divisions.length === 1 ? null : (division ?? unnamed),
+    heading: divisions.length === 1 ? null : (division ?? "No division"),
     rows: rows.filter((row) => row.division === division),
   }));
+}
+
+/** The first row of a division, for lists that place each row themselves. */
+export interface DivisionStart {
+  readonly place: number;
+  readonly division: string | null;
+}
+
+/** Empty if no team has a division. */
+export function divisionStarts(rows: readonly Pick<BoardRow, "division">[]): readonly DivisionStart[] {
+  if (rows.every(({ division }) => division === undefined)) return [];
+  return rows.flatMap(({ division }, place) =>
+    place > 0 && rows[place - 1]?.division === division ? [] : { place, division: division ?? null },
+  );
+}
+
+/** The line of a row, if each division's heading takes one too. */
+export function lineOfPlace(starts: readonly DivisionStart[], place: number): number {
+  return place + starts.filter((start) => start.place <= place).length;
 }
 
 export function boardOfDivision(board: Board, division: string | undefined): Board {

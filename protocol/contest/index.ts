@@ -14,7 +14,16 @@ export {
   type ProblemAppearance,
   type TeamGroup,
 } from "./appearance.ts";
-export { type Award, awardsOf, type Medal, type MedalCounts, type Medals, medalsIn } from "./awards.ts";
+export {
+  type Award,
+  awardsOf,
+  DEFAULT_MEDALS,
+  unusedMedalNotes,
+  type Medal,
+  type MedalCounts,
+  type Medals,
+  medalsIn,
+} from "./awards.ts";
 export { type Balloon, balloonsIn } from "./balloons.ts";
 export { countedSubmissions } from "./counted.ts";
 export {
@@ -22,6 +31,9 @@ export {
   divisionNamed,
   divisionsOf,
   rankedTogether,
+  type DivisionStart,
+  divisionStarts,
+  lineOfPlace,
   sectionsOf,
   unknownDivisionText,
 } from "./divisions.ts";

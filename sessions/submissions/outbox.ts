@@ -49,6 +49,7 @@ import { isStampPromised, provenTime, stampers } from "./attesting.ts";
 import { isRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
 import { advanceWindow, countVerdict, enterWindow, LAST_MOMENTS_MS, passesWindow } from "./window.ts";
 import { signSubmission } from "../../protocol/model/submission-header.ts";
+import { secondText } from "../../protocol/model/time.ts";
 
 export { OUTBOX_TIMER };
 export const OUTBOX_KEY_PREFIX = STORED.outbox;
@@ -104,7 +105,7 @@ export function notStartedMessage(m: Machine): string {
   const startsAt = plannedStartOf(m);
   if (startsAt === null) return "the contest has not started: the organizer will start it";
   return startsAt > now
-    ? `the contest has not started: it starts at ${utcText(startsAt)}`
+    ? `the contest has not started: it starts at ${secondText(startsAt)}`
     : "the contest should have started, but this node has not heard from the organizer's machine. Is it running? `dikast doctor` says more";
 }
 

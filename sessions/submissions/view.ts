@@ -236,4 +236,4 @@ export const waitOf = rule((m: Machine, id: Hash, item: OutboxItem): Pick<Submis
 });
 
 const BUSY = "many submissions are ahead of this one; its time is attested, so the wait costs nothing";
-const UNATTESTED = "no sage or council is reachable, so its time counts only if an organizer accepts it";
+const UNATTESTED = "no machine that could confirm it is reachable, so its time counts only if an organizer accepts it";

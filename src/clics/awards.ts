@@ -5,14 +5,13 @@ import {
   type Board,
   boardOf,
   boardOfDivision,
+  DEFAULT_MEDALS,
   divisionsOf,
   medalsIn,
 } from "../../protocol/contest/index.ts";
 import { divisionIdOf } from "./teams.ts";
 import { idOf, teamIdOf } from "./values.ts";
 import { type ApiObject, type ContestView, showsProblems } from "./view.ts";
-
-const NO_MEDALS = { gold: 0, silver: 0, bronze: 0 };
 
 interface AwardObject extends ApiObject {
   readonly id: string;
@@ -35,7 +34,7 @@ export function awardsOf(view: ContestView): readonly ApiObject[] {
 
 /** The winner comes first. */
 function awardsIn(view: ContestView, board: Board, division: string | undefined): [AwardObject, ...AwardObject[]] {
-  const medals = view.knowledge?.appearance?.medals ?? NO_MEDALS;
+  const medals = view.knowledge?.appearance?.medals ?? DEFAULT_MEDALS;
   const byTeam = [...awardsByTeam(boardOfDivision(board, division), medals)];
   const teamsWith = (isWanted: (award: Award) => boolean): string[] =>
     byTeam.filter(([, awards]) => awards.some(isWanted)).map(([team]) => teamIdOf(team));

@@ -108,18 +108,18 @@ test("rounds: two on one port, with a forum, a postponement and a transfer", { s
   await page.getByText("To go offline, first hand the contest over").waitFor();
   await page.getByRole("button", { name: "Change start or length" }).click();
   await page.getByRole("button", { name: "10 minutes later" }).click();
-  await shown(ada, /Round 2 starts at .*06:10/);
+  await shown(ada, /Round 2 starts at .*18:10/);
   await on("Olga", 2, "notice", "We start ten minutes late");
   assert.match(await on("Olga", 2, "contest", "extend", "30m"), /now lasts 2 h 30 min/);
   await writeTree(at("round-2"), { "hello/data/sample/1.in": "replaced\n" });
   await on("Olga", 2, "contest", "replace", "A", at("round-2"));
   await on("Ada", 2, "clarify", "ask", "May I use my own library?");
   await page.getByText("May I use my own library?").waitFor();
-  const [, question] = /clarify answer (\w+)/.exec(await shown(second, /clarify answer \w+/));
+  const [, question] = /clarify answer --contest round-2 (\w+)/.exec(await shown(second, /clarify answer .*"/));
   await on("Olga", 2, "clarify", "answer", question, "--all", "Yes, you may");
   assert.match(await on("Olga", 2, "contest", "state"), /1 of 2 machines[^]*Ada +ready/);
   const bob = node("Bob", "join");
-  for (const news of [/starts at .*06:10/, /ten minutes late/, /lasts 2 h 30 min/, /Yes, you may/])
+  for (const news of [/starts at .*18:10/, /ten minutes late/, /lasts 2 h 30 min/, /Yes, you may/])
     await shown(bob, news);
 
   assert.match(await on("Olga", 2, "status"), /this is the last sage.*dikast sage transfer Ada/);

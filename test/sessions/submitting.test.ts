@@ -95,7 +95,7 @@ test("submitting: a node without the member list says what it is waiting for", (
   m.live = null;
   assert.deepEqual(submit(), failed("not-joined", "the contest has not started: the organizer will start it"));
   m.manifest = { ...m.manifest, startsAt: STARTS_AT + 1 };
-  assert.equal(notStartedMessage(m), "the contest has not started: it starts at 2027-01-15T08:00:00.001Z");
+  assert.equal(notStartedMessage(m), "the contest has not started: it starts at 2027-01-15 08:00:00 UTC");
   m.now += 1;
   assert.match(
     notStartedMessage(m),
@@ -158,7 +158,10 @@ test("submitting: after five seconds without a leader, the submission says why i
   m.now += 5000;
   assert.equal(waits(), undefined);
   m.now += 1;
-  assert.match(waits(), /; no sage or council is reachable, so its time counts only if an organizer accepts it$/);
+  assert.match(
+    waits(),
+    /; no machine that could confirm it is reachable, so its time counts only if an organizer accepts it$/,
+  );
   assert.equal(ask({ type: "status" }).status.waits, waits());
 });
 

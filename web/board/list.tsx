@@ -3,10 +3,11 @@
  * `transform` and animate when their rank changes.
  */
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { BoardPart, BoardRow } from "../../protocol/contest/index.ts";
+import { type BoardPart, type BoardRow, lineOfPlace } from "../../protocol/contest/index.ts";
 import { sideOutOfView, useVisibleRows } from "../parts/visible-rows.ts";
 import { favourites, ownTeam, showRows } from "./state.ts";
 import { Row } from "./row.tsx";
+import { boardTexts } from "../texts/en/board.ts";
 
 const GLIDE_MS = 700;
 
@@ -17,10 +18,13 @@ interface ListProps {
 }
 
 export function List({ part, rowHeight, onOpen }: ListProps) {
-  const { board, from, total } = part;
+  const { board, from, total, divisions = [] } = part;
   const { rows } = board;
   const element = useRef<HTMLDivElement>(null);
-  const [first, last] = useVisibleRows(element, rowHeight, total);
+  const lines = total + divisions.length;
+  const [firstLine, lastLine] = useVisibleRows(element, rowHeight, lines);
+  const placeAt = (line: number): number => line - divisions.filter(({ place }, index) => place + index < line).length;
+  const [first, last] = [placeAt(firstLine), placeAt(lastLine)];
   useLayoutEffect(() => showRows(first, last), [first, last]);
   const places = useRef<ReadonlyMap<string, number>>(new Map());
   const shownRows = useRef(rows);
@@ -29,7 +33,7 @@ export function List({ part, rowHeight, onOpen }: ListProps) {
   useLayoutEffect(() => {
     if (shownRows.current === rows && places.current.size > 0) return;
     shownRows.current = rows;
-    places.current = new Map(rows.map(({ team }, index) => [team, from + index]));
+    places.current = new Map(rows.map(({ team }, index) => [team, lineOfPlace(divisions, from + index)]));
   }, [rows]);
   const own = ownTeam.value;
   const marked = favourites.value;
@@ -54,22 +58,44 @@ export function List({ part, rowHeight, onOpen }: ListProps) {
   return (
     <>
       {isAbove && pinned}
-      <div class="board-rows" role="rowgroup" ref={element} style={{ height: `${total * rowHeight}px` }}>
-        {shown.map((row, index) => (
+      <div class="board-rows" role="rowgroup" ref={element} style={{ height: `${lines * rowHeight}px` }}>
+        {shown.flatMap((row, index) => [
+          divisions.some(({ place }) => place === start + index) && (
+            <Heading
+              key={`division ${row.division}`}
+              division={row.division}
+              line={lineOfPlace(divisions, start + index) - 1}
+              rowHeight={rowHeight}
+            />
+          ),
           <Placed
             key={row.team}
-            place={start + index}
+            place={lineOfPlace(divisions, start + index)}
             before={before.get(row.team)}
-            window={[first, last]}
+            window={[firstLine, lastLine]}
             rowHeight={rowHeight}
             isOwn={row.team === own}
           >
             <Row {...common} row={row} isOwn={row.team === own} isFavourite={marked.includes(row.team)} />
-          </Placed>
-        ))}
+          </Placed>,
+        ])}
       </div>
       {!isAbove && pinned}
     </>
+  );
+}
+
+interface HeadingProps {
+  readonly division: string | undefined;
+  readonly line: number;
+  readonly rowHeight: number;
+}
+
+function Heading({ division, line, rowHeight }: HeadingProps) {
+  return (
+    <div role="row" aria-rowindex={line + 2} class="board-division" style={{ top: `${line * rowHeight}px` }}>
+      <bdi role="rowheader">{division ?? boardTexts().teams.noDivision}</bdi>
+    </div>
   );
 }
 

@@ -20,7 +20,8 @@ export const isDemo = computed(() => hello.value?.isDemo === true);
 /** Null in a real contest. */
 export const demo = computed(() => (isDemo.value ? demoReply.value : null));
 const peerNames = computed(
-  () => new Map<string, string>(peersReply.value?.peers.map((each) => [each.peer, each.displayName])),
+  () =>
+    new Map<string, string>(peersReply.value?.peers.map((each) => [each.peer, each.machineName ?? each.displayName])),
 );
 
 /** Keeps the overview current while the calling view is visible. */

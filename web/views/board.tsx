@@ -42,6 +42,8 @@ export function BoardView() {
   }, [isShown]);
   usePaging(hall, isOnWall);
   if (isHiddenFromViewer.value) return <HiddenBoard />;
+  if (part === null && status.value?.phase !== "waiting" && status.value?.phase !== "joining")
+    return <div class="empty" aria-busy="true" />;
   if (part === null) return <div class="empty">{t().clock.unknown}</div>;
   const shown = part.board;
   return (
@@ -113,7 +115,7 @@ function Standing({ part, onOpen, isOnWall }: StandingProps) {
       class={`standing ${shown.rules} ${shown.measure ? "measured" : ""} ${isNarrow ? "narrow" : ""} ${shown.problems.length <= FEW ? "few" : ""}`}
       role="table"
       aria-label={words.title}
-      aria-rowcount={part.total + 1}
+      aria-rowcount={part.total + (part.divisions?.length ?? 0) + 1}
       ref={element}
       style={{ "--row": `${rowHeight}px` }}
     >

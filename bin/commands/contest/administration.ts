@@ -20,6 +20,7 @@ import { blockerLines, registerSettle } from "./settle.ts";
 import { confirmationLines, registerFinalize } from "./finalize.ts";
 import { queuedCommandLines } from "../../support/queued-commands.ts";
 import { openItemsText } from "../../support/open-items.ts";
+import { formatTime } from "../../../system/platform/index.ts";
 
 /** The end cannot be moved into the past, so the command needs some time to reach the log. */
 const END_DELAY_MS = 5_000;
@@ -56,7 +57,7 @@ export function registerAdministration(contest: Command): void {
         const { hasLobby, durationMs } = (await ask(options, { type: "status" })).status;
         if (hasLobby === true) return `the contest now lasts ${formatDuration(durationMs ?? 0)}`;
         const { endsAt } = (await ask(options, { type: "life" })).life;
-        return endsAt === null ? "the contest's length has changed" : `the contest now ends at ${clock(endsAt)}`;
+        return endsAt === null ? "the contest's length has changed" : `the contest now ends at ${formatTime(endsAt)}`;
       };
       await sendAdminCommand(options, { type: "extend", byMs: signedDuration(text) }, done);
     });
@@ -85,7 +86,7 @@ export function registerAdministration(contest: Command): void {
       await sendIrreversibleCommand(options, { type: "unfreeze" }, async () => {
         const { frozenFrom } = (await ask(options, { type: "life" })).life;
         if (frozenFrom === null) return "the scoreboard shows all results";
-        return `the scoreboard shows the results until ${clock(frozenFrom)}, when the scheduled freeze began`;
+        return `the scoreboard shows the results until ${formatTime(frozenFrom)}, when the scheduled freeze began`;
       });
     });
   registerDisqualify(contest);
@@ -97,7 +98,7 @@ export function registerAdministration(contest: Command): void {
       const { delayed = [] } = (await ask(options, { type: "life" })).life;
       if (named === undefined) return listDelayed(delayed, options);
       const { submission, claimedAt } = byPrefix(delayed, (each) => each.submission, named, "delayed submission");
-      const done = `submission ${submission.slice(0, 8)} now counts at ${new Date(claimedAt).toISOString()}`;
+      const done = `submission ${submission.slice(0, 8)} now counts at ${formatTime(claimedAt)}`;
       await sendAdminCommand(options, { type: "accept-time", submission, at: claimedAt, reason: options.reason }, done);
     });
   registerFinalize(contest);
@@ -143,9 +144,9 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
     life.finalized !== null ? "final" : life.over ? "over" : life.paused ? styled("yellow", "paused") : "running";
   const rows: string[][] = [
     ["contest", `${phase}${life.pausedFor === "" ? "" : `: ${printable(life.pausedFor)}`}`],
-    ["start", clock(life.startsAt)],
-    ["end", life.endsAt === null ? "moves along while it is paused" : clock(life.endsAt)],
-    ["board", life.frozenFrom === null ? "open" : `${concealment} since ${clock(life.frozenFrom)}`],
+    ["start", formatTime(life.startsAt)],
+    ["end", life.endsAt === null ? "moves along while it is paused" : formatTime(life.endsAt)],
+    ["board", life.frozenFrom === null ? "open" : `${concealment} since ${formatTime(life.frozenFrom)}`],
     ["unjudged", `${unfinished.unjudged}`],
     ["dead letters", `${life.deadLetters.length}`],
     ["rejudgings", `${unfinished.rejudgings} open, ${counted(life.waiting, "submission waits", "submissions wait")}`],
@@ -159,7 +160,7 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
       `${printable(displayName)} (${shortId(node)})${reason === "" ? "" : `: ${printable(reason)}`}`,
     ]);
   }
-  if (life.finalized !== null) rows.push(["finalized", `${clock(life.finalized.at)} by ${shortId(life.finalized.by)}`]);
+  if (life.finalized !== null) rows.push(["finalized", `${formatTime(life.finalized.at)}`]);
   if (life.mayOrder)
     rows.push(["sources", life.uncollected === 0 ? "all here" : `${life.uncollected} still to be fetched`]);
   if (life.cutOff !== undefined)
@@ -167,15 +168,11 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
   return [table(rows), ...queuedCommandLines(life), ...(life.merges ?? []).map(mergeText)].join("\n\n");
 }
 
-function clock(at: number): string {
-  return new Date(at).toLocaleString();
-}
-
 function listDelayed(delayed: NonNullable<AdministrationView["delayed"]>, { json }: SharedOptions): void {
   if (json === true) return printJson({ type: "delayed", delayed });
   if (delayed.length === 0) print("no submission claims an earlier time");
   for (const { submission, displayName, problem, claimedAt, receivedAt, practice } of delayed) {
-    const [claimed, received] = [claimedAt, receivedAt].map((at) => new Date(at).toISOString());
+    const [claimed, received] = [claimedAt, receivedAt].map((at) => formatTime(at));
     print(
       `${submission.slice(0, 8)}  ${printable(displayName)}  ${problem}  claims ${claimed}, received ${received}${practice ? " (after the end)" : ""}`,
     );

@@ -9,7 +9,7 @@ import { counted, EXIT_FAILURE, print, printJson, printable, styled } from "../.
 import { withPackageFolder } from "../../support/package-source.ts";
 import { withGeneration } from "../judging/generation.ts";
 import { type SandboxKind, sandboxOption, withSandbox } from "../judging/sandbox-choice.ts";
-import { rosterDisclosure, rosterFindings } from "./roster-findings.ts";
+import { medalFindings, rosterDisclosure, rosterFindings } from "./roster-findings.ts";
 import { jobsFor, jobsOption, Workers } from "../judging/workers.ts";
 import { printDistribution } from "./distribution.ts";
 import { checkRules } from "./rules.ts";
@@ -63,7 +63,11 @@ async function check(directory: string, options: Options): Promise<void> {
     options,
     async (generation) => await checkContest(directory, { ...checkRules(), sandbox: options.sandbox, generation }),
   );
-  const findings = [...ofContest, ...(await rosterFindings(directory))];
+  const findings = [
+    ...ofContest,
+    ...(await medalFindings(directory, contest?.medals)),
+    ...(await rosterFindings(directory)),
+  ];
   const distribution = contest === undefined ? [] : await distributionOf(contest);
   // A class's contest does not use the folder's list.
   const roster = contest?.settings.class === undefined ? await rosterDisclosure(directory) : [];

@@ -7,6 +7,7 @@ import { INSTANT_MAX } from "../../../protocol/model/messages/manifest.ts";
 import { withApi } from "../../support/api.ts";
 import type { SharedOptions } from "../../support/options.ts";
 import { printable, shortId, styled, table } from "../../support/output.ts";
+import { formatTimeOfDay } from "../../../system/platform/index.ts";
 
 /** `--json` has more. */
 const LINES_MAX = 20;
@@ -27,8 +28,6 @@ export async function reviewAt(options: SharedOptions): Promise<Reviewed | undef
   return review === null ? undefined : { review, claims, machines: machines.map(({ node }) => node), nameOf };
 }
 
-const time = (at: number): string => new Date(at).toLocaleTimeString();
-
 export function offsetText(ms: number): string {
   return `${ms < 0 ? "-" : "+"}${formatDuration(Math.abs(ms))}`;
 }
@@ -44,7 +43,7 @@ function submissionLines({ total, items }: Listed<ReviewedSubmission & { change?
   const rows = items
     .slice(0, LINES_MAX)
     .map(({ submission, at, displayName, problem, change = "" }) =>
-      [submission.slice(0, 8), time(at), displayName, problem, change].map(printable),
+      [submission.slice(0, 8), formatTimeOfDay(at), displayName, problem, change].map(printable),
     );
   return [...indented(rows), ...(total > rows.length ? [`  and ${total - rows.length} more`] : [])];
 }
@@ -54,13 +53,13 @@ export function commandRow(command: AdminCommandView, nameOf: Reviewed["nameOf"]
   const isReversal = !flag && ["disqualify", "judge", "withdraw", "reject-outage"].includes(order);
   const about = [team, problem, byMs === null ? null : offsetText(byMs), override?.verdict, text].filter(Boolean);
   const action = isReversal ? `undo ${order}` : order;
-  return [id.slice(0, 8), time(at), printable(nameOf(by)), action, printable(about.join(", "))];
+  return [id.slice(0, 8), formatTimeOfDay(at), printable(nameOf(by)), action, printable(about.join(", "))];
 }
 
 export function timeLines({ review: { outages, disagreements, corrections }, nameOf }: Reviewed): readonly string[] {
   const lines: string[] = [];
   for (const { id, machine, from, until, isRejected, submissions } of outages) {
-    const outage = `${id}  ${printable(nameOf(machine))} was out of touch from ${time(from)} to ${time(until)}`;
+    const outage = `${id}  ${printable(nameOf(machine))} was out of touch from ${formatTimeOfDay(from)} to ${formatTimeOfDay(until)}`;
     if (isRejected) lines.push(`${outage}. The council's times from then are rejected.`);
     else
       lines.push(
@@ -77,7 +76,9 @@ export function timeLines({ review: { outages, disagreements, corrections }, nam
       `  If that machine's clock was wrong: dikast contest times --correct ${id}`,
     );
   for (const { id, machine, from, until, byMs } of corrections) {
-    const period = (from === 0 ? "" : ` from ${time(from)}`) + (until === INSTANT_MAX ? "" : ` until ${time(until)}`);
+    const period =
+      (from === 0 ? "" : ` from ${formatTimeOfDay(from)}`) +
+      (until === INSTANT_MAX ? "" : ` until ${formatTimeOfDay(until)}`);
     lines.push(`${id}  The times of ${printable(nameOf(machine))}${period} are moved by ${offsetText(byMs)}.`);
   }
   return lines;
@@ -100,5 +101,5 @@ export function conflictLines({ review: { conflicts }, nameOf }: Reviewed): read
 export function revisionLines({ review: { finalizations } }: Reviewed): readonly string[] {
   return finalizations.length < 2
     ? []
-    : finalizations.map((each) => `Finalized at ${time(each.at)}: ${changesText(each)}`);
+    : finalizations.map((each) => `Finalized at ${formatTimeOfDay(each.at)}: ${changesText(each)}`);
 }

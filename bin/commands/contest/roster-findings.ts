@@ -3,6 +3,7 @@ import { disclosureOf, ROSTER_FILE } from "../../../src/classroom/rules/roster/i
 import { readFolderRoster } from "../../../src/node/roster/index.ts";
 import type { Finding, Severity } from "../../../problems/packages/check/index.ts";
 import { RosterError } from "../../../src/classroom/lists/index.ts";
+import { type Medals, unusedMedalNotes } from "../../../protocol/contest/index.ts";
 
 export async function rosterFindings(directory: string): Promise<readonly Finding[]> {
   try {
@@ -21,4 +22,14 @@ export async function rosterDisclosure(directory: string): Promise<readonly stri
 
 function findingOf(severity: Severity, rule: string, text: string): Finding {
   return { file: ROSTER_FILE, severity, rule, message: text.replaceAll(/^roster\.csv[:,] |\.$/gi, "") };
+}
+
+/** A typo would silently give a division the usual medals. Without a roster.csv, the teams may still be imported. */
+export async function medalFindings(directory: string, medals: Medals | undefined): Promise<readonly Finding[]> {
+  const named = Object.keys(medals?.divisions ?? {});
+  // `rosterFindings` reports a list that cannot be read.
+  const roster = named.length === 0 ? undefined : await readFolderRoster(directory).catch(() => undefined);
+  if (roster === undefined) return [];
+  const finding = { file: "contest.yaml", severity: "warning", rule: "medals-division" } as const;
+  return unusedMedalNotes(medals, roster.rows).map((message) => ({ ...finding, message }));
 }

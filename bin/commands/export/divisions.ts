@@ -6,6 +6,7 @@ import {
   divisionNamed,
   divisionsOf,
   unknownDivisionText,
+  unusedMedalNotes,
 } from "../../../protocol/contest/index.ts";
 import { CommandError, counted, EXIT_USAGE, printable, printNote } from "../../support/output.ts";
 
@@ -14,7 +15,7 @@ const TEAMS_NAMED_MAX = 5;
 /** @throws CommandError */
 export function forFormat(standings: ExportedStandings, format: string, name: string | undefined): ExportedStandings {
   const whole = standings.board;
-  const hasOneRanking = format === "tsv" || format === "icpc";
+  const hasOneRanking = format === "tsv" || format.startsWith("icpc");
   if (name === undefined && !hasOneRanking) return standings;
   const [first, ...others] = divisionsOf(whole);
   const division = name === undefined ? first : divisionNamed(whole, name);
@@ -22,8 +23,9 @@ export function forFormat(standings: ExportedStandings, format: string, name: st
     throw new CommandError("DIKAST_USAGE", printable(unknownDivisionText(whole, name)), EXIT_USAGE);
   if (name === undefined && others.length > 0)
     warn(`this file has ${first ?? "the teams without a division"}; export the others with --division`);
+  for (const note of unusedMedalNotes(standings.medals, whole.rows)) warn(note);
   const board = boardOfDivision(whole, division);
-  if (format === "icpc") checkForIcpc(board);
+  if (format.startsWith("icpc")) checkForIcpc(board);
   return { ...standings, board };
 }
 

@@ -5,7 +5,7 @@ import type { Follow } from "../../../src/host/follow.ts";
 import type { RunningNode } from "../../../src/node/runtime/index.ts";
 import { commandLine } from "../../../system/platform/index.ts";
 import { stoppedSageNote } from "../../support/last-sage.ts";
-import { otherTerminal, print, printNote } from "../../support/output.ts";
+import { forTerminal, otherTerminal, print, printNote } from "../../support/output.ts";
 
 export function followAuthority(node: RunningNode, { service, stopped }: Served, follow: Follow): void {
   follow(({ type }) => {
@@ -17,7 +17,7 @@ export function followAuthority(node: RunningNode, { service, stopped }: Served,
   const explain = async (): Promise<void> => {
     const note = stoppedSageNote(await service.ask("successors", {}));
     if (note === null) return;
-    const say = (): void => printNote(`${note}\n`);
+    const say = (): void => printNote(`${forTerminal(note, undefined, "stderr")}\n`);
     if (terminal === undefined) say();
     else otherTerminal.run(terminal, say);
   };

@@ -221,6 +221,7 @@ export async function verifySubmission(
     result = await sandbox.judge({ ...task, verifies: true }, { ...options, onTest });
   const wallMs = Math.round(performance.now() - startMs);
   const complaint = complaintAbout(result, submission, found, messages);
+  const note = complaint === undefined ? shortfallOf(result, submission, found) : undefined;
   const detail = detailOf(result, complaint);
   const line: SubmissionLine = {
     ...base,
@@ -234,7 +235,7 @@ export async function verifySubmission(
     ...(result.isStopped === true ? { stoppedAfter: result.tests.length } : {}),
     ...(detail === "" ? {} : { detail }),
   };
-  return { line, note: complaint === undefined ? "" : detail };
+  return { line, note: complaint === undefined ? (note ?? "") : detail };
 }
 
 function canRun(language: Language | undefined, sandbox: Judge): boolean {
@@ -322,7 +323,23 @@ function complaintAbout(
   const score = result.scoreMicros;
   if (expectation.partial === true)
     return best !== undefined && score === best ? "expected fewer than all points" : undefined;
+  if (isHeuristic(found)) return undefined;
   return range === undefined && best !== undefined && score !== best ? `expected ${best / 1e6} points` : undefined;
+}
+
+/** If the validator gives the points, the end of their range may be out of any solution's reach. */
+function isHeuristic({ problem, format }: ProblemPackage): boolean {
+  return format === "legacy" && problem.type === "scoring" && problem.validatorScore === "required";
+}
+
+function shortfallOf(
+  { verdict, scoreMicros }: JudgeResult,
+  { expectation }: PackageSubmission,
+  found: ProblemPackage,
+): string | undefined {
+  const best = found.scoreRangeMicros[found.objective];
+  if (!isHeuristic(found) || verdict !== "AC" || expectation?.partial === true) return undefined;
+  return best === undefined || scoreMicros === best ? undefined : `warning: it does not reach ${best / 1e6} points`;
 }
 
 /** Explains why a program that should exceed the memory limit may have been accepted. */

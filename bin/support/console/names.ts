@@ -6,7 +6,7 @@ import { type NoticeNames, plainNames } from "../notices.ts";
 import { titleAmong } from "../problem-names.ts";
 
 export type ConsoleNode = Pick<RunningNode, "id" | "command" | "manifest" | "problems" | "status"> &
-  Partial<Pick<RunningNode, "settings">>;
+  Partial<Pick<RunningNode, "settings" | "organizing">>;
 
 /** Sends one request to the node's state machine. Undefined if the node is overloaded. */
 export async function askNode<T>(node: ConsoleNode, body: { readonly type: string }): Promise<T | undefined> {
@@ -41,7 +41,8 @@ export class NodeNames implements NoticeNames {
   }
 
   node(id: NodeId): string {
-    return id === this.#node.id ? "you" : (this.#names.get(id) ?? plainNames.node(id));
+    if (id === this.#node.id) return "you";
+    return this.#node.organizing?.nameOf(id) ?? this.#names.get(id) ?? plainNames.node(id);
   }
 
   problem(id: string): string {

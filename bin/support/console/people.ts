@@ -18,16 +18,12 @@ const PLAIN: ReadonlySet<string> = new Set([
   "name-refused",
   "roster-superseded",
   "final-tests-withheld",
-  "false-recovery",
   "disk-changed",
   "battery-changed",
   "clock-changed",
   "problem-replaced",
   "authority-passed",
-  "fork",
-  "fork-merged",
   "review-needed",
-  "submission-delayed",
 ]);
 
 type NoticeOf<Type extends Notice["type"]> = Extract<Notice, { readonly type: Type }>;
@@ -36,7 +32,18 @@ type Lines = {
   readonly [Type in Notice["type"]]?: (node: ConsoleNode, names: NodeNames, notice: NoticeOf<Type>) => Line;
 };
 
+/** A contestant can do nothing about these. */
+function forOrganizers(node: ConsoleNode, names: NodeNames, notice: Notice): Line {
+  return (node.organizing?.isOrganizer ?? node.status().role === "sage") ? noticeLine(notice, names) : undefined;
+}
+
 const LINES: Lines = {
+  "false-recovery": forOrganizers,
+  "fork-merged": forOrganizers,
+  "submission-delayed": (node, names, notice) => {
+    const own = `your submission ${notice.submission.slice(0, 8)} arrived late; the organizers can count it from when you sent it`;
+    return forOrganizers(node, names, notice) ?? (notice.submitter === node.id ? styled("yellow", own) : undefined);
+  },
   registered: (_node, _names, { name, registered }) =>
     `registered for ${printable(name)} (${registered} registered so far)`,
   "submission-accepted": (node, names, { submitter, problem }) =>

@@ -15,7 +15,7 @@ import { whyMisnamed } from "./unsupported.ts";
 export const ATTACHMENTS = ["att", "attachment", "attachments"];
 /** The settings of judges that dikast does not know. */
 const SETTINGS =
-  /(?:^|\/)(?:(?:task|problem|config|settings|limits|judge|grader|init|testdata|test_group)\.(?:ya?ml|json|xml)|(?:subtasks?|scores?|scoring|points|groups)\.(?:ya?ml|json|xml|txt|csv|py)|subtasks\/[^/]*\.json|(?!desktop\.)[^/.][^/]*\.(?:toml|cfg|conf|ini|properties)|gen\/GEN|info)$/i;
+  /(?:^|\/)(?:(?:task|problem|config|settings|limits|judge|grader|init|testdata|test_group)\.(?:ya?ml|json|xml)|(?:subtasks?|scores?|scoring|points|groups)\.(?:ya?ml|json|xml|txt|csv|py)|subtasks\/[^/]*\.json|(?!desktop\.)[^/.][^/]*\.(?:toml|cfg|conf|ini|properties)|gen\/GEN|testplan|info)$/i;
 /** Editors and Git keep their own settings in such folders. */
 const HIDDEN_FOLDER = /(?:^|\/)\.[^/]*\//;
 const JUDGING_FOLDER = /(?:^|\/)(?:check(?:er)?s?|interactors?|graders?|output_validators?)\//i;
@@ -39,6 +39,12 @@ export async function readPlain(draft: Draft, tree: PackageTree): Promise<void> 
   // Beginners' answers differ in letter case, which the package format ignores by default.
   draft.comparison = [];
   await readDomjudgeSettings(draft, tree);
+  // Elsewhere a validator checks inputs, but beside omegaUp's folder of cases it is the checker.
+  const validator = ["py", "cpp", "c", "java"]
+    .map((extension) => `validator.${extension}`)
+    .find((name) => tree.has(name));
+  if (validator !== undefined && tree.below("cases").length > 0 && !draft.ignored.includes(validator))
+    unsupported(MAY_JUDGE, validator);
   const { paths, guessed } = await testFilesIn(tree.directory);
   if (guessed.length > 0)
     draft.warn(

@@ -1,13 +1,14 @@
 /** The standings as one self-contained HTML page without scripts or links. */
 import { formatExactPoints, formatMeasured } from "../../model/format.ts";
 import { counted, escapeHtml } from "../../model/index.ts";
-import type { BoardCell } from "../board.ts";
+import type { BoardCell, BoardRow } from "../board.ts";
 import { type ExportedStandings, oneLine, triesOf } from "./model.ts";
 import { teamColumns } from "./team-columns.ts";
 import { rankText } from "../team-details.ts";
 import { confirmationsText } from "../../model/confirmation-counts.ts";
 import { LATE_FACTS_TEXT, resultsAgeText } from "../../model/results-age.ts";
 import { resultNoteLines } from "../result-notes.ts";
+import { sectionsOf } from "../divisions.ts";
 
 export function htmlLine(text: string): string {
   return escapeHtml(oneLine(text));
@@ -41,7 +42,7 @@ export function standingsHtml({ contestName, board, confirmations, age, notes }:
   const headings = extra.map(
     ({ heading }) => `<th scope="col" class="name">${heading.charAt(0).toUpperCase()}${heading.slice(1)}</th>`,
   );
-  const rows = board.rows.map((row) => {
+  const rowHtml = (row: BoardRow): string => {
     const details = extra.map((column) => `<td class="name">${htmlLine(column.of(row))}</td>`).join("");
     const figures = icpc
       ? `<td>${row.solved}</td><td>${row.penaltyMinutes}</td>`
@@ -52,7 +53,12 @@ export function standingsHtml({ contestName, board, confirmations, age, notes }:
         : `<td>${row.measured === undefined ? "" : formatMeasured(row.measured, measure.of)}</td>`;
     const cells = row.cells.map((cell) => cellHtml(cell, icpc));
     return `<tr><td>${rankText(row)}</td><th scope="row" title="${htmlLine(row.team)}">${htmlLine(row.displayName)}</th>${details}${figures}${measured}${cells.join("")}</tr>`;
-  });
+  };
+  const columns = 2 + extra.length + (icpc ? 2 : 1) + (measure === undefined ? 0 : 1) + problems.length;
+  const rows = sectionsOf(board.rows).flatMap(({ heading, rows: own }) => [
+    ...(heading === null ? [] : [`<tr><th colspan="${columns}" class="name"><h2>${htmlLine(heading)}</h2></th></tr>`]),
+    ...own.map(rowHtml),
+  ]);
   const state = board.frozen
     ? "The scoreboard is frozen: the latest results are not shown."
     : counted(board.rows.length, "team");

@@ -10,7 +10,7 @@
  */
 export { csv, csvCell, csvFile, standingsCsv } from "./csv.ts";
 export { htmlLine as escapeHtml, standingsHtml } from "./html.ts";
-export { icpcResultsTsv } from "./icpc-results.ts";
+export { icpcResultsCsv, icpcResultsTsv } from "./icpc-results.ts";
 export { officialFigures, standingsJson } from "./json.ts";
 export type { ExportedStandings } from "./model.ts";
 export { type ExportedSubmission, type SubmissionPlace, submissionPlaces, submissionsCsv } from "./submissions.ts";

@@ -1,6 +1,6 @@
 /** Lists participants and organizers, with the state of their machines. */
 import type { RegistrationView } from "../../../sage/index.ts";
-import { membersOf, peersOf } from "../../../sessions/index.ts";
+import { membersOf, peersOf, type PeerView } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { MachineView, OrganizerView, TeamIdentifiers } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
@@ -39,7 +39,7 @@ export async function machinesOf(node: ServiceNode): Promise<readonly MachineVie
       removed: registration?.removed === true ? (registration.reason ?? "") : null,
       disqualified: memberOf.get(id)?.disqualified ?? null,
       judges: memberOf.get(id)?.judges ?? null,
-      connected: connected.has(machine),
+      connected: machine === node.id || connected.has(machine),
       cluster: peer?.cluster ?? null,
       isClusterLeader: peer?.isClusterLeader ?? false,
       isCentralLeader: peer?.isCentralLeader ?? false,
@@ -69,6 +69,14 @@ export function organizersOf(node: ServiceNode): readonly OrganizerView[] {
     isSelf: id === node.id,
     connected: id === node.id || connected.has(id),
   }));
+}
+
+/** The peers, with the names that this machine's owner knows the organizer's machines by. */
+export function namedPeersOf(node: ServiceNode): readonly PeerView[] {
+  return peersOf(node.state).map((each) => {
+    const machineName = each.role === "sage" ? nameOf(node, each.peer) : "";
+    return machineName === "" ? each : { ...each, machineName };
+  });
 }
 
 export function placeKeyOf(team: NodeId): string {

@@ -7,6 +7,7 @@ import type { Step } from "../../node/tracing/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import type { Proof, Trace, TraceSpan } from "../views/index.ts";
 import { proofOf } from "./proof.ts";
+import { nameOf as machineNameOf } from "./machines.ts";
 
 /** If a submission had many attempts, only the machines of the latest ones are asked. */
 const ASKED_MAX = 24;
@@ -38,7 +39,8 @@ export async function traceOf(node: ServiceNode, id: Hash): Promise<Trace> {
     }),
   );
   const sages = new Set(node.sages().map(({ id: sage }) => sage));
-  const nameOf = (each: NodeId): string => (maps && displayNameOf(maps, each)) ?? (sages.has(each) ? "sage" : "");
+  const nameOf = (each: NodeId): string =>
+    (maps && displayNameOf(maps, each)) ?? (sages.has(each) ? machineNameOf(node, each) || "sage" : "");
   const spans = spansOf(proof, reported, node.id).map((span) => ({ ...span, displayName: nameOf(span.node) }));
   const choices = (ledger?.submissions.get(id)?.assignments ?? []).flatMap(({ cluster, choice }, index) =>
     choice === undefined ? [] : [{ attempt: index + 1, cluster, ...choice }],

@@ -21,6 +21,7 @@ import { rulesOf } from "../handlers/rules.ts";
 import type { CONTEST_OPERATIONS } from "../operations/contest.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
+import { namedPeersOf } from "../handlers/machines.ts";
 
 /** A guest sees the contest's status without the host's own duties. */
 export function guestStatus(state: Context["state"]): Status {
@@ -110,7 +111,7 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
   peers: ({ node, state, guest }) => ({
     type: "peers",
     // The host has no connection to itself, but a guest is connected to it.
-    peers: peersOf(state).map((each) =>
+    peers: (guest === null ? namedPeersOf(node) : peersOf(state)).map((each) =>
       guest !== null && each.peer === node.id ? { ...each, connected: true } : each,
     ),
   }),

@@ -136,9 +136,9 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
             token,
             protocol: protocolOf(organized.manifest),
           });
-    // The log does not have the other sages' names.
+    // The log does not have the sages' names.
     const judges = view.judges.map((each) =>
-      each.state === "sage" && each.node !== node.id ? { ...each, name: nameOf(node, each.node) || each.name } : each,
+      each.state === "sage" ? { ...each, name: nameOf(node, each.node) || each.name } : each,
     );
     return { type: "judges", ...view, judges, invite };
   },

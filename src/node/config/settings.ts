@@ -419,7 +419,7 @@ export const SETTINGS: Table = {
   },
   keepAwake: {
     variable: "DIKAST_KEEP_AWAKE",
-    help: "whether to prevent this machine from sleeping, from shortly before the start until the last verdict",
+    help: "whether to prevent this machine from sleeping until the last verdict: from registration on if others depend on it, else from shortly before the start",
     read: oneOf(["on", "off"]),
     expected: "on or off",
     fallback: "on",

@@ -82,6 +82,7 @@ export function planImport(
   if (divisions.size > 1)
     notes.push(`The list has ${divisions.size} divisions, and each has its own ranks and medals.`);
   for (const { row } of planned) if (alike.has(row.name)) notes.push(`${row.name} looks like ${alike.get(row.name)}.`);
+  notes.push(...icpcIdNotes(rows));
   const more = notes.length > NOTES_MAX ? [`There are ${notes.length - NOTES_MAX} more notes.`] : [];
   return { rows: planned, notes: [...notes.slice(0, NOTES_MAX), ...more], questions };
 }
@@ -155,4 +156,17 @@ export function newUsername(name: string, taken: Set<string>, counts: Map<string
   counts.set(stem, count);
   taken.add(username);
   return username;
+}
+
+/** The ICPC's site would give such a team's result to another team, or to none. */
+function icpcIdNotes(rows: readonly RosterRow[]): readonly string[] {
+  const owners = new Map<string, string>();
+  return rows.flatMap(({ name, icpcId: id = "" }) => {
+    const owner = owners.get(id);
+    owners.set(id, owner ?? name);
+    if (id !== "" && owner !== undefined) return `${owner} and ${name} have the same ICPC id, ${id}.`;
+    return /^\d+[.,](?:0+|\d+e\+?\d+)$/i.test(id)
+      ? `${name} has the ICPC id ${id}, which a spreadsheet may have reformatted.`
+      : [];
+  });
 }

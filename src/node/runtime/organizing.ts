@@ -186,6 +186,11 @@ export class Organizing {
     return this.#sharing.watch();
   }
 
+  /** The name of one of the organizer's machines. Undefined on other machines, which have no desk. */
+  nameOf(node: NodeId): string | undefined {
+    return this.desk.get(nameKeyOf(node))?.value || undefined;
+  }
+
   /** What the connected machines report about themselves. */
   machines(): ReadonlyMap<NodeId, OtherMachine> {
     return this.#machines.look();

@@ -1,18 +1,21 @@
 /** Precision, penalty in seconds, adjustments and divisions, on the scoreboard and in what follows from it. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { icpcResultsTsv, standingsCsv } from "../../../protocol/contest/export/index.ts";
+import { icpcResultsCsv, icpcResultsTsv, standingsCsv, standingsHtml } from "../../../protocol/contest/export/index.ts";
 import {
   awardsOf,
   boardOf,
   boardOfDivision,
   ceremonyOf,
   firstStage,
+  lineOfPlace,
   newStandings,
   nextStage,
+  partOf,
   record,
   runningPointsOf,
   setTeams,
+  unusedMedalNotes,
 } from "../../../protocol/contest/index.ts";
 
 const PROBLEMS = ["a", "b"].map((id) => ({ id, label: id, name: id, pointsMicros: 100e6, fullScoreMicros: 100e6 }));
@@ -167,4 +170,30 @@ test("results.tsv: ICPC ids, awards and group winners", () => {
     "903\t\tHonorable\t0\t0\t0\t",
     "",
   ]);
+});
+
+test("the ICPC's CSV: its columns, and one medal of each kind unless the contest says otherwise", () => {
+  const board = boardOfDivision(boardOf(standingsOf({}, TEAMS, SOLVES), null), undefined);
+  assert.deepEqual(icpcResultsCsv({ board }).split("\r\n"), [
+    "teamId,rank,medalCitation,problemsSolved,totalTime,lastProblemTime,siteCitation,citation",
+    "901,1,Gold Medal,1,2,2,North,",
+    "902,2,Silver Medal,1,5,5,,",
+    "903,,Honorable,0,0,0,,",
+    "",
+  ]);
+});
+
+test("divisions: each has a heading, also in a part of the scoreboard, and medals for an unknown one are noted", () => {
+  const teams = { x: { division: "A" }, y: { division: "<B>" }, z: { division: "A" } };
+  const board = boardOf(standingsOf({}, teams, []), null);
+  const { divisions } = partOf(board, null, undefined, 2, 1);
+  assert.deepEqual(
+    [0, 1, 2].map((place) => lineOfPlace(divisions, place)),
+    [1, 3, 4],
+  );
+  assert.match(standingsHtml({ contestName: "", board }), /<h2>&lt;B&gt;<.*>y<.*<h2>A<.*>x</s);
+  assert.match(
+    unusedMedalNotes({ divisions: { a: {}, C: {} } }, board.rows).join(),
+    /^"medals" names the division "C"/,
+  );
 });

@@ -196,8 +196,6 @@ function warningText(each: Warning): string {
   switch (each.type) {
     case "leaderless":
       return words.leaderless;
-    case "fork":
-      return outageTexts().forkWarning(each.blocks.join(", "));
     case "disk":
       return each.text;
     case "minority":

@@ -20,6 +20,8 @@ import { machines, machinesReply } from "./state.ts";
 import { isClass } from "../../state/classroom.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
+import { usePolled } from "../../parts/polled.ts";
+import { presence } from "../setup/guest-address.tsx";
 
 /** The same threshold as in `dikast doctor`. */
 const CLOCK_OFF_MS = 1_000;
@@ -30,10 +32,14 @@ const SHOWN_MAX = 200;
 export function TeamsTab() {
   const words = dashboardTexts().teams;
   const [search, setSearch] = useState("");
+  const online = new Set(usePolled(presence)?.online);
   if (machines.value === null) return <div class="empty" aria-busy="true" />;
   const wanted = search.trim().toLowerCase();
   // Pupils in browsers are in the class's own list.
-  const listed = machines.value.filter(({ role }) => role !== "guest" || !isClass.value);
+  const listed = machines.value
+    .filter(({ role }) => role !== "guest" || !isClass.value)
+    .map((each) => (each.role === "guest" ? { ...each, connected: online.has(each.node) } : each));
+  const hasMachines = listed.some(({ role }) => role !== "guest");
   const shown = listed
     .filter(({ displayName }) => displayName.toLowerCase().includes(wanted))
     .toSorted((a, b) => rankOf(a) - rankOf(b) || a.displayName.localeCompare(b.displayName));
@@ -57,17 +63,21 @@ export function TeamsTab() {
           columns={[
             { label: isClass.value ? peopleTexts().name : words.team },
             { label: words.machine },
-            { label: words.problems, isNumber: true },
-            { label: words.clock },
-            { label: words.reach },
-            { label: words.group },
-            { label: outageTexts().given, isNumber: true },
-            { label: outageTexts().used, isNumber: true },
+            ...(hasMachines
+              ? [
+                  { label: words.problems, isNumber: true },
+                  { label: words.clock },
+                  { label: words.reach },
+                  { label: words.group },
+                  { label: outageTexts().given, isNumber: true },
+                  { label: outageTexts().used, isNumber: true },
+                ]
+              : []),
             { label: words.actions, isQuiet: true },
           ]}
         >
           {shown.slice(0, SHOWN_MAX).map((machine) => (
-            <Row key={machine.node} machine={machine} />
+            <Row key={machine.node} machine={machine} hasMachines={hasMachines} />
           ))}
         </Table>
         {shown.length > SHOWN_MAX && <p class="muted padded">{dashboardTexts().more(shown.length - SHOWN_MAX)}</p>}
@@ -82,7 +92,7 @@ export function TeamsTab() {
 function rankOf(machine: MachineView): number {
   const { removed, connected, problems, judges, clockOffMs, disk, isShortOfMemory, reach } = machine;
   if (removed !== null) return 4;
-  if (machine.role === "guest") return 3;
+  if (machine.role === "guest") return connected ? 3 : 2;
   if (!connected) return 0;
   if (judges === false || Math.abs(clockOffMs ?? 0) > CLOCK_OFF_MS) return 1;
   if (disk === "low" || disk === "nearly-full" || isShortOfMemory === true || reach === "none") return 1;
@@ -95,7 +105,7 @@ function stateOf(machine: MachineView): readonly [Tone, string] {
   if (removed !== null) return ["quiet", removed === "" ? words.removed : `${words.removed}: ${removed}`];
   if (disqualified !== null)
     return ["bad", disqualified === "" ? words.disqualified : `${words.disqualified}: ${disqualified}`];
-  if (role === "guest") return ["good", words.guest];
+  if (role === "guest") return connected ? ["good", words.guest] : ["quiet", `${words.guest} · ${words.away}`];
   if (!connected) return ["bad", words.away];
   if (disk === "nearly-full") return ["bad", words.diskFull];
   if (judges === false) return ["slow", words.judgesNot];
@@ -105,7 +115,7 @@ function stateOf(machine: MachineView): readonly [Tone, string] {
   return ["good", role === "juror" ? words.juror : words.ready];
 }
 
-function Row({ machine }: { readonly machine: MachineView }) {
+function Row({ machine, hasMachines }: { readonly machine: MachineView; readonly hasMachines: boolean }) {
   const words = dashboardTexts().teams;
   const { displayName, connected, problems, clockOffMs, reach, cluster, isCentralLeader, isClusterLeader } = machine;
   const [tone, state] = stateOf(machine);
@@ -127,25 +137,29 @@ function Row({ machine }: { readonly machine: MachineView }) {
       <td>
         <span class={`verdict tone-${tone}`}>{state}</span>
       </td>
-      <td class={problems === 1 ? "number dashboard-well" : "number"}>
-        {!connected || problems === null ? "" : `${Math.floor(problems * 100)} %`}
-      </td>
-      <td class={isOff ? "dashboard-bad" : "muted dashboard-well"}>
-        {clockOffMs === null || !connected
-          ? ""
-          : isOff
-            ? words.clockOff(milliseconds(Math.abs(clockOffMs)), clockOffMs > 0)
-            : words.clockRight}
-      </td>
-      <td class={reach === "none" ? "dashboard-bad" : "muted dashboard-well"}>
-        {reach === null || !connected ? "" : words.reached[reach]}
-      </td>
-      <td class="dashboard-well">
-        {cluster === null ? "" : cluster + 1}
-        {isCentralLeader ? ` · ${words.leader}` : isClusterLeader ? ` · ${words.head}` : ""}
-      </td>
-      <td class="number dashboard-well">{machine.work && milliseconds(machine.work.givenMs)}</td>
-      <td class="number dashboard-well">{machine.work && milliseconds(machine.work.usedMs)}</td>
+      {hasMachines && (
+        <>
+          <td class={problems === 1 ? "number dashboard-well" : "number"}>
+            {!connected || problems === null ? "" : `${Math.floor(problems * 100)} %`}
+          </td>
+          <td class={isOff ? "dashboard-bad" : "muted dashboard-well"}>
+            {clockOffMs === null || !connected
+              ? ""
+              : isOff
+                ? words.clockOff(milliseconds(Math.abs(clockOffMs)), clockOffMs > 0)
+                : words.clockRight}
+          </td>
+          <td class={reach === "none" ? "dashboard-bad" : "muted dashboard-well"}>
+            {reach === null || !connected ? "" : words.reached[reach]}
+          </td>
+          <td class="dashboard-well">
+            {cluster === null ? "" : cluster + 1}
+            {isCentralLeader ? ` · ${words.leader}` : isClusterLeader ? ` · ${words.head}` : ""}
+          </td>
+          <td class="number dashboard-well">{machine.work && milliseconds(machine.work.givenMs)}</td>
+          <td class="number dashboard-well">{machine.work && milliseconds(machine.work.usedMs)}</td>
+        </>
+      )}
       <td class="number">
         <Removal machine={machine} />
       </td>

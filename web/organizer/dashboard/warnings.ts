@@ -5,7 +5,6 @@ import type { Status } from "../../../sessions/index.ts";
 export type Warning =
   /** There is no central leader: nothing is received or judged. */
   | { readonly type: "leaderless" }
-  | { readonly type: "fork"; readonly blocks: readonly number[] }
   | { readonly type: "disk"; readonly text: string }
   /** A cluster lacks a connected majority, so it cannot judge. */
   | { readonly type: "minority"; readonly cluster: number; readonly there: number; readonly members: number }
@@ -28,7 +27,7 @@ interface Seen {
   readonly machines: readonly MachineView[];
   readonly diskWarning: string | null;
   readonly dependents?: number;
-  readonly status: Pick<Status, "phase" | "central" | "forks" | "upgrade" | "clockWarning">;
+  readonly status: Pick<Status, "phase" | "central" | "upgrade" | "clockWarning">;
   /** When the oldest submission without a verdict was received. */
   readonly waitingSince: number | null;
   readonly now: number;
@@ -56,7 +55,6 @@ export function warningsOf({
   // Only a nearly full disk is urgent. Low space is shown on the Teams tab.
   const full = present.filter(({ disk }) => disk === "nearly-full").map(({ displayName }) => displayName);
   if (full.length > 0) found.push({ type: "full-disks", names: full });
-  if (status.forks !== undefined) found.push({ type: "fork", blocks: status.forks });
   for (const { displayName: name, connected, isCentralLeader, isClusterLeader, cluster } of present)
     if (isRunning && !connected && (isCentralLeader || isClusterLeader))
       found.push({ type: "silent-leader", name, cluster: isCentralLeader ? null : cluster });

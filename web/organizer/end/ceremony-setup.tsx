@@ -10,20 +10,19 @@ import { endTexts } from "../../texts/en/organizer/end.ts";
 import { t } from "../../texts/index.ts";
 import { begin, hasFreeze, progress, Stages } from "./ceremony-state.ts";
 import { savePhotos, knownPhotos } from "./photos.ts";
+import { DEFAULT_MEDALS } from "../../../protocol/contest/index.ts";
 
 const MEDALS = ["gold", "silver", "bronze"] as const;
-/** The default if the contest configures no medals. */
-const USUAL: Medals = { gold: 1, silver: 1, bronze: 1 };
 
 export function CeremonySetup() {
   const words = endTexts().ceremony;
   const before = progress.value;
-  const [medals, setMedals] = useState<Medals>(before?.medals ?? USUAL);
+  const [medals, setMedals] = useState<Medals>(before?.medals ?? DEFAULT_MEDALS);
   const [withFirst, setFirst] = useState(before?.withFirst ?? true);
   useEffect(() => {
     if (before !== null) return;
     call("medals", {}).then(
-      (reply) => setMedals(reply.medals ?? USUAL),
+      (reply) => setMedals(reply.medals ?? DEFAULT_MEDALS),
       () => undefined,
     );
   }, []);

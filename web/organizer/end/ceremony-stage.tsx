@@ -1,6 +1,6 @@
 /** The ceremony. Only rows near the viewport are rendered, so a step takes the same time for any number of teams. */
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import type { Stage } from "../../../protocol/contest/index.ts";
+import { divisionStarts, lineOfPlace, type Stage } from "../../../protocol/contest/index.ts";
 import { announce } from "../../parts/announce.tsx";
 import { points } from "../../parts/quantity.ts";
 import { go } from "../../router.ts";
@@ -104,8 +104,12 @@ interface StageProps {
 
 function Rows({ stage, stages: { ceremony } }: StageProps) {
   const { rows, place, happened, next } = stage;
-  const top = Math.max(0, Math.min(place - (SEEN - BELOW) + 1, rows.length - SEEN));
-  const [first, last] = [Math.max(0, top - SPARE), top + SEEN + SPARE];
+  const divisions = divisionStarts(rows);
+  const top = Math.max(
+    0,
+    Math.min(lineOfPlace(divisions, place) - (SEEN - BELOW) + 1, rows.length + divisions.length - SEEN),
+  );
+  const [first, last] = [Math.max(0, top - SPARE - divisions.length), top + SEEN + SPARE];
   const moved = happened.type === "revealed" ? happened.place : -1;
   const shown = rows.slice(first, last).map((row, index) => ({ row, at: first + index }));
   const risen = rows[moved];
@@ -114,6 +118,11 @@ function Rows({ stage, stages: { ceremony } }: StageProps) {
   return (
     <div class="ceremony-window">
       <div class="ceremony-rows" style={{ transform: `translateY(calc(var(--row) * ${-top}))` }}>
+        {divisions.map(({ division, place: at }, index) => (
+          <h2 key={at} class="ceremony-division" style={{ top: `calc(var(--row) * ${at + index})` }}>
+            {division ?? boardTexts().teams.noDivision}
+          </h2>
+        ))}
         {shown.map(({ row, at }) => {
           const isRisen = row === risen;
           const isFinal = at > place && !isRisen;
@@ -121,7 +130,7 @@ function Rows({ stage, stages: { ceremony } }: StageProps) {
             <div
               key={row.team}
               class={`ceremony-place${at === place ? " turn" : ""}${isFinal ? " final" : ""}${isRisen ? " risen" : ""}`}
-              style={{ transform: `translateY(calc(var(--row) * ${at}))` }}
+              style={{ transform: `translateY(calc(var(--row) * ${lineOfPlace(divisions, at)}))` }}
             >
               <CeremonyRow
                 row={row}

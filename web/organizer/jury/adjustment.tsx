@@ -47,7 +47,7 @@ export function AdjustButton({ of: { team, displayName, row, rules } }: { readon
             />
           </label>
           <label class="field">
-            {words.publicReason}
+            {words.adjustmentReason}
             <input
               class="input"
               name="reason"

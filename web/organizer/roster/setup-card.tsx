@@ -86,7 +86,7 @@ export function RosterCard({ making, isShort = false }: { readonly making: Setup
   }
   return (
     <section class="card padded setup-section">
-      <h2>{text.setupTitle}</h2>
+      <h2>{isClass ? text.setupTitle : text.teamsTitle}</h2>
       {classes !== undefined && (classes.length > 0 || written !== "") && (
         <label class="classes-option">
           {words.belongsTo}

@@ -66,6 +66,7 @@ export const board: Translation<typeof boardTexts> = {
       category: "Alle Kategorien",
       organization: "Alle Einrichtungen",
     },
+    noDivision: "Ohne Division",
     unofficial: "Außer Konkurrenz",
     revealed: (team, problem) => `${team}: Aufgabe ${problem} (außer Konkurrenz)`,
   },

@@ -8,16 +8,11 @@ export const outages: Translation<typeof outageTexts> = {
   acceptLoss: "Ohne die fehlenden Daten fortfahren",
   acceptLossMore:
     "Einreichungen und Ergebnisse, die kein laufender Rechner hat, zählen dann nicht. Wenn möglich, zuerst die anderen Rechner starten oder eine Sicherung verwenden.",
-  fork: "Das Protokoll des Wettbewerbs hat sich in zwei Versionen geteilt.",
-  forkMore:
-    "Die Rechner wechseln automatisch zu einer davon. Einsendungen behalten ihre Zeit, manche werden aber neu bewertet.",
   close: "Verstanden",
   ownDelayed: (claimed, received) =>
     `Du hast um ${claimed} eingesendet, aber niemand konnte das bestätigen, daher gilt ${received}. Die Leitung kann die frühere Zeit anerkennen.`,
   ownWork: (given, used) =>
     `Dein Rechner hat ${given} Bewertungszeit beigetragen, deine Einsendungen haben ${used} verbraucht. Bei hoher Last kommt zuerst dran, wer so viel beiträgt wie verbraucht. Auf die Punkte hat das keinen Einfluss.`,
-  forkWarning: (blocks) =>
-    `Das Log hat sich bei Block ${blocks} verzweigt: Die Rechner der Veranstalter waren getrennt, oder ein Rechner hat zwei Versionen signiert. Prüfe ausgeschlossene Rechner und verzögerte Einsendungen.`,
   given: "Geleistete Arbeit",
   used: "Genutzte Arbeit",
 };

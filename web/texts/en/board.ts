@@ -61,6 +61,7 @@ export const boardTexts = translated("board", {
     category: "Category",
     organization: "Organization",
     all: { category: "All categories", organization: "All organizations" },
+    noDivision: "No division",
     unofficial: "Unofficial",
     revealed: (team: string, problem: string) => `${team}: problem ${problem} (unofficial)`,
   },

@@ -8,11 +8,6 @@ export const outageTexts = translated("outages", {
   acceptLoss: "Continue without the missing data",
   acceptLossMore:
     "Submissions and results that no running machine has will not count. Start the other machines or use a backup first, if you can.",
-  fork: "The contest's log split into two versions.",
-  forkMore:
-    "The machines move to one of them automatically. Submissions keep their times, but some may be judged again.",
-  forkWarning: (blocks: string) =>
-    `The log forked at block ${blocks}: either the organizers' machines were cut off, or a machine signed two versions. Check for excluded machines and delayed submissions.`,
   close: "Got it",
   ownDelayed: (claimed: string, received: string) =>
     `You submitted at ${claimed}, but no one could confirm that time, so the submission counts at ${received}. The organizers can accept the earlier time.`,

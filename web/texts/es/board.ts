@@ -62,6 +62,7 @@ export const board: Translation<typeof boardTexts> = {
     category: "Categoría",
     organization: "Organización",
     all: { category: "Todas las categorías", organization: "Todas las organizaciones" },
+    noDivision: "Sin división",
     unofficial: "No oficial",
     revealed: (team, problem) => `${team}: problema ${problem} (no oficial)`,
   },

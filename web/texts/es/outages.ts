@@ -8,11 +8,6 @@ export const outages: Translation<typeof outageTexts> = {
   acceptLoss: "Continuar sin los datos que faltan",
   acceptLossMore:
     "No contarán los envíos y resultados que no tenga ninguna máquina en marcha. Si puedes, inicia antes las otras máquinas o usa una copia de seguridad.",
-  fork: "El registro del concurso se dividió en dos versiones.",
-  forkMore:
-    "Las máquinas pasan a una de ellas automáticamente. Los envíos conservan su hora, pero algunos pueden evaluarse de nuevo.",
-  forkWarning: (blocks) =>
-    `El registro se bifurcó en el bloque ${blocks}: las máquinas de la organización quedaron aisladas, o una máquina firmó dos versiones. Revisa las máquinas excluidas y los envíos retrasados.`,
   close: "Entendido",
   ownDelayed: (claimed, received) =>
     `Enviaste a las ${claimed}, pero nadie pudo confirmar esa hora, así que el envío cuenta a las ${received}. La organización puede aceptar la hora anterior.`,

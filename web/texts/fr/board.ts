@@ -66,6 +66,7 @@ export const board: Translation<typeof boardTexts> = {
       category: "Toutes les catégories",
       organization: "Tous les établissements",
     },
+    noDivision: "Sans division",
     unofficial: "Hors concours",
     revealed: (team, problem) => `${team} : problème ${problem} (hors concours)`,
   },

@@ -9,16 +9,11 @@ export const outages: Translation<typeof outageTexts> = {
   acceptLoss: "Continuer sans les données manquantes",
   acceptLossMore:
     "Les soumissions et résultats qu’aucune machine en marche ne possède ne compteront pas. Si possible, démarrez d’abord les autres machines ou utilisez une sauvegarde.",
-  fork: "Le journal du concours s’est divisé en deux versions.",
-  forkMore:
-    "Les machines en rejoignent une automatiquement. Les soumissions gardent leur heure, mais certaines peuvent être réévaluées.",
   close: "Compris",
   ownDelayed: (claimed, received) =>
     `Vous avez soumis à ${claimed}, mais personne n’a pu le confirmer : l’heure retenue est ${received}. Les organisateurs peuvent accepter l’heure antérieure.`,
   ownWork: (given, used) =>
     `Votre machine a fourni ${given} d’évaluation, et vos soumissions en ont utilisé ${used}. En cas de charge, ceux qui fournissent autant qu’ils utilisent passent en premier. Les scores ne changent pas.`,
-  forkWarning: (blocks) =>
-    `Le journal a divergé au bloc ${blocks} : les machines des organisateurs étaient isolées, ou une machine a signé deux versions. Vérifiez les machines exclues et les soumissions retardées.`,
   given: "Travail fourni",
   used: "Travail utilisé",
 };

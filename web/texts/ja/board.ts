@@ -59,6 +59,7 @@ export const board: Translation<typeof boardTexts> = {
       category: "すべての部門",
       organization: "すべての所属",
     },
+    noDivision: "部門なし",
     unofficial: "オープン参加",
     revealed: (team, problem) => `${team}：問題 ${problem}（オープン参加）`,
   },

@@ -65,6 +65,7 @@ export const board: Translation<typeof boardTexts> = {
       category: "Todas as categorias",
       organization: "Todas as instituições",
     },
+    noDivision: "Sem divisão",
     unofficial: "Não oficial",
     revealed: (team, problem) => `${team}: problema ${problem} (não oficial)`,
   },

@@ -8,16 +8,11 @@ export const outages: Translation<typeof outageTexts> = {
   acceptLoss: "Continuar sem os dados que faltam",
   acceptLossMore:
     "Submissões e resultados que nenhuma máquina ligada tiver não contarão. Se puder, inicie antes as outras máquinas ou use um backup.",
-  fork: "O registro da competição se dividiu em duas versões.",
-  forkMore:
-    "As máquinas passam para uma delas automaticamente. As submissões mantêm o horário, mas algumas podem ser rejulgadas.",
   close: "Entendi",
   ownDelayed: (claimed, received) =>
     `Você submeteu às ${claimed}, mas ninguém pôde confirmar, então vale ${received}. A organização pode aceitar o horário anterior.`,
   ownWork: (given, used) =>
     `Sua máquina contribuiu com ${given} de julgamento, e suas submissões usaram ${used}. Sob carga, quem contribui tanto quanto usa é julgado primeiro. A pontuação não muda.`,
-  forkWarning: (blocks) =>
-    `O registro se dividiu no bloco ${blocks}: as máquinas dos organizadores ficaram isoladas, ou uma máquina assinou duas versões. Verifique as máquinas excluídas e as submissões atrasadas.`,
   given: "Trabalho fornecido",
   used: "Trabalho usado",
 };

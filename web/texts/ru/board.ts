@@ -64,6 +64,7 @@ export const board: Translation<typeof boardTexts> = {
       category: "Все категории",
       organization: "Все организации",
     },
+    noDivision: "Без дивизиона",
     unofficial: "Вне конкурса",
     revealed: (team, problem) => `${team}: задача ${problem} (вне конкурса)`,
   },

@@ -59,6 +59,7 @@ export const board: Translation<typeof boardTexts> = {
       category: "所有组别",
       organization: "所有学校或单位",
     },
+    noDivision: "未分组",
     unofficial: "打星",
     revealed: (team, problem) => `${team}：题目 ${problem}（打星）`,
   },

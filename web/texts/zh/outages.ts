@@ -7,15 +7,11 @@ export const outages: Translation<typeof outageTexts> = {
   damagedKept: (folder) => `损坏的文件保存在 ${folder}。`,
   acceptLoss: "放弃缺失的数据并继续",
   acceptLossMore: "所有运行中的机器都没有的提交和结果将不计入。如有可能，请先启动其他机器或使用备份。",
-  fork: "比赛日志分成了两个版本。",
-  forkMore: "各机器会自动切换到其中一个。提交时间不变，但部分提交可能会被重测。",
   close: "知道了",
   ownDelayed: (claimed, received) =>
     `你在 ${claimed} 提交，但无人能确认该时间，因此按 ${received} 计算。主办方可以认可较早的时间。`,
   ownWork: (given, used) =>
     `你的机器贡献了 ${given} 的评测时间，你的提交使用了 ${used}。负载高时，贡献不少于使用的选手优先评测。不影响得分。`,
-  forkWarning: (blocks) =>
-    `日志在区块 ${blocks} 处分叉：组织者的机器曾断开，或某台机器签署了两个版本。请检查被排除的机器和延迟的提交。`,
   given: "贡献的工作量",
   used: "使用的工作量",
 };

@@ -8,7 +8,7 @@ import { Hall, RIGHT } from "./hall.ts";
 
 const LONG_MS = 90_000;
 
-test("a fork is shown to all, and the organizer accepts a delayed submission", { skip: NO_BROWSER }, async (t) => {
+test("a fork updates the pages, and the organizer accepts a delayed submission", { skip: NO_BROWSER }, async (t) => {
   const hall = await Hall.open(4, { hasSecondSage: false, timing: { recoveryMs: 6000 } });
   t.after(async () => await hall.close());
   const { network } = hall;
@@ -54,11 +54,8 @@ test("a fork is shown to all, and the organizer accepts a delayed submission", {
     hall.service("p1").listen((event) => event.type === "changed" && event.what.forEach((name) => stale.add(name))),
   );
   await team.goto(await hall.page("p1"));
-  for (const page of [organizer, team]) await page.getByText("split into two versions").waitFor();
-  await organizer.getByText("The log forked at block").waitFor();
+  await eventually("the fork is known", () => network.node("p1").status().forks !== undefined && stale.has("board"));
   for (const name of ["standings", "submissions", "life", "board"]) assert.ok(stale.has(name), name);
-  await team.getByRole("button", { name: "Got it" }).click();
-  await team.getByText("split into two versions").waitFor({ state: "detached" });
 
   await team.goto(new URL(`/submissions/${late}`, team.url()).href);
   await team.getByText("no one could confirm that time").waitFor();

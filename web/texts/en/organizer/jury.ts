@@ -41,6 +41,7 @@ export const juryTexts = translated("organizer/jury", {
   adjustment: "Adjustment",
   adjustMore: "This is added to the team's total, and replaces an earlier adjustment. A negative number deducts.",
   penaltyMinutes: "Penalty in minutes",
+  adjustmentReason: "Reason (contestants can read it)",
   publicReason: "Reason (optional; the log is public)",
   similar: "Similar solutions",
   findSimilar: "Find similar solutions",

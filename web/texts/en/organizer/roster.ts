@@ -95,6 +95,7 @@ export const rosterTexts = translated("organizer/roster", {
     room: "Room",
     seat: "Seat",
   } satisfies Record<RosterColumn, string>,
+  teamsTitle: "List of teams",
   setupTitle: "Class list",
   setupLead: "Optional. With a list, everyone gets a login card, and a row in the results even if they are absent.",
   setupCount: (count: number) => `${teams(count)} will get logins. You can print the cards once registration is open.`,

@@ -41,6 +41,7 @@ export const jury: Translation<typeof juryTexts> = {
   adjustment: "Ajuste",
   adjustMore: "Se suma al total del equipo y sustituye al ajuste anterior. Un número negativo resta.",
   penaltyMinutes: "Penalización en minutos",
+  adjustmentReason: "Motivo (los participantes pueden leerlo)",
   publicReason: "Motivo (opcional; el registro es público)",
   similar: "Soluciones parecidas",
   findSimilar: "Buscar soluciones parecidas",

@@ -95,6 +95,7 @@ export const roster: Translation<typeof rosterTexts> = {
     room: "Sala",
     seat: "Asiento",
   },
+  teamsTitle: "Lista de equipos",
   setupTitle: "Lista de clase",
   setupLead:
     "Opcional. Con una lista, cada persona recibe una tarjeta de acceso y una fila en los resultados, aunque falte.",
