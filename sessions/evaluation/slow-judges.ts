@@ -8,13 +8,17 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 
 const QUEUE_MS = 500;
+const BLOCKS_BEHIND_MAX = 64;
 const REPEAT_MS = 3000;
 /** A line that has been relieved looks fine, so it is spared for a while. */
 const SPARED_MS = 30_000;
 
-export function reportSlowLine(m: Machine, { sessions: [view], evaluator }: Live): void {
+export function reportSlowLine(m: Machine, { sessions: [view], evaluator, catchUp, chain }: Live): void {
   const leader = view?.leaders.get(view.cluster ?? -1)?.leader;
-  if (leader === undefined || leader === m.self || !m.line.isFull || m.line.backlogMs < QUEUE_MS) return;
+  const hasQueue = m.line.isFull && m.line.backlogMs >= QUEUE_MS;
+  // A judge signs only what its log asks for, so it cannot finish a task while it downloads that log.
+  const isDownloading = catchUp.asked !== null && catchUp.target - chain.committed.head.index > BLOCKS_BEHIND_MAX;
+  if (leader === undefined || leader === m.self || !(hasQueue || isDownloading)) return;
   if (Math.abs(m.now - (evaluator.slowLineAt.get(m.self) ?? 0)) < REPEAT_MS) return;
   evaluator.slowLineAt.set(m.self, m.now);
   send(m, leader, "slow-line", { at: m.now });

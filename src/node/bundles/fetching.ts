@@ -329,13 +329,15 @@ class Source {
   /** A chunk may take minutes on a slow line, as long as its bytes keep arriving. */
   async chunk(onProgress: () => void): Promise<Uint8Array> {
     const stalled = new AbortController();
-    const timer = setTimeout(() => stalled.abort(), BUNDLE_READ_TIMEOUT_MS);
+    const watch = (): NodeJS.Timeout => setTimeout(() => stalled.abort(), BUNDLE_READ_TIMEOUT_MS);
+    let timer = watch();
     let bytes = 0;
     const onBytes = ({ data }: { readonly data: { readonly byteLength: number } }): void => {
       bytes += data.byteLength;
       if (bytes < PROGRESS_BYTES) return;
       bytes = 0;
-      timer.refresh();
+      clearTimeout(timer);
+      timer = watch();
       onProgress();
     };
     this.#stream.addEventListener("message", onBytes);

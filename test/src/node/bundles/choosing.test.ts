@@ -5,7 +5,7 @@ import { codec, hashOf } from "../../../../protocol/model/index.ts";
 import { askForHolding, fetchBundle, openIndex, serveBundles } from "../../../../src/node/bundles/index.ts";
 import { Turns } from "../../../../src/node/bundles/turns.ts";
 import { answer, bitsOf, question } from "../../../../src/node/bundles/wire.ts";
-import { framesOf } from "../../../../src/node/network/frames.ts";
+import { framePrefix, framesOf } from "../../../../src/node/network/frames.ts";
 import { BUNDLE_CHUNK_BYTES } from "../../../../src/node/network/limits.ts";
 import { connectionTo, hostWith } from "../../../support/memory-streams.ts";
 import { signerNamed } from "../../../support/signers.ts";
@@ -22,11 +22,20 @@ function bundleOf(count) {
   return { id: hashOf(encoded), encoded, count, index: openIndex(hashOf(encoded), encoded) };
 }
 
+/** Sends chunk 0, in 40 seconds. */
+async function trickle(stream, bytesPerSecond) {
+  stream.send(framePrefix(40 * bytesPerSecond));
+  for (let second = 0; second < 40; second += 1) {
+    await new Promise((resolve) => void setTimeout(resolve, 1000));
+    stream.send(new Uint8Array(bytesPerSecond));
+  }
+}
+
 /** Answers with up to four of the wanted chunks, unless its options say otherwise. */
 async function play(
   stream,
   { count, encoded },
-  { has = () => true, reply = (usual) => usual, send = (chunk) => chunk },
+  { has = () => true, reply = (usual) => usual, send = (chunk) => chunk, bytesPerSecond },
   onAsked,
 ) {
   const frames = framesOf(stream, { maxDataLength: FRAME_BYTES });
@@ -39,7 +48,10 @@ async function play(
         asked,
       );
       await frames.write(told === "nonsense" ? Uint8Array.of(1) : codec.encode(answer, told));
-      for (const chunk of told.chunks ?? []) await frames.write(Uint8Array.of(send(chunk)));
+      for (const chunk of told.chunks ?? []) {
+        if (bytesPerSecond === undefined) await frames.write(Uint8Array.of(send(chunk)));
+        else await trickle(stream, bytesPerSecond);
+      }
     }
   } catch (error) {
     stream.abort(error);
@@ -116,6 +128,15 @@ test("fetching: a single peer is first asked what it has, and then for 24 chunks
   );
   assert.ok(asked.every(({ index, insist, atMs }) => !index && insist && atMs === 0));
 });
+
+for (const [bytesPerSecond, isFetched] of [
+  [5000, true],
+  [100, false],
+]) {
+  test(`fetching: a chunk at ${bytesPerSecond} bytes a second is ${isFetched ? "waited for" : "given up"}`, async (t) => {
+    assert.equal(await fetching(t, 1, { a: { bytesPerSecond } }).fetch(), isFetched);
+  });
+}
 
 test("fetching: chunks are wanted in a random order", async (t) => {
   const { fetch, asked } = fetching(t, 4, { a: {} }, { random: 0.4 });
