@@ -1,4 +1,5 @@
 /** Lays the screen out. It needs no colours: the selection has a mark, and every state has a word. */
+import { SLOW_LINE_TEXT } from "../support/slow-line.ts";
 import { rankText } from "../../protocol/contest/index.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
 import type { Status } from "../../sessions/index.ts";
@@ -124,7 +125,8 @@ function nodeText(data: ContestData): string {
       `${undelivered}Your node is not running. Start it with \`dikast join\`, and this screen continues.`,
     );
   if (count > 0) return styled("yellow", `${undelivered}Keep your node running.`);
-  const warning = info.batteryWarning ?? info.diskWarning ?? status.waits;
+  const slowLine = status.isConnectionSlow && SLOW_LINE_TEXT;
+  const warning = info.batteryWarning ?? info.diskWarning ?? slowLine ?? status.waits;
   if (warning != null) return styled("yellow", oneLine(warning));
   if (status.evaluating + status.queued === 0) return "Your node is idle.";
   const waiting = status.queued === 0 ? "" : `, and has ${status.queued} more waiting`;

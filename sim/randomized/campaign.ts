@@ -36,9 +36,10 @@ import { drawOlderUpgradeScenario, drawUpgradeScenario } from "./generate-upgrad
  * - lone-laptop: the organizer's only machine fails.
  * - cartel: cheaters hold the leader and the council, and misdate, invent, withhold and censor.
  * - hardest: one of the kinds in `HARDEST_WORLDS`.
- * - mixed: any world, and sometimes an older protocol.
+ * - adverse: any world but an ordinary one, and sometimes an older protocol.
+ * - mixed: every third seed is ordinary, and the others are adverse.
  */
-export type WorldKind = "mixed" | "basic" | "hardest" | keyof typeof GENERATORS;
+export type WorldKind = "mixed" | "adverse" | "basic" | "hardest" | keyof typeof GENERATORS;
 
 const GENERATORS = {
   ordinary: drawOrdinaryScenario,
@@ -56,7 +57,7 @@ const GENERATORS = {
 };
 
 const RELEASED_PROTOCOLS = [4, 5, 6];
-/** The share of each of them in a mixed campaign. */
+/** The share of each of them among adverse worlds. */
 const RELEASED_PROTOCOL_SHARE = 0.1;
 /** The share of each of the worlds that are not basic. */
 const SPECIAL_SHARE = 0.05;
@@ -82,7 +83,7 @@ const OVERLOAD_SHARE = 0.04;
 const UNCONFIRMED_SHARE = 0.3;
 const LOT_SHARE = 0.15;
 const ONE_MACHINE_SHARE = 0.25;
-/** The share of the other seeds. Most organized contests fork, so well over a fifth of a mixed campaign does. */
+/** The share of the other seeds. Most organized contests fork, so well over a fifth of adverse worlds do. */
 const ORGANIZED_SHARE = 0.5;
 /** Contests of protocol 3 still run on today's code. The generator itself gives some seeds protocol 2. */
 const PROTOCOL_3_SHARE = 0.1;
@@ -115,13 +116,14 @@ function withHardships(scenario: Scenario): Scenario {
 }
 
 function drawWorld(seed: number, worlds: WorldKind, protocol?: number): Scenario {
-  if (worlds === "mixed") return withDrawnTurns(drawMixedWorld(seed, protocol));
+  if (worlds === "mixed") return drawWorld(seed, seed % 3 === 0 ? "ordinary" : "adverse", protocol);
+  if (worlds === "adverse") return withDrawnTurns(drawAdverseWorld(seed, protocol));
   if (worlds === "hardest")
     return drawWorld(seed, new Randomness(seed).stream(-1, "draw/hardest").pick(HARDEST_WORLDS));
   return worlds === "basic" ? drawBasicWorld(seed) : GENERATORS[worlds](seed);
 }
 
-function drawMixedWorld(seed: number, wanted: number | undefined): Scenario {
+function drawAdverseWorld(seed: number, wanted: number | undefined): Scenario {
   const random = new Randomness(seed).stream(-1, "draw/mix");
   const released = RELEASED_PROTOCOLS[Math.floor(random.fraction() / RELEASED_PROTOCOL_SHARE)];
   const protocol = wanted ?? released ?? PROTOCOL;

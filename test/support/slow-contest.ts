@@ -83,7 +83,10 @@ export class SlowContest {
   /** One more contestant joins, and has to fetch the log and the tests. Returns when it can read the problem. */
   async joinLate(): Promise<void> {
     const node = this.#start(["join", this.#invite]);
-    const hasProblem = async (): Promise<boolean> => (await node.request({ type: "node" })).problemsOpen > 0;
+    const hasProblem = async (): Promise<boolean> => {
+      const info = await node.request({ type: "node" });
+      return info.type === "node" && info.problemsOpen > 0;
+    };
     await eventually("the latecomer has the problem", hasProblem, LIMIT_MS);
   }
 

@@ -27,7 +27,7 @@ describe("simulator: what a campaign reaches", () => {
 
   it("every admin command takes effect, and every type of entry is committed", () => {
     for (let [seed, runs] = [1, 0]; runs < SEEDS_MAX && (missing.size > 0 || seed <= SEEDS_MIN); seed += 1) {
-      const scenario = campaignScenario(seed, "mixed");
+      const scenario = campaignScenario(seed, "adverse");
       const mayHelp = [...missing].some((name) => NEEDS[name]?.(scenario) ?? scenario.agenda !== undefined);
       if (seed > SEEDS_MIN && !mayHelp) continue;
       const result = runScenario(scenario);

@@ -49,6 +49,9 @@ export const main: Translation<typeof t> = {
     },
     lost: "dikast antwortet auf diesem Rechner nicht.",
     lostMore: "Deine Arbeit ist in diesem Browser gespeichert. Die Seite verbindet sich automatisch neu.",
+    slowLine: "Deine Internetverbindung ist langsam.",
+    slowLineMore:
+      "Deine Einreichungen sind gespeichert, können aber länger dauern. Es hilft, andere Uploads zu pausieren.",
     back: "Wieder verbunden.",
     ended: "dikast wurde beendet:",
     endedMore: "Starte es zum Fortfahren erneut in einem Terminal:",

@@ -50,6 +50,8 @@ export const t = translated("main", {
     },
     lost: "dikast is not responding on this machine.",
     lostMore: "Your work is saved in this browser. The page will reconnect automatically.",
+    slowLine: "Your internet connection is slow.",
+    slowLineMore: "Your submissions are saved, but may take longer. Pausing other uploads helps.",
     back: "Reconnected.",
     ended: "dikast has stopped:",
     endedMore: "To continue, start it again from the menu, or with",

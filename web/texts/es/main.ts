@@ -49,6 +49,8 @@ export const main: Translation<typeof t> = {
     },
     lost: "dikast no responde en esta máquina.",
     lostMore: "Tu trabajo está guardado en este navegador. La página se reconectará automáticamente.",
+    slowLine: "Tu conexión a internet es lenta.",
+    slowLineMore: "Tus envíos están guardados, pero pueden tardar más. Pausar otras subidas ayuda.",
     back: "Conexión restablecida.",
     ended: "dikast se ha detenido:",
     endedMore: "Para continuar, inícialo de nuevo en una terminal:",

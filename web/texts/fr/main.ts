@@ -49,6 +49,8 @@ export const main: Translation<typeof t> = {
     },
     lost: "dikast ne répond pas sur cette machine.",
     lostMore: "Votre travail est enregistré dans ce navigateur. La page se reconnectera automatiquement.",
+    slowLine: "Votre connexion Internet est lente.",
+    slowLineMore: "Vos soumissions sont enregistrées, mais peuvent prendre plus de temps. Suspendez vos autres envois.",
     back: "Connexion rétablie.",
     ended: "dikast s’est arrêté :",
     endedMore: "Pour continuer, relancez-le dans un terminal :",

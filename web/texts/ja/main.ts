@@ -44,6 +44,8 @@ export const main: Translation<typeof t> = {
     },
     lost: "このマシンの dikast が応答しません。",
     lostMore: "作業内容はこのブラウザに保存されています。自動的に再接続します。",
+    slowLine: "インターネット接続が遅くなっています。",
+    slowLineMore: "提出は保存されていますが、時間がかかることがあります。他のアップロードを一時停止すると改善します。",
     back: "再接続しました。",
     ended: "dikast が停止しました：",
     endedMore: "続けるには、ターミナルでもう一度起動してください：",

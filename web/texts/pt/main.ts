@@ -48,6 +48,8 @@ export const main: Translation<typeof t> = {
     },
     lost: "O dikast não responde nesta máquina.",
     lostMore: "Seu trabalho está salvo neste navegador. A página se reconectará automaticamente.",
+    slowLine: "Sua conexão com a internet está lenta.",
+    slowLineMore: "Suas submissões estão salvas, mas podem demorar mais. Pausar outros uploads ajuda.",
     back: "Conexão restabelecida.",
     ended: "O dikast parou:",
     endedMore: "Para continuar, inicie-o de novo em um terminal:",

@@ -41,6 +41,8 @@ export const main: Translation<typeof t> = {
     waitingFor: { script: "页面的部分内容尚未加载，正在重试…", data: "比赛的最新数据尚未加载，正在重试…" },
     lost: "本机的 dikast 没有响应。",
     lostMore: "你的内容已保存在此浏览器中，页面会自动重连。",
+    slowLine: "你的网络连接较慢。",
+    slowLineMore: "你的提交已保存，但可能需要更长时间。暂停其他上传会有帮助。",
     back: "已重新连接。",
     ended: "dikast 已停止：",
     endedMore: "如需继续，请在终端中重新启动：",
