@@ -7,6 +7,7 @@ import {
   unhidden,
   partOf,
   record,
+  formatAdjustment,
 } from "../../protocol/contest/scoring/index.ts";
 import type { ProblemView } from "../../src/api/operations/index.ts";
 import { computed, signal } from "@preact/signals";
@@ -26,7 +27,6 @@ import { CollectionNotice } from "./collection-notice.tsx";
 import type { OwnGrade } from "../../src/api/views/index.ts";
 import { lazy } from "../parts/lazy.tsx";
 import { useOwnGrade } from "../state/own-grade.ts";
-import { formatAdjustment } from "../../protocol/contest/index.ts";
 
 const Summary = lazy(async () => (await import("../contestant-parts.ts")).Summary, { isQuiet: true });
 

@@ -9,3 +9,4 @@ export { unhidden } from "../team-details.ts";
 export { elapsedMs, type Timeline } from "../timeline.ts";
 export { ownTimeline, ownTimelineAt } from "../windows.ts";
 export { type BoardPart, partOf } from "../board-part.ts";
+export { formatAdjustment } from "../row-text.ts";

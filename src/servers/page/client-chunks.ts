@@ -13,7 +13,8 @@ interface Group {
 }
 
 const GROUPS: readonly Group[] = [
-  { roots: ["web/main.tsx", "web/views/problem.tsx"] },
+  // The editor shares these texts with the guest's client, and would otherwise need all of that client.
+  { roots: ["web/main.tsx", "web/views/problem.tsx", "web/texts/en/work.ts"] },
   { roots: ["web/views/guest.tsx"], only: /^(?!web\/(?:guest-views\/|account))/ },
   { roots: ["web/editor/code-editor.ts"] },
   { roots: ["web/contestant-parts.ts"] },
@@ -42,7 +43,7 @@ export function groupedChunks(root: string, trial: Metafile): Plugin {
   for (const entry of needs.keys()) staticImports(trial.inputs, entry, imported);
   const grouped = new Set<string>();
   const groups = GROUPS.map(({ roots, only = /./ }) => {
-    const needed = new Set(roots.flatMap((entry) => needs.get(entry) ?? []));
+    const needed = new Set(roots.flatMap((entry) => needs.get(entry) ?? [entry]));
     const members = [...needed].filter((file) => only.test(file) && imported.has(file) && !grouped.has(file));
     for (const file of members) grouped.add(file);
     return members;
