@@ -2,6 +2,7 @@
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { type OpenItem, previewLines, sentenceOf } from "../../src/api/views/index.ts";
 import { printable, printNote, styled } from "./output.ts";
+import { formatTimeOfDay } from "../../system/platform/index.ts";
 
 export const ANSWERS = ["accept", "decline"] as const;
 /** `--dry-run` shows more. */
@@ -18,7 +19,7 @@ function itemText(item: OpenItem): string {
   const { id, kind, isWaiting, advice, holdsTestsUntil } = item;
   const lines = [sentenceOf(item), ...(advice === undefined ? [] : [advice])];
   if (holdsTestsUntil !== undefined)
-    lines.push(`The hidden tests wait for this until ${new Date(holdsTestsUntil).toLocaleTimeString()}.`);
+    lines.push(`The hidden tests wait for this until ${formatTimeOfDay(holdsTestsUntil)}.`);
   for (const answer of ANSWERS) {
     const { label, preview } = item[answer] ?? {};
     if (label !== undefined) lines.push(`--${answer.padEnd(9)}${label}`);

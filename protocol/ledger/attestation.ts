@@ -107,6 +107,7 @@ export function unattestedClaim(
   ledger: Ledger,
   { id, claimedAt, at, practice, submitter, heldOut }: LedgerSubmission,
   attestedAt = at,
+  notableMs = NOTABLE_DELAY_MS,
 ): Instant | undefined {
   const { timeline } = ledger.administration;
   if (claimedAt === undefined || isOverFor(timeline, submitter, claimedAt)) return undefined;
@@ -114,20 +115,21 @@ export function unattestedClaim(
   // Work that only waits for another finalization was in time, so an earlier time would not help it.
   const isTooLate = practice && heldOut !== "not-finalized";
   const isPractice = isTooLate && (attestedAt >= at || isOverFor(timeline, submitter, attestedAt));
-  return isPractice || Math.min(at, attestedAt) - claimedAt >= NOTABLE_DELAY_MS ? claimedAt : undefined;
+  return isPractice || Math.min(at, attestedAt) - claimedAt >= notableMs ? claimedAt : undefined;
 }
 
 /**
  * The time that an organizer is offered for a delayed submission. The team's previous attempt may have been delayed
  * too, but by too little to be offered. Overtaking it would change the penalty, or which submission is the last.
  */
-export function timeToAccept(ledger: Ledger, submission: LedgerSubmission): Instant | undefined {
-  const claim = unattestedClaim(ledger, submission);
+export function timeToAccept(ledger: Ledger, submission: LedgerSubmission, notableMs?: number): Instant | undefined {
+  const claimOf = (each: LedgerSubmission): Instant | undefined => unattestedClaim(ledger, each, each.at, notableMs);
+  const claim = claimOf(submission);
   if (claim === undefined) return undefined;
   let at: number = claim;
   for (const { id } of ledger.standings.submissions.get(submission.submitter) ?? []) {
     const other = ledger.submissions.get(id);
-    if (other?.problem !== submission.problem || unattestedClaim(ledger, other) !== undefined) continue;
+    if (other?.problem !== submission.problem || claimOf(other) !== undefined) continue;
     const wasSentBefore =
       other.claimedAt === undefined
         ? other.index < submission.index && other.at - CLAIM_MIN_MS < claim

@@ -39,7 +39,7 @@ test("an exam's end goes wrong in eight ways: once the list is empty, every view
 
   const page = await teacherAt(exam, "/results");
   const list = page.getByRole("region", { name: "Open items" });
-  const row = (text) => list.getByRole("listitem").filter({ hasText: text });
+  const row = (text) => list.locator("> ul > li").filter({ hasText: text });
   const answer = async (text, label, preview) => {
     await press(row(text), label);
     await page.getByRole("dialog").getByText(preview).waitFor();
@@ -72,7 +72,6 @@ test("an exam's end goes wrong in eight ways: once the list is empty, every view
   await row("work of late").getByText("late: points 0 → 100").waitFor({ timeout: 180_000 });
   await look(page, "list");
   const { stdout } = await teacher.ok("decide", "--contest", exam);
-  t.diagnostic(stdout);
   assert.match(stdout, /claimed-times\n.* of wifi to problem A[^]*wifi: points 0 → 100/);
 
   await press(list, "Show all 4");

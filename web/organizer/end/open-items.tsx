@@ -22,7 +22,7 @@ export const openReply = resource("open-items", { previews: true });
 export const openItems = computed(() => (life.value === null ? null : (openReply.value?.items ?? null)));
 
 /** The dashboard's clock, queue and questions show these already. */
-const ROUTINE: ReadonlySet<OpenKind> = new Set(["running", "extra-time", "unjudged", "questions"]);
+const ROUTINE: ReadonlySet<OpenKind> = new Set(["running", "extra-time", "delivering", "unjudged", "questions"]);
 
 export const notableItems = computed(() => (openItems.value ?? []).filter(({ kind }) => !ROUTINE.has(kind)));
 

@@ -13,11 +13,14 @@ export interface Claim {
 
 export type Acceptance = Extract<Action, { readonly type: "accept-time" }>;
 
+/** No time is promised more exactly than this. A shorter delay is listed only if it has missed the end. */
+const DELAY_MS_MIN = 5_000;
+
 /** Oldest first. */
 export function openClaims(node: ServiceNode, ledger: Ledger): readonly Claim[] {
   const claims = [...ledger.administration.claims].flatMap((id) => {
     const submission = ledger.submissions.get(id);
-    const at = submission && timeToAccept(ledger, submission);
+    const at = submission && timeToAccept(ledger, submission, DELAY_MS_MIN);
     if (submission === undefined || at === undefined || submission.dismissed || isClosed(node, id)) return [];
     // After a finalization, a submission keeps its old time even though the claim has been accepted.
     if (ledger.facts.result.outcomes.get(id)?.time.source === "accepted") return [];

@@ -16,7 +16,7 @@ import { nameOf as machineNameOf } from "../machines.ts";
 import { decisionText } from "../marks.ts";
 import { namedAt, type ServiceNode } from "../node-info.ts";
 import { type Item, idOf, labelOf, leaving, namesOf, order, type Plan, type Situation, type Step } from "./item.ts";
-import { previewOf } from "./preview.ts";
+import { changesScoreOf } from "./preview.ts";
 import { isClosed } from "./closed.ts";
 import { TIME_GIVEN_BACK } from "../../../../protocol/ledger/administration/announced.ts";
 
@@ -145,11 +145,11 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
       decline: leaving("Keep its times"),
     }),
   );
-  const matters = (plan: Plan | undefined): boolean =>
-    (previewOf(situation, plan?.steps ?? [])?.changes.length ?? 0) > 0;
-  return [...vouched, ...clocks].filter(
-    (item) => !isClosed(node, idOf(item)) && (matters(item.accept) || matters(item.decline)),
-  );
+  const matters = ({ teams = [], accept, decline }: Item): boolean => {
+    const steps = [...(accept?.steps ?? []), ...(decline?.steps ?? [])];
+    return [...new Set(teams)].some((team) => changesScoreOf(situation, team, steps));
+  };
+  return [...vouched, ...clocks].filter((item) => !isClosed(node, idOf(item)) && matters(item));
 }
 
 export function clockItems(node: ServiceNode): readonly Item[] {

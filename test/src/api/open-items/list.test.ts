@@ -96,6 +96,19 @@ for (const [protocol, kind] of [
     assert.ok((await exam.kinds()).includes("late-work"));
   });
 
+test("open items: a short delay is listed only if it changes the penalty", async () => {
+  const exam = await openExam({ pupils: 2, ...PUBLIC_ROUND, durationMs: 120_000 });
+  for (const pupil of exam.pupils) {
+    exam.wait(10);
+    pupil.sign();
+    exam.wait(15);
+    pupil.deliver();
+  }
+  exam.wait(3);
+  assert.deepEqual(await exam.kinds(), ["claimed-times", "running"]);
+  assert.match(previewLines(await exam.answer("claimed-times", "accept"))[0], /^guest 1: penalty 1 → 0/);
+});
+
 test("open items: a draft is counted before a better claim: the better one wins", async () => {
   const exam = await openExam({ pupils: 1 });
   const [ann] = exam.pupils;
