@@ -122,6 +122,8 @@ test("classes in the page", { skip: NO_BROWSER }, async (t) => {
   await t.test("the teacher's points count: for late work, and below an earlier solution", async () => {
     for (const salt of ["first", "copied"]) await solve(homework, otherSam, salt);
     await machine.end(homework);
+    // These pupils have no page that could report after the end.
+    await machine.ok("decide", "--decline", "unheard", "--contest", homework);
     await visit(homework);
     await follow("Class");
     await solve(homework, sam);

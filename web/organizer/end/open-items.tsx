@@ -49,18 +49,23 @@ export function OpenItems({ onDashboard = false, except }: OpenItemsProps) {
   if (items.length === 0 && connection.value !== "open") return <p class="message">{words.unknown}</p>;
   if (items.length === 0)
     return (
-      <p class="message tone-good">
+      <p class="message tone-good open-none">
         <Icon name="check" />
         {words.settled}
       </p>
     );
-  const kinds = [...new Set(items.map(({ kind }) => kind))];
+  const groups = [...new Set(items.map(({ kind }) => kind))].map((kind) => ({
+    kind,
+    items: items.filter((item) => item.kind === kind),
+  }));
+  // A single item has no heading, and would seem to belong to the group above it.
+  groups.sort((a, b) => Number(a.items.length > 1) - Number(b.items.length > 1));
   return (
     <section class="card open-items" aria-label={words.title}>
       <h2>{onDashboard ? words.title : words.summary(items.length)}</h2>
       <ul>
-        {kinds.map((kind) => (
-          <Kind key={kind} kind={kind} items={items.filter((item) => item.kind === kind)} />
+        {groups.map((group) => (
+          <Kind key={group.kind} {...group} />
         ))}
       </ul>
     </section>
@@ -194,11 +199,11 @@ function Consequences({ items, answer }: AnswerProps) {
 
 export function Sentences({ items }: { readonly items: readonly OpenItem[] }) {
   return (
-    <ul>
+    <div>
       {items.slice(0, SENTENCES_MAX).map((item) => (
-        <li key={item.id}>{sentenceOf(item)}</li>
+        <p key={item.id}>{sentenceOf(item)}</p>
       ))}
-      {items.length > SENTENCES_MAX && <li>{openTexts().more(items.length - SENTENCES_MAX)}</li>}
-    </ul>
+      {items.length > SENTENCES_MAX && <p>{openTexts().more(items.length - SENTENCES_MAX)}</p>}
+    </div>
   );
 }

@@ -3,7 +3,7 @@ import type { AdminCommand, ParticipantState } from "../../../../sessions/index.
 import type { Ledger } from "../../../../protocol/ledger/state.ts";
 import type { SettledType } from "../../../../protocol/model/blocker-types.ts";
 import { type Hash, hashOfText, type NodeId } from "../../../../protocol/model/index.ts";
-import type { Decision, Marks } from "../../../classroom/rules/grades/index.ts";
+import { compareNames, type Decision, type Marks } from "../../../classroom/rules/grades/index.ts";
 import type { Choice, OpenItem } from "../../views/index.ts";
 import { nameOf } from "../jury.ts";
 import type { ServiceNode } from "../node-info.ts";
@@ -67,7 +67,9 @@ export function leaving(label: string, text = "The results stay as they are."): 
 export function namesOf(node: ServiceNode, teams: readonly NodeId[]): string {
   const all = [...new Set(teams)];
   const names = all.slice(0, NAMES_MAX).map((team) => nameOf(node, team));
-  return names.join(", ") + (all.length > names.length ? ` and ${all.length - names.length} more` : "");
+  return (
+    names.sort(compareNames).join(", ") + (all.length > names.length ? ` and ${all.length - names.length} more` : "")
+  );
 }
 
 export function labelOf({ basis }: Ledger, problem: string): string {

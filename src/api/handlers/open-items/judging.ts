@@ -25,6 +25,11 @@ export function judgingItems(situation: Situation): readonly Item[] {
   ];
 }
 
+/** The name that the rest of the page has for them. */
+function testsIn({ isClass }: Situation): string {
+  return isClass ? "hidden tests" : "final tests";
+}
+
 function settling(blocker: SettledType, label: string, text: string): Plan {
   return { label, text, steps: [{ type: "settle", blocker }] };
 }
@@ -69,8 +74,8 @@ function blockerItems(situation: Situation, { type: kind, ids, canSettle, heardA
       return [{ ...item, text, advice, ...closing }];
     }
     case "final-tests-due": {
-      const text = `the final tests of problem ${ids.map((id) => labelOf(ledger, id)).join(", ")} have not started`;
-      const accept = settling(kind, "Start the final tests", "After that, the contest cannot be extended.");
+      const text = `the ${testsIn(situation)} of problem ${ids.map((id) => labelOf(ledger, id)).join(", ")} have not started`;
+      const accept = settling(kind, `Start the ${testsIn(situation)}`, "After that, the contest cannot be extended.");
       return [{ ...item, text, accept, ...withholding(situation) }];
     }
     case "final-test-errors": {
@@ -131,7 +136,8 @@ function questionItem({ node, ledger }: Situation, question: Hash): Item {
   };
 }
 
-function rejudgingItems({ ledger }: Situation, rejudging: Hash, canSettle: boolean): readonly Item[] {
+function rejudgingItems(situation: Situation, rejudging: Hash, canSettle: boolean): readonly Item[] {
+  const { ledger } = situation;
   const found = ledger.administration.rejudgings.get(rejudging);
   if (found === undefined) return [];
   const { submissions, results, status } = found;
@@ -139,8 +145,8 @@ function rejudgingItems({ ledger }: Situation, rejudging: Hash, canSettle: boole
   const progress = { isWaiting: true, advice: `So far, ${results.size} of ${submissions.length} are judged.` };
   const steps = [order({ type: "rejudge-apply", rejudging })];
   if (ledger.secrecy.finalRuns.has(rejudging)) {
-    const text = `the final tests of problem ${labelOf(ledger, found.selection.problem ?? "")} have not finished`;
-    const decline = { label: "Stop the final tests", text: "The results so far are applied.", steps };
+    const text = `the ${testsIn(situation)} of problem ${labelOf(ledger, found.selection.problem ?? "")} have not finished`;
+    const decline = { label: `Stop the ${testsIn(situation)}`, text: "The results so far are applied.", steps };
     return [{ ...item, ...progress, kind: "final-tests-running", text, ...(canSettle && { decline }) }];
   }
   const text = `a rejudging of ${counted(submissions.length, "submission")} has not been applied`;

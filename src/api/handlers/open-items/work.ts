@@ -65,11 +65,12 @@ function claimItem({ node, state, ledger }: Situation, claims: readonly Claim[])
   const { submitter: team, problem } = submission;
   const ids = claims.map((each) => each.submission.id);
   const what = `${counted(claims.length, "submission")} of ${nameOf(node, team)} to problem ${labelOf(ledger, problem)}`;
-  const delay = `${formatDuration(submission.at - at)} after being signed`;
+  const delay = `${formatDuration(submission.at - at)} after being sent`;
+  const outcome = submission.practice ? "stays late" : "keeps the time of its arrival";
   const audience = ledger.standings.teams.get(team)?.displayName ?? "";
   const envelope = { type: "message", to: [team], audience, problem } as const;
   const messages = ids.map((id): Step => {
-    const text = `The time that your submission ${id.slice(0, 8)} claims was not accepted. It counts from its arrival.`;
+    const text = `The time that your submission ${id.slice(0, 8)} claims was not accepted. It ${outcome}.`;
     return order({ ...envelope, message: declineMessageId(id), text });
   });
   const empty = { ...envelope, message: submission.id, content: { type: "open", text: "" } } as const;
@@ -84,12 +85,12 @@ function claimItem({ node, state, ledger }: Situation, claims: readonly Claim[])
     advice: "Only their own device vouches for the earlier time.",
     accept: {
       label: "Accept the time",
-      text: `The work counts from when it was signed. This is logged.${revision}`,
+      text: `The work counts from when it was sent. This is logged.${revision}`,
       steps: [...claims.map((claim) => order(acceptanceOf(claim))), { type: "finalize-again" }],
     },
     decline: {
       label: "Decline",
-      text: `The work counts from its arrival${canTell ? ", and its author is told" : ""}.`,
+      text: `The work ${outcome}${canTell ? ", and its author is told" : ""}.`,
       steps: [...(canTell ? messages : []), { type: "close", subjects: ids }],
     },
   };

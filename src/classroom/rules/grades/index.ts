@@ -12,6 +12,7 @@ export { type CombinedContest, combinedSheet, contestantsIn, SOLVED_POINTS } fro
 export { gradeSheet } from "./grades.ts";
 export { decisionKey, lateWorkWarnings, mergedBy, percentOf, type ProblemGrade, totalOf } from "./marks.ts";
 export {
+  compareNames,
   type ContestResults,
   type Decision,
   type Entrant,

@@ -75,7 +75,7 @@ async function placesWith(root, pattern) {
 }
 
 /** Whether a crash counts as an outage depends on how long the test takes. */
-const linesOf = (rows) => rows.map((row) => row.join().replace("Work may be missing: Homework", ""));
+const linesOf = (rows) => rows.map((row) => row.join().replace("Lost time in an outage: Homework", ""));
 
 test("classes: a term follows its people", async (t) => {
   const { at, teacher, run, start, signIn } = await laptop(t);
@@ -111,6 +111,8 @@ test("classes: a term follows its people", async (t) => {
   await solve(await signIn(lesson, mina), "by Cedarholm");
   for (const person of [otherSam, priya]) await solve(await signIn(other, person));
   await Promise.all([teacher.end(lesson), teacher.end(other)]);
+  // These pupils have no page that could report after the end.
+  for (const contest of [lesson, other]) await run("decide", "--decline", "unheard", "--contest", contest);
   await until("it is final", async () => await run("contest", "finalize", "--force", "--contest", lesson));
   const dueAt = Math.round(Date.now() / 1000 + 7 * 86_400) * 1000;
   const homework = await hold("Homework", `class: 9A\ndue_date: ${new Date(dueAt).toISOString()}`);
