@@ -99,11 +99,12 @@ function sample(m: Machine, { ledger }: Live, count: number): readonly NodeId[] 
 
 /** The last time by which a majority of every council in force had been heard. */
 export function councilHeardAt(m: Machine, live: Live): number {
-  const times = councilsInForce(live).map((council) => {
-    const heard = council.map((node) => (node === m.self ? m.now : (lastHeardAt(m, node) ?? 0))).sort((a, b) => b - a);
-    return heard[majorityOf(council.length) - 1] as number;
-  });
-  return Math.min(...times);
+  return Math.min(...councilsInForce(live).map((council) => majorityHeardAt(m, council)));
+}
+
+function majorityHeardAt(m: Machine, council: readonly NodeId[]): number {
+  const heard = council.map((node) => (node === m.self ? m.now : (lastHeardAt(m, node) ?? 0))).sort((a, b) => b - a);
+  return heard[majorityOf(council.length) - 1] as number;
 }
 
 export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefined {
@@ -132,9 +133,15 @@ export function takeoverCauseOf(m: Machine, live: Live): TakeoverCause | undefin
   return unlogged.some(({ since }) => isOverdue(since)) ? "failing" : undefined;
 }
 
+/**
+ * While the council changes, each of the two has its own limit. Suppose that the laptop dies just as the members hand
+ * the log to it and its standby. No block can be committed, so the standby must not wait as it would for members.
+ */
 function isSilent(m: Machine, live: Live): boolean {
-  const silentMs = m.now - Math.max(councilHeardAt(m, live), lastBlockTime(m, live), live.recovery.watchedSince);
-  return silentMs >= silenceLimitMs(m, councilsInForce(live).flat());
+  const since = Math.max(lastBlockTime(m, live), live.recovery.watchedSince);
+  return councilsInForce(live).some(
+    (council) => m.now - Math.max(majorityHeardAt(m, council), since) >= silenceLimitMs(m, council),
+  );
 }
 
 /**

@@ -2,6 +2,7 @@
  * A node that has left a branch shows its blocks to the sages and the council, who may never have seen them, and who
  * alone can save what is in them (protocol.md §5, "Unlogged facts").
  */
+import { START_KIND } from "../../protocol/model/messages/jury.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { type Instant, later, type NodeId, rule } from "../../protocol/model/index.ts";
 import type { Fact } from "../../protocol/model/messages/merge.ts";
@@ -23,20 +24,31 @@ const TURN_MS = 200;
 
 export const BRANCH_RULE: DeliveryRule = { statusOf, offer, waitMs };
 
-function statusOf(_m: Machine, live: Live, { branch, attempts }: UnloggedFact): FactStatus {
-  if (branch !== undefined && lacksFacts(live, branch)) return "due";
+function statusOf(m: Machine, live: Live, { branch, attempts }: UnloggedFact): FactStatus {
+  if (branch !== undefined && lacksFacts(live, branch, m)) return "due";
   if (branch !== undefined && isDoubted(live, branch) && attempts < FREQUENT_OFFERS) return "due";
   if (branch?.isBystander === true) return "settled";
   return attempts < OFFERS_MIN || isKeptOut(live) ? "due" : "settled";
 }
 
 export function holdsDroppedFacts(m: Machine, live: Live): boolean {
-  return unloggedOf(m, "branch").some(({ branch }) => branch !== undefined && lacksFacts(live, branch));
+  return unloggedOf(m, "branch").some(({ branch }) => branch !== undefined && lacksFacts(live, branch, m));
 }
 
-export const lacksFacts = rule(({ ledger }: Live, { awaited }: DroppedBranch): boolean => {
-  return awaited.some((fact) => isAwaited(ledger, fact));
+export const lacksFacts = rule(({ ledger }: Live, { awaited }: DroppedBranch, m: Machine): boolean => {
+  return awaited.some((fact) => isAwaited(ledger, fact) && !isFromUnseatedSage(m, ledger, fact));
 });
+
+/**
+ * Suppose that the seat passes to Ann's machine on the dropped branch, while the organizer reclaims it on the other
+ * one. The log can then never name her machine, so it will not take what she signed as a sage.
+ */
+function isFromUnseatedSage({ joining }: Machine, { administration: { seats } }: Ledger, fact: Fact): boolean {
+  if (fact.type === "receipt" || fact.message.kind === START_KIND) return false;
+  const { signer } = fact.message;
+  if (seats.wasSage(signer) || joining.seats?.wasSage(signer) !== true) return false;
+  return !joining.seats.chain.some((transfer) => seats.awaits(transfer));
+}
 
 /** A sage may decide not to believe the branch's times, and nothing in the log says that it has. */
 export const isDoubted = rule(({ ledger }: Live, { awaited }: DroppedBranch): boolean => {

@@ -140,8 +140,8 @@ test("block time: it does not go back, except from a block that is far in the fu
     return timeOf(m, live);
   };
   assert.deepEqual(
-    [-1, SKEW_MS / 2, SKEW_MS / 2 + 1].map((ms) => after(ms, nextBlockTime) - m.now),
-    [0, SKEW_MS / 2, 0],
+    [-1, 10_000, 10_001].map((ms) => after(ms, nextBlockTime) - m.now),
+    [0, 10_000, 0],
   );
   assert.deepEqual([after(SKEW_MS, lastBlockTime), after(SKEW_MS + 1, lastBlockTime)], [m.now + SKEW_MS, 0]);
 });
