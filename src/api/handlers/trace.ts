@@ -34,7 +34,7 @@ export async function traceOf(node: ServiceNode, id: Hash): Promise<Trace> {
   const reported = new Map<NodeId, readonly Step[]>();
   await Promise.all(
     asked.map(async (each) => {
-      const steps = await node.tracing?.stepsAt(each, id);
+      const steps = await node.tracing.stepsAt(each, id);
       if (steps !== undefined) reported.set(each, steps);
     }),
   );

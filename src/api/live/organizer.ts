@@ -44,7 +44,7 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
     type: "invitation",
     invite: inviteOf(node, validMs === null ? null : Date.now() + validMs),
     canExpire: node.organized?.token != null,
-    reachability: node.reachability?.() ?? null,
+    reachability: node.reachability(),
   }),
   "invite-until": ({ node }, { untilMs }) => ({
     type: "invite",
@@ -69,7 +69,7 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
   order: async (context, { wish, force, despite }) =>
     await giveOrder(context, withProblemIds(context.node, wish), { force, ...(despite && { despite }) }),
   doubts: ({ node, state }) => {
-    const isOpen = state.live?.ledger.administration.finalized === null && node.isReadOnly !== true;
+    const isOpen = state.live?.ledger.administration.finalized === null && !node.isReadOnly;
     const doubts = state.live !== null && isOpen ? namedDoubts(node, standingDoubts(state, state.live)) : [];
     return { type: "doubts", doubts, withholdsFinalTests: state.guard.withholdsFinalTests };
   },

@@ -23,7 +23,7 @@ import { TIME_GIVEN_BACK } from "../../../../protocol/ledger/administration/anno
 const FINALIZE_AGAIN: Step = { type: "finalize-again" };
 
 export function machineItems({ node, state, live }: Situation, review: ResultsReview | null): readonly Item[] {
-  if (node.isReadOnly === true || (review === null && live.ledger.administration.finalized !== null)) return [];
+  if (node.isReadOnly || (review === null && live.ledger.administration.finalized !== null)) return [];
   // Held commands and unheard contestants have their own items.
   const covered = review === null ? ["held"] : ["held", "members", "council"];
   const doubts = namedDoubts(node, standingDoubts(state, live)).filter(({ type }) => !covered.includes(type));
@@ -154,7 +154,7 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
 
 export function clockItems(node: ServiceNode): readonly Item[] {
   const warning = node.status().clockWarning;
-  if (warning === undefined || warning.cause === "corrected" || node.isReadOnly === true) return [];
+  if (warning === undefined || warning.cause === "corrected" || node.isReadOnly) return [];
   const trusting = (clock: "contest" | "own", label: string): Plan => ({
     label,
     text: "The contest follows that time, and keys that are due by it are published.",

@@ -74,7 +74,7 @@ function claimItem({ node, state, ledger }: Situation, claims: readonly Claim[])
     return order({ ...envelope, message: declineMessageId(id), text });
   });
   const empty = { ...envelope, message: submission.id, content: { type: "open", text: "" } } as const;
-  const canTell = node.isReadOnly !== true && validateAdminCommand(ledger, empty, state.now) === undefined;
+  const canTell = !node.isReadOnly && validateAdminCommand(ledger, empty, state.now) === undefined;
   const revision = ledger.administration.finalized === null ? "" : " The results are then finalized again.";
   return {
     kind: "claimed-times",
@@ -189,7 +189,7 @@ function draftItems({ node, ledger }: Situation, cells: ReadonlyMap<string, Cell
     subject: subjects.join(),
     teams,
     text: `${counted(unjudged.length, "draft has", "drafts have")} yet to be tested: ${namesOf(node, teams)}`,
-    ...(node.isReadOnly === true && { advice: "Open the contest to have them tested." }),
+    ...(node.isReadOnly && { advice: "Open the contest to have them tested." }),
     isWaiting: true,
     decline: { ...leaving("Ignore them"), steps: [{ type: "close", subjects }] },
   };
