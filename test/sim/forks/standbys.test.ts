@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { PROTOCOL } from "../../../protocol/model/index.ts";
 import { boardOf } from "../../../sessions/view.ts";
-import { campaignScenario, runScenario } from "../../../sim/index.ts";
 import { begin, type Script } from "./script.ts";
 
 /** Node 0 is the organizer's laptop, and node 1 its other machine. */
@@ -140,13 +139,6 @@ test("standbys: a backup from before the start begins the contest again: the rep
     ids.map((id) => s.describe(id, 1)),
     ["WA at 100 s", "AC at 100 s", "AC at 100 s"],
   );
-});
-
-test("standbys: the standby and the seat's next holder both miss the start: they learn of it from the members", () => {
-  const scenario = campaignScenario(641_471, "basic", 5);
-  const [outage] = scenario.faults;
-  assert.deepEqual([outage.type, outage.atMs], ["isolate-sages", 10_416], "the seed stands for another world now");
-  assert.equal(runScenario(scenario).failure, undefined);
 });
 
 test("standbys: one sees the scoreboard of a contest with windows before the log names it", () => {

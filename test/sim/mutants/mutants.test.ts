@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
+import { FIXES } from "../scenarios/fixes.ts";
 import { applyEdit, MUTANTS } from "../../../sim/mutants/mutants.ts";
 
 describe("simulator: mutants", () => {
@@ -16,5 +17,12 @@ describe("simulator: mutants", () => {
         assert.notEqual(applyEdit(name, edit, source), source);
       }
     });
+  }
+});
+
+it("stored scenarios: each fix can still be undone in the present sources", () => {
+  for (const [name, { file, fixed, undone }] of Object.entries(FIXES)) {
+    const source = readFileSync(new URL(`../../../${file}`, import.meta.url), "utf8");
+    assert.notEqual(applyEdit(name, { file, find: fixed, replace: undone }, source), source);
   }
 });

@@ -26,22 +26,6 @@ describe("simulator: random worlds", () => {
     });
   }
 
-  for (const [seed, what] of [
-    [50, "a garbled source had no cost, and time stopped"],
-    [302, "a twin broke the log: its own signatures must show it"],
-    [2090, "a group that repeated committed blocks hid all later ones from a restart"],
-    [51626, "a node that caught up reported the panel's verdict as the cluster's"],
-    [202_639, "a successor committed receipts whose sources only the former leader had"],
-    [970_030_959, "a node left permanently before the sage had heard of it"],
-    [1_225_061_968, "a liar brought a dispute too late for its three panels"],
-    [1_225_070_819, "excluded nodes were drawn into a cluster of their own, which no node could lead"],
-  ] as const) {
-    it(`seed ${seed}, where ${what}: holds`, () => {
-      const result = runScenario(drawScenario(seed));
-      assert.equal(result.failure, undefined, result.failure?.what);
-    });
-  }
-
   it("every message encoded and read, or handed over as it is: equal trace hashes", () => {
     const scenario = drawScenario(9);
     const [plain, shared] = [true, false].map((isPlain) =>

@@ -1,46 +1,11 @@
-/** Worlds in which a campaign or the benchmark of colluders once found a fault of protocol 7. */
+/** Worlds in which the benchmark of colluders or a review once found a fault of protocol 7. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { scenarioOf } from "../../../bench/colluders/contest.ts";
 import { submissionIdOf } from "../../../protocol/model/index.ts";
 import { EPOCH_MS, results, runScenario } from "../../../sim/index.ts";
-import { campaignScenario } from "../../../sim/randomized/campaign.ts";
-import { drawScenario } from "../../../sim/randomized/generate.ts";
 import { begin } from "../forks/script.ts";
 import { contest, everyone, plotOf } from "./attacks.ts";
-
-const SEEDS = [
-  ["a laptop with a wrong clock has finalized a room of its own", 93_000_124, "hardest"],
-  ["two sages with different clocks have each started the contest", 93_100_110, "hardest"],
-  ["the members replace a council that the sage still follows", 93_110_168, "mixed"],
-  ["the organizer resumes twice while the log is stalled", 93_120_223, "hardest"],
-  ["the seat is handed over right after an extension", 93_120_145, "hardest"],
-  ["a question is answered on a branch that loses", 93_140_466, "hardest"],
-  ["a frozen verdict is overridden on a branch that loses", 93_140_274, "hardest"],
-  ["the last common block is dated tomorrow", 93_140_599, "hardest"],
-  ["a cheater shows its source only for its first verdict", 93_150_220, "mixed"],
-  ["a council member has just given the seat back", 93_170_590, "mixed"],
-  ["a wrong clock dates a resume in the future", 93_170_647, "mixed"],
-  ["a removed machine has extended the contest in its own room", 93_501_317, "hardest"],
-  ["a guest's new host has missed a receipt", 93_501_731, "hardest"],
-  ["two councils share the members that attest", 93_501_809, "hardest"],
-  ["the sage crashes right after a late attestation", 93_501_996, "hardest"],
-  ["an extension arrives after the final tests", 93_600_188, "mixed"],
-  ["only a removed machine has stamped a receipt of the losing branch", 93_600_356, "mixed"],
-  ["a cheater hides late work from a rejudging", 93_500_440, "hardest"],
-  ["another room adds final tests to a contest that is already final", 93_601_855, "mixed"],
-  ["a council that only the losing branch had has attested a submission", 93_602_067, "mixed"],
-] as const;
-
-for (const [situation, seed, worlds] of SEEDS) {
-  test(`found by a campaign: ${situation}`, () => {
-    assert.equal(runScenario(campaignScenario(seed, worlds, 7)).failure, undefined);
-  });
-}
-
-test("found by a campaign: the sage crashes between its own stamp and naming an earlier receipt", () => {
-  assert.equal(runScenario(drawScenario(10_012)).failure, undefined);
-});
 
 for (const [situation, seed, percent] of [
   ["cheaters make a dead letter of an honest solution", 7, 50],

@@ -3,18 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { validateAdminCommand } from "../../../protocol/ledger/administration/orders.ts";
 import { requeue } from "../../../protocol/ledger/administration/rejudging.ts";
-import { campaignScenario, runScenario } from "../../../sim/index.ts";
+import { runScenario } from "../../../sim/index.ts";
 import { agendaOf, contest, everyone, plotOf } from "./attacks.ts";
 
 const STANDBY = { sages: 2, appointed: { 1: "standby" } };
 const apart = (side, atMs, forMs) => ({ type: "partition", side, oneWay: false, atMs, forMs });
 const WORLDS = {
-  "a standby that the log lacks is asked for a stamp": campaignScenario(4, "mixed", 7),
-  "a sage that cannot reach the leader records an outage": campaignScenario(65, "mixed", 7),
-  "a sage that has handed over promises no times": campaignScenario(56, "hardest", 7),
-  "an old refusal does not hide that the leader censors": campaignScenario(95, "hardest", 7),
-  "a later outage does not hide an earlier split": campaignScenario(93_000_098, "hardest", 7),
-  "final tests do not wait for a hidden source": campaignScenario(93_000_120, "hardest", 7),
   "a receipt from the future does not make its team wait": contest({
     durationMs: 3_600_000,
     plot: plotOf({ type: "postdate", atMs: 5000, byMs: 600_000 }),

@@ -1,0 +1,14 @@
+/** Worlds that campaigns have found, kept as data so that a change to the generators leaves them alone. */
+import { readFileSync } from "node:fs";
+import { plainScenario } from "../../../sim/contest/plain.ts";
+
+const VARIATIONS = 8;
+
+/**
+ * The stored world, and then the same one with slower and slower disks. Its faults are fixed, but any change to the
+ * protocol shifts its races, so a test takes the first variation in which its situation occurs.
+ */
+export function variationsOf(name) {
+  const stored = plainScenario(JSON.parse(readFileSync(new URL(`testdata/${name}.json`, import.meta.url), "utf8")));
+  return Array.from({ length: VARIATIONS }, (_, index) => ({ ...stored, diskMicros: stored.diskMicros + 300 * index }));
+}
