@@ -209,8 +209,11 @@ export class History {
     if (notice.type !== "submission-accepted" && notice.type !== "submission-attested") return;
     const submission = this.submissions.get(notice.submission);
     if (submission?.handovers.some(({ node }) => node === host.index) !== true) return;
-    const witnesses = this.#witnessesAt(host, notice.submission);
-    submission.receipts.push({ node: host.index, atMs: notice.at - EPOCH_MS, toldMs: this.nowMs, witnesses });
+    const atMs = notice.at - EPOCH_MS;
+    // After a fork, the winning council repeats the losing branch's time, which still rests on its first witnesses.
+    const repeated = submission.receipts.find((each) => each.atMs === atMs)?.witnesses ?? [];
+    const witnesses = [...repeated, ...this.#witnessesAt(host, notice.submission)];
+    submission.receipts.push({ node: host.index, atMs, toldMs: this.nowMs, witnesses });
   }
 
   #noteClock(host: Host): void {
