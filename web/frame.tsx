@@ -285,6 +285,11 @@ function Connection() {
       {waitingFor.value !== null && !isLost && (
         <div class="banner tone-slow">{t().frame.waitingFor[waitingFor.value]}</div>
       )}
+      {!isLost && status.value?.isConnectionSlow && (
+        <div class="banner tone-slow">
+          <strong>{t().frame.slowLine}</strong> <span>{t().frame.slowLineMore}</span>
+        </div>
+      )}
       {hello.value?.isReadOnly === true && <div class="banner tone-slow">{t().frame.readOnly}</div>}
       {hasBanners && <Banners />}
       {isClass.value && <Reminder />}

@@ -7,6 +7,7 @@ import type { InChargeReply, NodeInfo } from "../../src/api/operations/index.ts"
 import { upgradedFrom } from "../../protocol/model/judge-profile.ts";
 import type { Connectivity } from "../../src/node/network/index.ts";
 import { withApi } from "../support/api.ts";
+import { SLOW_LINE_TEXT } from "../support/slow-line.ts";
 import { clockWarningText } from "../support/clock-warning.ts";
 import { type Concealment, concealmentAt } from "../support/hidden-board.ts";
 import { dependentsWarning } from "../support/network.ts";
@@ -187,6 +188,7 @@ function statusText(
   const direct = info.addresses.filter((each) => shortAddress(each) !== each);
   if (direct.length > 0) rows.push(["address", direct.map(shortAddress).join(", ")]);
   if (network != null) rows.push(["network", networkText(network)]);
+  if (status.isConnectionSlow) rows.push(["connection", styled("yellow", SLOW_LINE_TEXT)]);
   if (status.waits !== undefined) rows.push(["waiting", styled("yellow", status.waits)]);
   for (const line of [...(info.damage?.findings ?? []), info.damage?.missing, info.damage?.advice])
     if (line != null) rows.push(["damage", styled("yellow", printable(line))]);

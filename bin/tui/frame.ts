@@ -124,8 +124,8 @@ function nodeText(data: ContestData): string {
       "red",
       `${undelivered}Your node is not running. Start it with \`dikast join\`, and this screen continues.`,
     );
-  if (count > 0) return styled("yellow", `${undelivered}Keep your node running.`);
   const slowLine = status.isConnectionSlow && SLOW_LINE_TEXT;
+  if (count > 0) return styled("yellow", `${undelivered}Keep your node running. ${slowLine ?? ""}`.trimEnd());
   const warning = info.batteryWarning ?? info.diskWarning ?? slowLine ?? status.waits;
   if (warning != null) return styled("yellow", oneLine(warning));
   if (status.evaluating + status.queued === 0) return "Your node is idle.";

@@ -93,7 +93,8 @@ test("a problem's label cannot control the terminal from a scoreboard or a state
 });
 
 test("screen: the node's own line is slow: it names the connection as the cause", () => {
-  const shown = (status) => textOf(layOut({ ...VIEW, data: { ...data, status } }, { columns: 80, rows: 24 }).frame);
+  const shown = (status) =>
+    textOf(layOut({ ...VIEW, tab: "Submissions", data: { ...data, status } }, { columns: 80, rows: 24 }).frame);
   assert.match(shown({ ...data.status, isConnectionSlow: true }), /^Your internet connection is slow.*longer\.$/m);
   assert.doesNotMatch(shown(data.status), /connection/);
 });
