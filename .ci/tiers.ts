@@ -21,6 +21,7 @@ export const CORE: readonly string[] = [
   "test/src/host/many-contests.long.test.ts",
   "test/install/install.long.test.ts",
   "test/src/node/failures/failures.long.test.ts",
+  "test/src/node/failures/slow-lines.long.test.ts",
   "test/src/node/secrecy/leaks.long.test.ts",
   "test/released/scripts.long.test.ts",
   "test/released/upgrade.long.test.ts",
