@@ -54,7 +54,7 @@ function isUndelivered({ phase, sentAt, isHostBusy }: SubmissionView): boolean {
 export function delayOf(submission: SubmissionView): string | null {
   const words = t().submissions;
   const { phase, verdict, refusal, waits, receivedAt, attestedAt } = submission;
-  if (phase === "dead-letter") return words.deadLetter;
+  if (phase === "dead-letter") return submission.dismissed === undefined ? words.deadLetter : null;
   if (verdict !== null || (waits === undefined && refusal === null && !isUndelivered(submission))) return null;
   const at = receivedAt ?? attestedAt;
   const time = at === undefined ? words.countsOnArrival : words.countsAt(wallTime(at));

@@ -25,9 +25,13 @@ export function checkFor(
     ...countDifferences(shown),
     differences: shown.sort((a, b) => orderOf(a) - orderOf(b)).slice(0, LISTED_MAX),
     more: Math.max(0, shown.length - LISTED_MAX),
-    isPartial: isFrozen || [...ledger.secrecy.sealed].some((id) => ledger.facts.final?.submissions.has(id) ?? true),
+    isPartial: isFrozen || hasEncryptedResults(ledger),
     receipts: (reader && receipts.get(reader)) ?? [],
   };
+}
+
+export function hasEncryptedResults({ secrecy, facts }: Ledger): boolean {
+  return [...secrecy.sealed].some((id) => facts.final?.submissions.has(id) ?? true);
 }
 
 function asShownTo(
@@ -38,6 +42,7 @@ function asShownTo(
 ): Difference | undefined {
   const { team, type, basis, signer, decision } = difference;
   const { rank: _rank, ...unranked } = difference;
+  if (isFrozen && type === "unjudged" && !isUnexplained(difference)) return undefined;
   if (team === undefined || team === reader) return isFrozen ? unranked : difference;
   if (isFrozen || countedDetailsOf(ledger, team).hidden === true) {
     const isPublic = isUnexplained(difference) || type === "team-omitted";

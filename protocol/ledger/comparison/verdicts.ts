@@ -5,6 +5,7 @@ import { groupedBy } from "../../model/grouping.ts";
 import { DISPUTE_PANEL, type Hash, TRUSTED } from "../../model/index.ts";
 import type { Figures } from "../../model/messages/facts.ts";
 import { isConcealed } from "../../model/sealed-verdict.ts";
+import { hiddenFrom } from "../administration/hidden-from.ts";
 import type { Rejudging } from "../administration/state.ts";
 import { isConfirmed } from "../confirmation/status.ts";
 import { isPretested } from "../secrecy/tests.ts";
@@ -54,7 +55,7 @@ export function compareVerdict(
   submission: LedgerSubmission,
 ): { readonly independent: LedgerVerdict | null; readonly differences: readonly Difference[] } {
   const { id, resultKey, finalFigures, override } = submission;
-  if (isSealed(submission)) return { independent: null, differences: [] };
+  if (isSealed(submission)) return { independent: null, differences: withheld(context, submission) };
   const verdicts = (history.verdicts.get(id) ?? []).map((each) => (resultKey ? openedVerdict(each, resultKey) : each));
   const isSame = (a?: Figures, b?: Figures): boolean => scoredText(submission, a) === scoredText(submission, b);
   const textOf = (figures?: Figures): string => figuresText(context, submission, figures);
@@ -98,6 +99,16 @@ export function compareVerdict(
     add("unjudged", textOf(figures), hasFalseKey ? { basis: "none", signer } : { basis: "decision", signer, decision });
   }
   return { independent, differences };
+}
+
+/** A frozen verdict whose key does not follow the unfreeze scores nothing. */
+function withheld(context: Context, { id, problem }: LedgerSubmission): readonly Difference[] {
+  const { ledger, signer } = context;
+  const decision = ledger.facts.final?.finalization.id;
+  if (decision === undefined || hiddenFrom(ledger, ledger.blockAt) !== null) return [];
+  return [
+    { type: "unjudged", submission: id, problem: labelOf(context, problem), basis: "decision", signer, decision },
+  ];
 }
 
 /** A confirmed verdict from before the split is the same on both sides, unless one of them has judged it again. */

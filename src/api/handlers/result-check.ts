@@ -3,13 +3,15 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { boardOf, isOverFor, type ResultCheck } from "../../../protocol/contest/index.ts";
 import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
 import { comparisonSteps, type ResultComparison } from "../../../protocol/ledger/comparison/compare.ts";
-import { checkFor } from "../../../protocol/ledger/comparison/reader.ts";
+import { checkFor, hasEncryptedResults } from "../../../protocol/ledger/comparison/reader.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
 import { toBase64 } from "../../../protocol/model/base64.ts";
 import { encodeMessage, type NodeId, requestIdOf } from "../../../protocol/model/index.ts";
 import { isClosed, type ParticipantState } from "../../../sessions/index.ts";
 
 const SLICE_MS = 10;
+/** The keys of frozen verdicts normally follow an unfreeze within seconds. */
+const UNFREEZING_MS = 60_000;
 
 interface Attempt {
   readonly inputs: readonly unknown[];
@@ -54,6 +56,11 @@ export async function comparisonOf(ledger: Ledger): Promise<ResultComparison> {
   }
 }
 
+function isUnfreezing(ledger: Ledger, now: number): boolean {
+  const { freeze } = ledger.administration;
+  return freeze.type === "off" && Math.abs(now - freeze.at) < UNFREEZING_MS && hasEncryptedResults(ledger);
+}
+
 export async function resultCheckFor(
   state: ParticipantState,
   reader: NodeId,
@@ -62,7 +69,7 @@ export async function resultCheckFor(
   if (ledger?.facts.final == null) return { check: null, evidence: [] };
   const { block, finalization } = ledger.facts.final;
   const comparison = await comparisonOf(ledger);
-  const isFrozen = hiddenFrom(ledger, state.now) !== null || isClosed(state);
+  const isFrozen = hiddenFrom(ledger, state.now) !== null || isUnfreezing(ledger, state.now) || isClosed(state);
   const check = checkFor(ledger, comparison, reader, isFrozen);
   const unlogged = [...state.outbox.of(reader)].flatMap(([id, { submission }]) =>
     ledger.submissions.has(id) || isOverFor(ledger.administration.timeline, reader, submission.at)

@@ -82,6 +82,7 @@ export const TRICKS = {
       log.order({ type: "rejudge-apply", rejudging });
     },
   },
+  "withheld key": { withholdsKey: true },
   "false key": { hasFalseKey: true },
   disqualification: {
     of: "team",
@@ -162,14 +163,15 @@ export function play({ below, pick }, level, trick = {}) {
   });
   const victim = made[target];
   log.at(80).order({ type: "unfreeze", isOver: true });
-  const keys = [...log.ledger.secrecy.sealed].map((submission) => ({
+  const opened = [...log.ledger.secrecy.sealed].filter((id) => !trick.withholdsKey || id !== victim.id);
+  const keys = opened.map((submission) => ({
     submission,
     key: trick.hasFalseKey && submission === victim.id ? keyOf(6) : RESULT_KEY,
   }));
   if (keys.length > 0) log.order({ type: "open-verdicts", keys });
   trick.act?.(log, victim, at);
   const heads = { old: oldHead, unknown: { ...log.head, hash: hashOfText("another branch") } };
-  signResults(log, (findings) => trick.edit?.(findings, victim, at), trick.edit && heads[lie])();
+  signResults(log.at(82), (findings) => trick.edit?.(findings, victim, at), trick.edit && heads[lie])();
   const ranks = boardOf(log.ledger.standings, null).rows.map(({ rank, displayName }) => `${rank} ${displayName}`);
   return { ...node, victim, ranks: ranks.join(), claimsOldLog: lie === "old" };
 }
