@@ -3,7 +3,7 @@
  * current.
  */
 import { writeFileSync } from "node:fs";
-import type { Argument, Command, Option } from "commander";
+import { Help, type Argument, type Command, type Option } from "commander";
 import { createProgram, loadAllCommands, preferredNameOf } from "../bin/commands/index.ts";
 import { dashed, SETTINGS } from "../src/node/config/index.ts";
 
@@ -98,10 +98,8 @@ function linkTo(command: Command): string {
 }
 
 function subcommandsOf(command: Command): readonly Command[] {
-  return command
-    .createHelp()
-    .visibleCommands(command)
-    .filter((each) => command.commands.includes(each));
+  // A command's own help leaves out its older subcommands, which the reference still describes.
+  return new Help().visibleCommands(command).filter((each) => command.commands.includes(each));
 }
 
 function optionsBelow(command: Command): readonly Option[] {

@@ -11,9 +11,9 @@ import { doubtLines } from "./doubts.ts";
 import { formatTime, formatTimeOfDay } from "../../system/platform/index.ts";
 
 const REVIEW_TEXTS = {
-  late: "work has arrived that the final results do not include\n  see it with `dikast contest state`, and include it with `dikast contest finalize`",
-  conflict: "two of your machines made decisions without knowing of each other\n  see both with `dikast contest held`",
-  ignored: "a removed machine has made decisions, which are ignored\n  review them with `dikast contest held`",
+  late: "work has arrived that the final results do not include\n  review it with `dikast decide`",
+  conflict: "two of your machines made decisions without knowing of each other\n  see both with `dikast decide`",
+  ignored: "a removed machine has made decisions, which are ignored\n  review them with `dikast decide`",
 } as const;
 
 const CHANGES: Readonly<Record<string, string>> = {
@@ -202,7 +202,7 @@ export function noticeLine(
     case "submission-delayed":
       return styled(
         "yellow",
-        `${name(notice.submitter) === "you" ? "your" : `${name(notice.submitter)}'s`} submission ${notice.submission.slice(0, 8)} arrived ${formatDuration(notice.at - notice.claimedAt)} late\n  no one attested the time that it claims\n  an organizer can accept it with \`dikast contest accept-time\``,
+        `${name(notice.submitter) === "you" ? "your" : `${name(notice.submitter)}'s`} submission ${notice.submission.slice(0, 8)} arrived ${formatDuration(notice.at - notice.claimedAt)} late\n  no one attested the time that it claims\n  the organizers decide on that time if it changes a result`,
       );
     case "council-recovered":
       return styled("cyan", `the log continues with the new council:\n  ${list(notice.council)}`);

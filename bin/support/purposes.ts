@@ -29,14 +29,14 @@ const GROUPS: readonly (readonly [Purpose, readonly string[]])[] = [
   [READS_STATE, ["status", "contest state", "clarify list", "peers", "log", "doctor", "limit", "judges list", "contest copy"]],
   [{ ...READS_STATE, needsOrganizer: true }, [
     ...teamCommands("list", "cards", "export"), "team devices", "registration list", "standby list", "helpers list", "helpers log",
-    "contest clock", "recovery-key", "forum post",
+    "decide", "contest clock", "recovery-key", "forum post",
   ]],
   [READS_RESULTS, ["board", "problems", "statement", "test", "run", "stress", "submissions", "trace", "dispute", "grades", "combine"]],
   [reads("running", "upcoming", ...OVER), ["tui"]],
   [reads("running", ...OVER), ["export"]],
   [READS_NEXT, ["invite"]],
   [READS_AS_JURY, [
-    "decide", "jury", "team show", "rejudge list", "rejudge show", "dead-letters list", "mark", "contest keys", "contest settle", "contest held",
+    "jury", "team show", "rejudge list", "rejudge show", "dead-letters list", "mark", "contest keys", "contest settle", "contest held",
     "contest times", "contest outage", "contest accept-time",
   ]],
   // Only a running contest counts a submission. In a finished one it is practice, which changes no result.

@@ -2,9 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { conflictWarnings, eraseNotes, gradesRevision, marksAt, setMark } from "../../../../src/api/handlers/marks.ts";
+import { eraseNotes, gradesRevision, marksAt, setMark } from "../../../../src/api/handlers/marks.ts";
 import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { MemoryStore } from "../../../support/memory-store.ts";
+import { markItems } from "../../../../src/api/handlers/open-items/conflicts.ts";
+import { serviceNode } from "../../../support/service-node.ts";
 
 const TEAMS = ["ada", "bob"];
 const GRADES = {
@@ -87,7 +89,10 @@ test("desk: conflicting marks: the teacher is told both, and erasing the pupil r
   const [one, other] = [new Machine(), new Machine()];
   await Promise.all([one.mark("ada", 1), other.mark("ada", 2)]);
   await one.hear(other);
-  assert.match(conflictWarnings(GRADES, marksAt(one)).join(), /^ada .* problem A: .* mark of 2 instead of a mark of 1/);
+  const ledger = { basis: { manifest: GRADES } };
+  const [{ text, teams, accept }] = markItems({ node: serviceNode(), ledger, marks: marksAt(one) });
+  assert.match(text, /problem A .* mark of 2 instead of a mark of 1/);
+  assert.deepEqual([teams, accept.steps[0].decision.points], [["ada"], 1]);
   await eraseNotes(one, ["ada"]);
   await one.hear(other);
   assert.doesNotMatch(JSON.stringify(one.organizing.desk.entries()), /points/);
