@@ -21,6 +21,7 @@ class Machine {
   known = new Set();
   now = 1000;
   state = { live: null };
+  stateNow = () => this.state;
   organizing = { desk: this.newDesk() };
 
   newDesk() {
