@@ -526,7 +526,10 @@ test("logged commands: each tells the node's users what has changed", () => {
     { type: "verdict-overridden", submission: judged.id },
   ]);
   const foreign = log.submit(ANN);
-  assert.deepEqual(noticesOf({ type: "dismiss", submission: foreign.id, reason: "" }), changed("dismiss"));
+  assert.deepEqual(noticesOf({ type: "dismiss", submission: foreign.id, reason: "" }), [
+    ...changed("dismiss"),
+    { type: "verdict-overridden", submission: foreign.id },
+  ]);
 });
 
 test("logged commands: one from before the start is not announced again, unless it moves the end", () => {
