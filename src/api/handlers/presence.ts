@@ -92,10 +92,10 @@ function isLeavingAgain(node: ServiceNode, team: NodeId): boolean {
   return false;
 }
 
-/** No one waits for these teams' browsers any longer. One that reports again is awaited again. */
+/** No one waits for these teams' browsers any longer, unless they come back for time that is added later. */
 export async function writeOffVisits(node: ServiceNode, teams: readonly NodeId[]): Promise<void> {
   const entries = teams.flatMap((team) => {
-    const visits = visitsOf(node, team).map((visit) => ({ ...visit, hasLeft: true }));
+    const visits = visitsOf(node, team).map((visit) => ({ ...visit, doneAt: node.stateNow().now, hasLeft: true }));
     return visits.length === 0 ? [] : [[VISITS_PREFIX + team, JSON.stringify(visits)] as const];
   });
   await node.organizing.desk.writeAll(new Map(entries), "");

@@ -48,6 +48,9 @@ test("open items: a hundred contestants vanish from a public round: one item, wh
   assert.match((await giveOrder(exam, { type: "finalize" }, {})).warning, /not heard .* and 60 more/);
   await assert.rejects(exam.answer("unheard", "accept"), /nothing to accept/);
   await exam.answer("unheard", "decline");
+  // A browser that says that it has work, but never delivers it, must not bring the item back.
+  exam.pupils[0].sign();
+  await exam.pupils[0].report();
   assert.deepEqual(await exam.list(), []);
 });
 

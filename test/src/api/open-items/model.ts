@@ -189,8 +189,10 @@ class Model {
     for (const [team, points] of isJudging && needsJudging ? [] : expected)
       if (points !== null || !isJudging) assert.equal(actual.get(team), points, `the preview of ${answer} ${kind}`);
     for (const { id } of items) {
-      assert.ok(!this.answered.has(id), `an answered item came back: ${kind}`);
-      if (kind !== "unheard" || this.periods.length > 1) this.answered.add(id);
+      // A pupil can be cut off again at the end of the time that was given back.
+      const key = kind === "unheard" ? `${id}/${this.periods.length}` : id;
+      assert.ok(!this.answered.has(key), `an answered item came back: ${kind}`);
+      this.answered.add(key);
     }
 
     const teams = new Set(items.flatMap((item) => item.teams));
