@@ -120,8 +120,8 @@ export async function recordVisit(node: ServiceNode, team: NodeId, device: strin
           .slice(-FORMER_HOSTS_MAX);
   const at = node.stateNow().now;
   const timeline = node.state.live?.ledger.administration.timeline;
-  const isLatecomer = earlier === undefined && timeline !== undefined && isOverFor(timeline, team, at);
-  const doneAt = isLatecomer ? at : earlier?.doneAt;
+  const isFirstAfterEnd = earlier === undefined && timeline !== undefined && isOverFor(timeline, team, at);
+  const doneAt = isFirstAfterEnd ? at : earlier?.doneAt;
   const visit: Visit = {
     device,
     host: node.id,

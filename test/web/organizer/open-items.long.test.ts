@@ -7,6 +7,11 @@ import { closeTab, HALF, look, openSchool, press, RIGHT, type } from "./school.t
 
 const GRADES = { early: 100, wifi: 100, doubted: 0, saved: 100, gone: 0, proxy: 100, draft: 50, late: 0 };
 
+async function submit(pupil) {
+  await type(pupil, RIGHT);
+  await press(pupil, "Submit");
+}
+
 test("an exam's end goes wrong in eight ways: once the list is empty, every view has the right grades", {
   skip: NO_BROWSER,
 }, async (t) => {
@@ -21,10 +26,6 @@ test("an exam's end goes wrong in eight ways: once the list is empty, every view
   }
   const { early, wifi, doubted, saved, gone, proxy, late } = pupils;
   const items = async () => (await teacher.call(exam, "open-items", {})).items;
-  const submit = async (pupil) => {
-    await type(pupil, RIGHT);
-    await press(pupil, "Submit");
-  };
 
   await submit(early);
   await until("it is judged", async () => (await teacher.call(exam, "status")).status.judged === 1);

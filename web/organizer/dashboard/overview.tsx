@@ -1,6 +1,5 @@
 /** The dashboard's first tab: pending requests, warnings and the state of the contest. */
 import type { ComponentChildren } from "preact";
-import { outageTexts } from "../../texts/en/outages.ts";
 import { connectionTexts } from "../../texts/en/connections.ts";
 import { CopyButton } from "../../parts/copy-button.tsx";
 import { Icon } from "../../parts/icon.tsx";

@@ -53,15 +53,18 @@ function commandText(node: ServiceNode, command: AdminCommandView): string {
   return `“${words.filter(Boolean).join(" ")}” on ${machineName(node, by)}`;
 }
 
+function discarding(label: string, commands: readonly AdminCommandView[]): Plan {
+  return {
+    ...leaving(label),
+    steps: commands.map(({ id }) => ({ type: "decide-held", command: id, decision: "discard" })),
+  };
+}
+
 export function decisionItems({ node, state, ledger }: Situation, review: ResultsReview | null): readonly Item[] {
   const confirming = (label: string, { id }: AdminCommandView): Plan => ({
     label,
     text: "It takes effect now.",
     steps: [{ type: "decide-held", command: id, decision: "confirm" }, ...(ledger.facts.final ? [FINALIZE_AGAIN] : [])],
-  });
-  const discarding = (label: string, commands: readonly AdminCommandView[]): Plan => ({
-    ...leaving(label),
-    steps: commands.map(({ id }) => ({ type: "decide-held", command: id, decision: "discard" })),
   });
   const conflicts = (review?.conflicts ?? []).map(({ inForce, overruled }): Item => {
     const other = overruled.findLast(({ canConfirm }) => canConfirm);
@@ -152,14 +155,17 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
   return [...vouched, ...clocks].filter((item) => !isClosed(node, idOf(item)) && matters(item));
 }
 
-export function clockItems(node: ServiceNode): readonly Item[] {
-  const warning = node.status().clockWarning;
-  if (warning === undefined || warning.cause === "corrected" || node.isReadOnly) return [];
-  const trusting = (clock: "contest" | "own", label: string): Plan => ({
+function trusting(clock: "contest" | "own", label: string): Plan {
+  return {
     label,
     text: "The contest follows that time, and keys that are due by it are published.",
     steps: [{ type: "trust-clock", clock }],
-  });
+  };
+}
+
+export function clockItems(node: ServiceNode): readonly Item[] {
+  const warning = node.status().clockWarning;
+  if (warning === undefined || warning.cause === "corrected" || node.isReadOnly) return [];
   return [
     {
       kind: "clocks",
