@@ -35,7 +35,7 @@ export function isLarge({ body }: SignedMessage): boolean {
   return body.length >= LARGE_BYTES;
 }
 
-/** Of two messages with the same key, only one waits for a peer. */
+/** Only one message with each key waits for a peer. */
 export function keyOf(message: SignedMessage): string {
   return `${message.kind}/${message.signer}/${subjectOf(message) ?? identityOf(message)}`;
 }

@@ -83,7 +83,7 @@ export class Offers {
     const awaited = held === undefined ? (this.#awaited.get(name) ?? this.#await(from, name, nowMs)) : undefined;
     if (awaited === undefined || awaited.asked === from || awaited.peers.includes(from)) return;
     if (awaited.peers.push(from) > ALTERNATIVES_MAX) awaited.peers.shift();
-    // Of two busy peers, the first is probably the publisher, which has the most to send.
+    // The first busy peer is probably the publisher, which has the most to send.
     if (awaited.asked === undefined && (!busy || awaited.peers.length > 1)) this.#askNext(name, awaited, nowMs);
   }
 

@@ -64,7 +64,7 @@ export interface Network {
    * @throws NetworkError `DIKAST_ADDRESS_IN_USE` and `DIKAST_LISTEN_FAILED`.
    */
   start(handlers: NetworkHandlers): Promise<void>;
-  /** Best effort, in order per peer and kind while connected; dials a known peer that is not connected. Never throws. */
+  /** Best effort, in order per peer and kind while connected; dials a known peer if need be. Never throws. */
   send(to: NodeId, message: SignedMessage): void;
   /** To every node of the contest by gossip. Never throws. */
   publish(message: SignedMessage): void;

@@ -37,12 +37,16 @@ export function homes(count, { mbit = 2, delayMs = 10, path = (_from, _to) => ({
       node.freeMs = Math.max(net.now, node.freeMs) + (bytes + PACKET_OVERHEAD_BYTES) / (125 * mbit);
       return node.freeMs + delayMs;
     };
+    node.readsAt = (arrivalMs) => arrivalMs;
     node.restart = () => (node.uplink = new Uplink(wire));
     const wire = {
       connect: (peer) => node.uplink.open(peer, { isLocal: false, ...path(name, peer) }),
       write(peer, packet) {
         const [encoded, to] = [encodePacket(packet), net.nodes[peer]];
-        net.at(node.carry(encoded.length), () => to.isDeaf || to.uplink.receive(name, decodePacket(encoded), net.now));
+        net.at(
+          to.readsAt(node.carry(encoded.length)),
+          () => to.isDeaf || to.uplink.receive(name, decodePacket(encoded), net.now),
+        );
       },
       deliver: (from, message) => node.got.push({ from, message, atMs: net.now }),
       report: (line) => node.reports.push(line),

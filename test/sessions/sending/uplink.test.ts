@@ -169,14 +169,15 @@ test("uplink: an older release: gets whole messages, urgent ones first, and no c
   below(urgent.at(-1), slices.length / 2);
 });
 
+const bytesFor = (message) => {
+  const net = homes(2).greet();
+  net.send(0, 1, message);
+  net.run(500);
+  assertGot(net.nodes[1], [message]);
+  return net.nodes[0].sentBytes;
+};
+
 test("uplink: compression: shortens a source, but never joins two", () => {
-  const bytesFor = (message) => {
-    const net = homes(2).greet();
-    net.send(0, 1, message);
-    net.run(500);
-    assertGot(net.nodes[1], [message]);
-    return net.nodes[0].sentBytes;
-  };
   below(bytesFor(messageOf("submission", new Uint8Array(60_000))), 1000);
   for (const length of [450, 2000]) {
     const guessing = (guess) => bytesFor(wrapped(sourceOf("secret", length), sourceOf(guess, length - 1, BOB)));
@@ -184,12 +185,14 @@ test("uplink: compression: shortens a source, but never joins two", () => {
   }
 });
 
+const piece = (name, bytes, packed = false) => ({ type: "piece", name, at: 0, of: bytes.length, packed, bytes });
+
 test("uplink: a part with a false name, one that inflates too far, and an impossible outline: are faults", () => {
   const net = homes(2).greet();
-  const piece = (name, bytes, packed = false) => ({ type: "piece", name, at: 0, of: bytes.length, packed, bytes });
   const [part, huge] = [noise("a", 60_000), new Uint8Array(MESSAGE_BYTES_MAX + 1)];
   const outlineOf = (count, at) => {
-    const holes = Array(count).fill({ at, name: nameOf(part) });
+    const name = nameOf(part);
+    const holes = Array.from({ length: count }, () => ({ at, name }));
     return { type: "outline", serial: 1, gossip: false, outline: { message: sourceOf("", 5), holes, rest: null } };
   };
   const invalid = [

@@ -59,7 +59,7 @@ test("thin lines: two large programs at 2 Mbit/s: no election, and about as many
 
 test("thin lines: everyone at 0.5 Mbit/s: every program is judged within a minute", () => {
   const { judged } = run({ mbit: 0.5, sizes: MIXED });
-  assert.ok(judged.length < 60, `${judged}`);
+  assert.ok(judged.length < 60, judged.join());
 });
 
 test("thin lines: only the leader's is thin: it hands over, and the others are judged at once again", () => {
@@ -70,7 +70,7 @@ test("thin lines: only the leader's is thin: it hands over, and the others are j
 test("thin lines: 4 MB of answers at 10 Mbit/s: short submissions pass them, and the leader stays", () => {
   const scoring = { rules: { type: "ioi" }, kinds: ["answers"] };
   const { judged, elections } = run({ mbit: 10, sizes: [4e6, ...programs(5)], everyMs: 2500, scoring });
-  assert.deepEqual([elections, judged[7], judged[12]], [0, 2, 4], `${judged}`);
+  assert.deepEqual([elections, judged[7], judged[12]], [0, 2, 4], judged.join());
 });
 
 test("thin lines: three times the load that they carry: verdicts keep coming at 80 % of the rate", () => {
@@ -78,5 +78,5 @@ test("thin lines: three times the load that they carry: verdicts keep coming at 
     run({ mbit: 1, sizes: programs(20 * factor, 10_000), everyMs: 900 / factor }),
   );
   assert.equal(over.elections, 0);
-  assert.ok(over.judged[18] >= 0.8 * full.judged[18], `${over.judged} against ${full.judged}`);
+  assert.ok(over.judged[18] >= 0.8 * full.judged[18], `${over.judged.join()} against ${full.judged.join()}`);
 });
