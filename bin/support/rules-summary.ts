@@ -2,7 +2,7 @@
 import type { Contest } from "../../problems/packages/index.ts";
 import { CONTEST_SETTINGS } from "../../protocol/contest/settings/index.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
-import type { Language } from "../../protocol/model/language.ts";
+import { LANGUAGES } from "../../protocol/model/language.ts";
 import { LANGUAGE_TABLE } from "../../protocol/model/language-table.ts";
 import { formatTime } from "../../system/platform/index.ts";
 import { printable, table } from "./output.ts";
@@ -10,8 +10,8 @@ import { printable, table } from "./output.ts";
 type Summarized = Pick<Contest, "settings" | "start" | "languages" | "pointsImpliedBy">;
 
 /** `available` has the languages that this machine can judge. */
-export function rulesSummary(contest: Summarized, available: readonly Language[]): string {
-  const { settings, start, languages = available, pointsImpliedBy } = contest;
+export function rulesSummary(contest: Summarized, available: readonly string[]): string {
+  const { settings, start, languages = LANGUAGES, pointsImpliedBy } = contest;
   const { rules, evaluators, registration } = CONTEST_SETTINGS;
   const why =
     pointsImpliedBy === undefined ? "" : `, because of ${pointsImpliedBy.join(", ")}; scoreboard_type changes that`;

@@ -18,7 +18,7 @@ const REMEDIES: Readonly<Record<Risk["cause"], (other: string) => string>> = {
 
 const PRECAUTIONS: Readonly<Record<Precaution, string>> = {
   "recovery-key": "your recovery key (dikast recover)",
-  backup: "your backup (dikast restore --continue)",
+  backup: "your backup (dikast restore FILE --continue)",
 };
 
 const WAYS_BACK = {
@@ -60,7 +60,7 @@ export const IF_ORGANIZER_IS_LOST =
 
 export const PRECAUTION_ADVICE = `If this machine is lost, the contest cannot be finished. Take one precaution:
 
-  dikast recovery-key          if contestants run dikast
-  dikast backup --keep FOLDER  if they only use browsers
-  dikast standby invite        if the contest must not pause
+  if contestants run dikast:      dikast recovery-key
+  if they only use browsers:      dikast backup --keep FOLDER
+  if the contest must not pause:  dikast standby invite
 `;

@@ -6,7 +6,7 @@ import type { ProblemStatus, RunningNode } from "../../../src/node/runtime/index
 import { setTimeout as delay } from "node:timers/promises";
 import { printReadiness } from "../../support/readiness.ts";
 import { contestsIn, freePlace, placeOfContest, rootOf, type Settings } from "../../../src/node/config/index.ts";
-import { contestNamed, contestToResume } from "../../support/contests.ts";
+import { contestNamed, contestToResume, labelOf } from "../../support/contests.ts";
 import type { ContestPlan, Membership, Prepared, Served } from "../../../src/host/contest-run.ts";
 import type { Follow } from "../../../src/host/follow.ts";
 import { openInvite } from "../../support/invites.ts";
@@ -18,6 +18,7 @@ import { CommandError, EXIT_USAGE, print, printable, printJson, Progress, styled
 import { standbyProofIn } from "../../../protocol/model/recovery-key.ts";
 import { isJudgeToken } from "../../../protocol/model/secrecy.ts";
 import { formatTime } from "../../../system/platform/index.ts";
+import { withContestInHints } from "../../support/command-scope.ts";
 
 export interface JoinOptions extends DaemonOptions {
   readonly role?: Membership["role"];
@@ -134,7 +135,11 @@ function onReady(
     print("this is the judges' invite: this machine judges and does not compete");
   print("your node is running; leave it open, and press Ctrl-C to stop it");
   if (page !== null) print(`open the contest in your browser: ${styled("bold", page)}`);
-  if (node.status().role === "participant") print(`or compete from another terminal: ${styled("bold", "dikast tui")}`);
+  const screen = withContestInHints(
+    "or compete from another terminal: dikast tui",
+    labelOf(node.settings.dataDirectory),
+  );
+  if (node.status().role === "participant") print(screen);
   if (api !== null) print(`HTTP API: ${api}`);
   printGuests(guests, node.addresses());
   const output: NodeConsole = new NodeConsole({

@@ -9,10 +9,10 @@ import { MAIN } from "../../support/main.ts";
 
 export const WAIT_MS = 120_000;
 /** A command ends at a backtick, a bracket, a column's gap or the end of its clause. */
-const HINT = /dikast (?!is |keeps |was |has )[a-z].*?(?=`|\)|[,;] | {2}|$)/gm;
+const HINT = /dikast (?!is |keeps |was |has |running)[a-z].*?(?=`|\)|[,;] | {2}|$)/gm;
 
-/** Recovering and adding a standby would put another machine in charge. They have their own tests. */
-const FOR_A_SPARE_MACHINE = /^dikast (?:recover |join )/;
+/** These need a spare machine to put in charge, or a full screen. They have their own tests. */
+const NOT_FOLLOWED = /^dikast (?:recover|restore|join|tui)\b/;
 
 export class Person {
   /** Everything that was printed, in all of their terminals. */
@@ -82,9 +82,11 @@ export class Person {
   async followHints(round) {
     for (let [hint] = this.hints(); hint !== undefined; [hint] = this.hints()) {
       this.#followed.add(hint);
-      if (FOR_A_SPARE_MACHINE.test(hint)) continue;
+      if (NOT_FOLLOWED.test(hint)) continue;
       const terminal = this.open(hint);
       const [code] = await terminal.ended;
+      // A usage error leads to the help, whose examples are not hints.
+      if (code !== 0) for (const each of terminal.output.match(HINT) ?? []) this.#followed.add(each);
       if (code !== 0 || new RegExp(`\\[Round [^${round}]`).test(terminal.output))
         this.failedHints.push(`${hint}: ${terminal.output}`);
     }
@@ -92,7 +94,7 @@ export class Person {
 
   async close() {
     for (const { child } of this.#children) child.kill("SIGKILL");
-    await Promise.all(this.#children.map(({ ended }) => ended));
+    for (const { ended } of this.#children) await ended;
   }
 }
 

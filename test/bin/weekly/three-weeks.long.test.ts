@@ -84,6 +84,7 @@ test("three weeks of rounds: no command goes astray, and every hint works", { sk
       const terminal = person.open(line);
       if (round === 1) processes.set(person, terminal.child);
       await shown(terminal, new RegExp(`registered for Round ${round}`));
+      if (round > 1) assert.match(terminal.output, /dikast tui --contest/);
     }
   }
 
@@ -133,7 +134,7 @@ test("three weeks of rounds: no command goes astray, and every hint works", { sk
   async function compete(round) {
     if (round === 3) processes.get(olga).kill("SIGSTOP");
     for (const person of [ada, bob]) await person.run("submit", solutionOf(SWAPS[round]), "--problem", "A");
-    if (round === 3) await shown(ada, /to Round 3[^]*is waiting/);
+    if (round === 3) await shown(ada, /to Round 3[^]*(?:is waiting|in queue)/);
     processes.get(olga).kill("SIGCONT");
     for (const person of [ada, bob]) await shown(person, new RegExp(`${SWAPS[round].title}\\): AC`));
     await ada.run("clarify", "ask", `A question in week ${round}`, "--contest", `round-${round}`);
