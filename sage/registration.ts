@@ -23,7 +23,6 @@ import {
   rule,
   type SignedMessage,
   STORED,
-  utcText,
   verifyMessage,
 } from "../protocol/model/index.ts";
 import { mayContinue } from "../protocol/model/judge-profile.ts";

@@ -1,9 +1,7 @@
 /** Banners that most contests never show: a pause, damaged data, and a handed-over contest. */
 import { connection } from "./events.ts";
-import { outageTexts } from "./texts/en/outages.ts";
 import { lazy } from "./parts/lazy.tsx";
 import { ended, hasDamage, hello, isRestarting, life, status } from "./state/contest.ts";
-import { stored } from "./state/settings.ts";
 import { t } from "./texts/index.ts";
 
 const DamageBanner = lazy(async () => (await import("./damage-banner.tsx")).DamageBanner);

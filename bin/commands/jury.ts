@@ -186,7 +186,7 @@ async function show(api: ApiClient, prefix: string, options: Options): Promise<v
       ),
     );
   else {
-    print(table([rowOf(details.submission, await api.call("node", {}))]));
+    print(table([rowOf(details.submission, await api.call("node", {}), await titlesAt(api))]));
     const { override } = details.submission;
     if (override !== undefined) print(`the judges found ${override.judged.verdict}; ${printable(override.reason)}`);
     for (const { filename, text } of details.files) section(filename, text ?? "(not a text file)");

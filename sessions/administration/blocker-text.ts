@@ -1,7 +1,7 @@
 /** Names what blocks finalizing, with the commands that deal with it. */
 import type { Blocker } from "../../protocol/ledger/administration/blockers.ts";
 import { SETTLEMENTS } from "../../protocol/model/blocker-types.ts";
-import { counted, utcText } from "../../protocol/model/index.ts";
+import { counted } from "../../protocol/model/index.ts";
 import { secondText } from "../../protocol/model/time.ts";
 
 const IDS_NAMED_MAX = 5;

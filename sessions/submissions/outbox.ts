@@ -23,7 +23,6 @@ import {
   submission as submissionShape,
   SUBMISSION_BYTES_MAX,
   submissionIdOf,
-  utcText,
 } from "../../protocol/model/index.ts";
 import type { ErrorDetails } from "../../protocol/model/error-details.ts";
 import { isOverFor, isPaused } from "../../protocol/contest/index.ts";

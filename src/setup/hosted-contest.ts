@@ -22,7 +22,6 @@ import { ProblemEditor, type SavedProblem } from "./problem-editor.ts";
 import { applyTests, backupFolderIn, planTests, type TestPlan } from "./replace-tests.ts";
 import { Uploads } from "./uploads.ts";
 import { withSignedIds } from "../../protocol/model/swapped-problems.ts";
-import { hostedProblems } from "../node/organizer/index.ts";
 
 export interface HostingTools {
   /** The data directory. New contests get folders below it. */

@@ -1,5 +1,5 @@
 /** `dikast contest times`: the submission times that the organizer's machines do not vouch for, and wrong clocks. */
-import { type Command, InvalidArgumentError, Option } from "commander";
+import { type Command, Option } from "commander";
 import type { AdminCommand, ResultsReview } from "../../../sessions/index.ts";
 import { INSTANT_MAX } from "../../../protocol/model/messages/manifest.ts";
 import { byPrefix, sendAdminCommand } from "../../support/admin-commands.ts";

@@ -1,6 +1,5 @@
 /** Starts the contest, now or after a delay. */
 import { orderOf } from "../../../protocol/model/order-request.ts";
-import { utcText } from "../../../protocol/model/index.ts";
 import { INSTANT_MAX } from "../../../protocol/model/messages/manifest.ts";
 import { malformed, refused } from "../client/errors.ts";
 import { askMachine, type MachineReply } from "./machine.ts";

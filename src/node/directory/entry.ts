@@ -10,8 +10,6 @@ import { speaksFor } from "../../../protocol/ledger/administration/authority.ts"
 import type { ContestId, NodeId } from "../../../protocol/model/ids.ts";
 import { contestIdOf, INSTANT_MAX, type Manifest, openManifest } from "../../../protocol/model/messages/manifest.ts";
 import {
-  decodeMessage,
-  encodeMessage,
   type SignedMessage,
   type Signer,
   signMessage,

@@ -1,13 +1,7 @@
 /** The forum's page. It is complete without its script, which only adds the reader's time zone and a button. */
 import { escapeHtml } from "../../../protocol/model/index.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";
-import {
-  type Details,
-  FORUM_FILE,
-  FORUM_PAGE_START,
-  type OpenedEntry,
-  type Stage,
-} from "../../node/directory/index.ts";
+import { type Details, FORUM_FILE, FORUM_PAGE_START, type Stage } from "../../node/directory/index.ts";
 import type { Round } from "./rounds.ts";
 
 export const CALENDAR_FILE = "contests.ics";

@@ -1,6 +1,6 @@
 /** The forum's HTTP server. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { FORUM_POSTS, type OpenedEntry } from "../../node/directory/index.ts";
+import { FORUM_POSTS } from "../../node/directory/index.ts";
 import { TrustedProxies } from "../http/proxies.ts";
 import { clientOf, RateLimiter } from "../http/rate-limiter.ts";
 import { parseJson, readBody } from "../http/request-body.ts";

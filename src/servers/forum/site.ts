@@ -5,7 +5,6 @@ import {
   FORUM_FILE,
   type OpenedEntry,
   type Stage,
-  stageOfListed,
 } from "../../node/directory/index.ts";
 import { SCRIPT, STYLE } from "./assets.ts";
 import { calendarText } from "./calendar.ts";

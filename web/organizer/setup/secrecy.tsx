@@ -1,9 +1,8 @@
 /** The choice of who judges, and therefore of who can see tests and solutions. */
 import { useState } from "preact/hooks";
 import type { Setup } from "../../../src/api/operations/index.ts";
-import { call } from "../../node.ts";
 import { secrecyTexts } from "../../texts/en/organizer/secrecy.ts";
-import { attempt, saveSetting, withUnsaved } from "./state.ts";
+import { saveSetting, withUnsaved } from "./state.ts";
 
 export function SecrecyChoice({ making }: { readonly making: Setup }) {
   const text = secrecyTexts();

@@ -11,9 +11,8 @@ import {
   type Setting,
   settingsIn,
 } from "../../../protocol/contest/settings/index.ts";
-import { call } from "../../node.ts";
 import { Control, type Value } from "./setting-controls.tsx";
-import { attempt, preset, saveSetting, withUnsaved } from "./state.ts";
+import { preset, saveSetting, withUnsaved } from "./state.ts";
 import { withoutCommands } from "../../without-commands.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 
