@@ -53,7 +53,7 @@ function normalized(text: string): string {
   return text.slice(0, TEXT_LENGTH_MAX).normalize("NFKC").replaceAll("−", "-").replaceAll(/\s+/g, " ").trim();
 }
 
-/** A command is read here and now, so it may also say `18:30`, `tomorrow 6pm`, `Friday 18:00`, `Apr 1 9:00` or `in 2h`. */
+/** A command may also say `18:30`, `tomorrow 6pm`, `Friday 18:00`, `Apr 1 9:00` or `in 2h`. */
 export function parseTypedInstant(text: string, nowMs: number, timeZone: string): ParsedInstant {
   if (text.length > TEXT_LENGTH_MAX) return refused(undefined);
   const plain = normalized(text).replace(/^(.+) (today|tomorrow|yesterday)$/i, "$2 $1");

@@ -1,4 +1,4 @@
-/** Many desktops make a new IPv6 address every day, and drop the old ones (RFC 8981). Node does not say which they are. */
+/** Many desktops make a new IPv6 address every day, and drop the old ones (RFC 8981). Node does not mark them. */
 import { readFileSync } from "node:fs";
 import { SocketAddress } from "node:net";
 import process from "node:process";

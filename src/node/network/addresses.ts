@@ -187,8 +187,8 @@ export function expandWildcard(address: string, interfaces = ownInterfaces()): r
 }
 
 /**
- * Public addresses first and loopback last. Of a machine's many IPv6 addresses only two are kept. Lasting ones go before
- * temporary ones, because an invite may be used days later.
+ * Public addresses first and loopback last. Of a machine's many IPv6 addresses only two are kept. Lasting ones go
+ * before temporary ones, because an invite may be used days later.
  */
 export function byScope(addresses: readonly string[], temporary = ownTemporaryAddresses()): readonly string[] {
   const expires = (address: string): number => Number(temporary.includes(endpointOf(address)?.host ?? ""));
