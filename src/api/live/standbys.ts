@@ -80,7 +80,7 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
       );
     return { ...(await showKey(node)), removed: others.map(({ name }) => name) };
   },
-  "unofficial-board": ({ node, state }) => ({
+  "unofficial-board": ({ node }) => ({
     type: "board",
     board: unofficialBoard(node, node.stateNow()),
   }),

@@ -39,8 +39,7 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
     return await node.testRun(request, { signal, onProgress: emit });
   },
   "try-files": async ({ node, signal }, { run, inputFile, answerFile }) =>
-    await testRunAt(
-      node,
+    await node.testRun(
       { ...run, ...(await readTestFiles(inputFile, answerFile)) },
       { signal, onProgress: () => undefined },
     ),

@@ -66,5 +66,7 @@ function entryText({ type, message }) {
 /** Turns "vote → n1; vote → n2" into "vote → n1 n2". */
 function joinReceivers(texts, text) {
   const [kind, receiver] = text.split(" → ");
-  return texts.at(-1)?.startsWith(`${kind} → `) ? texts.with(-1, `${texts.at(-1)} ${receiver}`) : [...texts, text];
+  return texts.at(-1)?.startsWith(`${kind} → `)
+    ? [...texts.slice(0, -1), `${texts.at(-1)} ${receiver}`]
+    : [...texts, text];
 }
