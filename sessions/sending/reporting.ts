@@ -11,10 +11,13 @@ const ARRIVALS_EVERY_MS = 100;
 const FIGURES_EVERY_MS = 500;
 /** A user notices such a wait. */
 const SLOW_MS = 2000;
+/** The warning must not flicker between two uploads. */
+const STAYS_SLOW_MS = 8000;
 
 export class Reporter {
   dueMs = Number.POSITIVE_INFINITY;
   #reportedMs = Number.NEGATIVE_INFINITY;
+  #slowAtMs = Number.NEGATIVE_INFINITY;
   #hasMeasured = false;
   readonly #arriving = new Set<NodeId>();
   #delivered: LineReport["delivered"][number][] = [];
@@ -59,6 +62,7 @@ export class Reporter {
         if (bytes < LARGE_BYTES) delayMs = Math.max(delayMs, nowMs - sinceMs);
       }
     }
+    if (pace.isFull(nowMs) && backlogMs >= SLOW_MS) this.#slowAtMs = nowMs;
     const report = {
       bytesPerSecond: pace.bytesPerSecond,
       peersBytesPerSecond: medianOf(rates),
@@ -66,7 +70,7 @@ export class Reporter {
       backlogMs: Math.round(backlogMs),
       delayMs: Math.round(delayMs),
       isFull: pace.isFull(nowMs),
-      isSlow: pace.isFull(nowMs) && backlogMs >= SLOW_MS,
+      isSlow: nowMs - this.#slowAtMs < STAYS_SLOW_MS,
       arriving: [...this.#arriving],
       delivered: this.#delivered,
     };
@@ -74,7 +78,7 @@ export class Reporter {
     this.#delivered = [];
     this.#reportedMs = nowMs;
     // The machine must also hear that the trouble is over.
-    this.dueMs = report.isFull || backlogMs > 0 ? nowMs + FIGURES_EVERY_MS : Number.POSITIVE_INFINITY;
+    this.dueMs = report.isFull || report.isSlow || backlogMs > 0 ? nowMs + FIGURES_EVERY_MS : Number.POSITIVE_INFINITY;
     return report;
   }
 }

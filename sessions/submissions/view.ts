@@ -229,11 +229,14 @@ export const waitOf = rule((m: Machine, id: Hash, item: OutboxItem): Pick<Submis
   // A leader that has lost its council still sends heartbeats.
   const isOverdue = item.refusal === null && m.now - item.submission.at > LEADERLESS_AFTER * m.timing.deadMs;
   if (!isOverdue && !isLeaderless(m)) return time;
+  if (m.line.isSlow) return { ...time, waits: UPLOADING };
+  if (attestedAt !== undefined && !isLeaderless(m) && logShowsRush(m, live)) return { ...time, waits: BUSY };
   return {
     ...time,
     waits: `${LEADERLESS}; ${attestedAt === undefined ? UNATTESTED : "its time is attested, so the wait costs nothing"}`,
   };
 });
 
+const UPLOADING = "this machine's internet connection is slow, and the submission is still being uploaded";
 const BUSY = "many submissions are ahead of this one; its time is attested, so the wait costs nothing";
 const UNATTESTED = "no machine that could confirm it is reachable, so its time counts only if an organizer accepts it";

@@ -163,6 +163,8 @@ test("submitting: after five seconds without a leader, the submission says why i
     /; no machine that could confirm it is reachable, so its time counts only if an organizer accepts it$/,
   );
   assert.equal(ask({ type: "status" }).status.waits, waits());
+  m.line = { ...m.line, isSlow: true };
+  assert.match(waits(), /^this machine's internet connection is slow/);
 });
 
 test("watching: an unknown submission is refused, and so is one more than the limit", () => {

@@ -124,7 +124,9 @@ test("uplink: one submitter's large sources: are passed by another's, and the li
   assertGot(net.nodes[1], [short, bobs]);
   net.run(6000);
   const { reports } = net.nodes[0];
-  assert.deepEqual([reports.some(({ isSlow }) => isSlow), reports.at(-1).isSlow], [true, false]);
+  assert.equal(reports.at(-1).isSlow, true);
+  net.run(8000);
+  assert.equal(reports.at(-1).isSlow, false);
 });
 
 test("uplink: a peer that confirms nothing: gets one window, and slows no one else", () => {
