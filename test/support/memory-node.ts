@@ -49,7 +49,7 @@ export async function memoryNode(t, yaml) {
   guests.open(["http://127.0.0.1:1"]);
   opened.defer(() => guests.close());
 
-  /** Moves the clock until the condition holds. It stands still while files are read, however slow the disk is. */
+  /** Moves the clock until the condition holds. It is paused while files are read, however slow the disk is. */
   async function until(what, condition, stepMs = 10) {
     const deadline = process.uptime() + REAL_SECONDS_MAX;
     while (!condition()) {

@@ -62,7 +62,7 @@ const RIGHTS = [
       return (await readFile(path.join(directory, "secret", "1.ans"), "utf8")) === "42\n";
     },
   ],
-];
+] as const;
 
 function draftAt(node) {
   const key = secretKeyFor("draft");
