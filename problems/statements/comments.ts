@@ -5,29 +5,39 @@
 import { Parser } from "htmlparser2";
 import MarkdownIt from "markdown-it";
 import type { StatementType } from "../../protocol/model/statement-files.ts";
-import { emptyMacros, withoutLatexComments } from "./latex/comments.ts";
+import { withoutLatexComments } from "./latex/comments.ts";
+import { isLegalNotice } from "./legal-notice.ts";
 
-const EMPTY_COMMENT = "<!-- -->";
 /** A code span ends with its paragraph. `[//]: # (text)` is a link definition that people use as a comment. */
 const MARKDOWN_TOKEN =
-  /\\.|(`+)(?!`)(?:(?:[^\n]|\n(?![ \t]*(?:\n|<!--))){0,2000}?(?<!`)\1(?!`))?|<!--|^( {0,3}\[[^\]\n^]{1,100}\]: *(?:#|<>)) *["'(].*/gm;
+  /\\.|(`+)(?!`)(?:(?:[^\n]|\n(?![ \t]*(?:\n|<!--))){0,2000}?(?<!`)\1(?!`))?|<!--|^( {0,3}\[[^\]\n^]{1,100}\]: *(?:#|<>)) *(?:\((?:[^()\n]|\n(?![ \t]*\n)){0,5000}\)|"(?:[^"\n]|\n(?![ \t]*\n)){0,5000}"|["'(]).*/gm;
 
 /** Takes the sources together, because one may define a macro that another uses. */
 export function withoutComments(sources: readonly { readonly text: string; readonly type: StatementType }[]): string[] {
-  const macros = emptyMacros(sources.filter(({ type }) => type === "tex").map(({ text }) => text));
+  const latex = withoutLatexComments(sources.filter(({ type }) => type === "tex").map(({ text }) => text));
   return sources.map(({ text, type }) => {
-    if (type === "tex") return withoutLatexComments(text, macros);
+    if (type === "tex") return latex.shift() ?? "";
     if (type === "md") return withoutMarkdownComments(text);
     return type === "html" ? withoutHtmlComments(text) : text;
   });
+}
+
+function emptied(comment: string): string {
+  const notices = comment.split("\n").filter(isLegalNotice);
+  return ["<!--", ...notices.map((line) => line.trim()), "-->"].join(" ");
 }
 
 function withoutHtmlComments(text: string): string {
   let kept = "";
   let from = 0;
   const parser: Parser = new Parser({
-    oncomment() {
-      kept += text.slice(from, parser.startIndex) + EMPTY_COMMENT;
+    onopentag(tag, { name = "" }) {
+      if (tag !== "meta" || !/^(?:keywords|description)$/i.test(name)) return;
+      kept += text.slice(from, parser.startIndex);
+      from = parser.endIndex + 1;
+    },
+    oncomment(comment) {
+      kept += text.slice(from, parser.startIndex) + emptied(comment);
       from = parser.endIndex + 1;
     },
   });
@@ -45,7 +55,8 @@ function withoutMarkdownComments(text: string): string {
     const [written, , definition] = token;
     if (written === "<!--" && token.index < lastEnd) tokens.lastIndex = text.indexOf("-->", token.index) + "-->".length;
     else if (definition === undefined) continue;
-    kept += text.slice(from, token.index) + (definition ?? EMPTY_COMMENT);
+    const comment = text.slice(token.index + "<!--".length, tokens.lastIndex - "-->".length);
+    kept += text.slice(from, token.index) + (definition ?? emptied(comment));
     from = tokens.lastIndex;
   }
   return kept + text.slice(from);

@@ -8,6 +8,10 @@ const SHOWN = /\.(?:png|jpe?g|gif|svg|webp)$/i;
 const EMBEDDED = /^data:image\/(?:png|jpe?g|gif|webp);base64,[\w+/=\s]*$/i;
 /** The extensions that LaTeX tries, with those that a browser can draw first. */
 const ENDINGS = ["", ".png", ".jpg", ".jpeg", ".svg", ".gif", ".PNG", ".JPG", ".JPEG", ".pdf", ".PDF"];
+const LATEX_SOURCE = /\.(?:tex|tikz|pgf|pdf_tex)$/;
+const UNDRAWN = /\.(?:pdf|eps|bmp|tiff?|avif)$/i;
+/** Every image is looked for in each of them. */
+const SEARCHED_FOLDERS_MAX = 10;
 
 /** A `source` is read as part of the statement, a `listing` is shown letter by letter, and a `file` is not read. */
 export type FileUse = "source" | "listing" | "file";
@@ -23,13 +27,21 @@ export class Images {
   /** Below the package, with a slash at the end. */
   readonly #folder: string;
   readonly #files: ReadonlyMap<string, PackageFile>;
+  readonly #byLowerCase: ReadonlyMap<string, string>;
   readonly #budget: Budget;
+  #searched: readonly string[] = [""];
 
   constructor(problem: string, folder: string, files: readonly PackageFile[], budget: Budget) {
     this.#problem = problem;
     this.#folder = folder;
     this.#files = new Map(files.map((file) => [file.path.normalize("NFC"), file]));
+    this.#byLowerCase = new Map(Array.from(this.#files.keys(), (path) => [path.toLowerCase(), path]));
     this.#budget = budget;
+  }
+
+  /** Also looks for images in these folders, as `\graphicspath` asks. */
+  searchIn(folders: readonly string[]): void {
+    this.#searched = ["", ...folders.slice(0, SEARCHED_FOLDERS_MAX).map((folder) => `${folder}/`)];
   }
 
   /** A file beside the statement. */
@@ -46,7 +58,7 @@ export class Images {
 
   /** Records a file that the statement refers to without showing it. */
   mention(name: string): void {
-    const found = this.#use(this.#find(name), "file") ?? this.file(name, name.endsWith(".tex") ? "source" : "file");
+    const found = this.#use(this.#find(name), "file") ?? this.file(name, LATEX_SOURCE.test(name) ? "source" : "file");
     if (found === undefined) this.source(name);
   }
 
@@ -62,8 +74,9 @@ export class Images {
     const found = this.#find(name.trim().normalize("NFC"));
     this.#use(found, "file");
     // The download also has a figure that the page cannot draw, or for which it prefers another format.
-    if (/\.(?:pdf|eps|bmp|tiff?|avif)$/i.test(name)) this.file(name, "file");
+    if (UNDRAWN.test(name)) this.file(name, "file");
     if (found === undefined) {
+      this.#useSimilar(name);
       this.#budget.warn(
         `the image "${name.slice(0, 200)}" is not in the package, or is not a PNG, JPEG, GIF, WebP, SVG or PDF file`,
       );
@@ -78,7 +91,20 @@ export class Images {
     return element("span", [link], { "data-pdf": address, ...attributes });
   }
 
+  /** On its author's machine, LaTeX may find the figure as an EPS file or in another letter case. */
+  #useSimilar(name: string): void {
+    const path = resolved(this.#folder, name)?.toLowerCase();
+    if (path === undefined) return;
+    const similar = [...ENDINGS, ".eps"].flatMap((ending) => this.#byLowerCase.get(path + ending) ?? []);
+    const figure = similar.find((each) => SHOWN.test(each) || UNDRAWN.test(each));
+    this.#use(figure, "file");
+  }
+
   #find(name: string): string | undefined {
+    return this.#searched.map((folder) => this.#findAt(folder + name)).find((found) => found !== undefined);
+  }
+
+  #findAt(name: string): string | undefined {
     const path = resolved(this.#folder, name);
     if (path === undefined) return undefined;
     for (const ending of ENDINGS) {

@@ -25,6 +25,8 @@ import { decodeStatementFile } from "./text.ts";
 import { wordsOf } from "./words.ts";
 
 export { withoutComments } from "./comments.ts";
+export { creditOf, requiresCredit } from "./credit.ts";
+export { isLicenceFile } from "./legal-notice.ts";
 export { decodeStatementFile, type FileUse };
 export type { PackageFile, ProblemFiles, RenderedProblem, RenderedSample, RenderedStatement };
 

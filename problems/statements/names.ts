@@ -6,19 +6,23 @@ import { decodeStatementFile } from "./text.ts";
 
 const BYTES_MAX = 256 * 1024;
 
-export function namesOf(files: readonly PackageFile[]): ReadonlyMap<string, string> {
+/** The content of problem.yaml, unchecked. */
+export function metadataOf(files: readonly PackageFile[]): Readonly<Record<string, unknown>> {
   const file = files.find(({ path }) => path === "problem.yaml");
-  if (file === undefined || file.bytes.length > BYTES_MAX) return new Map();
-  let document: unknown;
+  if (file === undefined || file.bytes.length > BYTES_MAX) return {};
   try {
     const text = decodeStatementFile(file.bytes);
-    if (yamlExcess(text) !== undefined) return new Map();
-    document = parse(text, { logLevel: "silent", uniqueKeys: false });
+    if (yamlExcess(text) !== undefined) return {};
+    const document: unknown = parse(text, { logLevel: "silent", uniqueKeys: false });
+    return typeof document === "object" ? { ...document } : {};
   } catch {
     // The package was read earlier, so the caller has already reported any error.
-    return new Map();
+    return {};
   }
-  const name = typeof document === "object" && document !== null ? (document as { name?: unknown }).name : undefined;
+}
+
+export function namesOf(files: readonly PackageFile[]): ReadonlyMap<string, string> {
+  const { name } = metadataOf(files);
   if (typeof name === "string") return new Map([["en", name]]);
   if (typeof name !== "object" || name === null) return new Map();
   return new Map(Object.entries(name).filter((entry): entry is [string, string] => typeof entry[1] === "string"));

@@ -87,6 +87,7 @@ export function Statement({ page, children }: StatementProps) {
           </ul>
         </section>
       )}
+      {page.credit !== undefined && <p class="muted">{page.credit}</p>}
     </article>
   );
 }

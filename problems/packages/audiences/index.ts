@@ -11,14 +11,14 @@ import {
   type StatementType,
 } from "../../../protocol/model/statement-files.ts";
 import { toUtf8 } from "../../../protocol/model/text.ts";
-import { decodeStatementFile, shownStatements } from "../../statements/index.ts";
+import { decodeStatementFile, isLicenceFile, requiresCredit, shownStatements } from "../../statements/index.ts";
 import { YAML_BYTES_MAX } from "../bounds.ts";
 import { INI, readIni, unusedKeysIn } from "../domjudge-ini.ts";
 import type { PackageTree, TreeEntry } from "../tree.ts";
 import { documentFiles } from "./documents.ts";
 import { definingFiles, judgingFiles, testSettingsFiles, withoutUnused } from "./judging.ts";
 import type { Audience, HandedFile } from "./model.ts";
-import { CHECKER_KEYS, type Keys, keysNamed, PROBLEM_KEYS, TEST_KEYS, yamlWithOnly } from "./settings.ts";
+import { CHECKER_KEYS, type Keys, keysNamed, PROBLEM_KEYS, SOURCE_KEYS, TEST_KEYS, yamlWithOnly } from "./settings.ts";
 
 export { scanPackage } from "../tree.ts";
 export { type Audience, type HandedFile, judgingFiles, withoutUnused };
@@ -47,7 +47,7 @@ const EDITORIAL =
 export async function filesFor(tree: PackageTree, recipient: Recipient): Promise<HandedFile[]> {
   if (recipient.audience === "upsolvers") return await solutionFiles(tree);
   const checkerKeys = recipient.audience === "judges" || !recipient.problem.hasSecretValidator ? CHECKER_KEYS : {};
-  const problemKeys = { ...PROBLEM_KEYS, ...checkerKeys };
+  const problemKeys = { ...PROBLEM_KEYS, ...checkerKeys, ...(await sourceKeys(tree)) };
   const testKeys = { ...TEST_KEYS, ...checkerKeys };
   const sampleSettings = testSettingsFiles(tree, sampleStems(tree)).filter((file) => file.startsWith("data/sample/"));
   const read = [
@@ -79,7 +79,7 @@ export function statementCandidates(tree: PackageTree): TreeEntry[] {
   return [...inRoot, ...STATEMENT_FOLDERS.flatMap((folder) => tree.below(folder))];
 }
 
-/** The statements, the files that they use, the attachments and the samples. */
+/** The statements, the files that they use, the attachments, the samples and the licences. */
 async function readingFiles(tree: PackageTree, { validator, constants }: ReadProblem): Promise<HandedFile[]> {
   const beside = statementCandidates(tree);
   const all = statementFiles(beside.map(({ path }) => path));
@@ -90,9 +90,10 @@ async function readingFiles(tree: PackageTree, { validator, constants }: ReadPro
     .filter(({ path }) => validator.type !== "interactive" || !INTERACTOR_INPUT.test(path));
   const stems = sampleStems(tree);
   const samples = inSamples.filter(({ path }) => stems.has(SAMPLE_FILE.exec(path)?.[1] ?? ""));
+  const licences = [...tree.list(""), ...beside].filter(({ path }) => isLicenceFile(path) && tree.has(path));
   return [
     ...(await documentFiles(tree, statements, [...beside, ...attachments, ...inSamples], constants)),
-    ...[...attachments, ...samples].map(({ path }) => unchanged(path)),
+    ...[...attachments, ...samples, ...licences].map(({ path }) => unchanged(path)),
   ];
 }
 
@@ -138,6 +139,11 @@ async function settingsFiles(
     if (kept !== undefined) files.push({ path, bytes: new TextEncoder().encode(kept), isRedacted: kept !== text });
   }
   return files;
+}
+
+async function sourceKeys(tree: PackageTree): Promise<Keys> {
+  const files = await settingsFiles(tree, ["problem.yaml"], keysNamed("license"));
+  return requiresCredit(files.map(({ path, bytes = new Uint8Array() }) => ({ path, bytes }))) ? SOURCE_KEYS : {};
 }
 
 async function iniFile(tree: PackageTree): Promise<HandedFile[]> {

@@ -3,6 +3,7 @@ import { posix } from "node:path";
 import type { Constants } from "../../../protocol/model/constants.ts";
 import { languageOfFile } from "../../../protocol/model/language.ts";
 import { type PackageProgram, type Problem, testsOf } from "../../../protocol/model/problem.ts";
+import { isLicenceFile } from "../../statements/index.ts";
 import type { PackageTree } from "../tree.ts";
 import { SHOWN_BYTES_MAX } from "./model.ts";
 
@@ -56,19 +57,32 @@ export async function withoutUnused(tree: PackageTree, whole: Problem): Promise<
 /** A program is a whole folder, which may also hold notes or a proof. This keeps the sources and what they refer to. */
 async function usedPart(tree: PackageTree, program: PackageProgram): Promise<PackageProgram> {
   const { files, call } = program;
-  const used = new Set(files.filter((file, index) => index === 0 || languageOfFile(file) !== undefined));
+  const used = new Set(files.filter((file, index) => index === 0 || isAlwaysBuilt(file)));
   // The loop also visits the files that it adds, because a header can include another.
   for (const source of used) {
     if (used.size === files.length) break;
     const text = `${JSON.stringify(call ?? "")} ${await tree.readHead(source, SHOWN_BYTES_MAX)}`;
     for (const file of files) if (!used.has(file) && refersTo(text, file)) used.add(file);
   }
-  return { ...program, files: files.filter((file) => used.has(file)) };
+  return { ...program, files: files.filter((file) => used.has(file) || isLicenceFile(file)) };
+}
+
+/** A compiler takes all sources of a folder, but Python reads only the modules that are imported. */
+function isAlwaysBuilt(file: string): boolean {
+  return languageOfFile(file) !== undefined && !file.endsWith(".py");
+}
+
+function importsModule(source: string, name: string): boolean {
+  const lines = source.replaceAll(/\\\r?\n/g, " ").split("\n");
+  const imports = lines.filter((line) => /\bimport\b/.test(line));
+  const isDynamic = /importlib|__import__|runpy/.test(source);
+  return isDynamic || imports.some((line) => line.split(/[\s,;.#]+/).includes(name));
 }
 
 /** A program can also compute a name, as in `f"{case}.txt"`, or list its folder. */
 function refersTo(source: string, file: string): boolean {
   const { base, name, ext } = posix.parse(file);
+  if (ext === ".py" && importsModule(source, name)) return true;
   const computed = ext === "" ? [] : ['"', "'", "}", "*", "%d", "%s"].map((before) => before + ext);
   const forms = [base, `./${name}`, ...computed, "listdir(", "iterdir(", "scandir(", "readdirSync("];
   return forms.some((form) => source.includes(form));

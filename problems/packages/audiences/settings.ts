@@ -1,5 +1,5 @@
-/** Reduces a package's settings to those that running a program needs. A key that is not listed stays behind. */
-import { isMap, isScalar, parseDocument, visit, type YAMLMap } from "yaml";
+/** Reduces a package's settings to those that running a program needs, and its credit. A key that is not listed stays behind. */
+import { isMap, isNode, isScalar, parseDocument, visit, type YAMLMap } from "yaml";
 import { bareWord } from "../../../protocol/model/index.ts";
 import { cleanYaml, yamlExcess } from "../../../system/yaml/index.ts";
 import { JUDGING_KEYS } from "../judging-settings.ts";
@@ -16,8 +16,15 @@ export function keysNamed(...names: readonly string[]): Keys {
 
 const GRADING_KEYS = keysNamed("on_reject", "accept_score", "reject_score", "range");
 
-/** Keywords give the method away, and the source or the authors' names lead to a published solution. */
+/** An author is credited by name. */
+const EMAIL_ADDRESS = / ?<[^<>@\s]+@[^<>\s]+>/g;
+
+/** The source leads to a published solution, so it goes out only if the licence requires credit. */
+export const SOURCE_KEYS = keysNamed("source", "source_url");
+
+/** Keywords give the method away. Bundles end up in archives and websites, so they keep the credit and the licence. */
 export const PROBLEM_KEYS: Keys = {
+  ...keysNamed("author", "credits", "rights_owner", "license"),
   ...keysNamed("problem_format_version", "type", "name", "validation", "languages", "allow_file_writing"),
   ...keysNamed("submission_names", "optimization", "score_precision", "function", ...JUDGING_KEYS),
   limits: keysNamed(...LEGACY_LIMIT_KEYS, ...MODERN_LIMIT_KEYS),
@@ -46,6 +53,7 @@ export function yamlWithOnly(text: string, keys: Keys): string | undefined {
   const options = { lineWidth: 0, verifyAliasOrder: false };
   const before = document.toString(options);
   keepOnly(contents, keys);
+  removeEmailAddresses(contents);
   document.comment = null;
   document.commentBefore = null;
   visit(document, {
@@ -66,4 +74,14 @@ function keepOnly(map: YAMLMap, keys: Keys): void {
     if (typeof inner === "object" && isMap(value)) keepOnly(value, inner);
     return inner !== undefined;
   });
+}
+
+function removeEmailAddresses(settings: YAMLMap): void {
+  for (const people of ["author", "credits", "rights_owner"].map((key) => settings.get(key, true)))
+    visit(isNode(people) ? people : null, {
+      Pair: (_, { key }) => (isScalar(key) && key.value === "email" ? visit.REMOVE : undefined),
+      Scalar(_, node) {
+        if (typeof node.value === "string") node.value = node.value.replaceAll(EMAIL_ADDRESS, "");
+      },
+    });
 }

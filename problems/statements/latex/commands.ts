@@ -18,7 +18,7 @@ export const IGNORED: Readonly<Record<string, number>> = {
   ),
   ...counted(
     1,
-    `vspace usepackage pagestyle thispagestyle needspace enlargethispage graphicspath pagenumbering stepcounter refstepcounter hyphenation
+    `vspace usepackage pagestyle thispagestyle needspace enlargethispage pagenumbering stepcounter refstepcounter hyphenation
     phantom hphantom vphantom linespread usetikzlibrary tikzset pgfplotsset lstset captionsetup author date setlist cellcolor columncolor newlength newcounter`,
   ),
   ...counted(2, "setlength addtolength fontsize lstdefinestyle"),
@@ -324,6 +324,10 @@ const images: Readonly<Record<string, Command>> = {
     const options = latex.reader.option() ?? "";
     const name = latex.reader.argument();
     return [latex.images.image(name, "", imageAttributes(options, latex.macros))];
+  },
+  graphicspath: (latex) => {
+    latex.images.searchIn(latex.reader.argument().match(/(?<=\{)[^{}]{1,200}(?=\})/g) ?? []);
+    return [];
   },
   includesvg: (latex) => {
     const options = latex.reader.option() ?? "";

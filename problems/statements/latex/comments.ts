@@ -1,12 +1,14 @@
 /** Removes the text of a LaTeX source that TeX never typesets. */
+import { isLegalNotice } from "../legal-notice.ts";
 
 /** Here a percent sign or `\iffalse` hides nothing. The title's comment is part of the package format. */
 const LITERAL = [
   /\\begin\s*\{(?<environment>(?:[vV]erbatim|lstlisting|alltt|minted)\*?)\}.*?(?:\\end\{\k<environment>\}|$)/,
-  /\\(?:url|href)\{[^{}\s]*\}/,
+  /\\(?:url|nolinkurl|href) ?\{[^{}\s]*\}/,
   /\\lstinline(?:\[[^\]\n]{0,200}\])?\{[^}\n]*\}?/,
   /\\(?:verb\*?|lstinline(?:\[[^\]\n]{0,200}\])?)(?<delimiter>[^A-Za-z\n])[^\n]*?(?:\k<delimiter>|\n|$)/,
   /\\let\s*\\[A-Za-z@]+[\s=]*\\[A-Za-z@]+/,
+  /\\newif\s*\\[A-Za-z@]+/,
   /(?<![^\n])%%[ \t]*plainproblemname:[^\n]*/,
 ];
 const HIDING = [
@@ -18,52 +20,82 @@ const COMMAND = /\\(?<command>[A-Za-z@]+|.)/;
 const TOKEN = new RegExp([...LITERAL, ...HIDING, COMMAND, /[{}]/].map(({ source }) => source).join("|"), "gs");
 
 const DEFINITION =
-  /\\(?:(?:re)?newcommand\*?|providecommand|def)[\s{]*\\(?<name>[A-Za-z@]+)[\s}]*(?<empty>(?:\[1\]|#1)\s*\{[\s%]*\})?/g;
+  /\\(?:(?:re)?newcommand\*?|providecommand|def)[\s{]*\\(?<name>[A-Za-z@]+)[\s}]*(?:(?:\[|(?:#\d){0,8}#)(?<dropped>[1-9])\]?\s*\{(?:[\s%]|\\iffalse\\fi)*\})?/g;
+const SWITCH = /\\newif\s*\\if([A-Za-z@]+)/g;
+const SWITCHED_ON = /\\([A-Za-z@]+)true\b|\\let\s*\\if([A-Za-z@]+)|\\setboolean\{([A-Za-z@]+)/g;
 /** `\iff` is an arrow, and the others take arguments instead of a `\fi`. */
 const CONDITION = /^if(?!f$|thenelse$|toggle$|bool$)/;
 
-/** `macros` comes from {@link emptyMacros}. */
-export function withoutLatexComments(text: string, macros: ReadonlySet<string>): string {
-  return withoutSkippedText(withoutMarkedComments(text), macros);
+/** Takes the sources together, because one may define a macro or a switch that another uses. */
+export function withoutLatexComments(sources: readonly string[]): string[] {
+  const unmarked = sources.map(withoutMarkedComments);
+  const conditions = falseConditions(unmarked.join("\n"));
+  const taken = unmarked.map((text) => withoutFalseBranches(text, conditions));
+  const macros = emptyMacros(taken.join("\n"));
+  return taken.map((text) => withoutDroppedArguments(text, macros));
 }
 
 function withoutMarkedComments(text: string): string {
   return text.replaceAll(TOKEN, (written, ...rest) => {
     const { comment, block, last } = rest.at(-1) as Record<string, string | undefined>;
-    return block === undefined ? (comment ?? last ?? written) : `${block}\n\\end{comment}`;
+    if (comment !== undefined) return isLegalNotice(written) ? written : comment;
+    return block === undefined ? (last ?? written) : `${block}\n\\end{comment}`;
   });
 }
 
-/** Macros that drop their argument wherever they are used, such as `\newcommand{\todo}[1]{}`. */
-export function emptyMacros(sources: readonly string[]): ReadonlySet<string> {
-  const [empty, other] = [new Set<string>(), new Set<string>()];
-  for (const source of sources)
-    for (const { groups = {} } of withoutMarkedComments(source).matchAll(DEFINITION))
-      (groups["empty"] === undefined ? other : empty).add(groups["name"] ?? "");
-  return new Set([...empty].filter((name) => !other.has(name)));
+/** `\iffalse`, and each switch such as `\newif\ifsolutions` that nothing turns on. */
+function falseConditions(text: string): ReadonlySet<string> {
+  // The converter to HTML turns `plastex` on itself.
+  const on = new Set(["plastex", ...Array.from(text.matchAll(SWITCHED_ON), (match) => match.slice(1).join(""))]);
+  const off = Array.from(text.matchAll(SWITCH), ([, name = ""]) => name).filter((name) => !on.has(name));
+  return new Set(["false", ...off].map((name) => `if${name}`));
 }
 
-function withoutSkippedText(text: string, macros: ReadonlySet<string>): string {
+function withoutFalseBranches(text: string, conditions: ReadonlySet<string>): string {
   const tokens = new RegExp(TOKEN);
-  const definitions = new Map(Array.from(text.matchAll(DEFINITION), ({ index, groups = {} }) => [index, groups]));
-  // A definition in this source counts only from its own place onward.
-  const empty = new Set(macros);
-  for (const { name = "" } of definitions.values()) empty.delete(name);
+  const open: string[] = [];
   let kept = "";
   let from = 0;
   for (let token = tokens.exec(text); token !== null; token = tokens.exec(text)) {
     const command = token.groups?.["command"] ?? "";
-    const start = tokens.lastIndex;
-    const { name, empty: body } = definitions.get(token.index) ?? {};
-    if (name !== undefined) {
-      if (body !== undefined && (command === "renewcommand" || macros.has(name))) empty.add(name);
-      else empty.delete(name);
-    }
+    const next = text.slice(tokens.lastIndex, tokens.lastIndex + 3);
+    if (command === "fi") open.pop();
     // `\newcommand{\hide}{\iffalse}` hides nothing where it stands.
-    if (command === "iffalse" && text[start] !== "}") {
-      kept += text.slice(from, start);
-      from = endOfBranch(text, tokens);
-    } else if (empty.has(command) && /^ ?\{/.test(text.slice(start, start + 2))) {
+    if (next.startsWith("}")) continue;
+    if (CONDITION.test(command)) open.push(command);
+    const isFalse = conditions.has(command) || (command === "if" && /^ ?0\s/.test(next));
+    const endsTrueBranch = command === "else" && open.at(-1) === "iftrue";
+    if (!isFalse && !endsTrueBranch) continue;
+    kept += text.slice(from, token.index) + (isFalse ? "\\iffalse" : "\\else");
+    from = endOfBranch(text, tokens);
+    tokens.lastIndex = from;
+  }
+  return kept + text.slice(from);
+}
+
+/** Macros that drop their arguments wherever they are used, such as `\newcommand{\todo}[1]{}`, and how many they drop. */
+function emptyMacros(text: string): ReadonlyMap<string, number> {
+  const macros = new Map<string, number>();
+  for (const { groups: { name = "", dropped = "0" } = {} } of text.matchAll(DEFINITION))
+    macros.set(name, Math.min(Number(dropped), macros.get(name) ?? Infinity));
+  return macros;
+}
+
+function withoutDroppedArguments(text: string, macros: ReadonlyMap<string, number>): string {
+  const tokens = new RegExp(TOKEN);
+  const definitions = new Map(Array.from(text.matchAll(DEFINITION), ({ index, groups = {} }) => [index, groups]));
+  // A definition in this source counts only from its own place onward.
+  const current = new Map(macros);
+  for (const { name = "" } of definitions.values()) current.delete(name);
+  let kept = "";
+  let from = 0;
+  for (let token = tokens.exec(text); token !== null; token = tokens.exec(text)) {
+    const command = token.groups?.["command"] ?? "";
+    const { name, dropped = "0" } = definitions.get(token.index) ?? {};
+    if (name !== undefined) current.set(name, command === "renewcommand" ? Number(dropped) : (macros.get(name) ?? 0));
+    for (let left = current.get(command) ?? 0; left > 0; left -= 1) {
+      const start = tokens.lastIndex;
+      if (!/^\s?\{/.test(text.slice(start, start + 2))) break;
       kept += `${text.slice(from, start)}{`;
       from = endOfGroup(text, tokens);
     }

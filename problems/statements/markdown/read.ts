@@ -49,7 +49,11 @@ export function readMarkdown(source: string, { images, samples, budget }: Surrou
   };
   rules["link_open"] = (tokens, index) => {
     const address = String(tokens[index]?.attrGet("href") ?? "");
-    return open((children) => (budget.address(address.length) ? [linkTo(address, children, budget)] : [...children]));
+    return open((children) => {
+      if (!budget.address(address.length)) return [...children];
+      images.mention(decodePath(address.replace(/[#?].*/, "")));
+      return [linkTo(address, children, budget)];
+    });
   };
   rules["link_close"] = () => close;
   rules["fence"] = rules["code_block"] = (tokens, index) => {

@@ -41,7 +41,9 @@ export async function pageOf(contest: UnpackedProblems, id: string): Promise<Pro
   const { problem } = openedIn(contest, id);
   // The editor beside an output-only problem runs any language.
   const languages = (problem.outputOnly ? undefined : problem.languages) ?? contest.manifest.languages;
-  return await renderPage(await readProblemText(contest, id), languages);
+  const text = await readProblemText(contest, id);
+  const credit = (await import("../../../problems/statements/index.ts")).creditOf(text.files);
+  return { ...(await renderPage(text, languages)), ...(credit !== "" && { credit }) };
 }
 
 /** Null if the archive has none. */

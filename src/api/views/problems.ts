@@ -63,6 +63,8 @@ export interface ProblemPage {
       }
     | { readonly language: string; readonly title: string; readonly format: "pdf"; readonly file: string }
   )[];
+  /** In an archive and on a website: the authors, the source and the licence. */
+  readonly credit?: string;
   /** The code that the editor begins with, from `attachments/starter.py` and the like. */
   readonly starters?: Readonly<Partial<Record<Language, string>>>;
   readonly samples: readonly Sample[];

@@ -23,6 +23,15 @@ for (const [type, text, expected = text] of [
   ["md", "a ` b\n\n<!-- note ` -->", "a ` b\n\n<!-- -->"],
   ["md", '[//]: # (note)\n[comment]: <> "note"\n[a]: b.png', "[//]: #\n[comment]: <>\n[a]: b.png"],
   ["html", '<img alt="<!-- a -->"><!-- note -->b<!-- note', '<img alt="<!-- a -->"><!-- -->b<!-- -->'],
+  ["tex", "\\newif\\ifkey \\ifkey note\\else a\\fi", "\\newif\\ifkey \\iffalse\\else a\\fi"],
+  ["tex", "\\newif\\ifkey \\keytrue \\ifkey a\\fi \\newif\\ifplastex \\ifplastex b\\fi"],
+  ["tex", "\\newif\\ifkey\\def\\x#1{\\ifkey#1\\fi}\\x{note}", "\\newif\\ifkey\\def\\x#1{\\iffalse\\fi}\\x{}"],
+  ["tex", "\\iftrue\\if0 note\\else a\\fi\\else note\\fi", "\\iftrue\\iffalse\\else a\\fi\\else\\fi"],
+  ["tex", "\\newcommand{\\x}[2]{}\\x{a}{b}{c}", "\\newcommand{\\x}[2]{}\\x{}{}{c}"],
+  ["tex", "% Copyright 2026 North\n% note", "% Copyright 2026 North\n%"],
+  ["md", "<!--\nSPDX-License-Identifier: MIT\nnote\n-->", "<!-- SPDX-License-Identifier: MIT -->"],
+  ["md", "[//]: # (a long\nnote)\n\n[//]: # (O(n) note)\nb)", "[//]: #\n\n[//]: #\nb)"],
+  ["html", '<meta charset="utf-8"><meta name="keywords" content="dp">a', '<meta charset="utf-8">a'],
   ["txt", "a % b <!-- c -->"],
 ])
   test(`comments: ${type}: ${JSON.stringify(text)}`, () => {
@@ -30,7 +39,7 @@ for (const [type, text, expected = text] of [
     assert.deepEqual(withoutComments([{ type, text: expected }]), [expected]);
   });
 
-const BESIDE = ["a.pdf", "a.svg", "b c.png", "d.tex", "e.py", "f.eps"];
+const BESIDE = ["a.pdf", "a.svg", "b c.png", "d.tex", "e.py", "f.eps", "g(1).dat", "img/h.png"];
 
 for (const [type, text, expected] of [
   ["tex", "See d.tex. \\newcommand{\\unused}{\\input{d}}", []],
@@ -39,6 +48,11 @@ for (const [type, text, expected] of [
   ["tex", "\\begin{tikzpicture}\\node{\\includegraphics{b c}};\\input{d}\\end{tikzpicture}", ["b c.png", "d.tex"]],
   ["tex", "\\inputminted{python}{e.py}", ["e.py"]],
   ["tex", "\\lstinputlisting{sum/statement/e.py}", ["e.py"]],
+  ["tex", "\\graphicspath{{img/}}\\includegraphics{h}", ["img/h.png"]],
+  ["tex", "\\includegraphics{B C} \\includegraphics{f} \\includegraphics{D.tex}", ["b c.png", "f.eps"]],
+  ["tex", "$\\includegraphics{b c}$", ["b c.png"]],
+  ["tex", "\\begin{tikzpicture}\\addplot table [x=n] {g(1).dat};\\end{tikzpicture}", ["g(1).dat"]],
+  ["md", "[data](g(1).dat) [tool]\n\n[tool]: e.py\n[unused]: a.pdf", ["e.py", "g(1).dat"]],
   ["md", "![](b%20c.png) [tool](e.py)", ["b c.png", "e.py"]],
   ["html", '<a href="e.py#top">tool</a> <a href="https://a.test/d.tex">d</a>', ["e.py"]],
 ])

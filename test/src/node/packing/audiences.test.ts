@@ -110,10 +110,10 @@ test("audiences: the organizer's overview says who gets each file", async () => 
     contestants:
       "data/sample/ problem.yaml statement/problem.de.html statement/problem.en.md statement/problem.en.pdf statement/tool.py",
     judges:
-      "data/secret/1.ans data/secret/1.in data/secret/1.yaml output_validator/check.py output_validator/table.dat",
+      "data/secret/1.ans data/secret/1.in data/secret/1.yaml output_validator/check.py output_validator/helper.py output_validator/table.dat",
     final: "data/secret/2.ans data/secret/2.in",
     solutions: "solution/solution.en.md",
-    organizer: "output_validator/proof.md",
+    organizer: "output_validator/proof.md output_validator/solution.py",
   });
   assert.deepEqual(redacted, [
     "statement/problem.de.html",

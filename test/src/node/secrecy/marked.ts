@@ -28,10 +28,10 @@ const [read, source, run, judged, final, solution, kept] = [
 const LEGACY = {
   "problem.yaml": `# ${kept`yamlComment`}
 name: Sum a
-author: ${kept`author`}
+author: ${read`author`} <${kept`email`}@example.org>
 source: ${kept`source`}
 source_url: https://example.org/${kept`sourceUrl`}
-rights_owner: ${kept`owner`}
+rights_owner: ${read`owner`}
 uuid: ${kept`uuid`}
 keywords: ${kept`keyword`}
 difficulty: ${kept`unknownKey`}
@@ -41,6 +41,7 @@ limits:
 `,
   "domjudge-problem.ini": `; ${kept`iniComment`}\ntimelimit=1\nexternalid=${kept`iniKey`}\n`,
   "problem.txt": kept`secondStatement`,
+  "problem_statement/LICENSE": source`licence`,
   "README.md": kept`readme`,
   "problem_statement/problem.en.tex": String.raw`\problemname{Sum}
 ${read`tex`} % ${kept`texComment`}
@@ -75,7 +76,9 @@ ${read`tex`} % ${kept`texComment`}
 const MODERN = {
   "problem.yaml": `problem_format_version: 2025-09
 name: Sum b
-credits: { authors: ${kept`credits`} }
+credits: { authors: { name: ${read`credits`}, email: ${kept`emailKey`}@example.org } }
+license: cc by-sa
+source: ${read`licensedSource`}
 keywords: [${kept`keywordList`}]
 limits: { time_limit: 1 }
 constants: { shown: ${read`shownConstant`}, checked: ${judged`checkerConstant`}, seed: ${kept`seed`} }
@@ -85,7 +88,9 @@ constants: { shown: ${read`shownConstant`}, checked: ${judged`checkerConstant`},
   "statement/problem.en.pdf": `%PDF-${read`pdf`}`,
   "statement/tool.py": source`linked`,
   "solution/solution.en.md": solution`modernEditorial`,
-  "output_validator/check.py": `# ${judged`checker`} {{checked}}\nopen("table.dat")\n`,
+  "output_validator/check.py": `# ${judged`checker`} {{checked}}\nimport os, helper\nopen("table.dat")\n`,
+  "output_validator/helper.py": `# ${judged`checkerModule`}\n`,
+  "output_validator/solution.py": `# ${kept`unusedModule`}\n`,
   "output_validator/table.dat": judged`checkerData`,
   "output_validator/proof.md": kept`besideChecker`,
   "data/sample/1.in": `${read`sampleInput`}\n`,
