@@ -298,6 +298,7 @@ async function withStored<T>(directory: string, work: (source: ArchiveSource) =>
   const { appearanceIn, loadOrganized } = await import("../../src/node/organizer/index.ts");
   const { fastSigner, loadKey } = await import("../../src/node/identity/index.ts");
   const { lockDirectory, openStore, section } = await import("../../src/node/store/index.ts");
+  const { externalIdsIn } = await import("../../src/node/roster/index.ts");
   const lock = await lockDirectory(directory);
   try {
     const store = await openStore(path.join(directory, "store"));
@@ -315,6 +316,7 @@ async function withStored<T>(directory: string, work: (source: ArchiveSource) =>
         rootKeys: () => new Map(problemKeys.map(({ problem, key }) => [problem, key])),
         store: section(store, "machine/"),
         files: new BundleFiles(path.join(directory, "bundles")),
+        externalIds: async () => await externalIdsIn(store),
         appearance: async () => await appearanceIn(directory),
         ...(key === undefined ? {} : { reader: fastSigner(key).id }),
       });

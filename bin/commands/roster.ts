@@ -127,7 +127,7 @@ function withDetails(command: Command): Command {
     .option("--hidden", "keep the team off the scoreboard, such as the jury's test account")
     .option("--division <name>", "the team's division, which has its own ranks, medals and first solves")
     .option("--icpc-id <id>", "the team's ICPC id, which is public")
-    .option("--external-id <id>", "an id that only organizers see, such as a student number")
+    .option("--external-id <id>", "an id that only organizers see; give --icpc-id too to keep both")
     .option("--label <text>", "the team's number")
     .option("--room <name>", "the team's room")
     .option("--seat <text>", "the team's seat");

@@ -1,4 +1,5 @@
 /** Turns a node's store and bundles into the records of an archive. */
+import type { ExternalIdOf } from "../../protocol/contest/export/index.ts";
 import { resultsAgeOf } from "../../protocol/ledger/results-age.ts";
 import type { ResultsAge } from "../../protocol/model/results-age.ts";
 import type { Appearance } from "../../protocol/contest/index.ts";
@@ -68,6 +69,8 @@ export interface ArchiveSource {
   readonly onAge?: (age: ResultsAge) => void;
   /** Colours, medals and team affiliations from contest.yaml. */
   readonly appearance?: () => Promise<Appearance | null>;
+  /** The ids that only organizers have. They never go into an archive. */
+  readonly externalIds?: () => Promise<ExternalIdOf>;
   /** A sage's root keys, which open encrypted sources and frozen verdicts. They never go into an archive. */
   readonly rootKeys?: () => ProblemKeys;
 }

@@ -40,7 +40,7 @@ export interface PackageOptions {
 
 /** `directory` must be new or empty, and is written atomically. @throws ArchiveError */
 export async function exportContestPackage(
-  source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "rootKeys">,
+  source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "externalIds" | "rootKeys">,
   directory: string,
   { version, programVersion, costPerVirtualMs }: PackageOptions,
 ): Promise<ExportedPackage> {
@@ -66,7 +66,14 @@ export async function exportContestPackage(
       await pipeline(zipped, createWriteStream(path.join(folder, SOURCES_FILE)));
     }
     const hasSource = (submission: Hash): boolean => held.has(submission);
-    const knowledge = { ...NO_KNOWLEDGE, costPerVirtualMs, hasSource, appearance: (await appearance?.()) ?? null };
+    const externalIdOf = await source.externalIds?.();
+    const knowledge = {
+      ...NO_KNOWLEDGE,
+      externalIdOf,
+      costPerVirtualMs,
+      hasSource,
+      appearance: (await appearance?.()) ?? null,
+    };
     const view = viewOf({ ...given, knowledge });
     const write = async (name: string, value: unknown): Promise<void> =>
       await writeFile(path.join(partial, `${name}.json`), `${JSON.stringify(value, null, 2)}\n`);

@@ -27,7 +27,7 @@ export interface ExportedFeed {
  * is damaged.
  */
 export async function exportFeed(
-  source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "rootKeys">,
+  source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "externalIds" | "rootKeys">,
   file: string,
   version: ApiVersion,
   divisionName?: string,
@@ -35,7 +35,8 @@ export async function exportFeed(
   const { reader, at = Date.now(), appearance } = source;
   const { ledger } = (await readableLogIn(source)).audit;
   const role = reader === undefined || mayOrder(ledger, reader) ? "admin" : "public";
-  const knowledge = { ...NO_KNOWLEDGE, appearance: (await appearance?.()) ?? null };
+  const externalIdOf = await source.externalIds?.();
+  const knowledge = { ...NO_KNOWLEDGE, externalIdOf, appearance: (await appearance?.()) ?? null };
   const board = boardOf(ledger.standings, null);
   const division = divisionName === undefined ? undefined : divisionNamed(board, divisionName);
   if (divisionName !== undefined && division === undefined)

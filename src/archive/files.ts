@@ -3,6 +3,7 @@ import { createWriteStream } from "node:fs";
 import { rm, stat } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
 import {
+  addExternalIds,
   type ExportedSubmission,
   type SubmissionPlace,
   submissionPlaces,
@@ -28,7 +29,8 @@ export async function exportSubmissions(
   nameFor = (_team: string, logged: string): string => logged,
 ): Promise<number> {
   const { manifest, contents, open } = await contestIn(source);
-  const details = new Map(contents.board.rows.map((row) => [row.team, teamDetailsOf(row)]));
+  const board = source.externalIds ? addExternalIds(contents.board, await source.externalIds()) : contents.board;
+  const details = new Map(board.rows.map((row) => [row.team, teamDetailsOf(row)]));
   const exported = contents.submissions.map((submission): ExportedSubmission => {
     const { id, submitter, problem, language, elapsedMs, practice } = submission;
     const { verdict, ...points } = resultOf(manifest, submission);

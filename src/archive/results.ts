@@ -1,4 +1,5 @@
 /** Grades and combined standings as spreadsheets, from a running contest or from archives. */
+import { addExternalIds } from "../../protocol/contest/export/index.ts";
 import { roundedPoints } from "../../protocol/contest/index.ts";
 import { createReadStream } from "node:fs";
 import path from "node:path";
@@ -98,7 +99,10 @@ export async function gradesInArchive(file: string, home: string, platform?: Pla
     rows.map(({ name, listed }, position) => [name, { headings: [], rows: [], ...listed, position }]),
   );
   const usernames = new Map(rows.flatMap(({ name, username }) => (username === "" ? [] : [[name, username] as const])));
-  const results = { ...resultsOf(audited, home), classList, usernames };
+  const archived = resultsOf(audited, home);
+  const idsByName = new Map(rows.map(({ name, externalId }) => [name, externalId]));
+  const ids = new Map(archived.board.rows.map(({ team, displayName }) => [team, idsByName.get(displayName)]));
+  const results = { ...archived, board: addExternalIds(archived.board, (team) => ids.get(team)), classList, usernames };
   const hadList = [...audited.ledger.administration.teams.values()].some(({ enrolled }) => enrolled === true);
   const warnings = [
     ...archiveWarnings(audited, results, home),

@@ -42,7 +42,7 @@ export interface Knowledge {
   /** True if the submission's files are still on their way to this organizer's node. */
   readonly isComing: (submission: Hash) => boolean;
   /** The id that only organizers know a team by, such as a student number. */
-  readonly externalIdOf?: (team: NodeId) => string | undefined;
+  readonly externalIdOf?: ((team: NodeId) => string | undefined) | undefined;
   /** Null unless the node is a sage. */
   readonly appearance: Appearance | null;
 }

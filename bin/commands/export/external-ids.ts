@@ -1,4 +1,5 @@
 /** Adds the ids that only organizers have, such as student numbers, to their own exports. */
+import { addExternalIds } from "../../../protocol/contest/export/index.ts";
 import type { Board } from "../../../protocol/contest/index.ts";
 import type { ApiClient } from "../../../src/api/client/index.ts";
 
@@ -6,9 +7,5 @@ export async function withExternalIds(api: Pick<ApiClient, "call">, board: Board
   // A contestant's node refuses this.
   const roster = await api.call("roster", {}).catch(() => undefined);
   const ids = new Map(roster?.teams.map(({ id, externalId }) => [id, externalId]));
-  const rows = board.rows.map((row) => {
-    const externalId = row.externalId ?? ids.get(row.team);
-    return externalId === undefined ? row : { ...row, externalId };
-  });
-  return { ...board, rows };
+  return addExternalIds(board, (team) => ids.get(team));
 }

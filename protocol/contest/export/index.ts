@@ -18,3 +18,4 @@ export { teamColumns } from "./team-columns.ts";
 export { standingsTsv } from "./tsv.ts";
 export { archiveNameOf, fileNameOf } from "./names.ts";
 export { measuredField } from "./model.ts";
+export { addExternalIds, type ExternalIdOf } from "./external-ids.ts";

@@ -2,6 +2,7 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import {
+  addExternalIds,
   archiveNameOf,
   fileNameOf,
   standingsCsv,
@@ -100,7 +101,10 @@ async function write(
     const confirmations = board.frozen || live === null ? undefined : confirmationCounts(live.ledger);
     const age = live === null ? undefined : resultsAgeOf(live.ledger);
     const notes = namedAt(node, notesFor(node.state, node.organizing.isOrganizer));
-    const text = STANDINGS[what]({ contestName, board: namedAt(node, board), confirmations, age, notes });
+    // A web page is made to be published.
+    const shown =
+      what === "html" ? board : addExternalIds(board, (team) => node.organizing.roster.recordOf(team)?.externalId);
+    const text = STANDINGS[what]({ contestName, board: namedAt(node, shown), confirmations, age, notes });
     await writeAtomic(target, text, { mode: 0o600 });
     return { bytes: Buffer.byteLength(text), missing: [], isFrozen: board.frozen };
   }

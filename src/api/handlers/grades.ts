@@ -1,6 +1,7 @@
 /** The grades of a live contest. */
 import { setTimeout as delay } from "node:timers/promises";
 import { logOf } from "../../../sessions/index.ts";
+import { addExternalIds } from "../../../protocol/contest/export/index.ts";
 import {
   type Board,
   endOf,
@@ -74,8 +75,10 @@ export async function resultsAt(node: ServiceNode, open: readonly OpenItem[] = [
   if (ledger === undefined) return null;
   const classList = new Map(teams.flatMap(({ name, listed }) => (listed == null ? [] : [[name, listed] as const])));
   const results = resultsIn(ledger, entrantsOf(node, teams, open));
+  const ids = new Map(teams.map(({ id, externalId }) => [id, externalId]));
   return {
     ...results,
+    board: addExternalIds(results.board, (team) => ids.get(team)),
     rules: { ...results.rules, problems: namedAt(node, results.rules.problems) },
     classList,
     usernames: new Map(teams.flatMap(({ name, login }) => (login === null ? [] : [[name, login.username] as const]))),

@@ -17,6 +17,6 @@ export {
   type TeamRecord,
 } from "./records.ts";
 export type { RosterNode } from "./publisher.ts";
-export { TeamStore } from "./store.ts";
+export { externalIdsIn, TeamStore } from "./store.ts";
 export { Roster, type TeamChange } from "./roster.ts";
 export { assertAnswered, choicesIn, questionOn, withAnswers } from "./questions.ts";

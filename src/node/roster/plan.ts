@@ -161,12 +161,13 @@ export function newUsername(name: string, taken: Set<string>, counts: Map<string
 /** The ICPC's site would give such a team's result to another team, or to none. */
 function icpcIdNotes(rows: readonly RosterRow[]): readonly string[] {
   const owners = new Map<string, string>();
-  return rows.flatMap(({ name, icpcId: id = "" }) => {
+  return rows.flatMap(({ name, icpcId, externalId = "" }) => {
+    const [kind, id] = icpcId ? ["ICPC", icpcId] : ["external", externalId];
     const owner = owners.get(id);
     owners.set(id, owner ?? name);
-    if (id !== "" && owner !== undefined) return `${owner} and ${name} have the same ICPC id, ${id}.`;
+    if (id !== "" && owner !== undefined) return `${owner} and ${name} have the same ${kind} id, ${id}.`;
     return /^\d+[.,](?:0+|\d+e\+?\d+)$/i.test(id)
-      ? `${name} has the ICPC id ${id}, which a spreadsheet may have reformatted.`
+      ? `${name} has the ${kind} id ${id}, which a spreadsheet may have reformatted.`
       : [];
   });
 }

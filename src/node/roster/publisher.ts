@@ -17,7 +17,7 @@ import {
   TEAMS_IN_COMMAND_MAX,
 } from "../../../protocol/model/index.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
-import { defaultDetails, entryOf, TeamError, vaultOf } from "./records.ts";
+import { defaultDetails, entryOf, TeamError, vaultOf, withLoggedId } from "./records.ts";
 import type { StoredTeam, TeamStore } from "./store.ts";
 import { isNewLogin } from "../../../protocol/ledger/administration/teams.ts";
 
@@ -86,12 +86,13 @@ export async function publishToLog(node: RosterNode, store: TeamStore): Promise<
   for (const { record, revision } of due) {
     if (record === null) continue;
     if (!takesPart(ledger.maps, record.id) && (record.login === null || banned.has(record.id))) continue;
-    if (isFinal && !isNewLogin(ledger, entryOf(record, revision))) continue;
+    const details = entryOf(withLoggedId(record, ledger.administration.teams.get(record.id)?.externalId), revision);
+    if (isFinal && !isNewLogin(ledger, details)) continue;
     // A vault takes a millisecond or two, and a leader must keep answering meanwhile.
     await setImmediate();
     const erased = supports(ledger.basis.manifest, "erasedTeams") ? record.isErased : undefined;
     const entry = {
-      ...entryOf(record, revision),
+      ...details,
       ...vaultOf(ledger.basis.contest, record.login),
       ...(erased && { erased }),
     };

@@ -102,6 +102,14 @@ function labelOf(text = ""): string {
   return DISPLAY_NAME.test(text) && text.length <= TEAM_LABEL_CHARACTERS_MAX ? text : "";
 }
 
+/**
+ * 0.7.0 kept an ICPC id in `externalId`, and logged it. It is public already, and the tools that follow the contest
+ * must not lose it when the team gets a new seat or password.
+ */
+export function withLoggedId(record: TeamRecord, logged: string | undefined): TeamRecord {
+  return record.icpcId === undefined && record.externalId === logged ? { ...record, icpcId: logged } : record;
+}
+
 /** The public part of a record, without its vault. */
 export function entryOf(record: TeamRecord, revision: number): TeamEntry {
   const { id, name, members, category, organization, country, unofficial, login, pseudonym } = record;

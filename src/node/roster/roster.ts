@@ -224,7 +224,8 @@ export class Roster {
             teams.filter((other) => other !== team),
             { name, username },
           );
-        return { ...team, ...given, login: username === undefined ? team.login : { ...loginOf(team), username } };
+        const login = username === undefined ? team.login : { ...loginOf(team), username };
+        return { ...team, ...(replacesIcpcId(team, change) && { icpcId: "" }), ...given, login };
       });
       await this.#options.store.write(records);
     });
@@ -415,6 +416,12 @@ function positionsOf({ rows }: ImportPlan, teams: readonly TeamRecord[]): readon
   if (held.length === rows.length) return held.sort((a, b) => a - b);
   const next = teams.reduce((most, { listed }) => Math.max(most, listed?.position ?? -1), -1) + 1;
   return rows.map((_, index) => next + index);
+}
+
+/** Scripts for 0.7.0 correct a team's only id with `--external-id`. The exports must not keep the wrong one. */
+function replacesIcpcId(team: TeamRecord, { externalId }: TeamChange): boolean {
+  if (externalId === undefined || !team.icpcId) return false;
+  return externalId !== team.icpcId && (!team.externalId || team.externalId === team.icpcId);
 }
 
 function found(team: TeamRecord | undefined): TeamRecord {

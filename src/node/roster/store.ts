@@ -1,6 +1,8 @@
 /** The team records in the organizers' shared map. */
+import type { ExternalIdOf } from "../../../protocol/contest/export/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
-import type { LwwEntry, LwwMap } from "../desk/index.ts";
+import { type LwwEntry, LwwMap } from "../desk/index.ts";
+import { section, type Store } from "../store/index.ts";
 import { type Login, RETIRED, type TeamRecord } from "./records.ts";
 
 const PREFIX = "team/";
@@ -100,4 +102,12 @@ export class TeamStore {
     const keys = [...(reset?.replacedKeys ?? []), before.loginKey].filter((key) => key !== login.loginKey);
     return { login, replacedKeys: keys.slice(-REPLACED_KEYS_MAX) };
   }
+}
+
+/** Reads them from a node's whole store, so that a stopped node can export them too. */
+export async function externalIdsIn(store: Store): Promise<ExternalIdOf> {
+  const desk = new LwwMap(section(store, "desk/"), () => {});
+  await desk.load();
+  const teams = new TeamStore(desk);
+  return (team) => teams.recordOf(team)?.externalId || undefined;
 }

@@ -196,12 +196,14 @@ export class Organizing {
     return this.#machines.look();
   }
 
-  /** The name that the organizer has chosen, or an empty string. It is never the host name, unless that was given. */
+  /** The name that the organizer has chosen, or an empty string. It is never the host name. */
   publicName(): string {
     const { name, network } = this.#options;
     const { value = "", by = "" } = this.desk.get(nameKeyOf(network.id)) ?? {};
     // Earlier releases stored the host name as if the organizer had typed it.
-    return by === "" || by === hostname() ? name : value;
+    const chosen = by === "" || by === hostname() ? name : value;
+    // `dikast join --from` names a standby after its host.
+    return chosen === hostname().slice(-60) ? "" : chosen;
   }
 
   /** Among the organizers, a machine without a name goes by its host name. Such an entry has no author. */

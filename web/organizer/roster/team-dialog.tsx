@@ -65,6 +65,7 @@ function Field({ name, value, hint }: FieldProps) {
 function SharedFields({ of }: { readonly of: readonly RosterTeam[] }) {
   const text = listTexts();
   const unofficial = commonOf(of, "unofficial");
+  const hasOneId = of[0]?.externalId === of[0]?.icpcId;
   const official = (name: "division" | "room"): string | undefined =>
     of.every((team) => !team[name]) ? "" : commonOf(of, name);
   return (
@@ -76,7 +77,7 @@ function SharedFields({ of }: { readonly of: readonly RosterTeam[] }) {
       <Field name="room" value={official("room")} />
       {of.length <= 1 &&
         (["seat", "label", "icpcId", "externalId"] as const).map((name) => (
-          <Field key={name} name={name} value={of[0]?.[name] ?? ""} />
+          <Field key={name} name={name} value={name === "externalId" && hasOneId ? "" : (of[0]?.[name] ?? "")} />
         ))}
       <label class="roster-check">
         <input type="checkbox" name="unofficial" defaultChecked={unofficial === true} />
@@ -103,6 +104,8 @@ function changesIn(form: HTMLFormElement): Record<string, string | boolean | rea
     const lines = value.split("\n").flatMap((line) => line.trim() || []);
     changes[name] = type === "checkbox" ? checked : name === "members" ? lines : value;
   }
+  // On its own, an external id would replace the ICPC id.
+  if ("externalId" in changes) changes["icpcId"] = String(new FormData(form).get("icpcId"));
   return changes;
 }
 

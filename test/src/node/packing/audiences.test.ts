@@ -87,7 +87,9 @@ test("audiences: whole folders, as 0.7.0 packed them: a node serves only what is
     served.push(...(await problemTextOf({ id }, problem, await opened(sealedBundle, KEY))).files);
   }
   assert.deepEqual(markersIn(textOf(served)), markersFor(...READ));
+  const revisions = new Map();
   const nodeWith = (entries) => ({
+    state: { lobby: { facts: new Map() }, live: { ledger: { administration: { revisions } } } },
     status: () => ({ final: false }),
     manifest: () => ({ problems: entries }),
     organized: { problemKeys: entries.map(({ id }) => ({ problem: id, key: KEY })) },
@@ -101,7 +103,13 @@ test("audiences: whole folders, as 0.7.0 packed them: a node serves only what is
     },
     { label: "B", unused: ["output_validator/proof.md"] },
   ]);
-  assert.deepEqual(await exposuresOf(nodeWith([await packContestProblem(contest.problems[0], KEY, store)])), []);
+  const standby = nodeWith([await packContestProblem(contest.problems[0], KEY, store)]);
+  assert.deepEqual(await exposuresOf(standby), []);
+  revisions.set("a", [{ sealedBundle: problems[0].sealedBundle, key: KEY }]);
+  standby.archived.files = { isComplete: () => false };
+  assert.deepEqual(await exposuresOf(standby), []);
+  standby.archived.files = store;
+  assert.partialDeepStrictEqual(await exposuresOf(standby), [{ unused: ["problem_statement/solution.tex"] }]);
 });
 
 test("audiences: the organizer's overview says who gets each file", async () => {
