@@ -44,6 +44,12 @@ export class Pace {
     return Math.round(1000 * this.#meanBytesPerMs);
   }
 
+  /** What peers are told. A leader hands over on the strength of it, so it leaves out the gain that is only a guess. */
+  get claimedBytesPerSecond(): number {
+    const mean = this.#meanBytesPerMs;
+    return Math.round(1000 * Math.min(mean, Math.max(BYTES_PER_MS.first, mean / GAIN.far)));
+  }
+
   /** How long a probe may wait behind one round of heartbeats, without the line being full. */
   get burstMs(): number {
     return HEARTBEATS_BYTES / this.bytesPerMs;

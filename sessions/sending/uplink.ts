@@ -11,7 +11,7 @@ import { Offers } from "./offers.ts";
 import { Pace } from "./pace.ts";
 import { PartCache, REMEMBERED_MS } from "./part-cache.ts";
 import { Receiver } from "./receiving.ts";
-import { Reporter } from "./reporting.ts";
+import { medianOf, Reporter } from "./reporting.ts";
 import type { Passage, Path, Via, Wire } from "./wire.ts";
 
 /** Twice as many as a sage has connections. */
@@ -22,6 +22,8 @@ const WITNESSES = 2;
 const WITNESS_EVERY_MS = 100;
 /** A queue that this node has caused can outlast its own backlog by this long. */
 const BUSY_MS = 250;
+/** A peer counts as behind the same router if its round trip is this short, and most are that many times longer. */
+const NEIGHBOUR = { roundTripMs: 8, factor: 3 };
 const COPIES_ON_FULL_LINE = 2;
 /** A shorter message costs little more than its offer. */
 const CHEAP_BYTES = 256;
@@ -40,6 +42,7 @@ export class Uplink {
   });
   /** When something last had to wait just after a turn. */
   #busyMs = Number.NEGATIVE_INFINITY;
+  #usualRoundTripMs = 0;
   #witnessMs = Number.NEGATIVE_INFINITY;
   #expiredMs = Number.NEGATIVE_INFINITY;
 
@@ -149,7 +152,7 @@ export class Uplink {
           type: "confirm",
           serial: frame.serial,
           at: Math.round(nowMs),
-          rate: this.#line.pace.bytesPerSecond,
+          rate: this.#line.pace.claimedBytesPerSecond,
         };
         return this.#linkTo(from)?.signal(receiver.confirmation);
       case "confirm":
@@ -197,11 +200,18 @@ export class Uplink {
     if (link.connection?.path.isLocal === false) {
       const { pace } = this.#line;
       link.connection.peerBytesPerSecond = rate;
-      pace.measure(from, sample, sample.sentMs - this.#busyMs < BUSY_MS, nowMs);
+      if (!this.#isNeighbour(link)) pace.measure(from, sample, sample.sentMs - this.#busyMs < BUSY_MS, nowMs);
       if (pace.needsWitness) this.#askWitnesses(link, nowMs);
       this.#reporter.noteMeasurement();
     }
     for (const message of link.confirm(serial, nowMs)) this.#reporter.noteDelivered(from, message);
+  }
+
+  /** A teammate in the same home is never late, and would hide the queue on the way to everyone else. */
+  #isNeighbour({ connection }: Link): boolean {
+    const fastestMs = connection?.window.fastestMs ?? Number.POSITIVE_INFINITY;
+    const { roundTripMs, factor } = NEIGHBOUR;
+    return fastestMs < roundTripMs && this.#usualRoundTripMs > Math.max(roundTripMs, factor * fastestMs);
   }
 
   #askWitnesses(late: Link, nowMs: number): void {
@@ -211,6 +221,7 @@ export class Uplink {
     for (const link of this.#links.values()) {
       const { connection } = link;
       if (link === late || connection?.path.isLocal !== false || connection.window.isProbing) continue;
+      if (this.#isNeighbour(link)) continue;
       connection.wantsProbe = true;
       this.#touched.add(link);
       if (++asked === WITNESSES) return;
@@ -262,6 +273,9 @@ export class Uplink {
 
   #expire(nowMs: number): void {
     this.#expiredMs = nowMs;
+    this.#usualRoundTripMs = medianOf(
+      [...this.#links.values()].flatMap(({ connection }) => connection?.window.fastestMs ?? []),
+    );
     this.#line.cache.expire(nowMs);
     this.#offers.expire(nowMs);
     for (const [peer, receiver] of this.#receivers) {

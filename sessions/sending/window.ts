@@ -48,6 +48,8 @@ class RecentMinimum {
 export class Window {
   /** The latest round trip, with its time in queues. */
   roundTripMs = 0;
+  /** The round trip of the empty line, once it is measured. */
+  fastestMs: number | undefined;
   readonly #isFixed: boolean;
   #bytesMax: number;
   #writtenBytes = 0;
@@ -108,6 +110,7 @@ export class Window {
     if (probe === undefined) return undefined;
     this.roundTripMs = nowMs - probe.sentMs;
     const fastestMs = this.#roundTrip.add(this.roundTripMs, nowMs);
+    this.fastestMs = fastestMs;
     const oneWayMs = arrivedMs - probe.sentMs;
     // The round trip includes the peer's own queue, and the one-way time includes jumps of its clock.
     const queueMs = Math.min(this.roundTripMs - fastestMs, oneWayMs - this.#oneWay.add(oneWayMs, nowMs));

@@ -15,8 +15,11 @@ export const messageOf = (kind, body, signer = ANN) => ({ kind, signer, body, si
 export const sourceOf = (seed, length, signer = ANN) => messageOf("submission", noise(seed, length), signer);
 export const wrapped = (...messages) => messageOf("submissions", encodeBody("submissions", { messages }));
 
-/** The nodes are named "0", "1" and so on. `path(from, to)` adds to a connection's description. */
-export function homes(count, { mbit = 2, delayMs = 10, path = (_from, _to) => ({}) } = {}) {
+/**
+ * The nodes are named "0", "1" and so on. `path(from, to)` adds to a connection's description.
+ * Traffic with the `neighbour` does not use the lines.
+ */
+export function homes(count, { mbit = 2, delayMs = 10, neighbour = "", path = (_from, _to) => ({}) } = {}) {
   const due = new Map();
   const net = {
     now: 0,
@@ -37,14 +40,13 @@ export function homes(count, { mbit = 2, delayMs = 10, path = (_from, _to) => ({
       node.freeMs = Math.max(net.now, node.freeMs) + (bytes + PACKET_OVERHEAD_BYTES) / (125 * mbit);
       return node.freeMs + delayMs;
     };
-    node.readsAt = (arrivalMs) => arrivalMs;
     node.restart = () => (node.uplink = new Uplink(wire));
     const wire = {
       connect: (peer) => node.uplink.open(peer, { isLocal: false, ...path(name, peer) }),
       write(peer, packet) {
         const [encoded, to] = [encodePacket(packet), net.nodes[peer]];
         net.at(
-          to.readsAt(node.carry(encoded.length)),
+          [name, peer].includes(neighbour) ? net.now + 1 : node.carry(encoded.length),
           () => to.isDeaf || to.uplink.receive(name, decodePacket(encoded), net.now),
         );
       },

@@ -129,6 +129,18 @@ test("uplink: one submitter's large sources: are passed by another's, and the li
   assert.equal(reports.at(-1).isSlow, false);
 });
 
+test("uplink: a peer behind the same router: does not hide that the line is full", () => {
+  const net = homes(5, { mbit: 0.5, neighbour: "1" }).greet();
+  for (const to of [2, 3, 4]) net.send(0, to, sourceOf(`${to}`, 200_000));
+  for (let turn = 0; turn < 100; turn += 1) {
+    net.send(0, 1, messageOf("vote", noise(`${turn}`, 10)));
+    net.run(50);
+  }
+  const { isFull, bytesPerSecond } = net.nodes[0].reports.at(-1);
+  assert.ok(isFull);
+  below(bytesPerSecond, 100_000);
+});
+
 test("uplink: a peer that confirms nothing: gets one window, and slows no one else", () => {
   const net = homes(3, { mbit: 10 }).greet();
   net.nodes[1].isDeaf = true;
