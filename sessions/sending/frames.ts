@@ -78,7 +78,8 @@ export function encodePacket(frames: readonly Frame[]): Uint8Array {
 }
 
 export function decodePacket(encoded: Uint8Array): readonly Frame[] | undefined {
-  return decode(packet, encoded, PACKET_BYTES_MAX);
+  // The slices of a `Buffer` are views, so a piece of one byte would keep its whole packet in memory.
+  return decode(packet, new Uint8Array(encoded.buffer, encoded.byteOffset, encoded.length), PACKET_BYTES_MAX);
 }
 
 /** What TCP/IP, Noise and Yamux add to each write. */

@@ -71,6 +71,8 @@ export class Link {
   /** The size of the waiting and the unconfirmed items. */
   #bytes = 0;
   #signals: Frame[] = [];
+  /** When `expire` first found the connection gone. */
+  #closedMs: number | undefined = Number.NEGATIVE_INFINITY;
 
   constructor(peer: NodeId, line: Line) {
     this.peer = peer;
@@ -91,6 +93,7 @@ export class Link {
 
   open(path: Path): void {
     this.close();
+    this.#closedMs = undefined;
     this.connection = new Connection(this.peer, path, this.#line.wire, this.#line.pace);
     for (const frame of this.#signals.splice(0)) this.signal(frame);
     for (const item of this.waiting) {
@@ -257,8 +260,9 @@ export class Link {
       this.connection.wantsProbe ||= (this.#unconfirmed.size > 0 || !this.hasRoom) && window.isQuiet(nowMs);
       return;
     }
+    this.#closedMs ??= nowMs;
     for (const item of this.waiting) {
-      if (nowMs - item.sinceMs < DIAL_MS_MAX) continue;
+      if (nowMs - Math.max(item.sinceMs, this.#closedMs) < DIAL_MS_MAX) continue;
       this.#remove(item);
       if (item.cargo.type === "passage") item.cargo.passage.end(false);
       else this.#line.wire.onDropped?.();

@@ -16,6 +16,8 @@ const ALTERNATIVES_MAX = 8;
 /** The next peer is asked after two round trips and this time, unless pieces are arriving. */
 const ANSWER_MS = 300;
 const ANSWER_MS_MAX = 5000;
+/** Gossip that was not passed on by then has been ignored, perhaps by a busy node, so a repetition is welcome. */
+const IGNORED_MS = 5000;
 
 export interface Neighbours {
   want(peer: NodeId, name: Name): void;
@@ -26,6 +28,8 @@ export interface Neighbours {
 interface Held {
   /** Absent until this node has accepted it, and offers it. */
   message?: SignedMessage;
+  /** When a peer last delivered it. */
+  receivedMs?: number;
   /** The peers that have it, and those that may ask for it once. */
   readonly holders: Set<NodeId>;
   readonly offered: Set<NodeId>;
@@ -71,13 +75,15 @@ export class Offers {
   /** Returns the name to offer, or undefined if the peer has the message. */
   offer(to: NodeId, message: SignedMessage, nowMs: number): Name | undefined {
     const held = this.note(message, nowMs);
-    if (held.holders.has(to)) return undefined;
     held.message = message;
+    if (held.holders.has(to)) return undefined;
     held.offered.add(to);
     return nameOfGossip(message);
   }
 
   onOffer(from: NodeId, { name, busy }: FrameOf<"offer">, nowMs: number): void {
+    const { message, receivedMs = nowMs } = this.#held.get(name) ?? {};
+    if (message === undefined && nowMs - receivedMs >= IGNORED_MS) this.#held.delete(name);
     const held = this.#held.get(name);
     held?.holders.add(from);
     const awaited = held === undefined ? (this.#awaited.get(name) ?? this.#await(from, name, nowMs)) : undefined;

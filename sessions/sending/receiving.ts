@@ -12,7 +12,10 @@ import { Recent } from "./recent.ts";
  */
 const EXPANSION = { bytesPerMs: 32 * 1024, bytesMax: 2 * WAITING_BYTES_MAX };
 
+/** A part as it was sent. It is kept until its outline comes, because other peers can push it out of the cache. */
 interface Unfinished {
+  readonly of: number;
+  readonly packed: boolean;
   readonly pieces: Uint8Array[];
   bytes: number;
 }
@@ -40,23 +43,30 @@ export class Receiver {
 
   /** A piece that does not fit is left out. The outline then shows that its part is missing. */
   addPiece({ name, at, of, packed, bytes }: FrameOf<"piece">, nowMs: number): "complete" | "incomplete" | "invalid" {
-    const part = at === 0 ? { pieces: [], bytes: 0 } : this.#unfinished.get(name);
+    const part = at === 0 ? { of, packed, pieces: [], bytes: 0 } : this.#unfinished.get(name);
     if (part?.bytes !== at) return "incomplete";
     part.pieces.push(bytes);
     part.bytes += bytes.length;
-    this.#allowance.bytes += bytes.length;
-    if (part.bytes < of) {
-      this.#unfinished.set(name, part, nowMs, part.bytes + ENTRY_BYTES * part.pieces.length);
-      this.arrivingMs = nowMs;
-      return "incomplete";
-    }
-    this.#unfinished.delete(name);
-    if (part.bytes > of) return "invalid";
+    // Its own bytes pay for hashing them, and for putting their message together.
+    this.#allowance.bytes += 2 * bytes.length;
+    this.#unfinished.set(name, part, nowMs, part.bytes + ENTRY_BYTES * part.pieces.length);
+    if (part.bytes < part.of) this.arrivingMs = nowMs;
+    return this.#unpack(name, nowMs);
+  }
+
+  /** Puts a part into the cache, if all of it has arrived. */
+  #unpack(name: Name, nowMs: number): "complete" | "incomplete" | "invalid" {
+    const part = this.#unfinished.get(name);
+    if (part === undefined || part.bytes < part.of) return "incomplete";
+    const { packed } = part;
     if (packed && !this.#mayExpand(nowMs)) return "incomplete";
     const received = join(part.pieces);
     const content = packed ? this.#compression?.decompress(received, MESSAGE_BYTES_MAX) : received;
-    if (packed) this.#allowance.bytes -= content?.length ?? MESSAGE_BYTES_MAX;
-    if (content === undefined || nameOf(content) !== name) return "invalid";
+    this.#allowance.bytes -= content?.length ?? MESSAGE_BYTES_MAX;
+    if (content === undefined || part.bytes > part.of || nameOf(content) !== name) {
+      this.#unfinished.delete(name);
+      return "invalid";
+    }
     this.#cache.keep(name, { bytes: content, isReceived: true }, nowMs);
     return "complete";
   }
@@ -72,11 +82,13 @@ export class Receiver {
     const parts: Uint8Array[] = [];
     const names: Name[] = [];
     for (const name of namesIn(outline)) {
+      if (this.#cache.get(name) === undefined && this.#mayExpand(nowMs)) this.#unpack(name, nowMs);
       const cached = this.#cache.get(name);
       if (cached === undefined) names.push(name);
       else parts.push(this.#cache.keep(name, cached, nowMs).bytes);
     }
     if (names.length > 0) return { type: "lacking", names };
+    for (const name of namesIn(outline)) this.#unfinished.delete(name);
     if (!this.#mayExpand(nowMs)) return { type: "too-much" };
     const message = assemble(outline, parts);
     if (message === undefined) return { type: "invalid" };

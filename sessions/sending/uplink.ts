@@ -163,7 +163,7 @@ export class Uplink {
   }
 
   #deliver(from: NodeId, message: SignedMessage, via: Via, nowMs: number): void {
-    if (via === "gossip") this.#offers.note(message, nowMs);
+    if (via === "gossip") this.#offers.note(message, nowMs).receivedMs = nowMs;
     this.#line.wire.deliver(from, message, via);
   }
 
