@@ -8,7 +8,7 @@ import { askTime } from "../liveness/clock.ts";
 import { greet } from "../liveness/greeting.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
-import { councilToPoll, keepSightings, reportSightings } from "./sightings.ts";
+import { councilToPoll, isWitness, keepSightings, reportSightings } from "./sightings.ts";
 import { bookToStamp, mayStampNow } from "./stamping.ts";
 import type { Poll } from "./state.ts";
 
@@ -41,6 +41,7 @@ export function notePollAnswer({ stamping }: Machine, question: number, node: No
 
 export function onSightings(m: Machine, live: Live, body: BodyOf<"sightings">, signer: NodeId): Validity {
   if (bookToStamp(m, live) === undefined || !mayStampNow(m)) return ignore("not-stamping");
+  if (!isWitness(m, live, signer)) return ignore("not-asked");
   if (!keepSightings(m, live, body.facts, signer)) return ignore("too-many");
   const { poll } = m.stamping.contact;
   if (poll === null || body.poll?.question !== poll.question) return ACCEPT;

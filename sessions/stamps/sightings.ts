@@ -12,6 +12,7 @@ import { type Hash, type NodeId, requestIdOf } from "../../protocol/model/index.
 import { SIGHTED_MAX } from "../../protocol/model/messages/sightings.ts";
 import { send } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
+import { isBeingStamped, type Sighting } from "./state.ts";
 
 /** Anything older has been in a dozen reports. */
 const RECENT_MS = 30_000;
@@ -19,7 +20,7 @@ const RECENT_MS = 30_000;
 const KEPT_MS = 120_000;
 /** Enough for a backlog of two minutes at a hundred submissions a second. */
 const KEPT_PER_WITNESS_MAX = 16_384;
-/** Anyone else speaks only of their own submissions. */
+/** Anyone else only sends the headers of their own submissions. */
 const KEPT_PER_MEMBER_MAX = 256;
 
 /** Answers a poll with everything that could still get an earlier time than now through this node. */
@@ -46,20 +47,43 @@ export function councilToPoll({ ledger, chain }: Live): readonly NodeId[] {
   return ledger.council.length === 0 ? (chain.committed.councils[0] ?? []) : ledger.council;
 }
 
-/** Returns false if some of them found no room. */
+/** Keeps what the leader or a council member has reported. Returns false if some of it found no room. */
 export function keepSightings(m: Machine, live: Live, facts: readonly Hash[], by: NodeId): boolean {
-  const { sightings, sightingCounts, contact } = m.stamping;
-  const isWitness = by === live.leader?.leader || councilToPoll(live).includes(by);
-  const limit = isWitness ? KEPT_PER_WITNESS_MAX : KEPT_PER_MEMBER_MAX;
   for (const id of facts) {
-    if (sightings.has(id) || live.ledger.facts.result.marks.has(id)) continue;
-    const count = sightingCounts.get(by) ?? 0;
-    if (count >= limit) return false;
-    sightingCounts.set(by, count + 1);
-    const { outage } = contact;
-    sightings.set(id, { at: m.now, by, outage: outage && { from: outage.from, until: outage.until ?? m.now } });
+    if (!keepSighting(m, live, id, { by, after: [] })) return false;
+    const sighting = m.stamping.sightings.get(id);
+    if (sighting !== undefined) sighting.reportedAt ??= m.now;
   }
   return true;
+}
+
+/** Returns false if it found no room. */
+export function keepSighting(m: Machine, live: Live, id: Hash, { by, after }: Pick<Sighting, "by" | "after">): boolean {
+  const { sightings, sightingCounts, contact } = m.stamping;
+  if (sightings.has(id) || live.ledger.facts.result.marks.has(id)) return true;
+  const count = sightingCounts.get(by) ?? 0;
+  if (count >= (isWitness(m, live, by) ? KEPT_PER_WITNESS_MAX : KEPT_PER_MEMBER_MAX)) return false;
+  sightingCounts.set(by, count + 1);
+  const outage = contact.outage && { from: contact.outage.from, until: contact.outage.until ?? m.now };
+  sightings.set(id, { at: m.now, by, after, outage });
+  return true;
+}
+
+/** Whether this node leads or sits on the council, or did so when the latest poll was sent. */
+export function isWitness({ stamping }: Machine, live: Live, node: NodeId): boolean {
+  const { poll } = stamping.contact;
+  return [live.leader?.leader, ...councilToPoll(live), poll?.leader, ...(poll?.council ?? [])].includes(node);
+}
+
+/**
+ * Suppose that Ann announces two programs here, and only the second to the leader. If its header confirmed the leader's
+ * time although the first never came, she could choose between them afterwards.
+ */
+export function sightedAtOf({ stamping }: Machine, { ledger }: Live, id: Hash): number | undefined {
+  const sighting = stamping.sightings.get(id);
+  const hasCome = (earlier: Hash): boolean =>
+    ledger.submissions.has(earlier) || ledger.facts.result.marks.has(earlier) || isBeingStamped(stamping, earlier);
+  return sighting?.after.every(hasCome) === true ? sighting.at : sighting?.reportedAt;
 }
 
 /** Call this only when everything in the log has been stamped. */

@@ -19,6 +19,7 @@ import { believedReplacements, mayStillDeliver } from "../submissions/cut-off-co
 import { completeUpload } from "../submissions/uploads.ts";
 import type { Live, Machine } from "../state.ts";
 import { IN_FLIGHT_MS, outageAround, outageOfSighting, outageSince, timeBefore } from "./outages.ts";
+import { sightedAtOf } from "./sightings.ts";
 import { addItem } from "./signing.ts";
 import { isBeingStamped } from "./state.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
@@ -72,7 +73,7 @@ function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash, latestT
   const hadAt = Math.min(arrivedAt, known?.at ?? m.now, ...[...own, ...singles].map(({ at }) => at));
   const latestAt = latestTimeOf(fact);
   const times = councilStamps.map(({ at }) => Math.min(at, latestAt));
-  const seenAt = withSighting(m, id, hadAt, times);
+  const seenAt = withSighting(m, live, id, hadAt, times);
   const councilAt = Math.min(seenAt, ...times.filter((at) => at >= seenAt - COUNCIL_LEAD_MS));
   const isTimely = times.every((at) => at >= councilAt);
   if (known === undefined ? isTimely : councilAt < known.earliest) stamp(m, book, fact, { at: seenAt, councilAt });
@@ -80,8 +81,8 @@ function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash, latestT
 }
 
 /** When this machine knew of a fact that it has had since `hadAt`, as far as that matters for the council's times. */
-function withSighting({ stamping }: Machine, id: Hash, hadAt: number, times: readonly number[]): number {
-  const sightedAt = stamping.sightings.get(id)?.at;
+function withSighting(m: Machine, live: Live, id: Hash, hadAt: number, times: readonly number[]): number {
+  const sightedAt = sightedAtOf(m, live, id);
   const councilAt = Math.min(...times);
   if (sightedAt === undefined || councilAt >= hadAt - COUNCIL_LEAD_MS) return hadAt;
   return Math.min(hadAt, Math.max(sightedAt, councilAt));
@@ -110,7 +111,7 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
     if (first !== undefined) stampInOutage(m, book, fact, first);
     else if (book.result.unstamped.has(id) && !isBeingStamped(stamping, id)) {
       const times = councilStamps.map(({ at }) => at);
-      stamp(m, book, fact, { at: withSighting(m, id, m.now, times) });
+      stamp(m, book, fact, { at: withSighting(m, live, id, m.now, times) });
     }
   }
   stamping.late.clear();

@@ -28,6 +28,10 @@ export interface Stamping {
 export interface Sighting {
   readonly at: number;
   readonly by: NodeId;
+  /** For a header: the team's earlier uploads, without which it does not count. */
+  readonly after: readonly Hash[];
+  /** When the leader or a council member first named the fact. */
+  reportedAt?: number;
   /** The outage that kept this machine from hearing of the fact sooner. */
   readonly outage: Outage | null;
 }

@@ -14,7 +14,7 @@ import { isOpenFor } from "../../protocol/result/outcomes.ts";
 import { submissionIn } from "../../protocol/result/reading.ts";
 import { forward } from "../effects.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
-import { keepSightings } from "../stamps/sightings.ts";
+import { keepSighting } from "../stamps/sightings.ts";
 import type { Live, Machine } from "../state.ts";
 import type { OutboxItem, Upload } from "./state.ts";
 
@@ -73,7 +73,8 @@ export const onHeader = rule((m: Machine, live: Live, header: SignedMessage): Va
     return ignore("known");
   const earlier = known.filter((each) => isRecent(m, live, fact, each) && !ledger.submissions.has(each.id));
   if (earlier.length >= UPLOADS_MAX) return ignore("too-many");
-  if (m.stamping.contact.poll !== null) keepSightings(m, live, [fact.id], fact.team);
+  if (m.stamping.contact.poll !== null)
+    keepSighting(m, live, fact.id, { by: fact.team, after: earlier.map(({ id }) => id) });
   // A submission that has to wait for the end of a pause or of an interval counts from then.
   const isPractice = isOverFor(ledger.administration.timeline, fact.team, m.now);
   if (!isPractice && !isOpenFor(ledger.facts.result, fact, m.now)) return ignore("not-open");

@@ -59,7 +59,7 @@ const RIGHTS = [
   ["time-answer", "follower", SERVING, "ok"],
   ["clock-report", "organizer", ["sage"], "ok"],
   ["slow-line", "leader", SERVING, "ok"],
-  ["sightings", "organizer", SERVING, "ok"],
+  ["sightings", "organizer", COUNCIL, "ok"],
   ["suspects", "follower", ["leader"], "ok"],
   ["absence", "leader", COUNCIL, "ok"],
   ["presence", "leader", SERVING, "not-absent"],

@@ -111,3 +111,24 @@ for (const [what, names, delivered, expected] of [
     s.until(delivered + 5);
     assert.equal(s.describe(submissionIdOf(made("a"))), `AC at ${expected} s`);
   });
+
+for (const kind of ["header", "sightings"])
+  test(`uploads: a team keeps one program open at the sage, and names another by \`${kind}\`: that one is late`, () => {
+    const s = begin(SMALL);
+    const team = bystander(s);
+    const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], nonce: new Uint8Array(16) };
+    const [spare, chosen] = [EPOCH_MS + 29_800, EPOCH_MS + 29_900].map((at) =>
+      s.sign(team, "submission", { ...program, source: new TextEncoder().encode(`// AC 50 ${at}`), at }),
+    );
+    const id = submissionIdOf(chosen);
+    const headerOf = ({ body }) => decodeBody("submission", body).header;
+    const send = (node, message) => s.world.hosts[node].receive(s.id(team), "direct", message);
+    s.until(30);
+    send(0, headerOf(spare));
+    send(0, kind === "header" ? headerOf(chosen) : s.sign(team, "sightings", { facts: [id], poll: null }));
+    send(s.leader(), headerOf(chosen));
+    s.until(42);
+    send(s.leader(), chosen);
+    s.until(50);
+    assert.match(s.describe(id), /^AC at 4[2-4] s$/);
+  });
