@@ -6,7 +6,7 @@
  *
  *     100, 2, 0.5   24 programs, one a second and two of them of 60 kB, on uplinks of so many Mbit/s
  *     distant       the same at 2 Mbit/s, with a round trip of 200 ms
- *     download      the same at 2 Mbit/s, while a latecomer fetches the log and 4 MB of tests
+ *     download      the same at 2 Mbit/s, while a late joiner fetches the log and 4 MB of tests
  *     overload      finds the rate that 1 Mbit/s sustains with programs of 10 kB, and offers three times that for 30 s
  *     contest       real compilers and 1 MB of tests at 2 Mbit/s and 200 ms, from joining to the audit
  *

@@ -54,7 +54,7 @@ export class SlowContest {
 
   constructor(setup: Setup) {
     this.#setup = setup;
-    // The other two are for the sage and a latecomer.
+    // The other two are for the sage and a late joiner.
     const names = Array.from({ length: 2 + setup.contestants }, (_, index) => `n${index}`);
     this.hosts = new TestHosts({ after: (cleanUp) => this.#cleanUps.push(cleanUp) }, names);
   }
@@ -87,7 +87,7 @@ export class SlowContest {
       const info = await node.request({ type: "node" });
       return info.type === "node" && info.problemsOpen > 0;
     };
-    await eventually("the latecomer has the problem", hasProblem, LIMIT_MS);
+    await eventually("the late joiner has the problem", hasProblem, LIMIT_MS);
   }
 
   /** The contestants take turns. The program is correct, and padded with random comments. */

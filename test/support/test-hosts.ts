@@ -86,7 +86,7 @@ export class TestHosts {
     return `${SUBNET}.${this.#names.indexOf(name) + 1}`;
   }
 
-  /** Gives these hosts a home line, whose router queues 200 ms. A delay can be added once, and `part` would bypass it. */
+  /** Gives these hosts a home line, whose router queues 200 ms. A delay can be added once; `part` bypasses it. */
   async shape({ mbit, roundTripMs = 0 }: Line, names = this.#names): Promise<void> {
     for (const name of names) {
       const rule = `qdisc replace dev eth0 root tbf rate ${mbit * 1000}kbit burst 16k latency 200ms`;

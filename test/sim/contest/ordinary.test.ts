@@ -5,7 +5,12 @@ import { slowLines } from "../../../sim/checkers/slow-lines.ts";
 import { campaignScenario, plainScenario, runScenario } from "../../../sim/index.ts";
 
 const LINE = { upBitsPerSecond: 500_000, downBitsPerSecond: 5e6, delayMicros: 20_000 };
-const SMALL = { participants: 4, lines: Array(5).fill(LINE), sourceBytesMax: 400_000, sessionMs: 600_000 };
+const SMALL = {
+  participants: 4,
+  lines: Array.from({ length: 5 }, () => LINE),
+  sourceBytesMax: 400_000,
+  sessionMs: 600_000,
+};
 const program = (atMs, extraBytes) => ({ atMs, node: 1, problem: 0, verdict: "WA", costMs: 20, extraBytes });
 
 test("ordinary worlds: they are a third of the mixed ones, and have the default timing", () => {
