@@ -13,6 +13,7 @@ import {
   outageReport,
 } from "../../classroom/rules/outages/index.ts";
 import { ApiError } from "../client/errors.ts";
+import { classroomOf } from "./classroom.ts";
 import { nameOf } from "./jury.ts";
 import { assertOnline, sendToLog, startedContest } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -99,7 +100,9 @@ async function giveTimeBack(node: ServiceNode, report: OutageReport): Promise<vo
   if (report.teams.every(({ lostMs }) => lostMs === 0))
     throw new ApiError("DIKAST_NOT_FOUND", "there is no lost time left to give back");
   if (canGiveBack(node)) {
-    for (const claim of claimsOfOutages(node, report)) {
+    // In a class, this work has always counted once the time was given back. Ranks change only after a preview.
+    const { isClass } = await classroomOf({ node, dataDirectory: node.settings.dataDirectory });
+    for (const claim of isClass ? claimsOfOutages(node, report) : []) {
       // An earlier claim may have used up the team's last attempt.
       const isValid = validateAdminCommand(startedContest(node.state).ledger, claim, node.state.now) === undefined;
       if (isValid) await sendToLog(node, orderOf(claim));

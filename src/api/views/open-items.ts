@@ -21,6 +21,9 @@ export const OPEN_KINDS = [
 ] as const;
 export type OpenKind = (typeof OPEN_KINDS)[number];
 
+/** The page shows only this many of each kind at first, so that the grades stay in sight. */
+export const UNFOLDED_ITEMS_MAX = 3;
+
 export type Answer = "accept" | "decline";
 
 export interface Standing {

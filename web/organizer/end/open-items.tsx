@@ -1,7 +1,14 @@
 /** The host's list of everything that could still change a rank or a grade, with the answers to each item. */
 import { computed } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
-import { type Answer, type OpenItem, type OpenKind, previewLines, sentenceOf } from "../../../src/api/views/index.ts";
+import {
+  type Answer,
+  type OpenItem,
+  type OpenKind,
+  previewLines,
+  sentenceOf,
+  UNFOLDED_ITEMS_MAX,
+} from "../../../src/api/views/index.ts";
 import { connection } from "../../events.ts";
 import { call } from "../../node.ts";
 import { Icon } from "../../parts/icon.tsx";
@@ -27,8 +34,6 @@ const ROUTINE: ReadonlySet<OpenKind> = new Set(["running", "extra-time", "delive
 export const notableItems = computed(() => (openItems.value ?? []).filter(({ kind }) => !ROUTINE.has(kind)));
 
 const ANSWERS = ["accept", "decline"] as const;
-/** Only this many of each kind are shown at first, so that the grades stay in sight. */
-const ROWS_MAX = 3;
 const CHANGES_MAX = 3;
 const SENTENCES_MAX = 10;
 
@@ -75,7 +80,7 @@ export function OpenItems({ onDashboard = false, except }: OpenItemsProps) {
 function Kind({ kind, items }: { readonly kind: OpenKind; readonly items: readonly OpenItem[] }) {
   const words = openTexts();
   const [showsAll, setShowsAll] = useState(false);
-  const shown = showsAll ? items : items.slice(0, ROWS_MAX);
+  const shown = showsAll ? items : items.slice(0, UNFOLDED_ITEMS_MAX);
   return (
     <>
       {items.length > 1 && (

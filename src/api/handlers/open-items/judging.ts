@@ -82,8 +82,16 @@ function blockerItems(situation: Situation, { type: kind, ids, canSettle, heardA
       const text = `${counted(ids.length, "submission")} got no verdict on the final tests: ${names}`;
       const effect =
         "Each is overridden with its result on the pretests, or with no points in an optimization problem.";
+      const advice = "You can also override each one.";
       return [
-        { ...item, text, isWaiting: false, submission: ids[0] ?? "", ...declining("Count the pretests", effect) },
+        {
+          ...item,
+          text,
+          advice,
+          isWaiting: false,
+          submission: ids[0] ?? "",
+          ...declining("Count the pretests", effect),
+        },
       ];
     }
   }
@@ -128,6 +136,7 @@ function questionItem({ node, ledger }: Situation, question: Hash): Item {
     subject: question,
     teams,
     text: `a question of ${namesOf(node, teams)} is not answered`,
+    advice: "Write your own answer under Questions, or with `dikast clarify answer`.",
     decline: {
       label: "Answer “No comment”",
       text: "This answer is sent privately.",
@@ -157,18 +166,24 @@ function rejudgingItems(situation: Situation, rejudging: Hash, canSettle: boolea
   return [{ ...item, kind: "new-verdicts", text, accept, decline }];
 }
 
+/** The submission's own id would also decline its claimed time and its points. */
+function verdictSubject(submission: Hash): string {
+  return `verdict/${submission}`;
+}
+
 /** These do not block finalizing, because they can change only a grade. */
 function unjudgedLateItems(situation: Situation): readonly Item[] {
   const { node, ledger, isClass } = situation;
   const mayCount = isClass && !hasLateRule(node);
   const ids = [...ledger.pending.values(), ...ledger.administration.deadLetters.values()]
-    .filter(({ id, practice, verdict, heldOut }) => practice && verdict === null && !heldOut && !isClosed(node, id))
+    .filter(({ practice, verdict, heldOut }) => practice && verdict === null && !heldOut)
+    .filter(({ id }) => !isClosed(node, verdictSubject(id)))
     .filter((each) => mayCount || hasBecomePunctual(ledger, each))
     .map(({ id }) => id);
   if (ids.length === 0) return [];
   const teams = authorsOf(situation, ids);
   const text = `${counted(ids.length, "late submission has", "late submissions have")} no verdict yet: ${namesOf(node, teams)}`;
-  const decline: Plan = { ...leaving("Stop waiting"), steps: [{ type: "close", subjects: ids }] };
+  const decline: Plan = { ...leaving("Stop waiting"), steps: [{ type: "close", subjects: ids.map(verdictSubject) }] };
   return [{ kind: "unjudged", subject: ids.join(), teams, text, isWaiting: true, decline }];
 }
 

@@ -1,6 +1,6 @@
 /** The one list of everything that could still change a rank or a grade. No view has a list of its own. */
 import { logOf, reviewOf } from "../../../../sessions/index.ts";
-import type { Choice, OpenItem } from "../../views/index.ts";
+import { type Choice, type OpenItem, type OpenKind, UNFOLDED_ITEMS_MAX } from "../../views/index.ts";
 import { classroomOf } from "../classroom.ts";
 import { marksAt } from "../marks.ts";
 import type { ServiceNode } from "../node-info.ts";
@@ -22,6 +22,8 @@ import { workItems } from "./work.ts";
 
 /** Each preview ranks everyone again. A list goes through no more submissions and teams than this for all of them. */
 const PREVIEW_WORK_MAX = 20_000;
+/** The page folds away all but the first items of each kind, so the others get a smaller share of that work. */
+const FOLDED_WORK_MAX = 2_000;
 
 /** Null before the start. */
 export async function situationAt(node: ServiceNode): Promise<Situation | null> {
@@ -54,16 +56,23 @@ export function itemsIn(node: ServiceNode, situation: Situation | null): readonl
 export async function openItemsAt(node: ServiceNode, { previews = false } = {}): Promise<readonly OpenItem[]> {
   const situation = await situationAt(node);
   const size = situation === null ? 0 : situation.ledger.submissions.size + situation.ledger.standings.teams.size;
-  let previewsLeft = previews ? Math.floor(PREVIEW_WORK_MAX / (1 + size)) : 0;
-  const choiceOf = ({ steps, ...choice }: Plan): Choice => {
-    const preview = situation !== null && previewsLeft > 0 ? previewOf(situation, steps) : undefined;
+  let work = 0;
+  const choiceOf = ({ steps, ...choice }: Plan, workMax: number): Choice => {
+    const preview = previews && situation !== null && work + size <= workMax ? previewOf(situation, steps) : undefined;
     if (preview === undefined) return choice;
-    previewsLeft -= 1;
+    work += size;
     return { ...choice, preview };
   };
+  const counts = new Map<OpenKind, number>();
   return itemsIn(node, situation).map((item) => {
     const { subject: _subject, accept, decline, teams = [], isWaiting = false, ...shown } = item;
-    const answers = { ...(accept && { accept: choiceOf(accept) }), ...(decline && { decline: choiceOf(decline) }) };
+    const position = counts.get(item.kind) ?? 0;
+    counts.set(item.kind, position + 1);
+    const workMax = position < UNFOLDED_ITEMS_MAX ? PREVIEW_WORK_MAX : FOLDED_WORK_MAX;
+    const answers = {
+      ...(accept && { accept: choiceOf(accept, workMax) }),
+      ...(decline && { decline: choiceOf(decline, workMax) }),
+    };
     return { id: idOf(item), ...shown, teams, isWaiting, ...answers };
   });
 }
