@@ -10,7 +10,7 @@ import { siteClient } from "../../src/host/page.ts";
 import { version } from "../../src/host/version.ts";
 import { formatBytes } from "../../protocol/model/format.ts";
 import { EMBEDDED_LANGUAGES, LANGUAGE_NAMES, LANGUAGE_TABLE, LANGUAGES } from "../../protocol/model/language-table.ts";
-import { everyoneIn, readRegistry } from "../../src/classroom/store/index.ts";
+import { everyoneIn, GRADES_FILE, readRegistry } from "../../src/classroom/store/index.ts";
 import { isZipFile, unpackPackageZip } from "../../problems/packages/archive/index.ts";
 import { type Contest, readContest } from "../../problems/packages/index.ts";
 import {
@@ -27,6 +27,9 @@ import {
   SOURCE_CHOICES,
   writeSite,
 } from "../../src/site/index.ts";
+import type { ApiClient } from "../../src/api/client/index.ts";
+import { contestsIn } from "../../src/node/config/index.ts";
+import { withApiAt } from "../support/api.ts";
 import { confirm } from "../support/confirm.ts";
 import { keysIn } from "../support/key-file.ts";
 import { rootDirectory } from "../support/options.ts";
@@ -151,6 +154,7 @@ async function read(inputs: readonly string[], work: string, options: SiteOption
     isProblemsOnly,
     keys,
     allowsRunning: options.unfinished === true,
+    countOpenItems: async (contest: string) => await countOpenItems(rootDirectory(options), contest),
     now: Date.now(),
   };
   const packs: readonly string[] = installedPacks().map(({ language }) => language);
@@ -187,6 +191,16 @@ async function read(inputs: readonly string[], work: string, options: SiteOption
       "--solutions is for practice sets; add solutions to an archive with `dikast export --archive FILE --solutions FOLDER`",
     );
   return publications;
+}
+
+/** Zero unless the contest was hosted from this data directory. A closed contest has saved its list with its grades. */
+async function countOpenItems(root: string, id: string): Promise<number> {
+  const known = contestsIn(root).find(({ contest }) => contest === id);
+  if (known === undefined) return 0;
+  const ask = async (api: ApiClient) => (await api.call("open-items", {})).items;
+  // A contestant's node refuses, and one of an earlier release does not know the operation.
+  const items = known.isRunning ? await withApiAt(known.directory, ask).catch(() => undefined) : undefined;
+  return (items ?? GRADES_FILE.read(known.directory)?.grades.warnings ?? []).length;
 }
 
 function usage(message: string): CommandError {
@@ -231,6 +245,8 @@ function remarkText(remark: SiteRemark): string {
       return "the results were not finalized";
     case "late-facts":
       return LATE_FACTS_TEXT;
+    case "open-items":
+      return `${counted(remark.count, "open item")} could still change these results; see \`dikast decide\``;
     case "frozen":
       return `the scoreboard is still frozen or hidden, so the results of ${counted(remark.count, "submission")} are left out`;
     case "named-sources":

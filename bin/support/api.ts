@@ -87,7 +87,7 @@ export async function withContestOf(
   return only === undefined || other !== undefined ? options : { ...options, contest: only.contest };
 }
 
-async function withApiAt<T>(directory: string, use: Use<T>): Promise<T> {
+export async function withApiAt<T>(directory: string, use: Use<T>): Promise<T> {
   const api = await connectApi(directory);
   try {
     return await use(api);

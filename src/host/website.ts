@@ -60,6 +60,7 @@ async function withPlan<T>(
       solutionsFrom,
       keys: keys && new Map(keys.map(({ problem, key }) => [problem, key])),
       names: teams.flatMap(({ name, members }) => [name, ...members]),
+      countOpenItems: async () => ((await node.call("open-items", {}, hooks)) as ReplyOf<"open-items">).items.length,
       now: Date.now(),
     });
     const plan = await planSite([{ ...publication, language: language ?? publication.language }], installedPacks());

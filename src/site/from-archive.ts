@@ -58,6 +58,8 @@ export interface ArchiveChoices {
   readonly keys?: ProblemKeys | undefined;
   /** More names to look for, because the log of a class has only pseudonyms. */
   readonly names?: readonly string[];
+  /** An archive does not have the list of open items. Only the contest's host can count them. */
+  readonly countOpenItems?: (contest: Hash) => Promise<number>;
   readonly now: number;
 }
 
@@ -114,6 +116,8 @@ async function withResults(
   const { log } = contest;
   const remarks: SiteRemark[] = log.finalized === null ? [{ type: "not-finalized" }] : [];
   if (hasLateFacts(contest.ledger)) remarks.push({ type: "late-facts" });
+  const open = (await choices.countOpenItems?.(contest.contest)) ?? 0;
+  if (open > 0) remarks.push({ type: "open-items", count: open });
   const frozenFrom = hiddenFrom(contest.ledger, choices.now) ?? Number.POSITIVE_INFINITY;
   const record = publicRecordOf(contest, frozenFrom);
   const frozen = record.submissions.filter(({ at }) => at >= frozenFrom).length;

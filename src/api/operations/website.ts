@@ -8,6 +8,8 @@ export type SiteKind = "archive" | "problems";
 export type SiteRemark =
   | { readonly type: "late-facts" }
   | { readonly type: "not-finalized" }
+  /** How many items of the host's list could still change the results. */
+  | { readonly type: "open-items"; readonly count: number }
   | { readonly type: "frozen" | "named-sources"; readonly count: number }
   /** Visitors cannot submit to these problems, by their labels. */
   | { readonly type: "no-tests"; readonly problems: readonly string[] }

@@ -28,9 +28,8 @@ export async function gradedContests(
   for (const known of contestsIn(options.root).filter(isWanted)) {
     try {
       const saved = known.isRunning ? undefined : GRADES_FILE.read(known.directory);
-      // The summaries of 0.5.0 have no weight. They ignore extensions, and do not say when work is due.
       const isUsable =
-        saved?.isCurrent === true && saved.grades.weight !== undefined && Date.now() < (saved.expiresAt ?? Infinity);
+        saved?.isCurrent === true && !isOlderFormat(saved.grades) && Date.now() < (saved.expiresAt ?? Infinity);
       contests.push({
         known,
         grades: isUsable ? saved.grades : await opener.withNode(known, gradesAt),
@@ -40,6 +39,14 @@ export async function gradedContests(
     }
   }
   return { contests, faults };
+}
+
+/**
+ * The summaries of 0.5.0 have no weight. They ignore extensions, and do not say when work is due. Those before 0.8.0
+ * have no `logAt`, and their warnings are not the list of open items.
+ */
+function isOlderFormat({ weight, startsAt, logAt }: SavedGrades): boolean {
+  return weight === undefined || (typeof startsAt === "number" && logAt === undefined);
 }
 
 /** Only organizers have grades. If they cannot be computed, no file must claim to have them. */

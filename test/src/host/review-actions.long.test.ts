@@ -129,6 +129,7 @@ describe("the organizer's review", { concurrency: 2, skip: NO_BROWSER }, () => {
       assert.equal((await w.rest("/jury/results")).unheard.join(), "Lone,Offline");
       return true;
     });
+    assert.ok((await w.rest("/jury/results")).open_items.some(({ kind }) => kind === "unheard"));
     await assert.rejects(command(laptop, "contest", "finalize"), /already final, and nothing has arrived/);
 
     await laptop.ok("export", "--out", w.file("frozen.html"));

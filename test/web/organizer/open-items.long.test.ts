@@ -74,6 +74,9 @@ test("an exam's end goes wrong in eight ways: once the list is empty, every view
   await look(page, "list");
   const { stdout } = await teacher.ok("decide", "--contest", exam);
   assert.match(stdout, /claimed-times\n.* of wifi to problem A[^]*wifi: points 0 → 100/);
+  const [archive, site] = [`${teacher.root}.dikast-archive`, `${teacher.root}-site`];
+  assert.match((await teacher.ok("export", "--archive", archive, "--contest", exam)).stderr, /warning: .* of wifi/);
+  assert.match((await teacher.ok("site", archive, "--out", site, "--dry-run")).stdout, /\d open items could still/);
 
   await press(list, "Show all 4");
   await answer("submission of doubted", "Decline", "No points or ranks change now.");

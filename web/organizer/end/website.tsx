@@ -8,6 +8,7 @@ import { Icon } from "../../parts/icon.tsx";
 import { bytes } from "../../parts/quantity.ts";
 import { isClass } from "../../state/classroom.ts";
 import { life } from "../../state/contest.ts";
+import { openTexts } from "../../texts/en/organizer/open-items.ts";
 import { reviewTexts } from "../../texts/en/organizer/review.ts";
 import { websiteTexts } from "../../texts/en/organizer/website.ts";
 import { t } from "../../texts/index.ts";
@@ -150,6 +151,7 @@ function Contents({ summary }: { readonly summary: Summary }) {
   const remarkText = (remark: Summary["remarks"][number]): string => {
     if (remark.type === "not-finalized") return words.notFinalized;
     if (remark.type === "late-facts") return reviewTexts().lateArrived;
+    if (remark.type === "open-items") return `${openTexts().summary(remark.count)}.`;
     if (remark.type === "no-tests") return words.noTests(remark.problems.join(", "));
     if (remark.type === "suspected-names")
       return words.suspected(`${words.parts[remark.part]} ${remark.problem ?? ""}`.trim(), remark.words.join(", "));

@@ -11,6 +11,7 @@ import { timeOf } from "./submissions.ts";
 const Submission = object({ id: text, team: text, problem: text, time });
 const Submissions = object({ total: count, items: described(list(Submission), "The first 200.") });
 const Decision = object({ id: text, type: text, machine: text, time });
+const OpenItem = object({ id: text, kind: text, text, waiting: described(bool, "It can go away without an answer.") });
 const period = { id: text, machine: text, from: time, until: time };
 const seconds = described(v.number(), "What is added to the machine's times.");
 const change = v.object({
@@ -42,6 +43,7 @@ export const JURY_RESULT_ROUTES: readonly Route[] = [
     scope: "jury",
     request: nothing,
     reply: object({
+      open_items: described(list(OpenItem), "Everything that could still change a rank or a grade."),
       unheard: described(list(text), "The first 200 teams that have not been heard since before the end."),
       late_submissions: described(Submissions, "Another finalization would add, remove or move these."),
       late_decisions: list(Decision),
@@ -60,7 +62,9 @@ export const JURY_RESULT_ROUTES: readonly Route[] = [
     answer: async ({ ask }) => {
       const { review, claims } = await ask("results-review", {});
       if (review === null) throw notFound(NO_REVIEW);
+      const { items } = await ask("open-items", {});
       return {
+        open_items: items.map((each) => ({ id: each.id, kind: each.kind, text: each.text, waiting: each.isWaiting })),
         unheard: review.unheard.items.map(({ displayName }) => displayName),
         late_submissions: submissionsOf(review.late.submissions),
         late_decisions: review.late.decisions.map(decisionOf),

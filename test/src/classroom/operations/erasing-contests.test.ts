@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
+import { gradedContests } from "../../../../src/classroom/operations/contests.ts";
 import { completeNode } from "../../../../compat/partial-node.ts";
 import { hashOfText } from "../../../../protocol/model/index.ts";
 import { erasePerson, finishErasing } from "../../../../src/classroom/operations/erasing.ts";
@@ -43,6 +44,16 @@ async function schoolOf(t) {
   const erasing = () => Object.keys(teams).filter((name) => readRegistry(root).erasing.has(hashOfText(name)));
   return { root, al, bo, opened, opener, erasing, host: { options: { root }, opener } };
 }
+
+test("saved grades: those of 0.7.0 lack the open items, so their contest is read again", async (t) => {
+  const { root, host, opened } = await schoolOf(t);
+  for (const [name, logAt] of [["Quiz"], ["Exam", 2]]) {
+    const grades = { contest: hashOfText(name), weight: 1, startsAt: 1, logAt };
+    await GRADES_FILE.write(path.join(root, "contests", name), { isCurrent: true, grades });
+  }
+  await gradedContests(host, () => true);
+  assert.deepEqual(opened, ["Quiz"]);
+});
 
 test("erasing: the preview names the contests, those whose logs have the name, and the files that stay", async (t) => {
   const { root, host, al, bo, opened } = await schoolOf(t);
