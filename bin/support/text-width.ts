@@ -103,7 +103,7 @@ function* piecesOf(word: string, columns: number): Generator<readonly [piece: st
 }
 
 // eslint-disable-next-line no-control-regex -- it finds our own colours
-const COLOUR_OR_TERM = /(\u001b\[[\d;]*m|-?\w+(?:[.,^·×\u00a0]\d+)*)/;
+const COLOUR_OR_TERM = /(\u001b\[[\d;]*m|-?\w+(?:[.,^·×]\d+|\u00a0\d{3}(?!\d)){0,7})/;
 
 const CONTINUED = "↪";
 

@@ -11,6 +11,11 @@ export const NO_BREAK = "\u00a0";
 /** Ends a script or a formula, and becomes a space if a letter or digit follows. The tree has no such character. */
 const GAP = "\u0001";
 const GAP_BEFORE_WORD = new RegExp(`${GAP}+(?=(?:\u001b\\[\\d+m)*[\\p{L}\\p{N}])`, "gu");
+/** `2^k-1` could be read as `2^(k-1)`, but `2^k-th` has a hyphen. */
+const GAP_BEFORE_OPERATOR = new RegExp(`${GAP}+([-+−/])(?=[\\p{N}(]|\\p{L}(?!\\p{L}))`, "gu");
+/** Begins a formula with a fraction, and becomes a space after a letter or digit. Otherwise 2½ would be `21/2`. */
+const LEAD = "\u0002";
+const LEAD_AFTER_WORD = new RegExp(`(?<=[\\p{L}\\p{N}]${GAP}?)${LEAD}`, "gu");
 /** A formula of up to this length, such as a bound, stays on one line. */
 const UNBROKEN_MAX = 24;
 
@@ -49,7 +54,12 @@ export function styledWords(style: Parameters<typeof styled>[0], text: string): 
 }
 
 function withGaps(text: string): string {
-  return text.replaceAll(GAP_BEFORE_WORD, " ").replaceAll(GAP, "");
+  return text
+    .replaceAll(LEAD_AFTER_WORD, NO_BREAK)
+    .replaceAll(LEAD, "")
+    .replaceAll(GAP_BEFORE_OPERATOR, `${NO_BREAK}$1${NO_BREAK}`)
+    .replaceAll(GAP_BEFORE_WORD, " ")
+    .replaceAll(GAP, "");
 }
 
 interface Context {
@@ -104,7 +114,8 @@ function elementText(element: Element, before: Tree | undefined, context: Contex
 function inlineFormula(math: Element): string {
   const text = formulaText(math).replaceAll(/ +/g, " ");
   const gap = /[_^/]/.test(text) ? GAP : "";
-  return (text.length <= UNBROKEN_MAX ? text.replaceAll(" ", NO_BREAK) : text) + gap;
+  const lead = /^[^ ^_]+\//.test(text) ? LEAD : "";
+  return lead + (text.length <= UNBROKEN_MAX ? text.replaceAll(" ", NO_BREAK) : text) + gap;
 }
 
 function figureText(address: string, description: string, { figure }: Context): string {

@@ -31,6 +31,8 @@ const CASES = [
   ],
   ["tex", raw`\hypertarget{cost}{Cost} $|-1| - 2$`, "Cost |-1| - 2"],
   ["tex", raw`$2^k/2$, $2^{0.5}$, $\nicefrac{a+b}{2}n$`, "2^k / 2, 2^(0.5), ((a+b)/2)n"],
+  ["tex", raw`2$\frac12$ or $\frac12$, $2^k$-1, the $2^k$-th`, "2 1/2 or 1/2, 2^k - 1, the 2^k-th"],
+  ["html", "2<sup>k</sup>-1, 2<sup>k</sup>/2", "2^k - 1, 2^k / 2"],
   ["html", "2<sup>k-1</sup> 2<sup>2</sup>k &#27;[2J", "2^(k-1) 2^2 k �[2J"],
   ["html", "<code>Case #$$$x_1$$$: $y$</code> for $$$x$$$", "`Case #x_1: $y$` for x"],
   ["html", "<pre>$$$x$$$</pre>", "$$$x$$$"],
@@ -108,4 +110,9 @@ test("statement text: formulas with different structure never print alike", () =
   fc.assert(property, { numRuns: 40 });
   const small = [...SYMBOLS, ...[...WITH_ONE_PART, ...WITH_TWO_PARTS].map((each) => each("2", "2"))];
   assertAllDiffer(WITH_TWO_PARTS.flatMap((each) => small.flatMap((a) => [each(a, "2"), each("2", a)])));
+});
+
+test("statement: a row of numbers that is longer than a line is broken between two of them", () => {
+  const numbers = Array.from({ length: 9 }, (_, index) => `${1234567 + index}`);
+  assert.deepEqual(shown("html", `<code>${numbers.join(" ")}</code>`, 30).match(/\d+/g), numbers);
 });
