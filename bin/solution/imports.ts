@@ -101,7 +101,7 @@ async function includesOf(importer: Importer): Promise<readonly Import[]> {
     // People copy `bits/stdc++.h` for a compiler that lacks it, but the judges have their own.
     if (/^(?:\/|\w:|bits\/(?:stdc|extc)\+\+\.h$)/.test(name)) return [];
     if (C_SOURCE.test(name)) return [path.join(importer.folder, name), path.join(importer.root, name)];
-    return /^\w[^/]*$/.test(name) ? [path.join(importer.folder, name)] : [];
+    return /^\w[^/]*(?:\/\w[^/]*)*$/.test(name) ? [path.join(importer.folder, name)] : [];
   });
 }
 

@@ -1,7 +1,7 @@
 /** The tests that a contestant adds to `test/` in a problem's folder, as with online-judge-tools. */
 import path from "node:path";
 import { OWN_TEST_BYTES_MAX, plainTest } from "../../protocol/model/own-test.ts";
-import { filesIn, readInput, statOf } from "../solution/files.ts";
+import { filesIn, readInput } from "../solution/files.ts";
 import { CommandError } from "./output.ts";
 import { isAsDownloaded, markerIn, TEST_FOLDER } from "./problem-folder.ts";
 
@@ -66,8 +66,6 @@ export async function readOwnTest({ inputFile, answerFiles }: OwnTest): Promise<
   const [answerFile, other] = answerFiles;
   if (other !== undefined)
     throw refusal(`it has two answers, ${answerFiles.map((file) => path.basename(file)).join(" and ")}; remove one`);
-  if ([inputFile, ...answerFiles].reduce((sum, file) => sum + (statOf(file)?.size ?? 0), 0) > OWN_TEST_BYTES_MAX)
-    throw refusal(`it is larger than ${OWN_TEST_BYTES_MAX / 2 ** 20} MiB`);
   return {
     input: await readPlain(inputFile),
     answer: answerFile === undefined ? undefined : await readPlain(answerFile),

@@ -12,6 +12,7 @@ import { choiceIn, helperBeside, newerSolutionThan } from "../../bin/support/fol
 import { ownTestsIn, readOwnTest } from "../../bin/support/own-tests.ts";
 import { fingerprintOf, markProblemFolder } from "../../bin/support/problem-folder.ts";
 import { readProgramFiles } from "../../bin/support/program-files.ts";
+import { plainTest } from "../../protocol/model/own-test.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { writeTree } from "../support/trees.ts";
 
@@ -86,6 +87,13 @@ test("own tests: added and edited files run however they were saved, and a stray
   assert.deepEqual((await ownTestsIn(await folderWith(t, {}, false))).tests, []);
 });
 
+test("own tests: a long file keeps its characters, whatever its line ends", () => {
+  const lines = "é1\n".repeat(2 ** 19);
+  for (const end of ["\n", "\r\n", "\r"])
+    assert.ok(textOf(plainTest(Buffer.from(`\uFEFF${lines.trim().replaceAll("\n", end)}`))) === lines);
+  assert.equal(plainTest(Buffer.concat([Buffer.from(lines), Buffer.of(0xe9)])), undefined);
+});
+
 test("own tests: one that cannot be run is named, and the others run", async (t) => {
   const files = {
     "test/a.in": "",
@@ -95,7 +103,7 @@ test("own tests: one that cannot be run is named, and the others run", async (t)
     "test/c.in": "1".repeat(2 ** 22),
   };
   const folder = await folderWith(t, files);
-  await truncate(path.join(folder, "test/b.in"), 2 ** 28);
+  await truncate(path.join(folder, "test/b.in"), 2 ** 29 + 1);
   const tester = {
     run: async ({ input }) => ({ verdict: "AC", compileLog: "", runs: [{ output: input?.input.length }] }),
   };
@@ -112,7 +120,7 @@ test("own tests: one that cannot be run is named, and the others run", async (t)
   );
   assert.match(
     skipped.join(),
-    /^test\/a was not run: it has two answers.*test\/b was not run: it is larger than 250 MiB$/,
+    /^test\/a was not run: it has two answers.*test\/b was not run: .* is larger than 512 MiB$/,
   );
 });
 
@@ -164,6 +172,11 @@ test("solution: headers in other folders get distinct names, and only their path
     "2-lib-a.h": "int shared;",
     "b.h": "",
   });
+});
+
+test("solution: a header without an extension is found in a subfolder, unless that is hidden", async (t) => {
+  const files = { "main.cpp": '#include "lib/dsu"\n#include ".git/config"', "lib/dsu": "", ".git/config": "" };
+  assert.deepEqual(Object.keys(await programOf(t, files)), ["main.cpp", "lib-dsu"]);
 });
 
 test("solution: Python's imports are followed in all their forms, but not in strings and comments", async (t) => {

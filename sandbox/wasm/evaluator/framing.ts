@@ -2,8 +2,8 @@
 import type { Socket } from "node:net";
 import { deserialize, serialize } from "node:v8";
 
-/** A task is a source of some KiB and a problem; a result holds outputs within their limits. */
-export const FRAME_BYTES_MAX = 256 * 1024 * 1024;
+/** The largest task has a contestant's input and answer of 512 MiB each, besides its sources and its problem. */
+export const FRAME_BYTES_MAX = 1088 * 1024 * 1024;
 const LENGTH_BYTES = 4;
 
 export function sendFrame(socket: Socket, value: unknown): void {
