@@ -32,6 +32,11 @@ export const RUNNING_NODES: HookNode = {
       return checked(await api.request(command)).submission;
     });
   },
+  isCutOff: async (known) =>
+    await withApi(optionsFor(known), async (api) => {
+      const { count, reason } = await api.request({ type: "undelivered" }, AbortSignal.timeout(ANSWER_MS_MAX));
+      return count > 0 && reason !== null;
+    }),
 };
 
 /** People commit what they have just submitted by hand or in the page. That must not cost a second penalty. */

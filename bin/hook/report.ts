@@ -9,7 +9,10 @@ export const LOG_FILE = "dikast-hook.log";
 
 export function linesOf({ submitted, skipped, waiting }: HookReport): readonly string[] {
   return [
-    ...submitted.map((each) => `${each.path} → problem ${each.problem}: submitted ${each.submission} to ${each.title}`),
+    ...submitted.map((each) => {
+      const line = `${each.path} → problem ${each.problem}: submitted ${each.submission} to ${each.title}`;
+      return each.isWaiting ? `${line}; it is not delivered yet, so keep dikast running` : line;
+    }),
     ...skipped,
     ...waiting.flatMap(({ paths, title, reason }) => [
       `${paths.join(", ")} postponed: ${reason}`,

@@ -18,7 +18,7 @@ import type { GitRepository } from "./git.ts";
 import { type HookProblem, isProgram, isStarter, type Solution, solutionOf } from "./mapping.ts";
 import { type HookState, type Queued, setWaiting, STATE_FILE, stateIn } from "./state.ts";
 
-/** What the hook needs of the contests' nodes. Both methods throw errors with a `DIKAST_*` code. */
+/** What the hook needs of the contests' nodes. Its methods throw errors with a `DIKAST_*` code. */
 export interface HookNode {
   /** `startsAt` is by this machine's clock, and null until the node knows it. */
   outline(
@@ -26,10 +26,19 @@ export interface HookNode {
   ): Promise<{ readonly problems: readonly HookProblem[]; readonly startsAt: number | null }>;
   /** Returns the submission's id. */
   submit(contest: KnownContest, solution: Solution, files: ProgramFiles["files"]): Promise<string>;
+  /** Whether the node holds submissions that it cannot deliver at present. */
+  isCutOff(contest: KnownContest): Promise<boolean>;
 }
 
 export interface HookReport {
-  readonly submitted: { path: string; problem: string; submission: string; contest: string; title: string }[];
+  readonly submitted: {
+    path: string;
+    problem: string;
+    submission: string;
+    contest: string;
+    title: string;
+    isWaiting?: true;
+  }[];
   /** One sentence each. */
   readonly skipped: string[];
   readonly waiting: { paths: readonly string[]; title: string; code: string; reason: string }[];
@@ -304,5 +313,14 @@ async function sendSolution(run: Run, commit: string, solution: Solution, { know
       return skip(run, file, `it is the same as ${starter}; to submit it anyway, use \`dikast submit\``);
   const submission = await node.submit(known, solution, files);
   state.submitted = [...state.submitted, keyIn(known.contest)].slice(-SUBMITTED_MAX);
-  report.submitted.push({ path: file, problem, submission, contest: known.contest, title: titleOf(known) });
+  // A node of an earlier release cannot tell.
+  const isWaiting = await node.isCutOff(known).catch(() => false);
+  report.submitted.push({
+    path: file,
+    problem,
+    submission,
+    contest: known.contest,
+    title: titleOf(known),
+    ...(isWaiting && { isWaiting }),
+  });
 }

@@ -1,5 +1,6 @@
 /** A submission that has reached no other machine. */
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import path from "node:path";
 import { test } from "node:test";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -8,7 +9,9 @@ import { MAIN } from "../support/main.ts";
 import { writeTree } from "../support/trees.ts";
 import { Round } from "./tui/round.ts";
 
-test("undelivered: submit, stop and the node's own terminal say so, and succeed", { timeout: 300_000 }, async (t) => {
+test("undelivered: submit, the hook, stop and the node's own terminal say so, and succeed", {
+  timeout: 300_000,
+}, async (t) => {
   let round;
   t.after(() => round?.stop());
   const work = await writeTree(await temporaryDirectory(t), { "sum.py": "# @FAKE@ sum\n" });
@@ -26,8 +29,13 @@ test("undelivered: submit, stop and the node's own terminal say so, and succeed"
   await eventually("it waits", async () => (await run("submissions")).stdout.includes("not delivered"), 120_000);
   assert.match((await submit()).stderr, /^warning: it is not delivered yet/);
   assert.equal((await submit("--json")).lines[0].delivered, false);
+  const repository = await writeTree(path.join(work, "solutions"), { "A.py": "# @FAKE@ sum\n# again\n" });
+  for (const command of ["init -q", "add .", "-c user.name=Ada -c user.email=ada@example.org commit -qm A"])
+    execFileSync("git", command.split(" "), { cwd: repository });
+  const hook = await run("hook", "run", "--repository", repository);
+  assert.match(hook.stdout, /submitted .*; it is not delivered yet, so keep dikast running/);
   for (const { code, stderr } of [await run("stop"), await node.ended]) {
-    assert.match(stderr, /3 submissions have not been delivered yet/);
+    assert.match(stderr, /4 submissions have not been delivered yet/);
     assert.equal(code, 0);
   }
 });

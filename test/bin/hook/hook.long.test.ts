@@ -112,6 +112,7 @@ async function worldOf(t, ...names) {
       if (node.off.includes(name)) throw new Error("no node runs");
       return node;
     },
+    isCutOff: async () => false,
     async submit({ name }, { problem, path: file }, files) {
       const source = files.map((each) => Buffer.from(each.source)).join(" + ");
       if (node.refusals[problem]) throw Object.assign(new Error("refused"), { code: node.refusals[problem] });
