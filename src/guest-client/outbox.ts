@@ -286,6 +286,7 @@ export class GuestOutbox {
       else this.#hasFailed ||= !isFinal(error);
       // A busy host also drops connections.
       if (isUnreachable(error) && view?.isHostBusy === true) this.#retryLater(host);
+      if (isUnreachable(error) && view === null) this.#reconnectLater();
       if (!isFinal(error)) throw error;
       // The guest was told that the submission is saved, so it stays in the list with the reason.
       if (view === null) this.#store.logged(id);

@@ -8,6 +8,8 @@ import {
   version,
 } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { WorkerMessageHandler } from "pdfjs-dist/legacy/build/pdf.worker.min.mjs";
+import { retrying } from "../../src/guest-client/retrying.ts";
+import { NodeError, reading, UNREACHABLE } from "../../src/guest-client/transport.ts";
 import { withBase } from "../base.ts";
 
 // Statements and figures are small enough to be drawn without a worker.
@@ -23,9 +25,16 @@ const PIXELS_MAX = 16_000_000;
 /** Each drawn page takes about 15 MB. */
 const PAGES_MAX = 30;
 
+async function download(url: string): Promise<ArrayBuffer> {
+  const response = await reading(fetch(url), undefined);
+  if (response.status >= 500) throw new NodeError(UNREACHABLE, response.statusText);
+  return await reading(response.arrayBuffer(), undefined);
+}
+
 async function opened<T>(url: string, work: (pdf: PDFDocumentProxy) => Promise<T>): Promise<T> {
+  const data = await retrying(async () => await download(url));
   // The page's security policy forbids WebAssembly, so the decoders run as scripts.
-  const task = getDocument({ url, useWasm: false, wasmUrl: ASSETS, cMapUrl: ASSETS, standardFontDataUrl: ASSETS });
+  const task = getDocument({ data, useWasm: false, wasmUrl: ASSETS, cMapUrl: ASSETS, standardFontDataUrl: ASSETS });
   try {
     return await work(await task.promise);
   } finally {

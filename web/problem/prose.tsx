@@ -5,6 +5,7 @@ import { render } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { ProblemPage } from "../../src/api/operations/index.ts";
 import { withBase } from "../base.ts";
+import { retryLater } from "../events.ts";
 import { humanLanguage } from "../texts/index.ts";
 import { SampleView } from "./samples.tsx";
 
@@ -46,12 +47,24 @@ function keepWithPunctuation(formula: Element): void {
   wrapper.append(before, formula, after);
 }
 
+/** A browser does not say why a picture failed, and a damaged one must not be requested for ever. */
+const PICTURE_RETRIES_MAX = 6;
+
+function retryOnError(picture: HTMLImageElement): void {
+  let failures = 0;
+  picture.addEventListener("error", () => {
+    if (picture.isConnected && failures < PICTURE_RETRIES_MAX)
+      retryLater(() => picture.setAttribute("src", picture.src), failures++);
+  });
+}
+
 export function Prose({ page, html }: ProseProps) {
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const root = element.current;
     if (root === null) return;
     root.replaceChildren(parsed(html));
+    for (const picture of root.querySelectorAll("img")) retryOnError(picture);
     // The security policy blocks `style` attributes in HTML, but allows setting them from a script.
     for (const each of root.querySelectorAll<HTMLElement>("[data-style]"))
       each.style.cssText = each.dataset["style"] ?? "";

@@ -14,6 +14,7 @@ import { delivered } from "./outbox.ts";
 import { describeResult } from "./results.ts";
 import { read, write } from "./settings.ts";
 import { afterEnd } from "./classroom.ts";
+import { unlessDelayed } from "./waiting.ts";
 
 export type Permission = NotificationPermission | "unsupported";
 
@@ -71,7 +72,7 @@ const judged = new Map<string, string | null>();
 
 /** Corrections are rare, so the first view does not load their texts. */
 async function correctionText(): Promise<string> {
-  const texts = await import("../texts/en/disputes.ts").catch(() => undefined);
+  const texts = await unlessDelayed(import("../texts/en/disputes.ts")).catch(() => undefined);
   return texts?.disputeTexts().confirmation.corrected ?? "";
 }
 
@@ -114,7 +115,7 @@ async function onSubmission(view: SubmissionView): Promise<void> {
 
 /** An announcement without its markup. The first view does not need the parser otherwise. */
 async function plainTextOf(text: string): Promise<string> {
-  const parser = await import("../parts/message-text.tsx").catch(() => undefined);
+  const parser = await unlessDelayed(import("../parts/message-text.tsx")).catch(() => undefined);
   return parser?.plainMessage(text) ?? text;
 }
 

@@ -3,6 +3,7 @@
  * browser. For each key the later change wins, and a draft that loses stays among the earlier versions.
  */
 import { isKeptFor } from "../../protocol/model/page-storage.ts";
+import { retrying } from "../../src/guest-client/retrying.ts";
 import { keepStoredVersion } from "../editor/drafts.ts";
 import { call } from "../node.ts";
 import { loadTexts } from "../texts/index.ts";
@@ -48,8 +49,10 @@ async function send(): Promise<void> {
   for (const key of unsent) {
     unsent.delete(key);
     const text = read(key);
-    // After a failure the browser still has it, and the next hello tries again.
-    if (text !== null) await call("store-for-page", { key, text, at: changedAt(key) }).catch(() => undefined);
+    if (text === null) continue;
+    const entry = { key, text, at: changedAt(key) };
+    // After an outage the browser still has it, and the next hello tries again.
+    await retrying(async () => await call("store-for-page", entry)).catch(() => undefined);
   }
   timer = undefined;
 }

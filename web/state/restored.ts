@@ -1,5 +1,6 @@
 /** Whether the drafts that the node keeps have reached this browser. The editor waits for them. */
 import { signal } from "@preact/signals";
+import { retrying } from "../../src/guest-client/retrying.ts";
 import { onEvent } from "../events.ts";
 import { call } from "../node.ts";
 import { guest } from "./guest.ts";
@@ -12,7 +13,7 @@ export function startRestoring(): void {
     // A guest's drafts come from `guest-views/drafts.ts`.
     if (event.type !== "hello" || event.state !== "contest" || guest.peek() !== null) return;
     // Without the node's copy, the editor opens with the browser's.
-    void restore()
+    void retrying(restore)
       .catch(() => undefined)
       .then(() => (isRestored.value = true));
   });

@@ -18,10 +18,10 @@ export function setWaiting(request: unknown, awaited: Awaited | null): void {
 }
 
 /** Waits for something that the page can do without, but only for as long as no request fails. */
-export async function unlessDelayed(work: Promise<unknown>): Promise<void> {
+export async function unlessDelayed<T>(work: Promise<T>): Promise<T | undefined> {
   let unsubscribe: (() => void) | undefined;
-  const delayed = new Promise<void>((resolve) => {
-    unsubscribe = waitingFor.subscribe((awaited) => void (awaited !== null && resolve()));
+  const delayed = new Promise<undefined>((resolve) => {
+    unsubscribe = waitingFor.subscribe((awaited) => void (awaited !== null && resolve(undefined)));
   });
-  await Promise.race([work, delayed]).finally(unsubscribe);
+  return await Promise.race([work, delayed]).finally(unsubscribe);
 }

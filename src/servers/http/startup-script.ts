@@ -3,7 +3,8 @@ import { createHash } from "node:crypto";
 
 /**
  * A browser never requests a failed module again, so the page reloads once its host answers. Nothing has been typed
- * by then. The translations are in the scripts that are missing, so the message is in English.
+ * by then. The translations are in the scripts that are missing, so the message is in English. A host that
+ * has been upgraded in the meantime answers with 404.
  */
 export const STARTUP_SCRIPT = `addEventListener("error", async ({ target }) => {
   const pause = () => new Promise((resolve) => setTimeout(resolve, 1000 + 1000 * Math.random()));
@@ -12,7 +13,7 @@ export const STARTUP_SCRIPT = `addEventListener("error", async ({ target }) => {
   document.getElementById("page").innerHTML = '<p class="empty" role="status">The page could not be loaded. Trying again…</p>';
   const ask = () => fetch(target.src + "?" + Date.now(), { cache: "no-store", signal: AbortSignal.timeout(20000) });
   do await pause();
-  while (!(await ask().then(({ ok }) => ok, () => false)));
+  while (!(await ask().then(({ ok, status }) => ok || status === 404, () => false)));
   location.reload();
 }, true);`;
 

@@ -20,10 +20,13 @@ function guestAt(t, refusal) {
   const store = new GuestStore(null, contest.id);
   t.after(() => store.unlogged().forEach(({ id }) => store.logged(id)));
   const hosts = { known: async () => host, another: async () => undefined, ask: async (work) => await work(host) };
+  hosts.connect = hosts.known;
+  host.readers = () => [store.key().signer.id];
   const outbox = new GuestOutbox(hosts, store);
   return {
     host,
     submit: (problem = "a") => outbox.submit({ problem, language: "python3", filename: "a.py", source: "" }),
+    ask: (text) => outbox.ask({ text }, () => {}),
     endIn: (seconds) => outbox.handle({ type: "status", status: { endsAt: Date.now() + 1000 * seconds } }, host),
     wait: async (seconds) => {
       for (let ms = 0; ms < 1000 * seconds; ms += STEP_MS) {
@@ -85,4 +88,13 @@ test("guest retries: a slow host gets each submission once", async (t) => {
   await wait(7);
   await all;
   assert.equal(host.requests, 6);
+});
+
+test("guest retries: a question fails several times at a connected host: it is sent once", async (t) => {
+  const { host, ask, wait } = guestAt(t, UNREACHABLE);
+  await assert.rejects(ask("Can a be 0?"), { code: UNREACHABLE });
+  await wait(10);
+  host.refusal = null;
+  await wait(30);
+  assert.equal(host.taken, 1);
 });
