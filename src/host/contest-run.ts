@@ -241,7 +241,7 @@ interface Parts {
   teamLogin?: TeamLogin;
   api?: ApiServer;
   summary?: SummaryKeeper;
-  stopSupervising?: () => void;
+  stopSupervising?: () => Promise<void>;
   responder?: MdnsResponder | undefined;
   allowSleep?: () => void;
   backend?: PageBackend;
@@ -418,7 +418,7 @@ async function stop(open: Parts): Promise<void> {
     await work?.catch((error: unknown) => logger?.error({ err: error }, `${what} did not shut down cleanly`));
   };
   parts.allowSleep?.();
-  parts.stopSupervising?.();
+  await attempt("the open items", parts.stopSupervising?.());
   parts.responder?.close();
   parts.stopTraces?.();
   await attempt("the server for tools", parts.tools?.close());

@@ -8,7 +8,7 @@ const DRAFTS_MS = 1_000;
 const FORUM_MS = 5_000;
 
 /** Returns a function that stops it. */
-export function superviseOpenItems(node: RunningNode): () => void {
+export function superviseOpenItems(node: RunningNode): () => Promise<void> {
   const stopping = new AbortController();
   const { signal } = stopping;
   const repeat = async (everyMs: number, work: () => Promise<void>): Promise<void> => {
@@ -20,12 +20,15 @@ export function superviseOpenItems(node: RunningNode): () => void {
   };
   const stopFinalTests = superviseFinalTests(node);
   void repeat(DRAFTS_MS, async () => await scoreDrafts(node, signal));
-  void repeat(FORUM_MS, async () => {
+  const tellForum = async (): Promise<void> => {
     if (node.forum.status().url !== "" && node.status().final)
       node.forum.noteOpenItems((await openItemsAt(node)).length);
-  });
-  return () => {
+  };
+  void repeat(FORUM_MS, tellForum);
+  return async () => {
     stopFinalTests();
     stopping.abort();
+    // A script stops the sage right after finalizing, and the last post must still say what is open.
+    await tellForum();
   };
 }

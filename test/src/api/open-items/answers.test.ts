@@ -1,7 +1,9 @@
-/** An answer settles its own item, and no other. */
+/** An answer settles its own item, and no other. What is left unanswered is reported. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { answerOutages } from "../../../../src/api/handlers/outages.ts";
+import { giveOrder } from "../../../../src/api/handlers/ordering.ts";
+import { superviseOpenItems } from "../../../../src/host/open-items.ts";
 import { openExam, PUBLIC_ROUND } from "./exam.ts";
 
 test("open items: the teacher stops waiting for a verdict: the submission's claim stays open", async () => {
@@ -52,4 +54,14 @@ test("open items: a submission cannot be judged: it is tried again, and then dis
   exam.wait(120);
   await exam.answer("judge-errors", "decline");
   assert.deepEqual(await exam.kinds(), []);
+});
+
+test("open items: the host stops right after finalizing: the forum's last post knows of them", async () => {
+  const exam = await openExam({ pupils: 1, ...PUBLIC_ROUND });
+  exam.wait(50);
+  const counts = [];
+  const forum = { status: () => ({ url: "https://forum.example" }), noteOpenItems: (count) => counts.push(count) };
+  await giveOrder(exam, { type: "finalize" }, {});
+  await superviseOpenItems(Object.assign(exam.node, { forum }))();
+  assert.deepEqual(counts, [1]);
 });
