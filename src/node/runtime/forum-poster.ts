@@ -21,6 +21,7 @@ import { type DirectoryEntry, type EntrySource, signEntry } from "../directory/e
 import { fastVerifier } from "../identity/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import { ANNOUNCED_FILE, signOpening } from "../directory/announcement.ts";
+import { contestPath } from "../../../protocol/model/contest-path.ts";
 
 const KEYS = { url: "forum/url", description: "forum/description", organizer: "forum/organizer" } as const;
 const NAMES = Object.keys(KEYS) as (keyof Posting)[];
@@ -197,7 +198,9 @@ export class ForumPoster {
     const { startsAt, endsAt, durationMs, final, frozen } = machine.status();
     const { description, organizer } = this.status();
     const [page] = machine.participant.guests.pages;
-    const guestsUrl = page === undefined || token === null ? page : `${page}/#token=${encodeURIComponent(token)}`;
+    const fragment = token === null ? "" : `#token=${encodeURIComponent(token)}`;
+    // Rounds share the address, so the link names its own.
+    const guestsUrl = page && `${page}${contestPath(contest)}/${fragment}`;
     const board = final && !frozen ? boardOf(machine.participant) : null;
     return {
       manifest,
