@@ -215,12 +215,15 @@ export class ContestProblems {
   }
 
   release(released: readonly ReleasedKey[], waitedMs = 0): void {
-    const { library, keys, logger } = this.#options;
+    const { library, keys, logger, machine } = this.#options;
     clearTimeout(this.#catchUpTimer);
     this.#catchUpTimer = undefined;
     // After a restart, the library already has the stored keys.
     if (!released.every(({ problem }) => library.hasKey(problem)) && this.#mayLackRevisions(waitedMs)) {
-      this.#catchUpTimer = setTimeout(() => this.release(released, waitedMs + CATCH_UP_POLL_MS), CATCH_UP_POLL_MS);
+      // Silence says nothing about the log while no one is connected.
+      const isConnected = machine.participant.peers.values().some(({ connected }) => connected);
+      const nextMs = isConnected ? waitedMs + CATCH_UP_POLL_MS : 0;
+      this.#catchUpTimer = setTimeout(() => this.release(released, nextMs), CATCH_UP_POLL_MS);
       return;
     }
     this.#keys = new Map(released.map(({ problem, key }) => [problem, fromHex(key)]));

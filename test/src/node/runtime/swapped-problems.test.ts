@@ -64,7 +64,15 @@ async function nodeAtStart(t) {
     chain: { committed: { head: { index: -1 } } },
     catchUp: { target: -1 },
   };
-  const participant = { rulebook: new Map(), live, manifest, now: 5, joining: {}, lobby: { facts: new Map() } };
+  const participant = {
+    rulebook: new Map(),
+    live,
+    manifest,
+    now: 5,
+    joining: {},
+    peers: new Map(),
+    lobby: { facts: new Map() },
+  };
   const shown = new Set();
   const logger = pino({ level: "silent" });
   const onChanged = () => {
@@ -138,4 +146,20 @@ test("swapping: a node that returns after the start opens nothing until it has c
   live.chain.committed.head.index = 7;
   await opened();
   assert.deepEqual([...shown], ["Maze"]);
+});
+
+test("swapping: a returning node that is cut off before the log arrives does not open the old problem", async (t) => {
+  const { library, participant, release } = await nodeAtStart(t);
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const opensWithinAMinute = () => {
+    for (let step = 0; step < 600; step += 1) t.mock.timers.tick(100);
+    return library.hasKey("sum");
+  };
+  participant.peers.set("sage", { connected: false });
+  release();
+  assert.equal(opensWithinAMinute(), false);
+  // A peer that has no log either would have sent its lobby.
+  participant.peers.set("sage", { connected: true });
+  assert.equal(opensWithinAMinute(), true);
+  t.mock.timers.reset();
 });
