@@ -7,6 +7,7 @@ import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { print, printable, printJson, table } from "../support/output.ts";
 import { formatTime } from "../../system/platform/index.ts";
+import { hinted } from "../support/command-scope.ts";
 
 type HelpersReply = HelperOperations["helpers"]["reply"];
 
@@ -67,7 +68,7 @@ async function ask(options: SharedOptions, operation: string, request: object = 
 function show({ json }: SharedOptions, links: HelpersReply["links"]): void {
   if (json === true)
     for (const { id, name, scopes, url } of links) printJson({ type: "helper", id, name, scopes, url });
-  else if (links.length === 0) print("there are no links; create one with: dikast helpers add NAME --for jury");
+  else if (links.length === 0) print(hinted("there are no links; create one with: dikast helpers add NAME --for jury"));
   else
     for (const { id, name, scopes, url } of links)
       print(`${printable(name)} (${scopes.join(", ")}; id ${id})\n  ${url}`);

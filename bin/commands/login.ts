@@ -6,6 +6,7 @@ import { CommandError, EXIT_USAGE, print, printable, printJson } from "../suppor
 import { noteIfSlow } from "../support/slow.ts";
 import { readSecret } from "../support/secret.ts";
 import { MANDATE_TEXTS } from "../support/mandate.ts";
+import { hinted } from "../support/command-scope.ts";
 
 export function registerLogout(program: Command): void {
   withSharedOptions(program.command("logout"))
@@ -51,7 +52,7 @@ Example:
       if (options.json === true) printJson(reply);
       else
         print(
-          `signed in as ${printable(reply.name)}${reply.teamSeat == null ? "" : `\n${MANDATE_TEXTS[reply.teamSeat]}`}`,
+          `signed in as ${printable(reply.name)}${reply.teamSeat == null ? "" : `\n${hinted(MANDATE_TEXTS[reply.teamSeat])}`}`,
         );
     });
 }

@@ -7,6 +7,7 @@ import { withReading } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
+import { hinted } from "../support/command-scope.ts";
 
 interface Options extends SharedOptions {
   readonly countLate?: boolean;
@@ -65,7 +66,7 @@ async function mark(
   });
   if (options.json === true) printJson({ type: "done" });
   // Without --contest, a running homework is chosen over the lesson that has just ended.
-  else print(`Saved in "${printable(contest)}". See the result with: dikast grades`);
+  else print(`Saved in "${printable(contest)}". ${hinted("See the result with: dikast grades")}`);
 }
 
 function decisionOf(points: number | undefined, { countLate, deduct, excuse, clear }: Options): Decision {

@@ -9,6 +9,7 @@ import { withApi } from "../support/api.ts";
 import { dependentsWarning, pathText } from "../support/network.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { print, printable, printJson, shortId, styled, table } from "../support/output.ts";
+import { hinted } from "../support/command-scope.ts";
 
 export function registerPeers(program: Command): void {
   withSharedOptions(program.command("peers"))
@@ -28,7 +29,7 @@ export function registerPeers(program: Command): void {
       if (options.json === true) return printJson({ type: "peers", peers, connections, network });
       print(peersText(peers, connections));
       for (const note of network == null ? [] : [network.trouble, dependentsWarning(network)])
-        if (note !== null) print(styled("yellow", printable(note)));
+        if (note !== null) print(styled("yellow", hinted(printable(note))));
     });
 }
 

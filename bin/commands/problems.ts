@@ -28,6 +28,7 @@ import {
 import { limitsText, problemText, type SerializedStatement, stateText } from "../support/print-statement.ts";
 import { assertFolderIsFor, withFolderOptions } from "../support/problem-folder.ts";
 import { downloadedPath, folderOf } from "../support/sample-files.ts";
+import { hinted } from "../support/command-scope.ts";
 
 const ALL_TESTS_FOLDER = "all-tests";
 const WAIT_POLL_MS = 500;
@@ -76,7 +77,7 @@ Examples:
       if (options.json === true) return printJson({ type: "problems", problems });
       const limits = await limitsOf(problems, options);
       if (problems.length === 0)
-        return print("the problem list has not arrived from the organizer yet; run `dikast doctor` to see why");
+        return print(hinted("the problem list has not arrived from the organizer yet; run `dikast doctor` to see why"));
       print(
         table(
           problems.map((problem) => [

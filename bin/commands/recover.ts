@@ -18,6 +18,7 @@ import {
 import { CommandError, EXIT_USAGE, print, printable, printJson, printNote, styled } from "../support/output.ts";
 import { readSecret } from "../support/secret.ts";
 import { confirm } from "../support/confirm.ts";
+import { hinted } from "../support/command-scope.ts";
 
 /** Long enough to reach a contestant by phone. */
 const WAIT_MS = 15 * 60_000;
@@ -54,7 +55,7 @@ login and hidden result. If the laptop is lost, run this on another machine:
 
   dikast recover --from ADDRESS
 
-ADDRESS is that of any node in the contest; \`dikast status\` shows it there.
+ADDRESS is that of any node in the contest; ${hinted("`dikast status`")} shows it there.
 Browsers are not nodes, so a class with one laptop needs a backup instead.`);
     });
 }

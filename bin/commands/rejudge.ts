@@ -30,6 +30,7 @@ import {
 } from "../support/output.ts";
 import { formatTimeOfDay } from "../../system/platform/index.ts";
 import { type TitleOf, titlesAt } from "../support/problem-names.ts";
+import { hinted } from "../support/command-scope.ts";
 
 interface RejudgeOptions extends SharedOptions {
   readonly submission?: string;
@@ -139,7 +140,11 @@ async function start(api: ApiClient, options: RejudgeOptions): Promise<void> {
     const apply = { type: "rejudge-apply", rejudging: id } as const;
     await deliver(api, options, orderOf(apply), "applied");
   } else if (options.json !== true && preview.status === "judged") {
-    print(`\nnot applied yet; run dikast rejudge apply ${id.slice(0, 8)}, or dikast rejudge cancel ${id.slice(0, 8)}`);
+    print(
+      hinted(
+        `\nnot applied yet; run dikast rejudge apply ${id.slice(0, 8)}, or dikast rejudge cancel ${id.slice(0, 8)}`,
+      ),
+    );
   }
 }
 

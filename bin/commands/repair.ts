@@ -12,6 +12,7 @@ import { dataDirectory, rootDirectory, type SharedOptions, withSharedOptions } f
 import { CommandError, print, printable, printJson, printNote } from "../support/output.ts";
 import { readSecret } from "../support/secret.ts";
 import { eraseAgain } from "./class/call.ts";
+import { hinted } from "../support/command-scope.ts";
 
 interface RepairOptions extends SharedOptions {
   readonly from?: string;
@@ -79,7 +80,7 @@ async function repair(options: RepairOptions): Promise<void> {
     async (api) => await api.call("node", {}),
     () => undefined,
   );
-  const say = (line: string): void => (options.json === true ? undefined : print(printable(line)));
+  const say = (line: string): void => (options.json === true ? undefined : print(hinted(printable(line))));
   const { findings = [], missing = null, isRepairing = false } = damage ?? {};
   for (const line of damage === null ? ["no damage was found"] : findings) say(line);
   if (damage !== null && (await exists(damage.keptIn))) say(`damaged files are kept in ${damage.keptIn}`);

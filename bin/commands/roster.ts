@@ -20,6 +20,7 @@ import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, counted, EXIT_USAGE, print, printable, printJson, styled, table } from "../support/output.ts";
 import { REPLACE_OPTION } from "../support/replacing.ts";
 import { type AnswerOptions, answersTo, withMatch } from "./roster/questions.ts";
+import { hinted } from "../support/command-scope.ts";
 
 export interface ImportOptions extends AnswerOptions {
   readonly columns?: readonly RosterColumn[];
@@ -240,7 +241,7 @@ async function list(options: SharedOptions & { readonly passwords?: boolean }): 
   const reply = await withApi(options, async (api) => await api.call("roster", {}));
   const teams = reply.teams.map((team) => (options.passwords === true ? team : { ...team, password: null }));
   if (options.json === true) return printJson({ type: "roster", teams });
-  if (teams.length === 0) return print("There are no teams yet. Import a list with: dikast team import FILE");
+  if (teams.length === 0) return print(hinted("There are no teams yet. Import a list with: dikast team import FILE"));
   printTable(teams.map((team) => ({ ...cellsOf(team), "looks like": team.lookAlike ?? "" })));
 }
 
@@ -256,7 +257,8 @@ async function importFiles(names: readonly string[], options: ImportOptions): Pr
   printPreview(reply);
   const { added, updated } = reply;
   if (dryRun) print(`Nothing was changed. The import would add ${counted(added, "team")} and update ${updated}.`);
-  else print(`Added ${counted(added, "team")} and updated ${updated}. Print their logins with: dikast team cards`);
+  else
+    print(hinted(`Added ${counted(added, "team")} and updated ${updated}. Print their logins with: dikast team cards`));
 }
 
 async function undoImport(options: SharedOptions): Promise<void> {

@@ -6,6 +6,7 @@ import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { print, printable, printJson, shortId, styled, table } from "../support/output.ts";
 import { survivalText } from "../support/survival.ts";
+import { hinted } from "../support/command-scope.ts";
 
 export function registerStandby(program: Command): void {
   const standby = program.command("standby").description("add a machine that takes over if yours fails (organizers)");
@@ -38,7 +39,7 @@ async function list(options: SharedOptions): Promise<void> {
     shortId(node),
   ]);
   print(table([header, ...rows]));
-  print(survivalText(reply));
+  print(hinted(survivalText(reply)));
 }
 
 async function invite(options: SharedOptions): Promise<void> {
@@ -57,7 +58,7 @@ async function remove(named: string, options: SharedOptions): Promise<void> {
     if (options.json === true) printJson({ type: "standby-removed", node });
     else
       print(
-        `${printable(name)} is no longer one of the organizer's machines\nany links for the jury have stopped working, because it knows them; create new ones\nit knows the recovery key; if it may be in the wrong hands, run: dikast recovery-key --replace`,
+        `${printable(name)} is no longer one of the organizer's machines\nany links for the jury have stopped working, because it knows them; create new ones\nit knows the recovery key; if it may be in the wrong hands, ${hinted("run: dikast recovery-key --replace")}`,
       );
   });
 }

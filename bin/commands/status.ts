@@ -23,6 +23,7 @@ import { doubtLines, NO_DOUBTS } from "../support/doubts.ts";
 import { resourceRows } from "../support/resources.ts";
 import { queuedCommandLines } from "../support/queued-commands.ts";
 import { formatTime } from "../../system/platform/index.ts";
+import { hinted } from "../support/command-scope.ts";
 
 export function registerStatus(program: Command): void {
   withSharedOptions(program.command("status"))
@@ -63,8 +64,8 @@ export function registerStatus(program: Command): void {
         if (reply !== undefined) for (const line of queuedCommandLines(reply.life)) print(line);
         if (forum?.url) print(`\n${forumText(forum)}`);
         const lastSage = lastSageWarning(successors);
-        if (lastSage !== null) print(`\n${lastSage}`);
-        if (standbys !== undefined) print(`\n${survivalText(standbys)}`);
+        if (lastSage !== null) print(`\n${hinted(lastSage)}`);
+        if (standbys !== undefined) print(`\n${hinted(survivalText(standbys))}`);
         for (const line of doubtLines({ ...guard, doubts: guard.doubts.filter(({ type }) => type !== "members") }))
           print(line);
       });
@@ -113,7 +114,7 @@ function registeredText(status: Status, { names, teamNodes }: People, { teamSeat
     shown.push(name);
   }
   const more = registered - shown.length;
-  const hint = shown.length < all.length ? " (dikast peers)" : "";
+  const hint = shown.length < all.length ? hinted(" (dikast peers)") : "";
   return `${registered}: ${shown.join(", ")}${more === 0 ? "" : ` and ${more} more${hint}`}`;
 }
 
@@ -123,7 +124,7 @@ function phaseText(status: Status, { pausedFor }: People, concealment: Concealme
     return styled("yellow", `paused${pausedFor === "" ? "" : `: ${printable(pausedFor)}`}; the clock is stopped`);
   const notes = [
     session === null ? "" : `session ${session}`,
-    status.window?.mayStart === true ? "`dikast begin` starts your time" : "",
+    status.window?.mayStart === true ? hinted("`dikast begin` starts your time") : "",
     frozen ? `scoreboard ${concealment}` : "",
     final ? "results final" : "",
   ];
@@ -183,7 +184,7 @@ function statusText(
   rows.push(["judging", `${formatMs(givenMs)} given to others, ${formatMs(usedMs)} used for your submissions`]);
   if (inCharge !== undefined) rows.push(["in charge", inChargeText(inCharge)]);
   rows.push(["judge profile", profileText(info, status)], ["clock", clockText(status)]);
-  if (info.teamSeat !== undefined) rows.push(["team", MANDATE_TEXTS[info.teamSeat]]);
+  if (info.teamSeat !== undefined) rows.push(["team", hinted(MANDATE_TEXTS[info.teamSeat])]);
   if (status.secrecy !== undefined) rows.push(["secrecy", secrecyText(status.secrecy)]);
   const direct = info.addresses.filter((each) => shortAddress(each) !== each);
   if (direct.length > 0) rows.push(["address", direct.map(shortAddress).join(", ")]);
@@ -191,7 +192,7 @@ function statusText(
   if (status.isConnectionSlow) rows.push(["connection", styled("yellow", SLOW_LINE_TEXT)]);
   if (status.waits !== undefined) rows.push(["waiting", styled("yellow", status.waits)]);
   for (const line of [...(info.damage?.findings ?? []), info.damage?.missing, info.damage?.advice])
-    if (line != null) rows.push(["damage", styled("yellow", printable(line))]);
+    if (line != null) rows.push(["damage", styled("yellow", hinted(printable(line)))]);
   if (status.repair?.isIncomplete === false) rows.push(["repair", "asking the other machines for newer data"]);
   const kept = keptBackupIn(rootOf(info.dataDirectory));
   if (kept !== null)
@@ -229,7 +230,7 @@ function upgradeText({ languages, isJudging, needs, machines }: NonNullable<Stat
 
 function networkText(network: Connectivity): string {
   const notes = [dependentsWarning(network), network.trouble].flatMap((note) =>
-    note === null ? [] : [styled("yellow", printable(note))],
+    note === null ? [] : [styled("yellow", hinted(printable(note)))],
   );
   return [`${network.directPeers} direct, ${network.relayedPeers} relayed`, ...notes].join("; ");
 }

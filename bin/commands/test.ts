@@ -45,6 +45,7 @@ import {
   tableText,
 } from "./judging/tried.ts";
 import { type Program, type Tester, withTester } from "./judging/test-run.ts";
+import { hinted } from "../support/command-scope.ts";
 
 interface TestOptions extends SharedOptions, MacroOptions {
   readonly full?: true;
@@ -199,7 +200,7 @@ async function reportFailure(
   if (!isExplained) printParagraph(runText(failed, { ...context, found }));
   else if (cause !== causeText(failed, context)) printParagraph(cause);
   if (failed.turns?.every(({ instance }) => instance === undefined) === true)
-    printParagraph("To try other replies, play the interactor yourself: dikast test FILE --jury");
+    printParagraph(hinted("To try other replies, play the interactor yourself: dikast test FILE --jury"));
 }
 
 /** The folder of the file, if it is that of the problem being tested. */

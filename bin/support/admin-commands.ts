@@ -10,6 +10,7 @@ import { checked, withApi } from "./api.ts";
 import type { SharedOptions } from "./options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, printNote, withContestName } from "./output.ts";
 import { confirm } from "./confirm.ts";
+import { hinted } from "./command-scope.ts";
 
 /** With a leader this takes milliseconds. Without one, the node keeps trying after the command has exited. */
 const DELIVERY_TIMEOUT_MS = 20_000;
@@ -106,7 +107,7 @@ export async function deliver(
   if (last === undefined) throw new CommandError("DIKAST_FAILURE", "the node did not answer");
   for (const line of last.warning?.split("\n") ?? []) printNote(`warning: ${printable(line)}\n`);
   if (options.json === true) printJson({ ...last, type: last.type });
-  else if (last.type !== "sent") print(withContestName(typeof done === "string" ? done : await done()));
+  else if (last.type !== "sent") print(withContestName(hinted(typeof done === "string" ? done : await done())));
   return last.id;
 }
 

@@ -1,11 +1,12 @@
 /** A node's warning about its clock, in words. */
 import type { ClockWarning } from "../../sessions/index.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
+import { hinted } from "./command-scope.ts";
 
 export function clockWarningText({ cause, aheadMs }: ClockWarning, advice = " See `dikast contest clock`."): string {
   const span = formatDuration(Math.abs(aheadMs));
   const off = `${span} ${aheadMs > 0 ? "ahead of" : "behind"}`;
-  const held = `Keys are published only when they are due by both.${advice}`;
+  const held = `Keys are published only when they are due by both.${hinted(advice)}`;
   switch (cause) {
     case "corrected":
       return `This machine's clock is ${off} the contest's time. dikast uses the contest's time.`;
@@ -16,6 +17,6 @@ export function clockWarningText({ cause, aheadMs }: ClockWarning, advice = " Se
     case "guests":
       return `The contest's time on this machine is ${off} the clocks of most contestants' browsers. ${held}`;
     case "unverified":
-      return `No other machine is online to confirm this machine's clock, so judging or the final tests are waiting.${advice}`;
+      return `No other machine is online to confirm this machine's clock, so judging or the final tests are waiting.${hinted(advice)}`;
   }
 }

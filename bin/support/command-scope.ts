@@ -39,7 +39,7 @@ export function wordsOf(command: Command): readonly string[] {
 /** The name of the command's contest, the first time that it is asked for. */
 export function takeContestName(): string | undefined {
   const scope = commandScope.getStore();
-  if (scope?.label === undefined || scope.hasNamed === true) return undefined;
+  if (scope?.hasNamed === true || scope?.label === undefined) return undefined;
   scope.hasNamed = true;
   return scope.label.name;
 }
@@ -49,10 +49,11 @@ const HINT =
   /(?<=[`(]|: | {2}|\b(?:run|or|with|then|see) )dikast ([a-z-]+)( [a-z][a-z-]*)?(?![a-z-]|[^`\n]*\s*--contest)/g;
 
 /**
- * Adds `--contest` to the commands that a text suggests. This happens on the way out because many hints come from the
- * node, which knows nothing of the machine's other contests.
+ * Adds `--contest` to the commands that a text suggests. Many hints come from the node, which knows nothing of the
+ * machine's other contests. Never pass it what a user wrote, such as a source, a statement or a question.
  */
-export function withContestInHints(text: string, label = commandScope.getStore()?.label): string {
+export function hinted(text: string, given?: ContestLabel): string {
+  const label = text.includes("dikast ") ? (given ?? commandScope.getStore()?.label) : undefined;
   if (label === undefined) return text;
   return text.replace(HINT, (hint, first: string, second: string = "") => {
     if (PURPOSES.has(first + second)) return `${hint} --contest ${label.handle}`;

@@ -1,6 +1,7 @@
 /** What this machine has not heard, before a step that cannot be undone. */
 import { type Doubt, doubtText } from "../../protocol/model/doubts.ts";
 import { printable, styled } from "./output.ts";
+import { hinted } from "./command-scope.ts";
 
 interface Doubts {
   readonly doubts: readonly Doubt[];
@@ -15,5 +16,5 @@ export function doubtLines({ doubts, withholdsFinalTests }: Doubts): readonly st
     lines.push(
       "the final tests are waiting, because the contest may have been extended elsewhere; to start them, run: dikast contest settle final-tests-due",
     );
-  return lines.map((line) => styled("yellow", printable(line)));
+  return lines.map((line) => styled("yellow", hinted(printable(line))));
 }

@@ -9,6 +9,7 @@ import { refusalText } from "./refusal-text.ts";
 import { choiceText } from "./choice-text.ts";
 import { doubtLines } from "./doubts.ts";
 import { formatTime, formatTimeOfDay } from "../../system/platform/index.ts";
+import { hinted } from "./command-scope.ts";
 
 const REVIEW_TEXTS = {
   late: "work has arrived that the final results do not include\n  review it with `dikast decide`",
@@ -189,11 +190,13 @@ export function noticeLine(
         ].join("\n  "),
       );
     case "review-needed":
-      return styled("yellow", REVIEW_TEXTS[notice.reason]);
+      return styled("yellow", hinted(REVIEW_TEXTS[notice.reason]));
     case "fork-merged": {
       const { submissions, commands, decisions } = notice;
       const review =
-        decisions === 0 ? "" : `\n  ${counted(decisions, "result needs", "results need")} a look: dikast contest state`;
+        decisions === 0
+          ? ""
+          : hinted(`\n  ${counted(decisions, "result needs", "results need")} a look: dikast contest state`);
       const kept = `${counted(submissions, "submission")} merged, ${counted(commands, "command")} kept`;
       return styled("cyan", `the fork is repaired: ${kept}${review}`);
     }
@@ -249,9 +252,9 @@ export function noticeLine(
     case "question-answered":
       return `question ${notice.question.slice(0, 8)} answered${notice.toAll ? " publicly" : ""}`;
     case "contest-changed":
-      if (notice.change === "message") return "the jury has written to some teams; see `dikast clarify list`";
+      if (notice.change === "message") return hinted("the jury has written to some teams; see `dikast clarify list`");
       // A judge with the invite is approved automatically, so no person may have done this.
-      if (notice.change === "judge") return "the trusted judges have changed: dikast judges list";
+      if (notice.change === "judge") return hinted("the trusted judges have changed: dikast judges list");
       // A pupil's first sign-in can cause this one.
       if (notice.change === "teams") return "the list of teams has changed";
       return styled("bold", `${name(notice.by)} ${CHANGES[notice.change] ?? "made a decision"}`);

@@ -3,6 +3,7 @@ import type { ApiClient } from "../../src/api/client/index.ts";
 import { type OpenItem, previewLines, sentenceOf } from "../../src/api/views/index.ts";
 import { printable, printNote, styled } from "./output.ts";
 import { formatTimeOfDay } from "../../system/platform/index.ts";
+import { hinted } from "./command-scope.ts";
 
 export const ANSWERS = ["accept", "decline"] as const;
 /** `--dry-run` shows more. */
@@ -11,13 +12,13 @@ const WARNINGS_MAX = 20;
 
 export function openItemsText(items: readonly OpenItem[]): string {
   if (items.length === 0) return "Nothing is open that could change these results.";
-  const hint = "Answer one, or all of a kind: dikast decide --accept|--decline ID|KIND";
+  const hint = hinted("Answer one, or all of a kind: dikast decide --accept|--decline ID|KIND");
   return [...items.map(itemText), hint].join("\n\n");
 }
 
 function itemText(item: OpenItem): string {
   const { id, kind, isWaiting, advice, holdsTestsUntil } = item;
-  const lines = [sentenceOf(item), ...(advice === undefined ? [] : [advice])];
+  const lines = [sentenceOf(item), ...(advice === undefined ? [] : [hinted(advice)])];
   if (holdsTestsUntil !== undefined)
     lines.push(`The hidden tests wait for this until ${formatTimeOfDay(holdsTestsUntil)}.`);
   for (const answer of ANSWERS) {

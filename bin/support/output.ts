@@ -5,7 +5,7 @@ import { stripVTControlCharacters, styleText } from "node:util";
 import { realCause } from "../../protocol/model/errors.ts";
 import { jsonable } from "../../system/platform/index.ts";
 import { fitted, widthOf, wrapText } from "./text-width.ts";
-import { takeContestName, withContestInHints } from "./command-scope.ts";
+import { hinted, takeContestName } from "./command-scope.ts";
 
 export const EXIT_FAILURE = 1;
 export const EXIT_USAGE = 2;
@@ -32,7 +32,7 @@ export function reportError(thrown: unknown, json: boolean): void {
   const message = full ? DISK_FULL : error instanceof Error ? error.message : String(error);
   if (error instanceof CommandError) process.exitCode = error.exitCode;
   if (json) printJson({ type: "error", code, message });
-  process.stderr.write(`${forTerminal(`dikast: ${withContestName(message)}`, undefined, "stderr")}\n`);
+  process.stderr.write(`${forTerminal(`dikast: ${withContestName(hinted(message))}`, undefined, "stderr")}\n`);
   // An error without a code is our own bug, so its stack trace is printed.
   if (code === "DIKAST_FAILURE" && error instanceof Error) process.stderr.write(`${error.stack ?? ""}\n`);
 }
@@ -114,7 +114,7 @@ export function isTerminal(stream: "stdout" | "stderr" = "stdout"): boolean {
 
 export function print(line = ""): void {
   noteContest();
-  write("stdout", `${withContestInHints(line)}\n`);
+  write("stdout", `${line}\n`);
 }
 
 /** For a reply of one line. With several contests, it begins with the name of its own. */
@@ -129,10 +129,10 @@ export function noteContest(): void {
   if (name !== undefined) write("stderr", `[${name}]\n`);
 }
 
-/** Writes to standard error, without adding a line break. */
+/** Writes a note of our own to standard error, without adding a line break. */
 export function printNote(text: string): void {
   // `styled` goes by standard output, which may be a terminal while this stream is a file.
-  write("stderr", withContestInHints(isTerminal("stderr") ? text : stripVTControlCharacters(text)));
+  write("stderr", hinted(isTerminal("stderr") ? text : stripVTControlCharacters(text)));
 }
 
 type Style = Parameters<typeof styleText>[0];
@@ -184,8 +184,7 @@ export function table(
 export { fitted, widthOf };
 
 /** Breaks a message at its spaces if it goes to a terminal, which would otherwise break it in the middle of a word. */
-export function forTerminal(message: string, indent?: number, stream: "stdout" | "stderr" = "stdout"): string {
-  const text = withContestInHints(message);
+export function forTerminal(text: string, indent?: number, stream: "stdout" | "stderr" = "stdout"): string {
   if (!isTerminal(stream) || otherTerminal.getStore()?.wrapsItself === true) return text;
   return wrapText(text, process[stream].columns || 80, indent === undefined ? {} : { indent }).join("\n");
 }

@@ -5,6 +5,7 @@ import { INTERACTION_LEGEND, turnsText } from "../commands/judging/tried.ts";
 import { CommandError, counted, printable, styled } from "./output.ts";
 import { statementText } from "./statement-text.ts";
 import { wrapText } from "./text-width.ts";
+import { hinted } from "./command-scope.ts";
 
 /** The API writes bytes as base64. */
 export type SerializedStatement = Omit<ProblemText, "files"> & {
@@ -65,9 +66,9 @@ export function problemText(page: ProblemPage, { columns, language, pathOf }: Pr
       `there is no statement in "${language}"; available languages: ${statements.map((each) => each.language).join(", ")}`,
     );
   const wrapped = (text: string): string => wrapText(printable(text), columns).join("\n");
-  const saving = `\`dikast statement ${label} --out DIR\``;
+  const saving = hinted(`\`dikast statement ${label} --out DIR\``);
   const placeOf = (file: string | undefined): string => {
-    if (file === undefined) return "see it in the page, with `dikast open`";
+    if (file === undefined) return "see it in the page, with `dikast web`";
     const saved = pathOf?.(file);
     return saved === undefined ? `${saving} saves it as ${file}` : `see ${saved}`;
   };

@@ -2,6 +2,7 @@
 import type { AdministrationView } from "../../sessions/index.ts";
 import { printable, styled } from "./output.ts";
 import { formatTime } from "../../system/platform/index.ts";
+import { hinted } from "./command-scope.ts";
 
 function name(command: string, at: number): string {
   return `your command "${command}" from ${formatTime(at)}`;
@@ -14,7 +15,7 @@ export function queuedCommandLines({
   return [
     ...queuedCommands.map(({ command, at }) => `${name(command, at)} is still queued`),
     ...failedCommands.map(
-      ({ command, at, reason }) => `${name(command, at)} did not take effect: ${printable(reason)}`,
+      ({ command, at, reason }) => `${name(command, at)} did not take effect: ${hinted(printable(reason))}`,
     ),
   ].map((line) => styled("yellow", line));
 }

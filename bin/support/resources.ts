@@ -2,6 +2,7 @@
 import type { ResourceLimits, ResourceUse } from "../../src/api/views/index.ts";
 import { formatBytes } from "../../protocol/model/format.ts";
 import { counted } from "./output.ts";
+import { hinted } from "./command-scope.ts";
 
 export function resourceRows(use: ResourceUse | null, limits: ResourceLimits): string[][] {
   return [...(use === null ? [] : useRows(use)), ["limits", limitsText(limits)]];
@@ -19,5 +20,5 @@ function useRows(use: ResourceUse): string[][] {
 }
 
 function limitsText({ slots, cacheMib, relayLimit }: ResourceLimits): string {
-  return `--slots ${slots} --cache-mib ${cacheMib} --relay-limit ${relayLimit ?? "none"} (dikast limit)`;
+  return `--slots ${slots} --cache-mib ${cacheMib} --relay-limit ${relayLimit ?? "none"} ${hinted("(dikast limit)")}`;
 }

@@ -4,6 +4,7 @@ import { formatDuration } from "../../protocol/model/format.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { printable, styled } from "./output.ts";
+import { hinted } from "./command-scope.ts";
 
 export async function checkAt(api: ApiClient, { final }: Status): Promise<ResultCheck | null> {
   try {
@@ -17,7 +18,7 @@ export async function checkAt(api: ApiClient, { final }: Status): Promise<Result
 
 export function checkLine(check: ResultCheck, hasHint = true): string {
   const text = checkText(check);
-  const hint = hasHint && check.differences.length > 0 ? " See `dikast board --differences`." : "";
+  const hint = hasHint && check.differences.length > 0 ? hinted(" See `dikast board --differences`.") : "";
   return (needsAttention(check) ? styled(check.unexplained > 0 ? "red" : "yellow", text) : text) + hint;
 }
 

@@ -2,6 +2,7 @@
 import type { Precaution, Risk } from "../../protocol/model/survival.ts";
 import { printable, styled } from "./output.ts";
 import type { InChargeReply, StandbysReply } from "../../src/api/operations/index.ts";
+import { hinted } from "./command-scope.ts";
 
 const REMEDIES: Readonly<Record<Risk["cause"], (other: string) => string>> = {
   alone: () => "add a second one with `dikast standby invite`, or print `dikast recovery-key` and keep a backup",
@@ -31,7 +32,7 @@ export function inChargeText({ machines, former }: InChargeReply): string {
     isSelf ? "this machine" : `${printable(name)}${connected ? "" : " (not connected)"}`,
   );
   const text = names.join(", ") || "not known yet";
-  return former === null ? text : styled("yellow", `${text}, and no longer this machine; ${WAYS_BACK[former]}`);
+  return former === null ? text : styled("yellow", `${text}, and no longer this machine; ${hinted(WAYS_BACK[former])}`);
 }
 
 // oxlint-disable-next-line typescript/no-useless-default-assignment -- a running 0.5.0 omits it

@@ -6,6 +6,7 @@ import { runOfDetail } from "../../protocol/model/run-description.ts";
 import { runText } from "../commands/judging/tried.ts";
 import { print, printable, styled } from "./output.ts";
 import { noteIfSlow } from "./slow.ts";
+import { hinted } from "./command-scope.ts";
 
 type SourceFiles = ReplyOf<"source">["files"];
 
@@ -33,7 +34,7 @@ export async function printForUpsolving(api: ApiClient, view: SubmissionView): P
   const detail = await failedTestOf(api, view);
   if (detail === undefined) return;
   printTestDetail(detail, files);
-  print("\nFor the whole of every test, run: dikast problems --download DIR --all-tests");
+  print(hinted("\nFor the whole of every test, run: dikast problems --download DIR --all-tests"));
 }
 
 async function failedTestOf(

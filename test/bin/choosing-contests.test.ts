@@ -4,7 +4,8 @@ import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { createProgram, loadAllCommands } from "../../bin/commands/index.ts";
-import { withContestInHints, wordsOf } from "../../bin/support/command-scope.ts";
+import { commandScope, hinted, wordsOf } from "../../bin/support/command-scope.ts";
+import { forTerminal, otherTerminal, print } from "../../bin/support/output.ts";
 import { ARGUMENT, OTHER_PURPOSES, purposeOf, PURPOSES } from "../../bin/support/purposes.ts";
 import { wrapText } from "../../bin/support/text-width.ts";
 import { hashOf } from "../../protocol/model/index.ts";
@@ -116,11 +117,20 @@ test("hints: with several contests they name theirs once, and stay on one line",
     ["see `dikast contest list`, or `dikast web`"],
     ["note: dikast stopped"],
   ]) {
-    assert.equal(withContestInHints(text, label), expected);
-    assert.equal(withContestInHints(expected, label), expected);
+    assert.equal(hinted(text, label), expected);
+    assert.equal(hinted(expected, label), expected);
   }
   assert.deepEqual(wrapText("reveal it with: dikast contest unfreeze", 30), [
     "reveal it with:",
     "dikast contest unfreeze",
   ]);
+});
+
+test("hints: a command in someone's source or question is printed as it was written", () => {
+  let output = "";
+  const terminal = { isTerminal: false, write: (_, text) => (output += text) };
+  commandScope.run({ label: { name: "Round 1", handle: "r1" } }, () =>
+    otherTerminal.run(terminal, () => print(forTerminal(`# try: dikast test a.py${hinted("\n  dikast board")}`))),
+  );
+  assert.equal(output, "# try: dikast test a.py\n  dikast board --contest r1\n");
 });

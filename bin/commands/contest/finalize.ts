@@ -10,6 +10,7 @@ import { canAsk, confirm } from "../../support/confirm.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { columns, CommandError, counted, fitted, print, printable } from "../../support/output.ts";
 import { formatTime } from "../../../system/platform/index.ts";
+import { hinted } from "../../support/command-scope.ts";
 
 interface FinalizeOptions extends SharedOptions {
   readonly withholdKeys?: true;
@@ -64,7 +65,7 @@ async function finalize(options: FinalizeOptions): Promise<void> {
   if (progress !== undefined && progress.verdicts > 0) print(confirmationsText(progress));
   const { life } = await ask(options, { type: "life" });
   if (life.frozenFrom !== null)
-    print("participants cannot see the final scoreboard yet; reveal it with: dikast contest unfreeze");
+    print(hinted("participants cannot see the final scoreboard yet; reveal it with: dikast contest unfreeze"));
 }
 
 /** The claims that an earlier finalization passed over stay as they are. */
@@ -123,7 +124,7 @@ export async function confirmationLines(options: SharedOptions): Promise<readonl
   const progress = await progressAt(options);
   if (progress === undefined || progress.verdicts === 0) return [];
   const stuck = progress.stuck.map(
-    ({ submission, reason }) => `  ${submission.slice(0, 8)} cannot be confirmed: ${printable(reason)}`,
+    ({ submission, reason }) => `  ${submission.slice(0, 8)} cannot be confirmed: ${hinted(printable(reason))}`,
   );
   return [confirmationsText(progress), ...stuck];
 }

@@ -6,6 +6,7 @@ import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { CommandError, counted, EXIT_USAGE, print, printJson, table } from "../../support/output.ts";
 import { commandRow, conflictLines, type Reviewed, reviewAt } from "./review.ts";
+import { hinted } from "../../support/command-scope.ts";
 
 interface HeldOptions extends SharedOptions {
   readonly confirm?: string;
@@ -65,7 +66,7 @@ function list(commands: readonly AdminCommandView[], reviewed: Reviewed | undefi
   if (commands.length + conflicts.length === 0) return print("no command is held");
   if (commands.length > 0) {
     print(table(commands.map((each) => commandRow(each, reviewed?.nameOf))));
-    print("decide with: dikast contest held --confirm ID, or --discard ID");
+    print(hinted("decide with: dikast contest held --confirm ID, or --discard ID"));
   }
   for (const line of reviewed === undefined ? [] : conflictLines(reviewed)) print(line);
 }

@@ -2,6 +2,7 @@
 import type { MergeFinding, MergeView } from "../../../sessions/index.ts";
 import { counted, printable, styled } from "../../support/output.ts";
 import { formatTimeOfDay } from "../../../system/platform/index.ts";
+import { hinted } from "../../support/command-scope.ts";
 
 /** `--json` has all findings. */
 const LINES_MAX = 20;
@@ -39,11 +40,11 @@ export function mergeText(merge: MergeView): string {
     ...(decisions > LINES_MAX ? [`  and ${decisions - LINES_MAX} more; see --json`] : []),
   ];
   if (findings.some(({ submission }) => submission !== undefined))
-    lines.push("  To change a result, use: dikast jury ID --override VERDICT");
+    lines.push(hinted("  To change a result, use: dikast jury ID --override VERDICT"));
   return lines.join("\n");
 }
 
 function findingText({ type, displayName, submission, command, reason }: MergeFinding): string {
   const subject = [submission?.slice(0, 8), displayName, command].filter((part) => part !== undefined).join(" ");
-  return printable([subject, FINDINGS[type], reason].filter(Boolean).join(": "));
+  return printable([subject, hinted(FINDINGS[type]), reason].filter(Boolean).join(": "));
 }

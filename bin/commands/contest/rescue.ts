@@ -7,6 +7,7 @@ import { withApi, withReading } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { CommandError, counted, print, printable, printJson } from "../../support/output.ts";
 import { formatTime } from "../../../system/platform/index.ts";
+import { hinted } from "../../support/command-scope.ts";
 
 interface OutageOptions extends SharedOptions {
   readonly giveBack?: true;
@@ -48,8 +49,9 @@ async function runOutage(options: OutageOptions): Promise<void> {
     print(`  ${printable(name)}: ${facts.filter(Boolean).join("; ")}`);
   }
   if (holdsFinalTests) print("Any hidden tests wait for your answer.");
-  if (outage.teams.some(({ lostMs }) => lostMs > 0)) print("To give the time back: dikast contest outage --give-back");
-  print("To keep the results as they are: dikast contest outage --accept");
+  if (outage.teams.some(({ lostMs }) => lostMs > 0))
+    print(hinted("To give the time back: dikast contest outage --give-back"));
+  print(hinted("To keep the results as they are: dikast contest outage --accept"));
 }
 
 async function runImport(path: string, options: SharedOptions): Promise<void> {

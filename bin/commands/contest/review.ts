@@ -8,6 +8,7 @@ import { withApi } from "../../support/api.ts";
 import type { SharedOptions } from "../../support/options.ts";
 import { printable, shortId, styled, table } from "../../support/output.ts";
 import { formatTimeOfDay } from "../../../system/platform/index.ts";
+import { hinted } from "../../support/command-scope.ts";
 
 /** `--json` has more. */
 const LINES_MAX = 20;
@@ -65,7 +66,7 @@ export function timeLines({ review: { outages, disagreements, corrections }, nam
       lines.push(
         `${outage}. Only the council vouches for these times:`,
         ...submissionLines(submissions),
-        `  If you doubt them: dikast contest times --reject ${id}`,
+        hinted(`  If you doubt them: dikast contest times --reject ${id}`),
       );
   }
   for (const { id, machine, byMs, submissions } of disagreements)
@@ -73,7 +74,7 @@ export function timeLines({ review: { outages, disagreements, corrections }, nam
       `${id}  The council's times differ from those of ${printable(nameOf(machine))} by ${offsetText(byMs)}. Yours count:`,
       ...submissionLines(submissions),
       `  The council may have lied${byMs > 0 ? ", or got them late because the network was split" : ""}.`,
-      `  If that machine's clock was wrong: dikast contest times --correct ${id}`,
+      hinted(`  If that machine's clock was wrong: dikast contest times --correct ${id}`),
     );
   for (const { id, machine, from, until, byMs } of corrections) {
     const period =
@@ -93,8 +94,8 @@ export function conflictLines({ review: { conflicts }, nameOf }: Reviewed): read
   return [
     styled("yellow", "These decisions were made without knowing of each other:"),
     ...indented(rows),
-    "  Put an overruled one in force with: dikast contest held --confirm ID",
-    "  Or keep things as they are with: dikast contest held --discard ID",
+    hinted("  Put an overruled one in force with: dikast contest held --confirm ID"),
+    hinted("  Or keep things as they are with: dikast contest held --discard ID"),
   ];
 }
 

@@ -7,6 +7,7 @@ import { print, printJson } from "../../support/output.ts";
 import type { ApiClient } from "../../../src/api/client/index.ts";
 import { withConfirmation } from "../../support/admin-commands.ts";
 import { doubtLines, NO_DOUBTS } from "../../support/doubts.ts";
+import { hinted } from "../../support/command-scope.ts";
 
 export function registerSettle(contest: Command): void {
   const kinds = SETTLED_TYPES.map((type) => `  ${type.padEnd(21)}${SETTLEMENTS[type]}`);
@@ -45,11 +46,11 @@ export async function blockerLines(
   const lines = [
     ...list(
       "before the contest can be finalized:",
-      blockers.map(({ text }) => text),
+      blockers.map(({ text }) => hinted(text)),
     ),
     ...list(canRevise ? "finalizing will warn you:" : "finalizing will ask for your confirmation:", doubts),
   ];
-  return lines.length > 0 ? lines : ["nothing blocks finalizing; continue with: dikast contest finalize"];
+  return lines.length > 0 ? lines : [hinted("nothing blocks finalizing; continue with: dikast contest finalize")];
 }
 
 function list(title: string, lines: readonly string[]): readonly string[] {

@@ -9,6 +9,7 @@ import { CommandError, EXIT_USAGE, print, printable, printJson } from "../../sup
 import { offsetText, type Reviewed, reviewAt, timeLines } from "./review.ts";
 import { typedTime } from "../../support/typed-time.ts";
 import { formatTime } from "../../../system/platform/index.ts";
+import { hinted } from "../../support/command-scope.ts";
 
 interface TimesOptions extends SharedOptions {
   readonly reject?: string;
@@ -58,7 +59,7 @@ async function run(options: TimesOptions): Promise<void> {
   const change = changeOf(reviewed, options, span);
   if (change === undefined) return list(reviewed, options);
   const isFinal = reviewed.review.finalizations.length > 0;
-  const next = isFinal ? "; to apply that to the final results, run: dikast contest finalize" : "";
+  const next = isFinal ? hinted("; to apply that to the final results, run: dikast contest finalize") : "";
   await sendAdminCommand(options, change.command, change.done + next);
 }
 

@@ -18,7 +18,7 @@ import { CommandError, EXIT_USAGE, print, printable, printJson, Progress, styled
 import { standbyProofIn } from "../../../protocol/model/recovery-key.ts";
 import { isJudgeToken } from "../../../protocol/model/secrecy.ts";
 import { formatTime } from "../../../system/platform/index.ts";
-import { withContestInHints } from "../../support/command-scope.ts";
+import { hinted } from "../../support/command-scope.ts";
 
 export interface JoinOptions extends DaemonOptions {
   readonly role?: Membership["role"];
@@ -135,10 +135,7 @@ function onReady(
     print("this is the judges' invite: this machine judges and does not compete");
   print("your node is running; leave it open, and press Ctrl-C to stop it");
   if (page !== null) print(`open the contest in your browser: ${styled("bold", page)}`);
-  const screen = withContestInHints(
-    "or compete from another terminal: dikast tui",
-    labelOf(node.settings.dataDirectory),
-  );
+  const screen = hinted("or compete from another terminal: dikast tui", labelOf(node.settings.dataDirectory));
   if (node.status().role === "participant") print(screen);
   if (api !== null) print(`HTTP API: ${api}`);
   printGuests(guests, node.addresses());

@@ -43,7 +43,7 @@ import { keepInitialRoster } from "../../../src/node/roster/index.ts";
 import { keepInitialClass } from "../../../src/classroom/store/index.ts";
 import { precautionsOf } from "../../../src/api/service/index.ts";
 import { PRECAUTION_ADVICE } from "../../support/survival.ts";
-import { withContestInHints } from "../../support/command-scope.ts";
+import { hinted } from "../../support/command-scope.ts";
 import { labelOf } from "../../support/contests.ts";
 import { rulesSummary } from "../../support/rules-summary.ts";
 
@@ -296,7 +296,7 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Ser
   const label = labelOf(node.settings.dataDirectory);
   const isAlone = node.organizing.organizers().length === 1 && node.organized?.recoverySecret !== undefined;
   if (isAlone && node.state.live === null && precautionsOf(node, node.settings.dataDirectory).length === 0)
-    print(withContestInHints(PRECAUTION_ADVICE, label));
+    print(hinted(PRECAUTION_ADVICE, label));
   const warning = node.diskWarning();
   if (warning !== null) print(styled("red", printable(warning)));
   const names = new NodeNames(node);
@@ -322,7 +322,7 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Ser
   if (node.status().startsAt === null && node.status().phase !== "running" && node.status().phase !== "ended") {
     output.say(`${when}, start the contest with:\n`);
     // `say` would break a long command, which could then not be copied.
-    print(withContestInHints(`  ${start}\n`, label));
+    print(hinted(`  ${start}\n`, label));
   }
 }
 

@@ -13,7 +13,7 @@ import { type ClockReading, milestones } from "./milestones.ts";
 import { NodeNames, type ConsoleNode } from "./names.ts";
 import { personalLine } from "./people.ts";
 import { TeamConsole, type TeamSource } from "./team.ts";
-import { withContestInHints } from "../command-scope.ts";
+import { commandScope, hinted } from "../command-scope.ts";
 import { labelOf } from "../contests.ts";
 
 export type { ConsoleNode } from "./names.ts";
@@ -59,9 +59,10 @@ export class NodeConsole {
     const { node, served } = options;
     if (served !== undefined && otherTerminal.getStore() === undefined) inOwnTerminal.add(this);
     const now = (): number => Date.now() + node.status().clock.offsetMs;
-    this.#team = served && new TeamConsole(served, this.#names, now, (text) => this.say(text));
-    this.#checkClock();
-    const timer = setInterval(() => this.#checkClock(), POLL_INTERVAL_MS).unref();
+    this.#team = served && this.#inScope(() => new TeamConsole(served, this.#names, now, (text) => this.say(text)));
+    const checkClock = (): void => this.#inScope(() => this.#checkClock());
+    checkClock();
+    const timer = setInterval(checkClock, POLL_INTERVAL_MS).unref();
     // The process may live on for its other contests.
     served?.stopped.addEventListener("abort", () => {
       inOwnTerminal.delete(this);
@@ -73,12 +74,19 @@ export class NodeConsole {
 
   say(text: string): void {
     this.progress.clear();
-    print(forTerminal(this.#named(this.#withFlags(text))));
+    print(forTerminal(this.#named(text)));
   }
 
-  #withFlags(text: string): string {
-    const directory = text.includes("dikast ") ? this.#options.node.settings?.dataDirectory : undefined;
-    return directory === undefined ? text : withContestInHints(text, labelOf(directory));
+  /** Makes the hints in `work` name this contest. The label is read each time, because other contests come and go. */
+  #inScope<T>(work: () => T): T {
+    const directory = this.#options.node.settings?.dataDirectory;
+    const scope = {
+      hasNamed: true,
+      get label() {
+        return directory === undefined ? undefined : labelOf(directory);
+      },
+    } as const;
+    return commandScope.run(scope, work);
   }
 
   #named(text: string): string {
@@ -89,6 +97,10 @@ export class NodeConsole {
   }
 
   onNotice(notice: NodeNotice): void {
+    this.#inScope(() => this.#show(notice));
+  }
+
+  #show(notice: NodeNotice): void {
     const { node, verbose, line, isSilent } = this.#options;
     this.#names.onNotice(notice);
     if (isSilent?.(notice) === true) return;
@@ -112,7 +124,10 @@ export class NodeConsole {
     const { trouble } = now;
     if (trouble !== before?.trouble) clearTimeout(this.#troubleTimer);
     if (trouble !== null && trouble !== before?.trouble)
-      this.#troubleTimer = setTimeout(() => this.say(styled("yellow", printable(trouble))), TROUBLE_DELAY_MS).unref();
+      this.#troubleTimer = setTimeout(
+        () => this.say(styled("yellow", hinted(printable(trouble)))),
+        TROUBLE_DELAY_MS,
+      ).unref();
     if (now.dependents === (before?.dependents ?? 0)) return;
     const warning = dependentsWarning({ dependents: { length: now.dependents } });
     this.say(warning === null ? "no node depends on this machine any more" : styled("yellow", warning));

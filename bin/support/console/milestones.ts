@@ -4,6 +4,7 @@ import type { Status } from "../../../sessions/index.ts";
 import type { Concealment } from "../hidden-board.ts";
 import { styled } from "../output.ts";
 import { formatTime, formatTimeOfDay } from "../../../system/platform/index.ts";
+import { hinted } from "../command-scope.ts";
 
 export type ClockStatus = Pick<
   Status,
@@ -51,7 +52,7 @@ export function milestones(
   if (last !== undefined) lines.push(...timeLeft(last, now, atMs));
   if (now.phase === "ended" && before?.phase !== "ended")
     lines.push(styled("bold", `${name} is over; new submissions count as practice`));
-  if (now.final && before?.final !== true) lines.push(styled("bold", "the results are final: dikast board"));
+  if (now.final && before?.final !== true) lines.push(styled("bold", hinted("the results are final: dikast board")));
   return lines;
 }
 

@@ -9,6 +9,7 @@ import { noticeLine } from "../notices.ts";
 import { printable, styled, verdictText } from "../output.ts";
 import { changeText } from "../result-check.ts";
 import { askNode, type NodeNames, type ConsoleNode } from "./names.ts";
+import { hinted } from "../command-scope.ts";
 
 type Clarifications = Extract<AdministrationReply, { readonly type: "clarifications" }>;
 
@@ -90,7 +91,7 @@ export function verdictLine(
   names: NodeNames,
   { submission, problem, verdict }: Pick<NoticeOf<"verdict-settled">, "submission" | "problem" | "verdict">,
 ): string {
-  const more = styled("dim", `  (dikast submissions ${submission.slice(0, 8)})`);
+  const more = styled("dim", hinted(`  (dikast submissions ${submission.slice(0, 8)})`));
   const tests = verdict === "AC" ? names.provisionalTests(problem) : undefined;
   const result = tests === undefined ? verdictText(verdict) : styled("green", `${tests} passed`);
   return `${names.problem(problem)}: ${result}${more}`;
@@ -141,7 +142,7 @@ async function questionLines(
   if (question.asker === node.id) return sentLine(question, names);
   // Only the organizers can read an open question. A node that joins late also hears of those that were answered.
   if (question.text === null || question.answers.length > 0) return undefined;
-  return `${questionText(question, names, node.id)}\n  dikast clarify answer ${question.id.slice(0, 8)} "…"`;
+  return questionText(question, names, node.id) + hinted(`\n  dikast clarify answer ${question.id.slice(0, 8)} "…"`);
 }
 
 export function sentLine(question: QuestionView, names: NodeNames): string {
