@@ -73,5 +73,6 @@ function isCounted({ practice, dismissed }: LedgerSubmission): boolean {
 }
 
 function shown(m: Machine, submission: LedgerSubmission): JudgedSubmission {
-  return judged(isHidden(m, submission) ? { ...submission, verdict: null } : readableSubmission(m, submission));
+  if (isHidden(m, submission)) return judged({ ...submission, verdict: null, finalFigures: undefined });
+  return judged(readableSubmission(m, submission));
 }
