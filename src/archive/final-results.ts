@@ -4,7 +4,7 @@ import type { AuditedContest } from "../../protocol/ledger/audit.ts";
 import { scoredText } from "../../protocol/ledger/comparison/verdicts.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { isSealed } from "../../protocol/ledger/submission.ts";
-import type { Hash } from "../../protocol/model/index.ts";
+import { type Hash, TRUSTED } from "../../protocol/model/index.ts";
 import type { Figures } from "../../protocol/model/messages/facts.ts";
 import { Fault } from "./fault.ts";
 import type { Rerun } from "./rerun/index.ts";
@@ -30,7 +30,8 @@ export function claimedVerdicts(ledger: Ledger, differences: readonly Difference
     const { type, submission, decision } = difference;
     if (type !== "verdict" || submission === undefined) continue;
     const rejudged = decision && ledger.administration.rejudgings.get(decision)?.results.get(submission);
-    if (decision === undefined || rejudged?.voters.length === 1) claims.set(submission, difference);
+    const isOwnWord = rejudged?.voters.length === 1 || rejudged?.statement.cluster === TRUSTED;
+    if (decision === undefined || isOwnWord) claims.set(submission, difference);
   }
   return claims;
 }

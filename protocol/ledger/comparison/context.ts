@@ -26,13 +26,14 @@ export interface Context {
 }
 
 export function contextOf(ledger: Ledger): Context {
-  const { result, final } = ledger.facts;
+  const { result, final, loggedAt } = ledger.facts;
   const { decided, timeline } = final ?? result;
   const blocks = new Map<Hash, number>();
   const heads = new Map<Hash, LogHead>();
-  for (const { index, message } of ledger.history.commands) {
+  for (const { index, at, message } of ledger.history.commands) {
     const id = requestIdOf(message);
-    if (!result.decisions.has(id) || blocks.has(id)) continue;
+    // An earlier copy may have been void.
+    if (loggedAt.get(id) !== at || blocks.has(id)) continue;
     blocks.set(id, index);
     const head = result.decisions.get(id)?.action.type === "finalize" && decodeBody(ORDER_KIND, message.body)?.head;
     if (head) heads.set(id, head);
@@ -45,7 +46,7 @@ export function contextOf(ledger: Ledger): Context {
     decided,
     timeline,
     signer: final?.finalization.by ?? ledger.basis.manifest.organizer,
-    ...horizonOf(ledger, heads),
+    ...horizonOf(ledger, heads, blocks),
     blocks,
   };
 }
@@ -55,10 +56,14 @@ export function contextOf(ledger: Ledger): Context {
  * is finalized at block 90, and the lab's work arrives in block 95. That is no fault of the organizer's, but leaving
  * out a solution from block 40 is.
  *
- * A cheat could name an older block, or one that does not exist. So every submission that it lists counts as seen, and
+ * A cheat could name an older block, or one that does not exist. So everything that it lists counts as seen, and
  * an unknown block is believed only if the log shows that the network was split.
  */
-function horizonOf(ledger: Ledger, heads: ReadonlyMap<Hash, LogHead>): Pick<Context, "horizon" | "isForked"> {
+function horizonOf(
+  ledger: Ledger,
+  heads: ReadonlyMap<Hash, LogHead>,
+  blocks: Context["blocks"],
+): Pick<Context, "horizon" | "isForked"> {
   const { facts, history, submissions } = ledger;
   if (facts.final === null) return { horizon: Number.POSITIVE_INFINITY, isForked: false };
   const isLogged = ({ index, hash }: LogHead): boolean => hashIn(history, index) === hash;
@@ -68,6 +73,7 @@ function horizonOf(ledger: Ledger, heads: ReadonlyMap<Hash, LogHead>): Pick<Cont
   if (head === undefined || !isLogged(head)) return { horizon: split ?? facts.final.block, isForked };
   let horizon = head.index;
   for (const id of facts.final.submissions.keys()) horizon = Math.max(horizon, submissions.get(id)?.block ?? 0);
+  for (const id of facts.final.decisions) horizon = Math.max(horizon, blocks.get(id) ?? 0);
   return { horizon, isForked };
 }
 

@@ -1,8 +1,8 @@
 /** Where the official rules differ from the manifest's. */
 import { type Difference, formatAdjustment } from "../../contest/index.ts";
-import { subjectOf } from "../../result/decisions.ts";
+import { affectsRanking, subjectOf } from "../../result/decisions.ts";
 import type { Decision } from "../../result/facts.ts";
-import { lateDecisions } from "../facts/finalizing.ts";
+import { countedDecisions } from "../../result/result.ts";
 import { clockText, type Context, decidedBy, labelOf, unexplainedUnless } from "./context.ts";
 
 export function ruleDifferences(context: Context): readonly Difference[] {
@@ -56,14 +56,13 @@ function pauses({ decisions, timeline }: Context): readonly Difference[] {
 /** Everyone has seen these take effect, so dropping one takes another decision. */
 function ignored(context: Context): readonly Difference[] {
   const { ledger, blocks, horizon, signer } = context;
-  // A transfer of authority can make another machine's decision count long after it was logged.
-  const didCount = ({ by }: Decision): boolean => by === signer || ledger.administration.seats.chain.length === 0;
-  return lateDecisions(ledger.facts)
-    .filter((decision) => (blocks.get(decision.id) ?? 0) <= horizon && didCount(decision))
-    .map(({ id, action }) => ({
-      type: "ignored",
-      decision: id,
-      change: action.type,
-      ...unexplainedUnless(context, false),
-    }));
+  const { result, final } = ledger.facts;
+  if (final === null) return [];
+  return countedDecisions(result).flatMap(({ id, by, action }) => {
+    const block = blocks.get(id) ?? 0;
+    if (!affectsRanking(action) || final.decisions.has(id) || block > final.block) return [];
+    // A transfer of authority can make another machine's decision count long after it was logged.
+    const wasUnseen = block > horizon || (by !== signer && ledger.administration.seats.chain.length > 0);
+    return [{ type: "ignored", decision: id, change: action.type, ...unexplainedUnless(context, wasUnseen) }];
+  });
 }

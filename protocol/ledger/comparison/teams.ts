@@ -2,7 +2,9 @@
 import type { Difference, Team } from "../../contest/index.ts";
 import { groupedBy } from "../../model/grouping.ts";
 import type { ListedGuest, NodeId, TeamEntry } from "../../model/index.ts";
+import { hasAuthority } from "../../result/authority.ts";
 import type { Decision } from "../../result/facts.ts";
+import { fitsParticipant } from "../administration/teams.ts";
 import { type Context, decidedBy, unexplainedUnless } from "./context.ts";
 
 interface Description {
@@ -27,6 +29,20 @@ export function registrationsOf({ ledger, decisions }: Context): Registrations {
   };
 }
 
+/** An entry can be in the log without being in force, and then no one has seen it. */
+function entryShownAt(
+  { ledger, blocks }: Context,
+  described: readonly Description[],
+  block: number,
+): TeamEntry | undefined {
+  let newest: TeamEntry | undefined;
+  for (const { entry, decision } of described) {
+    const didCount = (blocks.get(decision.id) ?? 0) <= block && hasAuthority(ledger.facts.result.authority, decision);
+    if (didCount && (newest === undefined || entry.revision > newest.revision)) newest = entry;
+  }
+  return newest !== undefined && fitsParticipant(ledger, newest) ? newest : undefined;
+}
+
 /**
  * A team competes under the name and in the division that it had at its first submission. What the organizer says
  * before that is the contest's setup, which the scoreboard shows to everyone.
@@ -38,9 +54,9 @@ export function compareTeam(
   { id, displayName }: ListedGuest,
   firstBlock: number,
 ): { readonly team: Team; readonly differences: readonly Difference[] } {
-  const { ledger, decided, blocks, horizon, isForked } = context;
+  const { ledger, decided, horizon, isForked } = context;
   const described = descriptions.get(id) ?? [];
-  const first = described.findLast(({ decision }) => (blocks.get(decision.id) ?? 0) <= firstBlock)?.entry;
+  const first = entryShownAt(context, described, firstBlock);
   const last = described.find(({ entry }) => entry === decided.teams.get(id));
   const team: Team = {
     id,

@@ -93,9 +93,11 @@ function changeFrom(
   }
   const afterMs = ownElapsedMs(timeline, fact.team, entry.at);
   const type = status === "counts" || status === "dismissed" ? "moved" : "counted";
-  // Two honest clocks never agree exactly, so a small shift is listed only if the scoreboard can show it.
-  const unitMs = ledger.standings.rules.penaltyRounding === undefined ? 60_000 : 1000;
-  const movesPenalty = entry.verdict === "AC" && Math.floor(beforeMs / unitMs) !== Math.floor(afterMs / unitMs);
+  // Two honest clocks never agree exactly, so a small shift is listed only if it can change a rank.
+  const { rules } = ledger.standings;
+  const unitMs = rules.penaltyRounding === undefined ? 60_000 : 1000;
+  const hasPenalty = rules.type === "icpc" && entry.verdict === "AC";
+  const movesPenalty = hasPenalty && Math.floor(beforeMs / unitMs) !== Math.floor(afterMs / unitMs);
   const isNotable = type === "counted" || Math.abs(entry.at - at) > COUNCIL_LEAD_MS || isOvertaking || movesPenalty;
   return isNotable ? { type, change: [...new Set([beforeMs, afterMs].map(clockText))].join(" → ") } : undefined;
 }

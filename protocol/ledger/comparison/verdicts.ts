@@ -5,11 +5,13 @@ import { groupedBy } from "../../model/grouping.ts";
 import { DISPUTE_PANEL, type Hash, TRUSTED } from "../../model/index.ts";
 import type { Figures } from "../../model/messages/facts.ts";
 import { isConcealed } from "../../model/sealed-verdict.ts";
+import { isSecretLevel } from "../../model/secrecy.ts";
 import { hiddenFrom } from "../administration/hidden-from.ts";
+import { isErased } from "../administration/rejudging.ts";
 import type { Rejudging } from "../administration/state.ts";
 import { isConfirmed } from "../confirmation/status.ts";
 import { isPretested } from "../secrecy/tests.ts";
-import { pretested, problemsWithPretests } from "../secrecy/final-tests.ts";
+import { mayScore, pretested, problemsWithPretests } from "../secrecy/final-tests.ts";
 import { isSealed, type LedgerSubmission, type LedgerVerdict, openedVerdict } from "../submission.ts";
 import { type Context, type Explanation, labelOf, unexplainedUnless } from "./context.ts";
 
@@ -91,7 +93,7 @@ export function compareVerdict(
     add("verdict", `${textOf(figures)} → ${ruled}`, { basis: "decision", signer, decision: override.id, reason });
   } else if (
     context.ledger.facts.final !== null &&
-    (!figures || figures.verdict === "JE" || history.pretested.has(submission))
+    (!figures || figures.verdict === "JE" || hasMissedFinalTests(context, history, submission))
   ) {
     // Nothing checks a frozen verdict's key when it is logged, so a false one would erase a rival's solution.
     const hasFalseKey = logged?.cluster === TRUSTED && figures === logged && isConcealed(logged);
@@ -99,6 +101,12 @@ export function compareVerdict(
     add("unjudged", textOf(figures), hasFalseKey ? { basis: "none", signer } : { basis: "decision", signer, decision });
   }
   return { independent, differences };
+}
+
+/** The final tests skip a team that the organizer has marked as erased, and it keeps its points from the pretests. */
+function hasMissedFinalTests({ ledger }: Context, history: VerdictHistory, submission: LedgerSubmission): boolean {
+  if (!isErased(ledger, submission)) return history.pretested.has(submission);
+  return isPretested(ledger, submission) && mayScore(ledger, submission);
 }
 
 /** A frozen verdict whose key does not follow the unfreeze scores nothing. */
@@ -134,7 +142,9 @@ function explainStep(context: Context, history: VerdictHistory, verdict: LedgerV
       : { basis: "decision", signer: by, decision: id, reason };
   }
   const { statement, voters } = verdict;
-  if (statement.cluster === DISPUTE_PANEL && voters.length > 1) return undefined;
+  // At a secret level, the panel consists of the organizer's machines.
+  const isOfPeers = voters.length > 1 && !isSecretLevel(context.ledger.basis.manifest);
+  if (statement.cluster === DISPUTE_PANEL && isOfPeers) return undefined;
   return { basis: "correction", signer: voters[0] ?? context.signer };
 }
 

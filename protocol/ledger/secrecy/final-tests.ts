@@ -14,18 +14,21 @@ type FinalTests = Extract<Action, { readonly type: "final-tests" }>;
 
 /** Submissions that have a verdict from pretests only, and could still score. */
 export function pretested(ledger: Ledger, problem: string): readonly LedgerSubmission[] {
-  const mayScore = (submission: LedgerSubmission): boolean => {
-    const verdict = submission.verdict?.statement.verdict;
-    if (isSealed(submission)) return true;
-    return ledger.basis.manifest.rules.type === "icpc" ? verdict === "AC" : verdict !== "CE";
-  };
   const made = [...ledger.submissions.values()].filter(
     (each) => each.problem === problem && followsTests(ledger, each) && !isErased(ledger, each),
   );
   const replaced = problemOf(ledger, problem)?.optimization === undefined ? undefined : replacedAmong(ledger, made);
-  const due = made.filter((each) => isPretested(ledger, each) && mayScore(each) && replaced?.has(each.id) !== true);
+  const due = made.filter(
+    (each) => isPretested(ledger, each) && mayScore(ledger, each) && replaced?.has(each.id) !== true,
+  );
   const tried = due.length === 0 ? undefined : triedOnFinalTests(ledger, problem);
   return due.filter((each) => !(tried?.has(each.id) === true && isRuledOn(ledger, each)));
+}
+
+export function mayScore(ledger: Ledger, submission: LedgerSubmission): boolean {
+  const verdict = submission.verdict?.statement.verdict;
+  if (isSealed(submission)) return true;
+  return ledger.basis.manifest.rules.type === "icpc" ? verdict === "AC" : verdict !== "CE";
 }
 
 export function finalRunsOf({ secrecy, administration }: Ledger, problem: string): readonly Rejudging[] {

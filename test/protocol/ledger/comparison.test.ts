@@ -62,7 +62,13 @@ test("comparison: the log grows while the results are on their way: that is list
   stamp(log, { fact: bob.id, at: minute(40) });
   log.order(override(bob, "WA"));
   deliver();
-  assert.deepEqual(listed(), ["verdict correction", "verdict unseen", "moved unseen", "omitted unseen"]);
+  assert.deepEqual(listed(), [
+    "ignored unseen",
+    "verdict correction",
+    "verdict unseen",
+    "moved unseen",
+    "omitted unseen",
+  ]);
 });
 
 test("comparison: the organizer names an older block: the submissions that it lists show what it knew", () => {

@@ -1,0 +1,162 @@
+/** Changes to the results that take the organizer several steps, each of which looks harmless. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { isUnexplained } from "../../../protocol/contest/index.ts";
+import { compareResults } from "../../../protocol/ledger/comparison/compare.ts";
+import { testsKeyOf } from "../../../protocol/model/secrecy.ts";
+import { standingsView } from "../../../sessions/standings-view.ts";
+import { claimedVerdicts } from "../../../src/archive/final-results.ts";
+import { loggedNode } from "../../sessions/support/logged-node.ts";
+import { dice } from "../../support/dice.ts";
+import { answeredContest } from "./support/answered-contests.ts";
+import * as written from "./support/log.ts";
+import { signResults, stamp } from "./support/rigging.ts";
+
+const { ANN, BOB, EVERYTHING, JUDGE, MINUTE, newLog, rulesWith, SAGE, sign, STANDBY } = written;
+
+const contest = (overrides = {}) => newLog({ sessionMs: 600 * MINUTE, ...rulesWith({ freezeMs: null }), ...overrides });
+const aboutAnn = (revision, details) => ({
+  type: "teams",
+  teams: [{ id: ANN.id, revision, displayName: "team 0", ...details }],
+});
+const disqualification = { type: "disqualify", node: ANN.id, out: true, reason: "" };
+const withoutDecisions = (findings) => (findings.decisions = []);
+
+function finalized(log, ...rest) {
+  signResults(log.at(70), ...rest)();
+  return compareResults(log.ledger).differences.map(({ type, basis }) => `${type} ${basis}`);
+}
+
+/** Each logs an entry that makes Ann unofficial, but that no scoreboard shows. It returns what brings that into force. */
+const DORMANT = {
+  "an outdated entry": (log) => {
+    for (const action of [aboutAnn(2), aboutAnn(1, { unofficial: true })]) log.order(action);
+    return () => void log.order(aboutAnn(3, { unofficial: true }));
+  },
+  "an entry for the wrong kind of team": (log) => {
+    log.order(aboutAnn(1, { unofficial: true, enrolled: true }));
+    return () => undefined;
+  },
+  "a void entry": (log) => {
+    const message = log.command(aboutAnn(1, { unofficial: true }), STANDBY);
+    log.carry(message);
+    return () => {
+      log.at(65).addStandby();
+      log.carry(message);
+    };
+  },
+  "a removed standby's entry": (log) => {
+    log.addStandby();
+    log.removeStandby();
+    const id = log.order(aboutAnn(1, { unofficial: true }), STANDBY);
+    return () => (findings) => findings.decisions.push(id);
+  },
+};
+
+for (const [name, prepare] of Object.entries(DORMANT))
+  test(`comparison: ${name} from before the winner's first submission takes her rank: that is listed`, () => {
+    const log = contest();
+    const activate = prepare(log);
+    log.at(10).judged(ANN, "AC");
+    assert.equal(log.row(ANN).rank, 1);
+    assert.deepEqual([finalized(log, activate()), log.row(ANN).rank], [["team-changed decision"], 0]);
+  });
+
+test("comparison: a team that was unofficial from the start is no difference", () => {
+  const log = contest();
+  for (const action of [aboutAnn(1), aboutAnn(2, { unofficial: true })]) log.order(action);
+  log.at(10).judged(ANN, "AC");
+  assert.deepEqual(finalized(log), []);
+});
+
+test("comparison: the results drop a team's entry that is numbered after them: that is unexplained", () => {
+  const log = contest();
+  const decision = { counter: written.minute(99), previous: null, replaces: [] };
+  log.carry(sign(SAGE, "order", { nonce: log.nonce(), at: log.now, action: aboutAnn(1, { hidden: true }), decision }));
+  log.at(10).judged(ANN, "AC");
+  assert.deepEqual([finalized(log, withoutDecisions), log.row(ANN).rank], [["ignored none"], 1]);
+});
+
+test("comparison: the results drop a standby's disqualification: that is listed", () => {
+  const log = contest();
+  log.addStandby();
+  log.order(disqualification, STANDBY);
+  assert.deepEqual(finalized(log, withoutDecisions), ["ignored unseen"]);
+});
+
+test("comparison: the results name the block before a disqualification, and drop it: that is listed", () => {
+  const log = contest();
+  const { head } = log;
+  log.order(disqualification);
+  assert.deepEqual(finalized(log, withoutDecisions, head), ["ignored unseen"]);
+});
+
+test("comparison: the results name an older block: the decisions that they list show what their signer knew", () => {
+  const log = contest();
+  const { head } = log;
+  log.at(59).judged(BOB, "AC");
+  log.order(aboutAnn(1));
+  assert.deepEqual(
+    finalized(log, (findings) => findings.submissions.pop(), head),
+    ["omitted none"],
+  );
+});
+
+test("comparison: a team that is marked as erased skips the final tests: that is listed", () => {
+  const log = contest(written.withFinalTests());
+  const [, bob] = [log.at(10).judged(ANN, "AC"), log.judged(BOB, "AC")];
+  log.at(65).order(aboutAnn(1, { erased: true }));
+  const key = testsKeyOf(written.ROOT_KEY, written.lockedBundle("final").content);
+  const rejudging = log.order({ type: "final-tests", problem: "a", key });
+  log.judge(bob, "WA");
+  log.order({ type: "rejudge-apply", rejudging });
+  assert.deepEqual([finalized(log), log.row(ANN).solved, log.row(BOB).solved], [["unjudged decision"], 1, 0]);
+});
+
+const SECOND_VERDICTS = {
+  dispute(log, submission, settle) {
+    log.dispute(ANN, submission);
+    log.beginSession(1);
+    settle();
+  },
+  rejudging(log, submission, settle) {
+    const rejudging = log.order({ type: "rejudge", selection: EVERYTHING, reason: "" });
+    log.assign(submission);
+    settle();
+    log.order({ type: "rejudge-apply", rejudging });
+  },
+};
+
+for (const [name, judgeAgain] of Object.entries(SECOND_VERDICTS))
+  test(`comparison: two of the organizer's machines change a verdict in a ${name}: it is listed and run again`, () => {
+    const log = contest({ ...written.secretLevel(), sessionMs: 10 * MINUTE }).at(1);
+    log.order({ type: "judge", node: JUDGE.id, trusted: true, name: "judge" });
+    const submission = log.judged(ANN, "WA");
+    judgeAgain(log, submission, () => log.settle(submission, "AC", {}, [SAGE.id, JUDGE.id]));
+    const claims = claimedVerdicts(log.ledger, compareResults(log.ledger).differences);
+    assert.deepEqual([log.row(ANN).solved, claims.get(submission.id)?.change], [1, "WA → AC"]);
+  });
+
+test("comparison: where points decide, two clocks that differ about the minute are no difference", () => {
+  const log = contest(rulesWith({ type: "ioi", freezeMs: null }));
+  const { id, at } = log.at(10).judged(ANN, "AC");
+  stamp(log, { fact: id, at: at - 1 });
+  assert.deepEqual(finalized(log), []);
+});
+
+test("comparison: an honest organizer makes several decisions, also after finalizing: nothing is unexplained", () => {
+  const first = Number(process.env.DIKAST_TEST_SEED ?? 1);
+  for (let seed = first; seed < first + 10; seed += 1)
+    for (const { ledger } of answeredContest(dice(seed)))
+      assert.deepEqual(compareResults(ledger).differences.filter(isUnexplained), [], `seed ${seed}`);
+});
+
+test("standings: the results are finalized during the freeze: a rival's frozen verdict stays hidden", () => {
+  const { m, log } = loggedNode(ANN, { sessionMs: 600 * MINUTE, ...rulesWith({ freezeMs: 20 * MINUTE }) });
+  for (const team of [ANN, BOB]) log.at(50).judged(team, "AC");
+  finalized(log);
+  assert.deepEqual(
+    standingsView(m).submissions.map(({ verdict }) => verdict),
+    ["AC", undefined],
+  );
+});
