@@ -65,7 +65,6 @@ export function shownStatements(all: readonly StatementFile[]): StatementFile[] 
 /** The documents and the files that they use, by path. The sources among `files` must have no comments. */
 export function filesUsedBy(documents: readonly StatementFile[], files: readonly PackageFile[]): Map<string, FileUse> {
   const samples = samplesOf(files);
-  const textOf = ({ bytes }: PackageFile): string => decodeStatementFile(bytes.subarray(0, SOURCE_BYTES_MAX));
   const found = documents.map(({ path, folder, language, type }) => {
     const budget = new Budget();
     const images = new Images("", folder, files, budget);
@@ -82,6 +81,10 @@ export function filesUsedBy(documents: readonly StatementFile[], files: readonly
   for (const use of ["file", "source", "listing"] as const)
     for (const { path } of found.flatMap((used) => [...used[use]])) uses.set(path, use);
   return uses;
+}
+
+function textOf({ bytes }: PackageFile): string {
+  return decodeStatementFile(bytes.subarray(0, SOURCE_BYTES_MAX));
 }
 
 function statement(
