@@ -34,7 +34,11 @@ for (const [name, fields, expected] of CASES) {
   test(`claimed times: ${name}`, () => {
     const other = { id: "other", submitter: "ada", problem: "sum", index: 0, practice: false, ...fields };
     const ledger = {
-      administration: { timeline: { startsAt: 0, durationMs: 600_000, pauses: [{ from: 597_000, until: 598_000 }] } },
+      basis: { manifest: { durationMs: 600_000 } },
+      administration: {
+        orders: [],
+        timeline: { startsAt: 0, durationMs: 600_000, pauses: [{ from: 597_000, until: 598_000 }] },
+      },
       submissions: new Map([other, LATE].map((each) => [each.id, each])),
       standings: { submissions: new Map([["ada", [other]]]) },
     };
@@ -155,7 +159,10 @@ for (const [name, fields, isOffered, attestedAt] of [
   ["a claim from after the end", { ...LATE, claimedAt: 600_000, at: 900_000 }, false],
 ] as const) {
   test(`claimed times: ${name}: the organizer is ${isOffered ? "asked" : "not asked"}`, () => {
-    const ledger = { administration: { timeline: { startsAt: 0, durationMs: 600_000 } } };
+    const ledger = {
+      basis: { manifest: { durationMs: 600_000 } },
+      administration: { orders: [], timeline: { startsAt: 0, durationMs: 600_000 } },
+    };
     const submission = { claimedAt: 100_000, practice: false, ...fields };
     assert.equal(unattestedClaim(ledger, submission, attestedAt), isOffered ? submission.claimedAt : undefined);
   });
