@@ -34,7 +34,7 @@ export function registerDecide(program: Command): void {
     .option("--accept <item...>", "the beginning of an item's id, or a kind for all of its items")
     .addOption(new Option("--decline <item...>", "the same, for the other answer").conflicts("accept"))
     .option("--dry-run", "only show what the answer would change")
-    .option("--yes", "do not ask first")
+    .option("-y, --yes", "do not ask first")
     .option("--force", FORCE_HELP)
     .addHelpText("after", EXAMPLES)
     .action(async (options: DecideOptions) => await withReading(options, async (api) => await decide(api, options)));

@@ -83,6 +83,11 @@ export const AREAS: Readonly<Record<string, Area>> = {
     ],
     nearestTests: /^test\/(system|src\/node)\/|damage/,
   },
+  audiences: {
+    promises: ["Nothing public by accident"],
+    sources: ["problems/packages/audiences/**/*.ts", "protocol/contest/field-audiences.ts"],
+    nearestTests: /audiences/,
+  },
   guests: {
     promises: ["Receipts", "Waiting submissions", "A lost machine"],
     sources: [

@@ -141,7 +141,7 @@ test("rejudge: shows what would change, applies when asked; dead letters are lis
   assert.equal((await sage("rejudge", "apply", rejudging?.id.slice(0, 8) ?? "")).stdout, "applied\n");
   assert.equal(network.submission(3, wrong).verdict, "AC");
   // The sage makes the second attempt, because the cluster might have abstained on purpose.
-  assert.match((await sage("dead-letters", "list")).stdout, /team 1\s+hello\s+cpp\s+2 attempts\s+test/);
+  assert.match((await sage("dead-letters", "list")).stdout, /team 1\s+A \(Hello\)\s+cpp\s+2 attempts\s+test/);
   assert.equal((await sage("dead-letters", "replay", "--all")).exitCode, 0);
   network.wait(10_000);
   assert.equal(network.administration().deadLetters.length, 0);
