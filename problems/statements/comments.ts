@@ -5,6 +5,7 @@
 import { Parser } from "htmlparser2";
 import MarkdownIt from "markdown-it";
 import type { StatementType } from "../../protocol/model/statement-files.ts";
+import { withoutFormulaComments } from "./formula-comments.ts";
 import { withoutLatexComments } from "./latex/comments.ts";
 import { isLegalNotice } from "./legal-notice.ts";
 
@@ -12,19 +13,31 @@ import { isLegalNotice } from "./legal-notice.ts";
 const MARKDOWN_TOKEN =
   /\\.|(`+)(?!`)(?:(?:[^\n]|\n(?![ \t]*(?:\n|<!--))){0,2000}?(?<!`)\1(?!`))?|<!--|^( {0,3}\[[^\]\n^]{1,100}\]: *(?:#|<>)) *(?:\((?:[^()\n]|\n(?![ \t]*\n)){0,5000}\)|"(?:[^"\n]|\n(?![ \t]*\n)){0,5000}"|["'(]).*/gm;
 
+/** YAML between `---` lines, or TOML between `+++` lines. */
+const FRONT_MATTER =
+  /^(---|\+\+\+)[ \t]*\r?\n((?:#.*\r?\n){0,99}[\w-][\w -]{0,99}[:=][^]*?)\n(?:\1|\.{3})[ \t]*(?=\r?\n|$)/;
+const SETTING_LINE = /^(?:$|[\s#[\]}-]|[^:=]{1,100}[:=])/;
+
 /** Takes the sources together, because one may define a macro that another uses. */
 export function withoutComments(sources: readonly { readonly text: string; readonly type: StatementType }[]): string[] {
   const latex = withoutLatexComments(sources.filter(({ type }) => type === "tex").map(({ text }) => text));
   return sources.map(({ text, type }) => {
     if (type === "tex") return latex.shift() ?? "";
-    if (type === "md") return withoutMarkdownComments(text);
-    return type === "html" ? withoutHtmlComments(text) : text;
+    if (type === "md") return withoutFormulaComments(withoutMarkdownComments(withoutFrontMatter(text)), type);
+    return type === "html" ? withoutFormulaComments(withoutHtmlComments(text), type) : text;
   });
 }
 
 function emptied(comment: string): string {
   const notices = comment.split("\n").filter(isLegalNotice);
   return ["<!--", ...notices.map((line) => line.trim()), "-->"].join(" ");
+}
+
+/** Prose between two horizontal rules stays. */
+function withoutFrontMatter(text: string): string {
+  return text.replace(FRONT_MATTER, (written, _fence, settings: string) =>
+    settings.split("\n").every((line) => SETTING_LINE.test(line)) ? `${emptied(settings)}\n` : written,
+  );
 }
 
 function withoutHtmlComments(text: string): string {

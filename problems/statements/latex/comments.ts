@@ -1,5 +1,7 @@
 /** Removes the text of a LaTeX source that TeX never typesets. */
 import { isLegalNotice } from "../legal-notice.ts";
+import { commands } from "./commands.ts";
+import { SYMBOLS } from "./symbols.ts";
 
 /** Here a percent sign or `\iffalse` hides nothing. The title's comment is part of the package format. */
 const LITERAL = [
@@ -21,6 +23,8 @@ const TOKEN = new RegExp([...LITERAL, ...HIDING, COMMAND, /[{}]/].map(({ source 
 
 const DEFINITION =
   /\\(?:(?:re)?newcommand\*?|providecommand|def)[\s{]*\\(?<name>[A-Za-z@]+)[\s}]*(?:(?:\[|(?:#\d){0,8}#)(?<dropped>[1-9])\]?\s*\{(?:[\s%]|\\iffalse\\fi)*\})?/g;
+const ANY_DEFINITION =
+  /\\(?:[egx]?def|let|(?:(?:re)?new(?!line|page)|provide|New|Provide|Declare)[A-Za-z]+\b\*?)[\s{]*(?:\\csname\s+|\\)?([A-Za-z@]+)/g;
 const SWITCH = /\\newif\s*\\if([A-Za-z@]+)/g;
 const SWITCHED_ON = /\\([A-Za-z@]+)true\b|\\let\s*\\if([A-Za-z@]+)|\\setboolean\{([A-Za-z@]+)/g;
 /** `\iff` is an arrow, and the others take arguments instead of a `\fi`. */
@@ -28,7 +32,7 @@ const CONDITION = /^if(?!f$|thenelse$|toggle$|bool$)/;
 
 /** Takes the sources together, because one may define a macro or a switch that another uses. */
 export function withoutLatexComments(sources: readonly string[]): string[] {
-  const unmarked = sources.map(withoutMarkedComments);
+  const unmarked = withUndefinedAsFalse(sources.map(withoutMarkedComments));
   const conditions = falseConditions(unmarked.join("\n"));
   const taken = unmarked.map((text) => withoutFalseBranches(text, conditions));
   const macros = emptyMacros(taken.join("\n"));
@@ -41,6 +45,22 @@ function withoutMarkedComments(text: string): string {
     if (comment !== undefined) return isLegalNotice(written) ? written : comment;
     return block === undefined ? (last ?? written) : `${block}\n\\end{comment}`;
   });
+}
+
+/** Rewrites `\ifdefined\solutions` to a false condition if nothing defines that macro. */
+function withUndefinedAsFalse(sources: readonly string[]): string[] {
+  const own = Array.from(sources.join("\n").matchAll(ANY_DEFINITION), ([, name = ""]) => name);
+  const defined = new Set([...own, ...Object.keys(commands), ...Object.keys(SYMBOLS)]);
+  return sources.map((text) =>
+    text.replaceAll(TOKEN, (written, ...rest) => {
+      if (written !== "\\ifdefined") return written;
+      const at = rest.at(-3) as number;
+      // At the end of a macro's body, it hides nothing where it stands.
+      const name = /^\\ifdefined\s*\\([A-Za-z@]+)(?![A-Za-z@}])/.exec(text.slice(at, at + 200))?.[1];
+      const isModified = /\\(?:unless|expandafter)\s*$/.test(text.slice(Math.max(0, at - 20), at));
+      return name === undefined || isModified || defined.has(name) ? written : "\\iffalse";
+    }),
+  );
 }
 
 /** `\iffalse`, and each switch such as `\newif\ifsolutions` that nothing turns on. */

@@ -16,9 +16,9 @@ import { samplePlaces } from "./samples.ts";
 import { protectTableCells } from "./tables.ts";
 import { imageWidths, tags } from "./tags.ts";
 
-const NESTING_MAX = 40;
+export const NESTING_MAX = 40;
 /** markdown-it takes more than linear time on nested brackets. */
-const CHARACTERS_MAX = 200_000;
+export const CHARACTERS_MAX = 200_000;
 
 export interface Surroundings {
   readonly images: Images;

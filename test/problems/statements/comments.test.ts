@@ -32,6 +32,14 @@ for (const [type, text, expected = text] of [
   ["md", "<!--\nSPDX-License-Identifier: MIT\nnote\n-->", "<!-- SPDX-License-Identifier: MIT -->"],
   ["md", "[//]: # (a long\nnote)\n\n[//]: # (O(n) note)\nb)", "[//]: #\n\n[//]: #\nb)"],
   ["html", '<meta charset="utf-8"><meta name="keywords" content="dp">a', '<meta charset="utf-8">a'],
+  ["tex", "\\ifdefined\\key\\input{solution}\\else a\\fi", "\\iffalse\\else a\\fi"],
+  ["tex", "\\gdef\\key{}\\ifdefined\\key a\\fi \\ifdefined\\section b\\fi \\unless\\ifdefined\\x c\\fi"],
+  ["md", "5% $a\\% % note$ b\r\n\r\n> $$\r\n> c % 1% note\r\n> $$", "5% $a\\% %$ b\r\n\r\n> $$\r\n> c %\r\n> $$"],
+  ["md", "```math\na % note\n```", "```math\na %\n```"],
+  ["md", "`$a % b$` $\\text{50%}$\n\n$5 is 10% of $50\n\n```\n$a % b$\n```"],
+  ["html", "5% \\(a &lt; b % c &lt; d\\)<pre>$a % b$</pre>", "5% \\(a &lt; b %\\)<pre>$a % b$</pre>"],
+  ["md", "---\ntags:\n  - dp\nlicense: MIT\n---\na", "<!-- license: MIT -->\n\na"],
+  ["md", "---\nNote: a\n\nSome prose.\n\n---\nb"],
   ["txt", "a % b <!-- c -->"],
 ])
   test(`comments: ${type}: ${JSON.stringify(text)}`, () => {
