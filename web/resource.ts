@@ -2,6 +2,7 @@
 import { signal } from "@preact/signals";
 import { onEvent, retryLater } from "./events.ts";
 import { call, isUnreachable, type Name, type NodeError, type ReplyOf, type RequestOf, UNREACHABLE } from "./node.ts";
+import { ReadTimeout } from "./read-timeout.ts";
 import { setWaiting } from "./state/waiting.ts";
 
 export interface Resource<T> {
@@ -36,6 +37,9 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
   let failures = 0;
   let retry: ReturnType<typeof setTimeout> | undefined;
   const closed = new AbortController();
+  const timeout = new ReadTimeout();
+  const ask = async (cancelled: AbortSignal): Promise<ReplyOf<N>> =>
+    await call(name, typeof request === "function" ? request() : request, cancelled);
 
   const read = async (): Promise<void> => {
     do {
@@ -43,7 +47,7 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
       missed = [];
       clearTimeout(retry);
       try {
-        const reply = await call(name, typeof request === "function" ? request() : request, closed.signal);
+        const reply = await timeout.run<ReplyOf<N>>(ask, closed.signal);
         answer.value = missed.reduce((value, change) => change(value), reply);
         fault.value = null;
         failures = 0;
