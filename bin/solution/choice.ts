@@ -5,6 +5,7 @@ import { isAsDownloaded, markerIn } from "../support/problem-folder.ts";
 import type { Files } from "./files.ts";
 import { partsOf } from "./imports.ts";
 import { helperRoleOf, isSolutionName, type ProblemNames } from "./names.ts";
+import { usesSiblings } from "./siblings.ts";
 
 export interface Choice {
   /** The programs that could be the solution: no generator or brute force, and nothing that another one imports. */
@@ -21,8 +22,9 @@ export async function choose(programs: readonly string[], problem: ProblemNames,
     for (const other of (await filesOf(file, files)).slice(1)) imported.add(other);
     if (await isTemplate(file, files)) templates.add(file);
   }
-  // A script that tries out `main.py` imports it, and must not take its place.
-  const isMain = (file: string): boolean => !imported.has(file) || path.parse(file).name === "main";
+  // A script that tries out `main.py` or `Solution.java` imports it, and must not take its place.
+  const isMain = (file: string): boolean =>
+    !imported.has(file) || path.parse(file).name === "main" || (usesSiblings(file) && isSolutionName(file, problem));
   const candidates = preferring(preferring(possible, isMain), (file) => !templates.has(file));
   const picked = preferring(candidates, (file) => markerIn(path.dirname(file))?.solution === path.basename(file));
   return { candidates, best: preferring(picked, (file) => isSolutionName(file, problem)) };

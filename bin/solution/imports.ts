@@ -3,6 +3,7 @@ import path from "node:path";
 import { type Language, languageOfFile } from "../../protocol/model/index.ts";
 import { toUtf8 } from "../../protocol/model/text.ts";
 import type { Files } from "./files.ts";
+import { Siblings, usesSiblings, withoutCommentsAndStrings } from "./siblings.ts";
 
 /** One file of a solution. */
 export interface Part {
@@ -14,7 +15,7 @@ export interface Part {
 
 export interface Import {
   readonly file: string;
-  /** The bytes of the source that name the file. A Python import has none, because it is never rewritten. */
+  /** The bytes of the source that name the file. An import that is never rewritten has none. */
   readonly place?: { readonly start: number; readonly end: number };
 }
 
@@ -46,11 +47,25 @@ export async function partsOf(
     for (const file of candidates) if (await exists(file)) return found.get(path.resolve(file)) ?? file;
     return undefined;
   };
+  const siblings = new Siblings(async (file) => {
+    // An unrelated file that cannot be read must not stop the solution.
+    const bytes = await files.read(file, bytesMax).catch(() => new Uint8Array());
+    return Buffer.from(toUtf8(bytes)).toString("latin1");
+  });
+  const siblingsOf = async (file: string): Promise<readonly Import[]> => {
+    // A file from another folder would be renamed, which Java does not allow.
+    if (path.resolve(path.dirname(file)) !== path.resolve(root)) return [];
+    const used = await siblings.usedBy(file, await files.list(root), [...found.values()]);
+    return used.map((other) => ({ file: other }));
+  };
   const parts: Part[] = [];
   for (const file of found.values()) {
     const content = toUtf8(await files.read(file, bytesMax));
     const text = Buffer.from(content).toString("latin1");
-    const imports = (await FOLLOWERS[language ?? "text"]?.({ text, folder: path.dirname(file), root, find })) ?? [];
+    const imports =
+      usesSiblings(file) && languageOfFile(file) === language
+        ? await siblingsOf(file)
+        : ((await FOLLOWERS[language ?? "text"]?.({ text, folder: path.dirname(file), root, find })) ?? []);
     for (const each of imports) if (found.size < PARTS_MAX) found.set(path.resolve(each.file), each.file);
     parts.push({ file, content, imports });
   }
@@ -74,6 +89,7 @@ const FOLLOWERS: Partial<Record<Language, (importer: Importer) => Promise<readon
   python3: pythonImportsOf,
   javascript: scriptImportsOf,
   typescript: scriptImportsOf,
+  rust: rustModulesOf,
 };
 
 /** Finds the files behind the paths that are `pattern`'s first group. */
@@ -116,6 +132,15 @@ async function scriptImportsOf(importer: Importer): Promise<readonly Import[]> {
       .map((name) => path.join(importer.folder, name))
       .filter((file) => /\.[cm]?[jt]s$/.test(file) || (file.endsWith(".json") && isInside(file))),
   );
+}
+
+async function rustModulesOf({ text, root, find }: Importer): Promise<readonly Import[]> {
+  const imports: Import[] = [];
+  for (const [, name = ""] of withoutCommentsAndStrings(text).matchAll(/\bmod\s+(\w+)\s*;/g)) {
+    const file = await find([path.join(root, `${name}.rs`)]);
+    if (file !== undefined) imports.push({ file });
+  }
+  return imports;
 }
 
 /** Strings and comments, and a backslash that continues a line. */

@@ -68,6 +68,35 @@ test("problem folder: a solution takes the modules that it imports, but not an i
   );
 });
 
+test("problem folder: Java, Kotlin, Go and Rust take the siblings that they use, but no other solution", async (t) => {
+  const folder = await folderWith(t, {
+    "A.java": "class A { class Edge {} Dsu d; int B; void main() {} } // Unused",
+    "B.java": "class B { public static void main(String[] a) {} }",
+    "Dsu.java": "class Dsu { Node n; }",
+    "Dsu2.java": "class Dsu {}",
+    "Node.java": "record Node(int a) {}",
+    "Edge.java": "class Edge {}",
+    "Unused.java": "class Unused {}",
+    "a.kt": "fun solve() = listOf(1).second() + extra",
+    "b.kt": "fun solve() = 1\nval extra = 2",
+    "lib.kt": "fun <T> List<T>.second() = this[1]",
+    "a.go": "type T int\nfunc main() { T(mod).show() }",
+    "b.go": "const mod = 1\nfunc main() {}",
+    "lib.go": "const (\r\n\tmod = 7\r\n)",
+    "show.go": "func (t T) show() {}",
+    "a.rs": "mod dsu;\n// mod b;\nfn main() {}",
+    "b.rs": "fn main() {}",
+    "dsu.rs": "",
+  });
+  for (const names of ["A.java Dsu.java Node.java", "a.kt lib.kt", "a.go show.go lib.go", "a.rs dsu.rs"])
+    assert.equal(namesOf(await filesOf(path.join(folder, names.split(" ")[0]), DISK)).join(" "), names);
+});
+
+test("problem folder: a program that tries out Solution.java does not take its place", async (t) => {
+  const folder = await folderWith(t, { "Try.java": "class Try { Solution s; }", "Solution.java": "class Solution {}" });
+  assert.deepEqual(namesOf((await choiceIn(folder)).best), ["Solution.java"]);
+});
+
 const NEEDS_LINKS = { skip: process.platform === "win32" && "links need a privilege on Windows" };
 
 test("problem folder: a link that leads to itself is skipped", NEEDS_LINKS, async (t) => {
