@@ -14,7 +14,7 @@ import { dependentsWarning } from "../support/network.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, print, printable, printJson, shortId, styled, table, widthOf } from "../support/output.ts";
 import { shortAddress } from "../../protocol/model/short-address.ts";
-import { inChargeText, survivalText } from "../support/survival.ts";
+import { inChargeText, keepsBackup, survivalText } from "../support/survival.ts";
 import { MANDATE_TEXTS } from "../support/mandate.ts";
 import { keptBackupIn, keptBackupText, rootOf } from "../../src/node/config/index.ts";
 import { forumText } from "../support/forum-text.ts";
@@ -65,7 +65,7 @@ export function registerStatus(program: Command): void {
         if (forum?.url) print(`\n${forumText(forum)}`);
         const lastSage = lastSageWarning(successors);
         if (lastSage !== null) print(`\n${hinted(lastSage)}`);
-        if (standbys !== undefined) print(`\n${hinted(survivalText(standbys))}`);
+        if (standbys !== undefined) print(`\n${hinted(survivalText(standbys, keepsBackup(info.dataDirectory)))}`);
         for (const line of doubtLines({ ...guard, doubts: guard.doubts.filter(({ type }) => type !== "members") }))
           print(line);
       });

@@ -3,6 +3,7 @@ import type { Precaution, Risk } from "../../protocol/model/survival.ts";
 import { printable, styled } from "./output.ts";
 import type { InChargeReply, StandbysReply } from "../../src/api/operations/index.ts";
 import { hinted } from "./command-scope.ts";
+import { keptBackupIn, rootOf } from "../../src/node/config/index.ts";
 
 const REMEDIES: Readonly<Record<Risk["cause"], (other: string) => string>> = {
   alone: () => "add a second one with `dikast standby invite`, or print `dikast recovery-key` and keep a backup",
@@ -35,8 +36,13 @@ export function inChargeText({ machines, former }: InChargeReply): string {
   return former === null ? text : styled("yellow", `${text}, and no longer this machine; ${hinted(WAYS_BACK[former])}`);
 }
 
+/** A backup that is kept current takes in a new contest by itself. */
+export function keepsBackup(dataDirectory: string): boolean {
+  return keptBackupIn(rootOf(dataDirectory))?.fault === null;
+}
+
 // oxlint-disable-next-line typescript/no-useless-default-assignment -- a running 0.5.0 omits it
-export function survivalText({ risk, copies, precautions = [] }: StandbysReply): string {
+export function survivalText({ risk, copies, precautions = [] }: StandbysReply, isBackupKept = false): string {
   if (risk === null) return "the contest survives the loss of any one machine";
   const { machine, cause, other } = risk;
   if (cause === "alone" || cause === "older-protocol") {
@@ -44,6 +50,7 @@ export function survivalText({ risk, copies, precautions = [] }: StandbysReply):
     const usable = precautions.filter((each) => each !== "recovery-key" || copies > 0);
     if (usable.length > 0)
       return `if this machine is lost, continue on another with ${usable.map((each) => PRECAUTIONS[each]).join(" or ")}`;
+    if (isBackupKept) return "your backup does not have this contest yet; it is added within a few minutes";
     if (precautions.length > 0)
       return styled(
         "yellow",

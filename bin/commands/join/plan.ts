@@ -232,11 +232,11 @@ async function showReadiness(node: RunningNode, progress: Progress): Promise<voi
   progress.show("loading the contest's languages …");
   const readiness = await node.readiness();
   progress.clear();
-  printReadiness(readiness);
+  printReadiness(readiness, labelOf(node.settings.dataDirectory));
   if (readiness.ready || !readiness.healthy) return;
   while (!isSettled(node)) await delay(POLL_INTERVAL_MS, undefined, { ref: false });
   await node.languages.load();
-  printReadiness(await node.readiness());
+  printReadiness(await node.readiness(), labelOf(node.settings.dataDirectory));
 }
 
 function isSettled(node: RunningNode): boolean {

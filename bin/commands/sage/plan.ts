@@ -42,7 +42,7 @@ import { describeLevel } from "../../../protocol/contest/index.ts";
 import { keepInitialRoster } from "../../../src/node/roster/index.ts";
 import { keepInitialClass } from "../../../src/classroom/store/index.ts";
 import { precautionsOf } from "../../../src/api/service/index.ts";
-import { PRECAUTION_ADVICE } from "../../support/survival.ts";
+import { keepsBackup, PRECAUTION_ADVICE } from "../../support/survival.ts";
 import { hinted } from "../../support/command-scope.ts";
 import { labelOf } from "../../support/contests.ts";
 import { rulesSummary } from "../../support/rules-summary.ts";
@@ -295,7 +295,9 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Ser
   printGuests(guests, node.addresses());
   const label = labelOf(node.settings.dataDirectory);
   const isAlone = node.organizing.organizers().length === 1 && node.organized?.recoverySecret !== undefined;
-  if (isAlone && node.state.live === null && precautionsOf(node, node.settings.dataDirectory).length === 0)
+  const { dataDirectory } = node.settings;
+  const hasPrecaution = keepsBackup(dataDirectory) || precautionsOf(node, dataDirectory).length > 0;
+  if (isAlone && node.state.live === null && !hasPrecaution)
     print(hinted(PRECAUTION_ADVICE, label));
   const warning = node.diskWarning();
   if (warning !== null) print(styled("red", printable(warning)));
