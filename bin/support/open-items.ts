@@ -12,8 +12,11 @@ const WARNINGS_MAX = 20;
 
 export function openItemsText(items: readonly OpenItem[]): string {
   if (items.length === 0) return "Nothing is open that could change these results.";
-  const hint = hinted("Answer one, or all of a kind: dikast decide --accept|--decline ID|KIND");
-  return [...items.map(itemText), hint].join("\n\n");
+  const [example] = items.flatMap((item) =>
+    ANSWERS.flatMap((answer) => (item[answer] === undefined ? [] : [`--${answer} ${item.kind}`])),
+  );
+  const hint = `Answer one by its id, or all of a kind. To see the effect first: dikast decide ${example} --dry-run`;
+  return [...items.map(itemText), ...(example === undefined ? [] : [hinted(hint)])].join("\n\n");
 }
 
 function itemText(item: OpenItem): string {

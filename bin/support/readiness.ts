@@ -16,7 +16,9 @@ export function printReadiness({ ready, healthy, checks }: Readiness, label?: Co
   for (const check of checks) print(forTerminal(checkLine(check, label), TEXT_COLUMN));
   if (ready) print(styled(["green", "bold"], "Ready."));
   else if (healthy)
-    print(styled("cyan", hinted("Not ready yet: wait for the items marked wait, then run `dikast doctor` again.", label)));
+    print(
+      styled("cyan", hinted("Not ready yet: wait for the items marked wait, then run `dikast doctor` again.", label)),
+    );
   else print(styled(["red", "bold"], "Not ready: fix the items marked FAIL."));
 }
 

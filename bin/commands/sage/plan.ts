@@ -297,8 +297,7 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Ser
   const isAlone = node.organizing.organizers().length === 1 && node.organized?.recoverySecret !== undefined;
   const { dataDirectory } = node.settings;
   const hasPrecaution = keepsBackup(dataDirectory) || precautionsOf(node, dataDirectory).length > 0;
-  if (isAlone && node.state.live === null && !hasPrecaution)
-    print(hinted(PRECAUTION_ADVICE, label));
+  if (isAlone && node.state.live === null && !hasPrecaution) print(hinted(PRECAUTION_ADVICE, label));
   const warning = node.diskWarning();
   if (warning !== null) print(styled("red", printable(warning)));
   const names = new NodeNames(node);

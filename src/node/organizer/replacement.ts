@@ -74,7 +74,10 @@ export async function replacementOf(
   const newTitle = name === signedName ? undefined : name;
   const measured =
     isSwap || (isBeforeStart && newTitle !== undefined)
-      ? await measure?.({ ...folder, problems: [{ ...found, id: found.package.problem.id }] }, running?.deterministic !== false)
+      ? await measure?.(
+          { ...folder, problems: [{ ...found, id: found.package.problem.id }] },
+          running?.deterministic !== false,
+        )
       : undefined;
   const limitMs = measured?.problems[0]?.package.problem.limits.timeMs ?? (isSwap ? undefined : before?.expectedCostMs);
   const problem = withTimeLimit(withFeedback(found, running?.rules.feedback), limitMs);
