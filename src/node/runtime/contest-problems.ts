@@ -221,7 +221,7 @@ export class ContestProblems {
     // After a restart, the library already has the stored keys.
     if (!released.every(({ problem }) => library.hasKey(problem)) && this.#mayLackRevisions(waitedMs)) {
       // Silence says nothing about the log while no one is connected.
-      const isConnected = machine.participant.peers.values().some(({ connected }) => connected);
+      const isConnected = [...machine.participant.peers.values()].some(({ connected }) => connected);
       const nextMs = isConnected ? waitedMs + CATCH_UP_POLL_MS : 0;
       this.#catchUpTimer = setTimeout(() => this.release(released, nextMs), CATCH_UP_POLL_MS);
       return;
