@@ -34,9 +34,16 @@ test("an exam's end goes wrong in eight ways: once the list is empty, every view
   await Promise.all([wifi, doubted, saved, gone, proxy].map(submit));
   const [download] = await Promise.all([saved.waitForEvent("download"), press(saved, "Save it as a file")]);
   const file = await savedPath(download);
-  for (const pupil of [saved, gone]) await closeTab(pupil);
+  for (const pupil of [saved, gone]) {
+    // A request can slip past the emulated outage while its tab closes.
+    await pupil.evaluate(() => {
+      globalThis.fetch = async () => await Promise.reject(new TypeError("offline"));
+    });
+    await closeTab(pupil);
+  }
   await early.goto("about:blank");
   await teacher.end(exam);
+  assert.equal((await teacher.call(exam, "jury-submissions", {})).total, 1, "only the early submission has arrived");
 
   const page = await teacherAt(exam, "/results");
   const list = page.getByRole("region", { name: "Open items" });
