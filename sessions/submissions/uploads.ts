@@ -23,7 +23,6 @@ const LARGE_BYTES = 8 * 1024;
 /** An upload may take this long, and the time that the largest source needs on a sixteenth of such a line. */
 const UPLOAD_MS_MIN = 15_000;
 const BYTES_PER_MS_MIN = 4;
-const UPLOAD_MS_MAX = 300_000;
 /** For one team and problem. */
 const UPLOADS_MAX = 4;
 
@@ -86,7 +85,7 @@ export const onHeader = rule((m: Machine, live: Live, header: SignedMessage): Va
 
 function isRecent({ clock }: Machine, { basis }: Live, { problem }: SubmissionFact, { localMs }: Upload): boolean {
   const bytes = basis.manifest.problems.find(({ id }) => id === problem)?.sourceBytesMax ?? 0;
-  return clock.localMs - localMs <= Math.min(UPLOAD_MS_MAX, UPLOAD_MS_MIN + bytes / BYTES_PER_MS_MIN);
+  return clock.localMs - localMs <= UPLOAD_MS_MIN + bytes / BYTES_PER_MS_MIN;
 }
 
 /** The source has reached this node or the log. Returns when the submission began to arrive. */

@@ -3,7 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { outagesOf } from "../../../protocol/ledger/facts/reports.ts";
 import { decodeBody, submissionIdOf } from "../../../protocol/model/index.ts";
+import { submissionIn } from "../../../protocol/result/reading.ts";
 import { objectionToAppend } from "../../../sessions/council/member.ts";
+import { completeUpload, onHeader } from "../../../sessions/submissions/uploads.ts";
 import { FaultInjector } from "../../../sim/faults/injector.ts";
 import { EPOCH_MS } from "../../../sim/index.ts";
 import { begin } from "./script.ts";
@@ -132,3 +134,14 @@ for (const kind of ["header", "sightings"])
     s.until(50);
     assert.match(s.describe(id), /^AC at 4[2-4] s$/);
   });
+
+test("uploads: six copies of 4 MB take seven minutes at 0.5 Mbit/s: the last one still counts from the header", () => {
+  const s = begin({ ...SMALL, scoring: { rules: { type: "ioi" }, kinds: ["answers"] } });
+  const m = s.state(0);
+  const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], nonce: new Uint8Array(16) };
+  const { body } = s.sign(bystander(s), "submission", { ...program, source: new Uint8Array(1), at: m.now });
+  const { header } = decodeBody("submission", body);
+  onHeader(m, m.live, header);
+  const later = { ...m, now: m.now + 420_000, clock: { ...m.clock, localMs: m.clock.localMs + 420_000 } };
+  assert.equal(completeUpload(later, m.live, submissionIn(header)), m.now);
+});
