@@ -73,7 +73,7 @@ import { answerPoll, notePollAnswer, onSightings } from "./stamps/polling.ts";
 import type { Live, Machine } from "./state.ts";
 import { ACCEPT, ignore, reject, type Route, type RouteOf, route, type Validity } from "./routing.ts";
 import { onRecovery, onRecoveryVote } from "./recovery/recovery.ts";
-import {heardDetail, noteProgress} from "./submissions/details.ts";
+import { heardDetail, noteProgress } from "./submissions/details.ts";
 import { logAttestations, onSubmission } from "./submissions/intake.ts";
 import { deliverNext, onRefusal } from "./submissions/outbox.ts";
 import { onReminder, onResend } from "./submissions/reminders.ts";

@@ -193,13 +193,16 @@ async function read(inputs: readonly string[], work: string, options: SiteOption
   return publications;
 }
 
+async function openItemsAt(api: ApiClient): Promise<readonly unknown[]> {
+  return (await api.call("open-items", {})).items;
+}
+
 /** Zero unless the contest was hosted from this data directory. A closed contest has saved its list with its grades. */
 async function countOpenItems(root: string, id: string): Promise<number> {
   const known = contestsIn(root).find(({ contest }) => contest === id);
   if (known === undefined) return 0;
-  const ask = async (api: ApiClient) => (await api.call("open-items", {})).items;
   // A contestant's node refuses, and one of an earlier release does not know the operation.
-  const items = known.isRunning ? await withApiAt(known.directory, ask).catch(() => undefined) : undefined;
+  const items = known.isRunning ? await withApiAt(known.directory, openItemsAt).catch(() => undefined) : undefined;
   return (items ?? GRADES_FILE.read(known.directory)?.grades.warnings ?? []).length;
 }
 

@@ -1,4 +1,5 @@
 /** The steps of `npm run check`, and what each has to run after a change. Paths are relative to the checkout. */
+import path from "node:path";
 import { existsSync } from "node:fs";
 
 /** Node's arguments. */
@@ -20,8 +21,8 @@ const ARGUMENTS_LENGTH_MAX = 30_000;
 
 // These are the packages' own JavaScript, because the files in `node_modules/.bin` are shell scripts on Windows.
 const TSC = "node_modules/typescript/bin/tsc";
-const OXLINT = "node_modules/oxlint/bin/oxlint";
-const BIOME = "node_modules/@biomejs/biome/bin/biome";
+const OXLINT = path.join("node_modules", "oxlint/bin/oxlint");
+const BIOME = path.join("node_modules", "@biomejs/biome/bin/biome");
 
 const STEPS: readonly Step[] = [
   {

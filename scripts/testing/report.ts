@@ -53,7 +53,9 @@ export class Report {
   }
 
   get isEmpty(): boolean {
-    return [...this.#results.values()].every(({ passed, failed, skipped }) => passed + failed.length + skipped.length === 0);
+    return [...this.#results.values()].every(
+      ({ passed, failed, skipped }) => passed + failed.length + skipped.length === 0,
+    );
   }
 
   /** Names the file that has been running the longest. */

@@ -124,7 +124,7 @@ function forgetOldest(m: Machine, isGuests: boolean, isOver: () => boolean, isKe
   }
 }
 
-/** Returns whether it is news. Several evaluators report on one submission, and the furthest one is shown. */
+/** Returns whether it advanced. Several evaluators report on one submission, and the furthest one is shown. */
 export function noteProgress(m: Machine, id: Hash, done: number, total: number): boolean {
   const detail = m.details.get(id);
   if (detail === undefined || total === 0 || done <= (detail.progress?.done ?? -1)) return false;

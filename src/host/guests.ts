@@ -32,7 +32,7 @@ export async function openGuests(
     const isAsked = guests !== "off" || url !== undefined;
     const downloads = path.join(rootOf(directory), DOWNLOADS_FOLDER);
     const shared = { client: pageClient(), servers, downloads, earlier: await earlierAddresses(directory) };
-    const isReadOnly = options.node.isReadOnly === true;
+    const isReadOnly = options.node.isReadOnly;
     const listening = { place, tls, url, trustedProxies };
     return await Guests.open({ ...shared, ...listening, node, desk, directory, isAsked, isReadOnly, token });
   } catch (error) {

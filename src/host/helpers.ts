@@ -24,7 +24,7 @@ export async function openHelpers(
     port,
     origin: juryUrl === "" ? undefined : juryUrl,
     tls: juryUrl.startsWith("https:") ? await tlsOf(settings) : undefined,
-    shared: node.isReadOnly === true ? undefined : shared,
+    shared: node.isReadOnly ? undefined : shared,
     onWarning,
   });
 }

@@ -63,7 +63,7 @@ const SITUATIONS = [
   ["two have ended, and neither is final", [{ start: -9 }, ENDED], { "contest finalize": "12", jury: "2", "jury --override": "12" }],
   ["two run at once", [LIVE, LIVE], { submit: "12", board: "12", "contest pause": "12" }],
   ["an organizer competes elsewhere", [{ ...LIVE, role: "participant" }, NEXT], { notice: "2", submit: "1" }],
-];
+] as const;
 
 for (const [situation, rounds, expected] of SITUATIONS)
   test(`choosing a contest: ${situation}`, async (t) => {
@@ -71,7 +71,7 @@ for (const [situation, rounds, expected] of SITUATIONS)
     const chosen = Object.keys(expected).map((line) => {
       const [command, ...options] = line.split(" --");
       const numbers = likelyContests(root, purposeOf(command, options)).map(({ name }) => name.at(-1));
-      return [line, numbers.sort().join("")];
+      return [line, numbers.map(String).sort().join("")];
     });
     assert.deepEqual(Object.fromEntries(chosen), expected);
   });

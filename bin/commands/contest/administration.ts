@@ -160,7 +160,7 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
       `${printable(displayName)} (${shortId(node)})${reason === "" ? "" : `: ${printable(reason)}`}`,
     ]);
   }
-  if (life.finalized !== null) rows.push(["finalized", `${formatTime(life.finalized.at)}`]);
+  if (life.finalized !== null) rows.push(["finalized", formatTime(life.finalized.at)]);
   if (life.mayOrder)
     rows.push(["sources", life.uncollected === 0 ? "all here" : `${life.uncollected} still to be fetched`]);
   if (life.cutOff !== undefined)

@@ -1,4 +1,4 @@
-/** Reduces a package's settings to those that running a program needs, and its credit. A key that is not listed stays behind. */
+/** Reduces a package's settings to those that running a program needs, and its credit. Other keys stay behind. */
 import { isMap, isNode, isScalar, parseDocument, visit, type YAMLMap } from "yaml";
 import { bareWord } from "../../../protocol/model/index.ts";
 import { cleanYaml, yamlExcess } from "../../../system/yaml/index.ts";

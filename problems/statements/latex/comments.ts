@@ -93,7 +93,7 @@ function withoutFalseBranches(text: string, conditions: ReadonlySet<string>): st
   return kept + text.slice(from);
 }
 
-/** Macros that drop their arguments wherever they are used, such as `\newcommand{\todo}[1]{}`, and how many they drop. */
+/** Macros that always drop their arguments, such as `\newcommand{\todo}[1]{}`, and how many they drop. */
 function emptyMacros(text: string): ReadonlyMap<string, number> {
   const macros = new Map<string, number>();
   for (const { groups: { name = "", dropped = "0" } = {} } of text.matchAll(DEFINITION))

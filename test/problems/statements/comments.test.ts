@@ -63,7 +63,7 @@ for (const [type, text, expected] of [
   ["md", "[data](g(1).dat) [tool]\n\n[tool]: e.py\n[unused]: a.pdf", ["e.py", "g(1).dat"]],
   ["md", "![](b%20c.png) [tool](e.py)", ["b c.png", "e.py"]],
   ["html", '<a href="e.py#top">tool</a> <a href="https://a.test/d.tex">d</a>', ["e.py"]],
-])
+] as const)
   test(`files that a statement uses: ${text}`, () => {
     const own = `statement/problem.${type}`;
     const files = BESIDE.map((name) => ({ path: `statement/${name}`, bytes: new Uint8Array() }));

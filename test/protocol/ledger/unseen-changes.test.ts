@@ -27,7 +27,7 @@ function finalized(log, ...rest) {
   return compareResults(log.ledger).differences.map(({ type, basis }) => `${type} ${basis}`);
 }
 
-/** Each logs an entry that makes Ann unofficial, but that no scoreboard shows. It returns what brings that into force. */
+/** Each logs an entry that makes Ann unofficial, but that no scoreboard shows. It returns what activates it. */
 const DORMANT = {
   "an outdated entry": (log) => {
     for (const action of [aboutAnn(2), aboutAnn(1, { unofficial: true })]) log.order(action);

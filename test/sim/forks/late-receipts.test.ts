@@ -10,6 +10,8 @@ import { FaultInjector } from "../../../sim/faults/injector.ts";
 import { EPOCH_MS } from "../../../sim/index.ts";
 import { begin } from "./script.ts";
 
+const headerOf = ({ body }) => decodeBody("submission", body).header;
+
 const SMALL = { participants: 6, councilSize: 3 };
 const bystander = (s) => s.near.find((node) => node !== s.leader());
 
@@ -123,7 +125,6 @@ for (const kind of ["header", "sightings"])
       s.sign(team, "submission", { ...program, source: new TextEncoder().encode(`// AC 50 ${at}`), at }),
     );
     const id = submissionIdOf(chosen);
-    const headerOf = ({ body }) => decodeBody("submission", body).header;
     const send = (node, message) => s.world.hosts[node].receive(s.id(team), "direct", message);
     s.until(30);
     send(0, headerOf(spare));

@@ -105,7 +105,7 @@ function changesIn(form: HTMLFormElement): Record<string, string | boolean | rea
     changes[name] = type === "checkbox" ? checked : name === "members" ? lines : value;
   }
   // On its own, an external id would replace the ICPC id.
-  if ("externalId" in changes) changes["icpcId"] = String(new FormData(form).get("icpcId"));
+  if ("externalId" in changes) changes["icpcId"] = new FormData(form).get("icpcId") as string;
   return changes;
 }
 

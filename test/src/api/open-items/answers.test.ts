@@ -25,7 +25,7 @@ test("open items: the teacher stops waiting for a verdict: the submission's clai
 for (const [what, scenario, points, kinds] of [
   ["a class's work from the outage counts", {}, 1, ["running"]],
   ["a round's claims stay open", PUBLIC_ROUND, 0, ["claimed-times", "running"]],
-])
+] as const)
   test(`open items: a script gives time back without a preview: ${what}`, async () => {
     const exam = await openExam({ pupils: 1, ...scenario });
     const [ann] = exam.pupils;

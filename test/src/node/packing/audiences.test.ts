@@ -54,7 +54,7 @@ for (const [evaluators, part, audiences] of [
   ["organizers", "sealedBundle", ["contestants"]],
   ["solvers", "secretTests", ["contestants", "judges"]],
   ["all", "sealedBundle", ["contestants", "judges"]],
-])
+] as const)
   test(`audiences: evaluators: ${evaluators}: the ${part} has only what its audience needs`, async () => {
     let text = "";
     for (const problem of contest.problems) {
