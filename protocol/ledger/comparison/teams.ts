@@ -4,7 +4,6 @@ import { groupedBy } from "../../model/grouping.ts";
 import type { ListedGuest, NodeId, TeamEntry } from "../../model/index.ts";
 import { hasAuthority } from "../../result/authority.ts";
 import type { Decision } from "../../result/facts.ts";
-import { fitsParticipant } from "../administration/teams.ts";
 import { type Context, decidedBy, unexplainedUnless } from "./context.ts";
 
 interface Description {
@@ -31,16 +30,17 @@ export function registrationsOf({ ledger, decisions }: Context): Registrations {
 
 /** An entry can be in the log without being in force, and then no one has seen it. */
 function entryShownAt(
-  { ledger, blocks }: Context,
+  { ledger }: Context,
+  team: NodeId,
   described: readonly Description[],
-  block: number,
+  until: number,
 ): TeamEntry | undefined {
-  let newest: TeamEntry | undefined;
-  for (const { entry, decision } of described) {
-    const didCount = (blocks.get(decision.id) ?? 0) <= block && hasAuthority(ledger.facts.result.authority, decision);
-    if (didCount && (newest === undefined || entry.revision > newest.revision)) newest = entry;
-  }
-  return newest !== undefined && fitsParticipant(ledger, newest) ? newest : undefined;
+  const { result, shownEntries } = ledger.facts;
+  const counted = new Set(
+    described.filter(({ decision }) => hasAuthority(result.authority, decision)).map(({ entry }) => entry),
+  );
+  const shown = shownEntries.get(team) ?? [];
+  return shown.findLast(({ block, entry }) => block <= until && (entry === undefined || counted.has(entry)))?.entry;
 }
 
 /**
@@ -56,7 +56,7 @@ export function compareTeam(
 ): { readonly team: Team; readonly differences: readonly Difference[] } {
   const { ledger, decided, horizon, isForked } = context;
   const described = descriptions.get(id) ?? [];
-  const first = entryShownAt(context, described, firstBlock);
+  const first = entryShownAt(context, id, described, firstBlock);
   const last = described.find(({ entry }) => entry === decided.teams.get(id));
   const team: Team = {
     id,

@@ -66,13 +66,17 @@ export function rankedUnder(decided: Decided, teams: readonly Team[]): readonly 
 }
 
 /** Logins and names follow the latest decisions even after a finalization, but the scoreboard does not. */
-export function showTeams(ledger: Ledger, { result, final }: FactBook): void {
+export function showTeams(ledger: Ledger, { result, final, shownEntries }: FactBook): void {
   const { administration } = ledger;
   const entries = new Map<NodeId, TeamEntry>();
   for (const [id, entry] of result.decided.teams)
     if (administration.teams.get(id) !== entry && fitsParticipant(ledger, entry)) entries.set(id, entry);
   if (entries.size > 0) setTeamEntries(ledger, entries);
-  for (const id of administration.teams.keys()) if (!result.decided.teams.has(id)) administration.teams.delete(id);
+  const withdrawn = [...administration.teams.keys()].filter((id) => !result.decided.teams.has(id));
+  for (const id of withdrawn) administration.teams.delete(id);
+  const block = ledger.history.times.length - 1;
+  for (const id of [...entries.keys(), ...withdrawn])
+    shownEntries.set(id, [...(shownEntries.get(id) ?? []), { block, entry: entries.get(id) }]);
 
   const { decided } = final ?? result;
   for (const node of administration.disqualified.keys())

@@ -1,5 +1,5 @@
 /** The facts that the log of a protocol 7 contest has carried, and what follows from them. */
-import type { Hash, Instant, NodeId } from "../../model/index.ts";
+import type { Hash, Instant, NodeId, TeamEntry } from "../../model/index.ts";
 import type { ChainLink, ResultBasis } from "../../result/facts.ts";
 import type { FinalSet } from "../../result/finalization.ts";
 import { copyOfResult, type Result, resultOf } from "../../result/result.ts";
@@ -20,6 +20,8 @@ export interface FactBook {
   readonly earlyAnswers: Map<Hash, readonly LoggedAdminCommand[]>;
   /** For each of the organizer's machines, until when it has followed this log and has named what it had missed. */
   readonly inTouch: Map<NodeId, { readonly until: number; readonly stamp: ChainLink }>;
+  /** Each team's entries as they came into force or lost it. Only the comparison of the results reads this. */
+  readonly shownEntries: Map<NodeId, readonly { readonly block: number; readonly entry: TeamEntry | undefined }[]>;
   /** How many stamps and decisions had no authority when they were logged. */
   ignored: number;
 }
@@ -33,6 +35,7 @@ export function newFactBook({ manifest, startsAt }: ResultBasis): FactBook {
     inEffect: new Set(),
     earlyAnswers: new Map(),
     inTouch: new Map(),
+    shownEntries: new Map(),
     ignored: 0,
   };
 }
@@ -46,6 +49,7 @@ export function copyOfFactBook(book: FactBook): FactBook {
     inEffect: new Set(book.inEffect),
     earlyAnswers: new Map(book.earlyAnswers),
     inTouch: new Map(book.inTouch),
+    shownEntries: new Map(book.shownEntries),
   };
 }
 

@@ -51,6 +51,12 @@ const DORMANT = {
     const id = log.order(aboutAnn(1, { unofficial: true }), STANDBY);
     return () => (findings) => findings.decisions.push(id);
   },
+  "the entry of a removed standby that returns": (log) => {
+    log.addStandby();
+    log.removeStandby();
+    log.order(aboutAnn(1, { unofficial: true }), STANDBY);
+    return () => void log.at(65).addStandby();
+  },
 };
 
 for (const [name, prepare] of Object.entries(DORMANT))
@@ -66,6 +72,27 @@ test("comparison: a team that was unofficial from the start is no difference", (
   const log = contest();
   for (const action of [aboutAnn(1), aboutAnn(2, { unofficial: true })]) log.order(action);
   log.at(10).judged(ANN, "AC");
+  assert.deepEqual(finalized(log), []);
+});
+
+test("comparison: a standby returns, and then describes a team that has not submitted yet: that is no difference", () => {
+  const log = contest();
+  log.addStandby();
+  log.removeStandby();
+  log.addStandby();
+  log.order(aboutAnn(1, { unofficial: true }), STANDBY);
+  log.at(10).judged(ANN, "AC");
+  assert.deepEqual(finalized(log), []);
+});
+
+test("comparison: an entry precedes a latecomer's admission: everyone sees it before she can submit", () => {
+  const log = contest();
+  const latecomer = written.STRANGER;
+  log.order(aboutAnn(1, { id: latecomer.id, unofficial: true }));
+  assert.equal(log.at(5).submit(latecomer), undefined);
+  log.carry(log.admission(latecomer));
+  assert.equal(log.row(latecomer).rank, 0);
+  log.at(10).judged(latecomer, "AC");
   assert.deepEqual(finalized(log), []);
 });
 
