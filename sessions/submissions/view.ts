@@ -21,8 +21,9 @@ import { withOverride } from "../../protocol/contest/index.ts";
 import { hasBecomePunctual } from "../../protocol/ledger/grading.ts";
 import { isConfirmed, wasRerun } from "../../protocol/ledger/confirmation/status.ts";
 import { councilTimeOf } from "../../protocol/ledger/comparison/times.ts";
+import type { FactBook } from "../../protocol/ledger/facts/state.ts";
 import { actionInForce } from "../../protocol/result/decisions.ts";
-import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
+import { COUNCIL_LEAD_MS, isInOutage } from "../../protocol/result/times.ts";
 
 export function submissionView(m: Machine, id: Hash): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
@@ -59,11 +60,26 @@ function changesTo({ live }: Machine, logged: LedgerSubmission): Pick<Submission
   if (live === null || fact === undefined) return {};
   if (logged.dismissed)
     return { dismissed: { reason: actionInForce(live.ledger.facts.result.decided, "dismiss", fact.id)?.reason ?? "" } };
-  const movedMs = logged.at - councilTimeOf(live.ledger, fact);
+  const councilAt = councilTimeOf(live.ledger, fact);
+  const movedMs = logged.at - councilAt;
+  if (movedMs > COUNCIL_LEAD_MS && awaitsSecondStamp(live.ledger.facts, fact.id, councilAt)) return {};
   // An attestation that gives a delayed submission the team's own time back is what the team expects.
   const isAccepted = live.ledger.facts.result.outcomes.get(fact.id)?.time.source === "accepted";
   const isExpected = movedMs < 0 && !isAccepted && Math.abs(logged.at - fact.signedAt) <= COUNCIL_LEAD_MS;
   return Math.abs(movedMs) > COUNCIL_LEAD_MS && !isExpected ? { movedMs } : {};
+}
+
+/**
+ * A sage that wakes up stamps a waiting submission with the present time. A few seconds later it has read the log, and
+ * confirms the receipt from its outage. The time in between is no one's decision.
+ */
+function awaitsSecondStamp({ result, final, inTouch }: FactBook, id: Hash, councilAt: number): boolean {
+  const marks = result.marks.get(id) ?? [];
+  if (final !== null || marks.length === 0 || marks.some(isInOutage)) return false;
+  const missed = [...result.outages.values()].filter((stamp) => isInOutage({ stamp, at: stamp.at, councilAt }));
+  return marks.every(
+    ({ at, stamp: { by } }) => missed.some((each) => each.by === by) && (inTouch.get(by)?.until ?? 0) < at,
+  );
 }
 
 /** A host has all of its guests' details. Tests give a frozen verdict away, and a compiler quotes the source. */

@@ -4,10 +4,10 @@ import { test } from "node:test";
 import { NodeConsole } from "../../bin/support/console/index.ts";
 import { type ClockStatus, milestones } from "../../bin/support/console/milestones.ts";
 import { NodeNames, type ConsoleNode } from "../../bin/support/console/names.ts";
-import { personalLine } from "../../bin/support/console/people.ts";
+import { changeLine, personalLine } from "../../bin/support/console/people.ts";
 import { noticeLine, plainNames } from "../../bin/support/notices.ts";
 import { otherTerminal, print, Progress } from "../../bin/support/output.ts";
-import type { Notice } from "../../sessions/index.ts";
+import type { Notice, SubmissionView } from "../../sessions/index.ts";
 import { hashOf, type Instant, type NodeId } from "../../protocol/model/index.ts";
 import { formatTime } from "../../system/platform/index.ts";
 
@@ -217,4 +217,13 @@ test("window: one contest shows its time left, and another prints a line: the li
     print("Ben registered");
   });
   assert.equal(printed, "\r\u001B[K5 h left\r\u001B[KAda registered\nBen registered\n");
+});
+
+test("console: a submission that was reported as moved gets its time back: the contestant is told once", () => {
+  const names = { problem: (id: string) => id } as NodeNames;
+  const view = { submission: hashOf(Uint8Array.of(1)), problem: "a", receivedAt: START } as SubmissionView;
+  assert.equal(changeLine(names, view), undefined);
+  assert.match(changeLine(names, { ...view, movedMs: 94_000 }) ?? "", /94 s later/);
+  assert.match(changeLine(names, view) ?? "", /original time again/);
+  assert.equal(changeLine(names, view), undefined);
 });

@@ -76,9 +76,14 @@ async function correctionText(): Promise<string> {
   return texts?.disputeTexts().confirmation.corrected ?? "";
 }
 
+/** The times of moved submissions. A team is also told when one moves back. */
+const movedTo = new Map<string, number>();
+
 async function onChanged(view: SubmissionView): Promise<void> {
   const { submission, problem, dismissed, receivedAt } = view;
-  const text = (await import("../submissions/change.ts").catch(() => undefined))?.changeText(view);
+  const toldAt = movedTo.get(submission);
+  if (view.movedMs !== undefined && receivedAt !== null) movedTo.set(submission, receivedAt);
+  const text = (await import("../submissions/change.ts").catch(() => undefined))?.changeText(view, toldAt);
   const id = `${submission.slice(0, 16)}/${dismissed === undefined ? receivedAt : "dismissed"}`;
   if (text === undefined || judged.has(id)) return;
   judged.set(id, null);
@@ -93,7 +98,7 @@ async function onFinal(version: string): Promise<void> {
 }
 
 async function onSubmission(view: SubmissionView): Promise<void> {
-  if (view.dismissed !== undefined || view.movedMs !== undefined) void onChanged(view);
+  if (view.dismissed !== undefined || view.movedMs !== undefined || movedTo.has(view.submission)) void onChanged(view);
   const { submission, problem, verdict, attempt } = view;
   const before = judged.get(submission);
   const isCorrected = view.confirmation === "corrected";

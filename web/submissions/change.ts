@@ -3,9 +3,11 @@ import type { SubmissionView } from "../../sessions/index.ts";
 import { wallTime } from "../parts/time.tsx";
 import { boardTexts } from "../texts/en/board.ts";
 
-export function changeText({ dismissed, movedMs, receivedAt }: SubmissionView): string | undefined {
+/** @param toldAt the time that the team was last told of, if it was moved before */
+export function changeText({ dismissed, movedMs, receivedAt }: SubmissionView, toldAt?: number): string | undefined {
   const words = boardTexts();
   if (dismissed !== undefined) return `${words.dismissed} ${dismissed.reason}`;
-  if (movedMs === undefined || receivedAt === null) return undefined;
-  return words.moved(wallTime(receivedAt - movedMs), wallTime(receivedAt));
+  if (receivedAt === null) return undefined;
+  const from = movedMs === undefined ? toldAt : receivedAt - movedMs;
+  return from === undefined ? undefined : words.moved(wallTime(from), wallTime(receivedAt));
 }

@@ -122,8 +122,14 @@ async function changedLine(
   return `${names.problem(view.problem)}: the jury changed submission ${submission.slice(0, 8)} to ${verdictText(verdict)}${reason}`;
 }
 
+/** The submissions that each console has reported as moved, so that it can take that back. */
+const reportedMoves = new WeakMap<NodeNames, Set<Hash>>();
+
 export function changeLine(names: NodeNames, view: SubmissionView): string | undefined {
-  const change = changeText(view);
+  const moved = reportedMoves.get(names) ?? new Set<Hash>();
+  if (view.movedMs !== undefined) reportedMoves.set(names, moved.add(view.submission));
+  const isBack = view.movedMs === undefined && view.receivedAt !== null && moved.delete(view.submission);
+  const change = changeText(view) ?? (isBack ? "it counts at its original time again" : undefined);
   return (
     change && styled("yellow", `${names.problem(view.problem)}, submission ${view.submission.slice(0, 8)}: ${change}`)
   );

@@ -6,7 +6,7 @@ import { compareResults } from "../../../protocol/ledger/comparison/compare.ts";
 import { submissionOf } from "../../../sessions/index.ts";
 import { resultCheckFor } from "../../../src/api/handlers/result-check.ts";
 import { loggedNode } from "../../sessions/support/logged-node.ts";
-import { ANN, blockHash, BOB, CAT, MINUTE, minute, override, rulesWith, SAGE } from "./support/log.ts";
+import { ANN, blockHash, BOB, CAT, MINUTE, minute, override, rulesWith, SAGE, sign } from "./support/log.ts";
 import { checkRiggedContests } from "./support/rigged-contests.ts";
 import { correct, signResults, stamp } from "./support/rigging.ts";
 
@@ -141,6 +141,35 @@ test("result check: a moved submission says by how much", () => {
   const { m, log, ann } = contest();
   stamp(log, { fact: ann.id, at: minute(12) });
   assert.equal(submissionOf(m, ann.id).movedMs, 2 * MINUTE);
+});
+
+/** The sage has slept through Cat's receipt, and stamps her own copy before it has read the log. */
+function afterSleep() {
+  const { m, log } = contest();
+  const { id, at } = log.at(40).judged(CAT, "AC");
+  const outage = { from: minute(39), until: minute(42) };
+  const say = (body) => log.carry(sign(SAGE, "stamp", { previous: null, at: log.now, items: [], ...body }), "fact");
+  log.at(42);
+  say({ outage });
+  stamp(log, { fact: id });
+  const confirm = () => stamp(log, { fact: id, councilAt: at }, outage);
+  return { log, say, confirm, view: () => submissionOf(m, id) };
+}
+
+test("result check: a sage wakes up, and confirms a receipt in two steps: the submission is never called moved", () => {
+  const { confirm, view } = afterSleep();
+  assert.deepEqual([view().receivedAt, view().movedMs], [minute(42), undefined]);
+  confirm();
+  assert.deepEqual([view().receivedAt, view().movedMs], [minute(40), undefined]);
+});
+
+test("result check: a sage wakes up, and goes on without confirming a receipt: the submission is moved", () => {
+  for (const goOn of [({ log }) => finalize(log), ({ say }) => say({ inTouchAt: minute(43) })]) {
+    const sage = afterSleep();
+    sage.log.at(70);
+    goOn(sage);
+    assert.equal(sage.view().movedMs, 2 * MINUTE);
+  }
 });
 
 test("result check: during the freeze, a team sees no rank and no other team's ruling", async () => {
