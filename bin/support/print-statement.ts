@@ -54,10 +54,12 @@ export interface ProblemLayout {
   readonly language?: string | undefined;
   /** Where a file of the package is on this machine, if the problem has been downloaded. */
   readonly pathOf?: (file: string) => string | undefined;
+  /** Leaves out the title, the limits, the attachments and the samples that the statement does not place itself. */
+  readonly isBodyOnly?: true;
 }
 
 /** @throws CommandError if there is no statement in the language */
-export function problemText(page: ProblemPage, { columns, language, pathOf }: ProblemLayout): string {
+export function problemText(page: ProblemPage, { columns, language, pathOf, isBodyOnly }: ProblemLayout): string {
   const { label, statements, samples, attachments } = page;
   const statement = statements.find((each) => each.language === (language ?? each.language));
   if (language !== undefined && statement === undefined)
@@ -82,6 +84,7 @@ export function problemText(page: ProblemPage, { columns, language, pathOf }: Pr
     statement?.format === "html"
       ? statementText(statement.html, { columns, figure: placeOf, sample })
       : wrapped(statement ? `The statement is a PDF: ${placeOf(statement.file)}` : "The package has no statement.");
+  if (isBodyOnly === true) return body;
   const attached = attachments.map(({ file }) => pathOf?.(file));
   const where = attached.includes(undefined) ? saving : attached.join(", ");
   return [

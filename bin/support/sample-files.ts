@@ -91,7 +91,7 @@ export async function writePlainStatements(
   for (const { path: source, language, type } of statementFiles(paths)) {
     const name = source.replace(/\.\w+$/, ".txt");
     if (type === "pdf" || paths.includes(name) || !page.statements.some((each) => each.language === language)) continue;
-    const text = problemText(page, { columns: TEXT_COLUMNS, language, pathOf: downloadedPath });
+    const text = problemText(page, { columns: TEXT_COLUMNS, language, pathOf: downloadedPath, isBodyOnly: true });
     await save(path.join(folder, downloadedPath(name)), Buffer.from(`${stripVTControlCharacters(text)}\n`));
   }
 }
