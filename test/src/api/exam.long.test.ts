@@ -26,6 +26,7 @@ const ENTRANCE = names("invitation enter login register hosts deliver save-draft
 const OVERVIEW = [
   ...names("node status life problems rules board standings board-part board-filters peers submissions disputable"),
   ...names("practice classroom sealed-grades own-drafts compare-copies give-back sealed-source result-notes"),
+  "result-check",
 ];
 const PROBLEMS = [
   ...names("problem-page statement file run-kit sealed-try present submission test-detail failed-test clarifications"),

@@ -117,7 +117,7 @@ describe("jury", () => {
       await run(ids[1]?.slice(0, 8) ?? ""),
       await run(ids[1] ?? "", "--diff"),
     ];
-    assert.match(listed.stdout, /^[0-9a-f]{8} +[\d:]+ +p2 +sum +python3 +AC\n$/, listed.stderr);
+    assert.match(listed.stdout, /^[0-9a-f]{8} +[\d:]+ +p2 +A \(Sum\) +python3 +AC\n$/, listed.stderr);
     assert.match(
       shown.stdout,
       /sample\/1 +AC.*\nsecret\/1 +WA[^]*input of secret\/1\n20 22\n[^]*line 1\n- 42\n\+ 3\n/,

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { RECEIPT_AGE_MAX_MS } from "../../../../protocol/ledger/receipts.ts";
+import { formatTime } from "../../../../system/platform/index.ts";
 import { run } from "../../../support/command.ts";
 import { ContestNetwork } from "../../../support/contest-network.ts";
 import { eventually } from "../../../support/eventually.ts";
@@ -57,7 +58,7 @@ describe("real processes", { concurrency: true }, () => {
       /1 submission of Bob .* missed the end/,
     );
     const listed = await run("contest", "accept-time", "--data-dir", network.at("sage"));
-    assert.match(listed.stdout, new RegExp(`${submission.slice(0, 8)}.*Bob.*${new Date(claimedAt).toISOString()}`));
+    assert.match(listed.stdout, new RegExp(`${submission.slice(0, 8)}.*Bob.*${RegExp.escape(formatTime(claimedAt))}`));
     await at(network, "sage", "contest", "accept-time", submission.slice(0, 8));
     await eventually("Bob's counts", async () => !(await onlySubmissionOf(network, "Bob")).practice, 60_000);
     assert.equal((await onlySubmissionOf(network, "Bob")).receivedAt, claimedAt);
