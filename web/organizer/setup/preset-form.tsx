@@ -58,6 +58,7 @@ export function PresetForm({ making, preset }: { readonly making: Setup; readonl
               ))}
             </ol>
             {findings.length > 0 && <Findings problem={null} findings={findings} />}
+            <DistributionCard making={making} />
           </div>
           <Drop />
         </section>
@@ -69,7 +70,6 @@ export function PresetForm({ making, preset }: { readonly making: Setup; readonl
         </button>
         <InviteClass making={making} preset={preset} lacksTime={asksForDate && !hasDate} />
       </div>
-      <DistributionCard making={making} />
     </div>
   );
 }

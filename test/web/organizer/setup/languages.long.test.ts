@@ -15,7 +15,6 @@ test("setup offers only what it can judge, and its button adds Go", { skip: NO_B
   const page = await command("web");
   const user = new User(page);
   await beginContest(user, "Gophers");
-  await page.locator("details:has(.setup-languages) > summary").click();
   const languages = page.getByRole("group", { name: "Languages", exact: true });
   const offered = async () => await languages.locator("label:has(input:checked)").allInnerTexts();
   assert.deepEqual(await offered(), ["C", "C++", "Python", "JavaScript", "TypeScript"]);

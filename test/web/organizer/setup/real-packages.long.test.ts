@@ -86,7 +86,9 @@ test("setup: a contest of real packages, with the real sandbox", { skip: NO_BROW
 /** Drops folders as a file manager does: the browser receives paths and reads the files itself. */
 async function drop(page: Page, files: readonly string[]): Promise<void> {
   const client = await page.context().newCDPSession(page);
-  const box = await page.locator(".setup-drop").boundingBox();
+  const zone = page.locator(".setup-drop");
+  await zone.evaluate((element) => element.scrollIntoView({ block: "center" }));
+  const box = await zone.boundingBox();
   assert.ok(box !== null);
   const data = { items: [], files: [...files], dragOperationsMask: 1 };
   const place = { x: box.x + box.width / 2, y: box.y + 20, data };
