@@ -31,8 +31,8 @@ export const pastEnd = rule((m: Machine, { ledger }: Live): number | undefined =
   return endsAt !== null && endsAt <= m.now ? endsAt : undefined;
 });
 
-/** Called every few seconds. */
-export function callRoll(m: Machine, live: Live): void {
+/** Stores who is still unheard, because a restart forgets when each node was last heard. */
+export function storeRoll(m: Machine, live: Live): void {
   const { review } = m;
   const endsAt = pastEnd(m, live);
   if (endsAt === undefined) return;
@@ -43,6 +43,15 @@ export function callRoll(m: Machine, live: Live): void {
     review.roll = { endsAt, unheard: new Set(unheard) };
     store(m, { key: STORED.roll, value: codec.encode(storedRoll, { endsAt, unheard }) });
   }
+}
+
+/** Called every few seconds. */
+export function callRoll(m: Machine, live: Live): void {
+  const { review } = m;
+  const endsAt = pastEnd(m, live);
+  if (endsAt === undefined) return;
+  storeRoll(m, live);
+  const unheard = unheardMembers(m, live);
   const count = review.greetings?.endsAt === endsAt ? review.greetings.count : 0;
   if (count >= GREETINGS_MAX || unheard.length === 0) return;
   review.greetings = { endsAt, count: count + 1 };

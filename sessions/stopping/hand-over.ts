@@ -15,6 +15,7 @@ import { sendSignOff } from "../guard/signing-off.ts";
 import { sagesOf } from "../joining/joining.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import { greet } from "../liveness/greeting.ts";
+import { storeRoll } from "../review/roll-call.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { reportStatus } from "../secrecy/duties.ts";
 import type { Live, Machine } from "../state.ts";
@@ -59,6 +60,7 @@ export function continueHandOver(m: Machine): void {
     return setTimer(m, HAND_OVER_TIMER, TICK_MS);
   // The leader then need not wait for a trusted judge's silence.
   if (live !== null) reportStatus(m, live);
+  if (live !== null) storeRoll(m, live);
   for (const request of stopping.requests.splice(0)) reply(m, request, { type: "handed-over", outcome }, true);
 }
 

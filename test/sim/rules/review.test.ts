@@ -45,6 +45,17 @@ test("review: one node vanishes before the end and one after it: only the first 
   assert.deepEqual(unheard(s), []);
 });
 
+test("review: the sage stops cleanly right after the roll call: it remembers who answered", () => {
+  const s = begin(SHORT);
+  s.until(s.end() + 0.01);
+  for (let step = 0; step < 50 && unheard(s).length > 0; step++) wait(s, 0.1);
+  s.world.command(0, { type: "hand-over" }, () => {});
+  wait(s, 0.5);
+  for (let node = 1; node < s.world.hosts.length; node++) s.world.crash(node);
+  restartSage(s, 1);
+  assert.deepEqual(unheard(s), []);
+});
+
 test("review: the sage was away: the scoreboard says so, and rejecting the outage revises it", () => {
   const s = begin(SHORT);
   s.world.crash(0);

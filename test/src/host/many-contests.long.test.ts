@@ -151,6 +151,11 @@ test("a term on one laptop", async (t) => {
     await until("Round is back", async () => (await teacher.call(round.contest, "status")).status.central);
     await teacher.end(round.contest);
     await until("Round is over", async () => (await student.call(round.contest, "status")).status.phase === "ended");
+    // Otherwise Round would stay online for Cleo even when it is final.
+    await until(
+      "Cleo has answered the roll call",
+      async () => (await teacher.call(round.contest, "results-review")).review.unheard.total === 0,
+    );
     await student.kill();
     await teacher.ok("stop", "--contest", "Round");
     const [{ submission }] = (await student.ok("submissions", "--contest", "Round", "--json")).lines;
