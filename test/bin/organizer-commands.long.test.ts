@@ -55,7 +55,7 @@ test("an organizer's commands", async (t) => {
   });
 
   await t.test("trace: the latest submission's steps", async () => {
-    assert.match(await run("trace"), new RegExp(`^${submission}\nsum, python3: AC.*activity\n *\\+\\d`, "s"));
+    assert.match(await run("trace"), new RegExp(`^${submission}\nA \\(Sum\\), python3: AC.*activity\n *\\+\\d`, "s"));
   });
 
   await t.test("rejudge: a preview is shown and cancelled", async () => {

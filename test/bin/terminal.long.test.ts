@@ -17,6 +17,7 @@ const AS_TERMINAL = {
   FORCE_COLOR: "1",
   NODE_OPTIONS: "--import=data:text/javascript,process.stdout.isTTY=process.stderr.isTTY=true",
 };
+const NAMES_CLUB = /^\[Club\]\n$/;
 const ROSTER = "Team,Username,Password\nBo,team1,example-password\nTable 1,t1,example-password\n";
 
 class Person {
@@ -45,8 +46,13 @@ class Person {
   }
 
   async run(...args) {
+    return await this.runNoting(/^$/, ...args);
+  }
+
+  /** `note` describes all of standard error. */
+  async runNoting(note, ...args) {
     const { exitCode, stdout, stderr } = await this.try(...args);
-    assert.deepEqual([exitCode, stderr], [0, ""], `${args.join(" ")}: ${stdout}${stderr}`);
+    assert.deepEqual([exitCode, note.test(stderr)], [0, true], `${args.join(" ")}: ${stdout}${stderr}`);
     assert.match(stdout, /\w/);
     if (!args.includes("--json")) assert.doesNotMatch(stdout, /undefined|\bnull\b|NaN|:\s*$/);
     return stdout;
@@ -191,7 +197,8 @@ test("terminal: the README's steps print no warning, and a redirected command ge
   const started = await jury.spawn(["contest", "start"], AS_TERMINAL).ended;
   await ada.sees(/has started/);
   await writeTree(ada.folder, { "sum.py": SOURCES.AC });
-  await ada.run("submit", path.join(ada.folder, "sum.py"), "--problem", "A");
+  const delivering = /^(your node is still delivering it; .*\n)?$/;
+  await ada.runNoting(delivering, "submit", path.join(ada.folder, "sum.py"), "--problem", "A");
   const shown = [jury.node.stdout(), ada.node.stdout(), started.stdout, started.stderr].join("");
   assert.ok(shown.includes("\u001b[1m"), "they print as in a terminal");
   assert.doesNotMatch(shown, /warning|\[3[13]m/i, "nothing is red or yellow");
@@ -215,13 +222,16 @@ test("terminal: two contests, a login and a lost connection", async (t) => {
     jury.node = jury.spawn(["host", "--contest", folder, "--lead", "1", "--guests", "127.0.0.1:0"]);
     bo.node = bo.spawn(["join", (await jury.sees(/dikast:\/\/\S+/))[0], ...options]);
     await bo.sees(/registered for|"ready"/);
-    await jury.run("contest", "start", "--contest", name);
+    await jury.runNoting(name === "Club" ? NAMES_CLUB : /^$/, "contest", "start", "--contest", name);
   }
   const club = ["--contest", "Club"];
   const login = bo.spawn(["login", "team1", ...club]);
   login.process.stdin.end("example-password\n");
   assert.match((await login.ended).stdout, /signed in/);
-  await until("the problem is open", async () => await bo.run("problems", "--download", bo.folder, ...club));
+  await until(
+    "the problem is open",
+    async () => await bo.runNoting(NAMES_CLUB, "problems", "--download", bo.folder, ...club),
+  );
   const starter = path.join(bo.folder, "A/attachments/starter.py");
 
   await t.test("another download keeps edited starter code and the folder's contest", async () => {
@@ -240,7 +250,7 @@ test("terminal: two contests, a login and a lost connection", async (t) => {
     const [{ submission }] = (await bo.try("submit", starter, "--watch", "--json")).json;
     await bo.sees(new RegExp(`"verdict-settled","submission":"${submission}".*"verdict":"WA"`));
     assert.equal(bo.node.stdout().match(/"verdict-settled"/g).length, 2);
-    assert.match(await bo.run("submissions", submission.slice(0, 8)), /^WA/m);
+    assert.match(await bo.runNoting(NAMES_CLUB, "submissions", submission.slice(0, 8)), /^WA/m);
   });
 
   await t.test("a commit does not repeat what was submitted by hand", async () => {
@@ -264,7 +274,7 @@ test("terminal: two contests, a login and a lost connection", async (t) => {
   );
 
   await t.test("after a restart, the lines of the shared terminal name their contest", async () => {
-    await bo.run("stop", "--all");
+    await bo.runNoting(/^(warning: 1 submission has not been delivered yet; .*\n){2}$/, "stop", "--all");
     for (const each of bo.processes) await each.ended;
     assert.match((await bo.try("test", starter)).stderr, /"Club" is not running/);
     jury.processes[0].process.kill("SIGCONT");
