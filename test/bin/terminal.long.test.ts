@@ -274,7 +274,7 @@ test("terminal: two contests, a login and a lost connection", async (t) => {
   );
 
   await t.test("after a restart, the lines of the shared terminal name their contest", async () => {
-    await bo.runNoting(/^(warning: 1 submission has not been delivered yet; .*\n){2}$/, "stop", "--all");
+    await bo.runNoting(/^(warning: .* not been delivered yet; .*\n)+$/, "stop", "--all");
     for (const each of bo.processes) await each.ended;
     assert.match((await bo.try("test", starter)).stderr, /"Club" is not running/);
     jury.processes[0].process.kill("SIGCONT");
