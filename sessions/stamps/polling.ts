@@ -17,10 +17,10 @@ export function sendPoll(m: Machine, live: Live, nextAt: number): Poll {
   const council = councilToPoll(live);
   const leader = live.leader?.leader;
   const asked = new Set(leader === undefined ? council : [...council, leader]);
-  const question = m.clock.localMs;
+  const question = String(m.clock.localMs);
   greet(m, live, asked);
   askTime(m, asked);
-  if (asked.has(m.self)) reportSightings(m, live, m.self, question);
+  if (asked.has(m.self)) reportSightings(m, live, m.self, m.clock.localMs);
   const { index } = live.chain.committed.head;
   return { at: m.now, nextAt, question, council, leader, index, answered: new Set([m.self]), reported: new Map() };
 }
@@ -33,7 +33,7 @@ export const answerPoll = rule((m: Machine, question: number, sage: NodeId): voi
 /** Returns whether this node owed that answer. */
 export function notePollAnswer({ stamping }: Machine, question: number, node: NodeId): boolean {
   const { poll } = stamping.contact;
-  if (poll?.question !== question || poll.answered.has(node)) return false;
+  if (poll?.question !== String(question) || poll.answered.has(node)) return false;
   if (node !== poll.leader && !poll.council.includes(node)) return false;
   poll.answered.add(node);
   return true;
@@ -44,7 +44,7 @@ export function onSightings(m: Machine, live: Live, body: BodyOf<"sightings">, s
   if (!isWitness(m, live, signer)) return ignore("not-asked");
   if (!keepSightings(m, live, body.facts, signer)) return ignore("too-many");
   const { poll } = m.stamping.contact;
-  if (poll === null || body.poll?.question !== poll.question) return ACCEPT;
+  if (poll === null || body.poll === null || String(body.poll.question) !== poll.question) return ACCEPT;
   // A council that has been replaced cannot say what its successor has logged.
   if (body.poll.council.join() === poll.council.join()) poll.reported.set(signer, body.poll.index);
   return ACCEPT;

@@ -40,8 +40,8 @@ export interface Poll {
   readonly at: number;
   /** When the next one is due. */
   readonly nextAt: number;
-  /** The number that an answer must repeat. */
-  readonly question: number;
+  /** What an answer must repeat. It comes from the uncorrected clock, so it is only a token, and never a time. */
+  readonly question: string;
   readonly council: readonly NodeId[];
   readonly leader: NodeId | undefined;
   /** This machine's last committed block at that time. */
