@@ -157,8 +157,7 @@ export async function loadCommands(program: Command, args: readonly string[]): P
   const named = typed === "host" ? "sage" : typed;
   const topic = first === "help" ? HELP_TOPICS.get(second ?? "") : undefined;
   if (first === "help" && second === "contest.yaml") {
-    const { explainedContestYaml } = await import("../../problems/packages/template/index.ts");
-    program.command("help <topic>").action(() => void process.stdout.write(explainedContestYaml()));
+    (await import("./help-contest-yaml.ts")).registerContestYamlHelp(program);
   } else if (topic !== undefined) {
     program.command("help <topic>").action(() => void process.stdout.write(fitParagraphs(topic, helpColumns())));
   } else if (Object.values(GROUPS).some((rows) => Object.hasOwn(rows, named ?? ""))) {
