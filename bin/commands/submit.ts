@@ -26,7 +26,7 @@ import { DISK } from "../solution/files.ts";
 import { mainFileHere, noteNewerSolution } from "../support/folder-programs.ts";
 import { encodedFiles, readProgramFiles } from "../support/program-files.ts";
 import { phaseText, verdictLines, withDetail } from "../support/submissions.ts";
-import { SOURCE_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
+import { SOURCE_BYTES_MAX } from "../../protocol/model/limits.ts";
 import { mayBeAnswers, packAnswers } from "../support/answer-files.ts";
 
 interface SubmitOptions extends SharedOptions {

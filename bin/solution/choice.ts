@@ -1,6 +1,6 @@
 /** Which of a problem's programs is the solution. The commands, the screen and the hook all ask here. */
 import path from "node:path";
-import { SOURCE_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
+import { SOURCE_BYTES_MAX } from "../../protocol/model/limits.ts";
 import { isAsDownloaded, markerIn } from "../support/problem-folder.ts";
 import type { Files } from "./files.ts";
 import { partsOf } from "./imports.ts";

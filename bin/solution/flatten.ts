@@ -3,7 +3,8 @@
  * this happens before it is tested or signed. Line numbers stay as they are.
  */
 import path from "node:path";
-import { FILENAME, type GivenFile, type Language } from "../../protocol/model/index.ts";
+import type { GivenFile, Language } from "../../protocol/model/index.ts";
+import { FILENAME } from "../../protocol/model/program.ts";
 import type { Part } from "./imports.ts";
 
 /** The first `named.length` parts were named by the user, and `named` has their names in the submission. */

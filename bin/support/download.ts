@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { type Language, languageOfFile } from "../../protocol/model/index.ts";
-import { SOURCE_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
+import { SOURCE_BYTES_MAX } from "../../protocol/model/limits.ts";
 import { starterLanguageOf } from "../../protocol/model/starter-code.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { ProblemPage, ProblemView } from "../../src/api/views/index.ts";

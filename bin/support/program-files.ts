@@ -1,6 +1,7 @@
 /** Reads a program for `test`, `run`, `stress`, `submit`, the screen and the hook, so that all get the same bytes. */
 import path from "node:path";
-import { COMPANIONS_MAX, type GivenFile, type Language, readProgram } from "../../protocol/model/index.ts";
+import { type GivenFile, type Language, readProgram } from "../../protocol/model/index.ts";
+import { COMPANIONS_MAX } from "../../protocol/model/limits.ts";
 import { substitutionNote } from "../../protocol/model/language-table.ts";
 import { expandPatterns } from "../../system/platform/index.ts";
 import { DISK, type Files } from "../solution/files.ts";

@@ -13,13 +13,12 @@ import { hashBytesOf } from "./hashing.ts";
 import { type ContestId, type NodeId, nodeIdOfPublicKey, publicKeyOf } from "./ids.ts";
 import { PrivateFieldHost } from "./memo.ts";
 import { BATCH_SIGNATURE_BYTES_MAX, SIGNATURE_BYTES, signedRootOf } from "./batch-signature.ts";
+import { MESSAGE_BYTES_MAX } from "./limits.ts";
 
 secp.hashes.sha256 = sha256;
 secp.hashes.hmacSha256 = (key, message) => hmac(sha256, key, message);
 
-export { SIGNATURE_BYTES };
-/** The largest message of any kind: the roster of 100,000 members. Kinds have smaller bounds of their own. */
-export const MESSAGE_BYTES_MAX = 6 * 1024 * 1024;
+export { MESSAGE_BYTES_MAX, SIGNATURE_BYTES };
 
 const envelope = struct({
   /** `[a-z-]`, the signature's domain. */

@@ -1,5 +1,6 @@
 /** The tree of a statement, from the HTML that the node gives to the page. */
-import { Parser } from "htmlparser2";
+import { createRequire } from "node:module";
+import type * as htmlparser from "htmlparser2";
 import { printable } from "../output.ts";
 
 export type Tree = string | Element;
@@ -15,6 +16,8 @@ const DEPTH_MAX = 250;
 
 /** Its texts have no control characters. */
 export function treeOf(html: string): readonly Tree[] {
+  // The parser is large, and listing the problems does not need it.
+  const { Parser } = createRequire(import.meta.url)("htmlparser2") as typeof htmlparser;
   const root: Tree[] = [];
   const open = [root];
   new Parser({

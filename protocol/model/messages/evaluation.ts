@@ -26,10 +26,12 @@ import { INSTANT_MAX, SHORT_NAME, SUBMITTED_BYTES_MAX } from "./manifest.ts";
 import { CLUSTERS_MAX, SESSIONS_MAX } from "./member-list.ts";
 import { countersignature } from "./countersignature.ts";
 import { BATCH_SIGNATURE_BYTES_MAX } from "../batch-signature.ts";
+import { COMPANIONS_MAX, SOURCE_BYTES_MAX } from "../limits.ts";
+
+export { COMPANIONS_MAX, SOURCE_BYTES_MAX };
 
 export const SUBMISSION_KIND = "submission";
 export const RESULT_KIND = "result";
-export const SOURCE_BYTES_MAX = 1024 * 1024;
 export { FILENAME, SUBMITTED_BYTES_MAX };
 export const SUBMISSION_BYTES_MAX = SUBMITTED_BYTES_MAX + 8192;
 export const ATTEMPTS_MAX = 1000;
@@ -42,9 +44,6 @@ export const DISPUTE_PANEL = CLUSTERS_MAX;
 export const TRUSTED = CLUSTERS_MAX + 1;
 /** In place of a cluster's index: a panel of members that have solved the problem. */
 export const PANEL = CLUSTERS_MAX + 2;
-
-/** The maximum number of files besides the main one. */
-export const COMPANIONS_MAX = 31;
 
 const sourceFile = { filename: text(100, FILENAME), source: bytes(SUBMITTED_BYTES_MAX) };
 export type SourceFile = { readonly filename: string; readonly source: Uint8Array };

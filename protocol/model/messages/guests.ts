@@ -3,11 +3,10 @@ import { integer, list, nodeId, nullable, type ShapeOf, struct, text } from "../
 import { signedMessage } from "../signing.ts";
 import { INSTANT_MAX } from "./manifest.ts";
 import { countersignature } from "./countersignature.ts";
+import { PAGE_ADDRESS, PAGE_CHARACTERS_MAX } from "../limits.ts";
 
 export const PAGES_MAX = 8;
-export const PAGE_CHARACTERS_MAX = 200;
-/** A page's origin and, since protocol 3, a plain sub-path. It has no credentials, query or fragment. */
-export const PAGE_ADDRESS = /^https?:\/\/[A-Za-z0-9.:[\]-]+(?:\/[\w~-][\w.~-]*)*$/;
+export { PAGE_ADDRESS, PAGE_CHARACTERS_MAX };
 
 export const HOSTING_BYTES_MAX = 12 * 1024;
 /** host → all: the addresses where guests open the page, so that guests who lose their host can fail over. */

@@ -1,5 +1,5 @@
 /** Validates the settings for a reverse proxy: `--guests-url`, `--jury-url` and `--trusted-proxies`. */
-import { PAGE_ADDRESS, PAGE_CHARACTERS_MAX } from "../../../protocol/model/index.ts";
+import { PAGE_ADDRESS, PAGE_CHARACTERS_MAX } from "../../../protocol/model/limits.ts";
 import { AddressRanges } from "../../../system/platform/index.ts";
 
 /** The server's own folders. A proxy may or may not remove the sub-path, so these would be ambiguous. */

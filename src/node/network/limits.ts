@@ -1,5 +1,5 @@
 /** Every bound of the network layer, with its reason (docs/ARCHITECTURE.md). */
-import { MESSAGE_BYTES_MAX } from "../../../protocol/model/index.ts";
+import { MESSAGE_BYTES_MAX } from "../../../protocol/model/limits.ts";
 
 /** One frame of a direct stream or of gossip: a signed message and its envelope. */
 export const FRAME_BYTES_MAX = MESSAGE_BYTES_MAX + 64 * 1024;
