@@ -1,4 +1,4 @@
-/** In Java, Kotlin and Go, a file uses those beside it without importing them, so they are found by what they declare. */
+/** In Java, Kotlin and Go, a file uses those beside it without importing them. Their declarations identify them. */
 import path from "node:path";
 import { isScratchName } from "./names.ts";
 

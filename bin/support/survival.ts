@@ -36,7 +36,7 @@ export function inChargeText({ machines, former }: InChargeReply): string {
   return former === null ? text : styled("yellow", `${text}, and no longer this machine; ${hinted(WAYS_BACK[former])}`);
 }
 
-/** A backup that is kept current takes in a new contest by itself. */
+/** A backup that is kept current takes in a new contest automatically. */
 export function keepsBackup(dataDirectory: string): boolean {
   return keptBackupIn(rootOf(dataDirectory))?.fault === null;
 }

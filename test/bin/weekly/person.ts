@@ -20,7 +20,7 @@ export class Person {
   output = "";
   failedHints = [];
   #followed = new Set();
-  #children = [];
+  #children: { child: ReturnType<typeof spawn>; ended: Promise<unknown> }[] = [];
 
   constructor(name, cwd) {
     this.cwd = cwd;

@@ -163,11 +163,11 @@ test("result check: a sage wakes up, and confirms a receipt in two steps: the su
   assert.deepEqual([view().receivedAt, view().movedMs], [minute(40), undefined]);
 });
 
-test("result check: a sage wakes up, and goes on without confirming a receipt: the submission is moved", () => {
-  for (const goOn of [({ log }) => finalize(log), ({ say }) => say({ inTouchAt: minute(43) })]) {
+test("result check: a sage wakes up, and continues without confirming a receipt: the submission is moved", () => {
+  for (const resume of [({ log }) => finalize(log), ({ say }) => say({ inTouchAt: minute(43) })]) {
     const sage = afterSleep();
     sage.log.at(70);
-    goOn(sage);
+    resume(sage);
     assert.equal(sage.view().movedMs, 2 * MINUTE);
   }
 });

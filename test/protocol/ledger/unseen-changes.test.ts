@@ -85,7 +85,7 @@ test("comparison: a standby returns, and then describes a team that has not subm
   assert.deepEqual(finalized(log), []);
 });
 
-test("comparison: an entry precedes a latecomer's admission: everyone sees it before she can submit", () => {
+test("comparison: an entry precedes a late joiner's admission: everyone sees it before she can submit", () => {
   const log = contest();
   const latecomer = written.STRANGER;
   log.order(aboutAnn(1, { id: latecomer.id, unofficial: true }));
