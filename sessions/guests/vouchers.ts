@@ -59,6 +59,9 @@ export function compareCopies(
   const displayName = ledger.maps.guests.get(guest)?.displayName;
   const missing = copies.flatMap(({ submission, at }) => {
     if (submission === null) return isSage && at !== null && displayName === undefined ? [null] : [];
+    // An accepted time has no stamp. A browser that gave its copy back would report undelivered work from then on.
+    const logged = ledger.submissions.get(submission);
+    if (logged !== undefined && at !== null && logged.at <= at) return [];
     return lacks(live, submission, isSage ? at : null) ? [submission] : [];
   });
   if (displayName === undefined || !isSage || !mayOrder(ledger, m.self)) return { missing, receipts: [] };

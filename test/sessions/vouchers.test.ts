@@ -6,6 +6,8 @@ import { VOUCHER_BYTES_MAX, voucherShape } from "../../protocol/model/messages/v
 import { signSubmission } from "../../protocol/model/submission-header.ts";
 import { compareCopies, wantedSources } from "../../sessions/index.ts";
 import { AdministeredContest } from "./administration/network.ts";
+import { loggedNode } from "./support/logged-node.ts";
+import { GUS, minute } from "../protocol/ledger/support/log.ts";
 
 const UNKNOWN = "0".repeat(64);
 
@@ -55,4 +57,13 @@ test("vouchers: the sage lacks a logged source: it asks the browser, and keeps i
   network.command(network.sage, { type: "present", message });
   network.wait(0);
   assert.deepEqual([wantedSources(sage, copies), sage.live.bodies.has(id)], [[], true]);
+});
+
+test("vouchers: a copy with the time that the organizer has accepted is not missing", () => {
+  const { m, log } = loggedNode();
+  const { id } = log.at(60.5).judged(GUS, "AC", { at: minute(40) });
+  const missing = () => compareCopies(m, GUS.id, [{ submission: id, at: minute(40) }]).missing;
+  assert.deepEqual(missing(), [id]);
+  log.order({ type: "accept-time", submission: id, at: minute(40), reason: "" });
+  assert.deepEqual(missing(), []);
 });
