@@ -6,6 +6,7 @@ import { createServer } from "node:net";
 import path from "node:path";
 import { test } from "node:test";
 import { teamIn } from "../../../src/host/team-login.ts";
+import { SCHEDULE_FILE } from "../../../src/node/config/index.ts";
 import { loadOrganized } from "../../../src/node/organizer/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import {
@@ -151,11 +152,6 @@ test("a term on one laptop", async (t) => {
     await until("Round is back", async () => (await teacher.call(round.contest, "status")).status.central);
     await teacher.end(round.contest);
     await until("Round is over", async () => (await student.call(round.contest, "status")).status.phase === "ended");
-    // Otherwise Round would stay online for Cleo even when it is final.
-    await until(
-      "Cleo has answered the roll call",
-      async () => (await teacher.call(round.contest, "results-review")).review.unheard.total === 0,
-    );
     await student.kill();
     await teacher.ok("stop", "--contest", "Round");
     const [{ submission }] = (await student.ok("submissions", "--contest", "Round", "--json")).lines;
@@ -220,6 +216,13 @@ test("a term on one laptop", async (t) => {
     await until("Round is open", async () => await next.ask(round.contest, "status"));
     await until("it is final", async () => await command(next, "contest", "finalize", "--contest", "Round", "--force"));
     await next.kill("SIGINT");
+    // The student's node was killed, and a final contest would stay online for it for a day. This skips that wait.
+    for (const { contest } of [round, homework]) {
+      const place = next.known(contest).directory;
+      const schedule = SCHEDULE_FILE.read(place);
+      assert.equal(schedule.isFinal, true);
+      await SCHEDULE_FILE.write(place, { ...schedule, awaitsNodes: false });
+    }
     // Another program has taken the port on which the contest's nodes met.
     const { listen } = await loadOrganized(next.known(homework.contest).directory);
     const squatter = createServer((socket) => socket.destroy());
