@@ -17,6 +17,18 @@ function onceDue(row: Record<string, string>): Record<string, string> {
   return { ...row, "A. Sum": "0", Solved: "0", Percent: "0", Note: "No submissions" };
 }
 
+const OUTAGE_NOTE = /^(?:Lost time in an outage|Work may be missing)/;
+
+/** The samples were stopped during their contests. From 0.7.0 on, the time since then is noted as an outage. */
+function rowsIn(release: string, text: string): Record<string, string>[] {
+  const rows = parse<Record<string, string>>(text, { bom: true, columns: true });
+  if (RELEASED_COMMITS.indexOf(release) < RELEASED_COMMITS.indexOf("2971946")) return rows;
+  return rows.map((row) => {
+    const notes = row["Note"]?.split("; ").filter((note) => !OUTAGE_NOTE.test(note));
+    return notes === undefined ? row : { ...row, Note: notes.join("; ") };
+  });
+}
+
 for (const release of RELEASED_COMMITS) {
   test(`released ${release}: a participant's data directory: the node starts with the same standings`, async () => {
     using sample = releasedSample(release);
@@ -84,7 +96,7 @@ for (const release of RELEASED_COMMITS.slice(2)) {
       const grades = await run("grades", "--out", file("today.csv"), ...at("sage"));
       assert.equal(grades.code, 0, grades.stderr);
       // Later releases may add columns.
-      const rowsOf = (name: string) => parse(read(name), { bom: true, columns: true });
+      const rowsOf = (name: string) => rowsIn(release, read(name));
       assert.partialDeepStrictEqual(rowsOf("today.csv").map(onceDue), rowsOf("grades.csv").map(onceDue));
 
       const roster = await run("roster", "list", "--json", ...at("sage"));
@@ -104,7 +116,7 @@ for (const release of RELEASED_COMMITS.slice(3)) {
   test(`released ${release}: two contests in one data directory, and their backup: the grades are unchanged`, async () => {
     using sample = releasedSample(release);
     const file = (name: string) => path.join(sample.directory, "term", name);
-    const rowsOf = (name: string) => parse(readFileSync(file(name), "utf8"), { bom: true, columns: true });
+    const rowsOf = (name: string) => rowsIn(release, readFileSync(file(name), "utf8"));
     const restored = await run("restore", file("term.dikast-backup"), "--data-dir", file("restored"));
     assert.equal(restored.code, 0, restored.stderr);
     const continued = await run("restore", file("term.dikast-backup"), "--continue", "--data-dir", file("continued"));
@@ -125,7 +137,7 @@ for (const release of RELEASED_COMMITS.slice(4)) {
   test(`released ${release}: a class, its encrypted backup and a new backup of that: the grade book is unchanged`, async () => {
     using sample = releasedSample(release);
     const file = (name: string) => path.join(sample.directory, "class", name);
-    const rowsOf = (name: string) => parse(readFileSync(file(name), "utf8"), { bom: true, columns: true });
+    const rowsOf = (name: string) => rowsIn(release, readFileSync(file(name), "utf8"));
     const succeed = async (directory: string, args: string[], input?: string) => {
       const running = start([...args, "--data-dir", file(directory)]);
       running.process.stdin?.end(input);
@@ -148,7 +160,7 @@ for (const release of RELEASED_COMMITS.slice(4)) {
   test(`released ${release}: a recovery key and a pupil's node: an empty machine gets the class and its marks`, async () => {
     using sample = releasedSample(release);
     const file = (name: string) => path.join(sample.directory, "class", name);
-    const rowsOf = (name: string) => parse(readFileSync(file(name), "utf8"), { bom: true, columns: true });
+    const rowsOf = (name: string) => rowsIn(release, readFileSync(file(name), "utf8"));
     const at = (name: string) => ["--data-dir", file(name)];
     const nodes = [start(["join", ...at("pupil"), ...OFFLINE])];
     try {
