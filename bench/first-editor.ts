@@ -29,7 +29,8 @@ async function testModule(checkout: string, file: string): Promise<unknown> {
 }
 
 async function visit(browser: Browser, address: string, name: string): Promise<Visit> {
-  const page = await browser.newPage();
+  // The waits below evaluate text, which the page forbids.
+  const page = await browser.newPage({ bypassCSP: true });
   const session = await page.context().newCDPSession(page);
   await session.send("Network.enable");
   await session.send("Network.emulateNetworkConditions", LINE);

@@ -1,7 +1,7 @@
 /** What the keys do, with a terminal and a node that the test plays. */
 import assert from "node:assert/strict";
 import { EventEmitter, on } from "node:events";
-import { utimes } from "node:fs/promises";
+import { utimesSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { stripVTControlCharacters } from "node:util";
@@ -106,8 +106,10 @@ test("screen: a second solution is named, and f makes it the solution for the co
   const { folder, submitted, press, sees, quit } = await openScreen(t);
   try {
     await sees(/256 MiB/);
-    await utimes(path.join(folder, "main.py"), 1, 1);
-    await writeTree(folder, { "main2.py": "print(4)", "tempCodeRunnerFile.py": "pri" });
+    // These must be one save, because a second one would cancel the confirmation.
+    utimesSync(path.join(folder, "main.py"), 1, 1);
+    writeFileSync(path.join(folder, "main2.py"), "print(4)");
+    writeFileSync(path.join(folder, "tempCodeRunnerFile.py"), "pri");
     await sees(/main2\.py is newer, but the solution is main\.py/);
     press("s");
     await sees(/main2\.py is newer\. Submit main\.py/);

@@ -179,7 +179,7 @@ test("packing: a contest's problem: every file that its judge reads is packed, f
     // A link that became a plain file.
     "data/secret/2.in": "../shared/big.in",
     "data/secret/2.ans": "hello\n",
-    "output_validator/main.py": "import sys\nsys.exit(42)\n",
+    "output_validator/main.py": "import sys, help\nsys.exit(42)\n",
     "output_validator/help.py": "x = 1\n",
     "include/python3/given.py": "y = 2\n",
   });
