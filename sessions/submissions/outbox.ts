@@ -237,7 +237,8 @@ export function deliver(m: Machine, submitter?: NodeId): void {
       if (maySend) item.isAttestedBySage = false;
       if (maySend && isBeingMerged(m, live, id)) item.retryAt = later(m.now, m.timing.retryMinMs);
       if (maySend && item.retryAt <= m.now) {
-        if (!live.ledger.submissions.has(id)) sendHeader(m, live, item, !inRush && needsAttestation(m, live, id, item));
+        const hasTime = live.ledger.submissions.has(id) || isStampPromised(m, live, id);
+        if (!hasTime) sendHeader(m, live, item, !inRush && needsAttestation(m, live, id, item));
         if (inRush) retryInRush(m, live, id, item, reminders);
         else retry(m, live, id, item);
       }
@@ -304,7 +305,9 @@ function retryInRush(m: Machine, live: Live, id: Hash, item: OutboxItem, reminde
   item.retryAt = later(m.now, slowBackOff(m, item.attempts));
   item.attempts += 1;
   const isIgnored = item.attempts > PRESENT_ATTEMPTS && item.refusal === null && !live.ledger.submissions.has(id);
-  if (isIgnored) for (const member of live.chain.committed.councils.flat()) forward(m, member, item.message);
+  // A leader's own submission is in its own queue, and copies would only take the line from those ahead of it.
+  if (!isIgnored || leader === m.self) return;
+  for (const member of live.chain.committed.councils.flat()) forward(m, member, item.message);
 }
 
 export const isReminderEnough = rule(({ leader, ledger }: Live, id: Hash, { sentTo }: OutboxItem): boolean => {
@@ -317,7 +320,9 @@ export const isReminderEnough = rule(({ leader, ledger }: Live, id: Hash, { sent
  */
 function seekProofInRush(m: Machine, live: Live, id: Hash, item: OutboxItem): void {
   const { times, againAt } = item.shown ?? { times: 0, againAt: 0 };
-  if (m.now < againAt || isBeingMerged(m, live, id) || !needsAttestation(m, live, id, item)) return;
+  // A sage cannot answer while its copy waits for this node's own line. The header holds the time meanwhile.
+  const queuedMs = item.isAnnounced === true ? Math.min(m.line.backlogMs, QUEUED_MS_MAX) : 0;
+  if (m.now < againAt + queuedMs || isBeingMerged(m, live, id) || !needsAttestation(m, live, id, item)) return;
   const { sage } = m.outbox;
   const { timeline } = live.ledger.administration;
   const waitMs = times === 0 ? ATTEST_AFTER_MS : slowBackOff(m, times);
@@ -335,6 +340,8 @@ function seekProofInRush(m: Machine, live: Live, id: Hash, item: OutboxItem): vo
 const PRESENT_ATTEMPTS = 3;
 /** Almost every receipt comes sooner. */
 const ATTEST_AFTER_MS = 1000;
+/** A third of the shortest time for which a header counts. */
+const QUEUED_MS_MAX = 5000;
 
 export const needsAttestation = rule(
   (m: Machine, live: Live, id: Hash, { since, refusal, message }: OutboxItem): boolean => {

@@ -35,6 +35,13 @@ function run({ mbit, sizes, everyMs = 1000, leaderMbit = mbit, ...options }) {
     world.runUntil(1000 * (FROM_MS - 1));
     const first = live().leader;
     world.network.lines.change(contest.nodeOf.get(first.leader), { upBitsPerSecond: leaderMbit * 1e6 });
+    // What the leader sends on behalf of its own user.
+    let ownCopies = 0;
+    world.observers.push({
+      sent({ id }, { kind, signer }) {
+        if (kind === "submission" && id === first.leader && signer === id) ownCopies += 1;
+      },
+    });
     // The number of verdicts after each second.
     const judged = [0];
     while (judged.at(-1) < sizes.length && judged.length < 90) {
@@ -44,7 +51,7 @@ function run({ mbit, sizes, everyMs = 1000, leaderMbit = mbit, ...options }) {
     assert.equal(judged.at(-1), sizes.length);
     const { leader, round } = live().leader;
     const bytes = world.network.sentBytes.reduce((sum, each) => sum + each);
-    return { judged, bytes, elections: round - first.round, isSameLeader: leader === first.leader };
+    return { judged, bytes, ownCopies, elections: round - first.round, isSameLeader: leader === first.leader };
   });
 }
 
@@ -78,5 +85,6 @@ test("thin lines: three times the load that they carry: verdicts keep coming at 
     run({ mbit: 1, sizes: programs(20 * factor, 10_000), everyMs: 900 / factor }),
   );
   assert.equal(over.elections, 0);
+  assert.ok(over.ownCopies <= 30, `the leader sent its own ten programs ${over.ownCopies} times`);
   assert.ok(over.judged[18] >= 0.8 * full.judged[18], `${over.judged.join()} against ${full.judged.join()}`);
 });
