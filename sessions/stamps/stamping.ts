@@ -93,7 +93,9 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
   const { stamping } = m;
   const unstamped = [...book.result.unstamped].filter((id) => !isBeingStamped(stamping, id));
   const latestTimeOf = latestTimesIn(live);
-  for (const id of new Set([...stamping.late, ...unstamped])) {
+  const due = new Set([...stamping.late, ...unstamped]);
+  stamping.late.clear();
+  for (const id of due) {
     const fact = book.result.teamFacts.get(id);
     if (fact === undefined || stampIfTimely(m, live, book, id, latestTimeOf)) continue;
     const latestAt = latestTimeOf(fact);
@@ -114,7 +116,6 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
       stamp(m, book, fact, { at: withSighting(m, live, id, m.now, times) });
     }
   }
-  stamping.late.clear();
 }
 
 type LatestTimes = (fact: TeamFact) => number;

@@ -136,6 +136,26 @@ for (const kind of ["header", "sightings"])
     assert.match(s.describe(id), /^AC at 4[2-4] s$/);
   });
 
+test("uploads: a correction is logged before its long predecessor has arrived: both count from their headers", () => {
+  const s = begin(SMALL);
+  const team = bystander(s);
+  const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], nonce: new Uint8Array(16) };
+  const [long, correction] = [EPOCH_MS + 29_800, EPOCH_MS + 29_900].map((at) =>
+    s.sign(team, "submission", { ...program, source: new TextEncoder().encode(`// AC 50 ${at}`), at }),
+  );
+  const send = (node, message) => s.world.hosts[node].receive(s.id(team), "direct", message);
+  const times = () => [long, correction].map((each) => s.describe(submissionIdOf(each)));
+  s.until(30);
+  for (const each of [long, correction]) send(0, headerOf(each));
+  s.until(38);
+  send(s.leader(), correction);
+  s.until(43);
+  assert.deepEqual(times(), ["not in the log", "AC at 38 s"]);
+  send(0, long);
+  s.until(50);
+  assert.deepEqual(times(), ["AC at 30 s", "AC at 30 s"]);
+});
+
 test("uploads: six copies of 4 MB take seven minutes at 0.5 Mbit/s: the last one still counts from the header", () => {
   const s = begin({ ...SMALL, scoring: { rules: { type: "ioi" }, kinds: ["answers"] } });
   const m = s.state(0);
