@@ -76,6 +76,9 @@ export class SlowContest {
       const hasLeader = async (): Promise<boolean> =>
         (await node.request({ type: "status" })).status.central?.leader != null;
       await eventually(`${node.name} knows the leader`, hasLeader, LIMIT_MS);
+      const isReady = async (): Promise<boolean> => (await node.request({ type: "readiness" })).readiness.ready;
+      // This loads the compilers, as a contestant's node does before the start.
+      if (this.#setup.sandbox === "wasm") await eventually(`${node.name} is ready`, isReady, LIMIT_MS);
     }
     assert.equal(await this.countUnjudged([await this.submit(0, 100)]), 0, "the first submission is judged");
   }

@@ -106,6 +106,25 @@ export const CASES = {
   twin: ["right-unused", usual({ twin: 5 }), "centralLeader"],
   "perjured-panel": ["framed-stays-out", usual(), "rightVerdict"],
   "missed-reveal": ["late-return-drawn", usual(), "draws"],
+  "stalled-sage": [
+    "outage-ignored",
+    contest({
+      lines: Array(6).fill({ upBitsPerSecond: 2e6, downBitsPerSecond: 2e7, delayMicros: 10_000 }),
+      faults: [{ type: "stall", node: 0, atMs: 8000, forMs: 20_000 }],
+      workload: everyone(10_000),
+    }),
+    "slowLines",
+  ],
+  "receipt-beside-removal": [
+    "outage-ignored",
+    contest({
+      ...STANDBY,
+      faults: [0, 1].map((node) => ({ type: "crash", node, atMs: 15_000, downMs: 17_000 })),
+      workload: everyone(18_000).slice(1),
+      agenda: agendaOf(null),
+      removal: { type: "remove-standby", by: 0, removed: 1, atMs: 45_000 },
+    }),
+  ],
   cartel: ["penalty-forgotten", usual({ plot: plotOf({ type: "invent", atMs: 6000 }) }), "scores"],
 };
 
