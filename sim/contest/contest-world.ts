@@ -6,6 +6,7 @@ import { liar } from "../byzantine/liar.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import { Randomness } from "../engine/random.ts";
 import { MishapInjector } from "../faults/mishap.ts";
+import type { EvaluatorModel } from "../world/evaluator.ts";
 import type { Host } from "../world/host.ts";
 import { World } from "../world/world.ts";
 import { GuestCrowd } from "./guests.ts";
@@ -15,6 +16,7 @@ import { Organizer } from "./organizer.ts";
 import { SharedLedgers } from "./shared-ledgers.ts";
 import { type ContestMachine, contestBlueprint, sageNodes } from "./nodes.ts";
 import {
+  type EvaluatorRole,
   GUEST_KEYS_FROM,
   hasFacts,
   nodeCount,
@@ -133,14 +135,7 @@ export class ContestWorld {
           stallEvery: scenario.diskStallEvery,
           stallMicros: scenario.diskMicros * 50,
         }),
-        evaluatorOf: (node) =>
-          evaluatorOf(
-            scenario.evaluatorRoles[hosts[node] ?? node] ?? "honest",
-            node,
-            scenario.machines?.[node]?.speed ?? 1 + 0.5 * (traits.stream(node, "speed").fraction() - 0.5),
-            scenario.machines?.[node]?.slots,
-            scenario,
-          ),
+        evaluatorOf: (node) => this.evaluatorAs(scenario.evaluatorRoles[hosts[node] ?? node] ?? "honest", node),
       },
     );
     this.guests = new GuestCrowd(this);
@@ -205,6 +200,13 @@ export class ContestWorld {
       this.#planned += 1;
       this.world.at(planned.atMs * 1000, () => this.#submit(planned, serial));
     }
+  }
+
+  /** How the node's machine judges if it has this role. */
+  evaluatorAs(role: EvaluatorRole, node: number): EvaluatorModel {
+    const { seed, machines } = this.scenario;
+    const speed = machines?.[node]?.speed ?? 1 + 0.5 * (new Randomness(seed).stream(node, "speed").fraction() - 0.5);
+    return evaluatorOf(role, node, speed, machines?.[node]?.slots, this.scenario);
   }
 
   stateOf(host: Host): ParticipantState | undefined {

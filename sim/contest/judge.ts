@@ -85,8 +85,10 @@ export function evaluatorOf(
   node: number,
   speed: number,
   slots = 1,
-  scenario: Pick<Scenario, "scoring"> = {},
+  scenario: Partial<Pick<Scenario, "scoring" | "workload" | "warmUpMs">> = {},
 ): EvaluatorModel {
+  const { workload = [], warmUpMs = 0 } = scenario;
+  const inWarmUp = role === "reforming" ? workload.filter(({ atMs }) => atMs < warmUpMs).length : 0;
   const outcome = (request: EvaluationRequest): EvaluationOutcome => {
     const { verdict, serial } = planOf(sourceIn(request));
     if (verdict === "JE") return { type: "abstained", reason: "modelled" };
@@ -102,7 +104,7 @@ export function evaluatorOf(
       case "colluding":
         return { type: "judged", result: claimOf(request, wrongVerdict(verdict), "plot") };
       case "reforming":
-        return serial < ERRORS_FIRST
+        return serial < inWarmUp + ERRORS_FIRST
           ? { type: "judged", result: claimOf(request, wrongVerdict(verdict), `node ${node}`) }
           : { type: "judged", result: claimOf(request, verdict, "") };
       case "plotting":

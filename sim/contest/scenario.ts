@@ -236,6 +236,8 @@ export interface Scenario {
   readonly clockDriftPpmMax: number;
   /** By node index; absent nodes are honest. */
   readonly evaluatorRoles: Readonly<Record<number, EvaluatorRole>>;
+  /** When a study's warm-up ends, and its roles begin. */
+  readonly warmUpMs?: number;
   /** Sandboxes pause long evaluations and have a quick lane, as the embedded one does. */
   readonly takesTurns?: boolean;
   /** By node index; absent nodes have one slot and about speed 1. */

@@ -38,7 +38,7 @@ export function withCartel(scenario: Scenario, members: readonly number[], plot:
   };
 }
 
-/** The first central leader, followed by its council. */
+/** The first central leader after any warm-up, followed by its council. */
 export function firstInPower(
   scenario: Scenario,
   keys: IdealKeys,
@@ -48,7 +48,8 @@ export function firstInPower(
   const { world, nodeOf } = rehearsal;
   const leader = () => world.hosts.find((host) => rehearsal.stateOf(host)?.live?.leading != null);
   rehearsal.begin();
-  world.runWhile(() => leader() === undefined, limitMicros);
+  if (scenario.warmUpMs !== undefined) world.runUntil(scenario.warmUpMs * 1000);
+  world.runWhile(() => leader() === undefined, world.now + limitMicros);
   const host = leader();
   const council = (host && rehearsal.stateOf(host)?.live?.chain.committed.councils.flat()) ?? [];
   return host === undefined ? [] : [host.index, ...council.flatMap((id) => nodeOf.get(id) ?? [])];

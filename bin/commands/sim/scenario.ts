@@ -1,4 +1,4 @@
-/** `dikast sim new` and `dikast sim check`: scenario files. */
+/** `dikast sim new`, `keys` and `check`: scenario files. */
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Command } from "commander";
@@ -13,7 +13,7 @@ export function registerScenario(sim: Command): void {
   sim
     .command("new")
     .alias("create")
-    .description("create a starter scenario that explains every key and runs in under a minute")
+    .description("create a short starter scenario that runs in under a minute")
     .argument("<file>", "the file to write, such as study.yaml")
     .option("--from <study>", "copy a bundled study instead, such as elections")
     .option("--json", "print JSON Lines")
@@ -31,6 +31,17 @@ export function registerScenario(sim: Command): void {
       writeFileSync(file, from === undefined ? newScenario() : studyText(from));
       if (options.json === true) printJson({ type: "scenario-created", file });
       else print(`Created ${file}. Edit it, then run: dikast sim run ${file}`);
+    });
+  sim
+    .command("keys")
+    .description("list every setting of a scenario with its default, and every measure")
+    .option("--json", "print JSON Lines")
+    .action(async (options: Options) => {
+      const { KEYS, keysText, MEASURES } = await import("../../../sim/laboratory/index.ts");
+      if (options.json !== true) return print(keysText());
+      for (const { section, name, standard, about } of KEYS)
+        printJson({ type: "key", section, name, default: standard, about });
+      for (const measure of MEASURES) printJson({ type: "measure", ...measure });
     });
   sim
     .command("check")

@@ -51,19 +51,20 @@ export function plotData(inputs: Inputs, plot: Plot, { findings }: Summary): Plo
   const held = study.axes.filter((axis) => axis !== along && axis !== lines);
   const [first = ""] = plot.y;
   const measured = measuredIn(plot);
-  const axisLabel = [along?.name, KEY_OF.get(plot.x)?.about].filter((part) => part !== undefined).join(": ");
   return {
-    title: measured.length > 1 ? measured.join(" and ") : titleOf(inputs, measured[0] ?? first),
-    xLabel: isScatter ? titleOf(inputs, plot.x) : axisLabel,
+    title: measured.length > 1 ? study.title : titleOf(inputs, measured[0] ?? first),
+    xLabel: isScatter ? titleOf(inputs, plot.x) : axisLabel(along),
     ...(isNumeric ? {} : { categories: (along?.values ?? [""]).map((value) => axisText(inputs, plot.x, value)) }),
     series: series.filter((each) => each.points.length > 0),
     notes: [
-      ...(measured.length > 1 ? measured.map((measure) => `${measure}: ${titleOf(inputs, measure)}.`) : []),
+      ...(measured.length > 1 && lines !== undefined
+        ? measured.map((each) => `${each}: ${titleOf(inputs, each)}.`)
+        : []),
       ...held.map(({ name, values: [value = ""] }) => `Only ${name} ${axisText(inputs, name, value)} is shown.`),
       ...fixedNotes(inputs),
       ...notesOf(shown),
       ...(shown.some(({ estimate }) => estimate.isUnseen)
-        ? ["Dotted: every seed had this value, and the line shows what they may have missed."]
+        ? ["A dotted interval allows for what the seeds may have missed, because few or none saw an event."]
         : []),
       ...(absent > 0 ? [`Points without a value are not shown (${absent}).`] : []),
     ],
@@ -72,6 +73,19 @@ export function plotData(inputs: Inputs, plot: Plot, { findings }: Summary): Plo
     writeX: (value) => (isScatter ? measureText(inputs, plot.x, value) : settingText(plot.x, value)),
     writeY: (value) => measureText(inputs, first, value),
   };
+}
+
+/** The key in plain words, such as "Cluster size". The ticks have the unit. */
+function axisLabel(axis: Axis | undefined): string {
+  if (axis === undefined || axis.name === "arm") return "";
+  const words = axis.name.replaceAll(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
+  // Only an extension's roles are not in the table.
+  const section = KEY_OF.get(axis.name)?.section ?? "roles";
+  return section === "roles" ? `Share of ${words} nodes` : capitalized(words);
+}
+
+function capitalized(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** A figure is often shown without its report, so it also names the deviations that no axis shows. */
@@ -84,8 +98,7 @@ function fixedNotes(inputs: Inputs): readonly string[] {
 }
 
 function titleOf({ extension }: Inputs, measure: string): string {
-  const about = extension.measures[measure]?.about ?? MEASURE_OF.get(measure)?.about ?? measure;
-  return about.charAt(0).toUpperCase() + about.slice(1);
+  return capitalized(extension.measures[measure]?.about ?? MEASURE_OF.get(measure)?.about ?? measure);
 }
 
 function measuredIn(plot: Plot): readonly string[] {
@@ -94,9 +107,9 @@ function measuredIn(plot: Plot): readonly string[] {
 
 /** If only one measure is simulated, the title already names it. */
 function seriesName(inputs: Inputs, plot: Plot, lines: Axis | undefined, value: Value | null, measure: string): string {
-  const setting = lines === undefined || value === null ? "" : axisText(inputs, lines.name, value);
-  const line = lines === undefined || lines.name === "arm" ? setting : `${lines.name} ${setting}`;
-  if (measure === plot.y[0] && measuredIn(plot).length <= 1) return line === "" && plot.y.length > 1 ? measure : line;
-  const other = measure.endsWith(".formula") ? "formula" : measure;
-  return line === "" ? other : `${line}: ${other}`;
+  if (lines === undefined || value === null) return plot.y.length > 1 ? titleOf(inputs, measure) : "";
+  const setting = axisText(inputs, lines.name, value);
+  const line = lines.name === "arm" ? setting : `${lines.name} ${setting}`;
+  if (measure === plot.y[0] && measuredIn(plot).length <= 1) return line;
+  return `${line}: ${measure.endsWith(".formula") ? "formula" : measure}`;
 }

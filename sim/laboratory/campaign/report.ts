@@ -39,7 +39,7 @@ export function writeReport(inputs: Inputs, results: Results): Written {
     tables,
     facts: [
       `${results.records.length} runs of the production machines in the simulator: ${pointCount(inputs.study)} points with ${inputs.study.seeds} seeds were planned.`,
-      "The sample is the seed: each interval is 95 %, over seeds (Student's t with Hall's correction for skew).",
+      "The sample is the seed: each interval is 95 %, over seeds (Student's t, widened for skew and for rare events).",
       `dikast ${results.made.version}, code ${results.made.code}. To repeat a run: dikast sim rerun manifest.json --run N`,
     ],
     scenario: inputs.text,

@@ -9,8 +9,8 @@ const POSTDATED_MS = 13_000;
 const DAY_MS = 86_400_000;
 
 /**
- * Swaps nodes until the cartel has those that are in power first. A cartel that is drawn at random rarely holds both
- * the leader and the council, and can then do nothing.
+ * Swaps nodes until the cartel has those that are in power after the warm-up. A cartel that is drawn at random rarely
+ * holds both the leader and the council, and can then do nothing.
  * @param rehearsed the same contest without any roles
  */
 export function withCartelInPower(cast: Cast, rehearsed: () => Scenario): Cast {

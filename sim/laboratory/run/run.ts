@@ -26,6 +26,7 @@ import { steeringGauge } from "./steering.ts";
 import { SubmissionBook } from "./submission-book.ts";
 import { submissionGauge } from "./submissions.ts";
 import { type NodeTraffic, trafficGauge } from "./traffic.ts";
+import { postponeRoles } from "./warm-up.ts";
 
 /** The contents of the files beside a scenario. */
 export interface Surroundings {
@@ -95,6 +96,7 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
     ),
   );
   const watched: Watched = { contest, ...measuredTime(point), dishonest };
+  postponeRoles(watched, cast);
   const failures = new Failures(watched, point);
   failures.schedule(availability);
   const book = new SubmissionBook(watched, failures.gone);
@@ -130,7 +132,8 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
   else if (design === "single")
     beginSingleJudge(watched, book, {
       timeoutMs: number(point, "evaluationSilent"),
-      lieOf(judge, { node, verdict }) {
+      lieOf(judge, { atMs, node, verdict }) {
+        if (atMs < watched.fromMs) return undefined;
         if (cheaters.includes(judge) && cheaters.includes(node)) return "AC";
         const isRival = !saboteurs.includes(node) && !cheaters.includes(node);
         return saboteurs.includes(judge) && isRival && verdict === "AC" ? "WA" : undefined;

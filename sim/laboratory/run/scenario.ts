@@ -81,7 +81,7 @@ export function scenarioOf(
   cast: ReadonlyMap<string, readonly number[]>,
   matrix: LatencyMatrix | undefined,
 ): Scenario {
-  const { toMs, endMs } = measuredTime(point);
+  const { fromMs, toMs, endMs } = measuredTime(point);
   const evaluatorRoles: Record<number, EvaluatorRole> = {};
   const liars: Record<number, LiarRole> = {};
   for (const [role, nodes] of cast) {
@@ -119,6 +119,7 @@ export function scenarioOf(
     machines: machinesOf(point, seed),
     evaluatorRoles,
     liars,
+    warmUpMs: fromMs,
     ...(point["reruns"] === "all" ? {} : { reruns: point["reruns"] as Scenario["reruns"] }),
     disputers: point["disputes"] === "wronged" ? "wronged" : "none",
     workload: withCosts(point, seed, workloadOf(point, seed, toMs)),

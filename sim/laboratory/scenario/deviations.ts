@@ -26,8 +26,9 @@ export class Deviations {
       for (const [requested, equal] of Map.groupBy(active, (point) => Number(point[key]))) {
         const found = equal.flatMap((point) => effectiveOf(point, key, roles) ?? []);
         const values = new Set(found.flatMap((each) => each.values));
-        if ([...values].every((value) => Math.abs(value - requested) < 1e-9)) continue;
+        if (values.size === 0) continue;
         const ran = rangeText(key, [...values]);
+        if (ran === rangeText(key, [requested])) continue;
         this.#ran.set(`${key}/${requested}`, ran);
         warnings.add(`${key} ${rangeText(key, [requested])} runs as ${ran}, because ${found[0]?.reason}.`);
       }

@@ -15,7 +15,7 @@ export {
   runOf,
   type Study,
 } from "./study.ts";
-export { newScenario } from "./template.ts";
+export { keysText, newScenario } from "./template.ts";
 export { amountText, baseOf, type Unit, UNITS } from "./units.ts";
 export type { Key, Value } from "./key.ts";
 export { EVALUATOR_ROLES } from "./role-keys.ts";

@@ -65,7 +65,11 @@ export const MEASURES: readonly Measure[] = [
   { name: "lostRounds", unit: "share", about: "elections without a leader after the first round" },
   ...spread("electionTime", "from a session's start to its clusters' leaders"),
   ...spread("failOver", "from a leader's crash until there is a leader again"),
-  { name: "badClusters.formula", unit: "share", about: "badClusters by the hypergeometric distribution" },
+  {
+    name: "badClusters.formula",
+    unit: "share",
+    about: "clusters with a dishonest majority, by the hypergeometric distribution",
+  },
   {
     name: "lostRounds.formula",
     unit: "share",

@@ -1,56 +1,58 @@
-/** The scenario that `dikast sim new` writes: it runs in under a minute and has every key as a comment. */
+/** The scenario that `dikast sim new` writes, and the list that `dikast sim keys` prints. */
 import type { Key, Section } from "./key.ts";
 import { MEASURES } from "./measures.ts";
 import { KEYS, SECTIONS } from "./vocabulary.ts";
 
-/** What the new file sets. */
-const CHOSEN: Readonly<Record<string, string>> = {
-  nodes: "20",
-  clusterSize: "[3, 5]",
-  duration: "20 s",
-  submissions: "2/s",
-  colluding: "[10 %, 30 %]",
-};
+const COMMENT_COLUMN = 32;
 
-const COMMENT_COLUMN = 40;
+/** It fits a terminal of 80 by 24 characters. */
+export function newScenario(): string {
+  return `# \`dikast sim keys\` lists every setting and measure.
+title: Colluding judges
+question: How many verdicts do colluders falsify, and how many become final?
+seeds: 16 # raise it later, and only the new seeds are run
 
-function line(key: Key): string {
-  const chosen = CHOSEN[key.name];
-  const setting = `${chosen === undefined ? "  # " : "  "}${key.name}: ${chosen ?? key.standard}`;
-  const choices = Array.isArray(key.kind) ? ` (${key.kind.join(", ")})` : "";
-  return `${setting.padEnd(COMMENT_COLUMN)} # ${key.about}${choices}`;
+contest:
+  nodes: 20
+  clusterSize: 5
+time:
+  warmUp: 3 s
+  duration: 1 s # the first strike: liars are excluded within seconds
+work:
+  submissions: 8/s
+roles:
+  colluding: [20 %, 30 %, 40 %, 50 %] # each value of a list is run
+
+measures: [wrongVerdicts, badClusters.formula, wrongAtEnd]
+plot:
+  x: colluding
+  y: [wrongVerdicts, badClusters.formula, wrongAtEnd]
+`;
 }
 
-export function newScenario(): string {
-  const sections = (Object.keys(SECTIONS) as Section[]).map((section) =>
-    [`${section}: # ${SECTIONS[section]}`, ...KEYS.filter((key) => key.section === section).map(line)].join("\n"),
+function commented(text: string, comment: string): string {
+  return `${text.padEnd(COMMENT_COLUMN)} # ${comment}`;
+}
+
+function keyLine({ name, standard, about, kind }: Key): string {
+  return commented(`  ${name}: ${standard}`, Array.isArray(kind) ? `${about} (${kind.join(", ")})` : about);
+}
+
+/** Every key with its default, and every measure. The text is itself a valid scenario. */
+export function keysText(): string {
+  const sections = (Object.keys(SECTIONS) as Section[]).map((name) =>
+    [commented(`${name}:`, SECTIONS[name]), ...KEYS.filter(({ section }) => section === name).map(keyLine)].join("\n"),
   );
-  return `# A study for \`dikast sim run\`. A value may be a list: every combination is run with every seed.
+  return `# A value may be a list: every combination is run with every seed.
 # Durations, shares and rates have units: 50 ms, 2 s, 5 min; 20 %; 5/s; 10 Mbit/s.
-title: Wrong verdicts by cluster size
-question: How often does a cluster with colluding members judge wrong?
-seeds: 10 # the samples; take more later, and only the new ones are run
-# extension: my-roles.ts # your own roles, measures and schedulers, see docs/guides/researchers.md
-# files: [costs.csv] # the data files that the extension reads
+${commented("seeds: 10", "the number of samples")}
+${commented("# extension: my-roles.ts", "your own roles, measures and schedulers")}
+${commented("# files: [costs.csv]", "the data files that the extension reads")}
+# arms: { by lot: { electionOrder: lot }, as in Raft: { electionOrder: random } }
+# plot: { x: nodes, y: verdictLatency.p50, lines: arm, logX: no, logY: no }
 
 ${sections.join("\n\n")}
 
-# arms: # sets of settings with names, compared as one more axis
-#   by lot: { electionOrder: lot }
-#   as in Raft: { electionOrder: random }
-
 measures:
-  - wrongVerdicts
-  - verdictLatency.p50
-${MEASURES.filter(({ name }) => name !== "wrongVerdicts" && name !== "verdictLatency.p50")
-  .map(({ name, about }) => `${`  # - ${name}`.padEnd(COMMENT_COLUMN)} # ${about}`)
-  .join("\n")}
-
-plot:
-  x: clusterSize
-  y: wrongVerdicts
-  lines: colluding
-  # logX: no
-  # logY: no
-`;
+${MEASURES.map(({ name, about }) => commented(`  - ${name}`, about)).join("\n")}`;
 }

@@ -1,6 +1,5 @@
 /**
- * Every key of a scenario file, with its meaning, unit and default. The checks, the template of `sim new` and the table
- * in the docs are generated from this.
+ * Every key of a scenario file, with its meaning, unit and default. The checks and `sim keys` are generated from this.
  */
 import { BASIC_KEYS } from "./basic-keys.ts";
 import { FAILURE_KEYS } from "./failure-keys.ts";

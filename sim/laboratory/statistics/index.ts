@@ -9,7 +9,7 @@ export interface Estimate {
   readonly high: number;
   /** Seeds that had something to measure. */
   readonly seeds: number;
-  /** A share that was 0, or 1, with every seed. */
+  /** A share that was 0, or 1, with all seeds or nearly all. Its interval allows for what they may have missed. */
   readonly isUnseen?: true;
   /** There are too few seeds for the skew of their values, so the interval may cover less than 95 %. */
   readonly hasFewSeeds?: true;
@@ -25,6 +25,8 @@ export const SHARE: Range = [0, 1];
 const SEEDS_MIN = 10;
 /** The seeds needed per squared skewness. A mean that hangs on fewer than about five outliers fails this test. */
 const SEEDS_PER_SKEW = 5;
+/** An event that fewer seeds have seen may be far larger the next time. */
+const SIGHTINGS_MIN = 5;
 
 /** Student's t, 97.5 %: degrees of freedom 1 to 30. */
 const T_975 = [
@@ -51,7 +53,14 @@ export function estimate(values: readonly number[], range: Range | boolean = ANY
   const [least, most] = range === true ? SHARE : range === false ? ANY : range;
   const min = values.every((value) => value >= least) ? least : ANY[0];
   const max = values.every((value) => value <= most) ? most : ANY[1];
-  if (values.every((value) => value === first)) return ofEqualValues(first, seeds, [min, max]);
+  const isConstant = values.every((value) => value === first);
+  const found = isConstant ? { mean: first, low: first, high: first, seeds } : studentInterval(values, [min, max]);
+  if (Number.isFinite(max - min) && isRareEvent(values)) return allowingForUnseen(found, [min, max]);
+  return seeds < SEEDS_MIN ? { ...found, hasFewSeeds: true } : found;
+}
+
+function studentInterval(values: readonly number[], [min, max]: Range): Estimate {
+  const seeds = values.length;
   const mean = values.reduce((sum, value) => sum + value, 0) / seeds;
   const sumOfPowers = (power: number): number => values.reduce((sum, value) => sum + (value - mean) ** power, 0);
   const deviation = Math.sqrt(sumOfPowers(2) / (seeds - 1));
@@ -63,7 +72,7 @@ export function estimate(values: readonly number[], range: Range | boolean = ANY
     low: Math.max(min, mean - error * (skew < 0 ? towardsTail : t)),
     high: Math.min(max, mean + error * (skew > 0 ? towardsTail : t)),
     seeds,
-    ...(seeds < Math.max(SEEDS_MIN, SEEDS_PER_SKEW * skew ** 2) && { hasFewSeeds: true }),
+    ...(seeds < SEEDS_PER_SKEW * skew ** 2 && { hasFewSeeds: true }),
   };
 }
 
@@ -77,12 +86,17 @@ function skewedQuantile(quantile: number, skew: number, seeds: number): number {
   return shifted - a * shifted ** 2 + (5 / 3) * a ** 2 * shifted ** 3;
 }
 
-function ofEqualValues(mean: number, seeds: number, [min, max]: Range): Estimate {
-  if (!Number.isFinite(max - min) || (mean !== 0 && mean !== 1))
-    return { mean, low: mean, high: mean, seeds, ...(seeds < SEEDS_MIN && { hasFewSeeds: true }) };
-  // An event that was never observed may still occur. This is the 97.5 % upper bound on its probability per seed.
+function isRareEvent(values: readonly number[]): boolean {
+  const sightings = Math.min(...[0, 1].map((usual) => values.filter((value) => value !== usual).length));
+  return sightings < SIGHTINGS_MIN && 2 * sightings <= values.length;
+}
+
+/** Without this, one small event in ten seeds would give a far narrower interval than no event at all. */
+function allowingForUnseen({ mean, low, high, seeds }: Estimate, [min, max]: Range): Estimate {
+  // The 97.5 % upper bound on the probability of a kind of run that no seed has shown.
   const unseen = 1 - 0.025 ** (1 / seeds);
-  return { mean, low: mean + unseen * (min - mean), high: mean + unseen * (max - mean), seeds, isUnseen: true };
+  const towards = (limit: number): number => mean + unseen * (limit - mean);
+  return { mean, low: Math.min(low, towards(min)), high: Math.max(high, towards(max)), seeds, isUnseen: true };
 }
 
 /** How much more the second of each pair is than the first. `range` is that of the values themselves. */

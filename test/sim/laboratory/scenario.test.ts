@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {
   KEYS,
+  keysText,
   MEASURES,
   newScenario,
   pointCount,
   pointOf,
   readStudy,
-  runCount,
   runOf,
   type Study,
 } from "../../../sim/laboratory/index.ts";
@@ -25,16 +25,15 @@ function mistakes(text: string): readonly string[] {
 }
 
 describe("laboratory: scenario", () => {
-  it("the template: is valid, and has every key and every measure", () => {
-    const text = newScenario();
-    assert.equal(runCount(study(text)), 40);
-    for (const { name } of KEYS) assert.match(text, new RegExp(`^ +(# )?${name}: `, "m"), name);
-    for (const { name } of MEASURES) assert.ok(text.includes(`- ${name}`), name);
+  it("the template: is valid, and fits on one screen", () => {
+    const lines = newScenario().split("\n");
+    assert.ok(lines.length <= 24 && lines.every(({ length }) => length <= 80));
+    assert.equal(study(newScenario()).plots[0].x, "colluding");
   });
 
-  it("the template with each key uncommented: every default is valid", () => {
-    const text = newScenario().replaceAll(/^ {2}# ([\w-]+: \S.*)$/gm, "  $1");
-    const read = study(text.replace(/^ {2}log[XY].*$/gm, ""));
+  it("the list of keys: is a valid scenario with every default and every measure", () => {
+    const read = study(keysText());
+    assert.deepEqual([Object.keys(read.fixed).length, read.measures.length], [KEYS.length, MEASURES.length]);
     assert.equal(read.fixed["latency"], 25);
     assert.equal(read.fixed["messageCost"], "none");
   });

@@ -47,6 +47,11 @@ describe("laboratory: statistics", () => {
     assert.equal(high.toFixed(2), "0.31");
   });
 
+  it("seen once: the interval is no narrower than if it was never seen", () => {
+    const others = Array.from({ length: 9 }, () => 0);
+    assert.ok(estimate([0.024, ...others], true).high > estimate([0, ...others], true).high);
+  });
+
   it("pairs: a small difference shows through large ones between seeds", () => {
     const { low = 0, high = 0 } =
       difference([1, 50, 900, 7000].map((value, seed) => [value, value + 2 + seed / 10])) ?? {};
@@ -84,7 +89,9 @@ describe("laboratory: coverage of the intervals", () => {
         const found = studiesOf(draw, seeds, range);
         const coverage = coverageOf(found, truth);
         t.diagnostic(`${seeds} seeds: ${coverage}`);
-        assert.ok(coverage > (seeds === 10 ? 0.91 : 0.93) && coverage < 0.99, `${seeds} seeds: ${coverage}`);
+        assert.ok(coverage > (seeds === 10 ? 0.91 : 0.93), `${seeds} seeds: ${coverage}`);
+        // An interval that allows for unseen runs is wider on purpose.
+        assert.ok(coverage < 0.99 || found.some(({ isUnseen }) => isUnseen), `${seeds} seeds: ${coverage}`);
         assert.ok(found.every(({ low, high }) => low >= range[0] && high <= range[1]));
       }
     });
