@@ -45,6 +45,8 @@ export { type DiskOptions, INSTANT_DISK } from "./world/disk.ts";
 export type { EvaluatorModel } from "./world/evaluator.ts";
 export type { Host } from "./world/host.ts";
 export { drawLatency, type LatencyModel } from "./world/latency.ts";
+export type { Line } from "./world/lines.ts";
+export type { Reach } from "./world/peering/peer.ts";
 export type { Blueprint, Boot, Interceptor, Machine } from "./world/machine.ts";
 export { CALM_NETWORK, type Cut, type NetworkOptions, OVERHEAD_BYTES } from "./world/network.ts";
 export { type Observer, World, type WorldOptions } from "./world/world.ts";

@@ -3,3 +3,4 @@ export * from "./keeping.ts";
 export * from "./limits.ts";
 export * from "./role.ts";
 export * from "./spreading.ts";
+export * from "./timing.ts";

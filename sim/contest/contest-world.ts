@@ -2,6 +2,7 @@
 import type { Notice, ParticipantReply, ParticipantState } from "../../sessions/index.ts";
 import { type ContestId, type Hash, type NodeId, type SignedMessage } from "../../protocol/model/index.ts";
 import { contestIdOf, STORED } from "../../protocol/model/index.ts";
+import { NO_ROLE, roleOf } from "../../sessions/peering/index.ts";
 import { liar } from "../byzantine/liar.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
 import { Randomness } from "../engine/random.ts";
@@ -117,6 +118,14 @@ export class ContestWorld {
         seed: scenario.seed,
         ...(isPlain ? {} : { commonPrefixes: [STORED.log, STORED.body] }),
         degree: scenario.degree,
+        peering: scenario.peering && {
+          ...scenario.peering,
+          sages: sageNodes(scenario),
+          roleOf: (host) => {
+            const state = this.stateOf(host);
+            return state === undefined ? NO_ROLE : roleOf(state);
+          },
+        },
         network: {
           latency: scenario.latency,
           loss: scenario.loss,
@@ -178,11 +187,12 @@ export class ContestWorld {
   /** Every node comes up within a moment, in random order; the workload is scheduled. */
   begin(): void {
     const random = this.world.randomness.stream(-1, "begin");
-    const { messageMicros } = this.scenario;
+    const { messageMicros, lobby, sages } = this.scenario;
     for (const host of this.world.hosts) {
       if (messageMicros !== undefined) host.costOf = ({ type }) => (type === "message-received" ? messageMicros : 0);
       const lateMs = this.scenario.lateJoiners?.[host.index] ?? 0;
-      this.world.at(lateMs * 1000 + random.integer(START_SPREAD_MICROS), () => this.world.start(host.index));
+      const spreadMicros = lobby === undefined ? START_SPREAD_MICROS : host.index < sages ? 1 : 1000 * lobby.arrivalsMs;
+      this.world.at(lateMs * 1000 + random.integer(spreadMicros), () => this.world.start(host.index));
     }
     this.guests.begin();
     this.secrets.begin();

@@ -54,6 +54,7 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
     protocol: scenario.protocol ?? PROTOCOL,
     ...(scenario.fallback === false ? { fallback: false } : {}),
     ...(recoveryKey === undefined ? {} : { recoveryKey }),
+    ...(scenario.lobby && { startsAt: EPOCH_MS + scenario.lobby.startMs }),
     durationMs: scenario.durationMs,
     sessionMs: scenario.sessionMs,
     problems: nodesFrom(0, scenario.problems).map((index) =>

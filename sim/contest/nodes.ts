@@ -185,7 +185,10 @@ function sageConfig(parts: NodeParts, boot: Boot, chain: readonly Hash[]): SageC
     addresses: [],
     chain,
     ...(parts.authorities === undefined ? {} : { authorities: parts.authorities, seat: parts.manifest.signer }),
-    openAtRegistered: (parts.scenario.teamNodes ?? parts.scenario.mishap) === undefined ? parts.openAtRegistered : null,
+    openAtRegistered:
+      (parts.scenario.teamNodes ?? parts.scenario.mishap ?? parts.scenario.lobby) === undefined
+        ? parts.openAtRegistered
+        : null,
     leadMs: LEAD_MS,
     problemKeys: rootKeysOf(parts.scenario),
     seatSecret: beaconSecret(parts.scenario, 0),

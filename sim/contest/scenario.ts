@@ -7,6 +7,7 @@ import type { Fault } from "../faults/fault.ts";
 import type { Mishap } from "../faults/mishap.ts";
 import type { LatencyModel } from "../world/latency.ts";
 import type { Line } from "../world/lines.ts";
+import type { PeeringOptions } from "../world/peering/peer.ts";
 import type { PlannedRemoval } from "../faults/removal.ts";
 import type { PlannedUpgrade } from "../faults/upgrade.ts";
 
@@ -225,6 +226,10 @@ export interface Scenario {
   readonly uplinkBitsPerSecond: number;
   /** Each node's own line, instead of that uplink. */
   readonly lines?: readonly Line[];
+  /** Nodes dial, relay and gossip as real ones do, which replaces `degree` and `detectionMicros`. */
+  readonly peering?: Omit<PeeringOptions, "sages" | "roleOf">;
+  /** Nodes arrive within `arrivalsMs`, and wait for an announced start, at which they get the problems' keys. */
+  readonly lobby?: { readonly arrivalsMs: number; readonly startMs: number };
   readonly detectionMicros: number;
   /** Neighbours in the overlay. */
   readonly degree: number;

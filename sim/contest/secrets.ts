@@ -42,9 +42,9 @@ function hasSecrets(scenario: Scenario): boolean {
   return isSecretLevel(scenario) || scenario.finalTests === true;
 }
 
-/** Empty if the contest has no secrets. */
+/** Empty if the contest has no secrets, and no lobby in which its problems are sealed. */
 export function rootKeysOf(scenario: Scenario): readonly { readonly problem: string; readonly key: Uint8Array }[] {
-  return nodesFrom(0, hasSecrets(scenario) ? scenario.problems : 0).map((index) => ({
+  return nodesFrom(0, hasSecrets(scenario) || scenario.lobby !== undefined ? scenario.problems : 0).map((index) => ({
     problem: problemId(index),
     key: new Randomness(scenario.seed).stream(index, "root-key").bytes(32),
   }));
@@ -75,7 +75,7 @@ export function keysIn(contest: ContestId, from: NodeId, to: NodeId, message: Si
 /** What the manifest says about a problem's secrets. */
 export function secretsOfProblem(scenario: Scenario, index: number): Partial<ProblemEntry> {
   const root = rootKeysOf(scenario)[index]?.key;
-  if (root === undefined) return {};
+  if (root === undefined || !hasSecrets(scenario)) return {};
   const locked = (name: string) => {
     const content = hashOfText(`${index}/${name}`);
     return { bundle: hashOfText(`${content}/bundle`), content, keyHash: hashOf(testsKeyOf(root, content)) };

@@ -52,6 +52,7 @@ export interface HostWorld {
   forward(host: Host, gossip: GossipContext): void;
   send(from: Host, to: NodeId, message: SignedMessage): void;
   publish(from: Host, message: SignedMessage): void;
+  remember(host: Host, peer: NodeId): void;
   noticed(host: Host, notice: { readonly type: string }): void;
   replied(host: Host, request: string, body: unknown, final: boolean): void;
   timer(host: Host, timer: Timer): void;
@@ -294,8 +295,9 @@ export class Host {
       case "set-timer":
       case "clear-timer":
       case "store":
-      case "remember-peer":
         return;
+      case "remember-peer":
+        return this.#world.remember(this, effect.peer);
       case "reply":
         return this.#world.replied(this, effect.request, effect.body, effect.final);
       default:

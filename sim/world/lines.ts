@@ -1,4 +1,4 @@
-/** Each node's line to the internet. It loses nothing: as with TCP, what does not fit waits. */
+/** Each node's line to the internet. What it cannot carry at once waits in its router. */
 
 export interface Line {
   /** 0 is unbounded. */
@@ -6,6 +6,10 @@ export interface Line {
   readonly downBitsPerSecond: number;
   /** Added to the network's latency in each direction. */
   readonly delayMicros: number;
+  /** In a world with peering, the router drops what would wait longer. */
+  readonly bufferMicros?: number;
+  /** After a pause so much leaves at once, as it does through a token bucket. */
+  readonly burstBytes?: number;
 }
 
 interface LineState extends Line {
@@ -34,12 +38,20 @@ export class Lines {
     const [sender, receiver] = [this.#of(from), this.#of(to)];
     const isShared = now < sender.sharedUntil;
     const upMicros = transferMicros(isShared ? 2 * bytes : bytes, sender.upBitsPerSecond);
-    sender.upFreeAt = Math.max(now, sender.upFreeAt, sender.stalledUntil) + upMicros;
+    const savedMicros = transferMicros(sender.burstBytes ?? 0, sender.upBitsPerSecond);
+    sender.upFreeAt = Math.max(now - savedMicros, sender.upFreeAt, sender.stalledUntil) + upMicros;
     // The downlink is booked from now, or one sender's backlog would hold up all other senders.
     const downMicros = transferMicros(bytes, receiver.downBitsPerSecond);
     receiver.downFreeAt = Math.max(now, receiver.downFreeAt, receiver.stalledUntil) + downMicros;
     const leftAt = sender.upFreeAt + (isShared ? sender.queueMicros : 0);
     return Math.max(leftAt, receiver.downFreeAt) + sender.delayMicros + receiver.delayMicros;
+  }
+
+  hasRoom(from: number, to: number, now: number): boolean {
+    const fits = (freeAt: number, { bufferMicros }: Line): boolean =>
+      bufferMicros === undefined || freeAt - now <= bufferMicros;
+    const [sender, receiver] = [this.#of(from), this.#of(to)];
+    return fits(sender.upFreeAt, sender) && fits(receiver.downFreeAt, receiver);
   }
 
   /** Nothing passes in either direction, but the connections stay open. */

@@ -44,6 +44,8 @@ export interface Cut {
 export const OVERHEAD_BYTES = 220;
 /** A first message to a peer pays for dialling: TCP, Noise, Yamux and identify take three round trips. */
 const DIAL_LATENCIES = 6;
+/** What TCP puts into one Ethernet frame, and the headers around it. */
+const SEGMENT = { payloadBytes: 1448, headerBytes: 66 };
 
 export class Network {
   options: NetworkOptions;
@@ -60,6 +62,8 @@ export class Network {
   #nextCut = 0;
   /** What each node has sent, headers included. */
   readonly sentBytes: Float64Array;
+  /** In a world with peering, the part of that which is TCP's payload. */
+  readonly payloadBytes: Float64Array;
   readonly #streams: Streams;
   /** Undefined if no node's line has a limit. */
   readonly lines: Lines | undefined;
@@ -73,6 +77,7 @@ export class Network {
     if (options.lines !== undefined || options.uplinkBitsPerSecond > 0)
       this.lines = new Lines(Array.from({ length: nodes }, (_, node) => options.lines?.[node] ?? usual));
     this.sentBytes = new Float64Array(nodes);
+    this.payloadBytes = new Float64Array(nodes);
     this.#streams = new Streams(nodes);
   }
 
@@ -143,9 +148,24 @@ export class Network {
     return undefined;
   }
 
-  #arrivalInOrder(from: number, to: number, departure: number): number {
+  /** Arrival of so many writes to an open TCP connection, or undefined if a partition or a full queue drops them. */
+  deliverSegments(from: number, to: number, bytes: number, writes: number, now: number): number | undefined {
+    this.sent += 1;
+    if (this.severed(from, to) || this.lines?.hasRoom(from, to, now) === false) {
+      this.lost += 1;
+      return undefined;
+    }
+    const segments = Math.max(writes, Math.ceil(bytes / SEGMENT.payloadBytes));
+    this.payloadBytes[from] = (this.payloadBytes[from] as number) + bytes;
+    // Every second segment is acknowledged, and so is the last. A lost acknowledgement is not repeated.
+    if (this.lines?.hasRoom(to, from, now) !== false)
+      this.#occupy(to, from, Math.ceil(segments / 2) * SEGMENT.headerBytes, now);
+    return this.#arrivalInOrder(from, to, this.#occupy(from, to, bytes + segments * SEGMENT.headerBytes, now), 0);
+  }
+
+  #arrivalInOrder(from: number, to: number, departure: number, dialLatencies = DIAL_LATENCIES): number {
     const last = this.#streams.lastArrival(from, to);
-    const latency = this.#drawLatency(from, to) * (last === undefined ? 1 + DIAL_LATENCIES : 1);
+    const latency = this.#drawLatency(from, to) * (last === undefined ? 1 + dialLatencies : 1);
     const arrival = Math.max(departure + latency, (last ?? 0) + 1);
     this.#streams.note(from, to, arrival);
     return arrival;
@@ -191,7 +211,11 @@ export class Network {
   }
 
   #transmit(from: number, to: number, bytes: number, now: number): number {
-    this.sentBytes[from] = (this.sentBytes[from] as number) + bytes + OVERHEAD_BYTES;
-    return this.lines?.carry(from, to, bytes + OVERHEAD_BYTES, now) ?? now;
+    return this.#occupy(from, to, bytes + OVERHEAD_BYTES, now);
+  }
+
+  #occupy(from: number, to: number, bytes: number, now: number): number {
+    this.sentBytes[from] = (this.sentBytes[from] as number) + bytes;
+    return this.lines?.carry(from, to, bytes, now) ?? now;
   }
 }

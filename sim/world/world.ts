@@ -30,13 +30,18 @@ import type { Blueprint } from "./machine.ts";
 import { CommonRecords } from "./records.ts";
 import { CALM_NETWORK, Network, type NetworkOptions } from "./network.ts";
 import { drawOverlay } from "./overlay.ts";
-import { Uplinks } from "./uplinks.ts";
+import { FreeConnections } from "./free-connections.ts";
+import type { PeeringOptions } from "./peering/peer.ts";
+import { Peering } from "./peering/peering.ts";
+import type { Deliver, Uplinks } from "./uplinks.ts";
 
 export interface WorldOptions {
   readonly seed: number;
   readonly network?: NetworkOptions;
   /** Mean number of neighbours in the overlay; default 8, gossipsub's D. */
   readonly degree?: number;
+  /** Replaces that fixed overlay with a model of the node's network layer. */
+  readonly peering?: PeeringOptions | undefined;
   readonly clockOf?: (node: number) => ClockOptions;
   readonly diskOf?: (node: number) => DiskOptions;
   readonly evaluatorOf?: (node: number) => EvaluatorModel;
@@ -92,6 +97,7 @@ export interface Counters {
 export class World implements HostWorld {
   readonly randomness: Randomness;
   readonly network: Network;
+  readonly peering: Peering | undefined;
   readonly hosts: readonly Host[];
   readonly trace = new TraceHash();
   readonly counters: Counters = { events: 0, steps: 0, published: 0, rejected: 0 };
@@ -117,7 +123,7 @@ export class World implements HostWorld {
   readonly #up: Uint8Array;
   readonly #overlay: readonly Int32Array[];
   readonly #gossip: GossipTable;
-  readonly #connections: Connections;
+  readonly #connections: Connections | undefined;
   /** Absent if all lines are unlimited. Nothing ever waits then, so messages travel whole, which is much faster. */
   readonly #uplinks: Uplinks | undefined;
   readonly #linkRandom;
@@ -131,8 +137,14 @@ export class World implements HostWorld {
     this.#overlay = drawOverlay(nodes, options.degree ?? 8, this.randomness.stream(-1, "overlay"));
     this.#gossip = new GossipTable(nodes);
     this.#linkRandom = this.randomness.stream(-1, "links");
-    this.#connections = new Connections(this, this.#overlay, this.#linkRandom);
-    this.#uplinks = this.network.hasLines ? new Uplinks(this, (...arrival) => this.#deliver(...arrival)) : undefined;
+    const deliver: Deliver = (...arrival) => this.#deliver(...arrival);
+    if (options.peering === undefined) {
+      this.#connections = new Connections(this, this.#overlay, this.#linkRandom);
+      this.#uplinks = this.network.hasLines ? new FreeConnections(this, deliver).uplinks : undefined;
+    } else {
+      this.peering = new Peering(this, options.peering, this.#linkRandom, deliver);
+      this.#uplinks = this.peering.uplinks;
+    }
     const common = options.commonPrefixes === undefined ? undefined : new CommonRecords(options.commonPrefixes);
     this.hosts = blueprints.map(
       (blueprint, node) =>
@@ -194,7 +206,7 @@ export class World implements HostWorld {
     this.trace.add(hashText("start") ^ node);
     this.#up[node] = 1;
     host.start();
-    this.#connections.started(node);
+    (this.peering ?? this.#connections)?.started(node);
     this.#reportStatus(host);
   }
 
@@ -207,7 +219,7 @@ export class World implements HostWorld {
     if (disk === "wipe") host.disk.wipe();
     this.network.forget(node);
     this.#uplinks?.crashed(node);
-    this.#connections.crashed(node);
+    this.#connections?.crashed(node);
     for (const observer of this.observers) observer.crashed?.(host);
     this.#reportStatus(host);
   }
@@ -231,7 +243,7 @@ export class World implements HostWorld {
 
   /** Cuts or heals changed: connections notice after a while. */
   linksChanged(): void {
-    this.#connections.cutsChanged();
+    this.#connections?.cutsChanged();
     for (const observer of this.observers) observer.linksChanged?.();
   }
 
@@ -252,6 +264,7 @@ export class World implements HostWorld {
       if (node === from.index) continue;
       this.carried?.(from.index, node, message, bytesOf(message));
       if (this.#uplinks !== undefined) {
+        this.peering?.noteUse(from.index, node);
         this.#uplinks.send(from.index, node, message);
         continue;
       }
@@ -266,14 +279,21 @@ export class World implements HostWorld {
   publish(from: Host, message: SignedMessage): void {
     for (const observer of this.observers) observer.sent?.(from, message);
     const record = this.#gossip.open(message, bytesOf(message), this.now);
-    if (!markSeen(record, from.index)) return;
+    // A real node can publish the same message again.
+    if (!markSeen(record, from.index) && this.peering === undefined) return;
     this.counters.published += 1;
     this.#forward(record, from.index, -1);
   }
 
   /** Forwards a gossiped message that the machine has accepted. */
   forward(host: Host, gossip: GossipContext): void {
+    if (this.peering !== undefined && !markSeen(gossip.record, host.index)) return;
     this.#forward(gossip.record, host.index, gossip.from);
+  }
+
+  remember(host: Host, peer: NodeId): void {
+    const node = this.#named.get(peer);
+    if (node !== undefined) this.peering?.peers.get(host.index)?.learn(node);
   }
 
   timer(host: Host, timer: Timer): void {
@@ -349,6 +369,7 @@ export class World implements HostWorld {
   }
 
   #forward(record: GossipRecord, from: number, source: number): void {
+    if (this.peering !== undefined) return this.peering.spread(record, from, source);
     for (const to of this.#overlay[from] as Int32Array) {
       if (to === source) continue;
       if (this.#uplinks === undefined) this.#hop(record, from, to, 0);
@@ -389,7 +410,9 @@ export class World implements HostWorld {
   #arrive(node: number, from: number, record: GossipRecord): void {
     if (hasSeen(record, node)) return;
     const host = this.#host(node);
-    if (host.status === "down" || this.network.blocked(from, host.index) || !markSeen(record, host.index)) return;
+    if (host.status === "down" || this.network.blocked(from, host.index)) return;
+    // A real node forgets gossip that it has ignored, so with peering only `forward` marks it.
+    if (this.peering === undefined) markSeen(record, node);
     host.receive(this.#ids[from] as NodeId, "gossip", record.message, { record, from });
   }
 }

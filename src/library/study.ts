@@ -34,6 +34,8 @@ export interface StudyReport {
   readonly runs: number;
   readonly estimates: readonly StudyEstimate[];
   readonly warnings: readonly string[];
+  /** What the model leaves out. */
+  readonly omissions: readonly string[];
 }
 
 /**
@@ -63,7 +65,7 @@ export async function runStudy(file: string, options: StudyOptions = {}): Promis
   } finally {
     results.write();
   }
-  const { summary, warnings } = laboratory.writeReport(inputs, results);
+  const { summary, warnings, omissions } = laboratory.writeReport(inputs, results);
   const estimates = summary.findings.map(({ point, measure, estimate, missing, cutOff, incomplete }) => {
     const places = laboratory.coordinatesOf(study, point);
     const settings = Object.fromEntries(
@@ -72,5 +74,5 @@ export async function runStudy(file: string, options: StudyOptions = {}): Promis
     const { mean, low, high, seeds, hasFewSeeds = false } = estimate;
     return { settings, measure, mean, low, high, seeds, missing, cutOff, incomplete, fewSeeds: hasFewSeeds };
   });
-  return { folder: results.folder, runs, estimates, warnings };
+  return { folder: results.folder, runs, estimates, warnings, omissions };
 }

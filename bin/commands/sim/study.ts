@@ -72,7 +72,7 @@ async function reportAgain(file: string, inputs: Inputs, options: Omit<RunOption
   const results = await resultsOf(file, inputs, options, "report");
   results.write();
   const written = await report(inputs, results);
-  const { summary, files, warnings } = written;
+  const { summary, files, warnings, omissions } = written;
   if (options.json !== true) {
     print(counted(results.records.length, "run"));
     show(written, results.folder);
@@ -80,7 +80,7 @@ async function reportAgain(file: string, inputs: Inputs, options: Omit<RunOption
   }
   for (const finding of summary.findings) printJson({ type: "finding", ...finding });
   for (const comparison of summary.comparisons) printJson({ type: "comparison", ...comparison });
-  printJson({ type: "summary", folder: results.folder, runs: results.records.length, files, warnings });
+  printJson({ type: "summary", folder: results.folder, runs: results.records.length, files, warnings, omissions });
 }
 
 async function runStudy(file: string, inputs: Inputs, options: RunOptions): Promise<number> {
@@ -100,6 +100,7 @@ async function runStudy(file: string, inputs: Inputs, options: RunOptions): Prom
       interrupted: isInterrupted,
       files: written?.files ?? [],
       warnings: written?.warnings ?? [],
+      omissions: written?.omissions ?? [],
     });
   else {
     print(`${counted(done, "run")} in ${path.join(results.folder, "runs.csv")}`);
@@ -113,9 +114,10 @@ async function runStudy(file: string, inputs: Inputs, options: RunOptions): Prom
 
 const ROWS_SHOWN_MAX = 40;
 
-function show({ table: rows, warnings }: Written, folder: string): void {
+function show({ table: rows, warnings, omissions }: Written, folder: string): void {
   if (rows.length <= ROWS_SHOWN_MAX) print(`\n${table(rows)}\n`);
   for (const warning of warnings) print(printable(warning));
+  print(["The model leaves out:", ...omissions].join("\n  - "));
   print(`Open ${path.join(folder, "report.html")}`);
 }
 

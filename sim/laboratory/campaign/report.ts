@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { parquetWriteBuffer } from "hyparquet-writer";
 import { plotSvg, reportHtml, type ReportTable } from "../figures/index.ts";
-import { baseOf, coordinatesOf, pointCount, type Study, type Value } from "../scenario/index.ts";
+import { baseOf, coordinatesOf, omissionsOf, pointCount, type Study, type Value } from "../scenario/index.ts";
 import type { Estimate } from "../statistics/index.ts";
 import { notesOf, warningsOf } from "./caveats.ts";
 import { csvLine } from "./csv.ts";
@@ -20,6 +20,8 @@ export interface Written {
   readonly table: readonly (readonly string[])[];
   /** Explains the markers in the table, and names what the estimates lack. */
   readonly warnings: readonly string[];
+  /** What the model leaves out. */
+  readonly omissions: readonly string[];
   /** In the folder of the results. */
   readonly files: readonly string[];
 }
@@ -32,11 +34,13 @@ export function writeReport(inputs: Inputs, results: Results): Written {
   }));
   const warnings = warningsOf(inputs, results.records, summary);
   const tables = tablesOf(inputs, summary, warnings);
+  const omissions = omissionsOf(inputs.study);
   const page = reportHtml({
     title: inputs.study.title,
     question: inputs.study.question,
     figures: plots.map((plot) => plot.svg),
     tables,
+    omissions,
     facts: [
       `${results.records.length} runs of the production machines in the simulator: ${pointCount(inputs.study)} points with ${inputs.study.seeds} seeds were planned.`,
       "The sample is the seed: each interval is 95 %, over seeds (Student's t, widened for skew and for rare events).",
@@ -56,6 +60,7 @@ export function writeReport(inputs: Inputs, results: Results): Written {
   return {
     summary,
     warnings,
+    omissions,
     table: found === undefined ? [] : [found.head, ...found.rows],
     files: Object.keys(files),
   };

@@ -15,6 +15,7 @@ export interface ReportData {
   readonly question: string;
   /** How the results were produced, one sentence each. */
   readonly facts: readonly string[];
+  readonly omissions?: readonly string[];
   readonly figures: readonly string[];
   readonly tables: readonly ReportTable[];
   /** The scenario as written. */
@@ -26,7 +27,7 @@ h1{font-size:1.6rem;margin-bottom:.2rem}h2{font-size:1.15rem;margin-top:2rem}.q{
 table{border-collapse:collapse;font-variant-numeric:tabular-nums;font-size:.9rem}th,td{padding:.25rem .8rem .25rem 0;text-align:left;border-bottom:1px solid #8884}
 .w{overflow-x:auto}pre{overflow-x:auto;font-size:.8rem;background:#8882;padding:1rem}`;
 
-export function reportHtml({ title, question, facts, figures, tables, scenario }: ReportData): string {
+export function reportHtml({ title, question, facts, omissions = [], figures, tables, scenario }: ReportData): string {
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -37,13 +38,16 @@ export function reportHtml({ title, question, facts, figures, tables, scenario }
 <h1>${escapeHtml(title)}</h1>
 ${question === "" ? "" : `<p class="q">${escapeHtml(question)}</p>\n`}${figures.join("\n")}
 ${tables.map(tableHtml).join("\n")}
-<h2>How this was made</h2>
-<ul>
-${facts.map((fact) => `<li>${escapeHtml(fact)}</li>`).join("\n")}
-</ul>
+${listHtml("What the model leaves out", omissions)}
+${listHtml("How this was made", facts)}
 <details><summary>The scenario</summary><pre>${escapeHtml(scenario)}</pre></details>
 </html>
 `;
+}
+
+function listHtml(title: string, items: readonly string[]): string {
+  if (items.length === 0) return "";
+  return `<h2>${title}</h2>\n<ul>\n${items.map((item) => `<li>${escapeHtml(item)}</li>`).join("\n")}\n</ul>`;
 }
 
 function row(cells: readonly string[], tag: string): string {

@@ -6,7 +6,7 @@ import { FaultInjector, type RandomStream, type World } from "../../index.ts";
 import type { Point } from "../scenario/index.ts";
 import { type Availability, distribution, type Draw, livesFrom } from "../worlds/index.ts";
 import type { Watched } from "./gauge.ts";
-import { number, optional, WORK_FROM_MS } from "./scenario.ts";
+import { number, optional, workFromMs } from "./scenario.ts";
 
 /** A machine has come and gone about this often before the run, so that churn starts in its steady state. */
 const EARLIER_CYCLES = 100;
@@ -102,9 +102,9 @@ export class Failures {
         do {
           failsMs = returnsMs + up(random);
           returnsMs = failsMs + down(random);
-        } while (returnsMs <= WORK_FROM_MS);
+        } while (returnsMs <= workFromMs(point));
         if (failsMs > this.#watched.endMs) return;
-        const atMs = Math.max(failsMs, WORK_FROM_MS);
+        const atMs = Math.max(failsMs, workFromMs(point));
         this.crash(node, returnsMs - atMs, atMs);
         this.#world.at(atMs * 1000, planOutage);
       };

@@ -15,6 +15,7 @@ import type { Extension, RunView, SubmissionRecord } from "./extension.ts";
 import { Failures } from "./failures.ts";
 import { formulas } from "./formulas.ts";
 import type { Gauge, Reading, Watched } from "./gauge.ts";
+import { lobbyGauge } from "./lobby.ts";
 import { messageCost } from "./message-cost.ts";
 import { pendingGauge } from "./pending.ts";
 import { presenceGauge } from "./presence.ts";
@@ -26,6 +27,7 @@ import { steeringGauge } from "./steering.ts";
 import { SubmissionBook } from "./submission-book.ts";
 import { submissionGauge } from "./submissions.ts";
 import { type NodeTraffic, trafficGauge } from "./traffic.ts";
+import { uploadGauge } from "./uploads.ts";
 import { postponeRoles } from "./warm-up.ts";
 
 /** The contents of the files beside a scenario. */
@@ -110,6 +112,8 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
     rankingGauge(watched),
     { read: () => ({ cartelAttacks: [...attacks.values()].reduce((sum, count) => sum + count, 0) }) },
     traffic,
+    uploadGauge(watched),
+    lobbyGauge(watched),
   ];
   const gauges: readonly Gauge[] = [
     design !== "dikast"

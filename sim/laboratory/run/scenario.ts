@@ -12,13 +12,14 @@ import {
   Randomness,
   type Scenario,
 } from "../../index.ts";
-import { designOf, nodesWith, type Point, roleCountsOf } from "../scenario/index.ts";
+import { designOf, networkOf, nodesWith, type Point, roleCountsOf } from "../scenario/index.ts";
 import type { LatencyMatrix } from "../worlds/index.ts";
 import type { Watched } from "./gauge.ts";
+import { linesOf } from "./lines.ts";
 import { problemSetWorkload, SOLVED_SHARES } from "./problem-set.ts";
 
-/** A contest with a given member list has begun by then, and its workload starts. */
-export const WORK_FROM_MS = 3000;
+/** The contest has a leader this long after any lobby, and its workload starts. */
+const WORK_FROM_MS = 3000;
 /** Slack after the last verdict, during which nothing is measured. */
 const SLACK_MS = 60_000;
 
@@ -69,8 +70,16 @@ export function castOf(point: Point, seed: number, roles: readonly string[]): Re
   return new Map(counts.map(([role, count]) => [role, unassigned.splice(0, count)]));
 }
 
+function lobbyMs(point: Point): number {
+  return networkOf(point) === undefined ? 0 : Math.round(number(point, "lobby"));
+}
+
+export function workFromMs(point: Point): number {
+  return lobbyMs(point) + WORK_FROM_MS;
+}
+
 export function measuredTime(point: Point): Pick<Watched, "fromMs" | "toMs" | "endMs"> {
-  const fromMs = number(point, "warmUp");
+  const fromMs = lobbyMs(point) + number(point, "warmUp");
   const toMs = fromMs + number(point, "duration");
   return { fromMs, toMs, endMs: toMs + number(point, "patience") };
 }
@@ -122,8 +131,21 @@ export function scenarioOf(
     warmUpMs: fromMs,
     ...(point["reruns"] === "all" ? {} : { reruns: point["reruns"] as Scenario["reruns"] }),
     disputers: point["disputes"] === "wronged" ? "wronged" : "none",
-    workload: withCosts(point, seed, workloadOf(point, seed, toMs)),
+    workload: withSources(point, withCosts(point, seed, workloadOf(point, seed, toMs))),
+    ...namedNetworkOf(point, seed),
   });
+}
+
+function namedNetworkOf(point: Point, seed: number): Partial<Scenario> {
+  const network = networkOf(point);
+  if (network === undefined || designOf(point) !== "dikast") return {};
+  const lobby = { arrivalsMs: lobbyMs(point) / 2, startMs: lobbyMs(point) };
+  return { joining: "sages", lobby, ...linesOf(point, network, seed, organizerMachines(point)) };
+}
+
+function withSources(point: Point, workload: readonly PlannedSubmission[]): readonly PlannedSubmission[] {
+  const extraBytes = number(point, "sourceBytes");
+  return extraBytes === 0 ? workload : workload.map((each) => ({ ...each, extraBytes }));
 }
 
 function clockLeadMs(point: Point, endMs: number): number {
@@ -203,11 +225,11 @@ function workloadOf(point: Point, seed: number, toMs: number): PlannedSubmission
   const costMs = Math.max(1, Math.round(number(point, "evaluation") * 1000)) / 1000;
   if (point["problems"] === "twelve") {
     const teams = Array.from({ length: nodes }, (_, index) => sages + index);
-    return problemSetWorkload(random, { nodes: teams, fromMs: WORK_FROM_MS, toMs, costMs });
+    return problemSetWorkload(random, { nodes: teams, fromMs: workFromMs(point), toMs, costMs });
   }
   if (rate === 0) return [];
   const planned: PlannedSubmission[] = [];
-  for (let atMs = WORK_FROM_MS; ; ) {
+  for (let atMs = workFromMs(point); ; ) {
     const wait = random.exponential();
     atMs += (1000 / rate) * (point["arrivals"] === "even" ? 1 : wait);
     const node = sages + random.integer(nodes);

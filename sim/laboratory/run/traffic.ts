@@ -47,18 +47,10 @@ export function trafficGauge(watched: Watched, costOf: ((event: Event) => number
     },
     byNode: () => counts,
     read() {
-      const sums = counts.map((own) => {
-        const all = [...own.values()];
-        return {
-          messages: all.reduce((sum, each) => sum + each.messages, 0) / seconds,
-          bits: (8 * all.reduce((sum, each) => sum + each.bytes, 0)) / seconds,
-        };
-      });
+      const messages = counts.map((own) => [...own.values()].reduce((sum, each) => sum + each.messages, 0) / seconds);
       const busy = busyMicros.map((micros) => micros / 1e6 / seconds);
       return {
-        messages: meanOf(sums.map((sum) => sum.messages)),
-        traffic: meanOf(sums.map((sum) => sum.bits)),
-        busiestTraffic: sums.reduce((most, sum) => Math.max(most, sum.bits), 0),
+        messages: meanOf(messages),
         processor: costOf === undefined ? Number.NaN : meanOf(busy),
         leaderProcessor: costOf === undefined || leader === undefined ? Number.NaN : leaderMicros / 1e6 / seconds,
         busiestProcessor: costOf === undefined ? Number.NaN : busy.reduce((most, each) => Math.max(most, each), 0),

@@ -297,7 +297,7 @@ export const BASIC_KEYS: readonly Key[] = [
     mayBeNone: true,
     min: 1000,
     max: 1e12,
-    about: "of each node; none: unlimited",
+    about: "of each node; none: unlimited, or as `connections` says",
   },
   {
     section: "machines",

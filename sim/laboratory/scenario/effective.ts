@@ -86,6 +86,14 @@ export function effectiveOf(point: Point, key: string, roles: readonly string[])
       };
     case "checks":
       return { values: [Math.round(requested * 100) / 100], reason: "a contest stores a whole percentage" };
+    case "punching": {
+      const others = nodes - Math.round(Number(point["relayed"]) * nodes);
+      return {
+        values: [Math.min(others, Math.round(requested * nodes)) / nodes],
+        reason: `${WHOLE_NODES}, and relayed ones cannot punch`,
+      };
+    }
+    case "relayed":
     case "departure":
     case "partitionShare":
     case "wrongClocks":

@@ -2,6 +2,8 @@
 export { Deviations } from "./deviations.ts";
 export { clusterSizesOf, designOf, judgesOf, nodesWith, roleCountsOf, rolesWith } from "./effective.ts";
 export { type Measure, MEASURE_OF, MEASURES } from "./measures.ts";
+export { type NamedNetwork, networkOf } from "./networks.ts";
+export { omissionsOf } from "./omissions.ts";
 export { type OwnNames, type Reading, readStudy, SEEDS_MAX } from "./reader.ts";
 export {
   type Axis,

@@ -1,5 +1,6 @@
 /** What a scenario file asks for, as plain data, and the runs that follow from it. */
 import type { Value } from "./key.ts";
+import { networkOf } from "./networks.ts";
 import { KEYS, standardOf } from "./vocabulary.ts";
 
 /** A value for each key: one world. */
@@ -69,7 +70,8 @@ export function pointOf(study: Pick<Study, "axes" | "fixed">, point: number): Po
   const standards = Object.fromEntries(KEYS.map((key) => [key.name, standardOf(key)]));
   const places = coordinatesOf(study, point);
   const set = study.axes.map((axis, index) => axis.settings[places[index] ?? 0]);
-  return Object.assign(standards, study.fixed, ...set) as Point;
+  const given = Object.assign({}, study.fixed, ...set) as Point;
+  return { ...standards, ...networkOf(given)?.defaults, ...given };
 }
 
 /** All points with the first seed, then all with the second one. */

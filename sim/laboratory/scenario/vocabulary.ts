@@ -4,6 +4,7 @@
 import { BASIC_KEYS } from "./basic-keys.ts";
 import { FAILURE_KEYS } from "./failure-keys.ts";
 import type { Key, Section, Value } from "./key.ts";
+import { NETWORK_KEYS } from "./networks.ts";
 import { ROLE_KEYS } from "./role-keys.ts";
 import { timingKeys } from "./timing-keys.ts";
 import { parseAmount } from "./units.ts";
@@ -19,7 +20,7 @@ export const SECTIONS: Readonly<Record<Section, string>> = {
   protocol: "the protocol's own constants",
 };
 
-export const KEYS: readonly Key[] = [...BASIC_KEYS, ...FAILURE_KEYS, ...ROLE_KEYS, ...timingKeys()];
+export const KEYS: readonly Key[] = [...BASIC_KEYS, ...NETWORK_KEYS, ...FAILURE_KEYS, ...ROLE_KEYS, ...timingKeys()];
 export const KEY_OF: ReadonlyMap<string, Key> = new Map(KEYS.map((key) => [key.name, key]));
 
 /** Parses a value for this key, or returns undefined if it is invalid. */

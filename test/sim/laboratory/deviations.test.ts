@@ -52,7 +52,9 @@ test("laboratory: a single judge: one run for each submission, and as many wrong
   const { values } = oneRun("clusterSize: 1, nodes: 20, colluding: 30 %, submissions: 50/s, evaluation: 20 ms");
   assert.deepEqual([values.evaluations, values.unjudged], [1, 0]);
   assert.ok(Math.abs(values.wrongAtEnd - 0.3) < 0.07, String(values.wrongAtEnd));
-  const retried = oneRun("clusterSize: 1, silent: 20 %, abstaining: 20 %, evaluationSilent: 1 s").values;
+  const retried = oneRun(
+    "clusterSize: 1, silent: 20 %, abstaining: 20 %, evaluationSilent: 1 s, duration: 30 s",
+  ).values;
   assert.ok(retried.evaluations > 1 && retried.unjudged === 0, JSON.stringify(retried));
 });
 
