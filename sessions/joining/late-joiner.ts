@@ -4,6 +4,7 @@
  */
 import { isOver } from "../../protocol/contest/index.ts";
 import { type Admission, type NodeId, requestIdOf, rule, type SignedMessage } from "../../protocol/model/index.ts";
+import { mayAdministerSoon } from "../administration/entitled.ts";
 import { send } from "../effects.ts";
 import { enqueueOnce } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
@@ -34,12 +35,18 @@ export const admissionToRenew = rule(({ joining }: Machine, { ledger, basis }: L
   return own.at < basis.startsAt || !seats.isHolder(admission.signer) ? admission : undefined;
 });
 
+/** Whether the log takes the admission. A new standby can admit someone before this node's log names it. */
+export function mayBeLogged(m: Machine, live: Live, signer: NodeId, admission: Admission): boolean {
+  const fault = validateAdmission(live.ledger, signer, admission, m.now);
+  return fault === undefined || (fault === "not-a-sage" && mayAdministerSoon(m, live, signer));
+}
+
 /** Presents this node's signed admission. Returns false if it needs a new one first. */
 export function showAdmission(m: Machine, live: Live): boolean {
   const message = m.joining.admission;
   const own = message === null ? undefined : openAdmission(message);
   if (message === null || own === undefined) return false;
-  if (validateAdmission(live.ledger, message.signer, own, m.now) !== undefined) return false;
+  if (!mayBeLogged(m, live, message.signer, own)) return false;
   keepFact(m, message);
   return true;
 }

@@ -1,8 +1,8 @@
 /** Offers the unlogged facts until the log has settled them (protocol.md §5, "Unlogged facts"). */
-import { openAdmission, validateAdmission } from "../../protocol/ledger/administration/late-admission.ts";
+import { openAdmission } from "../../protocol/ledger/administration/late-admission.ts";
 import { validateAccusation } from "../../protocol/ledger/fold.ts";
 import { decodeBody, type Hash, later, rule, type SignedMessage } from "../../protocol/model/index.ts";
-import { mayAdministerSoon } from "../administration/transfers.ts";
+import { mayBeLogged } from "../joining/late-joiner.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { backOff, forward } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
@@ -85,10 +85,7 @@ function admissionStatus(m: Machine, live: Live, { message }: UnloggedFact): Fac
   const admission = openAdmission(message);
   if (admission === undefined) return "settled";
   if (admission.node === m.self && m.joining.withdrawal !== null) return "settled";
-  const fault = validateAdmission(live.ledger, message.signer, admission, m.now);
-  // A new standby can admit someone before this node's log names it.
-  if (fault === "not-a-sage" && mayAdministerSoon(m, live, message.signer)) return "due";
-  return fault === undefined ? "due" : "settled";
+  return mayBeLogged(m, live, message.signer, admission) ? "due" : "settled";
 }
 
 function stampStatus(m: Machine, live: Live, { message }: UnloggedFact): FactStatus {
