@@ -10,6 +10,7 @@ import { withWindows } from "../../protocol/result/outcomes.ts";
 import { decisionIn, isDecision, stampIn } from "../../protocol/result/reading.ts";
 import type { Result } from "../../protocol/result/result.ts";
 import { departuresOf } from "../../protocol/ledger/facts/decisions.ts";
+import { nextBlockTime } from "../council/block-time.ts";
 import { lobbyLedger } from "../lobby/ledger.ts";
 import type { Machine } from "../state.ts";
 import { INSTANT_MAX } from "../../protocol/model/messages/manifest.ts";
@@ -134,10 +135,20 @@ export function asDecision(
   };
 }
 
-function inAbsoluteForm({ now }: Machine, { windows }: Result, { timeline }: Decided, action: Action): Action {
+/**
+ * Suppose that the laptop logs Ann's solution at 10:00:08, restarts with its clock a few seconds behind, and is told to
+ * end the contest at 10:00:00. She has her receipt, so the end must come after that block.
+ */
+function earliestEnd(m: Machine): number {
+  const loggedAt = m.live === null ? m.now : nextBlockTime(m, m.live);
+  return loggedAt > m.now ? loggedAt + 1 : m.now;
+}
+
+function inAbsoluteForm(m: Machine, { windows }: Result, { timeline }: Decided, action: Action): Action {
+  const { now } = m;
   if (action.type === "extend") {
     // An earlier command that the log does not have yet may have shortened the contest already.
-    const shortestMs = Math.min(timeline.durationMs, Math.max(1, elapsedMs(timeline, now)));
+    const shortestMs = Math.min(timeline.durationMs, Math.max(1, elapsedMs(timeline, earliestEnd(m))));
     return { durationMs: Math.max(shortestMs, timeline.durationMs + action.byMs), ...action };
   }
   if (action.type === "resume") {
