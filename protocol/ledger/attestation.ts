@@ -126,7 +126,9 @@ export function timeToAccept(ledger: Ledger, submission: LedgerSubmission, notab
   const claimOf = (each: LedgerSubmission): Instant | undefined => unattestedClaim(ledger, each, each.at, notableMs);
   const claim = claimOf(submission);
   if (claim === undefined) return undefined;
-  let at: number = claim;
+  const { timeline } = ledger.administration;
+  // The team's room may have started the contest earlier, or its Start may have been delayed too.
+  let at = Math.max(claim, timeline.starts?.[submission.submitter] ?? timeline.startsAt);
   for (const { id } of ledger.standings.submissions.get(submission.submitter) ?? []) {
     const other = ledger.submissions.get(id);
     if (other?.problem !== submission.problem || claimOf(other) !== undefined) continue;
@@ -138,6 +140,6 @@ export function timeToAccept(ledger: Ledger, submission: LedgerSubmission, notab
   }
   if (at === claim) return claim;
   // The previous attempt may have been attested during a pause, but a claimed time cannot be accepted there.
-  const pause = ledger.administration.timeline.pauses?.find(({ from, until }) => from <= at && at < (until ?? from));
+  const pause = timeline.pauses?.find(({ from, until }) => from <= at && at < (until ?? from));
   return (pause?.until ?? at) as Instant;
 }
