@@ -33,6 +33,8 @@ export interface RunOptions {
   readonly narrator?: Narrator;
   /** Instead of all of them, to show what one checker catches alone. */
   readonly checkers?: readonly CheckerMaker[];
+  /** Runs beside the checkers, for a test that wants to see what has happened. */
+  readonly spy?: CheckerMaker;
   /** Instead of ideal signatures. */
   readonly keys?: IdealKeys;
   /** Every message is encoded, hashed and read as between real nodes; slower, and nothing else changes. */
@@ -64,7 +66,8 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
   const { world } = contest;
   playCoalition(contest);
   const attacks = playCartel(contest);
-  const referee = new Referee(contest, options.checkers ?? checkersFor(scenario));
+  const { checkers = checkersFor(scenario), spy } = options;
+  const referee = new Referee(contest, spy === undefined ? checkers : [...checkers, spy]);
   const { context, sometimes } = referee;
   const leaders = new Leaders();
   const admitted = new Set<number | undefined>();

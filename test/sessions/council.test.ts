@@ -14,7 +14,7 @@ import { onAppend } from "../../sessions/council/member.ts";
 import { objectionTo } from "../../sessions/council/validate-block.ts";
 import { dropExpiredSteps, expiryOf } from "../../sessions/guard/expiry.ts";
 import { followClock } from "../../sessions/session.ts";
-import { orderEntry, orderOn } from "../support/entries.ts";
+import { orderEntry, orderOn, receiptEntry } from "../support/entries.ts";
 import { contest, forged, sign } from "../support/signers.ts";
 import { STARTS_AT } from "./support/contest.ts";
 import { lead } from "./support/leading.ts";
@@ -330,4 +330,16 @@ test("leader: a command or a stamp whose entry was void is logged when it is sen
     assert.equal(offer(message), "known");
   }
   assert.equal(live.ledger.administration.notices.length, 1);
+});
+
+test("council: a receipt comes without its source: the member asks for that before it acknowledges", () => {
+  const { m, live, sent } = follower();
+  const receipt = receiptEntry(live.ledger, { submitter: ANN.id, problem: "hello", at: m.now }, 1);
+  const entries = [{ type: "term", certificate: CERTIFICATE, council: councils[0] }, receipt];
+  const block = sign(LEADER, "block", { index: 0, term: 0, previous: GENESIS.hash, at: m.now, entries });
+  onAppend(m, live, { term: 0, blocks: [block], bodies: [] }, LEADER.id);
+  assert.deepEqual(
+    sent().map(({ kind, submissions }) => [kind, submissions]),
+    [["submission-request", [receipt.submission]]],
+  );
 });

@@ -108,7 +108,7 @@ test("members' recovery: a certificate needs a majority of members, and gives th
   assert.ok(!holds(contest({ participants: 7, protocol: 4 }), [1, 2, 3, 4]));
 });
 
-test("members' recovery: signed long after its base: it cannot undo the blocks since", () => {
+test("members' recovery: protocol 5: signed long after its base: it cannot undo the blocks since", () => {
   const manifest = { protocol: 5, sessionMs: 600_000 };
   const head = { index: 9, term: 1, hash: "a" };
   const late = { head, times: [9e6], recoveries: [], replacement: { attempt: 300, at: 9e6 } };

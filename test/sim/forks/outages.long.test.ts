@@ -97,7 +97,7 @@ for (const [type, isFrozen] of [
   ["freeze", false],
   ["unfreeze", true],
 ]) {
-  test(`forks: ${type} from a sage that did not know of the finalization leaves the final results public`, () => {
+  test(`forks: protocol 6: ${type} from a sage that did not know of the finalization leaves the final results public`, () => {
     const s = begin({ protocol: 6, sages: 3, participants: 6 });
     if (isFrozen) s.order({ type: "freeze" });
     s.cutUntil(260, [0, 1]);
@@ -165,7 +165,7 @@ test("forks: a freeze on the losing side: both sides' verdicts are encrypted unt
   assert.deepEqual(described(), ["AC at 230 s", "AC at 230 s"]);
 });
 
-test("forks: tests are replaced on the losing side: a verdict from the old tests changes only by the rejudging", () => {
+test("forks: protocol 6: tests are replaced on the losing side: a verdict from the old tests changes only by the rejudging", () => {
   const s = begin({ protocol: 6 });
   s.cutUntil(260);
   s.until(200);
@@ -204,7 +204,7 @@ for (const protocol of [6, PROTOCOL])
     );
   });
 
-test("forks: the report counts a pause that both branches have", () => {
+test("forks: protocol 6: the report counts a pause that both branches have", () => {
   const s = begin({ protocol: 6 });
   s.cutUntil(260);
   s.until(200);

@@ -100,7 +100,7 @@ describe("simulator: faults that campaigns found", () => {
     for (const node of side) assert.equal(s.state(node).live.leader.leader, s.state().live.leader.leader);
   });
 
-  it("a time that only the losing branch's council attested still counts", () => {
+  it("protocol 6: a time that only the losing branch's council attested still counts", () => {
     const s = begin({ protocol: 6, participants: 8, councilSize: 3, timing: { ...TIMING, recoveryMs: 40_000 } });
     const [replaced, member, last] = s.far;
     s.cutUntil(100, [0, s.near[0]]);
@@ -313,19 +313,27 @@ describe("simulator: faults that campaigns found", () => {
     assert.equal(unloggedOf(m, "branch").length, 1);
   });
 
-  it("a central leader is elected although every candidate sat on the council of a losing branch", () => {
-    const s = begin({ protocol: 6, participants: 12, clusterSize: 3, councilSize: 3 });
-    for (const node of s.near) {
-      const { live } = s.state(node);
-      live.acknowledged = { ...live.chain.committed.head, index: 1000 };
-    }
-    const old = s.leader();
-    s.world.crash(old);
-    const solution = s.submit(s.far.find((node) => node !== old));
-    s.until(40);
-    assert.ok(s.near.includes(s.leader()));
-    assert.match(s.describe(solution), /^AC/);
-  });
+  for (const protocol of [6, PROTOCOL])
+    it(`a central leader is elected although every candidate sat on the council of a losing branch (protocol ${protocol})`, () => {
+      const hasNoCandidateOnCouncil = ({ state, ledger }) =>
+        state()
+          .live.sessions[0].leaders.values()
+          .every(({ leader }) => !ledger().council.includes(leader));
+      const seeds = Array(20).keys();
+      const s = seeds
+        .map((seed) => begin({ protocol, seed, participants: 12, clusterSize: 3, councilSize: 3 }))
+        .find(hasNoCandidateOnCouncil);
+      for (const node of s.near) {
+        const { live } = s.state(node);
+        live.acknowledged = { ...live.chain.committed.head, index: 1000 };
+      }
+      const old = s.leader();
+      s.world.crash(old);
+      const solution = s.submit(s.far.find((node) => node !== old));
+      s.until(40);
+      assert.ok(s.near.includes(s.leader()));
+      assert.match(s.describe(solution), /^AC/);
+    });
 
   it("a command of a seat's new holder counts if it reaches a leader before that leader's first block", () => {
     const s = begin({ councilSize: 3, diskMicros: 50_000 });

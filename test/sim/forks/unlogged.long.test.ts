@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { administrationView, unloggedOf } from "../../../sessions/index.ts";
 import { withShortCuts } from "../../../sim/crypto/short-cuts.ts";
-import { STORED } from "../../../protocol/model/index.ts";
+import { STORED, PROTOCOL } from "../../../protocol/model/index.ts";
 import { begin } from "./script.ts";
 
 const STANDBY = { sages: 2, appointed: { 1: "standby" } };
@@ -25,32 +25,37 @@ simulate("a majority's solutions count after 35 minutes without the organizer", 
   for (const id of ids) assert.equal(s.describe(id), "AC at 500 s");
 });
 
-simulate("one onlooker keeps a dead laptop's commands for half an hour, and through a restart", () => {
-  const s = begin({
-    protocol: 6,
-    sages: 2,
-    appointed: { 1: "successor" },
-    lateJoiners: { 1: 2_300_000 },
-    timing: SLOW,
-  });
-  const witness = s.near.findLast((node) => node !== s.leader());
-  s.cutUntil(400, [0, witness]);
-  s.until(250);
-  s.order({ type: "extend", byMs: 1_800_000 });
-  s.submit(s.far[0]);
-  s.until(300);
-  const promised = s.end(witness);
-  s.world.crash(0, "wipe");
-  s.until(1000);
-  assert.equal(s.end(witness), promised - 1800, "its branch has lost");
-  restart(s, witness);
-  s.until(2360);
-  assert.equal(s.end(1), promised);
-  s.until(2800);
-  assert.deepEqual(unloggedOf(s.state(witness), "branch"), []);
-});
+for (const protocol of [6, PROTOCOL])
+  simulate(
+    `one onlooker keeps a dead laptop's commands for half an hour, and through a restart (protocol ${protocol})`,
+    () => {
+      const s = begin({
+        protocol,
+        sages: 2,
+        appointed: { 1: "successor" },
+        lateJoiners: { 1: 2_300_000 },
+        timing: SLOW,
+      });
+      const witness = s.near.findLast((node) => node !== s.leader());
+      s.cutUntil(400, [0, witness]);
+      s.until(250);
+      s.order({ type: "extend", byMs: 1_800_000 });
+      s.submit(s.far[0]);
+      s.until(300);
+      const promised = s.end(witness);
+      s.world.crash(0, "wipe");
+      s.until(1000);
+      // From protocol 7 on, the decision needs no sage to reach the log.
+      assert.equal(s.end(s.far[0]), protocol === 6 ? promised - 1800 : promised);
+      restart(s, witness);
+      s.until(2360);
+      assert.equal(s.end(1), promised);
+      s.until(2800);
+      assert.deepEqual(unloggedOf(s.state(witness), "branch"), []);
+    },
+  );
 
-simulate("a branch of several messages is merged to its end, although a part is lost", () => {
+simulate("protocol 6: a branch of several messages is merged to its end, although a part is lost", () => {
   const s = begin({
     protocol: 6,
     sages: 2,
@@ -151,26 +156,31 @@ simulate("a draft from an unheard pause stays before the solution", () => {
 });
 
 for (const restarts of [false, true]) {
-  simulate(`an early end that was queued ${restarts ? "across a restart " : ""}ends the contest`, () => {
-    const s = begin({ protocol: 6 });
-    s.cutUntil(50, [0]);
-    s.until(21);
-    const replies = s.command(0, { type: "order", wish: { type: "extend", byMs: (26 - s.end()) * 1000 } });
-    s.until(30);
-    if (restarts) restart(s, 0);
-    s.until(40);
-    assert.deepEqual(
-      viewOf(s).queuedCommands.map(({ command }) => command),
-      ["extend"],
+  for (const protocol of [6, PROTOCOL])
+    simulate(
+      `an early end that was queued ${restarts ? "across a restart " : ""}ends the contest (protocol ${protocol})`,
+      () => {
+        const s = begin({ protocol });
+        s.cutUntil(50, [0]);
+        s.until(21);
+        const replies = s.command(0, { type: "order", wish: { type: "extend", byMs: (26 - s.end()) * 1000 } });
+        s.until(30);
+        if (restarts) restart(s, 0);
+        s.until(40);
+        assert.deepEqual(
+          viewOf(s).queuedCommands.map(({ command }) => command),
+          ["extend"],
+        );
+        s.until(100);
+        // Up to protocol 6, a command takes effect when it is logged.
+        assert.ok(protocol === 6 ? s.end() > 50 && s.end() < 100 : s.end() === 26, `it ends at ${s.end()} s`);
+        assert.equal(viewOf(s).failedCommands, undefined);
+        if (!restarts) assert.equal(replies.at(-1).type, "ordered");
+      },
     );
-    s.until(100);
-    assert.ok(s.end() > 50 && s.end() < 100, `it ends at ${s.end()} s`);
-    assert.equal(viewOf(s).failedCommands, undefined);
-    if (!restarts) assert.equal(replies.at(-1).type, "ordered");
-  });
 }
 
-simulate("a queued command that fails is shown to its author, until it is given again", () => {
+simulate("protocol 6: a queued command that fails is shown to its author, until it is given again", () => {
   const s = begin({ protocol: 6, ...STANDBY, durationMs: 3_600_000 });
   const shorter = { type: "extend", byMs: -2_000_000 };
   s.cutUntil(50, [0]);

@@ -5,7 +5,7 @@ import { statusOf } from "../../../sessions/index.ts";
 import { evidenceHolds } from "../../../protocol/ledger/certificates/evidence.ts";
 import { openChallenge, validateChallenge } from "../../../protocol/ledger/disputes/challenges.ts";
 import { applyBlock } from "../../../protocol/ledger/fold.ts";
-import { hashOfText, TRUSTED } from "../../../protocol/model/index.ts";
+import { hashOfText, TRUSTED, PROTOCOL } from "../../../protocol/model/index.ts";
 import { profileFor, profilesOfManifest } from "../../../protocol/model/judge-profile.ts";
 import { begin } from "../forks/script.ts";
 
@@ -83,37 +83,38 @@ for (const [checker, isJudging] of [
   });
 }
 
-test("upgrades: a result of another profile is no evidence, and a cluster cannot hide a lie behind one", () => {
-  const s = contest({ participants: 3, protocol: 6 });
-  const id = s.submit(1);
-  wait(s, 2);
-  const slow = s.submit(1, "WA", 60_000);
-  wait(s, 2);
-  const { ledger, rules, chain } = s.state().live;
-  const honest = statementOf(s, id);
-  for (const [profile, counts] of [
-    [NEW, false],
-    [OLD, true],
-  ]) {
-    const other = s.sign(2, "result", { ...honest, verdict: "WA", profile });
-    const messages = [s.sign(2, "result", honest), other];
-    assert.equal(validateChallenge(ledger, openChallenge(other)) === undefined, counts);
-    assert.equal(evidenceHolds(rules, true, { offence: "double-result", accused: s.id(2), messages }), counts);
+for (const protocol of [6, PROTOCOL])
+  test(`upgrades: a result of another profile is no evidence, and a cluster cannot hide a lie behind one (protocol ${protocol})`, () => {
+    const s = contest({ participants: 3, protocol });
+    const id = s.submit(1);
+    wait(s, 2);
+    const slow = s.submit(1, "WA", 60_000);
+    s.world.runWhile(() => !s.ledger().submissions.has(slow), s.world.now + 2e6);
+    const { ledger, rules, chain } = s.state().live;
+    const honest = statementOf(s, id);
+    for (const [profile, counts] of [
+      [NEW, false],
+      [OLD, true],
+    ]) {
+      const other = s.sign(2, "result", { ...honest, verdict: "WA", profile });
+      const messages = [s.sign(2, "result", honest), other];
+      assert.equal(validateChallenge(ledger, openChallenge(other)) === undefined, counts);
+      assert.equal(evidenceHolds(rules, true, { offence: "double-result", accused: s.id(2), messages }), counts);
 
-    const { head, at } = chain.committed;
-    const statement = { ...honest, submission: slow, block: head.hash, profile };
-    const votes = [2, 3].map((node) => ({
-      evaluator: s.id(node),
-      signature: s.sign(node, "result", statement).signature,
-    }));
-    const block = {
-      ...head,
-      index: head.index + 1,
-      previous: head.hash,
-      at,
-      entries: [{ type: "verdict", certificate: { statement, votes } }],
-    };
-    const [change] = applyBlock(ledger, block, rules.verifier);
-    assert.equal(change.fault ?? change.type, counts ? "settled" : "other-profile");
-  }
-});
+      const { head, at } = chain.committed;
+      const statement = { ...honest, submission: slow, block: head.hash, profile };
+      const votes = [2, 3].map((node) => ({
+        evaluator: s.id(node),
+        signature: s.sign(node, "result", statement).signature,
+      }));
+      const block = {
+        ...head,
+        index: head.index + 1,
+        previous: head.hash,
+        at,
+        entries: [{ type: "verdict", certificate: { statement, votes } }],
+      };
+      const [change] = applyBlock(ledger, block, rules.verifier);
+      assert.equal(change.fault ?? change.type, counts ? "settled" : "other-profile");
+    }
+  });

@@ -2,25 +2,31 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { scenarioOf } from "../../../bench/colluders/contest.ts";
-import { submissionIdOf } from "../../../protocol/model/index.ts";
-import { EPOCH_MS, results, runScenario } from "../../../sim/index.ts";
+import { outagesOf } from "../../../protocol/ledger/facts/reports.ts";
+import { submissionIdOf, TRUSTED } from "../../../protocol/model/index.ts";
+import { EPOCH_MS, results } from "../../../sim/index.ts";
 import { begin } from "../forks/script.ts";
 import { contest, everyone, plotOf } from "./attacks.ts";
+import { runPassing } from "./passing.ts";
 
-for (const [situation, seed, percent] of [
-  ["cheaters make a dead letter of an honest solution", 7, 50],
-  ["they give its last attempt to the sage that has just left", 9, 50],
-  ["they date a draft after the outage, and the solution within it", 14, 90],
+const hasDeadLetter = ({ entries }) => entries.some(({ type }) => type === "dead-letter");
+const hasEarlierBlock = ({ ledger: { history } }) => history.times.some((at, index) => at < history.times[index - 1]);
+const assignsToAbsentSage = ({ ledger }) => {
+  const isInOutage = (at) => outagesOf(ledger).some(({ from, until }) => from <= at && at <= until);
+  const assignments = ledger.submissions.values().flatMap((each) => each.assignments);
+  return assignments.some(({ cluster, at }) => cluster === TRUSTED && isInOutage(at));
+};
+
+for (const [situation, seed, percent, signs] of [
+  ["cheaters make a dead letter of an honest solution", 7, 50, [hasDeadLetter]],
+  ["they give its last attempt to the sage that has just left", 9, 50, [hasDeadLetter, assignsToAbsentSage]],
+  ["they date a draft after the outage, and the solution within it", 14, 90, [hasEarlierBlock]],
 ] as const) {
   test(`while the sage is off, ${situation}`, () => {
-    let history;
-    const watching = (context) => {
-      ({ history } = context);
-      return { name: "watching", kinds: [], survivesForks: true };
-    };
     const world = scenarioOf({ seed, nodes: 9, percent, situation: "offline", protocol: 7 });
-    assert.equal(runScenario(world, { checkers: [results, watching], sharesLedgers: true }).failure, undefined);
-    assert.deepEqual(history.signed("dismiss", "override"), [], "the jury has nothing to decide");
+    const run = runPassing(world, { checkers: [results], sharesLedgers: true });
+    for (const sign of signs) assert.ok(sign(run), `this world has lost its situation: ${sign.name}`);
+    assert.deepEqual(run.history.signed("dismiss", "override"), [], "the jury has nothing to decide");
   });
 }
 
@@ -30,7 +36,9 @@ test("while the sage is off, an empty block with an early date does not move sub
     faults: [{ type: "crash", node: 0, atMs: 14_000, downMs: 28_000 }],
     plot: plotOf({ type: "past-block", atMs: 27_000, toMs: 3000 }),
   });
-  assert.equal(runScenario(world).failure, undefined);
+  const run = runPassing(world);
+  assert.ok(hasEarlierBlock(run), "a block was backdated");
+  assert.equal(outagesOf(run.ledger).flatMap(({ submissions }) => submissions).length, 5);
 });
 
 // After ten minutes the log no longer takes a replaced council's word, and the sage has to repeat it.
@@ -43,7 +51,9 @@ for (const forMs of [90_000, 700_000]) {
       workload: seconds.map((second, index) => ({ ...everyone(0, "WA")[index % 5], atMs: second * 1000 })),
       faults: [{ type: "partition", side: [0], oneWay: true, atMs: 10_000, forMs }],
     });
-    assert.equal(runScenario(world).failure, undefined);
+    const { ledger, forkedAt } = runPassing(world);
+    assert.notEqual(forkedAt, undefined, "the sage ran a branch of its own");
+    assert.equal(ledger.submissions.size, seconds.length);
   });
 }
 

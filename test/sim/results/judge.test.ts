@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { results } from "../../../sim/checkers/results.ts";
 import { runScenario } from "../../../sim/index.ts";
 import { ATTACKS } from "./attacks.ts";
+import { runPassing } from "./passing.ts";
 
 const failureOf = (scenario) => runScenario(scenario, { checkers: [results] }).failure;
 
@@ -17,6 +18,8 @@ for (const [attack, [promise, scenario]] of Object.entries(ATTACKS)) {
 
 for (const [attack, [, scenario]] of Object.entries(ATTACKS)) {
   test(`judge of results: protocol 7: ${attack}: no longer`, () => {
-    assert.equal(runScenario(scenario).failure, undefined);
+    const { faults } = runPassing(scenario);
+    for (const { type } of [...(scenario.plot?.attacks ?? []), ...scenario.faults])
+      assert.ok(faults[type] > 0, `${type} did not occur, only ${Object.keys(faults).join()}`);
   });
 }

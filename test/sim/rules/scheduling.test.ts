@@ -36,14 +36,18 @@ for (const options of [{ manifest: { scheduling: "lot" } }, { protocol: 4 }]) {
 }
 
 test("scheduling: a cluster with four times the slots gets four times the work", () => {
-  const strong = begin({ protocol: 6 }).state().live.sessions[0].drawn.map.clusters[0];
-  const { nodeOf } = begin({ protocol: 6 }).contest;
-  const machines = Object.fromEntries(strong.map((id) => [nodeOf.get(id), { slots: 4, speed: 1 }]));
-  const s = burst(12, { protocol: 6, machines });
+  const machines = Object.fromEntries([1, 2, 3].map((node) => [node, { slots: 4, speed: 1 }]));
+  const areTogether = ({ state, id }) =>
+    state().live.sessions[0].drawn.map.clusters.some((members) =>
+      [1, 2, 3].every((node) => members.includes(id(node))),
+    );
+  const seeds = Array(100).keys();
+  const seed = seeds.find((each) => areTogether(begin({ seed: each, participants: 6, machines })));
+  const s = burst(10, { seed, participants: 6, machines });
   const capacities = s.ledger().scheduler.clusters.map(({ capacity }) => capacity);
   assert.deepEqual(
     capacities.toSorted((a, b) => a - b),
-    [100, 100, 400],
+    [100, 400],
   );
   assert.deepEqual(
     tasksOf(s),

@@ -4,7 +4,6 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkersFor } from "../../../sim/checkers/index.ts";
 import { withShortCuts } from "../../../sim/crypto/short-cuts.ts";
 import { runScenario } from "../../../sim/index.ts";
 import { TOLERANCE_MS } from "../../../sim/results/promises.ts";
@@ -13,26 +12,23 @@ import { serviceNode } from "../../support/service-node.ts";
 import { variationsOf } from "./stored.ts";
 
 const LATE = /counts only from/;
-/** The contest or the team's window starts after the submission, so its own time cannot be accepted. */
-const BEFORE_START = /counts only from/;
 const EARLY = /counts from/;
 const SWAPPED = /before the team's previous one/;
 
 const FAILING = [
   [61900896, LATE, "a machine is locked out, the sages are cut off, and the leader clings to its office"],
-  [93140180, BEFORE_START, "both sides of a split start the contest, and a machine is destroyed"],
-  [93501929, BEFORE_START, "most members strike while the sage is cut off"],
+  [93140180, LATE, "both sides of a split start the contest, and a machine is destroyed"],
+  [93501929, LATE, "most members strike while the sage is cut off"],
   [93502149, LATE, "most members shun a sage that is also cut off"],
   [93501926, SWAPPED, "a machine is locked out, the sages are cut off, and all machines crash"],
   [93602442, SWAPPED, "a seat is reclaimed, the sages are cut off, and the leader stalls"],
   [61900294, EARLY, "a council that shuns the sages backdates by just over five seconds"],
   [93601488, EARLY, "clocks jump while the network flaps"],
   [61901016, /counts only from 864/, "the laptop's clock jumps a day before the start, and only its standby is there"],
-  [61901099, /was in time, and does not count/, "the organizer ends the contest by a clock that is 20 s behind"],
+  [61901099, /no commands give/, "the organizer ends the contest by a clock that is 20 s behind, and the end moves"],
   [93502487, /no commands give/, "both sides of a split start the contest, and its end moves"],
-  [93601375, /has lost its registration/, "a judge registers after the end, with sages of which one was damaged"],
-  [93601454, /passed only the pretests/, "all members but one cheat in a contest with final tests"],
-  [93601535, /has AC instead of/, "all members but one cheat, and the organizer has not finalized"],
+  [93601454, /passed only the pretests/, "cheaters accept a program that cannot be judged, and the jury never rules"],
+  [93601535, /has AC instead of/, "a disqualified cheater hides its source, and the organizer has not finalized"],
   [61900636, /^6-kept-promises/, "one key runs on two machines in protocol 2"],
 ] as const;
 
@@ -43,13 +39,13 @@ function firstFailure(seed, expected) {
       ({ contest } = context);
       return { name: "spy", kinds: [], survivesForks: true };
     };
-    const { failure } = runScenario(scenario, { checkers: [...checkersFor(scenario), spy] });
+    const { failure } = runScenario(scenario, { spy });
     if (expected.test(failure?.what ?? "")) return { contest, what: failure.what };
   }
   return assert.fail(`this world no longer fails with ${expected}`);
 }
 
-/** No rule prevents these delays. The organizer's list has to offer them, and accepting has to undo them. */
+/** No rule prevents these delays and swaps. The organizer's list has to offer them, and accepting has to undo them. */
 function assertAcceptingRestores({ contest, what }) {
   const { world } = contest;
   const [, prefix] = /(\w+), which /.exec(what);
@@ -65,15 +61,22 @@ function assertAcceptingRestores({ contest, what }) {
     for (const claim of claims) world.command(sage.index, { type: "order", wish: acceptanceOf(claim) }, () => {});
     world.runUntil(world.now + 10e6);
   });
-  const { outcomes } = contest.stateOf(sage).live.ledger.facts.result;
+  const { outcomes, timeline } = contest.stateOf(sage).live.ledger.facts.result;
   const cell = [...ledger.submissions.values()].filter(isOfCell).map(({ id }) => outcomes.get(id));
   const { fact, time } = cell.find((each) => each.fact.id.startsWith(prefix));
-  assert.ok(time.at - fact.signedAt <= TOLERANCE_MS, "it counts from when it was signed");
+  const dueAt = Math.max(fact.signedAt, timeline.startsAt);
+  assert.ok(time.at - dueAt <= TOLERANCE_MS, "it counts from when it was signed, or from the start");
+  const signed = cell.toSorted((a, b) => a.at - b.at).map((each) => each.fact.signedAt);
+  assert.deepEqual(
+    signed,
+    signed.toSorted((a, b) => a - b),
+    "the team's attempts are in order",
+  );
 }
 
 for (const [seed, expected, situation] of FAILING) {
   test(`known failure: seed ${seed}: ${situation}`, () => {
     const failed = firstFailure(seed, expected);
-    if (expected === LATE) assertAcceptingRestores(failed);
+    if (expected === LATE || expected === SWAPPED) assertAcceptingRestores(failed);
   });
 }

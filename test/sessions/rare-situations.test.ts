@@ -1,0 +1,237 @@
+/** Situations that campaigns once found. Each is set up on one node, so it cannot get lost when the timing changes. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { endOf } from "../../protocol/contest/index.ts";
+import { parseBlock } from "../../protocol/ledger/linked-block.ts";
+import { encodeBody, submissionIdOf, termOf, TRUSTED } from "../../protocol/model/index.ts";
+import { asDecision } from "../../sessions/administration/deciding.ts";
+import { checkClockAtStart, checkClockWithMembers } from "../../sessions/clock/checking.ts";
+import { onCentralElectionTimer } from "../../sessions/election/central-election.ts";
+import { onAsked } from "../../sessions/evaluation/evaluator.ts";
+import { onInternalEvent } from "../../sessions/internal-events.ts";
+import { continueJoining, learnAuthorities } from "../../sessions/joining/joining.ts";
+import { onLedgerChange } from "../../sessions/ledger-changes.ts";
+import { keepDropped, keepDroppedLog } from "../../sessions/log/dropped.ts";
+import { takeFacts } from "../../sessions/log/exchange.ts";
+import { restoreCommitted } from "../../sessions/log/restoring.ts";
+import { followClock } from "../../sessions/session.ts";
+import { attest, deliverAttested, hold } from "../../sessions/submissions/attesting.ts";
+import { cutOffTime } from "../../sessions/submissions/cut-off-council.ts";
+import { deliver, keepSubmission } from "../../sessions/submissions/outbox.ts";
+import {
+  ANN,
+  BOB,
+  EVERYTHING,
+  idsOf,
+  MEMBERS,
+  MINUTE,
+  minute,
+  newLog,
+  SAGE,
+  sign,
+  signerOf,
+  STANDBY,
+  STRANGER,
+} from "../protocol/ledger/support/log.ts";
+import { bodyOf, loggedNode } from "./support/logged-node.ts";
+
+const kindsOf = (messages) => messages.map(({ kind }) => kind);
+
+for (const [who, sage] of [
+  ["the sage", SAGE],
+  ["a standby that its log does not name yet", STANDBY],
+])
+  test(`joining: ${who} admits a node in the last second: it delivers the admission after the end`, () => {
+    const { m, log, unlogged } = loggedNode(STRANGER);
+    learnAuthorities(m, [log.transfer(STANDBY, { standby: true })]);
+    m.joining.admission = log.at(59.99).admission(STRANGER, {}, sage);
+    log.at(61);
+    continueJoining(m);
+    assert.deepEqual(unlogged(), [m.joining.admission]);
+  });
+
+test("joining: a standby is appointed before the start: a registered node shows it its admission", () => {
+  const { m, log, sent } = loggedNode(STRANGER, {}, { region: "" });
+  m.joining.admission = log.admission(STRANGER);
+  Object.assign(m, { live: null, admission: bodyOf(m.joining.admission) });
+  learnAuthorities(m, [log.transfer(STANDBY, { standby: true })]);
+  continueJoining(m);
+  assert.equal(sent().find(({ kind }) => kind === "admissions")?.to, STANDBY.id);
+});
+
+test("ending: the sage's clock is behind its last receipt: the end comes after that receipt", () => {
+  const { m, log } = loggedNode();
+  const solution = log.at(10).submit(ANN);
+  log.now -= 7000;
+  const { action } = asDecision(m, { type: "extend", byMs: log.now - minute(60) });
+  assert.equal(endOf({ ...log.administration.timeline, durationMs: action.durationMs }), solution.at + 1);
+});
+
+test("judging: a node catches up on a verdict and its rejudging at once: it reports the first one as it was logged", () => {
+  const { m, live, log, notices } = loggedNode(ANN);
+  const submission = log.submit(ANN);
+  log.assign(submission);
+  const settled = log.settle(submission, "AC").find(({ type }) => type === "settled");
+  const rejudging = log.order({ type: "rejudge", selection: EVERYTHING, reason: "" });
+  log.judge(submission, "WA");
+  log.order({ type: "rejudge-apply", rejudging });
+  assert.equal(submission.verdict.statement.verdict, "WA");
+  onLedgerChange(m, live, settled, log.head.index);
+  assert.equal(notices().find(({ type }) => type === "verdict-settled").verdict, "AC");
+});
+
+test("judging: a cheater shows its source only to have it judged: the sage keeps it for a rejudging", () => {
+  const { m, live, log } = loggedNode();
+  const source = log.source(ANN);
+  const submission = submissionIdOf(source.message);
+  log.commit(log.receiptFor(source));
+  live.uncollected.set(submission, 1);
+  live.leader = { leader: BOB.id };
+  onAsked(m, live, { submission, attempt: 1, session: 0, cluster: TRUSTED, message: source.message }, BOB.id);
+  assert.equal(live.uncollected.has(submission), false);
+});
+
+test("clocks: a sage takes a member list that it did not sign: it compares its confirmed clock again", () => {
+  for (const signer of [SAGE, STANDBY]) {
+    const { m, live, sent } = loggedNode();
+    Object.assign(m.clock, { isSage: true, check: null });
+    m.rosterCertificate.votes.push({ sage: signer.id });
+    checkClockWithMembers(m, live);
+    assert.equal(kindsOf(sent()).includes("time-request"), signer !== SAGE);
+  }
+});
+
+test("clocks: a member has just restarted: it compares its clock before it stands for central leader", () => {
+  const { m, live, sent } = loggedNode(ANN);
+  followClock(m, live);
+  const [{ cluster, leaders }] = live.sessions;
+  leaders.set(cluster, { cluster, session: 0, round: 0, leader: ANN.id, votes: [] });
+  live.centralElection.role = { type: "waiting", cause: "timeout" };
+  checkClockAtStart(m);
+  sent();
+  onCentralElectionTimer(m, live);
+  assert.deepEqual([...new Set(kindsOf(sent()))], ["time-request"]);
+  assert.equal(live.centralElection.role.type, "waiting");
+});
+
+test("elections: a leader adopts a voter's blocks as a candidate: it gives up the block that it had under way", () => {
+  const { m, live, lead } = loggedNode(ANN);
+  lead();
+  onInternalEvent(m, { type: "tail-adopted" });
+  assert.equal(live.leading, null);
+});
+
+test("times: a sage has lost its seat, and the log does not say so yet: it promises no time", () => {
+  const { m, live, log, sent } = loggedNode(STANDBY);
+  const promises = () => {
+    attest(m, live, log.source(ANN).message);
+    return kindsOf(sent()).includes("attestation");
+  };
+  log.addStandby();
+  assert.equal(promises(), true);
+  learnAuthorities(m, [log.transfer(STANDBY, { standby: false, head: log.head, accepts: [] })]);
+  assert.equal(promises(), false);
+});
+
+test("times: a leader said that a submission came too fast, and then ignores it: the sage is asked for a time", () => {
+  const { m, live, log, sent } = loggedNode(ANN);
+  live.leader = { leader: BOB.id };
+  const { message, body } = log.source(ANN);
+  keepSubmission(m, submissionIdOf(message), message, body);
+  m.outbox.get(submissionIdOf(message)).refusal = "too-fast";
+  sent();
+  for (const minutes of [1, 2]) {
+    log.at(minutes);
+    deliver(m);
+  }
+  assert.ok(sent().some(({ to, kind }) => to === SAGE.id && kind === "submission"));
+});
+
+test("times: in a rush, a quick verdict has emptied the outbox: the proof of an earlier time is still sent at once", () => {
+  const { m, live, log, sent } = loggedNode(ANN);
+  live.leader = { leader: BOB.id };
+  const sources = Array.from({ length: 100 }, () => log.source(ANN));
+  for (const { message } of sources) {
+    const submission = submissionIdOf(message);
+    hold(m, live, submission, [message, sign(SAGE, "attestation", { submission, at: m.now })]);
+  }
+  log.at(1).commit(log.receiptFor(sources[0]));
+  sent();
+  deliverAttested(m, live);
+  const proofs = sent().filter(({ to, kind }) => to === BOB.id && kind === "attestation");
+  assert.ok(proofs.some(({ submission }) => submission === submissionIdOf(sources[0].message)));
+});
+
+/** Another log of the same contest, as the losing side of a fork at its first block. */
+function branchOf({ ledger, blocks }) {
+  return { index: 1, ledger, blocks: blocks.slice(1), isOwn: true, isBelieved: true };
+}
+
+test("forks: a council that only the losing branch had has attested a submission: a member keeps that proof", () => {
+  const { m, live, log } = loggedNode(ANN);
+  const [lost, council] = [newLog(), MEMBERS.slice(10, 13)];
+  lost.ledger.history.councils.push({ index: 1, at: minute(0), council: idsOf(council) });
+  const submission = submissionIdOf(log.at(2).source(ANN).message);
+  hold(
+    m,
+    live,
+    submission,
+    council.map((member) => sign(member, "attestation", { submission, at: minute(1) })),
+  );
+  assert.equal(cutOffTime(m, live, submission), undefined);
+  takeFacts(m, live, branchOf(lost), lost.ledger.facts);
+  assert.equal(cutOffTime(m, live, submission), minute(1));
+});
+
+test("forks: a machine has extended the contest in its own room: once it is removed, that room was not open", () => {
+  for (const isRemoved of [false, true]) {
+    const { m, live, log } = loggedNode();
+    const lost = newLog();
+    for (const each of [log, lost]) each.addStandby();
+    if (isRemoved) log.at(10).removeStandby();
+    lost.at(20).order({ type: "extend", byMs: 30 * MINUTE }, STANDBY);
+    const { id } = lost.at(70).submit(ANN);
+    log.at(80);
+    takeFacts(m, live, branchOf(lost), lost.ledger.facts);
+    assert.equal(m.stamping.unsigned.get(id).item.open === true, !isRemoved);
+  }
+});
+
+/** Empty blocks that follow the node's log. */
+function blocksAfter({ chain, ledger }, count) {
+  let { index, hash } = chain.committed.head;
+  return Array.from({ length: count }, () => {
+    index += 1;
+    const block = sign(signerOf(ledger.council[0]), "block", {
+      index,
+      term: 0,
+      previous: hash,
+      at: minute(1),
+      entries: [],
+    });
+    ({ hash } = parseBlock(block));
+    return block;
+  });
+}
+
+const groupOf = (blocks) => ({ blocks, acks: [{ member: ANN.id, signature: new Uint8Array(64) }] });
+
+test("forks: a member leaves a branch with a term that never committed: it names that term, so that it can vote again", () => {
+  const { m, live, log, unlogged } = loggedNode(ANN);
+  m.rosterCertificate.votes.push({ sage: SAGE.id, signature: new Uint8Array(64) });
+  const term = termOf(0, 3);
+  live.acknowledged = { ...log.head, term };
+  const left = { old: live, fork: 1, groups: [groupOf(blocksAfter(live, 1))], facts: [] };
+  keepDropped(m, left);
+  assert.equal(unlogged().map(bodyOf)[0]?.openTerm, term, "under the same member list");
+  keepDroppedLog(m, left);
+  assert.partialDeepStrictEqual(unlogged().map(bodyOf), [{ hasLeft: true, head: { term } }], "under another one");
+});
+
+test("restarting: a stored group repeats blocks of the one before: the later blocks are restored too", () => {
+  const { live } = loggedNode(ANN);
+  const blocks = blocksAfter(live, 3);
+  for (const group of [blocks.slice(0, 2), blocks.slice(1)])
+    restoreCommitted(live, encodeBody("committed", groupOf(group)), () => false);
+  assert.equal(live.chain.committed.head.hash, parseBlock(blocks[2]).hash);
+});
