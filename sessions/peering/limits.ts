@@ -6,8 +6,8 @@ export const FULL_MESH_PEERS_MAX = 24;
 export const NEIGHBOURS_DIALLED = 4;
 /** A node with this many connections dials no further neighbours. */
 export const CONNECTIONS_WANTED = 12;
-/** A connection that nothing else needs is closed this long after its last direct message. */
-export const CONNECTION_IDLE_MS = 30_000;
+/** An unneeded connection closes this long after its last direct message. Regular greetings come more often. */
+export const CONNECTION_IDLE_MS = 45_000;
 /** Long enough to register and to learn of other peers. */
 export const CONNECTION_STAY_MS = 3_000;
 

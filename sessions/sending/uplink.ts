@@ -3,7 +3,8 @@
  * other call, and again at the time that `flush` returns. Times are milliseconds on a clock that never goes back.
  */
 import { type NodeId, type SignedMessage, unreachable } from "../../protocol/model/index.ts";
-import { LARGE_BYTES, type Place } from "./classifying.ts";
+import { CONNECTION_IDLE_MS, SAGE_CONNECTIONS_MAX } from "../peering/limits.ts";
+import { isLarge, LARGE_BYTES, type Place } from "./classifying.ts";
 import { type Frame, type FrameOf, type Name, PIECE_BYTES_MAX } from "./frames.ts";
 import { Lanes } from "./lanes.ts";
 import { type Item, type Line, Link } from "./link.ts";
@@ -14,8 +15,8 @@ import { Receiver } from "./receiving.ts";
 import { medianOf, Reporter } from "./reporting.ts";
 import type { Passage, Path, Via, Wire } from "./wire.ts";
 
-/** Twice as many as a sage has connections. */
-const LINKS_MAX = 4000;
+/** A sage may also have messages for nodes that are not connected. */
+const LINKS_MAX = 3 * SAGE_CONNECTIONS_MAX;
 const EXPIRE_EVERY_MS = 1000;
 /** How many other peers are probed when one is late, and how often. */
 const WITNESSES = 2;
@@ -24,7 +25,7 @@ const WITNESS_EVERY_MS = 100;
 const BUSY_MS = 250;
 /** A peer counts as behind the same router if its round trip is this short, and most are that many times longer. */
 const NEIGHBOUR = { roundTripMs: 8, factor: 3 };
-const COPIES_ON_FULL_LINE = 2;
+const COSTLY_COPIES = 2;
 /** A shorter message costs little more than its offer. */
 const CHEAP_BYTES = 256;
 
@@ -60,22 +61,24 @@ export class Uplink {
     this.#takeTurns(nowMs);
   }
 
-  /** Sends this node's own gossip. On a full line only a few peers get a copy, and the others take it from them. */
+  /** Sends this node's own gossip. If it is large or the line is full, a few peers get a copy and pass it on. */
   publish(to: NodeId, message: SignedMessage, nowMs: number): void {
     const { holders } = this.#offers.note(message, nowMs);
-    const isCostly = this.#line.pace.isFull(nowMs) && message.body.length >= CHEAP_BYTES;
+    // Verdicts wait for blocks, so those are rationed only on a full line.
+    const isBulky = isLarge(message) && message.kind !== "committed";
+    const isCostly = isBulky || (this.#line.pace.isFull(nowMs) && message.body.length >= CHEAP_BYTES);
     const isBehind = this.#links.get(to)?.hasRoom === false;
-    if (isCostly && (holders.size >= COPIES_ON_FULL_LINE || isBehind)) return this.offer(to, message, nowMs);
+    if (isCostly && (holders.size >= COSTLY_COPIES || isBehind)) return this.offer(to, message, nowMs, true);
     holders.add(to);
     this.send(to, message, "gossip", nowMs);
   }
 
-  /** Passes gossip on to a peer that may have it already. */
-  offer(to: NodeId, message: SignedMessage, nowMs: number): void {
+  /** Passes gossip on to a peer that may have it already. A last resort is asked only if no one else offers it. */
+  offer(to: NodeId, message: SignedMessage, nowMs: number, isLastResort = false): void {
     const connection = this.#linkTo(to)?.connection;
     if (connection === undefined || connection.path.plain !== undefined) return this.send(to, message, "gossip", nowMs);
     const name = connection.window.hasUrgentRoom ? this.#offers.offer(to, message, nowMs) : undefined;
-    const busy = this.#line.pace.isFull(nowMs);
+    const busy = isLastResort || this.#line.pace.isFull(nowMs);
     if (name !== undefined) connection.count(connection.write({ type: "offer", name, busy }), true);
   }
 
@@ -114,6 +117,12 @@ export class Uplink {
   wanted(): readonly NodeId[] {
     const closed = [...this.#links.values()].filter(({ connection }) => connection === undefined);
     return closed.filter(({ waiting }) => waiting.size > 0).map(({ peer }) => peer);
+  }
+
+  /** Whether a long message may still be travelling to or from the peer. */
+  isUnderWay(peer: NodeId, nowMs: number): boolean {
+    const arrivingMs = this.#receivers.get(peer)?.arrivingMs ?? Number.NEGATIVE_INFINITY;
+    return (this.#links.get(peer)?.waiting.size ?? 0) > 0 || nowMs - arrivingMs < CONNECTION_IDLE_MS;
   }
 
   /** Part of a long message has arrived from an older release. */

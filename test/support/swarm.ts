@@ -27,7 +27,7 @@ export async function swarm(directory: string, count: number): Promise<readonly 
     const own = path.join(directory, `${index}`);
     await mkdir(own, { recursive: true });
     const files = new BundleFiles(own);
-    const counters = await serveBundles(network.host, files);
+    const counters = await serveBundles(network.host, files, () => index === 0);
     await network.start(new Recorder());
     made.push({ network, files, counters });
   }
@@ -54,7 +54,7 @@ export async function* randomStream(bytes: number): AsyncGenerator<Uint8Array> {
 export async function fetchAll(peer: SwarmPeer, bundle: Hash, signal: AbortSignal): Promise<void> {
   const { network, files } = peer;
   const sources = (): readonly Libp2pNetwork["id"][] => sourcesOf(peer);
-  while (!(await fetchBundle(bundle, { host: network.host, files, sources, signal }))) {
+  while (!(await fetchBundle(bundle, { host: network.host, files, sources, swarm: network, signal }))) {
     signal.throwIfAborted();
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
   }

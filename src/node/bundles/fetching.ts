@@ -10,7 +10,9 @@ import { type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
 import { bestConnection, routeOf } from "../network/paths.ts";
+import { shuffled } from "../network/shuffled.ts";
 import { type BundleFiles, openIndex, type PartialBundle } from "./bundle-files.ts";
+import { patienceMs, type Swarm } from "./patience.ts";
 import { Turns } from "./turns.ts";
 import { answer, ANSWER_BYTES_MAX, BUNDLE_PROTOCOL, CHUNKS_WANTED_MAX, hasBit, question } from "./wire.ts";
 
@@ -27,6 +29,8 @@ const EMPTY_REPLIES_MAX = 12;
 const EMPTY_REPLIES_OF_FEW_MAX = 3;
 /** After this long without progress, peers are also asked for the chunks that they would leave to others. */
 const INSIST_MS = 1_500;
+/** A sage with nothing new is left alone for this long for each contestant, because they all ask it. */
+const SAGE_REST_MS = 30;
 /** After this long without progress, the attempt ends. */
 const STALLED_MS = 8_000;
 /** A peer that failed is not asked again for this long. */
@@ -41,6 +45,8 @@ export interface FetchOptions {
   readonly files: BundleFiles;
   /** Connected peers; called again as peers come and go. */
   readonly sources: () => readonly NodeId[];
+  /** Without it, sages are asked like any other peer. */
+  readonly swarm?: Swarm | undefined;
   readonly signal: AbortSignal;
   readonly onProgress?: (chunksDone: number, chunksTotal: number) => void;
 }
@@ -108,6 +114,9 @@ class Fetch {
   /** Chunks that have been requested and have not arrived. */
   readonly #asked = new Set<number>();
   #progressMs = Date.now();
+  /** The last progress for which no sage had to repeat itself. */
+  #sharedMs = Date.now();
+  readonly #fraction = Math.random();
   #failure: Error | undefined;
   /** The peer to ask first. */
   #first: NodeId | undefined;
@@ -179,7 +188,9 @@ class Fetch {
   /** True if every peer has recently failed or disconnected. */
   #nobodyIsLeft(): boolean {
     const soonMs = Date.now() + FAILED_MS / 2;
-    return this.#options.sources().every((peer) => (this.#restUntilMs.get(peer) ?? 0) > soonMs);
+    const hasFailed = (peer: NodeId): boolean =>
+      this.#lastHave.get(peer) === NOTHING && (this.#restUntilMs.get(peer) ?? 0) > soonMs;
+    return this.#options.sources().every(hasFailed);
   }
 
   #isOver(): boolean {
@@ -187,8 +198,30 @@ class Fetch {
       this.#partial.missing.size === 0 ||
       this.#options.signal.aborted ||
       this.#failure !== undefined ||
-      Date.now() - this.#progressMs > STALLED_MS
+      (Date.now() - this.#progressMs > STALLED_MS && this.#patienceLeftMs() < -FAILED_MS)
     );
+  }
+
+  #isSage(peer: NodeId): boolean {
+    return this.#options.swarm?.isSage(peer) === true;
+  }
+
+  #patienceLeftMs(): number {
+    const { host, swarm, sources } = this.#options;
+    const hasNeighbour = sources().some((peer) => !this.#isSage(peer) && relayTo(host, peer) === undefined);
+    const waitMs = patienceMs(this.#partial.index.length, swarm?.knownContestants ?? 0, hasNeighbour, this.#fraction);
+    return this.#sharedMs + waitMs - Date.now();
+  }
+
+  #insistsAt(peer: NodeId): boolean {
+    if (this.#isSage(peer)) return this.#patienceLeftMs() <= 0;
+    return Date.now() - this.#progressMs > INSIST_MS || this.#sources().length === 1;
+  }
+
+  #restMsOf(peer: NodeId): number {
+    if (!this.#isSage(peer)) return AGAIN_MS;
+    const leftMs = this.#patienceLeftMs();
+    return Math.min(leftMs > 0 ? leftMs : INSIST_MS, SAGE_REST_MS * (this.#options.swarm?.knownContestants ?? 0));
   }
 
   async #fetchFrom(peer: NodeId): Promise<void> {
@@ -203,10 +236,11 @@ class Fetch {
           emptyReplies += 1;
           // The first request only asks which chunks the peer has.
           if (emptyReplies > 1) await delay(AGAIN_MS);
+          if (emptyReplies > 1 && this.#isSage(peer)) break;
           if (this.#givesTooLittle(peer, emptyReplies) && this.#othersWait()) break;
         }
       }
-      this.#restUntilMs.set(peer, Date.now() + AGAIN_MS);
+      this.#restUntilMs.set(peer, Date.now() + this.#restMsOf(peer));
     } catch (error) {
       if (isDiskError(error)) this.#failure = error;
       this.#lastHave.set(peer, NOTHING);
@@ -226,7 +260,11 @@ class Fetch {
       if (reserved.delete(chunk)) this.#asked.delete(chunk);
     };
     try {
-      const insist = Date.now() - this.#progressMs > INSIST_MS || this.#sources().length === 1;
+      const insist = this.#insistsAt(peer);
+      const noteProgress = (): void => {
+        this.#progressMs = Date.now();
+        if (!insist || !this.#isSage(peer)) this.#sharedMs = this.#progressMs;
+      };
       const found = await source.ask(this.#partial.index.id, wanted, { index: false, insist });
       if (found === undefined) return this.#rest(peer);
       if (state !== undefined) state.have = found.have;
@@ -235,10 +273,10 @@ class Fetch {
       if (found.chunks.some((chunk) => !wanted.includes(chunk))) return this.#rest(peer);
       for (const chunk of wanted) if (!coming.has(chunk)) release(chunk);
       for (const chunk of found.chunks) {
-        const good = await this.#partial.put(chunk, await source.chunk(() => (this.#progressMs = Date.now())));
+        const good = await this.#partial.put(chunk, await source.chunk(noteProgress));
         release(chunk);
         if (!good) return this.#rest(peer);
-        this.#progressMs = Date.now();
+        noteProgress();
         const total = this.#partial.index.chunkHashes.length;
         this.#options.onProgress?.(total - this.#partial.missing.size, total);
       }
@@ -268,7 +306,7 @@ class Fetch {
       (chunk) => !this.#asked.has(chunk) && hasBit(have, chunk) && !hasBit(atRelay, chunk),
     );
     if (this.#isWhole(have) && Date.now() - this.#progressMs < AGAIN_MS * 4 && this.#othersCanGive()) return [];
-    return shuffled(free).slice(0, Math.min(WANTED_PER_QUESTION, CHUNKS_WANTED_MAX));
+    return shuffled(free).slice(0, this.#isSage(peer) ? CHUNKS_WANTED_MAX : WANTED_PER_QUESTION);
   }
 
   #isWhole(have: Uint8Array): boolean {
@@ -362,13 +400,4 @@ function relayTo(host: Host, peer: NodeId): NodeId | undefined {
   const connection = bestConnection(host, peer);
   const route = connection && routeOf(connection);
   return route?.type === "relayed" ? route.relay : undefined;
-}
-
-function shuffled<T>(values: readonly T[]): T[] {
-  const mixed = [...values];
-  for (let at = mixed.length - 1; at > 0; at -= 1) {
-    const other = Math.floor(Math.random() * (at + 1));
-    [mixed[at], mixed[other]] = [mixed[other] as T, mixed[at] as T];
-  }
-  return mixed;
 }

@@ -7,6 +7,8 @@ import { BUNDLE_READ_TIMEOUT_MS } from "../network/limits.ts";
 import { bestConnection } from "../network/paths.ts";
 import { answer, ANSWER_BYTES_MAX, BUNDLE_PROTOCOL, question } from "./wire.ts";
 
+const PEERS_SAMPLED = 3;
+
 /** Chunks of each bundle, in the order of `bundles`; undefined when the peer does not answer. */
 export async function askForHolding(
   host: Host,
@@ -33,6 +35,15 @@ export async function askForHolding(
   } finally {
     stream?.abort(new Error("done"));
   }
+}
+
+/** Whether one of the first few peers has some of the bundle. */
+export async function isHeldAmong(host: Host, peers: readonly NodeId[], bundle: Hash): Promise<boolean> {
+  for (const peer of peers.slice(0, PEERS_SAMPLED)) {
+    const [chunks = 0] = (await askForHolding(host, peer, [bundle])) ?? [];
+    if (chunks > 0) return true;
+  }
+  return false;
 }
 
 function ones(bits: Uint8Array): number {

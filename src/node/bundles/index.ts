@@ -12,5 +12,5 @@
  */
 export { BundleFiles, chunkLength, openIndex } from "./bundle-files.ts";
 export { type FetchOptions, fetchBundle } from "./fetching.ts";
-export { askForHolding } from "./holding.ts";
+export { askForHolding, isHeldAmong } from "./holding.ts";
 export { type BundleCounters, serveBundles } from "./serving.ts";

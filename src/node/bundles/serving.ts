@@ -1,14 +1,14 @@
 /**
  * Uploads bundles to peers, a bounded number of answers at a time and in the order of the requests. Of the chunks that
  * a peer wants, it gets those that were sent least often. A chunk that was sent recently is left to the peers that got
- * it, so that a hundred peers cost a sage little more than one.
+ * it, and a sage gives each chunk once, unless a peer insists.
  */
 import type { Connection, Stream } from "@libp2p/interface";
 import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { writeInTurn } from "../network/direct-messages.ts";
 import { framePrefix, type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
-import { BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
+import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
 import { isLocal } from "../network/paths.ts";
 import type { BundleFiles, Holding } from "./bundle-files.ts";
 import { Turns } from "./turns.ts";
@@ -21,6 +21,10 @@ const UPLOADS_WAITING_MAX = 256;
 /** How often a chunk is uploaded in `GIVEN_WINDOW_MS`. Further peers must ask those that have received it. */
 const GIVEN_MAX = 2;
 const GIVEN_WINDOW_MS = 60_000;
+/** After a chunk's first copy, a sage lets peers spread it for 3 s, or less if it is short, even if they insist. */
+const SPREADING_BYTES_PER_MS = BUNDLE_CHUNK_BYTES / 3_000;
+/** A slow receiver of the first copy holds the others up for this long at most. */
+const FIRST_COPY_MS_MAX = 15_000;
 /** Bundles whose chunks are counted; the counts of others are forgotten. */
 const COUNTED_BUNDLES_MAX = 128;
 /** A stream without a request for this long is closed. */
@@ -31,8 +35,12 @@ export interface BundleCounters {
   uploadedChunks: number;
 }
 
-export async function serveBundles(host: Host, files: BundleFiles): Promise<BundleCounters> {
-  const serving = new Serving(host, files);
+export async function serveBundles(
+  host: Host,
+  files: BundleFiles,
+  isSage = (): boolean => false,
+): Promise<BundleCounters> {
+  const serving = new Serving(host, files, isSage);
   await host.handle(BUNDLE_PROTOCOL, (stream, connection) => serving.serve(stream, connection), {
     maxInboundStreams: BUNDLE_STREAMS_PER_PEER_MAX,
     maxOutboundStreams: BUNDLE_STREAMS_PER_PEER_MAX,
@@ -43,6 +51,8 @@ export async function serveBundles(host: Host, files: BundleFiles): Promise<Bund
 
 interface Given {
   readonly times: Uint32Array;
+  /** Until when each chunk is left to the receiver of its first copy. */
+  readonly spreadingUntilMs: Float64Array;
   readonly lately: Map<number, { count: number; sinceMs: number }>;
 }
 
@@ -50,10 +60,12 @@ class Serving {
   readonly counters: BundleCounters = { uploadedBytes: 0, uploadedChunks: 0 };
   readonly #host: Host;
   readonly #files: BundleFiles;
+  readonly #isSage: () => boolean;
   readonly #given = new Map<Hash, Given>();
   readonly #turns = new Turns(UPLOADS_MAX);
 
-  constructor(host: Host, files: BundleFiles) {
+  constructor(host: Host, files: BundleFiles, isSage: () => boolean) {
+    this.#isSage = isSage;
     this.#host = host;
     this.#files = files;
   }
@@ -90,33 +102,44 @@ class Serving {
       return await frames.write(codec.encode(answer, nothing), limited());
     }
     const release = asked.wanted.length === 0 ? undefined : await this.#turn();
+    const given = this.#givenOf(asked.bundle, holding.index.chunkHashes.length);
+    const firstCopies = new Set<number>();
     try {
       // Chosen only when it is this peer's turn, to take account of what others have received meanwhile.
-      const chunks = release === undefined ? [] : this.#choose(asked, holding);
+      const chunks = release === undefined ? [] : this.#choose(asked, holding, given);
+      for (const chunk of chunks) if (given.times[chunk] === 1) firstCopies.add(chunk);
+      for (const chunk of firstCopies) given.spreadingUntilMs[chunk] = Date.now() + FIRST_COPY_MS_MAX;
       const index = asked.index ? holding.encodedIndex : new Uint8Array();
       const have = bitsOf(holding.index.chunkHashes.length, (chunk) => holding.has(chunk));
       await frames.write(codec.encode(answer, { index, have, chunks }), limited());
       for (const chunk of chunks) {
         const bytes = await holding.read(chunk);
         await upload(bytes);
+        if (firstCopies.delete(chunk))
+          given.spreadingUntilMs[chunk] = Date.now() + bytes.length / SPREADING_BYTES_PER_MS;
         this.counters.uploadedBytes += bytes.length;
         this.counters.uploadedChunks += 1;
       }
     } finally {
+      // These have not arrived, so the next peer gets the first copy.
+      for (const chunk of firstCopies) given.times[chunk] = 0;
       release?.();
     }
   }
 
-  #choose(asked: codec.ShapeOf<typeof question>, holding: Holding): readonly number[] {
-    const given = this.#givenOf(asked.bundle, holding.index.chunkHashes.length);
+  #choose(asked: codec.ShapeOf<typeof question>, holding: Holding, given: Given): readonly number[] {
     const nowMs = Date.now();
     const lately = (chunk: number): number => {
       const known = given.lately.get(chunk);
       return known === undefined || nowMs - known.sinceMs > GIVEN_WINDOW_MS ? 0 : known.count;
     };
+    const mayGive = (chunk: number): boolean =>
+      this.#isSage()
+        ? given.times[chunk] === 0 || (asked.insist && nowMs >= (given.spreadingUntilMs[chunk] ?? 0))
+        : asked.insist || lately(chunk) < GIVEN_MAX;
     const chosen = [...new Set(asked.wanted)]
       .filter((chunk) => chunk < given.times.length && holding.has(chunk))
-      .filter((chunk) => asked.insist || lately(chunk) < GIVEN_MAX)
+      .filter(mayGive)
       .map((chunk) => ({ chunk, times: given.times[chunk] ?? 0, random: Math.random() }))
       .sort((a, b) => a.times - b.times || a.random - b.random)
       .slice(0, CHUNKS_PER_ANSWER)
@@ -136,7 +159,7 @@ class Serving {
     const known = this.#given.get(bundle);
     if (known?.times.length === chunks) return known;
     if (this.#given.size >= COUNTED_BUNDLES_MAX) this.#given.clear();
-    const made = { times: new Uint32Array(chunks), lately: new Map() };
+    const made = { times: new Uint32Array(chunks), spreadingUntilMs: new Float64Array(chunks), lately: new Map() };
     this.#given.set(bundle, made);
     return made;
   }

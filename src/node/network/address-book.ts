@@ -2,23 +2,25 @@
  * Remembered peers: addresses, failed dials, when to dial next. Pure data with a bound; the peer manager acts on it and
  * the store keeps its entries across restarts.
  */
+import { hash } from "node:crypto";
+import { base58btc } from "multiformats/bases/base58";
 import type { NodeId } from "../../../protocol/model/index.ts";
-import { isPublic, relayIn, withoutPeer } from "./addresses.ts";
-import { backoffMs } from "./backoff.ts";
-import type { DialFailure } from "./dialer.ts";
 import {
-  ADDRESS_CHARACTERS_MAX,
-  ADDRESSES_PER_PEER_MAX,
-  CONNECTION_LASTS_MS,
   CONNECTION_STAY_MS,
-  PEERS_KNOWN_MAX,
+  isCrowd,
   REDIAL_FIRST_MS,
   REDIAL_MAX_MS,
   SAGE_REDIAL_MS,
-} from "./limits.ts";
+} from "../../../sessions/peering/index.ts";
+import { isPublic, relayIn, withoutPeer } from "./addresses.ts";
+import { backoffMs } from "./backoff.ts";
+import type { DialFailure } from "./dialer.ts";
+import { ADDRESS_CHARACTERS_MAX, ADDRESSES_PER_PEER_MAX, CONNECTION_LASTS_MS, PEERS_KNOWN_MAX } from "./limits.ts";
 
 /** If this node was the one that moved, these are its way back to the others. */
 const DEPARTED_KEPT = 8;
+/** After this many failed dials a peer is no longer recommended. */
+const DEAD_AFTER_FAILURES = 3;
 
 export interface KnownPeer {
   readonly id: NodeId;
@@ -37,6 +39,12 @@ export interface KnownPeer {
   pinned: readonly string[];
   /** Whether it relays for others, as of the last connection. */
   canRelay: boolean;
+  /** Whether it passes gossip on to the nodes that it relays for, which releases before 0.8.0 do not. */
+  spreadsAsRelay: boolean;
+  /** Whether it last said that it has no lasting place for another node. */
+  isFull: boolean;
+  /** See {@link positionOf}. It is computed when first needed. */
+  position?: number;
   /** The relay of the last connection; null if that was direct. */
   lastRelay: NodeId | null;
   /** Why its direct addresses have failed since the last connection. */
@@ -45,6 +53,7 @@ export interface KnownPeer {
 
 export class AddressBook {
   readonly #peers = new Map<NodeId, KnownPeer>();
+  readonly #sages = new Set<KnownPeer>();
   readonly #self: NodeId;
 
   constructor(self: NodeId) {
@@ -57,6 +66,31 @@ export class AddressBook {
 
   all(): readonly KnownPeer[] {
     return [...this.#peers.values()];
+  }
+
+  get size(): number {
+    return this.#peers.size;
+  }
+
+  get isCrowd(): boolean {
+    return isCrowd(this.#peers.size);
+  }
+
+  sages(): ReadonlySet<KnownPeer> {
+    return this.#sages;
+  }
+
+  /** The peers that can probably be dialled. */
+  alive(): readonly KnownPeer[] {
+    return this.all().filter(({ addresses, failures }) => addresses.length > 0 && failures < DEAD_AFTER_FAILURES);
+  }
+
+  /** By Kademlia's distance. Peers whose last dial failed come last, so that a repeated search gets past them. */
+  closestTo(position: number, count: number): readonly KnownPeer[] {
+    const distanceOf = (peer: KnownPeer): number => ((peer.position ??= positionOf(peer.id)) ^ position) >>> 0;
+    return this.alive()
+      .toSorted((a, b) => a.failures - b.failures || distanceOf(a) - distanceOf(b))
+      .slice(0, count);
   }
 
   /**
@@ -86,16 +120,20 @@ export class AddressBook {
         lastSeenMs: nowMs,
         pinned: keep ? usable.slice(0, ADDRESSES_PER_PEER_MAX) : [],
         canRelay: false,
+        spreadsAsRelay: false,
+        isFull: false,
         lastRelay: null,
         dialFailures: [],
       };
       this.#peers.set(id, made);
+      if (keep) this.#sages.add(made);
       return made;
     }
     const added = usable.some((address) => !known.addresses.includes(address));
     if (keep) known.pinned = [...new Set([...usable, ...known.pinned])].slice(0, ADDRESSES_PER_PEER_MAX);
     setAddresses(known, keep ? known.addresses : [...usable, ...known.addresses]);
     known.keep ||= keep;
+    if (keep) this.#sages.add(known);
     // There is a new address to try, so the old back-off does not apply.
     if (added && known.failures > 0) {
       known.nextDialMs = Math.min(known.nextDialMs, nowMs);
@@ -183,6 +221,15 @@ export class AddressBook {
     }
     return oldest !== undefined && this.#peers.delete(oldest.id);
   }
+}
+
+/** The first 32 bits of a node's key in the DHT, which are enough to order the peers of a contest. */
+export function positionOf(id: NodeId): number {
+  return positionOfKey(hash("sha256", base58btc.baseDecode(id), "buffer"));
+}
+
+export function positionOfKey(key: Uint8Array): number {
+  return Buffer.from(key).readUInt32BE();
 }
 
 function setAddresses(peer: KnownPeer, addresses: readonly string[]): void {

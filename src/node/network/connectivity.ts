@@ -29,9 +29,10 @@ export interface Connectivity {
   readonly trouble: string | null;
 }
 
-type Peer = Pick<KnownPeer, "id" | "keep" | "lastRelay" | "dialFailures">;
+type Peer = Pick<KnownPeer, "id" | "keep" | "lastRelay" | "dialFailures" | "isFull">;
 
 const RELAY_GONE = "the relay is gone";
+const FULL = "this machine is full";
 const ISOLATION_REMEDY =
   "use a cable or a phone's hotspot, or run the sage on a machine outside this network, such as a cloud VM";
 
@@ -42,6 +43,8 @@ export function troubleOf(
 ): string | null {
   const lost = peers.filter(({ id, lastRelay }) => !isConnected(id) && lastRelay !== null && !isConnected(lastRelay));
   const isAlone = !peers.some(({ id }) => isConnected(id));
+  if (isAlone && peers.some(({ keep, isFull, dialFailures }) => keep && isFull && dialFailures.length === 0))
+    return "the organizer's machine is full, and no other node can be reached; this machine keeps trying, and the organizer has been told";
   if (lost.length > 0) {
     const relay = peers.some(({ id, keep }) => keep && id === lost[0]?.lastRelay) ? "the sage" : "another node";
     const cause = lost.some(({ id }) => isIsolated(id))
@@ -58,6 +61,13 @@ export function troubleOf(
   return failures.length === 0 ? null : whySageIsUnreachable(failures);
 }
 
+export function troubleOfFullSage(places: number): string {
+  return (
+    `${FULL}: it keeps ${counted(places, "connection")}, and turns away further nodes that need it as their relay; ` +
+    "add a standby with a public address, or ask some contestants to join with --internet"
+  );
+}
+
 /** A node that has been in the running contest has reached its sage before, so that machine may have been lost. */
 export function troubleInContest(trouble: string | null, isSage: boolean): string | null {
   if (trouble?.startsWith("the sage") !== true) return trouble;
@@ -68,7 +78,7 @@ export function troubleInContest(trouble: string | null, isSage: boolean): strin
 
 /** The only sage keeps dialling the machines that it has replaced, but it does not expect them to answer. */
 export function troubleOfOnlySage(trouble: string | null): string | null {
-  return trouble?.startsWith(RELAY_GONE) === true ? trouble : null;
+  return [RELAY_GONE, FULL].some((cause) => trouble?.startsWith(cause)) ? trouble : null;
 }
 
 /** The most likely cause, from how each address of the sages has failed. */

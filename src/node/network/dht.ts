@@ -1,218 +1,201 @@
 /**
- * The distributed hash table (Kademlia): finds peers of a large contest that no neighbour knows, and who has a bundle.
- * Started a while after the node, because the first seconds belong to the sages and the cluster, and loading it costs
- * as much as a connection; and only where it is needed, because keeping it takes a third of an idle node's processor
- * time.
+ * The distributed hash table (Kademlia) finds peers that no connected peer knows, and who has a bundle. The address
+ * book serves as its routing table, so it costs nothing until someone searches (docs/internals/crowds.md).
  */
-import { KEEP_ALIVE, type PeerId, type PeerUpdate } from "@libp2p/interface";
+import { type Connection, NotFoundError, type PeerId, type PeerInfo, type Stream } from "@libp2p/interface";
 import type { KadDHT } from "@libp2p/kad-dht";
+import { type Multiaddr, multiaddr } from "@multiformats/multiaddr";
 import { CID } from "multiformats/cid";
 import { create as digestOf } from "multiformats/hashes/digest";
 import { fromHex, type Hash, type NodeId } from "../../../protocol/model/index.ts";
+import { type AddressBook, positionOfKey } from "./address-book.ts";
 import type { Host, HostComponents } from "./host.ts";
 import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
 
-const START_AFTER_MS = 15_000;
-const FIND_TIMEOUT_MS = 10_000;
-const ANNOUNCE_TIMEOUT_MS = 20_000;
-/** The maximum number of bundles that wait for the DHT to start or are announced repeatedly. */
-const ANNOUNCED_MAX = 256;
+const PROTOCOL = "/dikast/kad/1.0.0";
+const QUERY_TIMEOUT_MS = 15_000;
+/** Each step of a query may cost a handshake, so it is much narrower than in IPFS. */
+const QUERY = { kBucketSize: 6, alpha: 2, disjointPaths: 1 };
+const HELD_MAX = 256;
 /** Records expire after a day (libp2p Kademlia specification, "Content provider advertisement"). */
 const ANNOUNCE_AGAIN_MS = 8 * 3_600_000;
-/** The pause between announcements, each of which contacts up to twenty peers. */
-const ANNOUNCE_PAUSE_MS = 1_000;
-const PROVIDERS_MAX = 16;
-const PROTOCOL = "/dikast/kad/1.0.0";
-/** A sage has thousands of connections, so it greets only a few and lets the others greet it. */
-const GREETED_MAX = 32;
 /** multicodec `raw` and `sha2-256`. */
 const RAW = 0x55;
 const SHA2_256 = 0x12;
 
-export interface Provider {
-  readonly id: NodeId;
-  readonly addresses: readonly string[];
+export interface DhtView {
+  learn(peer: NodeId, addresses: readonly string[]): void;
+  /** @throws if the peer cannot be reached. */
+  connect(peer: NodeId): Promise<Connection>;
+}
+
+interface Part {
+  start(): Promise<void>;
+  stop(): Promise<void>;
 }
 
 /** Parts that kad-dht's types leave out; `test/src/node/network/table.long.test.ts` fails if they change. */
 interface Table extends KadDHT {
-  readonly routingTable: { readonly size: number; readonly add: (peer: PeerId) => Promise<void> };
+  readonly routingTable: {
+    closestPeers(key: Uint8Array, options?: { readonly exclude?: readonly PeerId[] }): PeerId[];
+    queueRoutingTableUpdate(): void;
+  };
+  readonly network: Part & EventTarget;
+  readonly queryManager: Part;
+  readonly reprovider: Part;
+  readonly rpc: { onIncomingStream(stream: Stream, connection: Connection): Promise<void> };
+  readonly providers: { addProvider(cid: CID, peer: PeerId): Promise<void> };
+}
+
+interface Held {
+  announceMs: number;
+  isRecorded: boolean;
+  readonly isCommon: () => Promise<boolean>;
 }
 
 export class Dht {
   readonly #host: Host;
-  readonly #isNeeded: () => boolean;
-  readonly #afterMs: number;
-  #timer: NodeJS.Timeout | undefined;
-  #dht: Table | undefined;
-  #stopped = false;
-  /** The bundles that this node has, and when each is announced next. */
-  readonly #held = new Map<Hash, number>();
-  #announcing: NodeJS.Timeout | undefined;
+  readonly #book: AddressBook;
+  readonly #view: DhtView;
+  readonly #held = new Map<Hash, Held>();
+  #table: Promise<Table> | undefined;
+  #isStopped = false;
 
-  constructor(host: Host, isNeeded: () => boolean, afterMs = START_AFTER_MS) {
+  constructor(host: Host, book: AddressBook, view: DhtView) {
     this.#host = host;
-    this.#isNeeded = isNeeded;
-    this.#afterMs = afterMs;
+    this.#book = book;
+    this.#view = view;
   }
 
-  start(): void {
-    const open = (): void => {
-      if (this.#isNeeded()) void this.#open().catch(() => undefined);
-      else this.start();
-    };
-    this.#timer = setTimeout(open, this.#afterMs);
-    this.#timer.unref();
-  }
-
-  get isRunning(): boolean {
-    return this.#dht !== undefined;
-  }
-
-  /** Lets others find this node when they search for the bundle. */
-  announce(bundle: Hash): void {
-    if (this.#held.size < ANNOUNCED_MAX && !this.#held.has(bundle)) this.#held.set(bundle, 0);
-  }
-
-  /** The peers that announced a bundle; empty if the DHT is not running yet. */
-  async providersOf(bundle: Hash): Promise<readonly Provider[]> {
-    if (this.#dht === undefined) return [];
-    const found = new Map<NodeId, Provider>();
-    try {
-      for await (const event of this.#dht.findProviders(cidOf(bundle), {
-        signal: AbortSignal.timeout(FIND_TIMEOUT_MS),
-      })) {
-        if (event.name !== "PROVIDER" && event.name !== "PEER_RESPONSE") continue;
-        for (const { id, multiaddrs } of event.providers) {
-          const node = nodeIdOf(id);
-          if (node !== undefined) found.set(node, { id: node, addresses: multiaddrs.map(String) });
-        }
-        if (found.size >= PROVIDERS_MAX) break;
-      }
-    } catch {
-      // Returns the peers that were found in time.
-    }
-    return [...found.values()];
-  }
-
-  #announceNext(): void {
-    const nowMs = Date.now();
-    const due = [...this.#held].find(([, atMs]) => atMs <= nowMs)?.[0];
-    // With an empty routing table, the announcement would succeed without reaching anyone.
-    if (due !== undefined && this.#dht !== undefined && this.#dht.routingTable.size > 0) {
-      this.#held.set(due, nowMs + ANNOUNCE_AGAIN_MS);
-      void provide(this.#dht, due).catch(() => this.#held.set(due, nowMs + ANNOUNCE_TIMEOUT_MS));
-    }
-    // Adds jitter, because everyone in a lecture hall starts at once.
-    this.#announcing = setTimeout(() => this.#announceNext(), ANNOUNCE_PAUSE_MS * (1 + Math.random()));
-    this.#announcing.unref();
+  async serve(): Promise<void> {
+    await this.#host.handle(
+      PROTOCOL,
+      async (stream, connection) => await (await this.#open()).rpc.onIncomingStream(stream, connection),
+      { runOnLimitedConnection: true },
+    );
   }
 
   async stop(): Promise<void> {
-    this.#stopped = true;
-    clearTimeout(this.#timer);
-    clearTimeout(this.#announcing);
-    this.#host.removeEventListener("peer:update", this.#onPeerUpdate);
-    await stopService(this.#dht);
+    this.#isStopped = true;
+    const table = await this.#table?.catch(() => undefined);
+    for (const part of table === undefined ? [] : runningPartsOf(table)) await part.stop();
   }
 
-  /** A peer's multiaddrs. Empty if the DHT does not know it or is not running yet. */
-  async addressesOf(peer: NodeId): Promise<readonly string[]> {
-    if (this.#dht === undefined) return [];
-    const signal = AbortSignal.timeout(FIND_TIMEOUT_MS);
+  /** A search that passes this node finds the bundle from now on. */
+  hold(bundle: Hash, isCommon: Held["isCommon"]): void {
+    if (this.#held.size < HELD_MAX && !this.#held.has(bundle))
+      this.#held.set(bundle, { announceMs: 0, isRecorded: false, isCommon });
+  }
+
+  /** Any search passes a holder of a common bundle. Only a rare one needs a record at the nodes closest to its name. */
+  async announceNext(): Promise<void> {
+    const [bundle, held] = [...this.#held].find(([, { announceMs }]) => announceMs <= Date.now()) ?? [];
+    if (bundle === undefined || held === undefined) return;
+    held.announceMs = Date.now() + ANNOUNCE_AGAIN_MS;
+    let isFindable = await held.isCommon();
+    if (isFindable) return;
+    for await (const event of this.#query((table, signal) => table.provide(cidOf(bundle), { signal })))
+      isFindable ||= event.name === "PEER_RESPONSE" && event.messageName === "ADD_PROVIDER";
+    if (!isFindable) held.announceMs = 0;
+  }
+
+  /** Yields the nodes that have the bundle. Their addresses are then in the book. */
+  async *providersOf(bundle: Hash): AsyncGenerator<NodeId> {
+    for await (const event of this.#query((table, signal) => table.findProviders(cidOf(bundle), { signal })))
+      if (event.name === "PROVIDER") yield* event.providers.flatMap(({ id }) => nodeIdOf(id) ?? []);
+  }
+
+  /** Enters what it hears into the book. The first answer may be outdated, so the caller says when to stop. */
+  async search(peer: NodeId, isFound: () => boolean): Promise<void> {
+    const events = this.#query((table, signal) => table.findPeer(peerIdOf(peer), { signal, useCache: false }));
+    for await (const _event of events) if (isFound()) return;
+  }
+
+  async *#query<Event>(run: (table: Table, signal: AbortSignal) => AsyncIterable<Event>): AsyncGenerator<Event> {
     try {
-      for await (const event of this.#dht.findPeer(peerIdOf(peer), { signal })) {
-        if (event.name === "FINAL_PEER") return event.peer.multiaddrs.map(String);
-      }
+      yield* run(await this.#open(), AbortSignal.timeout(QUERY_TIMEOUT_MS));
     } catch {
-      // Not found in time.
+      // Nothing more was found in time.
     }
-    return [];
   }
 
-  async #open(): Promise<void> {
+  async #open(): Promise<Table> {
+    if (this.#isStopped) throw new Error("the node has stopped");
+    const table = await (this.#table ??= this.#load());
+    for (const [bundle, held] of this.#held) {
+      if (!held.isRecorded) await table.providers.addProvider(cidOf(bundle), this.#host.peerId);
+      held.isRecorded = true;
+    }
+    return table;
+  }
+
+  async #load(): Promise<Table> {
     const { kadDHT, passthroughMapper } = await import("@libp2p/kad-dht");
-    if (this.#stopped) return;
-    const dht = kadDHT({
+    const table = kadDHT({
+      ...QUERY,
       protocol: PROTOCOL,
       clientMode: false,
       // Contests run in local networks too.
       peerInfoMapper: passthroughMapper,
       allowQueryWithZeroPeers: true,
-      initialQuerySelfInterval: 10_000,
-    })(withoutRedialling(this.#host.services.components())) as Table;
-    this.#dht = dht;
-    await startService(dht);
-    if (this.#stopped) return await stopService(dht);
-    this.#announceNext();
-    this.#host.addEventListener("peer:update", this.#onPeerUpdate);
-    await this.#greet();
+    })(this.#components()) as Table;
+    table.routingTable.queueRoutingTableUpdate = () => undefined;
+    table.routingTable.closestPeers = (key, { exclude = [] } = {}) =>
+      this.#book
+        .closestTo(positionOfKey(key), QUERY.kBucketSize)
+        .map(({ id }) => peerIdOf(id))
+        .filter((peer) => !exclude.some((each) => each.equals(peer)));
+    table.network.addEventListener("peer", (event) => this.#learn((event as CustomEvent<PeerInfo>).detail));
+    for (const part of runningPartsOf(table)) await part.start();
+    return table;
   }
 
-  /** kad-dht only considers the protocols that peers announce when they connect. */
-  readonly #onPeerUpdate = ({ detail: { peer, previous } }: CustomEvent<PeerUpdate>): void => {
-    if (!peer.protocols.includes(PROTOCOL) || previous?.protocols.includes(PROTOCOL) === true) return;
-    // It may be gone already.
-    void this.#dht?.routingTable.add(peer.id).catch(() => undefined);
-  };
+  /** libp2p's own store knows only peers that were connected, and its dialler knows no relays. */
+  #components(): HostComponents {
+    const peerStore = {
+      getInfo: (id: PeerId) => ({ id, multiaddrs: this.#addressesOf(id) }),
+      get: (id: PeerId) => ({ id, addresses: this.#addressesOf(id).map((each) => ({ multiaddr: each })) }),
+      merge: (id: PeerId, { multiaddrs }: PeerInfo) => this.#learn({ id, multiaddrs }),
+    };
+    const connectionManager = {
+      isDialable: () => true,
+      openStream: async (peer: PeerId, protocol: string, { signal }: { readonly signal: AbortSignal }) => {
+        const id = nodeIdOf(peer);
+        if (id === undefined) throw new NotFoundError("not a node of this protocol");
+        const connection = await this.#view.connect(id);
+        return await connection.newStream(protocol, { signal, runOnLimitedConnection: true });
+      },
+    };
+    return Object.create(this.#host.services.components(), {
+      peerStore: { value: peerStore },
+      connectionManager: { value: connectionManager },
+    }) as HostComponents;
+  }
 
-  /**
-   * Peers exchanged their protocols when they connected, before the DHT started. Opening a stream updates both sides.
-   */
-  async #greet(): Promise<void> {
-    const signal = AbortSignal.timeout(FIND_TIMEOUT_MS);
-    for (const connection of this.#host.getConnections().slice(0, GREETED_MAX)) {
+  #addressesOf(peer: PeerId): readonly Multiaddr[] {
+    if (peer.equals(this.#host.peerId)) return this.#host.getMultiaddrs();
+    return (this.#book.get(peer.toString() as NodeId)?.addresses ?? []).flatMap((address) => {
       try {
-        const stream = await connection.newStream(PROTOCOL, { signal });
-        await stream.close({ signal });
+        return [multiaddr(address)];
       } catch {
-        // The peer has no DHT yet, and greets this node once it has.
+        // A peer has announced nonsense.
+        return [];
       }
-    }
+    });
+  }
+
+  #learn({ id, multiaddrs }: PeerInfo): void {
+    const node = nodeIdOf(id);
+    if (node !== undefined) this.#view.learn(node, multiaddrs.map(String));
   }
 }
 
-/**
- * The DHT tags its closest peers, and libp2p then redials them as soon as they hang up, even a sage that is making
- * room. Only the peer manager should decide whom to dial.
- */
-function withoutRedialling(components: HostComponents): HostComponents {
-  const { peerStore } = components;
-  const merge: typeof peerStore.merge = async (id, { tags = {}, ...data }, options) => {
-    const kept = [...(tags instanceof Map ? tags : Object.entries(tags))].filter(
-      ([name]) => !name.startsWith(KEEP_ALIVE),
-    );
-    return await peerStore.merge(id, { ...data, tags: Object.fromEntries(kept) }, options);
-  };
-  const quiet = new Proxy(peerStore, {
-    get(store, property) {
-      if (property === "merge") return merge;
-      const value: unknown = Reflect.get(store, property);
-      return typeof value === "function" ? value.bind(store) : value;
-    },
-  });
-  return Object.create(components, { peerStore: { value: quiet } }) as HostComponents;
-}
-
-async function provide(dht: KadDHT, bundle: Hash): Promise<void> {
-  const signal = AbortSignal.timeout(ANNOUNCE_TIMEOUT_MS);
-  for await (const _event of dht.provide(cidOf(bundle), { signal })) signal.throwIfAborted();
+/** The other parts only maintain kad-dht's own routing table. The reprovider removes expired records. */
+function runningPartsOf({ network, queryManager, reprovider }: Table): readonly Part[] {
+  return [network, queryManager, reprovider];
 }
 
 /** A bundle's name is the SHA-256 of its index. */
 function cidOf(bundle: Hash): CID {
   return CID.createV1(RAW, digestOf(SHA2_256, fromHex(bundle)));
-}
-
-interface Startable {
-  start?: () => void | Promise<void>;
-  stop?: () => void | Promise<void>;
-}
-
-async function startService(service: unknown): Promise<void> {
-  await (service as Startable).start?.();
-}
-
-async function stopService(service: unknown): Promise<void> {
-  await (service as Startable | undefined)?.stop?.();
 }

@@ -106,8 +106,8 @@ export class DirectMessages {
     if (!this.#stopped) this.#use().publish(to, message, performance.now());
   }
 
-  offer(to: NodeId, message: SignedMessage): void {
-    if (!this.#stopped) this.#use().offer(to, message, performance.now());
+  offer(to: NodeId, message: SignedMessage, isLastResort: boolean): void {
+    if (!this.#stopped) this.#use().offer(to, message, performance.now(), isLastResort);
   }
 
   /** See {@link writeInTurn}. */
@@ -150,6 +150,15 @@ export class DirectMessages {
   /** Lets an idle uplink drop what is too old. Called periodically. */
   expire(): void {
     this.#flush();
+  }
+
+  /** Opens the stream ahead of the first gossip, which would otherwise be copied and not offered. */
+  prepare(peer: NodeId): void {
+    this.#outgoing.open(peer);
+  }
+
+  isUnderWay(peer: NodeId): boolean {
+    return this.#uplink.isUnderWay(peer, performance.now());
   }
 
   /** The disconnected peers that have messages waiting. */

@@ -21,6 +21,8 @@ export interface DirectPathsView {
   addressesOf(peer: NodeId): readonly string[];
   /** Whether nodes on the internet can dial this one. */
   isReachable(): boolean;
+  /** Resolves to whether a contestant has taken this circuit over from a sage. */
+  leaveSage(peer: NodeId, connection: Connection): Promise<boolean>;
 }
 
 interface Relayed {
@@ -78,6 +80,12 @@ export class DirectPaths {
     return hasRoom && !isSilent(connection) && bestConnection(this.#host, peer) === connection;
   }
 
+  #closeCircuitsBesideBest(peer: NodeId): void {
+    const best = bestConnection(this.#host, peer);
+    for (const [connection, relayed] of this.#relayed)
+      if (relayed.peer === peer && connection !== best) connection.abort(new Error("replaced by another relay"));
+  }
+
   async #try(connection: Connection, relayed: Relayed): Promise<void> {
     const { peer, failures } = relayed;
     const addresses = this.#view.addressesOf(peer);
@@ -89,6 +97,12 @@ export class DirectPaths {
     if (tcpMayWork) await dialled;
     if (shouldPunch && directConnection(this.#host, peer) === undefined) await this.#punching.punch(peer, connection);
     await dialled;
+    if (
+      shouldPunch &&
+      bestConnection(this.#host, peer) === connection &&
+      (await this.#view.leaveSage(peer, connection))
+    )
+      setTimeout(() => this.#closeCircuitsBesideBest(peer), HANDOVER_MS).unref();
     this.#attempts.delete(peer);
     relayed.nextAttemptMs = Date.now() + backoffMs(failures, RETRY_FIRST_MS, RETRY_MAX_MS, Math.random());
     relayed.failures += 1;

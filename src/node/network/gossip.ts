@@ -5,9 +5,11 @@
 import { TopicValidatorResult } from "@libp2p/gossipsub";
 import type { Connection, PeerId } from "@libp2p/interface";
 import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
+import { receiversWanted } from "../../../sessions/peering/index.ts";
 import { type Host, messageIdOf } from "./host.ts";
 import type { GossipValidity } from "./network.ts";
 import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
+import { shuffled } from "./shuffled.ts";
 
 /** Gossipsub penalizes validation that takes longer than 100 ms; by then a catch-up by range is the better way. */
 const VALIDATION_MS_MAX = 5_000;
@@ -26,7 +28,10 @@ interface Internals {
   readonly seenCache?: { readonly entries: Map<string, unknown> };
   readonly streamsOutbound: Map<string, { close(): Promise<void> }>;
   addPeer(peer: PeerId, direction: Connection["direction"], address: Connection["remoteAddr"]): void;
-  publish(topic: string, data: Uint8Array, options: { readonly floodPublish: boolean }): Promise<unknown>;
+  readonly mesh: Map<string, ReadonlySet<NodeId>>;
+  readonly topics: Map<string, ReadonlySet<NodeId>>;
+  addToMesh(peer: NodeId, topic: string, reason: unknown): unknown;
+  selectPeersToForward(topic: string, source?: NodeId, excluded?: ReadonlySet<NodeId>): Set<NodeId>;
   sendRpc(peer: string, rpc: Rpc): boolean;
   handleReceivedRpc(from: PeerId, rpc: Rpc): Promise<void>;
   removePeer(peer: PeerId): void;
@@ -43,7 +48,16 @@ export interface GossipEvents {
 export interface GossipUplink {
   send(peer: NodeId, message: SignedMessage): void;
   publish(peer: NodeId, message: SignedMessage): void;
-  offer(peer: NodeId, message: SignedMessage): void;
+  offer(peer: NodeId, message: SignedMessage, isLastResort: boolean): void;
+  prepare(peer: NodeId): void;
+}
+
+export interface GossipPaths {
+  isCrowd(): boolean;
+  /** The relay between this node and the peer, if there is one and it passes gossip on. */
+  relayTo(peer: NodeId): NodeId | undefined;
+  /** The peers that this node relays for. */
+  clients(): Iterable<NodeId>;
 }
 
 export class Gossip {
@@ -53,28 +67,54 @@ export class Gossip {
   readonly #sendRpc: Internals["sendRpc"];
   /** The messages behind the bytes that gossipsub holds. */
   readonly #decoded = new WeakMap<Uint8Array, SignedMessage>();
-  readonly #published = new WeakSet<Uint8Array>();
+  /** The peers that each of this node's own messages has been handed to. */
+  readonly #published = new WeakMap<Uint8Array, Set<NodeId>>();
+  readonly #uplink: GossipUplink;
+  readonly #paths: GossipPaths;
 
-  constructor(host: Host, topic: string, uplink: GossipUplink) {
+  constructor(host: Host, topic: string, uplink: GossipUplink, paths: GossipPaths) {
+    this.#uplink = uplink;
+    this.#paths = paths;
     this.#host = host;
     this.#topic = topic;
     this.#internals = host.services.gossip as unknown as Internals;
     // Gossipsub forgets a peer when its newest stream breaks, even if another connection to that peer works.
     this.#internals.handlePeerReadStreamError = () => undefined;
     this.#sendRpc = this.#internals.sendRpc.bind(this.#internals);
-    this.#internals.sendRpc = (peer, rpc) => this.#divert(uplink, peer as NodeId, rpc);
+    this.#internals.sendRpc = (peer, rpc) => this.#divert(peer as NodeId, rpc);
+    const select = this.#internals.selectPeersToForward.bind(this.#internals);
+    this.#internals.selectPeersToForward = (_topic, source, excluded) => {
+      // A relay would carry a copy for each pair of its clients. It gets one, and offers that to them all.
+      const meshed = [...select(topic, source, excluded)].map((peer) => paths.relayTo(peer) ?? peer);
+      return new Set([...meshed, ...this.#clients()].filter((peer) => peer !== source));
+    };
+    const addToMesh = this.#internals.addToMesh.bind(this.#internals);
+    this.#internals.addToMesh = (peer, ...rest) => {
+      uplink.prepare(peer);
+      return addToMesh(peer, ...rest);
+    };
   }
 
-  #divert(uplink: GossipUplink, peer: NodeId, rpc: Rpc): boolean {
+  #clients(): readonly NodeId[] {
+    const subscribed = this.#internals.topics.get(this.#topic);
+    return [...this.#paths.clients()].filter((peer) => subscribed?.has(peer) === true);
+  }
+
+  mesh(): ReadonlySet<NodeId> {
+    return this.#internals.mesh.get(this.#topic) ?? new Set();
+  }
+
+  #divert(peer: NodeId, rpc: Rpc): boolean {
     if (rpc.messages.length === 0) return this.#sendRpc(peer, rpc);
     // Only the answer to a request has both messages and a control part.
     const isRequested = rpc.control !== undefined;
     for (const { data } of rpc.messages) {
       const message = this.#decode(data);
+      const served = this.#published.get(data);
       if (message === undefined) this.writeTo(peer, data);
-      else if (isRequested) uplink.send(peer, message);
-      else if (this.#published.has(data)) uplink.publish(peer, message);
-      else uplink.offer(peer, message);
+      else if (isRequested) this.#uplink.send(peer, message);
+      else if (served !== undefined) this.#publishTo(peer, message, served);
+      else this.#uplink.offer(peer, message, false);
     }
     return !isRequested || this.#sendRpc(peer, { ...rpc, messages: [] });
   }
@@ -127,12 +167,31 @@ export class Gossip {
 
   publish(message: SignedMessage, onDropped: (count: number) => void): void {
     const data = this.#encode(message);
-    this.#published.add(data);
+    const served = new Set<NodeId>();
+    this.#published.set(data, served);
     // The protocol repeats a message because a peer has missed it.
     this.#forget(data);
-    // Blocks are most of all gossip, and go to the mesh. The rest is rare and awaited, such as the problems' keys.
-    const floodPublish = message.kind !== "committed";
-    this.#internals.publish(this.#topic, data, { floodPublish }).catch(() => onDropped(1));
+    this.#host.services.gossip.publish(this.#topic, data).then(
+      () => this.#publishBeyondMesh(message, served),
+      () => onDropped(1),
+    );
+  }
+
+  #publishBeyondMesh(message: SignedMessage, served: Set<NodeId>): void {
+    const wanted = receiversWanted(message, this.#paths.isCrowd());
+    const others = wanted === 0 ? [] : shuffled([...(this.#internals.topics.get(this.#topic) ?? [])]);
+    for (const peer of others) if (served.size < wanted) this.#publishTo(peer, message, served);
+    for (const peer of this.#clients()) if (!served.has(peer)) this.#uplink.offer(peer, message, false);
+  }
+
+  #publishTo(peer: NodeId, message: SignedMessage, served: Set<NodeId>): void {
+    if (served.has(peer)) return;
+    served.add(peer);
+    const relay = this.#paths.relayTo(peer);
+    if (relay === undefined) return this.#uplink.publish(peer, message);
+    this.#publishTo(relay, message, served);
+    // A relay that is behind in the log passes nothing on.
+    this.#uplink.offer(peer, message, true);
   }
 
   /**

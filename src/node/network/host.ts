@@ -12,15 +12,13 @@ import { type Ping, ping } from "@libp2p/ping";
 import { multiaddr } from "@multiformats/multiaddr";
 import { createLibp2p } from "libp2p";
 import {
-  CONNECTIONS_MAX,
-  DIAL_TIMEOUT_MS,
-  DIALS_MAX,
   FRAME_BYTES_MAX,
   INBOUND_CONNECTIONS_PENDING_MAX,
   INBOUND_CONNECTIONS_PER_SECOND_MAX,
   STREAM_WRITE_BUFFER_BYTES_MAX,
 } from "./limits.ts";
 import type { ContestId } from "../../../protocol/model/index.ts";
+import { ANNOUNCED_TO, CONNECTIONS_MAX, DIAL_TIMEOUT_MS, DIALS_MAX, MESH } from "../../../sessions/peering/index.ts";
 import { connectionNameOf } from "./connection-name.ts";
 import { fastNoise } from "./encryption.ts";
 import { thriftyYamux } from "./muxer.ts";
@@ -85,7 +83,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
     connectionGater: { denyInboundEncryptedConnection: isBlocked, denyOutboundEncryptedConnection: isBlocked },
     connectionManager: {
       maxConnections: options.connectionsMax ?? CONNECTIONS_MAX,
-      maxParallelDials: DIALS_MAX * 2,
+      maxParallelDials: DIALS_MAX,
       dialTimeout: DIAL_TIMEOUT_MS,
       inboundConnectionThreshold: INBOUND_CONNECTIONS_PER_SECOND_MAX,
       maxIncomingPendingConnections: INBOUND_CONNECTIONS_PENDING_MAX,
@@ -109,9 +107,12 @@ export async function createHost(options: HostOptions): Promise<Host> {
         fallbackToFloodsub: false,
         allowedTopics: [options.topic],
         // A node fetches missed gossip from the log, so fewer copies and announcements are enough.
-        Dhi: 8,
-        Dlazy: 3,
-        gossipFactor: 0.1,
+        D: MESH.degree,
+        Dlo: MESH.low,
+        Dhi: MESH.high,
+        Dlazy: ANNOUNCED_TO,
+        gossipFactor: 0,
+        floodPublish: false,
         // A smaller message costs no more than an IDONTWANT for it.
         idontwantMinDataSize: 8 * 1024,
         maxInboundDataLength: FRAME_BYTES_MAX,

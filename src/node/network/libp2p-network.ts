@@ -3,27 +3,21 @@ import type { PeerId } from "@libp2p/interface";
 import { peerIdFromPrivateKey } from "@libp2p/peer-id";
 import type { ContestId, Hash, NodeId, SignedMessage } from "../../../protocol/model/index.ts";
 import { invariant, parseNodeId } from "../../../protocol/model/index.ts";
+import { FULL_MESH_PEERS_MAX, lastingPlacesOf, NO_ROLE, placesOf, type Role } from "../../../sessions/peering/index.ts";
 import { AddressBook } from "./address-book.ts";
-import type { Connectivity } from "./connectivity.ts";
+import { type Connectivity, troubleOfFullSage } from "./connectivity.ts";
 import { endpointOf } from "./addresses.ts";
 import { connectionNameOf } from "./connection-name.ts";
 import { DirectMessages } from "./direct-messages.ts";
 import { Dht } from "./dht.ts";
+import { Discovery } from "./discovery.ts";
 import { Gossip } from "./gossip.ts";
 import { createHost, type Host, sharingOf, startHost } from "./host.ts";
-import {
-  ADDRESSES_PER_PEER_MAX,
-  ASK_AGAIN_MS,
-  CONNECTIONS_WANTED,
-  FIND_EVERY_MS,
-  FULL_MESH_PEERS_MAX,
-  SAGE_CONNECTIONS_MAX,
-  TABLE_PEERS_MIN,
-} from "./limits.ts";
 import type { Network, NetworkCounters, NetworkHandlers, PeerStatus } from "./network.ts";
-import { answerPeerRequests, askForPeers, type PeerList } from "./peer-exchange.ts";
+import { MESSAGE_PROTOCOL, PACKET_PROTOCOL } from "./outgoing-streams.ts";
+import { bestConnection } from "./paths.ts";
 import { nodeIdOf } from "./peer-ids.ts";
-import { PeerManager } from "./peer-manager.ts";
+import { type Needs, PeerManager } from "./peer-manager.ts";
 import { libp2pPrivateKey } from "./private-key.ts";
 import type { ReachStatus } from "./reach.ts";
 import type { PortSharing } from "./shared-ports.ts";
@@ -50,13 +44,18 @@ export interface Libp2pNetworkOptions extends TraversalOptions {
   readonly serves?: boolean;
   /** The maximum number of connections. */
   readonly connectionsMax?: number;
-  /** When the DHT starts. The default leaves the first seconds to more urgent work. */
+  /** The connections that this node must keep in a crowd. */
+  readonly role?: () => Role;
+  /** The pause before each bundle is announced in the DHT. The default leaves neighbours time to fetch it too. */
   readonly tableAfterMs?: number;
-  /** The DHT starts only when this many peers are known. */
+  /** The DHT is used only when this many peers are known. */
   readonly tablePeersMin?: number;
 }
 
 const CLOCKS_ASKED_MAX = 5;
+const ANNOUNCE_PAUSE_MS = 60_000;
+const FORGET_EVERY_MS = 20_000;
+const PROVIDERS_DIALLED = 2;
 
 export class Libp2pNetwork implements Network {
   readonly id: NodeId;
@@ -70,8 +69,10 @@ export class Libp2pNetwork implements Network {
   readonly #traversal: Traversal;
   readonly #counters = { sent: 0, received: 0, published: 0, gossiped: 0, dropped: 0, malformed: 0 };
   #handlers: NetworkHandlers | undefined;
-  #nextAskMs = 0;
-  #nextFindMs = 0;
+  readonly #discovery: Discovery;
+  #isSage = false;
+  #nextForgetMs = 0;
+  #nextAnnounceMs = 0;
   readonly #finding = new Set<Hash>();
 
   /** Use `createLibp2pNetwork`. */
@@ -85,31 +86,47 @@ export class Libp2pNetwork implements Network {
     this.id = id;
     this.#options = options;
     this.#book = new AddressBook(id);
-    this.#gossip = new Gossip(host, topic, {
-      send: (peer, message) => this.#direct.send(peer, message, "gossip"),
-      publish: (peer, message) => this.#direct.publish(peer, message),
-      offer: (peer, message) => this.#direct.offer(peer, message),
+    this.#gossip = new Gossip(
+      host,
+      topic,
+      {
+        send: (peer, message) => this.#direct.send(peer, message, "gossip"),
+        publish: (peer, message) => this.#direct.publish(peer, message),
+        prepare: (peer) => this.#direct.prepare(peer),
+        offer: (peer, message, isLastResort) => this.#direct.offer(peer, message, isLastResort),
+      },
+      {
+        isCrowd: () => this.#book.isCrowd,
+        relayTo: (peer) => this.#traversal.spreadingRelayTo(peer),
+        clients: () => this.#traversal.clients(),
+      },
+    );
+    this.#dht = new Dht(host, this.#book, {
+      learn: (peer, addresses) => this.#hear(peer, addresses, "others"),
+      connect: async (peer) => await this.#peers.connect(peer),
     });
-    const tablePeersMin = options.tablePeersMin ?? TABLE_PEERS_MIN;
-    this.#dht = new Dht(host, () => this.#book.all().length >= tablePeersMin, options.tableAfterMs);
     this.#traversal = new Traversal(host, id, this.#book, options, {
       connected: () => this.#peers.connectedPeers(),
       dial: (peer, addresses) => {
-        if (!this.#peers.isConnected(peer)) this.#learn(peer, addresses, false);
+        this.#hear(peer, addresses, "others");
         this.#peers.want(peer);
       },
       onPathsChanged: (peer) => this.#peers.onPathsChanged(peer),
-      onAddressesChanged: () => this.#announce(),
+      onAddressesChanged: () => this.#discovery.announce(),
     });
     this.#direct = new DirectMessages(host, {
       onMessage: (from, message, via) => {
         if (via === "gossip") return this.#gossip.receive(from, message);
         this.#counters.received += 1;
+        this.#peers.noteUse(from);
         this.#handlers?.onMessage(from, message);
       },
       onFault: (from, fatal) => this.#onFault(from, fatal),
       onDropped: (count) => this.#onDropped(count),
-      onWanted: (peer) => this.#peers.want(peer),
+      onWanted: (peer) => {
+        this.#peers.want(peer);
+        this.#discovery.want(peer);
+      },
       onLineMeasured: (line) => this.#handlers?.onLineMeasured?.(line),
       publishTo: (peer, encoded) => this.#gossip.writeTo(peer, encoded),
     });
@@ -119,7 +136,15 @@ export class Libp2pNetwork implements Network {
       wanted: () => this.#direct.wanted(),
       onTick: (nowMs) => this.#onTick(nowMs),
       dial: async (peer) => await this.#traversal.connectTo(peer),
-      relayed: () => this.#traversal.relayPartners(),
+      needs: () => this.#needs(),
+    });
+    this.#discovery = new Discovery(host, this.#book, this.#peers, {
+      addresses: () => this.addresses(),
+      learn: (peer, addresses, source) => this.#hear(peer, addresses, source),
+      wanted: () => this.#direct.wanted(),
+      search: async (peer, isFound) => {
+        if (this.#usesDht()) await this.#dht.search(peer, isFound);
+      },
     });
   }
 
@@ -141,11 +166,8 @@ export class Libp2pNetwork implements Network {
     this.host.addEventListener("peer:connect", ({ detail }) => this.#onConnect(detail));
     this.host.addEventListener("peer:disconnect", ({ detail }) => this.#onDisconnect(detail));
     await this.#direct.start();
-    await answerPeerRequests(
-      this.host,
-      (peer, addresses) => this.#learn(peer, addresses, false, "itself"),
-      () => this.#peersToShare(),
-    );
+    await this.#discovery.serve();
+    await this.#dht.serve();
     await serveTime(this.host);
     await this.#traversal.handleProtocols();
     await startHost(this.host, this.#options.listen);
@@ -160,7 +182,6 @@ export class Libp2pNetwork implements Network {
     await this.#traversal.start();
     for (const { id, addresses } of this.#options.remembered ?? []) this.#peers.remember(id, addresses, false);
     this.#peers.start();
-    this.#dht.start();
     if (this.#options.serves === true) await this.serveOthers();
   }
 
@@ -176,6 +197,7 @@ export class Libp2pNetwork implements Network {
   send(to: NodeId, message: SignedMessage): void {
     if (to === this.id) return;
     this.#counters.sent += 1;
+    this.#peers.noteUse(to);
     this.#direct.send(to, message);
   }
 
@@ -192,6 +214,15 @@ export class Libp2pNetwork implements Network {
     return this.#book.all().map((peer) => this.#traversal.statusOf(peer, this.#peers.isConnected(peer.id)));
   }
 
+  connectedPeers(): readonly NodeId[] {
+    return this.#peers.connectedPeers();
+  }
+
+  /** Dials a known peer if need be, also through a relay. @throws if it cannot be reached now. */
+  async connect(peer: NodeId): Promise<void> {
+    await this.#peers.connect(peer);
+  }
+
   /** Reads the clocks of a few connected peers, sages first. */
   async clocks(): Promise<readonly ClockReading[]> {
     const connected = this.#book.all().filter(({ id }) => this.#peers.isConnected(id));
@@ -200,27 +231,50 @@ export class Libp2pNetwork implements Network {
     return readings.filter((reading) => reading !== undefined);
   }
 
-  /** Lets others find this node when they search for the bundle. */
-  announceBundle(bundle: Hash): void {
-    this.#dht.announce(bundle);
+  /** Lets others find this node when they search for the bundle. `isCommon` says whether its neighbours have it too. */
+  announceBundle(bundle: Hash, isCommon = (): Promise<boolean> => Promise.resolve(false)): void {
+    this.#dht.hold(bundle, isCommon);
+    this.#postponeAnnouncing(Date.now());
+  }
+
+  /** The pause varies, because everyone in a lecture hall starts at once. */
+  #postponeAnnouncing(nowMs: number): void {
+    this.#nextAnnounceMs = nowMs + (this.#options.tableAfterMs ?? ANNOUNCE_PAUSE_MS) * (1 + Math.random());
+  }
+
+  /** In a small network one list names every peer, so the DHT would find no more. */
+  #usesDht(): boolean {
+    return this.#book.size >= (this.#options.tablePeersMin ?? FULL_MESH_PEERS_MAX + 1);
+  }
+
+  /** Whether this node or a peer is an organizer's machine. */
+  isSage(id: NodeId): boolean {
+    return id === this.id ? this.#isSage : this.#book.get(id)?.keep === true;
+  }
+
+  /** How many other nodes may share the work of spreading a bundle. */
+  get knownContestants(): number {
+    return this.#book.size - this.#book.sages().size;
   }
 
   /** Learns who has a bundle, and dials them. */
   async findBundle(bundle: Hash): Promise<readonly NodeId[]> {
-    if (!this.#dht.isRunning) {
+    if (!this.#usesDht()) {
       this.#meetSomebody();
       return [];
     }
     // Allows one lookup per bundle at a time, because a node that lacks it asks repeatedly.
     if (this.#finding.has(bundle)) return [];
     this.#finding.add(bundle);
-    const found = await this.#dht.providersOf(bundle).finally(() => this.#finding.delete(bundle));
-    const providers = found.filter(({ id }) => id !== this.id);
-    for (const { id, addresses } of providers) {
-      this.#learn(id, addresses, false);
+    const providers: NodeId[] = [];
+    for await (const id of this.#dht.providersOf(bundle)) {
+      if (id === this.id) continue;
       this.#peers.want(id);
+      providers.push(id);
+      if (providers.filter((each) => this.#book.get(each)?.failures === 0).length >= PROVIDERS_DIALLED) break;
     }
-    return providers.map(({ id }) => id);
+    this.#finding.delete(bundle);
+    return providers;
   }
 
   /** If all peers are already known, they are tried one at a time. */
@@ -237,7 +291,10 @@ export class Libp2pNetwork implements Network {
 
   /** How this node is connected and what stands in its way, for diagnostics. */
   connectivity(): Connectivity {
-    return this.#traversal.connectivity();
+    const found = this.#traversal.connectivity();
+    return this.#isSage && this.#peers.isFull
+      ? { ...found, trouble: troubleOfFullSage(lastingPlacesOf(this.#needs().places)) }
+      : found;
   }
 
   /** In Mbit/s. */
@@ -251,9 +308,8 @@ export class Libp2pNetwork implements Network {
 
   /** From now on this node serves as a sage. */
   async serveOthers(): Promise<void> {
-    this.host.services
-      .components()
-      .connectionManager.setMaxConnections(this.#options.connectionsMax ?? SAGE_CONNECTIONS_MAX);
+    this.#isSage = true;
+    this.host.services.components().connectionManager.setMaxConnections(this.#needs().places);
     await this.#traversal.serveAsSage();
   }
 
@@ -280,7 +336,7 @@ export class Libp2pNetwork implements Network {
     }
     this.#handlers?.onPeerConnected(id);
     this.#direct.onPathsChanged(id);
-    void this.#ask(id);
+    this.#discovery.onConnected(id);
   }
 
   #onDisconnect(peer: PeerId): void {
@@ -292,43 +348,48 @@ export class Libp2pNetwork implements Network {
     this.#handlers?.onPeerDisconnected(id);
   }
 
-  async #ask(id: NodeId): Promise<void> {
-    const told = await askForPeers(this.host, id, this.addresses());
-    for (const peer of told) {
-      // A connected peer announces its own addresses, and hearsay about it may be outdated.
-      if (!this.#peers.isConnected(peer.id)) this.#learn(peer.id, peer.addresses, false);
-    }
+  #needs(): Needs {
+    const { partners, clusters } = this.#options.role?.() ?? NO_ROLE;
+    const required = new Set([...partners, ...this.#traversal.relays()]);
+    const mesh = this.#gossip.mesh();
+    return {
+      places: this.#options.connectionsMax ?? placesOf(this.#isSage, clusters),
+      isSage: this.#isSage,
+      of: (id) => {
+        if (required.has(id) || this.isSage(id)) return "role";
+        const relays = this.#traversal.relaysOf(id);
+        if (relays.join() === this.id) return "dependent";
+        return mesh.has(id) || relays.includes(this.id) || this.#isTransferring(id) ? "useful" : "none";
+      },
+    };
   }
 
-  /** A request for peers carries this node's addresses. The sages hear them first, because everybody asks a sage. */
-  #announce(): void {
-    const isSage = (id: NodeId): number => Number(this.#book.get(id)?.keep === true);
-    const peers = this.#peers.connectedPeers().toSorted((a, b) => isSage(b) - isSage(a));
-    for (const id of peers.slice(0, peers.length <= FULL_MESH_PEERS_MAX ? undefined : CONNECTIONS_WANTED))
-      void this.#ask(id);
+  /** The streams of messages and gossip always stay open. Any other is a circuit, a download or a request. */
+  #isTransferring(id: NodeId): boolean {
+    const isLasting = (protocol: string): boolean =>
+      protocol === PACKET_PROTOCOL || protocol === MESSAGE_PROTOCOL || protocol.startsWith("/meshsub/");
+    const streams = bestConnection(this.host, id)?.streams ?? [];
+    return this.#direct.isUnderWay(id) || streams.some(({ protocol }) => !isLasting(protocol));
   }
 
-  /** Repeats the peer exchange, in case the first one missed something. */
   #onTick(nowMs: number): void {
     this.#direct.expire();
-    this.#findWanted(nowMs);
+    this.#discovery.onTick(nowMs);
     this.#traversal.onTick(nowMs);
-    if (nowMs < this.#nextAskMs) return;
-    this.#nextAskMs = nowMs + ASK_AGAIN_MS;
+    if (nowMs >= this.#nextAnnounceMs && this.#usesDht()) {
+      this.#postponeAnnouncing(nowMs);
+      void this.#dht.announceNext();
+    }
+    if (nowMs < this.#nextForgetMs) return;
+    this.#nextForgetMs = nowMs + FORGET_EVERY_MS;
     const departed = this.#options.departed?.().filter((id) => !this.#peers.isConnected(id)) ?? [];
     for (const id of this.#book.forgetDeparted(departed)) this.#options.onPeerForgotten?.(id);
-    const connected = this.#peers.connectedPeers();
-    const chosen = connected[Math.floor(Math.random() * connected.length)];
-    if (chosen !== undefined) void this.#ask(chosen);
   }
 
-  /** Looks up a peer that a message waits for and no neighbour knows. */
-  #findWanted(nowMs: number): void {
-    if (nowMs < this.#nextFindMs) return;
-    const unknown = this.#direct.wanted().find((id) => (this.#book.get(id)?.addresses.length ?? 0) === 0);
-    if (unknown === undefined) return;
-    this.#nextFindMs = nowMs + FIND_EVERY_MS;
-    void this.#dht.addressesOf(unknown).then((addresses) => this.#learn(unknown, addresses, false));
+  /** A connected peer announces its own addresses, and hearsay about it may be outdated. */
+  #hear(id: NodeId, addresses: readonly string[], source: "itself" | "others"): void {
+    const isFirstHand = this.#peers.isConnected(id) && this.#book.get(id)?.addresses.length !== 0;
+    if (source === "itself" || !isFirstHand) this.#learn(id, addresses, false, source);
   }
 
   #learn(id: NodeId, addresses: readonly string[], keep: boolean, source: "itself" | "others" = "others"): void {
@@ -338,17 +399,6 @@ export class Libp2pNetwork implements Network {
     if (source === "itself") this.#book.replaceAddresses(id, addresses);
     const after = this.#book.get(id)?.addresses ?? [];
     if (after.length > 0 && after.join() !== before.join()) this.#options.onPeerLearned?.(id, after);
-  }
-
-  /** Connected peers first, then others not known to be dead. A random offset spreads the load in a large network. */
-  #peersToShare(): PeerList {
-    const known = this.#book.all().filter(({ addresses }) => addresses.length > 0);
-    const alive = known.filter(({ id, failures }) => this.#peers.isConnected(id) || failures < 3);
-    const start = Math.floor(Math.random() * alive.length);
-    return [...alive.slice(start), ...alive.slice(0, start)].map(({ id, addresses }) => ({
-      id,
-      addresses: addresses.slice(0, ADDRESSES_PER_PEER_MAX),
-    }));
   }
 
   #onFault(from: NodeId, fatal: boolean): void {

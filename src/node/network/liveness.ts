@@ -4,14 +4,12 @@
  * again, and the silent connection is closed when another one works.
  */
 import type { Connection } from "@libp2p/interface";
+import { PEER_CHECK_MS, PING_DEADLINES, PING_EVERY_MS } from "../../../sessions/peering/index.ts";
 import type { Host } from "./host.ts";
-import { PEER_CHECK_MS, PING_EVERY_MS } from "./limits.ts";
 import { lastHeardMs, pingOver } from "./muxer.ts";
 import { isSilent, routeOf, setSilent } from "./paths.ts";
 
-/** On a local network a path rarely changes, and a hall of busy machines must not redial each other. */
-const LOCAL = { quietMs: PING_EVERY_MS, silentMs: 10_000, deadMs: 45_000 };
-const INTERNET = { quietMs: 4_000, silentMs: 2_500, deadMs: 20_000 };
+const { local: LOCAL, internet: INTERNET } = PING_DEADLINES;
 
 /** In a running contest a node hears heartbeats all the time. If they all stop at once, its own line has broken. */
 const HUSH = { afterTrafficMs: 3_000, quietMs: 1_000 };

@@ -36,7 +36,7 @@ export class OutgoingStreams {
 
   /** Returns false if the peer is not connected. */
   open(peer: NodeId): boolean {
-    if (this.#opening.has(peer)) return true;
+    if (this.#opening.has(peer) || this.#open.has(peer)) return true;
     const connection = bestConnection(this.#host, peer);
     if (connection === undefined) return false;
     this.#opening.add(peer);

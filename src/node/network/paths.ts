@@ -46,11 +46,17 @@ export function isSilent(connection: Connection): boolean {
   return silent.has(connection);
 }
 
-/** A connection that answers beats a silent one, then a direct one beats a relayed one, then the older one wins. */
+/**
+ * A connection that answers beats a silent one, and then a direct one beats a relayed one. Of two direct ones the
+ * older wins, and of two relayed ones the newer, which is how a circuit moves to another relay.
+ */
 export function bestConnection(host: Pick<Libp2p, "getConnections">, peer: NodeId): Connection | undefined {
   let best: Connection | undefined;
-  for (const connection of host.getConnections(peerIdOf(peer)))
-    if (connection.status === "open" && (best === undefined || rankOf(connection) < rankOf(best))) best = connection;
+  for (const connection of host.getConnections(peerIdOf(peer))) {
+    if (connection.status !== "open") continue;
+    const lead = best === undefined ? 1 : rankOf(best) - rankOf(connection);
+    if (lead > 0 || (lead === 0 && connection.limits !== undefined)) best = connection;
+  }
   return best;
 }
 

@@ -1,69 +1,85 @@
 /**
- * Asks a peer for the peers that it knows (`/dikast/peers/1`), and gives it this node's addresses. Of two nodes that
- * ask the same sage, the later one learns of the earlier one, so a small network connects in one exchange. Answers are
- * only hints, because a dialled node proves its identity.
+ * Two peers exchange their own addresses, and one asks for those of others. Of two nodes that ask the same sage, the
+ * later one learns of the earlier one, so a small network connects in one exchange. Answers are only hints, because a
+ * dialled node proves its identity.
  */
-import type { Connection, Stream } from "@libp2p/interface";
+import type { Stream } from "@libp2p/interface";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
-import { ADDRESS_CHARACTERS_MAX, ADDRESSES_PER_PEER_MAX, PEER_LIST_MAX } from "./limits.ts";
+import { ADDRESS_CHARACTERS_MAX, ADDRESSES_PER_PEER_MAX, PEER_LIST_MAX, PEERS_SOUGHT_MAX } from "./limits.ts";
 import { bestConnection } from "./paths.ts";
-import { nodeIdOf } from "./peer-ids.ts";
+import { serveRequests } from "./requests.ts";
 
+const EXCHANGE_PROTOCOL = "/dikast/peers/2";
+/** Releases before 0.8.0 send only their addresses, and get only a list, as long as possible. */
 export const PEERS_PROTOCOL = "/dikast/peers/1";
 
 const addressList = codec.list(codec.text(ADDRESS_CHARACTERS_MAX), ADDRESSES_PER_PEER_MAX);
 const peerList = codec.list(codec.struct({ id: codec.nodeId, addresses: addressList }), PEER_LIST_MAX);
 export type PeerList = codec.ShapeOf<typeof peerList>;
 
-const ANSWER_BYTES_MAX = PEER_LIST_MAX * (100 + ADDRESSES_PER_PEER_MAX * (ADDRESS_CHARACTERS_MAX + 4));
-const ASK_BYTES_MAX = 16 + ADDRESSES_PER_PEER_MAX * (ADDRESS_CHARACTERS_MAX + 4);
-const ASK_TIMEOUT_MS = 5_000;
+const question = codec.struct({
+  own: addressList,
+  sought: codec.list(codec.nodeId, PEERS_SOUGHT_MAX),
+  /** How many other peers to list. */
+  others: codec.integer(0, PEER_LIST_MAX),
+});
+export type PeerQuestion = codec.ShapeOf<typeof question>;
 
-/** `learn` gets the client's addresses before `tell` is called for the answer. */
+const answer = codec.struct({
+  own: addressList,
+  peers: peerList,
+  /** It has no lasting place for another node. */
+  full: codec.boolean,
+});
+export type PeerAnswer = codec.ShapeOf<typeof answer>;
+
+const ID_BYTES_MAX = 100;
+const ENTRY_BYTES_MAX = ID_BYTES_MAX + ADDRESSES_PER_PEER_MAX * (ADDRESS_CHARACTERS_MAX + 4);
+const ANSWER_BYTES_MAX = (PEER_LIST_MAX + 1) * ENTRY_BYTES_MAX;
+const BOUNDS = { requestBytesMax: ENTRY_BYTES_MAX + PEERS_SOUGHT_MAX * ID_BYTES_MAX, timeoutMs: 5_000 };
+
 export async function answerPeerRequests(
   host: Host,
-  learn: (client: NodeId, addresses: readonly string[]) => void,
-  listPeers: () => PeerList,
+  reply: (client: NodeId, asked: PeerQuestion) => PeerAnswer,
 ): Promise<void> {
-  const answer = async (stream: Stream, connection: Connection): Promise<void> => {
-    try {
-      const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
-      const frames = framesOf(stream, { maxDataLength: ASK_BYTES_MAX });
-      const question = codec.decode(addressList, (await frames.read({ signal })).subarray(), ASK_BYTES_MAX);
-      const client = nodeIdOf(connection.remotePeer);
-      if (client === undefined || question === undefined) throw new Error("malformed question");
-      learn(client, question);
-      await frames.write(codec.encode(peerList, listPeers().slice(0, PEER_LIST_MAX)), { signal });
-      await stream.close({ signal });
-    } catch (error) {
-      stream.abort(error as Error);
-    }
+  const bounded = (client: NodeId, asked: PeerQuestion): PeerAnswer => {
+    const { own, peers, full } = reply(client, asked);
+    const listed = peers.slice(0, PEER_LIST_MAX).map(({ id, addresses }) => ({ id, addresses: usable(addresses) }));
+    return { own: usable(own), peers: listed, full };
   };
-  await host.handle(PEERS_PROTOCOL, answer, {
-    maxInboundStreams: 4,
-    maxOutboundStreams: 4,
-    runOnLimitedConnection: true,
-  });
+  await serveRequests(host, { name: EXCHANGE_PROTOCOL, request: question, ...BOUNDS }, (asked, client) =>
+    codec.encode(answer, bounded(client, asked)),
+  );
+  await serveRequests(host, { name: PEERS_PROTOCOL, request: addressList, ...BOUNDS }, (own, client) =>
+    codec.encode(peerList, bounded(client, { own, sought: [], others: PEER_LIST_MAX }).peers),
+  );
 }
 
-/** Returns an empty list if the peer does not answer properly. `own` lists this node's addresses. */
-export async function askForPeers(host: Host, peer: NodeId, own: readonly string[]): Promise<PeerList> {
-  const signal = AbortSignal.timeout(ASK_TIMEOUT_MS);
+/** Returns undefined if the peer does not answer properly. */
+export async function askForPeers(host: Host, peer: NodeId, asked: PeerQuestion): Promise<PeerAnswer | undefined> {
   const connection = bestConnection(host, peer);
-  if (connection === undefined) return [];
+  if (connection === undefined) return undefined;
+  const signal = AbortSignal.timeout(BOUNDS.timeoutMs);
+  const own = usable(asked.own);
   let stream: Stream | undefined;
   try {
-    stream = await connection.newStream(PEERS_PROTOCOL, { signal, runOnLimitedConnection: true });
+    stream = await connection.newStream([EXCHANGE_PROTOCOL, PEERS_PROTOCOL], { signal, runOnLimitedConnection: true });
+    const isOlder = stream.protocol === PEERS_PROTOCOL;
     const frames = framesOf(stream, { maxDataLength: ANSWER_BYTES_MAX });
-    const usable = own.filter((address) => address.length <= ADDRESS_CHARACTERS_MAX);
-    await frames.write(codec.encode(addressList, usable.slice(0, ADDRESSES_PER_PEER_MAX)), { signal });
-    const answer = await frames.read({ signal });
+    const request = isOlder ? codec.encode(addressList, own) : codec.encode(question, { ...asked, own });
+    await frames.write(request, { signal });
+    const bytes = (await frames.read({ signal })).subarray();
     await stream.close({ signal });
-    return codec.decode(peerList, answer.subarray(), ANSWER_BYTES_MAX) ?? [];
+    if (!isOlder) return codec.decode(answer, bytes, ANSWER_BYTES_MAX);
+    return { own: [], peers: codec.decode(peerList, bytes, ANSWER_BYTES_MAX) ?? [], full: false };
   } catch (error) {
     stream?.abort(error as Error);
-    return [];
+    return undefined;
   }
+}
+
+function usable(addresses: readonly string[]): readonly string[] {
+  return addresses.filter((address) => address.length <= ADDRESS_CHARACTERS_MAX).slice(0, ADDRESSES_PER_PEER_MAX);
 }

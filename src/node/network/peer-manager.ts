@@ -1,30 +1,33 @@
 /**
  * Keeps the node connected. It dials the sages, peers that a message waits for, and everybody in a small network or a
- * bounded number in a large one. It redials with a bounded back-off for as long as it takes (protocol.md §8), and keeps
- * each peer's gossip stream on the best connection (docs/internals/libp2p.md).
+ * few neighbours in a crowd, where it also closes what is no longer needed (docs/internals/crowds.md). It redials with
+ * a bounded back-off for as long as it takes, and keeps each peer's gossip stream on the best connection.
  */
 import type { Connection } from "@libp2p/interface";
 import type { NodeId } from "../../../protocol/model/index.ts";
-import type { AddressBook, KnownPeer } from "./address-book.ts";
-import type { Gossip } from "./gossip.ts";
-import type { Host } from "./host.ts";
 import {
+  CONNECTION_REVIEW_MS,
   CONNECTION_STAY_MS,
   CONNECTIONS_ENOUGH,
-  CONNECTIONS_TAKEN_SHARE,
   CONNECTIONS_WANTED,
-  DIAL_COURTESY_MS,
   DIAL_INTERVAL_MS,
   DIALS_MAX,
-  FULL_MESH_PEERS_MAX,
-  GOSSIP_STREAM_GRACE_MS,
-  GOSSIP_STREAM_REPAIR_MS,
-  PEER_BAN_MS,
+  type HeldConnection,
+  idleAmong,
+  isFull,
+  lastingPlacesOf,
+  NEIGHBOURS_DIALLED,
   PEER_CHECK_MS,
   SAGE_REDIAL_MS,
-} from "./limits.ts";
+  surplusAmong,
+} from "../../../sessions/peering/index.ts";
+import { type AddressBook, type KnownPeer, positionOf } from "./address-book.ts";
+import type { Gossip } from "./gossip.ts";
+import type { Host } from "./host.ts";
+import { DIAL_COURTESY_MS, GOSSIP_STREAM_GRACE_MS, GOSSIP_STREAM_REPAIR_MS, PEER_BAN_MS } from "./limits.ts";
 import { bestConnection, isSilent, routeOf } from "./paths.ts";
 import { peerIdOf } from "./peer-ids.ts";
+import { shuffled } from "./shuffled.ts";
 
 export interface PeerManagerView {
   readonly gossip: Pick<Gossip, "hasStreamTo" | "moveTo">;
@@ -36,12 +39,21 @@ export interface PeerManagerView {
   onTick(nowMs: number): void;
   /** Resolves to whether a connection was opened. */
   dial(peer: KnownPeer): Promise<boolean>;
-  /** Peers that need their connection to this node for a relay, as its users or as its own relays. */
-  relayed(): readonly NodeId[];
+  needs(): Needs;
+}
+
+export interface Needs {
+  readonly places: number;
+  /** Everyone stays connected to a sage, so it closes connections only to make room. */
+  readonly isSage: boolean;
+  of(peer: NodeId): HeldConnection["need"];
 }
 
 interface Connected {
   readonly sinceMs: number;
+  /** This node has opened the first connection. A later one only changes the path. */
+  readonly wasDialled: boolean;
+  usedMs: number;
   best: Connection | undefined;
   gossipSeenMs: number;
   nextRepairMs: number;
@@ -53,11 +65,15 @@ export class PeerManager {
   readonly #book: AddressBook;
   readonly #view: PeerManagerView;
   readonly #connected = new Map<NodeId, Connected>();
-  readonly #dialling = new Set<NodeId>();
+  readonly #dialling = new Map<NodeId, Promise<void>>();
   readonly #bannedUntilMs = new Map<NodeId, number>();
   #blocked: ReadonlySet<NodeId> = new Set();
   #timer: NodeJS.Timeout | undefined;
   #nextUnneededMs = 0;
+  #reviewedMs = 0;
+  #isDialDue = false;
+  #isFull = false;
+  #hasMetClosest = false;
 
   constructor(host: Host, self: NodeId, book: AddressBook, view: PeerManagerView) {
     this.#host = host;
@@ -80,14 +96,50 @@ export class PeerManager {
     const nowMs = Date.now();
     const courtesyMs = keep || this.#self < id ? 0 : DIAL_COURTESY_MS;
     const known = this.#book.remember(id, addresses, nowMs, nowMs + courtesyMs, keep);
-    if (known !== undefined && courtesyMs === 0 && this.#timer !== undefined) this.#dialWhatIsDue(nowMs);
+    if (known !== undefined) this.#dialSoon();
+  }
+
+  /** A list brings many peers at once, and they are considered together. */
+  #dialSoon(): void {
+    if (this.#isDialDue) return;
+    this.#isDialDue = true;
+    queueMicrotask(() => {
+      this.#isDialDue = false;
+      if (this.#timer !== undefined) this.#dialWhatIsDue(Date.now());
+    });
+  }
+
+  /** @throws if the peer cannot be reached now. */
+  async connect(id: NodeId): Promise<Connection> {
+    this.want(id);
+    if (!this.#answers(id)) await this.#dialling.get(id);
+    const connection = bestConnection(this.#host, id);
+    if (connection === undefined) throw new Error("the peer cannot be reached");
+    return connection;
+  }
+
+  /** A direct message has passed, in either direction. */
+  noteUse(id: NodeId): void {
+    const peer = this.#connected.get(id);
+    if (peer !== undefined) peer.usedMs = Date.now();
+  }
+
+  /** Whether a further node that depends on this one would be turned away. */
+  get isFull(): boolean {
+    return this.#isFull;
+  }
+
+  /** The most recently used come first. */
+  answeringPeers(): readonly NodeId[] {
+    const byUse = [...this.#connected].sort(([, a], [, b]) => b.usedMs - a.usedMs);
+    return byUse.map(([id]) => id).filter((id) => this.#answers(id));
   }
 
   /** Dials a peer that has a message waiting, unless it is in back-off. */
   want(id: NodeId): void {
     const peer = this.#book.get(id);
     if (peer === undefined || this.#timer === undefined || this.#dialling.size >= DIALS_MAX) return;
-    if (this.#isDue(peer, Date.now(), true)) void this.#dial(peer);
+    if (this.#isDue(peer, Date.now(), true)) this.#dial(peer);
   }
 
   isConnected(id: NodeId): boolean {
@@ -116,7 +168,15 @@ export class PeerManager {
     const nowMs = Date.now();
     if ((this.#bannedUntilMs.get(id) ?? 0) > nowMs) return false;
     this.#book.connected(id, nowMs);
-    this.#connected.set(id, { sinceMs: nowMs, best: undefined, gossipSeenMs: nowMs, nextRepairMs: nowMs });
+    const wasDialled = bestConnection(this.#host, id)?.direction === "outbound";
+    this.#connected.set(id, {
+      sinceMs: nowMs,
+      wasDialled,
+      usedMs: nowMs,
+      best: undefined,
+      gossipSeenMs: nowMs,
+      nextRepairMs: nowMs,
+    });
     this.onPathsChanged(id);
     return true;
   }
@@ -131,8 +191,7 @@ export class PeerManager {
     if (peer?.keep !== true) return this.#book.forgetVisitor(id);
     this.#book.rest(id, nowMs, lastedMs, Math.random());
     // Other peers can supply the log too.
-    const isLarge = this.#book.all().length > FULL_MESH_PEERS_MAX;
-    if (isLarge && this.#connected.size >= CONNECTIONS_ENOUGH)
+    if (this.#book.isCrowd && this.#connected.size >= CONNECTIONS_ENOUGH)
       peer.restUntilMs = nowMs + SAGE_REDIAL_MS * (0.5 + Math.random());
   }
 
@@ -162,42 +221,62 @@ export class PeerManager {
   #tick(nowMs: number): void {
     this.#dialWhatIsDue(nowMs);
     this.#watch(nowMs);
-    this.#makeRoom(nowMs);
+    this.#review(nowMs);
     for (const [id, untilMs] of this.#bannedUntilMs) if (untilMs <= nowMs) this.#bannedUntilMs.delete(id);
     this.#view.onTick(nowMs);
   }
 
-  /** Closes the oldest connections, except those to sages, relayed nodes and peers with waiting messages. */
-  #makeRoom(nowMs: number): void {
-    const placesMax = this.#host.services.components().connectionManager.getMaxConnections();
-    const tooMany = this.#host.getConnections().length - Math.max(1, Math.floor(placesMax * CONNECTIONS_TAKEN_SHARE));
-    if (tooMany <= 0) return;
-    const needed = new Set([...this.#view.wanted(), ...this.#view.relayed()]);
-    const spare = [...this.#connected].filter(
-      ([id, { sinceMs }]) =>
-        nowMs - sinceMs >= CONNECTION_STAY_MS && !needed.has(id) && this.#book.get(id)?.keep !== true,
-    );
-    // Oldest first.
-    for (const [id] of spare.slice(0, tooMany)) this.hangUp(id);
+  #review(nowMs: number): void {
+    const { connectionManager } = this.#host.services.components();
+    // A peer has two connections while its path changes, or if both have dialled.
+    const doubled = Math.max(0, this.#host.getConnections().length - this.#connected.size);
+    const isShort = this.#connected.size >= lastingPlacesOf(connectionManager.getMaxConnections() - doubled);
+    if (nowMs - this.#reviewedMs < CONNECTION_REVIEW_MS[isShort ? "shortOfRoom" : "usual"]) return;
+    this.#reviewedMs = nowMs;
+    this.#isFull = false;
+    if (!isShort && !this.#book.isCrowd) return;
+    const needs = this.#view.needs();
+    connectionManager.setMaxConnections(needs.places);
+    const held = [...this.#connected].map(([id, { sinceMs, usedMs }]) => ({
+      id,
+      sinceMs,
+      usedMs,
+      isOwn: this.#isOwn(id),
+      need: needs.of(id),
+    }));
+    this.#isFull = isFull(held, needs.places - doubled);
+    const idle = this.#book.isCrowd && !needs.isSage ? idleAmong(held, nowMs) : [];
+    for (const { id } of new Set([...idle, ...surplusAmong(held, needs.places - doubled, nowMs)])) this.hangUp(id);
+  }
+
+  #isOwn(id: NodeId): boolean {
+    return this.#connected.get(id)?.wasDialled === true && this.#book.get(id)?.keep !== true;
   }
 
   #dialWhatIsDue(nowMs: number): void {
     const wanted = new Set(this.#view.wanted());
-    const known = this.#book.all();
-    const smallNetwork = known.length <= FULL_MESH_PEERS_MAX;
-    let room = CONNECTIONS_WANTED - this.#connected.size - this.#dialling.size;
-    const due = known.filter((peer) => this.#isDue(peer, nowMs, wanted.has(peer.id)));
-    // Peers with the fewest failures come first. In a large network, the random back-off acts as the sampling.
-    due.sort((a, b) => Number(b.keep) - Number(a.keep) || a.failures - b.failures || a.nextDialMs - b.nextDialMs);
-    for (const peer of due) {
-      if (this.#dialling.size >= DIALS_MAX) return;
-      if (!peer.keep && !wanted.has(peer.id) && !this.#connected.has(peer.id)) {
-        if ((!smallNetwork && room <= 0) || nowMs < this.#nextUnneededMs) continue;
-        this.#nextUnneededMs = nowMs + DIAL_INTERVAL_MS * (0.5 + Math.random());
-        room -= 1;
-      }
-      void this.#dial(peer);
+    const silent = this.connectedPeers().filter((id) => !this.#answers(id));
+    const others = [...wanted, ...silent].flatMap((id) => this.#book.get(id) ?? []);
+    for (const peer of [...this.#book.sages(), ...others.sort(byFailures)])
+      if (this.#dialling.size < DIALS_MAX && this.#isDue(peer, nowMs, wanted.has(peer.id))) this.#dial(peer);
+    if (nowMs < this.#nextUnneededMs || this.#dialling.size >= DIALS_MAX) return;
+    const neighbour = this.#nextNeighbour(nowMs);
+    if (neighbour === undefined) return;
+    this.#nextUnneededMs = nowMs + DIAL_INTERVAL_MS * (0.5 + Math.random());
+    this.#dial(neighbour);
+  }
+
+  #nextNeighbour(nowMs: number): KnownPeer | undefined {
+    if (this.#connected.size >= this.#book.size) return undefined;
+    if (this.#book.isCrowd) {
+      // A search in the DHT ends at the closest peer, which must therefore know this node.
+      const [closest] = this.#hasMetClosest ? [] : this.#book.closestTo(positionOf(this.#self), 1);
+      this.#hasMetClosest ||= closest !== undefined && this.isConnected(closest.id);
+      if (closest !== undefined && this.#isDue(closest, nowMs, true)) return closest;
+      if (this.#connected.size >= CONNECTIONS_WANTED) return undefined;
+      if (this.connectedPeers().filter((id) => this.#isOwn(id)).length >= NEIGHBOURS_DIALLED) return undefined;
     }
+    return shuffled(this.#book.all().filter((peer) => this.#isDue(peer, nowMs, false))).sort(byFailures)[0];
   }
 
   #isDue(peer: KnownPeer, nowMs: number, isWanted: boolean): boolean {
@@ -218,11 +297,15 @@ export class PeerManager {
     return peer !== undefined && (peer.best === undefined || !isSilent(peer.best));
   }
 
-  async #dial(peer: KnownPeer): Promise<void> {
-    this.#dialling.add(peer.id);
-    await this.#view.dial(peer).catch(() => false);
-    this.#dialling.delete(peer.id);
-    if (!this.#answers(peer.id)) this.#book.failed(peer.id, Date.now(), Math.random());
+  #dial(peer: KnownPeer): void {
+    const finish = (): void => {
+      this.#dialling.delete(peer.id);
+      if (!this.#answers(peer.id)) this.#book.failed(peer.id, Date.now(), Math.random());
+      this.#dialSoon();
+    };
+    // The dial begins after it is entered, because it may dial a relay that names this peer in turn.
+    const dialled = Promise.resolve().then(async () => await this.#view.dial(peer));
+    this.#dialling.set(peer.id, dialled.then(finish, finish));
   }
 
   /** Without a gossip stream a peer is mute. The stream is opened again, and if that fails, the whole connection. */
@@ -239,4 +322,8 @@ export class PeerManager {
       }
     }
   }
+}
+
+function byFailures(a: KnownPeer, b: KnownPeer): number {
+  return a.failures - b.failures;
 }

@@ -1,7 +1,9 @@
 /** Finds out whether others can dial this node, chooses relays if they cannot, and keeps the addresses to announce. */
 import type { NodeId } from "../../../protocol/model/index.ts";
+import { chooseRelays, type RelayKind, RELAYS_WANTED } from "../../../sessions/peering/index.ts";
 import type { AddressBook } from "./address-book.ts";
 import { byScope, endpointOf, hostAddress, isPublic, isRelayed, ownInterfaces, withoutPeer } from "./addresses.ts";
+import { backoffMs } from "./backoff.ts";
 import type { Host } from "./host.ts";
 import { ADDRESSES_PER_PEER_MAX } from "./limits.ts";
 import type { Listeners } from "./listeners.ts";
@@ -50,8 +52,8 @@ export interface Neighbour {
 const FIRST_CHECK_MS = 1_500;
 const CHECK_AGAIN_MS = { unknown: 5_000, unreachable: 60_000, reachable: 10 * 60_000 };
 const REFRESH_MS = 1_000;
-const RELAYS_WANTED = 2;
-const SEEK_RELAY_MS = 5_000;
+/** A network that allows only web traffic never reaches a contestant, so the search slows down. */
+const SEEK_RELAY_MS = { first: 5_000, max: 300_000 };
 
 export class Reach {
   readonly #options: ReachOptions;
@@ -67,6 +69,7 @@ export class Reach {
   #nextCheckMs = Date.now() + FIRST_CHECK_MS;
   #nextRefreshMs = 0;
   #nextSeekMs = 0;
+  #seeks = 0;
   #isChecking = false;
   #isSage = false;
 
@@ -189,17 +192,28 @@ export class Reach {
       this.#relays = [];
       return;
     }
-    const isHeld = ({ id }: Neighbour): number => Number(this.#relays.some((relay) => relay.id === id));
+    const held = new Set(this.#relays.map(({ id }) => id));
     const able = this.neighbours().filter(({ canRelay }) => canRelay);
-    this.#relays = able.sort((a, b) => rankOf(a) - rankOf(b) || isHeld(b) - isHeld(a)).slice(0, RELAYS_WANTED);
-    if (nowMs < this.#nextSeekMs || this.#relays.filter(({ wasDialled }) => wasDialled).length >= RELAYS_WANTED) return;
-    this.#nextSeekMs = nowMs + SEEK_RELAY_MS;
+    const sageScope = able.find(({ isSage }) => isSage)?.route.scope;
+    const kindOf = ({ id, wasDialled, isSage, route }: Neighbour): RelayKind => {
+      if (!wasDialled) return "introducer";
+      if (isSage) return "sage";
+      const isHidden = book.get(id)?.addresses.some(isRelayed) === true;
+      return !isHidden && (route.scope === "public" || route.scope === sageScope) ? "reachable" : "nearby";
+    };
+    const relays = chooseRelays(able.map((each) => ({ ...each, kind: kindOf(each), isHeld: held.has(each.id) })));
+    this.#relays = relays;
+    if (able.filter(({ id }) => held.has(id)).length < held.size) [this.#seeks, this.#nextSeekMs] = [0, 0];
+    if (nowMs < this.#nextSeekMs || relays.filter(({ kind }) => kind === "reachable").length >= RELAYS_WANTED) return;
+    this.#nextSeekMs = nowMs + backoffMs(this.#seeks, SEEK_RELAY_MS.first, SEEK_RELAY_MS.max, 1);
     const connected = new Set(this.#options.connected());
     const reachable = book
       .all()
       .filter(({ id, addresses }) => !connected.has(id) && addresses.some(isPublic) && !addresses.some(isRelayed));
     const chosen = reachable[Math.floor(Math.random() * reachable.length)];
-    if (chosen !== undefined) dial(chosen.id);
+    if (chosen === undefined) return;
+    this.#seeks += 1;
+    dial(chosen.id);
   }
 
   async #check(): Promise<void> {

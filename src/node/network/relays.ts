@@ -7,6 +7,7 @@
  */
 import type { Connection, Stream } from "@libp2p/interface";
 import { type NodeId, parseNodeId } from "../../../protocol/model/index.ts";
+import { CIRCUITS_MAX } from "../../../sessions/peering/index.ts";
 import type { DialOptions } from "./dialer.ts";
 import { writeInTurn } from "./direct-messages.ts";
 import { drained } from "./draining.ts";
@@ -20,9 +21,8 @@ import { WireConnection } from "./wire-connection.ts";
 export const RELAY_PROTOCOL = "/dikast/relay/1";
 const RELAYED_PROTOCOL = "/dikast/relayed/1";
 
-/** A sage may be the only relay of a lecture hall. */
-const CIRCUITS_MAX = { sage: 8_192, other: 512 };
-const CIRCUITS_PER_PEER_MAX = 300;
+/** A relayed central leader has a circuit to every cluster. */
+const CIRCUITS_PER_PEER_MAX = 900;
 const STREAMS = { maxInboundStreams: CIRCUITS_PER_PEER_MAX, maxOutboundStreams: CIRCUITS_PER_PEER_MAX };
 const OPEN_TIMEOUT_MS = 3_000;
 const HEADER = { maxDataLength: 64 };
@@ -38,8 +38,9 @@ const RELAYED = { limits: {} };
 export class Relays {
   readonly #host: Host;
   readonly #circuits = new Set<readonly [NodeId, NodeId]>();
+  #ends: readonly NodeId[] | undefined;
   #limiter = new RateLimiter(Number.POSITIVE_INFINITY);
-  #circuitsMax = CIRCUITS_MAX.other;
+  #circuitsMax: number = CIRCUITS_MAX.other;
   #relayedBytes = 0;
 
   constructor(host: Host) {
@@ -73,7 +74,7 @@ export class Relays {
 
   /** The peers at both ends of the circuits that pass through this node. */
   relayedPeers(): readonly NodeId[] {
-    return [...new Set([...this.#circuits].flat())];
+    return (this.#ends ??= [...new Set([...this.#circuits].flat())]);
   }
 
   get relayedBytes(): number {
@@ -116,6 +117,7 @@ export class Relays {
       if (this.#circuits.size >= this.#circuitsMax) throw new Error("too many circuits");
       circuit = [from, peer];
       this.#circuits.add(circuit);
+      this.#ends = undefined;
       onward = await this.#open(peer, RELAYED_PROTOCOL, from);
       await frames.write(ACCEPTED);
       frames.unwrap();
@@ -124,6 +126,7 @@ export class Relays {
       // Either end has gone, or the request was refused. Both ends learn it from the reset below.
     } finally {
       if (circuit !== undefined) this.#circuits.delete(circuit);
+      this.#ends = undefined;
       for (const each of [stream, onward]) each?.abort(new Error("the circuit is closed"));
     }
   }

@@ -2,17 +2,16 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Connection } from "@libp2p/interface";
 import type { NodeId } from "../../../protocol/model/index.ts";
-import type { KnownPeer } from "./address-book.ts";
+import { DIAL_TIMEOUT_MS, RELAY_AFTER_MS } from "../../../sessions/peering/index.ts";
+import { type AddressBook, type KnownPeer, positionOf } from "./address-book.ts";
 import { relayIn } from "./addresses.ts";
 import { type DialFailure, type DialOptions, directSteps, race } from "./dialer.ts";
 import type { Host } from "./host.ts";
-import { DIAL_TIMEOUT_MS } from "./limits.ts";
-import { bestConnection, isSilent } from "./paths.ts";
+import { bestConnection, directConnection, isSilent, routeOf } from "./paths.ts";
 import type { Neighbour } from "./reach.ts";
 import type { Relays } from "./relays.ts";
+import { shuffled } from "./shuffled.ts";
 
-/** How long the direct addresses are tried alone. A peer that names relays has found out that it cannot be dialled. */
-const RELAY_AFTER_MS = { named: 200, unnamed: 1_500 };
 /** Neighbours that are asked for a peer in one attempt, apart from the relays that it names. */
 const NEIGHBOURS_ASKED = 3;
 /** Relays come and go while a dial waits for addresses that never answer. */
@@ -55,6 +54,30 @@ export async function connectTo(peer: KnownPeer, options: RoutingOptions): Promi
   return isConnected;
 }
 
+/**
+ * A circuit opens through a sage because both ends are connected to it. If it lasts, this opens another one through a
+ * reachable contestant that the peer names, and resolves to whether that has worked.
+ */
+export async function leaveSage(
+  peer: NodeId,
+  connection: Connection,
+  book: AddressBook,
+  { host, relays, dialRelay }: RoutingOptions,
+): Promise<boolean> {
+  const route = routeOf(connection);
+  if (relays === undefined || route.type !== "relayed" || book.get(route.relay)?.keep !== true) return false;
+  const named = (book.get(peer)?.addresses ?? []).flatMap((address) => relayIn(address) ?? []);
+  // Each of a node's relays gets its share, so a single reachable contestant does not inherit everything.
+  const relay = named[(positionOf(peer) + positionOf(host.peerId.toString() as NodeId)) % named.length];
+  if (relay === undefined || relay.address === "" || book.get(relay.id)?.keep === true) return false;
+  if (directConnection(host, relay.id) === undefined) {
+    dialRelay(relay.id, relay.address);
+    await delay(RELAY_AFTER_MS.unnamed, undefined, { ref: false });
+  }
+  const step = { afterMs: 0, dial: async (dial: DialOptions) => await relays.dial(relay.id, peer, dial) };
+  return (await race(host, [step], DIAL_TIMEOUT_MS)) !== undefined;
+}
+
 async function throughRelay(
   peer: KnownPeer,
   relays: Relays,
@@ -86,5 +109,10 @@ function candidates(peer: KnownPeer, { neighbours, dialRelay }: RoutingOptions):
   const chosen = others.splice(0, 1);
   while (chosen.length < NEIGHBOURS_ASKED && others.length > 0)
     chosen.push(...others.splice(Math.floor(Math.random() * others.length), 1));
-  return new Set([...named.map(({ id }) => id).filter((id) => able.includes(id)), ...chosen]);
+  return new Set([
+    ...shuffled(named)
+      .map(({ id }) => id)
+      .filter((id) => able.includes(id)),
+    ...chosen,
+  ]);
 }

@@ -1,8 +1,8 @@
 /** The listening ports of a process. Each serves all contests that ask for it, and closes when the last one leaves. */
 import Mutex from "p-mutex";
+import { DIAL_TIMEOUT_MS } from "../../../sessions/peering/index.ts";
 import type { Endpoint } from "./addresses.ts";
 import { readOpening } from "./connection-name.ts";
-import { DIAL_TIMEOUT_MS } from "./limits.ts";
 
 /** A port cannot know yet whose connections these are, so the limit is for all of its contests together. */
 const UNREAD_CONNECTIONS_MAX = 1_000;

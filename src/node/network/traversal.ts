@@ -11,12 +11,13 @@ import { RELAY_MEGABITS_PER_SECOND } from "./limits.ts";
 import { type ListenerOptions, Listeners } from "./listeners.ts";
 import { Liveness } from "./liveness.ts";
 import type { PeerPath, PeerStatus } from "./network.ts";
+import { PACKET_PROTOCOL } from "./outgoing-streams.ts";
 import { bestConnection, isSilent, routeOf } from "./paths.ts";
 import { nodeIdOf } from "./peer-ids.ts";
 import { Reach, type ReachStatus, type RelayUse } from "./reach.ts";
 import { answerReachability } from "./reachability.ts";
 import { RELAY_PROTOCOL, Relays } from "./relays.ts";
-import { connectTo } from "./routing.ts";
+import { connectTo, leaveSage, type RoutingOptions } from "./routing.ts";
 import type { PortSharing } from "./shared-ports.ts";
 import type { StunServer } from "./stun.ts";
 
@@ -83,6 +84,7 @@ export class Traversal {
     this.#directPaths = new DirectPaths(host, self, this.#punching, {
       addressesOf: (peer) => book.get(peer)?.addresses ?? [],
       isReachable: () => this.#reach.isReachable,
+      leaveSage: async (peer, connection) => await leaveSage(peer, connection, book, this.#routing()),
     });
     this.#liveness = new Liveness(host, (connection) => this.#onPathsChanged(connection));
   }
@@ -95,7 +97,9 @@ export class Traversal {
     this.#host.addEventListener("peer:identify", ({ detail }) => {
       const id = nodeIdOf(detail.peerId);
       const peer = id && this.#book.get(id);
-      if (peer !== undefined) peer.canRelay = detail.protocols.includes(RELAY_PROTOCOL);
+      if (peer === undefined) return;
+      peer.canRelay = detail.protocols.includes(RELAY_PROTOCOL);
+      peer.spreadsAsRelay = detail.protocols.includes(PACKET_PROTOCOL);
     });
     await answerReachability(this.#host);
     await this.#relays.serve(this.relayLimit, this.#role);
@@ -138,12 +142,16 @@ export class Traversal {
   }
 
   async connectTo(peer: KnownPeer): Promise<boolean> {
-    return await connectTo(peer, {
+    return await connectTo(peer, this.#routing());
+  }
+
+  #routing(): RoutingOptions {
+    return {
       host: this.#host,
       relays: this.#options.relay === "never" ? undefined : this.#relays,
       neighbours: () => this.#reach.neighbours(),
       dialRelay: (relay, address) => this.#view.dial(relay, address === "" ? [] : [address]),
-    });
+    };
   }
 
   addresses(): readonly string[] {
@@ -154,10 +162,19 @@ export class Traversal {
     return this.#reach.status();
   }
 
-  /** The peers that this node relays for or is named by as a relay, and its own relays. */
-  relayPartners(): readonly NodeId[] {
-    const named = this.#view.connected().filter((id) => this.#relaysOf(id).includes(this.#self));
-    return [...this.#relays.relayedPeers(), ...named, ...relaysIn(this.addresses())];
+  /** The relays that this node names. */
+  relays(): readonly NodeId[] {
+    return relaysIn(this.addresses());
+  }
+
+  /** The peers that this node relays for. */
+  clients(): readonly NodeId[] {
+    return this.#relays.relayedPeers();
+  }
+
+  spreadingRelayTo(peer: NodeId): NodeId | undefined {
+    const relay = this.#book.get(peer)?.lastRelay ?? undefined;
+    return relay !== undefined && this.#book.get(relay)?.spreadsAsRelay === true ? relay : undefined;
   }
 
   statusOf({ id, addresses, failures }: KnownPeer, connected: boolean): PeerStatus {
@@ -189,7 +206,7 @@ export class Traversal {
       relayedPeers: relayed.length,
       relays: relaysIn(this.addresses()),
       // A node names two relays as soon as it has a second direct connection.
-      dependents: [...answering.keys()].filter((id) => this.#relaysOf(id).join() === this.#self),
+      dependents: [...answering.keys()].filter((id) => this.relaysOf(id).join() === this.#self),
       relayedBytes: this.#relays.relayedBytes,
       punchObstacle: relayed.some(isIsolated) ? "isolation" : this.#punching.obstacle,
       portMapping: this.#listeners.portMapping,
@@ -197,7 +214,7 @@ export class Traversal {
     };
   }
 
-  #relaysOf(peer: NodeId): readonly NodeId[] {
+  relaysOf(peer: NodeId): readonly NodeId[] {
     return relaysIn(this.#book.get(peer)?.addresses ?? []);
   }
 

@@ -7,10 +7,10 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Connection, Upgrader } from "@libp2p/interface";
 import { WebSocket, WebSocketServer } from "ws";
+import { DIAL_TIMEOUT_MS } from "../../../sessions/peering/index.ts";
 import { type Endpoint, hostAddress, websocketUrl } from "./addresses.ts";
 import type { Host } from "./host.ts";
 import { connectTo } from "./http-proxy.ts";
-import { DIAL_TIMEOUT_MS } from "./limits.ts";
 import { type Arrival, type OpenServer, type PortSharing, SharedPorts } from "./shared-ports.ts";
 import { WIRE_MESSAGE_BYTES_MAX, WireConnection, type WireOptions } from "./wire-connection.ts";
 

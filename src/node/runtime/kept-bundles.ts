@@ -8,6 +8,7 @@ export interface BundleSources {
   readonly files: BundleFiles;
   readonly host: Host;
   readonly peers: () => readonly NodeId[];
+  readonly swarm?: FetchOptions["swarm"];
   /** Searches beyond the connected peers for a node that has a bundle. */
   readonly find?: (bundle: Hash) => void;
 }
@@ -48,7 +49,7 @@ export class KeptBundles {
   }
 
   async #fetchToKeep(bundle: Hash, onProgress: FetchOptions["onProgress"] = () => undefined): Promise<void> {
-    const { files, host, peers, find } = this.#sources;
+    const { files, host, peers, swarm, find } = this.#sources;
     const signal = this.#signal;
     const leftMs = (): number => (this.#keepFromMs.get(bundle) ?? 0) - performance.now();
     for (let failures = 0; !(await files.isComplete(bundle)); signal.throwIfAborted()) {
@@ -56,7 +57,8 @@ export class KeptBundles {
         await this.#pauses.wait(leftMs());
         continue;
       }
-      if (await fetchBundle(bundle, { files, host, sources: peers, signal, onProgress }).catch(() => false)) return;
+      if (await fetchBundle(bundle, { files, host, sources: peers, swarm, signal, onProgress }).catch(() => false))
+        return;
       find?.(bundle);
       await this.#pauses.wait(backOff(failures));
       failures += 1;

@@ -317,14 +317,14 @@ export class ProblemLibrary {
   }
 
   async #fetch(entry: Entry): Promise<void> {
-    const { files, host, peers, logger, find, onFetched } = this.#options;
+    const { files, host, peers, swarm, logger, find, onFetched } = this.#options;
     const { problem, bundle } = entry;
     const { signal } = this.#abort;
     const onProgress = (done: number, total: number): void =>
       this.#change(entry, { state: "fetching", chunksDone: done, chunksTotal: total, fault: null });
     await this.#untilFirstFetch(entry);
     for (let failures = 0; ; failures += 1) {
-      if (await fetchBundle(bundle, { files, host, sources: peers, signal, onProgress })) break;
+      if (await fetchBundle(bundle, { files, host, sources: peers, swarm, signal, onProgress })) break;
       signal.throwIfAborted();
       find?.(bundle);
       await this.#pauses.wait(backOff(failures));

@@ -12,7 +12,7 @@ import {
   type NodeId,
   type SealingBox,
 } from "../../../protocol/model/index.ts";
-import { BundleFiles, serveBundles } from "../bundles/index.ts";
+import { BundleFiles, isHeldAmong, serveBundles } from "../bundles/index.ts";
 import { fastSharedPoint, fastSigner, fastVerifier, sealedBox } from "../identity/index.ts";
 import { createLibp2pNetwork, sharingOf } from "../network/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
@@ -20,6 +20,7 @@ import { serveSages } from "../sages/index.ts";
 import { KEY_END, section, type Store } from "../store/index.ts";
 import { storeJudgeRecord } from "./judge-record.ts";
 import { nodeRestoring } from "../../../sessions/core/index.ts";
+import { type Role, roleOf } from "../../../sessions/peering/index.ts";
 import { type NodeOptions, RunningNode } from "./node.ts";
 import { slotsFor } from "./slots.ts";
 import { restored } from "./restoring.ts";
@@ -58,6 +59,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     stun: settings.stun,
     onPeerLearned: (id, addresses) => void rememberPeer(store, id, addresses).catch(() => undefined),
     departed: (): readonly NodeId[] => departedJudges(machine.participant),
+    role: (): Role => roleOf(machine.participant),
     onPeerForgotten: (id) => void forgetPeer(store, id).catch(() => undefined),
   });
   const signer = fastSigner(secretKey);
@@ -120,21 +122,20 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   );
   const files = new BundleFiles(path.join(settings.dataDirectory, "bundles"));
   await mkdir(path.join(settings.dataDirectory, "problems"), { recursive: true });
-  await serveBundles(network.host, files);
+  await serveBundles(network.host, files, () => network.isSage(network.id));
+  const contestants = (): readonly NodeId[] => network.connectedPeers().filter((id) => !network.isSage(id));
   const onProblem: ((status: ProblemStatus) => void)[] = [];
   const library = new ProblemLibrary({
     files,
     host: network.host,
-    peers: () =>
-      network
-        .peers()
-        .filter(({ connected }) => connected)
-        .map(({ id }) => id),
+    peers: () => network.connectedPeers(),
+    swarm: network,
     find: (bundle) => void network.findBundle(bundle).catch(() => undefined),
     directory: path.join(settings.dataDirectory, "problems"),
     cacheBytesMax: settings.cacheMib * 2 ** 20,
     logger: options.logger,
-    onFetched: (_problem, bundle) => network.announceBundle(bundle),
+    onFetched: (_problem, bundle) =>
+      network.announceBundle(bundle, async () => await isHeldAmong(network.host, contestants(), bundle)),
     onChanged: (status) => onProblem.forEach((listener) => listener(status)),
     onDamage: (damage): void => node.problemDamaged(damage),
   });

@@ -6,6 +6,7 @@
  * await tracing.stepsAt(evaluator, submission); // [{ what: "began", attempt: 1, at: … }, { what: "ended", … }]
  * ```
  */
+import { setTimeout as delay } from "node:timers/promises";
 import { type Notice, submissionOf } from "../../../sessions/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { contestantOf } from "../../../protocol/ledger/clusters/mandates.ts";
@@ -16,10 +17,12 @@ import { type Step, StepBook } from "./steps.ts";
 
 export type { Step } from "./steps.ts";
 
+const CONNECT_MS = 1_500;
+
 export interface TracingOptions {
   readonly contest: ContestId;
   readonly machine: Pick<NodeMachine, "participant" | "status">;
-  readonly network: { readonly id: NodeId; readonly host: Host };
+  readonly network: { readonly id: NodeId; readonly host: Host; connect?(peer: NodeId): Promise<void> };
   /** Whether a node may issue admin commands. */
   readonly isOrganizer: (node: NodeId) => boolean;
 }
@@ -53,6 +56,8 @@ export class Tracing {
   async stepsAt(node: NodeId, submission: Hash): Promise<readonly Step[] | undefined> {
     const { network, contest } = this.#options;
     if (node === network.id) return this.#own(submission);
+    // In a crowd the connection may have been closed, and libp2p itself dials no relay.
+    await Promise.race([network.connect?.(node).catch(() => undefined), delay(CONNECT_MS, undefined, { ref: false })]);
     return await askForSteps(network.host, contest, node, submission);
   }
 

@@ -6,7 +6,7 @@ import { fetchAll, randomStream, swarm } from "../../../support/swarm.ts";
 const BYTES = 6_000_000;
 const NODES = 6;
 
-test("bundles: many at once, and the sage dies after the first copy: all have it, the sage sent it three times at most", async (t) => {
+test("bundles: many at once, and the sage dies after the first copy: all have it, the sage sent it less than twice", async (t) => {
   const peers = await swarm(await temporaryDirectory(t), NODES + 1);
   t.after(async () => {
     await Promise.all(peers.map(({ network }) => network.stop()));
@@ -22,7 +22,7 @@ test("bundles: many at once, and the sage dies after the first copy: all have it
     }),
   );
   for (const { files } of others) assert.ok(await files.verify(bundle));
-  assert.ok(sage.counters.uploadedBytes <= 3 * BYTES, `the sage sent ${sage.counters.uploadedBytes} bytes`);
+  assert.ok(sage.counters.uploadedBytes < 2 * BYTES, `the sage sent ${sage.counters.uploadedBytes} bytes`);
   assert.ok(
     others.some(({ counters }) => counters.uploadedBytes > 0),
     "nodes give to each other",
