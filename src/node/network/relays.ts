@@ -38,7 +38,7 @@ const RELAYED = { limits: {} };
 export class Relays {
   readonly #host: Host;
   readonly #circuits = new Set<readonly [NodeId, NodeId]>();
-  #ends: readonly NodeId[] | undefined;
+  readonly #ends = new Map<NodeId, { circuits: number; readonly sinceMs: number }>();
   #limiter = new RateLimiter(Number.POSITIVE_INFINITY);
   #circuitsMax: number = CIRCUITS_MAX.other;
   #relayedBytes = 0;
@@ -73,8 +73,17 @@ export class Relays {
   }
 
   /** The peers at both ends of the circuits that pass through this node. */
-  relayedPeers(): readonly NodeId[] {
-    return (this.#ends ??= [...new Set([...this.#circuits].flat())]);
+  relayedPeers(): ReadonlyMap<NodeId, { readonly sinceMs: number }> {
+    return this.#ends;
+  }
+
+  #count(circuit: readonly NodeId[], change: 1 | -1): void {
+    for (const id of circuit) {
+      const end = this.#ends.get(id) ?? { circuits: 0, sinceMs: Date.now() };
+      end.circuits += change;
+      if (end.circuits === 0) this.#ends.delete(id);
+      else this.#ends.set(id, end);
+    }
   }
 
   get relayedBytes(): number {
@@ -117,7 +126,7 @@ export class Relays {
       if (this.#circuits.size >= this.#circuitsMax) throw new Error("too many circuits");
       circuit = [from, peer];
       this.#circuits.add(circuit);
-      this.#ends = undefined;
+      this.#count(circuit, 1);
       onward = await this.#open(peer, RELAYED_PROTOCOL, from);
       await frames.write(ACCEPTED);
       frames.unwrap();
@@ -125,8 +134,7 @@ export class Relays {
     } catch {
       // Either end has gone, or the request was refused. Both ends learn it from the reset below.
     } finally {
-      if (circuit !== undefined) this.#circuits.delete(circuit);
-      this.#ends = undefined;
+      if (circuit !== undefined && this.#circuits.delete(circuit)) this.#count(circuit, -1);
       for (const each of [stream, onward]) each?.abort(new Error("the circuit is closed"));
     }
   }

@@ -21,6 +21,9 @@ import { connectTo, leaveSage, type RoutingOptions } from "./routing.ts";
 import type { PortSharing } from "./shared-ports.ts";
 import type { StunServer } from "./stun.ts";
 
+/** By then a circuit has given way to a punched hole or to another relay, if it ever will. */
+const INTRODUCTION_MS = 10_000;
+
 export interface TraversalOptions extends ListenerOptions {
   /** Multiaddrs to announce in place of the TCP addresses that the node finds itself. */
   readonly announce?: readonly string[];
@@ -167,9 +170,12 @@ export class Traversal {
     return relaysIn(this.addresses());
   }
 
-  /** The peers that this node relays for. */
+  /** The peers that take gossip from this relay. A sage introduces a whole crowd, which mostly has other sources. */
   clients(): readonly NodeId[] {
-    return this.#relays.relayedPeers();
+    const introducingMs = this.#role === "sage" && this.#book.isCrowd ? INTRODUCTION_MS : 0;
+    return [...this.#relays.relayedPeers()]
+      .filter(([id, { sinceMs }]) => Date.now() - sinceMs >= introducingMs || this.relaysOf(id).join() === this.#self)
+      .map(([id]) => id);
   }
 
   spreadingRelayTo(peer: NodeId): NodeId | undefined {

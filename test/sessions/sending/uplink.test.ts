@@ -1,6 +1,6 @@
 /** The rules of docs/internals/sending.md, on the uplink alone. */
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { mock, test } from "node:test";
 import { encodeMessage, MESSAGE_BYTES_MAX } from "../../../protocol/model/index.ts";
 import { nameOf } from "../../../sessions/sending/frames.ts";
 import { assemble, split } from "../../../sessions/sending/parts.ts";
@@ -160,6 +160,16 @@ test("uplink: gossip that three peers offer: comes once, from another peer if th
   for (const { uplink } of net.nodes.slice(1)) uplink.offer("0", block, net.now);
   net.run(2000);
   assertGot(net.nodes[0], [block]);
+});
+
+test("uplink: a long member list: two peers get a copy, and a third only if no one else offers it", () => {
+  const net = homes(4).greet();
+  const list = messageOf("roster", noise("a", 17_000));
+  const send = mock.method(net.nodes[0].uplink, "send");
+  for (const peer of ["1", "2", "3"]) net.nodes[0].uplink.publish(peer, list, net.now);
+  assert.equal(send.mock.callCount(), 2);
+  net.run(3000);
+  for (const node of net.nodes.slice(1)) assertGot(node, [list]);
 });
 
 test("uplink: an older release: gets whole messages, urgent ones first, and no copy of one that is under way", () => {

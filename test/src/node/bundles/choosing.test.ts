@@ -59,7 +59,7 @@ async function play(
 }
 
 /** `peers` has each peer's options by its name. Nothing is shuffled, so they are tried in that order. */
-function fetching(t, count, peers, { knowsIndex = true, failure, random = 0.999 } = {}) {
+function fetching(t, count, peers, { knowsIndex = true, failure, random = 0.999, contestants } = {}) {
   t.mock.method(Math, "random", () => random);
   const time = virtualTime(t);
   const bundle = bundleOf(count);
@@ -90,6 +90,7 @@ function fetching(t, count, peers, { knowsIndex = true, failure, random = 0.999 
     host: hostWith(connections),
     files,
     sources: () => connections.map(({ id }) => id),
+    swarm: contestants && { knownContestants: contestants, isSage: (id) => id === connections[0].id },
     signal: stopping.signal,
   };
   async function fetch() {
@@ -321,8 +322,22 @@ test("holding: a peer's chunks are counted for each bundle, and any failure is n
   assert.ok(connections.every(({ streams }) => streams[0].isAborted));
 });
 
+const SAGE = { reply: (usual, { insist }) => (insist ? usual : { ...usual, chunks: [] }) };
+
+for (const [situation, peers, contestants, fromMs, toMs] of [
+  ["in a crowd", { sage: SAGE, other: EMPTY }, 31, 9_900, 12_000],
+  ["without a neighbour", { sage: SAGE }, 31, 3_000, 4_000],
+  ["if it could serve everyone sooner", { sage: SAGE, other: EMPTY }, 1, 1_600, 2_200],
+])
+  test(`fetching: ${situation}, a sage is asked to repeat itself after ${fromMs} ms, and then without a pause`, async (t) => {
+    const { fetch, of } = fetching(t, 8, peers, { contestants });
+    assert.equal(await fetch(), true);
+    const times = of("sage").flatMap(({ insist, atMs }) => (insist ? [atMs] : []));
+    assert.ok(times[0] >= fromMs && times.at(-1) <= toMs, times.join());
+  });
+
 /** A node that has all of six chunks but the last. `open` returns a function that asks it over a new stream. */
-async function serving(t, { read = async (chunk) => Uint8Array.of(chunk) } = {}) {
+async function serving(t, { read = async (chunk) => Uint8Array.of(chunk), isSage = false } = {}) {
   t.mock.method(Math, "random", () => 0);
   const time = virtualTime(t);
   const { id, index, encoded } = bundleOf(6);
@@ -330,9 +345,13 @@ async function serving(t, { read = async (chunk) => Uint8Array.of(chunk) } = {})
   const host = {
     handle: (_name, serve, limits) => Object.assign(host, { serve, limits }),
   };
-  const counters = await serveBundles(host, {
-    holding: async (wanted) => (wanted === "0".repeat(64) ? undefined : holding),
-  });
+  const counters = await serveBundles(
+    host,
+    {
+      holding: async (wanted) => (wanted === "0".repeat(64) ? undefined : holding),
+    },
+    () => isSage,
+  );
   const connection = connectionTo("peer", (stream) => host.serve(stream, connection));
   async function open() {
     const frames = framesOf(await connection.newStream("", {}), { maxDataLength: FRAME_BYTES });
@@ -378,6 +397,14 @@ test("serving: the four rarest chunks go first, and each twice in a minute unles
   assert.equal(await given(upTo(5)), "");
   await time.pass(1);
   assert.deepEqual([await given(upTo(5)), await given([1]), await given([1])], ["1230", "1", ""]);
+});
+
+test("serving: a sage gives each chunk once, and again only if a peer insists after it has had time to spread", async (t) => {
+  const { ask, time } = await serving(t, { isSage: true });
+  const given = async (wanted, more) => (await ask(wanted, more)).chunks.join("");
+  assert.deepEqual([await given(upTo(5)), await given(upTo(5)), await given([4], { insist: true })], ["0123", "4", ""]);
+  await time.pass(20_000);
+  assert.deepEqual([await given(upTo(5)), await given([4], { insist: true })], ["", "4"]);
 });
 
 test("serving: what was given is remembered for 128 bundles", async (t) => {

@@ -1,36 +1,62 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type ContestId, hashOf } from "../../../../protocol/model/index.ts";
-import { createLibp2pNetwork, type Libp2pNetwork } from "../../../../src/node/network/index.ts";
-import { Recorder } from "../../../compliance/network.ts";
+import { hashOf } from "../../../../protocol/model/index.ts";
+import { positionOf } from "../../../../src/node/network/address-book.ts";
+import { createLibp2pNetwork } from "../../../../src/node/network/index.ts";
+import { messageOf, Recorder } from "../../../compliance/network.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { secretKeyFor } from "../../../support/keys.ts";
 
-const contest = hashOf(new TextEncoder().encode("table")) as ContestId;
+const hashOfText = (text) => hashOf(new TextEncoder().encode(text));
 
-test("DHT: an announced bundle: others find who has it, and where", async (t) => {
-  const made: Libp2pNetwork[] = [];
-  for (let index = 0; index < 4; index += 1) {
-    const options = { contest, listen: ["/ip4/127.0.0.1/tcp/0"], tableAfterMs: 500, tablePeersMin: 1 };
-    const network = await createLibp2pNetwork({ secretKey: secretKeyFor(`table ${index}`), ...options });
-    await network.start(new Recorder());
+/** There is no sage, and no one answers a peer exchange, so only the DHT can find anything. */
+async function strangers(t, count) {
+  const made = [];
+  for (let index = 0; index < count; index += 1) {
+    const secretKey = secretKeyFor(`table ${index}`);
+    const options = {
+      contest: hashOfText("table"),
+      listen: ["/ip4/127.0.0.1/tcp/0"],
+      tableAfterMs: 200,
+      tablePeersMin: 1,
+    };
+    const network = await createLibp2pNetwork({ secretKey, ...options });
+    const heard = new Recorder();
+    await network.start(heard);
     t.after(() => network.stop());
-    const [first] = made;
-    if (first !== undefined) network.remember(first.id, first.addresses(), true);
-    made.push(network);
+    await network.host.unhandle(["/dikast/peers/1", "/dikast/peers/2"]);
+    made.push(Object.assign(network, { heard, secretKey }));
   }
-  const [, holder, , seeker] = made as [Libp2pNetwork, Libp2pNetwork, Libp2pNetwork, Libp2pNetwork];
-  const bundle = hashOf(new TextEncoder().encode("bundle"));
-  holder.announceBundle(bundle);
-  await eventually("it is found", async () => (await seeker.findBundle(bundle)).includes(holder.id), 45_000);
-  assert.ok(seeker.peers().some(({ id, addresses }) => id === holder.id && addresses.length > 0));
-  assert.deepEqual(await seeker.findBundle(hashOf(new TextEncoder().encode("another"))), []);
-  // libp2p would automatically redial those that hang up.
-  const tags = async (): Promise<readonly string[]> =>
-    (await seeker.host.peerStore.all()).flatMap((peer) => [...peer.tags.keys()]);
-  await eventually("the table marks its closest peers", async () => (await tags()).includes("kad-close"));
-  assert.deepEqual(
-    (await tags()).filter((tag) => tag.startsWith("keep-alive")),
-    [],
+  return made;
+}
+
+const introduce = (node, other) => node.remember(other.id, other.addresses());
+
+test("DHT: a message finds a node four steps away, although another is waiting for a node that does not exist", async (t) => {
+  const [gone, target, ...others] = await strangers(t, 6);
+  await gone.stop();
+  const distanceOf = ({ id }) => (positionOf(id) ^ positionOf(target.id)) >>> 0;
+  const chain = others.sort((a, b) => distanceOf(b) - distanceOf(a));
+  for (const [at, node] of chain.entries()) introduce(node, chain[at + 1] ?? target);
+  await eventually(
+    "it has arrived",
+    () => {
+      for (const { id } of [gone, target]) chain[0].send(id, messageOf(chain[0], "hello"));
+      return target.heard.messages.length > 0;
+    },
+    45_000,
   );
+});
+
+test("DHT: a rare bundle is announced, and a common one is found only by asking a holder", async (t) => {
+  const [holder, middle, seeker] = await strangers(t, 3);
+  for (const node of [holder, seeker]) introduce(node, middle);
+  const [common, rare] = ["common", "rare"].map(hashOfText);
+  holder.block([seeker.id]);
+  holder.announceBundle(common, async () => true);
+  holder.announceBundle(rare, async () => false);
+  await eventually("it is found", async () => (await seeker.findBundle(rare)).includes(holder.id), 45_000);
+  assert.ok(seeker.peers().some(({ id, addresses }) => id === holder.id && addresses.length > 0));
+  assert.deepEqual(await seeker.findBundle(common), []);
+  assert.deepEqual(await middle.findBundle(common), [holder.id]);
 });
