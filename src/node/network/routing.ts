@@ -88,6 +88,8 @@ async function throughRelay(
   for (const pauseMs of RETRY_PAUSES_MS) {
     if (pauseMs > 0 && !keepsTrying()) break;
     if (pauseMs > 0) await delay(pauseMs, undefined, { signal: dial.signal, ref: false });
+    // A sage can usually introduce the peer, which saves the handshakes with its relays.
+    if (!options.neighbours().some(({ isSage, canRelay }) => isSage && canRelay)) dialRelaysOf(peer, options);
     for (const relay of candidates(peer, options)) {
       dial.signal.throwIfAborted();
       // The peer may have connected to this node in the meantime.
@@ -96,15 +98,19 @@ async function throughRelay(
       const connection = await relays.dial(relay, peer.id, dial).catch(() => undefined);
       if (connection !== undefined) return connection;
     }
+    dialRelaysOf(peer, options);
   }
   throw new Error("no relay reaches the peer");
 }
 
+function dialRelaysOf({ addresses }: KnownPeer, { dialRelay }: RoutingOptions): void {
+  for (const { id, address } of addresses.flatMap((each) => relayIn(each) ?? [])) dialRelay(id, address);
+}
+
 /** The relays that the peer names, then the best of this node's neighbours, then some others at random. */
-function candidates(peer: KnownPeer, { neighbours, dialRelay }: RoutingOptions): ReadonlySet<NodeId> {
+function candidates(peer: KnownPeer, { neighbours }: RoutingOptions): ReadonlySet<NodeId> {
   const able = neighbours().flatMap(({ id, canRelay }) => (canRelay && id !== peer.id ? [id] : []));
   const named = peer.addresses.flatMap((address) => relayIn(address) ?? []);
-  for (const { id, address } of named) if (!able.includes(id)) dialRelay(id, address);
   const others = able.filter((id) => !named.some((relay) => relay.id === id));
   const chosen = others.splice(0, 1);
   while (chosen.length < NEIGHBOURS_ASKED && others.length > 0)
