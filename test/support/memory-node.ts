@@ -3,7 +3,9 @@
  * store is in memory and its sandbox is the fake one. Everything else is what `startNode` puts together.
  */
 import assert from "node:assert/strict";
-import { mkdtemp, rm } from "node:fs/promises";
+import { randomBytes } from "node:crypto";
+import { rmSync } from "node:fs";
+import { mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pino } from "pino";
@@ -11,7 +13,11 @@ import { BundleFiles } from "../../src/node/bundles/index.ts";
 import { loadSettings } from "../../src/node/config/index.ts";
 import { fastSigner } from "../../src/node/identity/index.ts";
 import { readContest } from "../../problems/packages/index.ts";
-import { codec, encodeMessage, GUEST_ENTRY_KIND, guestEntry, signMessage } from "../../protocol/model/index.ts";
+import { toBase64 } from "../../protocol/model/base64.ts";
+import { encodeMessage } from "../../protocol/model/index.ts";
+import { sealPayload } from "../../protocol/model/sealed-box.ts";
+import { Activity } from "../../src/api/handlers/activity.ts";
+import { entryTo, registrationOf, submissionOf } from "../../src/guest-client/messages.ts";
 import { FakeSandbox } from "../../sandbox/index.ts";
 import { GuestService, NodeService } from "../../src/api/service/index.ts";
 import { organize } from "../../src/node/organizer/index.ts";
@@ -34,16 +40,24 @@ const LOOPBACK = "/ip4/127.0.0.1/tcp/0";
 const STEP_MS = 500;
 const REAL_SECONDS_MAX = 60;
 
+const isUsingFiles = () => process.getActiveResourcesInfo().some((kind) => /FSReq|CloseReq/.test(kind));
+
+/** A signer that can also encrypt its submissions. */
+export const guestNamed = (name) => ({ ...fastSigner(secretKeyFor(name)), secret: secretKeyFor(name) });
+
 /** `yaml` is the text of contest.yaml. The contest has not started yet. */
 export async function memoryNode(t, yaml) {
   const dataDirectory = await mkdtemp(path.join(tmpdir(), "dikast-node-"));
   const opened = new AsyncDisposableStack();
   t.after(async () => await opened.disposeAsync());
-  opened.defer(async () => await rm(dataDirectory, { recursive: true, force: true, maxRetries: 3 }));
+  opened.defer(async () => {
+    await until("the last file is written", () => !isUsingFiles());
+    rmSync(dataDirectory, { recursive: true, force: true, maxRetries: 3 });
+  });
   const clock = virtualTime(t);
   const node = await settle(startSage(dataDirectory, yaml));
   opened.defer(async () => await settle(node.stop()));
-  const options = { node, dataDirectory, version: "1" };
+  const options = { node, dataDirectory, version: "1", activity: new Activity() };
   const service = new NodeService(options);
   const guests = new GuestService(options, { isAnnounced: false });
   guests.open(["http://127.0.0.1:1"]);
@@ -54,8 +68,7 @@ export async function memoryNode(t, yaml) {
     const deadline = process.uptime() + REAL_SECONDS_MAX;
     while (!condition()) {
       assert.ok(process.uptime() < deadline, `timed out: ${what}`);
-      const isReading = process.getActiveResourcesInfo().some((kind) => /FSReq|CloseReq/.test(kind));
-      await clock.pass(isReading ? 0 : stepMs);
+      await clock.pass(isUsingFiles() ? 0 : stepMs);
     }
   }
 
@@ -66,26 +79,64 @@ export async function memoryNode(t, yaml) {
     return await promise;
   }
 
+  /** Calls an operation as the command line does. */
+  const call = async (name, request = {}) => await settle(service.call(name, request, {}, "socket"));
   const asGuest =
-    (session) =>
+    (session, address) =>
     async (name, request = {}) =>
-      await settle(guests.call(name, request, { signal: t.signal, session, address: "127.0.0.1" }));
+      await settle(guests.call(name, request, { signal: t.signal, session, address }));
+  const seal = (message) => toBase64(sealPayload(node.id, encodeMessage(message), randomBytes));
+
+  /** Opens a guest's session. */
+  async function browserOf(signer, device = "desk", address = "127.0.0.1") {
+    const context = () => ({
+      key: { signer, secret: signer.secret },
+      contest: node.contest,
+      manifest: node.manifest(),
+      at: node.stateNow().now,
+    });
+    const entry = toBase64(encodeMessage(entryTo(context(), node.id)));
+    const { session, ...entered } = await asGuest(null, address)("enter", { entry, device });
+    const ask = asGuest(session, address);
+    const events = [];
+    return {
+      session,
+      entered,
+      events,
+      call: ask,
+      register: async (name) =>
+        await ask("register", { sealed: seal(registrationOf(context(), name, node.organized.token)) }),
+      /** Returns the submission's id. The fake sandbox follows the source's `@FAKE@` lines. */
+      async submit(source) {
+        const program = { problem: "sum", language: "cpp", filename: "a.cpp", source: btoa(source) };
+        return (await ask("present", { sealed: seal(submissionOf(context(), program).message) })).submission;
+      },
+      /** Collects the page's events until the returned function is called. */
+      listen() {
+        const stop = guests.listen(session, (event) => events.push(event), false, address);
+        opened.defer(stop);
+        return stop;
+      },
+    };
+  }
 
   return {
     ...options,
+    guests,
     until,
-    /** Calls an operation as the command line does. */
-    call: async (name, request = {}) => await settle(service.call(name, request, {}, "socket")),
+    settle,
+    call,
+    seal,
+    browserOf,
     async pass(ms) {
       const endMs = Date.now() + ms;
       await until("the time passes", () => Date.now() >= endMs, STEP_MS);
     },
-    /** Opens a guest's session, and returns the function that calls an operation in it. */
-    async enter(signer) {
-      const body = codec.encode(guestEntry, { host: node.id, at: node.stateNow().now });
-      const entry = Buffer.from(encodeMessage(signMessage(signer, node.contest, GUEST_ENTRY_KIND, body)));
-      const { session } = await asGuest(null)("enter", { entry: entry.toString("base64"), device: "desk" });
-      return asGuest(session);
+    /** Registers these guests under their names, and starts the contest. */
+    async start(signers = {}) {
+      for (const [name, signer] of Object.entries(signers)) await (await browserOf(signer)).register(name);
+      await call("open-contest");
+      await until("the problem opens", () => node.status().blocks > 0 && node.problems()[0].state === "open", 100);
     },
   };
 }

@@ -1,9 +1,13 @@
 /** A clock that a test moves, for code that waits with timers and reads `Date.now()` or `performance.now()`. */
+import { rm } from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
 import { setImmediate } from "node:timers/promises";
 
 const STEP_MS = 20;
 const STEPS_MAX = 10_000;
+
+// `rm` keeps the `setTimeout` that it finds at its first use. With a test's, its retries would hang in all later tests.
+await rm(new URL("no such file", import.meta.url), { recursive: true, force: true });
 
 export function virtualTime(t) {
   const startMs = Date.now();

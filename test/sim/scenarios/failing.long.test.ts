@@ -4,6 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { elapsedMs } from "../../../protocol/contest/index.ts";
 import { withShortCuts } from "../../../sim/crypto/short-cuts.ts";
 import { runScenario } from "../../../sim/index.ts";
 import { TOLERANCE_MS } from "../../../sim/results/promises.ts";
@@ -64,8 +65,8 @@ function assertAcceptingRestores({ contest, what }) {
   const { outcomes, timeline } = contest.stateOf(sage).live.ledger.facts.result;
   const cell = [...ledger.submissions.values()].filter(isOfCell).map(({ id }) => outcomes.get(id));
   const { fact, time } = cell.find((each) => each.fact.id.startsWith(prefix));
-  const dueAt = Math.max(fact.signedAt, timeline.startsAt);
-  assert.ok(time.at - dueAt <= TOLERANCE_MS, "it counts from when it was signed, or from the start");
+  const lostMs = elapsedMs(timeline, time.at) - Math.max(0, elapsedMs(timeline, fact.signedAt));
+  assert.ok(lostMs <= TOLERANCE_MS, "on the contest's clock, it counts from when it was signed");
   const signed = cell.toSorted((a, b) => a.at - b.at).map((each) => each.fact.signedAt);
   assert.deepEqual(
     signed,

@@ -1,27 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { completeNode } from "../../../compat/partial-node.ts";
-import { ORGANIZER_HANDLERS } from "../../../src/api/live/organizer.ts";
+import { memoryNode } from "../../support/memory-node.ts";
+import { signerNamed } from "../../support/signers.ts";
 
-/** Returns whether the node was still warming up when its machine got the command. */
-async function isSentDuringWarmUp(wish) {
-  let wasWarmingUp;
-  const node = completeNode({
-    isWarmingUp: true,
-    status: () => ({}),
-    state: { live: null, rulebook: new Map() },
-    command(_command, onReply) {
-      wasWarmingUp = node.isWarmingUp;
-      onReply({ type: "ordered" }, true);
-      return () => {};
-    },
+for (const skipConfirmations of [false, true])
+  test(`finalizing: the sage is warming up, and has no slots yet: it ${skipConfirmations ? "can skip the confirmations" : "waits"}`, async (t) => {
+    const { node, start, pass, call } = await memoryNode(t, "name: Lesson\nduration: 1m\nevaluators: organizers\n");
+    await start({ Ann: signerNamed("ann") });
+    await pass(60_000);
+    const warmAt = Date.now() + 10_000;
+    t.mock.getter(node, "isWarmingUp", () => Date.now() < warmAt);
+    await call("order", { wish: { type: "finalize", ...(skipConfirmations && { skipConfirmations }) } });
+    assert.equal(node.state.live.ledger.administration.finalized.at < warmAt, skipConfirmations);
   });
-  setImmediate(() => (node.isWarmingUp = false));
-  await ORGANIZER_HANDLERS.order({ node, signal: new AbortController().signal }, { wish });
-  return wasWarmingUp;
-}
-
-test("finalizing: the sage is warming up, and has no slots yet: it waits, unless the confirmations are skipped", async () => {
-  assert.equal(await isSentDuringWarmUp({ type: "finalize" }), false);
-  assert.equal(await isSentDuringWarmUp({ type: "finalize", skipConfirmations: true }), true);
-});

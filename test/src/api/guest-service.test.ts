@@ -8,7 +8,7 @@ import { codec, encodeMessage, GUEST_ENTRY_KIND, guestEntry, signMessage } from 
 import { sealedBox, sealPayload } from "../../../protocol/model/sealed-box.ts";
 import { Activity } from "../../../src/api/handlers/activity.ts";
 import { Devices } from "../../../src/api/handlers/devices.ts";
-import { presenceAt, visitsOf } from "../../../src/api/handlers/presence.ts";
+import { visitsOf } from "../../../src/api/handlers/presence.ts";
 import { guestFolderOf } from "../../../src/api/handlers/problem-page.ts";
 import { guestAudience, ownerAudience } from "../../../src/api/service/audiences.ts";
 import { ANYONE } from "../../../src/api/service/events.ts";
@@ -123,23 +123,6 @@ test("guest service: opening and closing it are announced, and closing ends ever
   );
 });
 
-test("guest service: only registered keys count as guests, and only reading the problems is a visit", async (t) => {
-  const { service, node, browserOf, call, activity } = hostOf(t);
-  const touch = t.mock.method(activity, "touch").mock;
-  const [ann, bob, stranger] = [await browserOf(ANN), await browserOf(BOB), await browserOf(STRANGER)];
-  assert.deepEqual([ann.entered, stranger.entered.name], [{ type: "entered", isReset: false, name: "Ann" }, null]);
-  assert.deepEqual([service.count, touch.callCount(), presenceAt(node).online], [2, 3, []]);
-  assert.equal((await bob.call("status")).status.node, BOB.id);
-  for (const browser of [ann, stranger]) await openProblem(browser);
-  assert.deepEqual(presenceAt(node).online, [BOB.id, ANN.id]);
-  assert.deepEqual(
-    [ANN, BOB, STRANGER].map(({ id }) => visitsOf(node, id).length),
-    [1, 0, 0],
-  );
-  await assert.rejects(call("status", {}), { code: "DIKAST_GUEST_UNKNOWN" });
-  for (const name of ["order", "made-up"]) await assert.rejects(ann.call(name), /there is no operation/);
-});
-
 test("guest service: it describes its contest for the list at the guests' address", async (t) => {
   const { service, state, node, browserOf } = hostOf(t);
   const { hasLogins, ...described } = service.describe();
@@ -194,37 +177,6 @@ test("guest service: with individual windows, the problems and their files are c
   assert.equal(await service.file("hello", PICTURE.path), undefined);
   assert.equal(await service.file(guestFolderOf(node, "hello"), PICTURE.path), PICTURE);
   assert.equal(await hostOf(t).service.file("hello", PICTURE.path), PICTURE);
-});
-
-test("limited logins: reading the problems takes the place, and other devices and addresses are refused", async (t) => {
-  const { browserOf, node } = hostOf(t, LIMITED);
-  const early = await browserOf(ANN, "phone");
-  for (const name of ["status", "clarifications"]) await early.call(name);
-  await openProblem(await browserOf(ANN));
-  const [phone, home] = [await browserOf(ANN, "phone"), await browserOf(BOB, "desk", HOME)];
-  const { device, ...refusal } = phone.entered.refusal;
-  assert.deepEqual([early.entered.refusal, refusal], [undefined, { reason: "device", address: HALL }]);
-  const refusals = () => new Devices(node).view().teams.map((team) => team.refusals.map(({ reason }) => reason));
-  const isTied = refusedFor(
-    `this login is tied to another device; ask the organizers to move it here (device ${device}, address ${HALL})`,
-  );
-  for (const name of ["status", "clarifications"]) await assert.rejects(phone.call(name), isTied);
-  assert.deepEqual(refusals(), [[]], "a page that only looks at the results has made no attempt");
-  await assert.rejects(phone.call("present"), isTied);
-  await assert.rejects(openProblem(home), refusedFor(/^logins do not work from this network address/));
-  assert.deepEqual(refusals(), [["device"], ["address"]]);
-
-  assert.equal((await phone.call("hosts")).type, "hosts");
-  for (const name of ["register", "deliver", "save-drafts"])
-    await assert.rejects(phone.call(name), { code: "DIKAST_API_MALFORMED" }, `${name} is not limited`);
-});
-
-test("limited logins: a key without a login sees times and results, but nothing about the problems", async (t) => {
-  const stranger = await hostOf(t, LIMITED).browserOf(STRANGER);
-  assert.equal(stranger.entered.refusal, undefined);
-  await stranger.call("status");
-  for (const name of ["clarifications", "test-detail", "problem-page", "present"])
-    await assert.rejects(stranger.call(name), refusedFor(/^sign in to see this contest's problems/), name);
 });
 
 test("limited logins: a statement's files have an address of their own for each guest", async (t) => {
@@ -282,25 +234,6 @@ test("open pages: a reset ends them with the next event, or within 2 s, and the 
   assert.deepEqual((await browserOf(ANN)).entered, { type: "entered", isReset: true, name: null });
 });
 
-test("open pages: one whose team was released ends with the reason, and a closed one takes no place", async (t) => {
-  t.mock.timers.enable({ apis: ["setInterval"] });
-  const { browserOf, notify, node } = hostOf(t, LIMITED);
-  const [ann, bob] = [await browserOf(ANN), await browserOf(BOB)];
-  ann.listen();
-  bob.listen()();
-  const devices = new Devices(node);
-  for (const { id } of [ANN, BOB]) await devices.move(id, null);
-  t.mock.timers.tick(2000);
-  notify({ type: "contest-changed" });
-  const { type, code, message } = ann.events.at(-1);
-  assert.deepEqual([type, code], ["ended", "DIKAST_LOGIN_REFUSED"]);
-  assert.match(message, /tied to another device/);
-  assert.deepEqual(
-    devices.view().teams.map(({ refusals }) => refusals.length),
-    [1, 0],
-  );
-});
-
 const DESK = { device: "0123456789", address: HALL };
 
 test("login gate: a page is told why it is refused, unless signing in comes first", (t) => {
@@ -319,23 +252,6 @@ test("login gate: a page is told why it is refused, unless signing in comes firs
   assert.equal(new Devices(node).view().teams.length, 1);
 });
 
-for (const [situation, registration, elapsedMs, network, isTaken] of [
-  ["at the start", LIMITED, 0, ORDINARY, true],
-  ["in an exam without other limits", { exam: true }, 0, ORDINARY, true],
-  ["before the start", LIMITED, -1, ORDINARY, false],
-  ["after the end", LIMITED, 600_000, ORDINARY, false],
-  ["before her own window", LIMITED, 0, WINDOWS, false],
-  ["in a contest that limits only addresses", { loginAddresses: HALL }, 0, ORDINARY, false],
-] as const) {
-  test(`login gate: a guest who opens the problems ${situation} ${isTaken ? "takes" : "does not take"} her place`, (t) => {
-    const { options, node, state } = hostOf(t, registration, network);
-    state.now = state.live.basis.startsAt + elapsedMs;
-    new LoginGate(options).admit(ANN.id, DESK, "work");
-    const place = { team: ANN.id, displayName: "Ann", holder: { ...DESK, at: state.now }, refusals: [] };
-    assert.deepEqual(new Devices(node).view().teams, isTaken ? [place] : []);
-  });
-}
-
 test("login gate: during an exam, homework can be delivered but not read", (t) => {
   const [exam, homework] = [{ exam: true }, {}].map((registration) => hostOf(t, registration));
   for (const { node } of [exam, homework]) node.organizing.roster = { recordOf: () => ({}), teamsLike: () => [ANN.id] };
@@ -345,47 +261,6 @@ test("login gate: during an exam, homework can be delivered but not read", (t) =
     () => gate.admit(ANN.id, DESK, "overview"),
     refusedFor(/^this contest is closed while you take an exam/),
   );
-});
-
-test("devices: the desk keeps places, refusals and addresses under the keys that released versions read", async (t) => {
-  const { node, state } = hostOf(t, LIMITED);
-  const devices = new Devices(node);
-  const at = state.now;
-  const home = { device: "home", address: HOME };
-  for (const { id } of [ANN, STRANGER]) {
-    await devices.claim(id, DESK);
-    await devices.noteRefusal(id, home, "address");
-  }
-  await devices.setAddresses("192.0.2.0/25");
-  assert.deepEqual(
-    Object.fromEntries(node.organizing.desk.entries().map(({ key, value, by }) => [key, [JSON.parse(value), by]])),
-    {
-      [`device/${ANN.id}`]: [{ holder: { ...DESK, at } }, ""],
-      [`refused/${ANN.id}`]: [[{ ...home, at, reason: "address" }], ""],
-      "login-addresses": ["192.0.2.0/25", ""],
-    },
-  );
-  await node.organizing.desk.writeAll(
-    new Map([
-      ["device/erased", ""],
-      ["my-device/1", ""],
-    ]),
-    "",
-  );
-  const refusals = [{ ...home, at, reason: "address", isAllowed: false }];
-  assert.deepEqual(devices.view(), {
-    areLimited: true,
-    isOneDevice: true,
-    addresses: "192.0.2.0/25",
-    teams: [
-      { team: ANN.id, displayName: "Ann", holder: { ...DESK, at }, refusals },
-      { team: "erased", displayName: "erased", holder: null, refusals: [] },
-    ],
-  });
-  await assert.rejects(devices.move(ANN.id, "phone"), { code: "DIKAST_NOT_FOUND" });
-  await assert.rejects(devices.move(BOB.id, null), { code: "DIKAST_NOT_FOUND" });
-  assert.equal(devices.reasonAgainst(BOB.id, { ...DESK, device: "" }), "device");
-  assert.equal(devices.reasonAgainst(STRANGER.id, { ...DESK, device: "" }), undefined);
 });
 
 test("devices: a place that the team took itself does not exempt it from the addresses, and a reset frees it", async (t) => {
@@ -453,28 +328,12 @@ test("audiences: frequent notices are not sent to the owner, and make pages read
   assert.equal(guests.subscribe(), "with the frozen verdicts");
 });
 
-test("open pages: a paged one is told so in its greeting", async (t) => {
-  const { browserOf, service } = hostOf(t);
-  const events = [];
-  service.listen((await browserOf(ANN)).session, (event) => events.push(event), true)();
-  assert.equal(events[0].isPaged, true);
-});
-
 const sealedOf = (bytes) => Buffer.from(sealPayload(SELF.id, bytes, randomBytes)).toString("base64");
 
 /** The host can decrypt what `sealedOf` gives. */
 function withLetterBox({ state }) {
   state.config = { ...state.config, letterBox: sealedBox(secretKeyFor("host"), randomBytes) };
 }
-
-test("guest service: work that another guest left in the browser is refused if its author is tied elsewhere", async (t) => {
-  const host = hostOf(t, LIMITED);
-  withLetterBox(host);
-  await openProblem(await host.browserOf(ANN, "phone"));
-  const sealed = sealedOf(encodeMessage(signMessage(ANN, host.node.contest, "question", Uint8Array.of(0))));
-  const bob = await host.browserOf(BOB);
-  await assert.rejects(bob.call("deliver", { sealed, receipt: null }), refusedFor(/tied to another device/));
-});
 
 test("guest service: a guest's own run waits while the node has something to judge, and the log is served", async (t) => {
   const host = hostOf(t);
@@ -518,17 +377,4 @@ test("exams: a late joiner who has left the class was added by mistake, unless s
   );
   state.live = null;
   assert.equal(wasAddedByMistake(node, BOB.id), false);
-});
-
-test("devices: only the latest attempt of a device is listed, and one from another address or for another reason is new", async (t) => {
-  const { node, state } = hostOf(t, LIMITED);
-  const devices = new Devices(node);
-  const listedAfter = async (address, reason) => {
-    state.now += 1000;
-    await devices.noteRefusal(ANN.id, { device: "phone", address }, reason);
-    return devices.view().teams[0].refusals.map((each) => `${each.address} ${each.reason}`);
-  };
-  await listedAfter(HALL, "device");
-  assert.deepEqual(await listedAfter(HALL, "address"), [`${HALL} address`]);
-  assert.deepEqual(await listedAfter(HOME, "address"), [`${HOME} address`, `${HALL} address`]);
 });

@@ -9,7 +9,8 @@ import { gradesOf } from "../../../src/archive/index.ts";
 import { resultsIn } from "../../../src/classroom/rules/results/index.ts";
 import { begin } from "../../sim/forks/script.ts";
 import { finalize } from "../../sim/rules/liars.ts";
-import { serviceNode } from "../../support/service-node.ts";
+import { memoryNode } from "../../support/memory-node.ts";
+import { signerNamed } from "../../support/signers.ts";
 
 const s = begin({ participants: 1, evaluators: "organizers", durationMs: 60_000, seed: 1 });
 const id = s.submit(1);
@@ -32,8 +33,9 @@ test("age: a table of several contests is as old as the oldest one that is not f
   assert.deepEqual([combinedAge([recent, open, old]), combinedAge([recent, old])], [open, recent]);
 });
 
-const { live } = s.state();
-const END = live.basis.startsAt + 60_000;
+const ADA = signerNamed("ada");
+/** The times of the reports are counted from the start. */
+const END = 60_000;
 const report = (heardAt, flags = {}) => ({ heardAt, hasUndelivered: false, isLeaving: false, ...flags });
 
 for (const [situation, reports, isNamed] of [
@@ -45,18 +47,13 @@ for (const [situation, reports, isNamed] of [
   ["its page was closed and opened again", [report(0, { isLeaving: true }), report(END - 1)], true],
   ["its page was closed after it had reported", [report(END), report(0, { isLeaving: true })], false],
 ] as const)
-  test(`unheard guests: ${situation}: it is ${isNamed ? "named" : "not named"}`, async () => {
-    const entries = new Map();
-    const desk = {
-      get: (key) => entries.get(key),
-      write: async (key, value) => void entries.set(key, { value, at: 0 }),
-    };
-    const maps = { ...live.ledger.maps, guests: new Map([["ada", { id: "ada", displayName: "Ada" }]]) };
-    const state = { ...s.state(), now: END - 1000, live: { ...live, ledger: { ...live.ledger, maps } } };
-    const node = serviceNode({ state, organizing: { isOrganizer: true, desk } });
-    await recordVisit(node, "ada", "desk");
+  test(`unheard guests: ${situation}: it is ${isNamed ? "named" : "not named"}`, async (t) => {
+    const { node, start, pass } = await memoryNode(t, "name: Lesson\nduration: 1m\nevaluators: organizers\n");
+    await start({ Ada: ADA });
+    await recordVisit(node, ADA.id, "desk");
     assert.deepEqual(unheardGuests(node), []);
-    node.state.now = END + 1000;
-    for (const each of reports) await noteReport(node, "ada", "desk", each);
-    assert.deepEqual(unheardGuests(node), isNamed ? ["ada"] : []);
+    await pass(END + 1000);
+    const { startsAt } = node.status();
+    for (const each of reports) await noteReport(node, ADA.id, "desk", { ...each, heardAt: startsAt + each.heardAt });
+    assert.deepEqual(unheardGuests(node), isNamed ? [ADA.id] : []);
   });

@@ -7,9 +7,8 @@ import { test } from "node:test";
 import { toBase64 } from "../../../protocol/model/base64.ts";
 import { collectedName, GUEST_DRAFT_KIND, guestDraft } from "../../../protocol/model/guest-draft.ts";
 import { codec, encodeMessage, signMessage } from "../../../protocol/model/index.ts";
-import { sealedBox, sealPayload } from "../../../protocol/model/sealed-box.ts";
+import { sealedBox } from "../../../protocol/model/sealed-box.ts";
 import { encryptDeterministic } from "../../../protocol/model/secrecy.ts";
-import { registrationOf } from "../../../src/guest-client/messages.ts";
 import { secretKeyFor } from "../../support/keys.ts";
 import { memoryNode } from "../../support/memory-node.ts";
 import { signerNamed } from "../../support/signers.ts";
@@ -21,9 +20,8 @@ const LESSON = "name: Lesson\nduration: 2m\nevaluators: organizers\ncollect_draf
 /** Each moment, and how the contest gets there from the one before. */
 const MOMENTS = {
   "before the start": async () => {},
-  running: async ({ call, until, node, guest }) => {
-    await call("open-contest");
-    await until("the problem opens", () => node.status().blocks > 0 && node.problems()[0].state === "open", 100);
+  running: async ({ start, node, guest }) => {
+    await start();
     await guest("save-drafts", { drafts: [draftAt(node)] });
   },
   paused: async ({ call }) => await call("order", { wish: { type: "pause", reason: "" } }),
@@ -89,10 +87,9 @@ function refused(error) {
 
 test("rights: a lesson from its invitation to its final results: each right begins at its moment", async (t) => {
   const laptop = await memoryNode(t, LESSON);
-  const lesson = { ...laptop, guest: await laptop.enter(ADA) };
-  const { contest, id, organized } = laptop.node;
-  const registration = registrationOf({ key: { signer: ADA }, contest, at: Date.now() }, "Ada", organized.token);
-  await lesson.guest("register", { sealed: toBase64(sealPayload(id, encodeMessage(registration), randomBytes)) });
+  const browser = await laptop.browserOf(ADA);
+  await browser.register("Ada");
+  const lesson = { ...laptop, guest: browser.call };
 
   const reached = new Set();
   for (const [moment, reach] of Object.entries(MOMENTS)) {

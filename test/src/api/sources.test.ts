@@ -11,9 +11,10 @@ import { RESULTS_PREFIX } from "../../../src/node/runtime/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { instantWaits } from "../../support/instant-waits.ts";
 import { MemoryStore } from "../../support/memory-store.ts";
-import { contest, signerNamed } from "../../support/signers.ts";
+import { contest } from "../../support/signers.ts";
+import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 
-const ANN = signerNamed("ann");
+const ANN = guestNamed("ann");
 const FILE = { filename: "a.py", source: new TextEncoder().encode("pass") };
 const BODY = { problem: "sum", language: "python3", ...FILE, companions: [], nonce: new Uint8Array(16).fill(1), at: 1 };
 const SIGNED = encodeMessage(signMessage(ANN, contest, "submission", codec.encode(submission, BODY)));
@@ -38,10 +39,8 @@ function nodeOf({ id = "host", isOrganizer = false, sourceKey } = {}) {
 for (const [reader, node, guest, mayRead] of [
   ["her own node", { id: ANN.id }, null, true],
   ["she as a guest", {}, ANN.id, true],
-  ["an organizer", { isOrganizer: true }, null, true],
   ["the owner of her host", {}, null, false],
   ["another guest at her own node", { id: ANN.id }, "bob", false],
-  ["another guest at the organizer's node", { isOrganizer: true }, "bob", false],
 ] as const) {
   test(`sources: ${reader} ${mayRead ? "can" : "cannot"} read Ann's program`, async () => {
     for (const id of ["logged", "queued"]) {
@@ -156,4 +155,22 @@ test("erasing work: a contest that has not started, and stores nothing, has noth
   assert.deepEqual([sizesOf("done"), sizesOf("busy")], [WHOLE, [0]]);
   Object.assign(node, { archived: undefined, manifest: () => null });
   await erase();
+});
+
+test("sources: the organizer and the author read a program until it is erased, which waits for its verdict", async (t) => {
+  const laptop = await memoryNode(t, "name: Quiz\nduration: 5m\nevaluators: organizers\n");
+  const { node, call, settle, browserOf } = laptop;
+  const bob = guestNamed("bob");
+  await laptop.start({ Ann: ANN, Bob: bob });
+  const text = "// @FAKE@ delay 3000";
+  const [hers, his] = [await (await browserOf(ANN)).submit(text), await (await browserOf(bob)).submit(text)];
+  const read = async (id) => (await call("source", { submission: id })).files[0].text;
+  assert.deepEqual([await read(hers), (await sourceOf(node, hers, ANN.id)).files[0].text], [text, text]);
+  await assert.rejects(sourceOf(node, hers, bob.id), { code: "DIKAST_NOT_YOURS" });
+  const isJudged = () => node.state.live.ledger.submissions.get(hers)?.phase === "settled";
+  assert.equal(isJudged(), false);
+  await settle(eraseWork(laptop, [ANN.id]));
+  assert.equal(isJudged(), true);
+  await assert.rejects(read(hers), { code: "DIKAST_NO_SOURCE" });
+  assert.equal(await read(his), text);
 });

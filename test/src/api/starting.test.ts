@@ -1,54 +1,47 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { completeNode } from "../../../compat/partial-node.ts";
-import { ORGANIZER_HANDLERS } from "../../../src/api/live/organizer.ts";
+import { memoryNode } from "../../support/memory-node.ts";
+import { signerNamed } from "../../support/signers.ts";
 
-const NOW = 1_000_000;
-const TOMORROW = NOW + 86_400_000;
+const LESSON = "name: Lesson\nduration: 1m\nevaluators: organizers\n";
+const TOMORROW = Math.ceil(Date.now() / 1000) * 1000 + 86_400_000;
+const SCHEDULED = `${LESSON}start: ${new Date(TOMORROW).toISOString()}\n`;
 
-/** Returns the reply, and the commands that would change the contest. */
-async function started(status, inMs) {
-  const changes = [];
-  const node = completeNode({
-    state: { live: null, now: NOW },
-    status: () => status,
-    command(command, onReply) {
-      if (command.type !== "registrations") changes.push(command.wish ?? command);
-      const replies = {
-        registrations: { type: "registrations", registrations: [{ removed: false }] },
-        "open-contest": { type: "opening" },
-        order: { type: "ordered" },
-      };
-      onReply(replies[command.type], true);
-      return () => {};
-    },
-  });
-  return [await ORGANIZER_HANDLERS["open-contest"]({ node }, { inMs }), changes];
+async function withGuest(t, yaml) {
+  const laptop = await memoryNode(t, yaml);
+  await (await laptop.browserOf(signerNamed("ann"))).register("Ann");
+  return laptop;
 }
 
-test("starting: a contest without a start time: the sage closes registration, with any delay, as in 0.6.0", async () => {
-  for (const inMs of [null, 0, 60_000])
-    assert.deepEqual(await started({ hasLobby: true, startsAt: null }, inMs), [
-      { type: "opening" },
-      [{ type: "open-contest", inMs }],
-    ]);
+for (const inMs of [null, 0, 60_000])
+  test(`starting: no start time, and a delay of ${inMs}: the sage closes registration at once, as in 0.6.0`, async (t) => {
+    const { node, call, until } = await withGuest(t, LESSON);
+    const askedAt = Date.now();
+    assert.equal((await call("open-contest", { inMs })).type, "opening");
+    await until("the member list is signed", () => node.state.live !== null);
+    assert.ok(Date.now() < askedAt + 10_000);
+    assert.equal(Math.round((node.status().startsAt - askedAt) / 60_000), inMs ? 1 : 0);
+  });
+
+test("starting: a scheduled contest keeps its start without a delay, and moves it with one", async (t) => {
+  const { node, call } = await withGuest(t, SCHEDULED);
+  assert.deepEqual(await call("open-contest"), { type: "opening", startsAt: TOMORROW });
+  assert.equal(node.status().startsAt, TOMORROW);
+  const startsAt = Date.now() + 60_000;
+  assert.deepEqual(await call("open-contest", { inMs: 60_000 }), { type: "opening", startsAt });
+  assert.equal(node.status().startsAt, startsAt);
 });
 
-test("starting: a scheduled contest, and no delay: it keeps its start, whichever release created it", async () => {
-  for (const hasLobby of [true, undefined])
-    assert.deepEqual(await started({ hasLobby, startsAt: TOMORROW }, null), [
-      { type: "opening", startsAt: TOMORROW },
-      [],
-    ]);
+test("starting: an earlier release has scheduled the contest: the reason says why its start cannot move", async (t) => {
+  const { node, call } = await withGuest(t, SCHEDULED);
+  const status = { ...node.status(), hasLobby: undefined };
+  t.mock.method(node, "status", () => status);
+  assert.equal((await call("open-contest")).startsAt, TOMORROW);
+  await assert.rejects(call("open-contest", { inMs: 60_000 }), /its start cannot move/);
 });
 
-test("starting: a scheduled contest, and a delay: the start moves, or the reason says why it cannot", async () => {
-  const [, changes] = await started({ hasLobby: true, startsAt: TOMORROW }, 60_000);
-  assert.deepEqual(changes, [{ type: "schedule", startsAt: NOW + 60_000 }]);
-  await assert.rejects(started({ startsAt: TOMORROW }, 60_000), /its start cannot move/);
-});
-
-test("starting: a delay beyond every date: it is refused before the machine sees it", async () => {
-  for (const startsAt of [null, TOMORROW])
-    await assert.rejects(started({ hasLobby: true, startsAt }, 1e15), /too far in the future/);
+test("starting: it is refused with a delay beyond every date, and while no one has registered", async (t) => {
+  const { call } = await memoryNode(t, SCHEDULED);
+  await assert.rejects(call("open-contest", { inMs: 1e15 }), /too far in the future/);
+  await assert.rejects(call("open-contest", { inMs: 0 }), /has registered yet/);
 });
