@@ -146,6 +146,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     ballots: { epoch: 0, promised: -1, accepted: null, proposing: null },
     certificate: null,
     roster: null,
+    listCopies: { at: 0, spentBytes: 0 },
     revealed: 0,
     keysReleased: false,
     doubtMs: 0,

@@ -31,6 +31,7 @@ import {
   signingDigest,
   STORED,
 } from "../protocol/model/index.ts";
+import { BURST_BYTES } from "./list-allowance.ts";
 import { sendAdmissions } from "./registration.ts";
 import {
   type AcceptedMemberList,
@@ -54,8 +55,8 @@ export const BALLOT_TIMER = "sage/ballot";
 const BALLOTS_KEY = STORED.sageBallots;
 export const MEMBER_LIST_KEY = STORED.sageRoster;
 const CLOSED_KEY = STORED.sageClosed;
-/** A certificate is also sent directly to up to this many nodes. Larger contests use only gossip. */
-const DIRECT_MAX = 256;
+/** So many nodes are asked whether they have the list of a sage that has failed. */
+const ASKED_MAX = 256;
 
 const storedBallots = codec.struct({
   epoch: codec.integer(0, 1_000_000),
@@ -73,7 +74,7 @@ export function propose(s: Sage): void {
   if (own < 0) return;
   const count = owners.length;
   // A machine that does not answer may have opened the contest before it failed.
-  if (s.proposingSince !== null) for (const node of heardLately(s).slice(0, DIRECT_MAX)) askForMemberList(s, node);
+  if (s.proposingSince !== null) for (const node of heardLately(s).slice(0, ASKED_MAX)) askForMemberList(s, node);
   s.proposingSince ??= s.now;
   const above = Math.max(s.ballots.promised, s.ballots.proposing?.ballot ?? -1) + 1;
   const ballot = above + ((own - (above % count) + count) % count);
@@ -269,11 +270,10 @@ export function onVote(s: Sage, body: codec.ShapeOf<typeof memberListVote>, sage
   adoptMemberList(s, certificate);
   const message = signed(s, "roster", certificate);
   s.effects.push({ type: "publish", message });
-  // Gossip may lose its first messages, so waiting nodes get it directly.
-  for (const node of [
-    ...othersOf(s),
-    ...[...s.admitted.keys()].filter((each) => isNode(s, each)).slice(0, DIRECT_MAX),
-  ]) {
+  // The gossip of a few nodes that have only just met may lose its first messages. A crowd has enough paths.
+  const waiting = [...s.admitted.keys()].filter((each) => isNode(s, each));
+  const isCheap = waiting.length * certificate.roster.length <= BURST_BYTES;
+  for (const node of [...othersOf(s), ...(isCheap ? waiting : [])]) {
     if (node !== s.self) s.effects.push({ type: "send", to: node, message });
   }
 }

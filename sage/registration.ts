@@ -13,7 +13,6 @@ import {
   lookAlikeKeys,
   MEMBERS_MAX,
   type NodeId,
-  PEERS_IN_WELCOME_MAX,
   type Register,
   REGISTER_BYTES_MAX,
   type Rejection,
@@ -27,6 +26,8 @@ import {
 } from "../protocol/model/index.ts";
 import { mayContinue } from "../protocol/model/judge-profile.ts";
 import { isValidTeamProof, type TeamProof } from "../protocol/model/messages/mandates.ts";
+import type { Missing } from "../protocol/model/messages/contest-request.ts";
+import { takeListCopy } from "./list-allowance.ts";
 import { expiryOf } from "./expiring-token.ts";
 import {
   type Admitted,
@@ -49,6 +50,8 @@ export const ADMISSION_KEY_PREFIX = STORED.sageAdmission;
 export const REMOVAL_KEY_PREFIX = STORED.sageRemoval;
 /** A clock further off would make receipts and sessions meaningless. */
 const CLOCK_SKEW_MS_MAX = 60_000;
+/** Enough for a first few neighbours, who name more. */
+const PEERS_IN_WELCOME = 8;
 
 /**
  * The log draws only nodes that were admitted with the manifest's profile. In a contest that an earlier release
@@ -273,7 +276,7 @@ function removedReason(
 function greet(s: Sage, node: NodeId, { message }: Admitted): void {
   const peers = [...s.addresses].filter(([peer]) => peer !== node);
   const first = Math.floor(jitter(s, peers.length));
-  const some = [...peers.slice(first), ...peers.slice(0, first)].slice(0, PEERS_IN_WELCOME_MAX);
+  const some = [...peers.slice(first), ...peers.slice(0, first)].slice(0, PEERS_IN_WELCOME);
   // A node that knows only the manifest rejects messages from a sage whose seat was transferred: send the transfers
   // first.
   if (s.seats.chain.length > 0) {
@@ -286,15 +289,22 @@ function greet(s: Sage, node: NodeId, { message }: Admitted): void {
     peers: some.map(([peer, addresses]) => ({ peer, addresses })),
     registered: presentOf(s),
   });
-  if (s.certificate !== null) answerContest(s, node);
+  if (s.certificate !== null) answerContest(s, node, { manifest: false, authorities: false, memberList: true });
 }
 
 /** Sends the contest's state so far to a node that missed it. */
-export function answerContest(s: Sage, node: NodeId): void {
+export function answerContest(s: Sage, node: NodeId, missing: Missing): void {
+  const { certificate } = s;
   notifyRemoved(s, node);
-  forward(s, node, s.config.manifest);
-  sendAuthorities(s, node);
-  if (s.certificate !== null) send(s, node, "roster", s.certificate);
+  if (missing.manifest) forward(s, node, s.config.manifest);
+  if (missing.authorities) sendAuthorities(s, node);
+  if (missing.memberList) {
+    const hasMemberList = certificate !== null;
+    // Another sage must learn of the list before it proposes its own.
+    if (hasMemberList && (s.seats.wasSage(node) || takeListCopy(s, certificate.roster.length)))
+      send(s, node, "roster", certificate);
+    else if (!missing.manifest) send(s, node, "contest-status", { hasMemberList });
+  }
   if (s.keysReleased && !withholdsStatements(s.manifest)) forward(s, node, keysMessage(s));
 }
 

@@ -13,6 +13,7 @@ import {
   type MessageKind,
   MESSAGES,
 } from "../protocol/model/index.ts";
+import { missingIn } from "../protocol/model/messages/contest-request.ts";
 import { answerContest, merge, showOwn, onRegister, sendAdmissions } from "./registration.ts";
 import { learnMemberList, onPrepare, onPromise, onProposal, onVote } from "./member-list-agreement.ts";
 import { onAuthorities } from "./authority.ts";
@@ -58,7 +59,9 @@ const BY_KIND = {
       return (s.seats.wasSage(signer) || s.admitted.has(signer)) && !s.seats.wasRemoved(signer) && merge(s, message);
     },
   },
-  "contest-request": route("contest-request", "anyone", (s, _body, signer) => answerContest(s, signer)),
+  "contest-request": route("contest-request", "anyone", (s, { nonce }, signer) =>
+    answerContest(s, signer, missingIn(nonce, s.config.manifest, s.seats.chain)),
+  ),
   goodbye: route("goodbye", "anyone", (s, _body, signer) => onGoodbye(s, signer)),
   [AUTHORITIES_KIND]: {
     from: "anyone",

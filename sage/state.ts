@@ -103,6 +103,8 @@ export interface Sage {
   ballots: Ballots;
   certificate: MemberListCertificate | null;
   roster: MemberList | null;
+  /** How much of its allowance for copies of the member list the sage had used at that time. */
+  listCopies: { readonly at: number; readonly spentBytes: number };
   revealed: number;
   keysReleased: boolean;
   /** How much earlier than `now` it may really be. The start and every secret wait that much longer. */

@@ -36,6 +36,7 @@ import { beginSwitch } from "./log/switching.ts";
 import { deliver, deliverAtOnce } from "./submissions/outbox.ts";
 import { deliverAttested } from "./submissions/attesting.ts";
 import { announceRevisions } from "./joining/keys.ts";
+import { awaitKeys } from "./joining/requests.ts";
 import { requestStatements } from "./administration/windows.ts";
 import { onLedgerChange, logClusterLeader, logKnownLeaders } from "./ledger-changes.ts";
 import { noticeOwnVote } from "./repair/noticing.ts";
@@ -172,6 +173,7 @@ function onMemberListKnown(m: Machine, live: Live): void {
   announceRevisions(m, live);
   onUpgradeTimer(m, live);
   requestStatements(m, live);
+  awaitKeys(m, live);
 }
 
 /** The sages may have taken over meanwhile. Nodes that return together must learn that before they elect a leader. */

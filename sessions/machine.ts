@@ -242,7 +242,7 @@ function onMessageReceived(
   // Other nodes keep and repeat some messages long after their signer has gone.
   const isFresh = event.via === "gossip" || event.from === event.message.signer;
   if (validity.outcome === "accept" && isFresh) recordContact(m, event.message.signer, m.now);
-  // Before the start, a sage answers each poll with a manifest that this node already has.
+  // Before the start, a sage of 0.7.0 answers each poll with a manifest that this node already has.
   if (m.live === null && event.message.kind === "manifest") recordContact(m, event.from, m.now);
   if (validity.outcome === "accept" && isFresh && m.repair !== null) noteAnswer(m, m.repair, event.message);
   return validity;

@@ -20,6 +20,7 @@ import { askWitnesses } from "./guard/restored.ts";
 import { GUARD_TIMER } from "./guard/waiting.ts";
 import { HOSTING_TIMER, onHostingTimer } from "./guests/hosts.ts";
 import { continueJoining, JOIN_TIMER } from "./joining/joining.ts";
+import { KEYS_TIMER, onKeysTimer } from "./joining/requests.ts";
 import { continueHandOver, HAND_OVER_TIMER } from "./stopping/hand-over.ts";
 import { HEARTBEAT_TIMER, onHeartbeatTimer, onDiscoveryTimer, DISCOVERY_TIMER } from "./liveness/heartbeats.ts";
 import { CATCH_UP_TIMER, onCatchUpTimer } from "./log/catch-up.ts";
@@ -92,6 +93,7 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [STAMP_TIMER]: signItems,
   [UPGRADE_TIMER]: onUpgradeTimer,
   [FORK_TIMER]: endProbe,
+  [KEYS_TIMER]: onKeysTimer,
   [STATEMENTS_TIMER]: requestStatements,
 };
 

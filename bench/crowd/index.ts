@@ -71,6 +71,8 @@ export async function runCrowd(given: Partial<CrowdOptions>, observer: Observer 
     report.phases[name] = phase;
     observer.onPhase?.(name, phase, report);
   };
+  // An overloaded process may take minutes to answer.
+  observer.signal?.addEventListener("abort", () => void crowd.close());
   try {
     if (options.profile !== "") mkdirSync(options.profile, { recursive: true });
     await crowd.startSage(await writeContest(crowd.directory, options));

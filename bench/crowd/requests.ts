@@ -40,6 +40,7 @@ function stateOf({ node }: Watched) {
     blocks,
     leader: central?.leader ?? null,
     isAdmitted: node.state.admission !== null,
+    hasEscrow: node.escrow.digest() !== null,
     hasProblems: problems.length > 0 && problems.every((state) => state === "sealed" || state === "open"),
     isOpen: problems.length > 0 && problems.every((state) => state === "open"),
   };
@@ -103,6 +104,8 @@ async function profile(file: string): Promise<void> {
     profiler = new Session();
     profiler.connect();
     await profiler.post("Profiler.enable");
+    // Sampling costs time even while a process is idle.
+    await profiler.post("Profiler.setSamplingInterval", { interval: 10_000 });
   } else writeFileSync(file, JSON.stringify((await profiler.post("Profiler.stop")).profile));
   await profiler.post("Profiler.start");
 }

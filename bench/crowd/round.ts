@@ -51,7 +51,7 @@ export class Round implements Record<PhaseName, () => Promise<void>> {
 
   async join(): Promise<void> {
     const crowd = this.#crowd;
-    const { nodes, arrivals, settleSeconds } = crowd.options;
+    const { nodes, phases, arrivals, settleSeconds } = crowd.options;
     const fromMs = crowd.nowMs;
     for (let index = 1; index <= nodes; index += 1) {
       crowd.join(`n${index}`);
@@ -59,6 +59,8 @@ export class Round implements Record<PhaseName, () => Promise<void>> {
     }
     await crowd.untilAll("admissions", ({ isAdmitted }) => isAdmitted);
     await crowd.untilAll("downloads", ({ hasProblems }) => hasProblems);
+    // Each node gets this once, so it belongs to the cost of joining.
+    if (phases.includes("waiting")) await crowd.untilAll("the organizer's escrow", ({ hasEscrow }) => hasEscrow);
     await crowd.pass(settleSeconds);
   }
 

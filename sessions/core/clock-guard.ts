@@ -23,6 +23,7 @@ const UNDATED_KINDS: ReadonlySet<string> = new Set([
   "time-answer",
   "clock-report",
   "contest-request",
+  "contest-status",
   "manifest",
   "authorities",
   "admissions",

@@ -56,7 +56,7 @@ import {
 } from "../../protocol/ledger/certificates/member-list.ts";
 import { dropPlannedApprovals } from "../secrecy/lock-out.ts";
 import { isClosed } from "../administration/windows.ts";
-import { withholdsStatements } from "../../protocol/model/messages/manifest.ts";
+import { answerContestRequest, requestContest, requestFromPeer } from "./requests.ts";
 import type { TeamProof } from "../../protocol/model/messages/mandates.ts";
 
 export const JOIN_TIMER = "join";
@@ -220,20 +220,6 @@ function sendRegistration(m: Machine, sage: NodeId): void {
     token: config.token,
     ...(config.isUnofficial === true && { unofficial: true }),
   });
-}
-
-function requestContest(m: Machine, peer: NodeId): void {
-  send(m, peer, "contest-request", { nonce: m.config.secretBytes(16) });
-}
-
-/** Sends the manifest, the member list and everything else that is known about the contest. */
-function answerContestRequest(m: Machine, peer: NodeId): void {
-  if (m.manifestMessage !== null) forward(m, peer, m.manifestMessage);
-  const chain = m.joining.seats?.chain ?? [];
-  if (chain.length > 0) send(m, peer, AUTHORITIES_KIND, { messages: chain });
-  if (m.rosterCertificate !== null) send(m, peer, "roster", m.rosterCertificate);
-  if (m.problemKeys !== null && m.manifest !== null && !withholdsStatements(m.manifest))
-    forward(m, peer, m.problemKeys);
 }
 
 export function learnManifest(m: Machine, message: SignedMessage): boolean {
@@ -416,8 +402,17 @@ export const JOINING_ROUTES = {
     handle: onMemberList,
   }),
   "contest-request": route("contest-request", {
-    handle(m, _body, _signer, from) {
-      answerContestRequest(m, from);
+    handle(m, { nonce }, _signer, from) {
+      answerContestRequest(m, from, nonce);
+      return ACCEPT;
+    },
+  }),
+  "contest-status": route("contest-status", {
+    handle(m, { hasMemberList }, signer, from) {
+      if (!isSage(m, signer)) return ignore("not-a-sage");
+      // It has no date, so another node could repeat it to make a lost sage look alive.
+      if (from !== signer) return ignore("not-for-me");
+      if (hasMemberList && m.live === null) requestFromPeer(m);
       return ACCEPT;
     },
   }),

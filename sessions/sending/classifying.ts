@@ -26,6 +26,8 @@ export function placeOf(message: SignedMessage, to: NodeId): Place {
   const priority = priorityOf(kind);
   if (priority === "urgent") return { lane: "normal", flow: `urgent/${to}` };
   if (priority === "bulk") return { lane: "bulk", flow: to };
+  // In the peer's own flow, the problems' keys would wait behind it.
+  if (kind === "roster" && isLarge(message)) return { lane: "normal", flow: kind };
   if (!carriesSources(kind)) return { lane: "normal", flow: to };
   const large = body.length < LARGE_BYTES ? undefined : sourcesIn(message).find(isLarge);
   return { lane: "sources", flow: large === undefined ? to : `large/${large.signer}` };

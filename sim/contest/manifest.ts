@@ -49,6 +49,8 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
   const sages = nodesFrom(0, scenario.sages).filter((node) => scenario.appointed?.[node] === undefined);
   const recoveryKey = recoveryKeyOf(scenario, signerOf)?.id;
   const idOf = (node: number): NodeId => signerOf(node).id;
+  // If a removed machine has replaced the tests, the first bundle comes back.
+  const isSealed = scenario.lobby !== undefined || (scenario.removal !== undefined && hasFacts(scenario));
   const value = plainManifest(idOf(0), {
     name: `simulated ${scenario.seed}`,
     protocol: scenario.protocol ?? PROTOCOL,
@@ -62,8 +64,7 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
         ...secretsOfProblem(scenario, index),
         ...(scenario.sourceBytesMax !== undefined && { sourceBytesMax: scenario.sourceBytesMax }),
         ...entryOfKind(kindOf(scenario, problemId(index))),
-        // If a removed machine has replaced the tests, this bundle comes back.
-        sealedBundle: scenario.removal !== undefined && hasFacts(scenario) ? hashOf(Uint8Array.of(index)) : null,
+        sealedBundle: isSealed ? hashOf(Uint8Array.of(index)) : null,
         submissionsMax: scenario.limits?.submissionsMax ?? null,
         label: String.fromCharCode(65 + (index % 26)) + (index < 26 ? "" : `${Math.floor(index / 26)}`),
       }),

@@ -51,15 +51,15 @@ test("admissions: a new node is stored, passed to the other sages, and welcomed 
   ]);
 });
 
-test("admissions: a welcome names at most 32 peers, and not the same ones to everyone", () => {
+test("admissions: a welcome names at most 8 peers, and not the same ones to everyone", () => {
   const sage = new LoneSage();
   for (let number = 0; number < 40; number += 1) sage.register(stranger(number), { addresses: ["/memory/1"] });
   const lists = [ada, bea, cyd].map((node) => {
     sage.register(node);
     return sage.sent("welcome").peers.map(({ peer }) => peer);
   });
-  for (const list of lists) assert.equal(new Set(list).size, 32);
-  assert.ok(new Set(lists.flat()).size > 32);
+  for (const list of lists) assert.equal(new Set(list).size, 8);
+  assert.ok(new Set(lists.flat()).size > 8);
 });
 
 test("admissions: a change of any detail is signed again, without a second notice", () => {

@@ -32,6 +32,7 @@ const RIGHTS = [
   ["welcome", "follower", ["sage"], "bad-admission"],
   ["rejected", "organizer", ["sage"], "ok"],
   ["contest-request", "follower", ANYONE, "ok"],
+  ["contest-status", "follower", ["sage"], "ok"],
   ["manifest", "follower", ANYONE, "known"],
   ["authorities", "follower", ANYONE, "known"],
   ["roster", "follower", ANYONE, "known"],

@@ -1,5 +1,6 @@
 /** Registration with a sage (protocol.md §2). */
 import {
+  boolean,
   bytes,
   hash,
   integer,
@@ -143,6 +144,9 @@ export const welcome = struct({
 
 /** Anyone → sage or peer: send me what decides the contest so far (manifest, member list, keys). */
 export const contestRequest = struct({ nonce: bytes(16, 16) });
+
+/** Sage → a node that gets no member list from it. If there is one, the node asks a peer. */
+export const contestStatus = struct({ hasMemberList: boolean });
 
 export const ADMISSION_KIND = "admission";
 export const REMOVAL_KIND = "removal";

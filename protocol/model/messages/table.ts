@@ -80,6 +80,7 @@ import {
   admission,
   admissions,
   contestRequest,
+  contestStatus,
   register,
   rejected,
   removal,
@@ -205,6 +206,7 @@ export const MESSAGES = {
     "sage, member",
     "asks for manifest, member list and keys",
   ),
+  "contest-status": row(contestStatus, 64, "normal", "sage", "waiting node", "whether peers have the member list"),
   manifest: row(
     manifest,
     MANIFEST_BYTES_MAX,

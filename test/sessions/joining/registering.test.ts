@@ -1,9 +1,9 @@
 /** A new node's side of the registration, with a real sage's answers (protocol.md §2). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodeBody } from "../../../protocol/model/index.ts";
+import { decodeBody, hashOf } from "../../../protocol/model/index.ts";
 import { handleEvent, isRegistered, restoreParticipant } from "../../../sessions/index.ts";
-import { A, ada, B, bea, CAPABILITIES, cyd, LoneSage, named } from "../../sage/lone-sage.ts";
+import { A, ada, B, bea, CAPABILITIES, cyd, LoneSage, named, stranger } from "../../sage/lone-sage.ts";
 import { forged } from "../../support/signers.ts";
 
 const KEYS = { keys: [{ problem: "hello", key: new Uint8Array(32) }] };
@@ -176,4 +176,53 @@ test("registering: the problems' keys count only from a sage, and are passed on 
   node.restart();
   node.hear(bea, "contest-request", { nonce: new Uint8Array(16) });
   assert.deepEqual(node.sent(), ["manifest → bea", "problem-keys → bea"]);
+});
+
+const requestOf = ({ effects }) => effects.find(({ message }) => message?.kind === "contest-request").message;
+
+test("waiting: a poll gets only a sign of life, which keeps the node from asking its peers", () => {
+  const node = admitted();
+  for (const { id } of [A, cyd]) node.step({ type: "peer-connected", peer: id });
+  for (let polls = 0; polls < 10; polls += 1) {
+    node.sage.now += 3000;
+    assert.ok(!node.poll().includes("contest-request → cyd"));
+    assert.deepEqual(node.sage.receive(requestOf(node)), ["contest-status → ada"]);
+    node.receive(node.sage.effects[0].message);
+  }
+  const { message } = node.sage.effects[0];
+  assert.equal(node.step({ type: "message-received", from: cyd.id, via: "direct", message }), "not-for-me");
+});
+
+test("waiting: a transfer of the seat is sent until the node has it", () => {
+  const node = admitted();
+  node.sage.command({ type: "transfer", to: bea.id, addresses: [] });
+  node.poll();
+  assert.deepEqual(node.sage.receive(requestOf(node)), ["authorities → ada", "contest-status → ada"]);
+  node.receive(node.sage.effects[0].message);
+  node.poll();
+  assert.deepEqual(node.sage.receive(requestOf(node)), ["contest-status → ada"]);
+});
+
+test("starting: a crowd's sage sends few copies of the member list, and the others ask their peers", () => {
+  const node = admitted();
+  const { sage } = node;
+  for (let index = 0; index < 300; index += 1) sage.register(stranger(index));
+  sage.open();
+  sage.hear(B, "roster-promise", { ...sage.sent("roster-prepare"), accepted: null, reveal: null, heard: [] });
+  const { ballot, roster } = sage.sent("roster-propose");
+  const signing = sage.hear(B, "roster-vote", { epoch: 0, ballot, roster: hashOf(roster) });
+  assert.deepEqual(
+    signing.filter((line) => line.startsWith("roster →")),
+    ["roster → all", "roster → B"],
+  );
+  node.poll();
+  const request = requestOf(node);
+  const copies = Array.from({ length: 100 }, () => sage.receive(request)).filter(([line]) => line === "roster → ada");
+  assert.ok(copies.length > 0 && copies.length * roster.length < 150_000, `${copies.length} copies`);
+  node.step({ type: "peer-connected", peer: cyd.id });
+  node.receive(sage.effects[0].message);
+  assert.deepEqual(node.sent(), ["contest-request → cyd"]);
+  assert.ok(sage.hear(B, "contest-request", { nonce: new Uint8Array(16) }).includes("roster → B"));
+  sage.now += 1000;
+  assert.deepEqual(sage.receive(request), ["roster → ada"]);
 });

@@ -253,3 +253,11 @@ test("parts: any body, whether CBOR or not: is put together again unchanged", ()
     }
   }
 });
+
+test("uplink: the problems' keys: do not wait behind a long member list", () => {
+  const net = homes(2).greet();
+  const [list, keys] = [messageOf("roster", noise("list", 90_000)), messageOf("problem-keys", noise("keys", 400))];
+  for (const message of [list, keys]) net.send(0, 1, message);
+  net.run(1500);
+  assertGot(net.nodes[1], [keys, list]);
+});

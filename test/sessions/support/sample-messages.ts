@@ -47,6 +47,7 @@ export function sampleBodies(network, state, source, signer) {
     welcome: { admission: signed("admission", admission), manifest: network.manifest, peers: [], registered: 0 },
     rejected: { node: state.self, code: "banned", reason: "" },
     "contest-request": { nonce },
+    "contest-status": { hasMemberList: false },
     "lobby-ids": { at, ids: new Uint8Array(8), isReply: false },
     "lobby-facts": { messages: [] },
     manifest: basis.manifest,
