@@ -18,8 +18,13 @@ export const SAGE_CONNECTIONS_MAX = 4_000;
 /** libp2p refuses everyone at the limit, so above this share of it a node closes what it needs least. */
 export const CONNECTIONS_TAKEN_SHARE = 0.9;
 
-/** Gossipsub's mesh: the degree that it aims for, and the degrees at which it adds and removes peers. */
-export const MESH = { degree: 6, low: 4, high: 8 } as const;
+/**
+ * Gossipsub's mesh: the degree that it aims for, and the degrees at which it adds and refuses peers. Each newcomer adds
+ * `low` edges, so `high` must be well above twice that, or the last to arrive find every mesh full.
+ */
+export const MESH = { degree: 6, low: 4, high: 12 } as const;
+/** The rest of a publisher's mesh gets a block from others. */
+export const BLOCK_COPIES_MAX = 8;
 /** In a crowd, short news such as keys or a new leader goes to this many peers at once, which saves it a hop. */
 export const NEWS_RECEIVERS = 12;
 export const NEWS_BYTES_MAX = 2048;

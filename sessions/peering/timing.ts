@@ -6,6 +6,8 @@ export const DIALS_MAX = 16;
 export const DIAL_TIMEOUT_MS = 10_000;
 /** The interval between dials that are not urgent, so that a starting node first reaches the peers that it needs. */
 export const DIAL_INTERVAL_MS = 1_500;
+/** How long a node in a crowd waits for a member of its next cluster to dial, so that they open one connection. */
+export const CALLER_WAIT_MS = 1_000;
 /** The first redial is quick, in case the process has restarted. Later ones back off, but never stop. */
 export const REDIAL_FIRST_MS = 250;
 export const REDIAL_MAX_MS = 30_000;

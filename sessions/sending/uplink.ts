@@ -3,7 +3,7 @@
  * other call, and again at the time that `flush` returns. Times are milliseconds on a clock that never goes back.
  */
 import { type NodeId, type SignedMessage, unreachable } from "../../protocol/model/index.ts";
-import { CONNECTION_IDLE_MS, SAGE_CONNECTIONS_MAX } from "../peering/limits.ts";
+import { BLOCK_COPIES_MAX, CONNECTION_IDLE_MS, SAGE_CONNECTIONS_MAX } from "../peering/limits.ts";
 import { isLarge, LARGE_BYTES, type Place } from "./classifying.ts";
 import { type Frame, type FrameOf, type Name, PIECE_BYTES_MAX } from "./frames.ts";
 import { Lanes } from "./lanes.ts";
@@ -64,8 +64,10 @@ export class Uplink {
   /** Sends this node's own gossip. If it is large or the line is full, a few peers get a copy and pass it on. */
   publish(to: NodeId, message: SignedMessage, nowMs: number): void {
     const { holders } = this.#offers.note(message, nowMs);
-    // Verdicts wait for blocks, so those are rationed only on a full line.
-    const isBulky = isLarge(message) && message.kind !== "committed";
+    const isBlock = message.kind === "committed";
+    if (isBlock && holders.size >= BLOCK_COPIES_MAX) return this.offer(to, message, nowMs, true);
+    // Verdicts wait for blocks, so those are rationed further only on a full line.
+    const isBulky = isLarge(message) && !isBlock;
     const isCostly = isBulky || (this.#line.pace.isFull(nowMs) && message.body.length >= CHEAP_BYTES);
     const isBehind = this.#links.get(to)?.hasRoom === false;
     if (isCostly && (holders.size >= COSTLY_COPIES || isBehind)) return this.offer(to, message, nowMs, true);

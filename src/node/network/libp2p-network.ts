@@ -3,7 +3,14 @@ import type { PeerId } from "@libp2p/interface";
 import { peerIdFromPrivateKey } from "@libp2p/peer-id";
 import type { ContestId, Hash, NodeId, SignedMessage } from "../../../protocol/model/index.ts";
 import { invariant, parseNodeId } from "../../../protocol/model/index.ts";
-import { FULL_MESH_PEERS_MAX, lastingPlacesOf, NO_ROLE, placesOf, type Role } from "../../../sessions/peering/index.ts";
+import {
+  CALLER_WAIT_MS,
+  FULL_MESH_PEERS_MAX,
+  lastingPlacesOf,
+  NO_ROLE,
+  placesOf,
+  type Role,
+} from "../../../sessions/peering/index.ts";
 import { AddressBook } from "./address-book.ts";
 import { type Connectivity, troubleOfFullSage } from "./connectivity.ts";
 import { endpointOf } from "./addresses.ts";
@@ -70,6 +77,8 @@ export class Libp2pNetwork implements Network {
   readonly #counters = { sent: 0, received: 0, published: 0, gossiped: 0, dropped: 0, malformed: 0 };
   #handlers: NetworkHandlers | undefined;
   readonly #discovery: Discovery;
+  /** Until when each is expected to dial this node. */
+  #callers = new Map<NodeId, number>();
   #isSage = false;
   #nextForgetMs = 0;
   #nextAnnounceMs = 0;
@@ -124,6 +133,7 @@ export class Libp2pNetwork implements Network {
       onFault: (from, fatal) => this.#onFault(from, fatal),
       onDropped: (count) => this.#onDropped(count),
       onWanted: (peer) => {
+        if (this.#awaitsCall(peer)) return;
         this.#peers.want(peer);
         this.#discovery.want(peer);
       },
@@ -133,7 +143,7 @@ export class Libp2pNetwork implements Network {
     this.#peers = new PeerManager(host, id, this.#book, {
       gossip: this.#gossip,
       onBestPath: (peer) => this.#direct.onPathsChanged(peer),
-      wanted: () => this.#direct.wanted(),
+      wanted: () => this.#wanted(),
       onTick: (nowMs) => this.#onTick(nowMs),
       dial: async (peer) => await this.#traversal.connectTo(peer),
       needs: () => this.#needs(),
@@ -141,7 +151,7 @@ export class Libp2pNetwork implements Network {
     this.#discovery = new Discovery(host, this.#book, this.#peers, {
       addresses: () => this.addresses(),
       learn: (peer, addresses, source) => this.#hear(peer, addresses, source),
-      wanted: () => this.#direct.wanted(),
+      wanted: () => this.#wanted(),
       search: async (peer, isFound) => {
         if (this.#usesDht()) await this.#dht.search(peer, isFound);
       },
@@ -346,6 +356,18 @@ export class Libp2pNetwork implements Network {
     this.#gossip.onDisconnected(id);
     this.#direct.disconnected(id);
     this.#handlers?.onPeerDisconnected(id);
+  }
+
+  #wanted(): readonly NodeId[] {
+    return this.#direct.wanted().filter((id) => (this.#callers.get(id) ?? 0) <= Date.now());
+  }
+
+  #awaitsCall(peer: NodeId): boolean {
+    if (!this.#book.isCrowd || peer > this.id) return false;
+    const nowMs = Date.now();
+    const callers = this.#options.role?.().callers ?? [];
+    this.#callers = new Map(callers.map((id) => [id, this.#callers.get(id) ?? nowMs + CALLER_WAIT_MS]));
+    return (this.#callers.get(peer) ?? 0) > nowMs;
   }
 
   #needs(): Needs {

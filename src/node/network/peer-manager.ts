@@ -16,6 +16,7 @@ import {
   idleAmong,
   isFull,
   lastingPlacesOf,
+  MESH,
   NEIGHBOURS_DIALLED,
   PEER_CHECK_MS,
   SAGE_REDIAL_MS,
@@ -30,7 +31,7 @@ import { peerIdOf } from "./peer-ids.ts";
 import { shuffled } from "./shuffled.ts";
 
 export interface PeerManagerView {
-  readonly gossip: Pick<Gossip, "hasStreamTo" | "moveTo">;
+  readonly gossip: Pick<Gossip, "hasStreamTo" | "moveTo" | "mesh">;
   /** Another connection has become the one to use. */
   onBestPath(peer: NodeId): void;
   /** Peers that messages wait for. */
@@ -274,7 +275,9 @@ export class PeerManager {
       this.#hasMetClosest ||= closest !== undefined && this.isConnected(closest.id);
       if (closest !== undefined && this.#isDue(closest, nowMs, true)) return closest;
       if (this.#connected.size >= CONNECTIONS_WANTED) return undefined;
-      if (this.connectedPeers().filter((id) => this.#isOwn(id)).length >= NEIGHBOURS_DIALLED) return undefined;
+      const dialled = this.connectedPeers().filter((id) => this.#isOwn(id)).length;
+      // The newest neighbour may not have joined the mesh yet.
+      if (dialled >= NEIGHBOURS_DIALLED && this.#view.gossip.mesh().size >= MESH.low - 1) return undefined;
     }
     return shuffled(this.#book.all().filter((peer) => this.#isDue(peer, nowMs, false))).sort(byFailures)[0];
   }

@@ -29,24 +29,36 @@ async function start(t, name, sage, options = {}) {
   const heard = new Recorder();
   await node.start(heard);
   t.after(() => node.stop());
+  // On one machine a hole could always be punched.
+  await node.host.unhandle("/dikast/punch/1");
   if (sage !== undefined) node.remember(sage.id, sage.addresses(), true);
   return Object.assign(node, { heard });
 }
 
 async function startMany(t, count, name, sage, options) {
-  return await Promise.all(Array.from({ length: count }, (_, at) => start(t, `${name} ${at}`, sage, options)));
+  const nodes = [];
+  for (let at = 0; at < count; at += 1) {
+    nodes.push(await start(t, `${name} ${at}`, sage, options));
+    await until("the sage has it", () => sage.connectedPeers().includes(nodes[at].id));
+  }
+  return nodes;
 }
 
 test("crowd: forty nodes and a newcomer", async (t) => {
   const sage = await start(t, "sage");
   const nodes = await startMany(t, 40, "node", sage);
   await until("the mesh has formed", () => nodes.every((node) => meshOf(node).length >= 2));
+  const callers = [];
   const partners = new Set();
-  const late = await start(t, "late", sage, { role: () => ({ partners, clusters: 8 }) });
+  const late = await start(t, "late", sage, { role: () => ({ partners, callers, clusters: 8 }) });
+  await until("it has a list", () => late.peers().length > 1);
+  const listed = late.peers().length;
   await until("it has neighbours", () => late.connectedPeers().length >= 5);
 
   await t.test("its list is short, and it finds the others when it has a message for them", async () => {
-    assert.ok(late.peers().length < nodes.length, `it knows ${late.peers().length}`);
+    assert.ok(listed < nodes.length, `it knew ${listed}`);
+    // These are expected to dial, and never do.
+    callers.push(...nodes.slice(0, 20).map(({ id }) => id));
     for (const { id } of nodes) late.send(id, messageOf(10));
     await until("all have it", () => nodes.every(({ heard }) => heard.messages.length > 0));
   });
@@ -72,8 +84,6 @@ test("crowd: forty nodes and a newcomer", async (t) => {
 test("crowd: a relay passes gossip on itself, and reachable contestants take its circuits over", async (t) => {
   const sage = await start(t, "relay");
   const hidden = await startMany(t, 4, "hidden", sage, { listen: [] });
-  // On one machine a hole can always be punched.
-  for (const { host } of hidden) await host.unhandle("/dikast/punch/1");
   const relays = () => hidden.flatMap((node) => node.peers().flatMap(({ path }) => path?.relay ?? []));
   await until("all are connected", () => relays().length === 12 && hidden.every((node) => meshOf(node).length === 4));
   const before = sage.connectivity().relayedBytes;
