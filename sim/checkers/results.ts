@@ -37,5 +37,6 @@ function isAboutTime({ promise, isAboutTime: isMarked = false }: Finding): boole
 }
 
 function violationOf({ promise, what }: Finding): Violation {
-  return new Violation(`${NAME}/${promise}`, `${what} ("${PROMISES[promise]}")`);
+  const [page, ...sentences] = PROMISES[promise];
+  return new Violation(`${NAME}/${promise}`, `${what} (${page}: "${sentences.join(" … ")}")`);
 }

@@ -1,16 +1,36 @@
-/** The promises of docs/promises.md that the judge of results checks, and the conditions under which it does not. */
+/**
+ * What the judge of results checks: a page of the manual, and its sentences. Most are promises, and the others are
+ * rules of the specification. A test finds each sentence on its page.
+ */
 
 export const PROMISES = {
-  receipts: "A submission that a node has accepted is never lost.",
-  outages: "After a split of any length, submissions and commands count at their original times.",
-  "true-times": "A submission counts within five seconds of when it was sent.",
-  "own-work": "Only what a team has sent counts for it, in the order in which it was sent.",
-  limits: "No team gets more submissions or more time than the rules give.",
-  verdicts: "No false verdict reaches the final scoreboard, however many contestants cheat.",
-  decisions: "What an organizer was told is done stays done, until an organizer changes it.",
-  "final-results": "Contestants cannot change a finalized scoreboard.",
-  secrets: "No one can read a frozen verdict or the final tests before the organizer allows it.",
-  "locking-out": "A machine that was removed has no authority at any node that has heard of it.",
+  receipts: ["promises.md", "A submission with a receipt survives crashes and restarts, even of all machines at once."],
+  outages: [
+    "promises.md",
+    "After a network split of any length, the submissions that either side logged count at their original times.",
+  ],
+  "true-times": [
+    "promises.md",
+    "Contestants cannot move a submission's time by more than five seconds, however many of them cheat.",
+  ],
+  "own-work": [
+    "internals/protocol.md",
+    "The receipt repeats the header, so no leader can file a submission under another team or problem.",
+    "A device's submissions for one problem keep their order.",
+  ],
+  limits: [
+    "internals/results.md",
+    "A submission counts if the contest was open for its team and its login, or if a believed stamper thought so.",
+    "Limits apply in the order of the believed times.",
+  ],
+  verdicts: ["promises.md", "No false verdict reaches the final scoreboard, however many contestants cheat."],
+  decisions: ["internals/results.md", "The highest decision on a subject is in force."],
+  "final-results": ["promises.md", "Contestants cannot change a finalized scoreboard."],
+  secrets: [
+    "promises.md",
+    "At `evaluators: organizers`, contestants' machines cannot read hidden tests, rivals' sources or frozen verdicts before you release them.",
+  ],
+  "locking-out": ["internals/results.md", "A machine's facts count until its removal, which names the last ones."],
 } as const;
 
 export interface Finding {

@@ -3,7 +3,11 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { EXEMPTIONS, PREMISES } from "../../../sim/checkers/exemptions.ts";
 import { MUTANTS } from "../../../sim/mutants/index.ts";
+import { PROMISES } from "../../../sim/results/promises.ts";
 import { CASES } from "../results/exemptions.ts";
+
+const textOf = (page: string) =>
+  readFileSync(new URL(`../../../docs/${page}`, import.meta.url), "utf8").replaceAll(/\s+/g, " ");
 
 test("exemptions: protocol 7 has 15, and gets another one only in exchange", () => {
   assert.ok(Object.keys(EXEMPTIONS).length <= 15);
@@ -22,7 +26,12 @@ test("exemptions: each has a mutant and a world, which exemptions.long.test.ts r
 
 test("premises: the manual states each one", () => {
   for (const [name, [page, quotation]] of Object.entries(PREMISES)) {
-    const text = readFileSync(new URL(`../../../docs/${page}`, import.meta.url), "utf8").replaceAll(/\s+/g, " ");
+    const text = textOf(page);
     assert.ok(text.includes(quotation), `${page} no longer says "${quotation}", so ${name} would be an exemption`);
   }
+});
+
+test("promises: the judge of results quotes the manual word for word", () => {
+  for (const [page, ...sentences] of Object.values(PROMISES))
+    for (const sentence of sentences) assert.ok(textOf(page).includes(sentence), `${page} does not say "${sentence}"`);
 });
