@@ -58,7 +58,7 @@ test("internet: a symmetric NAT, and a node that cannot punch: get verdicts afte
   await symmetric.getsAccepted();
   const holdsBoth = async (): Promise<boolean> =>
     (await ask({ dataDir: symmetric.dataDir }, { type: "connections" })).network?.relays.join() ===
-    `${sage.id},${reachable.id}`;
+    `${reachable.id},${sage.id}`;
   await until("it holds both relays", holdsBoth);
   const doctor = start(["doctor", "--data-dir", plain.dataDir], { NODE_OPTIONS: WITHOUT_LIBRARY });
   assert.match((await doctor.ended).stdout, /transports +hole punching is not available/);
