@@ -20,6 +20,7 @@ export const CORE: readonly string[] = [
   "test/src/host/lost-laptop.long.test.ts",
   "test/src/host/many-contests.long.test.ts",
   "test/install/install.long.test.ts",
+  "test/src/node/crowds/small.long.test.ts",
   "test/src/node/failures/failures.long.test.ts",
   "test/src/node/failures/slow-lines.long.test.ts",
   "test/src/node/secrecy/leaks.long.test.ts",
@@ -38,8 +39,8 @@ export const CHEAP_SECONDS = 5;
 /** Installers, emulators and soak tests, which `npm run test:release` runs. There may be at most twelve. */
 export const BEFORE_RELEASE: readonly string[] = [
   "test/internet/bundles.long.test.ts",
+  "test/src/node/crowds/large.long.test.ts",
   "test/src/node/days.long.test.ts",
-  "test/sim/contest/long-contest.long.test.ts",
   "test/sim/proving/large-contests.long.test.ts",
   "test/sim/proving/random-worlds.long.test.ts",
   "test/deployment/classroom.long.test.ts",

@@ -8,6 +8,8 @@ export interface Timing {
    * Leader → members, central leader → council and cluster leaders; every second one or so is echoed (protocol.md §8).
    */
   readonly heartbeatMs: number;
+  /** After this long without a block or a task, heartbeats slow down to half their rate. */
+  readonly quietMs: number;
   /** The longest silence before a leader is replaced. Its voters then start a new round. */
   readonly suspectMs: number;
   /**
@@ -79,6 +81,7 @@ export interface Timing {
 
 export const DEFAULT_TIMING: Timing = {
   heartbeatMs: 150,
+  quietMs: 5000,
   suspectMs: 700,
   suspicion: "measured",
   deadMs: 2500,

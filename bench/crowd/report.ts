@@ -4,7 +4,7 @@ import type { CrowdOptions, PhaseName } from "./options.ts";
 import type { Reading } from "./requests.ts";
 
 /** A node counts for the role that it has at the end of the phase. `contestant` is everyone but the sage. */
-const GROUPS = ["sage", "leader", "council", "clusterLeader", "ordinary", "relayed", "contestant"] as const;
+const GROUPS = ["sage", "leader", "council", "clusterLeader", "ordinary", "relayed", "alone", "contestant"] as const;
 type Group = (typeof GROUPS)[number];
 
 /** The mean of its nodes, over the whole phase. */
@@ -33,8 +33,9 @@ export interface CrowdReport {
   audit?: string;
 }
 
-function belongsTo(group: Group, { role, isRelayed }: Reading): boolean {
+function belongsTo(group: Group, { role, isRelayed, isAlone }: Reading): boolean {
   if (group === "relayed") return isRelayed;
+  if (group === "alone") return isAlone && role !== "sage";
   return group === "contestant" ? role !== "sage" : role === group;
 }
 

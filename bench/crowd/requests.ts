@@ -13,6 +13,7 @@ export type NodeState = ReturnType<typeof stateOf>;
 export interface Reading extends Counts {
   readonly role: Role;
   readonly isRelayed: boolean;
+  readonly isAlone: boolean;
   readonly connections: number;
   readonly processorMs: number;
   readonly memoryBytes: number;
@@ -62,6 +63,7 @@ function read(): readonly Reading[] {
       ...counts,
       role: roleOf(each),
       isRelayed: each.node.settings.listen.length === 0,
+      isAlone: all.length === 1,
       connections: each.host.getConnections().length,
       processorMs: ((user + system) / 1000) * ((processorMicros + 1) / charged),
       memoryBytes,

@@ -11,7 +11,7 @@ import { roundTrip } from "./intervals.ts";
 import { arrivingAt, slackMs } from "../line.ts";
 
 /** Heartbeats allowed beyond the longest recent silence. A live leader's process may stall for two of them. */
-const MISSED_BEATS = 2.2;
+export const MISSED_BEATS = 2.2;
 /** After a disconnect this node redials at once, which takes half a heartbeat or a few round trips. */
 const DIAL_BEATS = 1 / 2;
 const DIAL_TRIPS = 5;

@@ -43,6 +43,8 @@ import { showFence } from "../repair/passing.ts";
 import { noteLeaderHeard, setResting } from "../election/changes.ts";
 import { noteGreeting } from "../recovery/state.ts";
 import { heartbeatMsMin, slackMs } from "../line.ts";
+import { connectedMembers, isCrowd } from "./neighbours.ts";
+import { quietForMs, quietIntervalMs } from "./quiet.ts";
 
 export const HEARTBEAT_TIMER = "heartbeat";
 export const DISCOVERY_TIMER = "roam";
@@ -65,7 +67,8 @@ export function onHeartbeatTimer(m: Machine, live: Live): void {
   }
   if (!inCluster && live.leading === null) return;
   const { heartbeatMs } = live.leading === null ? clusterTiming(m, live) : m.timing;
-  setTimer(m, HEARTBEAT_TIMER, Math.max(heartbeatMs, heartbeatMsMin(m)));
+  const electedAt = Math.max(live.leading?.openedAt ?? 0, live.clusterElection?.settledAt ?? 0);
+  setTimer(m, HEARTBEAT_TIMER, Math.max(heartbeatMs, heartbeatMsMin(m), quietIntervalMs(m, live, electedAt)));
 }
 
 /** Called after each block, because a cluster may have changed between idle and busy. */
@@ -172,7 +175,7 @@ export function onHeartbeat(m: Machine, live: Live, body: Heartbeat, signer: Nod
     else if (newer.leader !== signer) send(m, signer, "leader-known", newer);
     return ignore("unknown-leader");
   }
-  if (!isEchoDue(m, signer)) return ACCEPT;
+  if (!isEchoDue(m, live, body, signer)) return ACCEPT;
   const { cluster, session, round, at } = body;
   const reportsDead = cluster === null && live.dead.size > 0;
   const dead = reportsDead ? [...live.dead].sort().slice(0, DEAD_REPORTED_MAX) : [];
@@ -181,14 +184,18 @@ export function onHeartbeat(m: Machine, live: Live, body: Heartbeat, signer: Nod
 }
 
 /** Not every heartbeat needs a reply, because the leader gets the next one before it suspects a member. */
-function isEchoDue(m: Machine, leader: NodeId): boolean {
+function isEchoDue(m: Machine, live: Live, { cluster }: Heartbeat, leader: NodeId): boolean {
   const peer = peerOf(m, leader);
-  if (m.now - peer.echoedAt < m.timing.suspectMs / ECHOES_PER_SUSPICION) return false;
+  // The central leader suspects no one before `deadMs`.
+  const isRelaxed = cluster === null && quietForMs(m, live) > 0;
+  const everyMs = isRelaxed ? m.timing.deadMs / ECHOES_UNTIL_DEAD : m.timing.suspectMs / ECHOES_PER_SUSPICION;
+  if (m.now - peer.echoedAt < everyMs) return false;
   peer.echoedAt = m.now;
   return true;
 }
 
 const ECHOES_PER_SUSPICION = 4;
+const ECHOES_UNTIL_DEAD = 5;
 
 /** A known certificate for the same scope that supersedes the heartbeat's. */
 function newerLeader(live: Live, body: Heartbeat): LeaderCertificate | undefined {
@@ -263,7 +270,9 @@ export function onDiscoveryTimer(m: Machine, live: Live): void {
   const isIdle = hasNoCluster(m, live);
   const lostAt =
     live.heardLeaderAt + (isIdle ? UNCLUSTERED_TIMEOUT_FACTOR * m.timing.deadMs : clusterTiming(m, live).deadMs);
-  const isLost = m.now > lostAt;
+  // No one has a leader before the first election, and a crowd would ask the sage and the council all at once.
+  const isTooEarly = isCrowd(live) && m.now < live.basis.startsAt + m.timing.deadMs;
+  const isLost = m.now > lostAt && !isTooEarly;
   const near = isIdle && !mayBeDrawn(m, live) ? connectedMembers(m, live) : [];
   if (isLost && (near.length === 0 || nextInteger(m.random, 4) === 0)) {
     const anyone = nextInteger(m.random, 2) === 0 ? sourcesOf(m, live) : live.roster.members.map((member) => member.id);
@@ -290,10 +299,6 @@ const UNCLUSTERED_TIMEOUT_FACTOR = 2;
  * would be busy with connections from all of them.
  */
 const UNDRAWN_SLOWER = 3;
-
-function connectedMembers(m: Machine, { ledger }: Live): readonly NodeId[] {
-  return [...m.peers].flatMap(([id, { connected }]) => (connected && ledger.maps.members.has(id) ? [id] : []));
-}
 
 /** A member that joined late or was left out reports that it is present, or it would be left out again. */
 function hasNoCluster(m: Machine, { ledger, sessions: [view] }: Live): boolean {

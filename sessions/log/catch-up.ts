@@ -23,6 +23,7 @@ import { announceMs } from "../council/announcing.ts";
 import type { Live, Machine, RecentLog } from "../state.ts";
 import { ACCEPT, type Validity } from "../routing.ts";
 import { arrivingAt, slackMs } from "../line.ts";
+import { connectedMembers, isCrowd } from "../liveness/neighbours.ts";
 
 export const CATCH_UP_TIMER = "catch-up";
 /** Log records: committed messages by the index of their last block, ten digits. */
@@ -69,7 +70,8 @@ export function awaitBlocks(m: Machine, live: Live, index: number): void {
   if (catchUp.asked !== null || catchUp.awaited > known) return;
   catchUp.awaited = catchUp.target;
   catchUp.startedFrom = known;
-  setTimer(m, CATCH_UP_TIMER, periodMs(m) + announceMs(m, live));
+  // A batch takes about as long to reach a crowd as the leader took to gather it.
+  setTimer(m, CATCH_UP_TIMER, periodMs(m) + (isCrowd(live) ? 2 : 1) * announceMs(m, live));
 }
 
 /** Blocks up to `index` are committed and this node needs them now, so it asks the peer that reported them. */
@@ -120,9 +122,11 @@ export function onCatchUpTimer(m: Machine, live: Live): void {
   }
   if (isAnswerArriving(m, live)) return setTimer(m, CATCH_UP_TIMER, periodMs(m));
   catchUp.attempts += 1;
-  const peers = sourcesOf(m, live);
+  const neighbours = neighboursToAsk(m, live);
+  const peers = neighbours.length > 0 ? neighbours : sourcesOf(m, live);
   // After a fork none of the usual sources has the blocks, but the node that spoke of them does.
-  const claimant = peers.length === 0 || catchUp.attempts % 2 === 0 ? catchUp.claimant : null;
+  const isClaimantsTurn = neighbours.length === 0 && catchUp.attempts % 2 === 0;
+  const claimant = peers.length === 0 || isClaimantsTurn ? catchUp.claimant : null;
   const peer = claimant ?? peers[nextInteger(m.random, Math.max(1, peers.length))];
   // A head that no peer can supply is forgotten, because the node that claimed it may have lied. The next claim starts
   // over.
@@ -136,6 +140,17 @@ export function onCatchUpTimer(m: Machine, live: Live): void {
 }
 
 const CLAIM_ATTEMPTS_MAX = 8;
+const NEIGHBOUR_ATTEMPTS = 2;
+
+/**
+ * Suppose that a long block is still on its way through a thousand nodes. If all that have heard of it asked the leader
+ * or the council, their lines would be too full for heartbeats. A voter cannot wait, so it asks them all the same.
+ */
+function neighboursToAsk(m: Machine, live: Live): readonly NodeId[] {
+  const busy = [live.leader?.leader, ...live.chain.committed.councils.flat()];
+  if (!isCrowd(live) || live.catchUp.attempts > NEIGHBOUR_ATTEMPTS || busy.includes(m.self)) return [];
+  return connectedMembers(m, live).filter((member) => !busy.includes(member));
+}
 
 /** The peers that surely have the log: leaders, the council and this node's cluster. */
 export function sourcesOf(m: Machine, live: Live): readonly NodeId[] {

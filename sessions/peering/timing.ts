@@ -22,11 +22,11 @@ export const PEER_CHECK_MS = 250;
 /** How often it looks for connections to close. */
 export const CONNECTION_REVIEW_MS = { usual: 5_000, shortOfRoom: PEER_CHECK_MS };
 
-/** How often the round trip of a connection is measured. */
-export const PING_EVERY_MS = 15_000;
+/** How often the round trip of a connection is measured for the list of peers. */
+export const PING_EVERY_MS = 60_000;
 /** On a local network a path rarely changes, and a hall of busy machines must not redial each other. */
 export const PING_DEADLINES = {
-  local: { quietMs: PING_EVERY_MS, silentMs: 10_000, deadMs: 45_000 },
+  local: { quietMs: 15_000, silentMs: 10_000, deadMs: 45_000 },
   internet: { quietMs: 4_000, silentMs: 2_500, deadMs: 20_000 },
 };
 

@@ -93,6 +93,8 @@ export class Window {
     const unprobedBytes = this.#writtenBytes - this.#probedBytes;
     if (unprobedBytes === 0 || this.#probes.length >= PROBES_MAX) return false;
     if (unprobedBytes >= this.#bytesMax / PROBES_PER_WINDOW) return true;
+    // Within one machine there is no line to measure.
+    if (this.#isFixed) return false;
     return nowMs - this.#probedMs >= (isEager ? QUEUE_MS : PROBE_EVERY_MS);
   }
 

@@ -98,7 +98,7 @@ function configOf(parts: NodeParts, boot: Boot, role: NodeRole): ParticipantConf
     ...(parts.roster === undefined ? {} : { roster: parts.roster }),
     ...(parts.authorities === undefined ? {} : { authorities: parts.authorities }),
     // A liar alters single messages, so its machine sends no batches.
-    timing: node in scenario.liars ? { ...scenario.timing, roundMaxMs: 0 } : scenario.timing,
+    timing: node in scenario.liars ? { ...timingOf(scenario), roundMaxMs: 0 } : timingOf(scenario),
     skipsReruns: scenario.reruns === "none" || (scenario.reruns === "members" && isSage(scenario, node)),
     isUnattended: scenario.attended === "sages" && !isSage(scenario, node),
     ...(parts.ledgers === undefined ? {} : { folding: parts.ledgers.foldingOf(host) }),
@@ -203,4 +203,17 @@ function bootSage(parts: NodeParts, boot: Boot, chain: readonly Hash[]): Contest
 
 export function sageNodes(scenario: Scenario): number[] {
   return nodesFrom(0, scenario.sages);
+}
+
+const timings = new WeakMap<Scenario["timing"], Scenario["timing"]>();
+
+/**
+ * Stored scenarios must replay as they were recorded, so a world on the fixed overlay has steady heartbeats unless it
+ * names `quietMs`, as every study does. All nodes share one object.
+ */
+function timingOf({ timing, peering }: Scenario): Scenario["timing"] {
+  if (peering !== undefined) return timing;
+  const steady = timings.get(timing) ?? { quietMs: Number.MAX_SAFE_INTEGER, ...timing };
+  timings.set(timing, steady);
+  return steady;
 }

@@ -4,6 +4,7 @@ import type { Key } from "./key.ts";
 
 const TIMING_ABOUT: Readonly<Record<keyof Timing, string>> = {
   heartbeatMs: "the interval between a leader's heartbeats; idle clusters of a large contest send fewer",
+  quietMs: "the time without a block or a task after which leaders send half as many heartbeats",
   suspectMs: "the longest silence before a leader is replaced",
   suspicion: "when a leader times out: adapted to its recent heartbeats, or always after `suspect`, as in Raft",
   deadMs: "the silence after which a member counts as dead",

@@ -40,7 +40,7 @@ export class Liveness {
   /** A peer that connects again may have lost its earlier connection, so that one is checked. */
   watch(connection: Connection): void {
     for (const earlier of this.#host.getConnections(connection.remotePeer)) this.#doubt(earlier);
-    const nextPingMs = Date.now() + 1_000 + Math.random() * PING_EVERY_MS;
+    const nextPingMs = Date.now() + 1_000 + Math.random() * PING_DEADLINES.local.quietMs;
     this.#watched.set(connection, {
       nextPingMs,
       askedMs: undefined,

@@ -1,0 +1,63 @@
+/** What nodes leave out when nothing happens, and when a crowd starts. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { DEFAULT_TIMING } from "../../../sessions/index.ts";
+import { ContestWorld, idealKeys, plainScenario } from "../../../sim/index.ts";
+
+function watched(options) {
+  const scenario = plainScenario({ workload: [], timing: DEFAULT_TIMING, sessionMs: 600_000, ...options });
+  const contest = new ContestWorld(scenario, idealKeys(scenario.seed));
+  const { world } = contest;
+  const [sent, notices] = [[], []];
+  world.carried = (from, to, { kind }) => sent.push({ from, to, kind, seconds: world.now / 1e6 });
+  world.observers.push({ noticed: ({ index }, { type }) => notices.push({ index, type, seconds: world.now / 1e6 }) });
+  contest.begin();
+  return { contest, world, sent, notices };
+}
+
+test("quiet contest: half as many heartbeats, no one is suspected, and a killed leader is soon replaced", () => {
+  const workload = [{ atMs: 20_000, node: 2, problem: 0, verdict: "AC", costMs: 8000 }];
+  const { world, sent, notices } = watched({ participants: 10, clusterSize: 5, workload });
+  world.runUntil(55e6);
+  const beatsFrom = (second) =>
+    sent.filter(({ kind, seconds }) => kind === "heartbeat" && seconds >= second && seconds < second + 3).length;
+  assert.deepEqual([beatsFrom(15) / beatsFrom(25), beatsFrom(52) / beatsFrom(25)], [0.5, 0.5]);
+  assert.deepEqual(
+    notices.filter(({ type }) => ["suspected", "died", "re-election"].includes(type)),
+    [],
+  );
+  world.crash(notices.find(({ type }) => type === "leading").index);
+  world.runUntil(56e6);
+  assert.equal(notices.filter(({ type }) => type === "leading").length, 2);
+});
+
+test("crowd: before the start, no one asks the sage for a leader", () => {
+  const { contest, world, sent } = watched({
+    participants: 30,
+    joining: "sages",
+    lobby: { startMs: 8000, arrivalsMs: 1 },
+  });
+  world.runUntil(8e6);
+  assert.equal(contest.stateOf(world.hosts[1]).live.roster.members.length, 30);
+  assert.deepEqual(
+    sent.filter(({ kind, to }) => kind === "hello" && to === 0),
+    [],
+  );
+});
+
+test("crowd: nodes that miss a block's gossip get it from their neighbours, and not from the leader", () => {
+  const workload = [{ atMs: 5000, node: 2, problem: 0, verdict: "AC", costMs: 100 }];
+  const { contest, world, sent } = watched({ participants: 40, clusterSize: 5, workload });
+  world.runUntil(4e6);
+  const { leader, ledger, chain } = contest.stateOf(world.hosts[0]).live;
+  const isBusy = ({ id }) => id === leader.leader || ledger.council.includes(id);
+  const deaf = world.hosts.filter((host) => host.index > 2 && !isBusy(host)).slice(0, 4);
+  for (const host of deaf) {
+    const receive = host.receive.bind(host);
+    host.receive = (from, via, message) => (via === "gossip" ? undefined : receive(from, via, message));
+  }
+  world.runUntil(9e6);
+  const asked = sent.filter(({ kind, from }) => kind === "log-request" && deaf.includes(world.hosts[from]));
+  assert.ok(asked.length >= deaf.length && !asked.some(({ to }) => isBusy(world.hosts[to])));
+  for (const host of deaf) assert.deepEqual(contest.stateOf(host).live.chain.committed.head, chain.committed.head);
+});
