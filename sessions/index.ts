@@ -52,7 +52,8 @@ export {
 } from "./guests/view.ts";
 export { isRegistered } from "./joining/joining.ts";
 export { compareCopies, wantedSources, type HeldCopy, type IssuedVoucher } from "./guests/vouchers.ts";
-export { blockerText } from "./administration/blocker-text.ts";
+export { openLetter } from "./administration/requests.ts";
+export { blockerText, CANNOT_FINALIZE } from "./administration/blocker-text.ts";
 export {
   type ConfirmationProgress,
   confirmationProgress,

@@ -9,10 +9,13 @@ import { ANSWERS, openItemsText } from "../support/open-items.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
 import { printEarlyState } from "./contest/before-start.ts";
+import { oneNamed } from "../support/nodes.ts";
 
 interface DecideOptions extends SharedOptions {
   readonly accept?: readonly string[];
   readonly decline?: readonly string[];
+  readonly team?: readonly string[];
+  readonly with?: string;
   readonly dryRun?: true;
   readonly yes?: true;
   readonly force?: true;
@@ -26,6 +29,7 @@ Examples:
   dikast decide --accept 3f9c
   dikast decide --accept drafts --dry-run
   dikast decide --decline unheard late-work
+  dikast decide --decline unheard --team Ben
 `;
 
 export function registerDecide(program: Command): void {
@@ -33,6 +37,8 @@ export function registerDecide(program: Command): void {
     .description("list everything that could still change a rank or a grade, and accept or decline it")
     .option("--accept <item...>", "the beginning of an item's id, or a kind for all of its items")
     .addOption(new Option("--decline <item...>", "the same, for the other answer").conflicts("accept"))
+    .option("--team <name...>", "stop waiting only for these of the unheard")
+    .option("--with <text>", "the answer to a question, or the points of a draft that could not be scored")
     .option("--dry-run", "only show what the answer would change")
     .option("-y, --yes", "do not ask first")
     .option("--force", FORCE_HELP)
@@ -42,8 +48,8 @@ export function registerDecide(program: Command): void {
 
 async function decide(api: ApiClient, options: DecideOptions): Promise<void> {
   const answer = ANSWERS.find((each) => options[each] !== undefined);
-  if (answer === undefined && options.dryRun === true)
-    throw new CommandError("DIKAST_USAGE", "--dry-run needs --accept or --decline", EXIT_USAGE);
+  if (answer === undefined && (options.dryRun ?? options.team ?? options.with) !== undefined)
+    throw new CommandError("DIKAST_USAGE", "--dry-run, --team and --with need --accept or --decline", EXIT_USAGE);
   if (answer !== undefined) await giveAnswer(api, options, answer);
   if (options.dryRun === true) return;
   const reply = await api.call("open-items", { previews: true });
@@ -56,13 +62,19 @@ async function decide(api: ApiClient, options: DecideOptions): Promise<void> {
 
 async function giveAnswer(api: ApiClient, options: DecideOptions, answer: Answer): Promise<void> {
   const { items } = await api.call("open-items", {});
-  const chosen = (options[answer] ?? []).flatMap((name) => itemsNamed(items, name, answer));
-  const request = { ids: chosen.map(({ id }) => id), answer };
+  const chosen = (options[answer] ?? []).flatMap((name) => itemsNamed(items, name, answer, options.with));
+  const needs = chosen.map((item) => item[answer]?.needs).find(Boolean);
+  if (needs !== undefined && options.with === undefined)
+    throw new CommandError("DIKAST_USAGE", `this answer needs --with ${needs.toUpperCase()}`, EXIT_USAGE);
+  const unheard = chosen.flatMap(({ separable = [] }) => separable);
+  const teams = options.team?.map((name) => oneNamed(unheard, name, "unheard team"));
+  const request = { ids: chosen.map(({ id }) => id), answer, teams: teams?.map(({ id }) => id), input: options.with };
   // A script may answer a kind of which nothing is open this time.
   const none = { type: "preview", changes: [], more: 0, needsJudging: false };
   const preview = chosen.length === 0 ? none : await api.call("preview-answer", request);
   const effects = new Set(chosen.map((item) => `${item[answer]?.label}: ${item[answer]?.text}`));
-  const lines = [...chosen.map(sentenceOf), ...effects, ...previewLines(preview).map((line) => `  ${line}`)];
+  const only = teams === undefined ? [] : [`Only for ${teams.map(({ name }) => name).join(", ")}:`];
+  const lines = [...chosen.map(sentenceOf), ...only, ...effects, ...previewLines(preview).map((line) => `  ${line}`)];
   if (options.json !== true)
     print(chosen.length === 0 ? "Nothing of that kind is open." : lines.map(printable).join("\n"));
   else if (options.dryRun === true) printJson(preview);
@@ -73,11 +85,13 @@ async function giveAnswer(api: ApiClient, options: DecideOptions, answer: Answer
   if (options.json !== true) print("Done.\n");
 }
 
-function itemsNamed(items: readonly OpenItem[], name: string, answer: Answer): readonly OpenItem[] {
+function itemsNamed(items: readonly OpenItem[], name: string, answer: Answer, input?: string): readonly OpenItem[] {
   if (name === "") throw new CommandError("DIKAST_USAGE", `--${answer} needs an id or a kind`, EXIT_USAGE);
   if (!OPEN_KINDS.some((kind) => kind === name)) return [byPrefix(items, ({ id }) => id, name, "open item or kind")];
   const ofKind = items.filter(({ kind }) => kind === name);
-  const answerable = ofKind.filter((item) => item[answer] !== undefined);
+  const answerable = ofKind.filter(
+    ({ [answer]: choice }) => choice !== undefined && (choice.needs === undefined) === (input === undefined),
+  );
   // If none takes this answer, the node says so.
   return answerable.length > 0 ? answerable : ofKind;
 }

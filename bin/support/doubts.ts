@@ -14,7 +14,7 @@ export function doubtLines({ doubts, withholdsFinalTests }: Doubts): readonly st
   const lines = doubts.map(doubtText);
   if (withholdsFinalTests)
     lines.push(
-      "the final tests are waiting, because the contest may have been extended elsewhere; to start them, run: dikast contest settle final-tests-due",
+      "the final tests are waiting, because the contest may have been extended elsewhere; to start them, run: dikast decide --accept final-tests-due",
     );
   return lines.map((line) => styled("yellow", hinted(printable(line))));
 }

@@ -1,6 +1,6 @@
 /** The list of open items as text. */
 import type { ApiClient } from "../../src/api/client/index.ts";
-import { type OpenItem, previewLines, sentenceOf } from "../../src/api/views/index.ts";
+import { answersOf, type OpenItem, previewLines, sentenceOf } from "../../src/api/views/index.ts";
 import { printable, printNote, styled } from "./output.ts";
 import { formatTimeOfDay } from "../../system/platform/index.ts";
 import { hinted } from "./command-scope.ts";
@@ -13,7 +13,7 @@ const WARNINGS_MAX = 20;
 export function openItemsText(items: readonly OpenItem[]): string {
   if (items.length === 0) return "Nothing is open that could change these results.";
   const [example] = items.flatMap((item) =>
-    ANSWERS.flatMap((answer) => (item[answer] === undefined ? [] : [`--${answer} ${item.kind}`])),
+    answersOf(item).flatMap((answer) => (item[answer]?.needs === undefined ? [`--${answer} ${item.kind}`] : [])),
   );
   const hint = `Answer one by its id, or all of a kind. To see the effect first: dikast decide ${example} --dry-run`;
   return [...items.map(itemText), ...(example === undefined ? [] : [hinted(hint)])].join("\n\n");
@@ -21,12 +21,14 @@ export function openItemsText(items: readonly OpenItem[]): string {
 
 function itemText(item: OpenItem): string {
   const { id, kind, isWaiting, advice, holdsTestsUntil } = item;
-  const lines = [sentenceOf(item), ...(advice === undefined ? [] : [hinted(advice)])];
+  const lines = [sentenceOf(item), ...(advice === undefined ? [] : [advice])];
   if (holdsTestsUntil !== undefined)
     lines.push(`The hidden tests wait for this until ${formatTimeOfDay(holdsTestsUntil)}.`);
-  for (const answer of ANSWERS) {
-    const { label, preview } = item[answer] ?? {};
-    if (label !== undefined) lines.push(`--${answer.padEnd(9)}${label}`);
+  for (const answer of answersOf(item)) {
+    const { label, preview, needs } = item[answer] ?? {};
+    const input = needs === undefined ? "" : ` (add --with ${needs.toUpperCase()})`;
+    const alone = (item.separable?.length ?? 0) > 1 ? " (for one of them, add --team NAME)" : "";
+    lines.push(`--${answer.padEnd(9)}${label}${input}${alone}`);
     if (preview !== undefined) lines.push(...previewLines(preview, CHANGES_MAX).map((line) => " ".repeat(11) + line));
   }
   const title = `${id.slice(0, 8)}  ${kind}`;
@@ -34,6 +36,15 @@ function itemText(item: OpenItem): string {
     isWaiting ? `${title} (waiting)` : styled("yellow", title),
     ...lines.map((line) => `  ${printable(line)}`),
   ].join("\n");
+}
+
+/** The list, and the next step. A running node of an earlier release knows only what blocks finalizing. */
+export async function openItemLines(api: ApiClient, isFinal: boolean): Promise<readonly string[]> {
+  const reply = await api.call("open-items", { previews: true }).catch(() => undefined);
+  if (reply === undefined) return (await api.call("blockers", {})).blockers.map(({ text }) => hinted(text));
+  const isDue = reply.canFinalize && (!isFinal || reply.items.some(({ kind }) => kind === "late-facts"));
+  const next = isDue ? [hinted("nothing blocks finalizing; continue with: dikast contest finalize")] : [];
+  return [openItemsText(reply.items), ...next];
 }
 
 /** For exports. Only an organizer's node has the list, and one of an earlier release does not know it. */

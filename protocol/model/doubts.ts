@@ -74,7 +74,7 @@ export function doubtText(doubt: Doubt): string {
       if (doubt.members === 1) return "this machine cannot reach the contest's only other machine";
       return `this machine can reach only ${doubt.reachable} of the contest's ${doubt.members} machines`;
     case "held":
-      return `${counted(doubt.count, "command")} of a removed machine must be confirmed or discarded (dikast contest held)`;
+      return `${counted(doubt.count, "command")} of a removed machine must be confirmed or discarded (dikast decide)`;
     case "merging":
       return "this machine is still merging the two parts of the contest after an outage";
   }

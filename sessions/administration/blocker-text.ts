@@ -5,6 +5,7 @@ import { counted } from "../../protocol/model/index.ts";
 import { secondText } from "../../protocol/model/time.ts";
 
 const IDS_NAMED_MAX = 5;
+export const CANNOT_FINALIZE = "the contest cannot be finalized yet:";
 
 export function blockerText(blocker: Blocker): string {
   const { type, canSettle } = blocker;
@@ -15,7 +16,7 @@ export function blockerText(blocker: Blocker): string {
 
 export function cannotFinalizeText(blockers: readonly Blocker[]): string {
   if (blockers.length === 0) return "something was still unfinished when the command was logged; try again";
-  return ["the contest cannot be finalized yet:", ...blockers.map(blockerText)].join("\n  ");
+  return [CANNOT_FINALIZE, ...blockers.map(blockerText)].join("\n  ");
 }
 
 function describe({ type, ids, heardAt, canSettle }: Blocker): string {

@@ -231,11 +231,33 @@ function archiveWarnings(
 ): readonly string[] {
   const saved = savedGradesOf(contest, home);
   const unfinalized = log.finalized === null ? ["the results were not finalized"] : [];
-  // The host's list knows the organizer's answers, but it fits only an archive of the same log.
-  if (saved?.logAt === ledger.blockAt) return [...unfinalized, ...saved.warnings];
+  // Practice makes the host's log longer, but its list still fits an archive that has the same grades.
+  const isHostAhead = saved?.logAt !== undefined && saved.logAt > ledger.blockAt;
+  if (
+    saved?.logAt === ledger.blockAt ||
+    (isHostAhead && figuresOf(saved) === figuresOf(contestGradesOf(contest, results)))
+  )
+    return [...unfinalized, ...saved.warnings];
+  if (isHostAhead)
+    return [
+      ...unfinalized,
+      "the results have changed since this archive was written; export it again",
+      ...saved.warnings,
+    ];
+  // The list and its answers are private. Without them, only the log can tell what was unfinished.
   const caveats = caveatsOf(ledger, Number.MAX_SAFE_INTEGER).filter(({ type }) => type !== "running");
   const logged = [...caveats.map((each) => caveatText(each, results.board.problems)), ...lateWorkWarnings(results)];
   return [...new Set([...(saved?.outage ?? []), ...unfinalized, ...logged])];
+}
+
+function figuresOf({ teams }: ContestGrades): string {
+  return teams
+    .filter(({ submissions, adjustedMicros }) => submissions > 0 || adjustedMicros !== undefined)
+    .map(({ team, penalty, pending, adjustedMicros, cells }) =>
+      [team, penalty, pending, adjustedMicros, ...cells.map(({ micros }) => micros)].join(),
+    )
+    .sort()
+    .join();
 }
 
 function savedGradesOf(contest: string, home: string): SavedGrades | undefined {

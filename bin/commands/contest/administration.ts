@@ -16,10 +16,10 @@ import { registerHeld } from "./held.ts";
 import { mergeText } from "./merges.ts";
 import { reviewAt, revisionLines } from "./review.ts";
 import { registerTimes } from "./times.ts";
-import { blockerLines, registerSettle } from "./settle.ts";
+import { registerSettle } from "./settle.ts";
 import { confirmationLines, registerFinalize } from "./finalize.ts";
 import { queuedCommandLines } from "../../support/queued-commands.ts";
-import { openItemsText } from "../../support/open-items.ts";
+import { openItemLines, openItemsText } from "../../support/open-items.ts";
 import { formatTime } from "../../../system/platform/index.ts";
 
 /** The end cannot be moved into the past, so the command needs some time to reach the log. */
@@ -129,12 +129,11 @@ function simple(contest: Command, type: "resume" | "freeze", what: string, done:
 
 async function openLines(options: SharedOptions, life: AdministrationView): Promise<readonly string[]> {
   return await withApi(options, async (api) => {
+    if (life.over) return ["", ...(await openItemLines(api, life.finalized !== null))];
     // A node of an earlier release does not know the operation.
     const reply = await api.call("open-items", { previews: true }).catch(() => undefined);
-    const items = reply?.items.filter(({ kind }) => kind !== "running");
-    const list = items !== undefined && (life.over || items.length > 0) ? ["", openItemsText(items)] : [];
-    if (!life.over || life.finalized !== null) return list;
-    return [...list, ...(await blockerLines(api, (await api.call("blockers", {})).blockers))];
+    const items = reply?.items.filter(({ kind }) => kind !== "running") ?? [];
+    return items.length > 0 ? ["", openItemsText(items)] : [];
   });
 }
 

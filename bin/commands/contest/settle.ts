@@ -4,10 +4,8 @@ import { SETTLED_TYPES, type SettledType, SETTLEMENTS } from "../../../protocol/
 import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { print, printJson } from "../../support/output.ts";
-import type { ApiClient } from "../../../src/api/client/index.ts";
 import { withConfirmation } from "../../support/admin-commands.ts";
-import { doubtLines, NO_DOUBTS } from "../../support/doubts.ts";
-import { hinted } from "../../support/command-scope.ts";
+import { openItemLines } from "../../support/open-items.ts";
 
 export function registerSettle(contest: Command): void {
   const kinds = SETTLED_TYPES.map((type) => `  ${type.padEnd(21)}${SETTLEMENTS[type]}`);
@@ -20,39 +18,11 @@ export function registerSettle(contest: Command): void {
       await withApi(options, async (api) => {
         if (blocker !== undefined)
           await withConfirmation(options, async (decision) => await api.call("settle", { blocker, ...decision }));
-        const { life } = await api.call("life", {});
-        const reply = await api.call("blockers", {});
-        if (options.json === true) printJson(reply);
-        else if (life.finalized !== null && !(await awaitsFinalization(api))) print("the results are final");
-        else if (blocker === "running" || blocker === "extra-time") print("the time is up in five seconds");
-        else print((await blockerLines(api, reply.blockers)).join("\n"));
+        if (options.json === true) return printJson(await api.call("blockers", {}));
+        if (blocker === "running" || blocker === "extra-time") return print("the time is up in five seconds");
+        const isFinal = (await api.call("life", {})).life.finalized !== null;
+        if (isFinal) print("the results are final");
+        print((await openItemLines(api, isFinal)).join("\n"));
       });
     });
-}
-
-/** A node of an earlier release does not know the operation. */
-async function awaitsFinalization(api: ApiClient): Promise<boolean> {
-  const { caveats = [] } = (await api.call("caveats", {}).catch(() => undefined)) ?? {};
-  return caveats.some(({ type }) => type === "late-facts");
-}
-
-export async function blockerLines(
-  api: ApiClient,
-  blockers: readonly { readonly text: string }[],
-): Promise<readonly string[]> {
-  // A node of an earlier release does not know the operation.
-  const doubts = doubtLines(await api.call("doubts", {}).catch(() => NO_DOUBTS));
-  const canRevise = (await api.call("results-review", {}).catch(() => undefined))?.review != null;
-  const lines = [
-    ...list(
-      "before the contest can be finalized:",
-      blockers.map(({ text }) => hinted(text)),
-    ),
-    ...list(canRevise ? "finalizing will warn you:" : "finalizing will ask for your confirmation:", doubts),
-  ];
-  return lines.length > 0 ? lines : [hinted("nothing blocks finalizing; continue with: dikast contest finalize")];
-}
-
-function list(title: string, lines: readonly string[]): readonly string[] {
-  return lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
 }

@@ -10,6 +10,7 @@ import { lastOutageEnd, OUTAGE_PREFIX } from "./outages.ts";
 import { VISITS_PREFIX } from "./presence.ts";
 import { DRAFT_PREFIX } from "./draft-scores.ts";
 import { CLOSED_PREFIX } from "./open-items/closed.ts";
+import { type Phrase, say } from "../views/index.ts";
 
 const PREFIX = "mark/";
 const LATE_KEY = "late-work";
@@ -58,17 +59,17 @@ function decisionIn(value: string): Decision | null {
   return value === "" ? null : (JSON.parse(value) as Decision);
 }
 
-export function decisionText(decision: Decision | null): string {
-  if (decision === null) return "no mark";
+export function decisionPhrase(decision: Decision | null): Phrase {
+  if (decision === null) return say("noMark");
   switch (decision.type) {
     case "mark":
-      return `a mark of ${decision.points}`;
+      return say("markOf", decision.points);
     case "excused":
-      return "an excuse";
+      return say("excuse");
     case "late":
-      return decision.deduction === null ? "no late work" : `late work minus ${decision.deduction} %`;
+      return say("lateRule", decision.deduction);
     case "override":
-      return `submission ${decision.submission.slice(0, 8)}`;
+      return say("submission", decision.submission.slice(0, 8));
   }
 }
 

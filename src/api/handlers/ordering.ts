@@ -1,10 +1,16 @@
 /** Sends an organizer's command, with the waits before it and the warnings after it. */
-import { type AdminCommand, blockersAt, blockerText, settlingCommands } from "../../../sessions/index.ts";
+import {
+  type AdminCommand,
+  blockersAt,
+  blockerText,
+  CANNOT_FINALIZE,
+  settlingCommands,
+} from "../../../sessions/index.ts";
 import { withOvertime } from "../../../protocol/contest/index.ts";
 import type { SettledType } from "../../../protocol/model/blocker-types.ts";
 import type { Overruling } from "../../../protocol/model/doubts.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
-import { ApiError } from "../client/errors.ts";
+import { ApiError, type Failed, refused } from "../client/errors.ts";
 import { afterConfirmations, afterMissedRejudgings, despiteStoppedJudge, waitForWarmUp } from "./finalizing.ts";
 import { awaitImminentEnd } from "./grades.ts";
 import { withMachineNames } from "./guarded.ts";
@@ -13,6 +19,10 @@ import type { ServiceNode } from "./node-info.ts";
 import { releaseFinalTests } from "./open-items/final-tests.ts";
 import { waitForOldTests } from "./rejudging.ts";
 import { assertRevisable, finalizationWarnings } from "./results-review.ts";
+import { openItemsAt } from "./open-items/list.ts";
+
+/** A refusal fits on one screen. */
+const REASONS_MAX = 20;
 
 export interface Caller {
   readonly node: ServiceNode;
@@ -38,10 +48,31 @@ export async function giveOrder(
     const send = async () => await askMachine<"ordered">(context, order);
     return await afterMissedRejudgings(node, attempt, async () => await afterConfirmations(context, send));
   });
-  const reply: Awaited<typeof ordered> & { warning?: string } = await withMachineNames(node, ordered);
+  const reply: Awaited<typeof ordered> & { warning?: string } = await withMachineNames(
+    node,
+    withOpenItems(node, ordered),
+  );
   const warnings = command.type === "finalize" ? await finalizationWarnings(node) : [];
   if (warnings.length === 0) return reply;
   return { ...reply, warning: [reply.warning ?? [], warnings].flat().join("\n") };
+}
+
+/** The log refuses to finalize, and the list of open items says why. */
+async function withOpenItems<T>(node: ServiceNode, outcome: Promise<T>): Promise<T> {
+  try {
+    return await outcome;
+  } catch (error) {
+    if (!(error instanceof ApiError && error.message.startsWith(CANNOT_FINALIZE))) throw error;
+    const state = node.stateNow();
+    const kinds = new Set<string>(blockersAt(state, startedContest(state)).map(({ type }) => type));
+    const blocking = (await openItemsAt(node)).filter(({ kind }) => kinds.has(kind));
+    if (blocking.length === 0) throw error;
+    const lines = blocking.slice(0, REASONS_MAX).map(({ text }) => text);
+    throw refused({
+      ...(error.cause as Failed),
+      reason: [CANNOT_FINALIZE, ...lines, "see everything that is open (dikast decide)"].join("\n  "),
+    });
+  }
 }
 
 /** Removes one kind of thing that blocks finalizing. @throws ApiError */

@@ -7,15 +7,15 @@ import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 
 export const OPEN_ITEM_HANDLERS: Handlers<typeof OPEN_ITEM_OPERATIONS, Context> = {
-  "open-items": async ({ node, state }, { previews }) => ({
+  "open-items": async ({ node, state }, { previews, phrases }) => ({
     type: "open-items",
-    items: await openItemsAt(node, { previews }),
+    items: await openItemsAt(node, { previews, phrases }),
     canFinalize: state.live !== null && blockersAt(state, state.live).length === 0,
   }),
-  "preview-answer": async ({ node }, { ids, answer }) => ({
+  "preview-answer": async ({ node }, { ids, answer, teams, input }) => ({
     type: "preview",
-    ...(await previewAnswer(node, ids, answer)),
+    ...(await previewAnswer(node, ids, answer, { teams, input })),
   }),
-  "answer-items": async (context, { ids, answer, force, despite }) =>
-    await answerItems(context, ids, answer, { force, ...(despite && { despite }) }),
+  "answer-items": async (context, { ids, answer, teams, input, force, despite }) =>
+    await answerItems(context, ids, answer, { teams, input, force, ...(despite && { despite }) }),
 };

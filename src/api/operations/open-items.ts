@@ -6,16 +6,20 @@ import { flag, overruling } from "./schemas.ts";
 
 const IDS_MAX = 20_000;
 const ID_CHARACTERS_MAX = 64;
+const INPUT_CHARACTERS_MAX = 10_000;
 
+const ids = v.pipe(v.array(v.pipe(v.string(), v.maxLength(ID_CHARACTERS_MAX))), v.minLength(1), v.maxLength(IDS_MAX));
 const answered = {
-  ids: v.pipe(v.array(v.pipe(v.string(), v.maxLength(ID_CHARACTERS_MAX))), v.minLength(1), v.maxLength(IDS_MAX)),
+  ids,
+  teams: v.optional(ids),
+  input: v.optional(v.pipe(v.string(), v.maxLength(INPUT_CHARACTERS_MAX))),
   answer: v.picklist(["accept", "decline"]),
 };
 
 export const OPEN_ITEM_OPERATIONS = {
-  /** Everything that could still change a rank or a grade. `previews` adds the effects of the first items' answers. */
+  /** `previews` adds the effects of the first items' answers, and `phrases` what a translation needs. */
   "open-items": {
-    request: v.object({ previews: flag }),
+    request: v.object({ previews: flag, phrases: flag }),
     reply: typed<{ type: "open-items"; items: readonly OpenItem[]; canFinalize: boolean }>(),
     allow: ["organizer"],
     invalidatedBy: ["caught-up", "contest-changed", "phase-changed", "desk-changed", "rejudged", "submission-delayed"],

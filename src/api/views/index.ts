@@ -10,3 +10,4 @@ export type * from "./classes.ts";
 export * from "./devices.ts";
 export type * from "./resources.ts";
 export * from "./open-items.ts";
+export * from "./open-words.ts";

@@ -1,6 +1,7 @@
 /** The list of everything that could still change a rank or a grade. */
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { SETTLED_TYPES } from "../../../protocol/model/blocker-types.ts";
+import { OPEN_WORDS, type Phrase } from "./open-words.ts";
 
 export const OPEN_KINDS = [
   ...SETTLED_TYPES,
@@ -54,6 +55,9 @@ export interface Choice {
   readonly text: string;
   /** Absent if no result changes at once, and far down a long list. `preview-answer` always has it. */
   readonly preview?: Preview;
+  /** What the organizer has to type for this answer. */
+  readonly needs?: "text" | "points";
+  readonly phrases?: { readonly label: Phrase; readonly text: Phrase };
 }
 
 export interface OpenItem {
@@ -63,7 +67,10 @@ export interface OpenItem {
   /** What happened and to whom, as a clause that can follow "warning:". */
   readonly text: string;
   readonly advice?: string;
+  readonly phrases?: { readonly text: Phrase; readonly advice?: Phrase };
   readonly teams: readonly NodeId[];
+  /** Present if it can be answered for some of its teams only. */
+  readonly separable?: readonly { readonly id: NodeId; readonly name: string }[];
   /** It can go away without an answer. */
   readonly isWaiting: boolean;
   /** Until when the final tests wait for it. */
@@ -74,20 +81,31 @@ export interface OpenItem {
   readonly decline?: Choice;
 }
 
+/** An item that can end in only one way takes either answer, but shows just one. */
+export function answersOf(item: OpenItem): readonly Answer[] {
+  const answers = (["accept", "decline"] as const).filter((answer) => item[answer] !== undefined);
+  return item.accept?.label === item.decline?.label ? answers.slice(1) : answers;
+}
+
 /** For example "Ada: points 0 → 100, rank 3 → 1". */
-export function previewLines({ changes, more, needsJudging }: Preview, changesMax = changes.length): readonly string[] {
+export function previewLines(
+  { changes, more, needsJudging }: Preview,
+  changesMax = changes.length,
+  words = OPEN_WORDS,
+): readonly string[] {
   const lines = changes.slice(0, changesMax).map(({ name, before, after }) => {
     const parts = [
-      before.points !== after.points && `points ${before.points ?? "?"} → ${after.points ?? "?"}`,
-      before.penaltyMinutes !== after.penaltyMinutes && `penalty ${before.penaltyMinutes} → ${after.penaltyMinutes}`,
-      before.rank !== after.rank && `rank ${before.rank ?? "none"} → ${after.rank ?? "none"}`,
+      before.points !== after.points && `${words.points} ${before.points ?? "?"} → ${after.points ?? "?"}`,
+      before.penaltyMinutes !== after.penaltyMinutes &&
+        `${words.penalty} ${before.penaltyMinutes} → ${after.penaltyMinutes}`,
+      before.rank !== after.rank && `${words.rank} ${before.rank ?? words.noRank} → ${after.rank ?? words.noRank}`,
     ];
     return `${name}: ${parts.filter(Boolean).join(", ")}`;
   });
   const unlisted = more + changes.length - lines.length;
-  if (unlisted > 0) lines.push(`and ${unlisted} more`);
-  if (needsJudging) lines.push("The points depend on tests that have yet to run.");
-  return lines.length === 0 ? ["No points or ranks change now."] : lines;
+  if (unlisted > 0) lines.push(words.more(unlisted));
+  if (needsJudging) lines.push(words.needsJudging);
+  return lines.length === 0 ? [words.noChange] : lines;
 }
 
 /** No item's text begins with a name, which would have to keep its case. */

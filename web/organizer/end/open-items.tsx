@@ -3,30 +3,51 @@ import { computed } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
 import {
   type Answer,
+  answersOf,
+  type Choice,
   type OpenItem,
   type OpenKind,
+  phraseText,
   previewLines,
   sentenceOf,
   UNFOLDED_ITEMS_MAX,
 } from "../../../src/api/views/index.ts";
 import { connection } from "../../events.ts";
-import { call } from "../../node.ts";
+import { call, type RequestOf } from "../../node.ts";
 import { Icon } from "../../parts/icon.tsx";
 import { usePolled } from "../../parts/polled.ts";
 import { wallTime } from "../../parts/time.tsx";
 import { resource } from "../../resource.ts";
 import { life } from "../../state/contest.ts";
-import { openTexts } from "../../texts/en/organizer/open-items.ts";
+import { openTexts } from "../../texts/en/organizer/decisions.ts";
 import { useResource } from "../../use-resource.ts";
 import { ActionButton } from "../action-button.tsx";
 import { ImportWork } from "../class/import-work.tsx";
 import { juryPath, mainFilter } from "../jury/paths.ts";
 import { saveGrades } from "./save-grades.ts";
 
-export const openReply = resource("open-items", { previews: true });
+export const openReply = resource("open-items", { previews: true, phrases: true });
 
 /** Null until loaded. */
-export const openItems = computed(() => (life.value === null ? null : (openReply.value?.items ?? null)));
+export const openItems = computed(() =>
+  life.value === null ? null : (openReply.value?.items.map(translatedItem) ?? null),
+);
+
+function translatedItem(item: OpenItem): OpenItem {
+  const { phrases, accept, decline } = item;
+  const { items: words } = openTexts();
+  const translated = ({ phrases: own, ...choice }: Choice): Choice => ({
+    ...choice,
+    ...(own && { label: phraseText(own.label, words), text: phraseText(own.text, words) }),
+  });
+  return {
+    ...item,
+    ...(phrases && { text: phraseText(phrases.text, words) }),
+    ...(phrases?.advice && { advice: phraseText(phrases.advice, words) }),
+    ...(accept && { accept: translated(accept) }),
+    ...(decline && { decline: translated(decline) }),
+  };
+}
 
 /** The dashboard's clock, queue and questions show these already. */
 const ROUTINE: ReadonlySet<OpenKind> = new Set(["running", "extra-time", "delivering", "unjudged", "questions"]);
@@ -85,7 +106,7 @@ function Kind({ kind, items }: { readonly kind: OpenKind; readonly items: readon
     <>
       {items.length > 1 && (
         <li class="open-kind">
-          <strong>{words.ofKind(kind, items.length)}</strong>
+          <strong>{`${words.kinds[kind] ?? words.otherKind} (${items.length})`}</strong>
           <div class="open-answers">
             {shown.length < items.length && (
               <button type="button" class="button compact plain" onClick={() => setShowsAll(true)}>
@@ -93,7 +114,12 @@ function Kind({ kind, items }: { readonly kind: OpenKind; readonly items: readon
               </button>
             )}
             {ANSWERS.map((answer) => (
-              <AnswerButton key={answer} items={items} answer={answer} label={words.all[answer]} />
+              <AnswerButton
+                key={answer}
+                items={items.filter((item) => item[answer]?.needs === undefined)}
+                answer={answer}
+                label={words.all[answer]}
+              />
             ))}
           </div>
         </li>
@@ -124,7 +150,7 @@ function Row({ item }: { readonly item: OpenItem }) {
           if (preview === undefined || preview.changes.length === 0) return null;
           return (
             <p key={answer} class="small">
-              {words.effect[answer]} <strong>{previewLines(preview, CHANGES_MAX).join(" · ")}</strong>
+              {words.effect[answer]} <strong>{previewLines(preview, CHANGES_MAX, words.items).join(" · ")}</strong>
             </p>
           );
         })}
@@ -169,17 +195,27 @@ interface AnswerProps {
 }
 
 function AnswerButton({ items, answer, label }: AnswerProps & { readonly label: string }) {
-  const answerable = items.filter((item) => item[answer] !== undefined);
+  const [particulars, setParticulars] = useState<Particulars>({});
+  const answerable = items.filter((item) => answersOf(item).includes(answer));
   const ids = answerable.map(({ id }) => id);
-  if (ids.length === 0) return null;
+  const [first] = answerable;
+  if (first === undefined) return null;
+  const text = (
+    <div class="open-consequences">
+      <Sentences items={answerable} />
+      <Fields item={first} answer={answer} value={particulars} onChange={setParticulars} />
+      <p>{[...new Set(answerable.map((item) => item[answer]?.text))].join(" ")}</p>
+      {isPreviewable(first[answer], particulars) && <Changes request={{ ids, answer, ...particulars }} />}
+    </div>
+  );
   return (
     <ActionButton
       // An item that arrives meanwhile closes the dialog, so that it is not answered unseen.
       key={ids.join()}
       class="compact"
-      confirm={{ title: label, text: <Consequences items={answerable} answer={answer} />, yes: label }}
+      confirm={{ title: label, text, yes: label }}
       onAction={async (decision) =>
-        await call("answer-items", { ids, answer, ...decision }).finally(() => void openReply.reload())
+        await call("answer-items", { ids, answer, ...particulars, ...decision }).finally(() => void openReply.reload())
       }
     >
       {label}
@@ -187,17 +223,66 @@ function AnswerButton({ items, answer, label }: AnswerProps & { readonly label: 
   );
 }
 
-function Consequences({ items, answer }: AnswerProps) {
-  const { value: preview, fault } = useResource("preview-answer", { ids: items.map(({ id }) => id), answer });
+type Particulars = Pick<RequestOf<"preview-answer">, "teams" | "input">;
+
+function isPreviewable(choice: Choice | undefined, { input = "" }: Particulars): boolean {
+  return choice?.needs === undefined || (choice.needs === "points" && input !== "");
+}
+
+interface FieldsProps {
+  readonly item: OpenItem;
+  readonly answer: Answer;
+  readonly value: Particulars;
+  readonly onChange: (value: Particulars) => void;
+}
+
+function Fields({ item, answer, value, onChange }: FieldsProps) {
+  const words = openTexts();
+  const { separable = [], advice } = item;
+  const needs = item[answer]?.needs;
+  if (needs !== undefined)
+    return (
+      <>
+        <p class="muted">{advice}</p>
+        <label class="field">
+          {words.needs[needs]}
+          <input
+            class="input"
+            inputMode={needs === "points" ? "decimal" : "text"}
+            value={value.input ?? ""}
+            onInput={(event) => onChange({ input: event.currentTarget.value })}
+          />
+        </label>
+      </>
+    );
+  if (separable.length < 2) return null;
   return (
-    <div class="open-consequences">
-      <Sentences items={items} />
-      <p>{[...new Set(items.map((item) => item[answer]?.text))].join(" ")}</p>
-      <div class="message open-preview" role="status">
-        {preview === null
-          ? (fault ?? <span class="spinner" />)
-          : previewLines(preview).map((line, index) => <strong key={index}>{line}</strong>)}
-      </div>
+    <label class="field">
+      {words.forWhom}
+      <select
+        class="input"
+        value={value.teams?.[0] ?? ""}
+        onChange={({ currentTarget: { value: team } }) => onChange(team === "" ? {} : { teams: [team] })}
+      >
+        <option value="">{words.everyone(separable.length)}</option>
+        {separable
+          .toSorted((a, b) => a.name.localeCompare(b.name))
+          .map(({ id, name }) => (
+            <option key={id} value={id}>
+              {name}
+            </option>
+          ))}
+      </select>
+    </label>
+  );
+}
+
+function Changes({ request }: { readonly request: RequestOf<"preview-answer"> }) {
+  const { value: preview, fault } = useResource("preview-answer", request);
+  const lines = preview && previewLines(preview, undefined, openTexts().items);
+  return (
+    <div class="message open-preview" role="status">
+      {fault ?? lines?.map((line, index) => <strong key={index}>{line}</strong>) ?? <span class="spinner" />}
     </div>
   );
 }
@@ -208,7 +293,7 @@ export function Sentences({ items }: { readonly items: readonly OpenItem[] }) {
       {items.slice(0, SENTENCES_MAX).map((item) => (
         <p key={item.id}>{sentenceOf(item)}</p>
       ))}
-      {items.length > SENTENCES_MAX && <p>{openTexts().more(items.length - SENTENCES_MAX)}</p>}
+      {items.length > SENTENCES_MAX && <p>{openTexts().items.more(items.length - SENTENCES_MAX)}</p>}
     </div>
   );
 }

@@ -17,7 +17,7 @@ import { NextContest } from "../setup/copy.tsx";
 import { Grades } from "../setup/grades.tsx";
 import { type Overruling, overruling } from "../../../protocol/model/doubts.ts";
 import { OpenItems, openItems, openReply, Sentences } from "./open-items.tsx";
-import { openTexts } from "../../texts/en/organizer/open-items.ts";
+import { openTexts } from "../../texts/en/organizer/decisions.ts";
 import { usePolled } from "../../parts/polled.ts";
 import { resource } from "../../resource.ts";
 import { Files } from "./files.tsx";

@@ -8,7 +8,7 @@ import { Icon } from "../../parts/icon.tsx";
 import { bytes } from "../../parts/quantity.ts";
 import { isClass } from "../../state/classroom.ts";
 import { life } from "../../state/contest.ts";
-import { openTexts } from "../../texts/en/organizer/open-items.ts";
+import { openTexts } from "../../texts/en/organizer/decisions.ts";
 import { reviewTexts } from "../../texts/en/organizer/review.ts";
 import { websiteTexts } from "../../texts/en/organizer/website.ts";
 import { t } from "../../texts/index.ts";

@@ -4,8 +4,8 @@ import { failureOf, hasLateFacts } from "../../../../sessions/index.ts";
 import { validateAdminCommand } from "../../../../protocol/ledger/administration/orders.ts";
 import type { Overruling } from "../../../../protocol/model/doubts.ts";
 import { orderOf } from "../../../../protocol/model/order-request.ts";
-import { ApiError, refused } from "../../client/errors.ts";
-import type { Answer, Preview } from "../../views/index.ts";
+import { ApiError, malformed, refused } from "../../client/errors.ts";
+import { type Answer, phraseText, type Preview } from "../../views/index.ts";
 import { pointsAt } from "../grades.ts";
 import { askMachine, assertComplete, assertOnline, sendToLog, startedContest } from "../machine.ts";
 import { setMark } from "../marks.ts";
@@ -15,7 +15,7 @@ import { answerOutages } from "../outages.ts";
 import { writeOffVisits } from "../presence.ts";
 import { rejudgeAndApply } from "../rejudging.ts";
 import { close } from "./closed.ts";
-import { idOf, type Situation, type Step } from "./item.ts";
+import { type Item, idOf, type Plan, type Situation, type Step } from "./item.ts";
 import { itemsIn, situationAt } from "./list.ts";
 import { previewOf } from "./preview.ts";
 import { blockersOf } from "../../../../protocol/ledger/administration/blockers.ts";
@@ -25,20 +25,45 @@ const DESK_STEPS: ReadonlySet<Step["type"]> = new Set(["mark", "close", "stop-wa
 
 const locks = new WeakMap<ServiceNode, Mutex>();
 
+export interface Particulars {
+  /** Limits the answer to these teams. */
+  readonly teams?: readonly string[] | undefined;
+  /** What the organizer has typed, for an answer that needs it. */
+  readonly input?: string | undefined;
+}
+
+function planOf(item: Item, answer: Answer, teams: Particulars["teams"]): Plan {
+  const [plan, text] = [item[answer], phraseText(item.text)];
+  if (plan === undefined) {
+    const remedy = item.isWaiting === true ? "It only needs waiting." : item.advice && phraseText(item.advice);
+    throw new ApiError("DIKAST_CANNOT_SETTLE", `there is nothing to ${answer} here: ${text}. ${remedy ?? ""}`.trim());
+  }
+  if (teams === undefined) return plan;
+  const wanted = new Set(teams);
+  const chosen = item.teams?.filter((team) => wanted.has(team)) ?? [];
+  if (item.planFor === undefined || chosen.length < wanted.size)
+    throw new ApiError("DIKAST_CANNOT_SETTLE", `this cannot be answered for those teams alone: ${text}`);
+  return item.planFor(chosen);
+}
+
 function stepsFor(
   node: ServiceNode,
   situation: Situation | null,
   ids: readonly string[],
   answer: Answer,
+  { teams, input = "" }: Particulars,
 ): readonly Step[] {
   const items = new Map(itemsIn(node, situation).map((item) => [idOf(item), item]));
   const steps = [...new Set(ids)].flatMap((id): readonly Step[] => {
     const item = items.get(id);
     if (item === undefined)
       throw new ApiError("DIKAST_NOT_FOUND", "that item has changed or is no longer open; look at the list again");
-    const plan = item[answer];
-    if (plan === undefined)
-      throw new ApiError("DIKAST_CANNOT_SETTLE", `there is nothing to ${answer} here: ${item.text}`);
+    const plan = planOf(item, answer, teams);
+    if (plan.input !== undefined) {
+      if (input.trim() === "") throw malformed(`this answer needs its ${plan.input.type}`);
+      return [...plan.steps, ...plan.input.stepsOf(input.trim())];
+    }
+    if (input !== "") throw malformed(`this takes no text or points: ${phraseText(item.text)}`);
     return plan.steps.length === 0 ? [{ type: "close", subjects: [id] }] : plan.steps;
   });
   // A draft and late work may both raise one cell, and the higher mark has to be the one that stays.
@@ -46,13 +71,20 @@ function stepsFor(
 }
 
 function pointsOf(step: Step): number {
+  // An item is closed last, so that it stays open if its mark is refused.
+  if (step.type === "close") return Number.MAX_SAFE_INTEGER;
   return step.type === "mark" && step.decision?.type === "mark" ? step.decision.points : 0;
 }
 
 /** @throws ApiError */
-export async function previewAnswer(node: ServiceNode, ids: readonly string[], answer: Answer): Promise<Preview> {
+export async function previewAnswer(
+  node: ServiceNode,
+  ids: readonly string[],
+  answer: Answer,
+  particulars: Particulars = {},
+): Promise<Preview> {
   const situation = await situationAt(node);
-  const steps = stepsFor(node, situation, ids, answer);
+  const steps = stepsFor(node, situation, ids, answer, particulars);
   return (situation && previewOf(situation, steps)) ?? { changes: [], more: 0, needsJudging: false };
 }
 
@@ -61,14 +93,14 @@ export async function answerItems(
   { node, signal }: Caller,
   ids: readonly string[],
   answer: Answer,
-  overruling: Overruling = {},
+  { teams, input, ...overruling }: Overruling & Particulars = {},
 ): Promise<void> {
   assertComplete(node);
   const lock = locks.get(node) ?? new Mutex();
   locks.set(node, lock);
   // Two presses at once must not both find the item open.
   const steps = await lock.withLock(async () => {
-    const planned = stepsFor(node, await situationAt(node), ids, answer);
+    const planned = stepsFor(node, await situationAt(node), ids, answer, { teams, input });
     if (planned.some(({ type }) => !DESK_STEPS.has(type))) assertOnline(node);
     for (const step of planned) await take({ node, signal }, step, overruling);
     return planned;

@@ -6,19 +6,31 @@ import {
   type ResultsReview,
   standingDoubts,
 } from "../../../../sessions/index.ts";
-import { doubtText, reasonOf } from "../../../../protocol/model/doubts.ts";
+import { reasonOf } from "../../../../protocol/model/doubts.ts";
 import { formatDuration } from "../../../../protocol/model/format.ts";
-import { counted, type NodeId, utcText } from "../../../../protocol/model/index.ts";
-import { LATE_FACTS_TEXT } from "../../../../protocol/model/results-age.ts";
+import type { NodeId } from "../../../../protocol/model/index.ts";
 import { namedDoubts } from "../guarded.ts";
 import { nameOf } from "../jury.ts";
 import { nameOf as machineNameOf } from "../machines.ts";
-import { decisionText } from "../marks.ts";
+import { decisionPhrase } from "../marks.ts";
 import { namedAt, type ServiceNode } from "../node-info.ts";
-import { type Item, idOf, labelOf, leaving, namesOf, order, type Plan, type Situation, type Step } from "./item.ts";
+import {
+  eitherAnswer,
+  type Item,
+  idOf,
+  labelOf,
+  leaving,
+  namesOf,
+  order,
+  type Plan,
+  type Situation,
+  type Step,
+} from "./item.ts";
 import { changesScoreOf } from "./preview.ts";
 import { isClosed } from "./closed.ts";
 import { TIME_GIVEN_BACK } from "../../../../protocol/ledger/administration/announced.ts";
+import { type Phrase, say } from "../../views/index.ts";
+import { formatTime } from "../../../../system/platform/index.ts";
 
 const FINALIZE_AGAIN: Step = { type: "finalize-again" };
 
@@ -30,30 +42,25 @@ export function machineItems({ node, state, live }: Situation, review: ResultsRe
   return doubts.map((doubt) => ({
     kind: "machines",
     subject: `${reasonOf(doubt)}/${"at" in doubt ? doubt.at : ""}`,
-    text: doubtText(doubt),
+    text: say("doubts", doubt),
     isWaiting: true,
-    decline: leaving(
-      "Stop waiting",
-      "The results stay as they are. A step that cannot be undone will still ask first.",
-    ),
+    ...eitherAnswer(leaving(say("stopWaiting"), say("stillAsks"))),
   }));
 }
 
-function machineName(node: ServiceNode, machine: NodeId): string {
-  const name = machineNameOf(node, machine);
-  if (name !== "") return `the machine "${name}"`;
-  return machine === node.id ? "this machine" : "another of your machines";
+function machineName(node: ServiceNode, machine: NodeId): Phrase {
+  return say("machine", machineNameOf(node, machine) || `node ${machine.slice(-6)}`);
 }
 
-function commandText(node: ServiceNode, command: AdminCommandView): string {
+function commandText(node: ServiceNode, command: AdminCommandView): Phrase {
   const { order: type, flag, team, problem, byMs, override, text, by } = namedAt(node, command);
   const isReversal = !flag && ["disqualify", "judge", "withdraw", "reject-outage"].includes(type);
   const offset = byMs === null ? null : `${byMs < 0 ? "-" : "+"}${formatDuration(Math.abs(byMs))}`;
   const words = [isReversal && "undo", type.replaceAll("-", " "), team, problem, offset, override?.verdict, text];
-  return `“${words.filter(Boolean).join(" ")}” on ${machineName(node, by)}`;
+  return say("command", words.filter(Boolean).join(" "), machineName(node, by));
 }
 
-function discarding(label: string, commands: readonly AdminCommandView[]): Plan {
+function discarding(label: Phrase, commands: readonly AdminCommandView[]): Plan {
   return {
     ...leaving(label),
     steps: commands.map(({ id }) => ({ type: "decide-held", command: id, decision: "discard" })),
@@ -61,29 +68,29 @@ function discarding(label: string, commands: readonly AdminCommandView[]): Plan 
 }
 
 export function decisionItems({ node, state, ledger }: Situation, review: ResultsReview | null): readonly Item[] {
-  const confirming = (label: string, { id }: AdminCommandView): Plan => ({
+  const confirming = (label: Phrase, { id }: AdminCommandView): Plan => ({
     label,
-    text: "It takes effect now.",
+    text: say("takesEffect"),
     steps: [{ type: "decide-held", command: id, decision: "confirm" }, ...(ledger.facts.final ? [FINALIZE_AGAIN] : [])],
   });
   const conflicts = (review?.conflicts ?? []).map(({ inForce, overruled }): Item => {
     const other = overruled.findLast(({ canConfirm }) => canConfirm);
-    const others = overruled.map((each) => commandText(node, each)).join(" and ");
+    const others = overruled.map((each) => commandText(node, each));
     return {
       kind: "conflicts",
       subject: [inForce, ...overruled].map(({ id }) => id).join(),
-      text: `the decision ${commandText(node, inForce)} is in force, but was made without knowing of ${others}`,
-      ...(other && { accept: confirming("Use the overruled one", other) }),
-      decline: discarding("Keep as it is", overruled),
+      text: say("conflict", commandText(node, inForce), ...others),
+      ...(other && { accept: confirming(say("useOverruled"), other) }),
+      decline: discarding(say("keep"), overruled),
     };
   });
   const held = heldCommandsOf(state).map(
     (command): Item => ({
       kind: "held",
       subject: command.id,
-      text: `a removed machine's decision has no effect unless you confirm it: ${commandText(node, command)}`,
-      accept: confirming("Confirm", command),
-      decline: discarding("Discard", [command]),
+      text: say("held", commandText(node, command)),
+      accept: confirming(say("confirm"), command),
+      decline: discarding(say("discard"), [command]),
     }),
   );
   return [...conflicts, ...held];
@@ -95,18 +102,18 @@ export function lateFactItems({ node, ledger }: Situation, review: ResultsReview
   if (decisions.length + submissions.length === 0) return [];
   const teams = [...new Set(submissions.flatMap((id) => ledger.submissions.get(id)?.submitter ?? []))];
   const parts = [
-    ...(teams.length > 0 ? [`${counted(submissions.length, "submission")} of ${namesOf(node, teams)}`] : []),
+    ...(teams.length > 0 ? [say("submissionsOf", submissions.length, namesOf(node, teams))] : []),
     ...decisions.map((each) => commandText(node, each)),
   ];
-  const text = "The scoreboard changes for everyone, and says that it was revised.";
+  const text = say("isRevised");
   return [
     {
       kind: "late-facts",
       subject: [...submissions, ...decisions.map(({ id }) => id)].sort().join(),
       teams,
-      text: `${LATE_FACTS_TEXT}: ${parts.join("; ")}`,
-      accept: { label: "Include it", text, steps: [FINALIZE_AGAIN] },
-      decline: leaving("Leave it out", "The final results stay, and the scoreboard says that they lack some work."),
+      text: say("lateFacts", ...parts),
+      accept: { label: say("include"), text, steps: [FINALIZE_AGAIN] },
+      decline: leaving(say("leaveOut"), say("finalResultsStay")),
     },
   ];
 }
@@ -125,11 +132,11 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
         kind: "vouched-times",
         subject: `${id}/${submissions.total}`,
         teams: teamsIn(submissions),
-        text: `${machineName(node, machine)} was out of touch, so contestants' machines timed ${counted(submissions.total, "submission")}: ${namesOf(node, teamsIn(submissions))}`,
-        accept: leaving("Keep these times"),
+        text: say("vouched", machineName(node, machine), submissions.total, namesOf(node, teamsIn(submissions))),
+        accept: leaving(say("keepTimes")),
         decline: {
-          label: "Reject these times",
-          text: "The submissions count from five seconds before your machines got them. Do this only if you suspect cheating.",
+          label: say("rejectTimes"),
+          text: say("timesAreRejected"),
           steps: [order({ type: "reject-outage", machine, from, out: true, reason })],
         },
       }),
@@ -139,13 +146,20 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
       kind: "clocks",
       subject: `${id}/${submissions.total}`,
       teams: teamsIn(submissions),
-      text: `${machineName(node, machine)} timed ${counted(submissions.total, "submission")} ${formatDuration(Math.abs(byMs))} ${byMs < 0 ? "later" : "earlier"} than the contestants' machines did: ${namesOf(node, teamsIn(submissions))}`,
+      text: say(
+        "otherTimes",
+        machineName(node, machine),
+        submissions.total,
+        formatDuration(Math.abs(byMs)),
+        byMs < 0,
+        namesOf(node, teamsIn(submissions)),
+      ),
       accept: {
-        label: "Correct its clock",
-        text: "Their times count instead. Do this only if you know that the clock was wrong, because cheating looks the same.",
+        label: say("correctClock"),
+        text: say("clockIsCorrected"),
         steps: [order({ type: "correct-clock", machine, from, until, byMs, reason })],
       },
-      decline: leaving("Keep its times"),
+      decline: leaving(say("keepClock")),
     }),
   );
   const matters = ({ teams = [], accept, decline }: Item): boolean => {
@@ -155,10 +169,10 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
   return [...vouched, ...clocks].filter((item) => !isClosed(node, idOf(item)) && matters(item));
 }
 
-function trusting(clock: "contest" | "own", label: string): Plan {
+function trusting(clock: "contest" | "own", label: Phrase): Plan {
   return {
     label,
-    text: "The contest follows that time, and keys that are due by it are published.",
+    text: say("followsClock"),
     steps: [{ type: "trust-clock", clock }],
   };
 }
@@ -170,10 +184,10 @@ export function clockItems(node: ServiceNode): readonly Item[] {
     {
       kind: "clocks",
       subject: warning.cause,
-      text: `the contest's time is in doubt, by ${formatDuration(Math.abs(warning.aheadMs))}`,
-      advice: `By the contest's clock it is now ${utcText(node.state.now)}.`,
-      accept: trusting("contest", "That time is right"),
-      ...(warning.cause === "outvoted" && { decline: trusting("own", "This machine's clock is right") }),
+      text: say("clockInDoubt", formatDuration(Math.abs(warning.aheadMs))),
+      advice: say("contestTime", formatTime(node.state.now)),
+      accept: trusting("contest", say("trustContest")),
+      ...(warning.cause === "outvoted" && { decline: trusting("own", say("trustOwn")) }),
     },
   ];
 }
@@ -190,17 +204,17 @@ export function splitItems({ state, live }: Situation): readonly Item[] {
     items.push({
       kind: "lost-time",
       subject: `resume/${unheardResume.resumedAt}`,
-      text: `teams that were out of reach stayed paused ${formatDuration(byMs)} longer`,
-      accept: { label: "Give the time back", text: "The contest is extended by that much for everyone.", steps },
-      decline: leaving("Give no time back"),
+      text: say("pausedLonger", formatDuration(byMs)),
+      accept: { label: say("giveTimeBack"), text: say("isExtended"), steps },
+      decline: leaving(say("giveNoTimeBack")),
     });
   }
   if (findings > 0)
     items.push({
       kind: "conflicts",
       subject: `merges/${findings}`,
-      text: `merging the two sides of an outage left ${counted(findings, "result")} to review under Judging`,
-      decline: leaving("Keep as it is"),
+      text: say("merged", findings),
+      ...eitherAnswer(leaving(say("keep"))),
     });
   return items;
 }
@@ -209,11 +223,11 @@ export function markItems({ node, ledger, marks }: Situation): readonly Item[] {
   const { decisions, conflicts = {}, outdated = [] } = marks;
   return [...new Set([...Object.keys(conflicts), ...outdated])].map((key) => {
     const [team, problem] = key.split("/") as [NodeId, string];
-    const work = `the work of ${nameOf(node, team)} on problem ${labelOf(ledger, problem)}`;
+    const [name, letter] = [nameOf(node, team), labelOf(ledger, problem)];
     const [kept, other] = [decisions[key] ?? null, conflicts[key]?.at(-1)];
-    const saving = (label: string, decision: typeof kept): Plan => ({
+    const saving = (label: Phrase, decision: typeof kept): Plan => ({
       label,
-      text: `The grade uses ${decisionText(decision)}.`,
+      text: say("gradeUses", decisionPhrase(decision)),
       steps: [{ type: "mark", team, problem, decision }],
     });
     return {
@@ -222,10 +236,10 @@ export function markItems({ node, ledger, marks }: Situation): readonly Item[] {
       teams: [team],
       text:
         other === undefined
-          ? `the tests changed after ${work} got ${decisionText(kept)}`
-          : `${work} was marked on two machines, and the grade uses ${decisionText(kept)} instead of ${decisionText(other)}`,
-      accept: other === undefined ? saving("Remove the mark", null) : saving("Use the other mark", other),
-      decline: saving("Keep the mark", kept),
+          ? say("outdatedMark", name, letter, decisionPhrase(kept))
+          : say("twoMarks", name, letter, decisionPhrase(kept), decisionPhrase(other)),
+      accept: other === undefined ? saving(say("removeMark"), null) : saving(say("useOtherMark"), other),
+      decline: saving(say("keepMark"), kept),
     };
   });
 }

@@ -4,7 +4,7 @@ import type { Ledger } from "../../../../protocol/ledger/state.ts";
 import type { SettledType } from "../../../../protocol/model/blocker-types.ts";
 import { type Hash, hashOfText, type NodeId } from "../../../../protocol/model/index.ts";
 import { compareNames, type Decision, type Marks } from "../../../classroom/rules/grades/index.ts";
-import type { Choice, OpenItem } from "../../views/index.ts";
+import { type Choice, type OpenItem, type Phrase, say } from "../../views/index.ts";
 import { nameOf } from "../jury.ts";
 import type { ServiceNode } from "../node-info.ts";
 
@@ -22,17 +22,28 @@ export type Step =
   /** Taken once, after all other steps, and only if the final results lack something. */
   | { readonly type: "finalize-again" };
 
-export interface Plan extends Omit<Choice, "preview"> {
+export interface Plan {
+  readonly label: Phrase;
+  readonly text: Phrase;
   readonly steps: readonly Step[];
+  /** Further steps, which depend on what the organizer types. */
+  readonly input?: {
+    readonly type: NonNullable<Choice["needs"]>;
+    readonly stepsOf: (typed: string) => readonly Step[];
+  };
 }
 
-export interface Item extends Omit<OpenItem, "id" | "accept" | "decline" | "teams" | "isWaiting"> {
+export interface Item extends Pick<OpenItem, "kind" | "holdsTestsUntil" | "submission" | "rejudging"> {
+  readonly text: Phrase;
+  readonly advice?: Phrase;
   /** Tells it from the others of its kind. */
   readonly subject: string;
   readonly teams?: readonly NodeId[];
   readonly isWaiting?: boolean;
   readonly accept?: Plan;
   readonly decline?: Plan;
+  /** The answer for some of its teams. The item stays for the others. */
+  readonly planFor?: (teams: readonly NodeId[]) => Plan;
 }
 
 /** What the list is made from. */
@@ -60,16 +71,19 @@ export function order(command: AdminCommand): Step {
 }
 
 /** An answer that only takes its item off the list. */
-export function leaving(label: string, text = "The results stay as they are."): Plan {
+export function leaving(label: Phrase, text = say("resultsStay")): Plan {
   return { label, text, steps: [] };
 }
 
-export function namesOf(node: ServiceNode, teams: readonly NodeId[]): string {
+/** To accept the results as they are, and to decline to wait for more, is the same decision. */
+export function eitherAnswer(plan: Plan): Pick<Item, "accept" | "decline"> {
+  return { accept: plan, decline: plan };
+}
+
+export function namesOf(node: ServiceNode, teams: readonly NodeId[]): Phrase {
   const all = [...new Set(teams)];
   const names = all.slice(0, NAMES_MAX).map((team) => nameOf(node, team));
-  return (
-    names.sort(compareNames).join(", ") + (all.length > names.length ? ` and ${all.length - names.length} more` : "")
-  );
+  return say("names", names.sort(compareNames).join(", "), all.length - names.length);
 }
 
 export function labelOf({ basis }: Ledger, problem: string): string {

@@ -1,16 +1,17 @@
 /** The open items that the log shows: time that is left, verdicts, questions, disputes, rejudgings and final tests. */
-import { blockersAt, standingDoubts } from "../../../../sessions/index.ts";
+import { blockersAt, openLetter, settlingCommands, standingDoubts } from "../../../../sessions/index.ts";
 import { type Blocker, openWork } from "../../../../protocol/ledger/administration/blockers.ts";
 import { caveatsOf } from "../../../../protocol/ledger/administration/caveats.ts";
 import { hasLateFacts } from "../../../../protocol/ledger/facts/finalizing.ts";
 import { hasBecomePunctual } from "../../../../protocol/ledger/grading.ts";
 import type { SettledType } from "../../../../protocol/model/blocker-types.ts";
-import { doubtText } from "../../../../protocol/model/doubts.ts";
-import { counted, type Hash, type NodeId, utcText } from "../../../../protocol/model/index.ts";
+import type { Hash, NodeId } from "../../../../protocol/model/index.ts";
 import { namedDoubts } from "../guarded.ts";
 import { hasLateRule } from "../marks.ts";
 import { isClosed } from "./closed.ts";
-import { type Item, labelOf, leaving, namesOf, order, type Plan, type Situation } from "./item.ts";
+import { type Item, labelOf, leaving, namesOf, order, type Plan, type Situation, type Step } from "./item.ts";
+import { type Phrase, say } from "../../views/index.ts";
+import { formatTime } from "../../../../system/platform/index.ts";
 
 export function judgingItems(situation: Situation): readonly Item[] {
   const { state, live } = situation;
@@ -26,11 +27,11 @@ export function judgingItems(situation: Situation): readonly Item[] {
 }
 
 /** The name that the rest of the page has for them. */
-function testsIn({ isClass }: Situation): string {
-  return isClass ? "hidden tests" : "final tests";
+function testsIn({ isClass }: Situation): Phrase {
+  return isClass ? say("hiddenTests") : say("finalTests");
 }
 
-function settling(blocker: SettledType, label: string, text: string): Plan {
+function settling(blocker: SettledType, label: Phrase, text: Phrase): Plan {
   return { label, text, steps: [{ type: "settle", blocker }] };
 }
 
@@ -43,21 +44,19 @@ function blockerItems(situation: Situation, { type: kind, ids, canSettle, heardA
   const teams = kind === "extra-time" ? (ids as readonly NodeId[]) : authorsOf(situation, ids);
   const names = namesOf(node, teams);
   const item = { kind, subject: ids.join(), teams, isWaiting: true };
-  const declining = (label: string, text: string): Pick<Item, "decline"> =>
+  const declining = (label: Phrase, text: Phrase): Pick<Item, "decline"> =>
     canSettle && kind !== "delivering" ? { decline: settling(kind, label, text) } : {};
   switch (kind) {
     case "running":
-      return [{ ...item, text: "the contest has not ended yet", ...declining("End now", ENDS_SOON) }];
+      return [{ ...item, text: say("running"), ...declining(say("endNow"), say("endsSoon")) }];
     case "extra-time":
-      return [
-        { ...item, text: `extra time is still running for ${names}`, ...declining("End the extra time", ENDS_SOON) },
-      ];
+      return [{ ...item, text: say("extraTime", names), ...declining(say("endExtraTime"), say("endsSoon")) }];
     case "delivering":
-      return [{ ...item, text: "submissions or commands from an outage are still being recorded" }];
+      return [{ ...item, text: say("delivering") }];
     case "unjudged": {
-      const text = `${counted(ids.length, "submission has", "submissions have")} no verdict yet: ${names}`;
-      const warning = "They will not count. This cannot be undone, so do it only if no machine can judge them.";
-      return [{ ...item, text, ...declining("Dismiss without a verdict", warning) }];
+      const text = say("unjudged", ids.length, names);
+      const warning = say("areDismissed");
+      return [{ ...item, text, ...declining(say("dismissUnjudged"), warning) }];
     }
     case "judge-errors":
       return ids.map((id) => judgeErrorItem(situation, id as Hash));
@@ -68,41 +67,42 @@ function blockerItems(situation: Situation, { type: kind, ids, canSettle, heardA
     case "final-tests-running":
       return ids.flatMap((id) => rejudgingItems(situation, id as Hash, canSettle));
     case "disputes": {
-      const text = `${counted(ids.length, "verdict is", "verdicts are")} disputed: ${names}`;
-      const advice = heardAt === undefined ? "The hearing has begun." : `The hearing begins at ${utcText(heardAt)}.`;
-      const closing = declining("Close without a hearing", "The verdicts stand, and cannot be disputed again.");
+      const text = say("disputed", ids.length, names);
+      const advice = heardAt === undefined ? say("hearingHasBegun") : say("hearingBegins", formatTime(heardAt));
+      const closing = declining(say("closeDisputes"), say("verdictsAreFinal"));
       return [{ ...item, text, advice, ...closing }];
     }
     case "final-tests-due": {
-      const text = `the ${testsIn(situation)} of problem ${ids.map((id) => labelOf(ledger, id)).join(", ")} have not started`;
-      const accept = settling(kind, `Start the ${testsIn(situation)}`, "After that, the contest cannot be extended.");
+      const text = say("testsDue", testsIn(situation), ids.map((id) => labelOf(ledger, id)).join(", "));
+      const accept = settling(kind, say("startTests", testsIn(situation)), say("noExtension"));
       return [{ ...item, text, accept, ...withholding(situation) }];
     }
-    case "final-test-errors": {
-      const text = `${counted(ids.length, "submission")} got no verdict on the final tests: ${names}`;
-      const effect =
-        "Each is overridden with its result on the pretests, or with no points in an optimization problem.";
-      const advice = "You can also override each one.";
-      return [
-        {
-          ...item,
-          text,
-          advice,
-          isWaiting: false,
-          submission: ids[0] ?? "",
-          ...declining("Count the pretests", effect),
-        },
-      ];
-    }
+    case "final-test-errors":
+      return ids.map((id) => finalTestErrorItem(situation, id as Hash, canSettle));
   }
 }
 
-const ENDS_SOON = "The time is up in five seconds.";
+function finalTestErrorItem(situation: Situation, submission: Hash, canSettle: boolean): Item {
+  const { node, state, live, ledger } = situation;
+  const kind = "final-test-errors";
+  const teams = authorsOf(situation, [submission]);
+  const problem = labelOf(ledger, ledger.submissions.get(submission)?.problem ?? "");
+  const text = say("finalTestError", namesOf(node, teams), problem, testsIn(situation));
+  const item = { kind, subject: submission, submission, teams, text } as const;
+  const [kept] = canSettle ? settlingCommands(state, live, { type: kind, ids: [submission], canSettle }) : [];
+  if (kept?.type !== "override") return { ...item, advice: say("repairJudge") };
+  const wrong = order({ ...kept, verdict: "WA", pointsMicros: kept.pointsMicros === null ? null : 0 });
+  return {
+    ...item,
+    accept: { label: say("countPretests"), text: say("pretestsCount"), steps: [order(kept)] },
+    decline: { label: say("countAsWrong"), text: say("earnsNothing"), steps: [wrong] },
+  };
+}
 
 function withholding({ node, state, live }: Situation): Pick<Item, "advice" | "isWaiting"> {
   if (!state.guard.withholdsFinalTests) return {};
-  const reasons = namedDoubts(node, standingDoubts(state, live)).map(doubtText).join("; ");
-  const advice = `The final tests are waiting, because ${reasons || "another machine may have extended the contest"}.`;
+  const doubts = namedDoubts(node, standingDoubts(state, live));
+  const advice = say("testsWithheld", doubts.length > 0 ? say("doubts", ...doubts) : say("mayBeExtended"));
   return { isWaiting: false, advice };
 }
 
@@ -115,33 +115,35 @@ function judgeErrorItem(situation: Situation, submission: Hash): Item {
     subject: submission,
     submission,
     teams,
-    text: `a submission of ${namesOf(node, teams)} to problem ${problem} could not be judged`,
+    text: say("judgeError", namesOf(node, teams), problem),
     accept: {
-      label: "Judge again",
-      text: "It goes back into the queue.",
+      label: say("judgeAgain"),
+      text: say("isQueued"),
       steps: [order({ type: "replay", submission })],
     },
     decline: {
-      label: "Dismiss",
-      text: "It will not count. This cannot be undone.",
+      label: say("dismiss"),
+      text: say("isDismissed"),
       steps: [order({ type: "dismiss", submission, reason: "It could not be judged." })],
     },
   };
 }
 
-function questionItem({ node, ledger }: Situation, question: Hash): Item {
-  const teams = [ledger.administration.questions.get(question)?.asker ?? []].flat();
+function questionItem({ node, state, ledger }: Situation, question: Hash): Item {
+  const asked = ledger.administration.questions.get(question);
+  const teams = [asked?.asker ?? []].flat();
+  const wording = asked && openLetter(state, asked.content);
+  const stepsOf = (text: string): readonly Step[] => [
+    order({ type: "answer", question, toAll: false, quote: false, text }),
+  ];
   return {
     kind: "questions",
     subject: question,
     teams,
-    text: `a question of ${namesOf(node, teams)} is not answered`,
-    advice: "Write your own answer under Questions, or with `dikast clarify answer`.",
-    decline: {
-      label: "Answer “No comment”",
-      text: "This answer is sent privately.",
-      steps: [order({ type: "answer", question, toAll: false, quote: false, text: "No comment." })],
-    },
+    text: say("question", namesOf(node, teams)),
+    ...(wording != null && { advice: say("quote", wording) }),
+    accept: { label: say("writeAnswer"), text: say("isPrivate"), steps: [], input: { type: "text", stepsOf } },
+    decline: { label: say("noComment"), text: say("isPrivate"), steps: stepsOf("No comment.") },
   };
 }
 
@@ -151,18 +153,18 @@ function rejudgingItems(situation: Situation, rejudging: Hash, canSettle: boolea
   if (found === undefined) return [];
   const { submissions, results, status } = found;
   const item = { subject: rejudging, rejudging };
-  const progress = { isWaiting: true, advice: `So far, ${results.size} of ${submissions.length} are judged.` };
+  const progress = { isWaiting: true, advice: say("progress", results.size, submissions.length) };
   const steps = [order({ type: "rejudge-apply", rejudging })];
   if (ledger.secrecy.finalRuns.has(rejudging)) {
-    const text = `the ${testsIn(situation)} of problem ${labelOf(ledger, found.selection.problem ?? "")} have not finished`;
-    const decline = { label: `Stop the ${testsIn(situation)}`, text: "The results so far are applied.", steps };
+    const text = say("testsRunning", testsIn(situation), labelOf(ledger, found.selection.problem ?? ""));
+    const decline = { label: say("stopTests", testsIn(situation)), text: say("partIsApplied"), steps };
     return [{ ...item, ...progress, kind: "final-tests-running", text, ...(canSettle && { decline }) }];
   }
-  const text = `a rejudging of ${counted(submissions.length, "submission")} has not been applied`;
+  const text = say("rejudging", submissions.length);
   const cancel = order({ type: "rejudge-cancel", rejudging });
-  const decline = { label: "Cancel the rejudging", text: "The old verdicts stand.", steps: [cancel] };
+  const decline = { label: say("cancelRejudging"), text: say("oldVerdictsStand"), steps: [cancel] };
   if (status === "judging") return [{ ...item, ...progress, kind: "rejudgings", text, decline }];
-  const accept = { label: "Apply", text: "The new verdicts replace the old ones.", steps };
+  const accept = { label: say("apply"), text: say("newVerdictsCount"), steps };
   return [{ ...item, kind: "new-verdicts", text, accept, decline }];
 }
 
@@ -182,8 +184,11 @@ function unjudgedLateItems(situation: Situation): readonly Item[] {
     .map(({ id }) => id);
   if (ids.length === 0) return [];
   const teams = authorsOf(situation, ids);
-  const text = `${counted(ids.length, "late submission has", "late submissions have")} no verdict yet: ${namesOf(node, teams)}`;
-  const decline: Plan = { ...leaving("Stop waiting"), steps: [{ type: "close", subjects: ids.map(verdictSubject) }] };
+  const text = say("unjudgedLate", ids.length, namesOf(node, teams));
+  const decline: Plan = {
+    ...leaving(say("stopWaiting")),
+    steps: [{ type: "close", subjects: ids.map(verdictSubject) }],
+  };
   return [{ kind: "unjudged", subject: ids.join(), teams, text, isWaiting: true, decline }];
 }
 
@@ -195,16 +200,16 @@ function replacedItems({ state, ledger, isClass }: Situation): readonly Item[] {
     if (caveat.type !== "replaced-tests" && caveat.type !== "stale-late-work") return [];
     const { type, problem, count } = caveat;
     const tests = revisions.get(problem)?.findLast(({ sealedBundle }) => sealedBundle !== null)?.sealedBundle;
-    const text = "The problem is judged again, and the new verdicts count as soon as all are there.";
-    const accept: Plan = { label: "Rejudge and apply", text, steps: [{ type: "rejudge", problem }] };
+    const text = say("isRejudged");
+    const accept: Plan = { label: say("rejudge"), text, steps: [{ type: "rejudge", problem }] };
     const canRejudge = type === "replaced-tests" && finalized === null;
     return [
       {
         kind: "replaced-tests",
         subject: `${type}/${problem}/${tests}`,
-        text: `${counted(count, "verdict")} of problem ${labelOf(ledger, problem)} came from tests that were replaced`,
-        ...(canRejudge ? { accept } : { advice: "They cannot be judged again, so give a mark instead." }),
-        decline: leaving("Keep the verdicts"),
+        text: say("replacedTests", count, labelOf(ledger, problem)),
+        ...(canRejudge ? { accept } : { advice: say("cannotRejudge") }),
+        decline: leaving(say("keepVerdicts")),
       },
     ];
   });

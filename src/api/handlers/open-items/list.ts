@@ -1,6 +1,6 @@
 /** The one list of everything that could still change a rank or a grade. No view has a list of its own. */
 import { logOf, reviewOf } from "../../../../sessions/index.ts";
-import { type Choice, type OpenItem, type OpenKind, UNFOLDED_ITEMS_MAX } from "../../views/index.ts";
+import { type Choice, type OpenItem, type OpenKind, phraseText, UNFOLDED_ITEMS_MAX } from "../../views/index.ts";
 import { classroomOf } from "../classroom.ts";
 import { marksAt } from "../marks.ts";
 import type { ServiceNode } from "../node-info.ts";
@@ -19,6 +19,7 @@ import { judgingItems } from "./judging.ts";
 import { missingItems } from "./missing.ts";
 import { previewOf } from "./preview.ts";
 import { workItems } from "./work.ts";
+import { nameOf } from "../jury.ts";
 
 /** Each preview ranks everyone again. A list goes through no more submissions and teams than this for all of them. */
 const PREVIEW_WORK_MAX = 20_000;
@@ -53,11 +54,20 @@ export function itemsIn(node: ServiceNode, situation: Situation | null): readonl
   return items.filter((item) => !isClosed(node, idOf(item)));
 }
 
-export async function openItemsAt(node: ServiceNode, { previews = false } = {}): Promise<readonly OpenItem[]> {
+export async function openItemsAt(
+  node: ServiceNode,
+  { previews = false, phrases = false } = {},
+): Promise<readonly OpenItem[]> {
   const situation = await situationAt(node);
   const size = situation === null ? 0 : situation.ledger.submissions.size + situation.ledger.standings.teams.size;
   let work = 0;
-  const choiceOf = ({ steps, ...choice }: Plan, workMax: number): Choice => {
+  const choiceOf = ({ steps, label, text, input }: Plan, workMax: number): Choice => {
+    const choice = {
+      label: phraseText(label),
+      text: phraseText(text),
+      ...(input && { needs: input.type }),
+      ...(phrases && { phrases: { label, text } }),
+    };
     const preview = previews && situation !== null && work + size <= workMax ? previewOf(situation, steps) : undefined;
     if (preview === undefined) return choice;
     work += size;
@@ -65,7 +75,7 @@ export async function openItemsAt(node: ServiceNode, { previews = false } = {}):
   };
   const counts = new Map<OpenKind, number>();
   return itemsIn(node, situation).map((item) => {
-    const { subject: _subject, accept, decline, teams = [], isWaiting = false, ...shown } = item;
+    const { subject: _subject, text, advice, planFor, accept, decline, teams = [], isWaiting = false, ...shown } = item;
     const position = counts.get(item.kind) ?? 0;
     counts.set(item.kind, position + 1);
     const workMax = position < UNFOLDED_ITEMS_MAX ? PREVIEW_WORK_MAX : FOLDED_WORK_MAX;
@@ -73,6 +83,16 @@ export async function openItemsAt(node: ServiceNode, { previews = false } = {}):
       ...(accept && { accept: choiceOf(accept, workMax) }),
       ...(decline && { decline: choiceOf(decline, workMax) }),
     };
-    return { id: idOf(item), ...shown, teams, isWaiting, ...answers };
+    return {
+      id: idOf(item),
+      ...shown,
+      text: phraseText(text),
+      ...(advice && { advice: phraseText(advice) }),
+      ...(phrases && { phrases: { text, ...(advice && { advice }) } }),
+      teams,
+      ...(planFor && { separable: teams.map((id) => ({ id, name: nameOf(node, id) })) }),
+      isWaiting,
+      ...answers,
+    };
   });
 }

@@ -10,8 +10,9 @@ import type { ServiceNode } from "../node-info.ts";
 import { canGiveBack, claimsOfOutages, lastOutageEnd, outageReportAt } from "../outages.ts";
 import { unheardGuests } from "../unheard-guests.ts";
 import { closedAt } from "./closed.ts";
-import { type Item, isErased, namesOf, order, type Situation } from "./item.ts";
+import { eitherAnswer, type Item, isErased, namesOf, order, type Plan, type Situation } from "./item.ts";
 import { problemsWithPretests } from "../../../../protocol/ledger/secrecy/final-tests.ts";
+import { say } from "../../views/index.ts";
 
 type Attendance = Pick<Situation, "node" | "state" | "live">;
 
@@ -54,18 +55,18 @@ function unheardItems(attendance: Attendance): readonly Item[] {
       kind: "unheard",
       subject: teams.join(),
       teams,
-      text: `work may be missing from those not heard since before the end: ${namesOf(node, teams)}`,
-      advice:
-        "Ask them to open the contest again on each device that they used, or import the file that their page saved.",
+      text: say("unheard", namesOf(node, teams)),
+      advice: say("askToReturn"),
       isWaiting: true,
       ...(mayHold && holdSince(attendance, Math.max(lastEndOf(attendance), lastOutageEnd(node)))),
-      decline: {
-        label: "Stop waiting",
-        text: "The results stay as they are. Work that arrives later is still listed, with the time that it claims.",
-        steps: [{ type: "stop-waiting", teams }],
-      },
+      ...eitherAnswer(stopWaitingFor(teams)),
+      planFor: stopWaitingFor,
     },
   ];
+}
+
+function stopWaitingFor(teams: readonly NodeId[]): Plan {
+  return { label: say("stopWaiting"), text: say("laterWorkIsListed"), steps: [{ type: "stop-waiting", teams }] };
 }
 
 function lostTimeItems(attendance: Attendance): readonly Item[] {
@@ -79,8 +80,8 @@ function lostTimeItems(attendance: Attendance): readonly Item[] {
   const teams = losers.map(({ team }) => team);
   const claims = claimsOfOutages(node, report);
   const accept = {
-    label: "Give the time back",
-    text: "Everyone gets the time that they lost. If their time is over, it starts again now, so tell them first. Work that was sent in time during the outage counts, and late work stays late.",
+    label: say("giveTimeBack"),
+    text: say("timeIsGivenBack"),
     steps: [...claims.map(order), { type: "answer-outages", answer: "give-back" } as const],
   };
   return [
@@ -91,12 +92,12 @@ function lostTimeItems(attendance: Attendance): readonly Item[] {
         ...claims.map(({ submission }) => submission),
       ].join(),
       teams,
-      text: `an outage of ${off} cost these contestants up to ${lost}: ${namesOf(node, teams)}`,
+      text: say("lostTime", off, lost, namesOf(node, teams)),
       ...holdSince(attendance, outages.at(-1)?.until ?? 0),
-      ...(canGiveBack(node) ? { accept } : { advice: "It is too late to give the time back, but you can give marks." }),
+      ...(canGiveBack(node) ? { accept } : { advice: say("tooLateToGiveBack") }),
       decline: {
-        label: "Give no time back",
-        text: "The end stays as it is.",
+        label: say("giveNoTimeBack"),
+        text: say("endStays"),
         steps: [{ type: "answer-outages", answer: "decline" }],
       },
     },

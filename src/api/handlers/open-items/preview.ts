@@ -112,6 +112,10 @@ function actionsOf({ facts }: Ledger, step: Step): readonly Action[] {
     return [facts.result.decisions.get(step.command)?.action ?? []].flat();
   if (step.type !== "order") return [];
   const { command } = step;
+  if (command.type === "override") {
+    const { type, submission, ...ruling } = command;
+    return [{ type, submission, ruling: { type: "open", ...ruling } }];
+  }
   const movesTimes =
     command.type === "accept-time" || command.type === "reject-outage" || command.type === "correct-clock";
   return movesTimes || command.type === "dismiss" ? [command] : [];

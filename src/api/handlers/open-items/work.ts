@@ -2,12 +2,12 @@
 import { endOf, ownTimeline } from "../../../../protocol/contest/index.ts";
 import { declineMessageId } from "../../../../protocol/ledger/administration/announced.ts";
 import { formatDuration } from "../../../../protocol/model/format.ts";
-import { counted, type NodeId } from "../../../../protocol/model/index.ts";
+import type { NodeId } from "../../../../protocol/model/index.ts";
 import {
   type ContestResults,
   contestGradesOf,
   decisionKey,
-  lateWorkWarnings,
+  lateWorkDoubts,
   MICROS,
   pointsFrom,
   type ProblemGrade,
@@ -18,9 +18,11 @@ import { nameOf } from "../jury.ts";
 import { hasLateRule } from "../marks.ts";
 import { acceptanceOf, type Claim, openClaims } from "./claims.ts";
 import { isClosed } from "./closed.ts";
-import { type Item, isErased, labelOf, leaving, namesOf, order, type Situation, type Step } from "./item.ts";
+import { type Item, isErased, labelOf, leaving, namesOf, order, type Plan, type Situation, type Step } from "./item.ts";
 import { claimsMatter } from "./preview.ts";
 import { validateAdminCommand } from "../../../../protocol/ledger/administration/orders.ts";
+import { say } from "../../views/index.ts";
+import { malformed } from "../../client/errors.ts";
 
 interface Cell extends ProblemGrade {
   readonly team: NodeId;
@@ -47,13 +49,13 @@ export function workItems(situation: Situation): readonly Item[] {
   return [
     ...items,
     ...(isUndecided ? lateItems(situation, results, cells, claimed.flat()) : []),
-    ...lateWorkWarnings(results).map(
-      (text): Item => ({
+    ...lateWorkDoubts(results).map(
+      (doubt): Item => ({
         kind: "late-work",
-        subject: `${text}/${results.late?.length}`,
-        text,
+        subject: `${doubt}/${results.late?.length}`,
+        text: say(doubt === "unjudged" ? "lateWorkUnjudged" : "lateWorkUnconfirmed"),
         isWaiting: ledger.administration.finalized === null,
-        decline: leaving("Stop waiting"),
+        decline: leaving(say("stopWaiting")),
       }),
     ),
     ...draftItems(situation, cells),
@@ -64,8 +66,7 @@ function claimItem({ node, state, ledger }: Situation, claims: readonly Claim[])
   const { submission, at } = claims.at(-1) as Claim;
   const { submitter: team, problem } = submission;
   const ids = claims.map((each) => each.submission.id);
-  const what = `${counted(claims.length, "submission")} of ${nameOf(node, team)} to problem ${labelOf(ledger, problem)}`;
-  const delay = `${formatDuration(submission.at - at)} after being sent`;
+  const delay = formatDuration(submission.at - at);
   const outcome = submission.practice ? "stays late" : "keeps the time of its arrival";
   const audience = ledger.standings.teams.get(team)?.displayName ?? "";
   const envelope = { type: "message", to: [team], audience, problem } as const;
@@ -75,22 +76,21 @@ function claimItem({ node, state, ledger }: Situation, claims: readonly Claim[])
   });
   const empty = { ...envelope, message: submission.id, content: { type: "open", text: "" } } as const;
   const canTell = !node.isReadOnly && validateAdminCommand(ledger, empty, state.now) === undefined;
-  const revision = ledger.administration.finalized === null ? "" : " The results are then finalized again.";
   return {
     kind: "claimed-times",
     subject: ids.join(),
     teams: [team],
     submission: submission.id,
-    text: `${what} arrived ${delay}${submission.practice ? ", and missed the end" : ""}`,
-    advice: "Only their own device vouches for the earlier time.",
+    text: say("claim", claims.length, nameOf(node, team), labelOf(ledger, problem), delay, submission.practice),
+    advice: say("ownWord"),
     accept: {
-      label: "Accept the time",
-      text: `The work counts from when it was sent. This is logged.${revision}`,
+      label: say("acceptTime"),
+      text: say("timeIsAccepted", ledger.administration.finalized !== null),
       steps: [...claims.map((claim) => order(acceptanceOf(claim))), { type: "finalize-again" }],
     },
     decline: {
-      label: "Decline",
-      text: `The work ${outcome}${canTell ? ", and its author is told" : ""}.`,
+      label: say("decline"),
+      text: say("timeIsDeclined", submission.practice, canTell),
       steps: [...(canTell ? messages : []), { type: "close", subjects: ids }],
     },
   };
@@ -120,6 +120,19 @@ function raise({ team, problem }: Cell, micros: number): Step {
   return { type: "mark", team, problem, decision: { type: "mark", points: micros / MICROS, isMinimum: true } };
 }
 
+function marking(cell: Cell, draft: string): Plan {
+  const stepsOf = (typed: string): readonly Step[] => {
+    const micros = /^\d{1,9}(?:[.,]\d{1,2})?$/.test(typed)
+      ? Math.round(Number(typed.replace(",", ".")) * MICROS)
+      : null;
+    if (micros === null) throw malformed("a mark is a number of points, such as 7.5");
+    if (cell.maxMicros !== null && micros > cell.maxMicros)
+      throw malformed(`the mark must be between 0 and ${cell.maxMicros / MICROS}`);
+    return [...(micros > cell.micros ? [raise(cell, micros)] : []), { type: "close", subjects: [draft] }];
+  };
+  return { label: say("giveMark"), text: say("becomesMark"), steps: [], input: { type: "points", stepsOf } };
+}
+
 function lateItems(
   situation: Situation,
   results: ContestResults,
@@ -138,20 +151,19 @@ function lateItems(
     if (decision?.type === "late") return [];
     const ids = (byCell.get(key) ?? []).map(({ id }) => id);
     const lateMs = late.at - (endOf(ownTimeline(ledger.administration.timeline, team)) ?? late.at);
-    const when = `${lateMs > 0 ? `${formatDuration(lateMs)} ` : ""}after the end`;
     return [
       {
         kind: "late-work",
         subject: ids.join(),
         teams: [team],
         submission: late.submission,
-        text: `work of ${nameOf(node, team)} on problem ${labelOf(ledger, problem)} was submitted ${when}`,
+        text: say("lateWork", nameOf(node, team), labelOf(ledger, problem), lateMs > 0 ? formatDuration(lateMs) : ""),
         accept: {
-          label: "Count it",
-          text: "Its points become a mark. They count in the grades, but not on the scoreboard.",
+          label: say("countIt"),
+          text: say("becomesMark"),
           steps: [raise(cell, late.micros)],
         },
-        decline: { ...leaving("Decline"), steps: [{ type: "close", subjects: ids }] },
+        decline: { ...leaving(say("decline")), steps: [{ type: "close", subjects: ids }] },
       },
     ];
   });
@@ -168,18 +180,17 @@ function draftItems({ node, ledger }: Situation, cells: ReadonlyMap<string, Cell
       unjudged.push({ team, id });
       continue;
     }
-    const draft = `the last draft of ${nameOf(node, team)} for problem ${labelOf(ledger, problem)} was not submitted`;
-    const text = "Its points become a mark. They count in the grades, but not on the scoreboard.";
+    const [name, label] = [nameOf(node, team), labelOf(ledger, problem)];
     items.push({
       kind: "drafts",
       subject: `${id}/${micros}`,
       teams: [team],
-      text: `${draft}, and ${micros === null ? "could not be scored" : `would earn ${counted(pointsFrom(micros), "point")}`}`,
-      ...(isLate && { advice: "It arrived after the end. Only their own device says that it was written in time." }),
+      text: micros === null ? say("unscoredDraft", name, label) : say("draft", name, label, pointsFrom(micros)),
+      ...(isLate && { advice: say("draftIsLate") }),
       ...(micros === null
-        ? { advice: "Read it under Grades, and give a mark." }
-        : { accept: { label: "Count it", text, steps: [raise(cell, micros)] } }),
-      decline: { ...leaving("Decline"), steps: [{ type: "close", subjects: [id] }] },
+        ? { advice: say("readDraft"), accept: marking(cell, id) }
+        : { accept: { label: say("countIt"), text: say("becomesMark"), steps: [raise(cell, micros)] } }),
+      decline: { ...leaving(say("decline")), steps: [{ type: "close", subjects: [id] }] },
     });
   }
   if (unjudged.length === 0) return items;
@@ -188,10 +199,10 @@ function draftItems({ node, ledger }: Situation, cells: ReadonlyMap<string, Cell
     kind: "drafts",
     subject: subjects.join(),
     teams,
-    text: `${counted(unjudged.length, "draft has", "drafts have")} yet to be tested: ${namesOf(node, teams)}`,
-    ...(node.isReadOnly && { advice: "Open the contest to have them tested." }),
+    text: say("untestedDrafts", unjudged.length, namesOf(node, teams)),
+    ...(node.isReadOnly && { advice: say("openToTest") }),
     isWaiting: true,
-    decline: { ...leaving("Ignore them"), steps: [{ type: "close", subjects }] },
+    decline: { ...leaving(say("ignoreThem")), steps: [{ type: "close", subjects }] },
   };
   return [...items, waiting];
 }

@@ -10,7 +10,15 @@ export {
 } from "./book.ts";
 export { type CombinedContest, combinedSheet, contestantsIn, SOLVED_POINTS } from "./combined.ts";
 export { gradeSheet } from "./grades.ts";
-export { decisionKey, lateWorkWarnings, mergedBy, percentOf, type ProblemGrade, totalOf } from "./marks.ts";
+export {
+  decisionKey,
+  lateWorkDoubts,
+  lateWorkWarnings,
+  mergedBy,
+  percentOf,
+  type ProblemGrade,
+  totalOf,
+} from "./marks.ts";
 export {
   compareNames,
   type ContestResults,

@@ -122,6 +122,14 @@ function withMinimum(grade: ProblemGrade): ProblemGrade {
 
 /** The log's caveats leave late work out, because only the teacher's marks say whether it counts. */
 export function lateWorkWarnings(results: ContestResults): readonly string[] {
+  return lateWorkDoubts(results).map((doubt) =>
+    doubt === "unjudged"
+      ? "some late work that counts has no verdict yet"
+      : "some late work that counts has been judged only by contestants' machines",
+  );
+}
+
+export function lateWorkDoubts(results: ContestResults): readonly ("unjudged" | "unconfirmed")[] {
   const { submissions, late = [], unconfirmed, marks } = results;
   const counting = late.filter(({ submitter, problem }) => {
     const decision = marks?.decisions[decisionKey(submitter, problem)];
@@ -131,8 +139,8 @@ export function lateWorkWarnings(results: ContestResults): readonly string[] {
   // An extension can have made late work punctual.
   const isUnconfirmed = [...submissions, ...counting].some(({ id }) => unconfirmed?.has(id) === true);
   return [
-    ...(counting.some(isPending) ? ["some late work that counts has no verdict yet"] : []),
-    ...(isUnconfirmed ? ["some late work that counts has been judged only by contestants' machines"] : []),
+    ...(counting.some(isPending) ? ["unjudged" as const] : []),
+    ...(isUnconfirmed ? ["unconfirmed" as const] : []),
   ];
 }
 

@@ -5,6 +5,10 @@ import { answerOutages } from "../../../../src/api/handlers/outages.ts";
 import { giveOrder } from "../../../../src/api/handlers/ordering.ts";
 import { superviseOpenItems } from "../../../../src/host/open-items.ts";
 import { openExam, PUBLIC_ROUND } from "./exam.ts";
+import { openItemsAt } from "../../../../src/api/classes/index.ts";
+import { phraseText, previewLines } from "../../../../src/api/views/index.ts";
+import { openLetter } from "../../../../sessions/index.ts";
+import { decisions } from "../../../../web/texts/es/organizer/decisions.ts";
 
 test("open items: the teacher stops waiting for a verdict: the submission's claim stays open", async () => {
   const exam = await openExam({ pupils: 1 });
@@ -64,4 +68,37 @@ test("open items: the host stops right after finalizing: the forum's last post k
   await giveOrder(exam, { type: "finalize" }, {});
   await superviseOpenItems(Object.assign(exam.node, { forum }))();
   assert.deepEqual(counts, [1]);
+});
+
+test("open items: the teacher gives up on one unheard pupil: the hidden tests still wait for the other", async () => {
+  const exam = await openExam({ pupils: 2, finalTests: true, sessionMs: 60_000 });
+  const [ann, ben] = exam.pupils;
+  await assert.rejects(exam.answer("running", "accept"), /only needs waiting/);
+  await assert.rejects(exam.answer("running", "decline", { teams: [ann.id] }), /those teams alone/);
+  exam.wait(50);
+  await exam.answer("unheard", "decline", { teams: [ann.id] });
+  const [{ teams, holdsTestsUntil, phrases }] = await openItemsAt(exam.node, { phrases: true });
+  assert.deepEqual([teams, holdsTestsUntil > exam.now()], [[ben.id], true]);
+  assert.match(phraseText(phrases.text, decisions.items), /^puede faltar trabajo .*: guest 1$/);
+});
+
+test("open items: a question and an unscored draft are accepted with what the teacher types", async () => {
+  const exam = await openExam({ pupils: 1 });
+  const [ann] = exam.pupils;
+  exam.s.command(1, { type: "ask", problem: null, text: "Is there cake?" });
+  await exam.collectDraft(ann, null);
+  exam.wait(50);
+  await ann.report();
+  await assert.rejects(giveOrder(exam, { type: "finalize" }, {}), /yet:\n {2}a question of .*\n.*dikast decide/);
+  assert.equal((await exam.list()).at(-1).advice, "“Is there cake?”");
+  for (const input of ["", "half", "-1", "2"])
+    await assert.rejects(exam.answer("drafts", "accept", { input }), { code: "DIKAST_API_MALFORMED" });
+  assert.deepEqual(previewLines(await exam.answer("drafts", "accept", { input: "0,5" })), ["guest 0: points 0 → 0.5"]);
+  await assert.rejects(exam.answer("questions", "decline", { input: "Yes" }), /takes no text/);
+  await exam.answer("questions", "accept", { input: "Yes" });
+  const [{ answers }] = exam.s.ledger().administration.questions.values();
+  assert.deepEqual(
+    [openLetter(exam.s.state(1), answers[0].content), await ann.points(), await exam.list()],
+    ["Yes", 0.5, []],
+  );
 });

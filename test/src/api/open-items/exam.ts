@@ -51,6 +51,7 @@ export async function openExam({ pupils: count = 3, ...scenario } = {}) {
     desk: new LwwMap(store, () => {}, now),
     roster: { teams: async () => teams, recordOf: () => undefined },
     classLink: {},
+    nameOf: () => undefined,
     logins: { newerKeyOf: () => undefined },
   };
   const node = serviceNode({
@@ -111,11 +112,11 @@ export async function openExam({ pupils: count = 3, ...scenario } = {}) {
       }
     },
     /** Returns the preview. */
-    async answer(items, answer) {
+    async answer(items, answer, particulars) {
       const chosen = Array.isArray(items) ? items : (await list()).filter(({ kind }) => kind === items);
       const ids = chosen.map(({ id }) => id);
-      const preview = await previewAnswer(node, ids, answer);
-      await answerItems({ node, signal }, ids, answer);
+      const preview = await previewAnswer(node, ids, answer, particulars);
+      await answerItems({ node, signal }, ids, answer, particulars);
       return preview;
     },
     async restart() {
@@ -125,7 +126,7 @@ export async function openExam({ pupils: count = 3, ...scenario } = {}) {
     },
     /** As another of the organizer's machines would note a draft that it has tested. */
     async collectDraft({ id: team }, points) {
-      const draft = { team, problem: "p0", id: `${team}-${points}`, at: now(), micros: points * 1e6 };
+      const draft = { team, problem: "p0", id: `${team}-${points}`, at: now(), micros: points && points * 1e6 };
       await organizing.desk.write(`draft/${team}/p0`, JSON.stringify({ ...draft, host: "standby", revision: 0 }), "");
     },
   };

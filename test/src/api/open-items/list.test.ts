@@ -46,8 +46,7 @@ test("open items: a hundred contestants vanish from a public round: one item, wh
     [["unheard", 100]],
   );
   assert.match((await giveOrder(exam, { type: "finalize" }, {})).warning, /not heard .* and 60 more/);
-  await assert.rejects(exam.answer("unheard", "accept"), /nothing to accept/);
-  await exam.answer("unheard", "decline");
+  await exam.answer("unheard", "accept");
   // A browser that says that it has work, but never delivers it, must not bring the item back.
   exam.pupils[0].sign();
   await exam.pupils[0].report();

@@ -18,3 +18,4 @@ export { devices } from "./devices.ts";
 export { lists } from "./lists.ts";
 export { people } from "./people.ts";
 export { teaching } from "./teaching.ts";
+export { decisions } from "./decisions.ts";

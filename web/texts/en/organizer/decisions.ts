@@ -1,5 +1,5 @@
-/** Around the list of open items. The items' own words come from the host, as they do for commands and exports. */
-import type { OpenKind } from "../../../../src/api/views/index.ts";
+/** The list of open items. The items' English words are shared with the commands and exports. */
+import { OPEN_WORDS, type OpenKind } from "../../../../src/api/views/index.ts";
 import { counted } from "../../plural.ts";
 import { translated } from "../../translated.ts";
 
@@ -14,7 +14,8 @@ const kinds: Partial<Record<OpenKind, string>> = {
   held: "Decisions of a removed machine",
 };
 
-export const openTexts = translated("organizer/open-items", {
+export const openTexts = translated("organizer/decisions", {
+  items: OPEN_WORDS,
   title: "Open items",
   summary: (count: number) => `${counted(count, "open item")} could still change these results`,
   settled: "Nothing is open that could change these results.",
@@ -22,11 +23,14 @@ export const openTexts = translated("organizer/open-items", {
   waiting: "Waiting",
   decide: "Decide",
   holds: (time: string) => `The hidden tests wait for this until ${time}.`,
-  ofKind: (kind: OpenKind, count: number) => `${kinds[kind] ?? "Similar items"} (${count})`,
+  kinds,
+  otherKind: "Similar items",
   all: { accept: "Accept all", decline: "Decline all" },
   effect: { accept: "If you accept:", decline: "If you decline:" },
   showAll: (count: number) => `Show all ${count}`,
-  more: (count: number) => `and ${count} more`,
+  needs: { text: "Answer", points: "Points" },
+  forWhom: "For",
+  everyone: (count: number) => `All ${count}`,
   review: "Review",
   judgeHere: "Judge here and download",
   blocked: "Some of the open items above have to be settled first.",
