@@ -24,7 +24,16 @@ import { checked, withApi, withReading } from "../support/api.ts";
 import { concealmentAt } from "../support/hidden-board.ts";
 import { dataDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { version } from "../../src/host/version.ts";
-import { CommandError, counted, print, printable, printJson, printNote, styled } from "../support/output.ts";
+import {
+  CommandError,
+  counted,
+  print,
+  printable,
+  printJson,
+  printNote,
+  printVerbatimNote,
+  styled,
+} from "../support/output.ts";
 import { REPLACE_OPTION } from "../support/replacing.ts";
 import { ageLines, noteLines, notesAt } from "../support/results-age.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
@@ -288,7 +297,8 @@ async function byNodeOrStore<T>(
     const directory = dataDirectory(options);
     if (!existsSync(path.join(directory, "store"))) throw error;
     const { GRADES_FILE } = await import("../../src/classroom/store/index.ts");
-    for (const text of GRADES_FILE.read(directory)?.grades.warnings ?? []) printNote(`warning: ${printable(text)}\n`);
+    for (const text of GRADES_FILE.read(directory)?.grades.warnings ?? [])
+      printVerbatimNote(`warning: ${printable(text)}\n`);
     return await withStored(directory, async (source) => await stopped({ ...source, onAge: noteAge }));
   }
 }

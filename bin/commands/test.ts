@@ -20,6 +20,7 @@ import {
   printable,
   printJson,
   printNote,
+  printVerbatimNote,
   Progress,
 } from "../support/output.ts";
 import {
@@ -157,7 +158,7 @@ async function testSamples(program: Program, options: SampleOptions, signal: Abo
     for (const note of own.notes) printNote(`note: ${printable(note)}\n`);
     if (json === true) printTestRunJson(result, await tester.costPerVirtualMs());
     else {
-      if (compileLog !== "") printNote(`${printable(compileLog).trimEnd()}\n`);
+      if (compileLog !== "") printVerbatimNote(`${printable(compileLog).trimEnd()}\n`);
       print(tableText(result));
     }
     if (verdict !== "AC") process.exitCode = EXIT_NOT_ACCEPTED;

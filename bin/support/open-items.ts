@@ -1,7 +1,7 @@
 /** The list of open items as text. */
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { answersOf, type OpenItem, previewLines, sentenceOf } from "../../src/api/views/index.ts";
-import { printable, printNote, styled } from "./output.ts";
+import { printable, printNote, printVerbatimNote, styled } from "./output.ts";
 import { formatTimeOfDay } from "../../system/platform/index.ts";
 import { hinted } from "./command-scope.ts";
 
@@ -52,7 +52,7 @@ export async function warnOfOpenItems(api: ApiClient): Promise<void> {
   const { items = [] } = (await api.call("open-items", {}).catch(() => undefined)) ?? {};
   // The line about the results' age says these two.
   const shown = items.filter(({ kind }) => kind !== "running" && kind !== "late-facts");
-  for (const { text } of shown.slice(0, WARNINGS_MAX)) printNote(`warning: ${printable(text)}\n`);
+  for (const { text } of shown.slice(0, WARNINGS_MAX)) printVerbatimNote(`warning: ${printable(text)}\n`);
   if (shown.length > WARNINGS_MAX)
     printNote(`warning: ${shown.length - WARNINGS_MAX} more are open; see \`dikast decide\`\n`);
 }

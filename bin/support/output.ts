@@ -131,8 +131,13 @@ export function noteContest(): void {
 
 /** Writes a note of our own to standard error, without adding a line break. */
 export function printNote(text: string): void {
+  printVerbatimNote(hinted(text));
+}
+
+/** For a note with other people's text, such as a compiler's output or the names of teams. */
+export function printVerbatimNote(text: string): void {
   // `styled` goes by standard output, which may be a terminal while this stream is a file.
-  write("stderr", hinted(isTerminal("stderr") ? text : stripVTControlCharacters(text)));
+  write("stderr", isTerminal("stderr") ? text : stripVTControlCharacters(text));
 }
 
 type Style = Parameters<typeof styleText>[0];

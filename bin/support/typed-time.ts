@@ -4,9 +4,9 @@ import { CommandError, EXIT_USAGE, printable } from "./output.ts";
 export const TIME_EXAMPLES = "18:30, tomorrow 6pm or 2027-03-14 18:00";
 
 /** A time without a zone is in this machine's. @throws CommandError with the cause */
-export async function typedTime(text: string): Promise<number> {
+export async function typedTime(text: string, { looksBack = false } = {}): Promise<number> {
   const { parseTypedInstant } = await import("../../problems/packages/index.ts");
-  const parsed = parseTypedInstant(text, Date.now(), new Intl.DateTimeFormat().resolvedOptions().timeZone);
+  const parsed = parseTypedInstant(text, Date.now(), new Intl.DateTimeFormat().resolvedOptions().timeZone, looksBack);
   if (parsed.type === "instant") return parsed.epochMs;
   const reason = parsed.reason === undefined ? ` is not a time such as ${TIME_EXAMPLES}` : `: ${parsed.reason}`;
   throw new CommandError("DIKAST_USAGE", printable(`"${text}"${reason}`), EXIT_USAGE);

@@ -14,6 +14,9 @@ const HALF_YEAR_MS = 183 * DAY_MS;
 const WEEKDAYS = "Sunday Monday Tuesday Wednesday Thursday Friday Saturday".split(" ");
 const DAY_AND_TIME = /^(.*?)(?:^|(?<=\d)T|,? )(?:at )?(\d{1,2}(?::\d\d| ?[ap]\.?m\b).*)$/i;
 const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? /i;
+const WEEKDAY_ALONE = /^(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\.?$/;
+const TIME_THEN_DAY =
+  /^(?:at )?(\d{1,2}(?::\d\d){0,2} ?[ap]\.?m\.?|\d{1,2}(?::\d\d){1,2})( \S+?)??,? (?:on )?((?:\d|to|yes|next|this|mon|tue|wed|thu|fri|sat|sun|[a-z]+\.? \d).*)$/i;
 const DATE_TIME_ZONE =
   /^(.*?\d)(?:T|,? (?:at )?)(\d{1,2})(?::(\d{2})(?::(\d{2})(?:[.,](\d{1,9}))?)?(?: ?([ap])\.?m\b\.?)?| ?([ap])\.?m\b\.?) ?(.*)$/i;
 
@@ -53,37 +56,72 @@ function normalized(text: string): string {
   return text.slice(0, TEXT_LENGTH_MAX).normalize("NFKC").replaceAll("−", "-").replaceAll(/\s+/g, " ").trim();
 }
 
-/** A command may also say `18:30`, `tomorrow 6pm`, `Friday 18:00`, `Apr 1 9:00` or `in 2h`. */
-export function parseTypedInstant(text: string, nowMs: number, timeZone: string): ParsedInstant {
+/** Rewrites other ways to say it as "DAY TIME". */
+function withDayFirst(text: string): string {
+  return text
+    .replace(/\b(?:12 )?noon\b/i, "12:00")
+    .replace(/\btonight(?=.*(?:pm|(?:1[3-9]|2\d):))/i, "today")
+    .replace(/(?<=^| )(\d{1,2})h(\d\d)\b/i, "$1:$2")
+    .replace(/(?<=^| )(\d{1,2})\.(00|1[3-9]|[2-5]\d)(?![\d.])/, "$1:$2")
+    .replace(TIME_THEN_DAY, "$3 $1$2")
+    .replaceAll(/^(?:on|this) |\b(?:the|of) /gi, "");
+}
+
+/** "EST" has several meanings, but only one on a machine whose own zone is called that. */
+function isOwnAbbreviation(name: string, atMs: number, timeZone: string): boolean {
+  return ["en-US", "en-GB", "en-IN", "en-AU"].some((locale) =>
+    new Intl.DateTimeFormat(locale, { timeZone, timeZoneName: "short" })
+      .format(atMs)
+      .endsWith(` ${name.toUpperCase()}`),
+  );
+}
+
+/**
+ * A command may also say `18:30`, `tomorrow 6pm`, `Friday 18:00`, `Apr 1 9:00` or `in 2h`. With `looksBack`, a weekday
+ * or a date without a year is the last such day, and not the next.
+ */
+export function parseTypedInstant(text: string, nowMs: number, timeZone: string, looksBack = false): ParsedInstant {
   if (text.length > TEXT_LENGTH_MAX) return refused(undefined);
-  const plain = normalized(text).replace(/^(.+) (today|tomorrow|yesterday)$/i, "$2 $1");
-  const delay = /^(?:\+|in )(.+)$/i.exec(plain)?.[1] ?? "";
-  const inMs = numberWithoutUnit(delay) === undefined ? parseDurationMs(delay) : undefined;
-  if (inMs !== undefined) return { type: "instant", epochMs: nowMs + inMs };
+  const [, ahead, ago] = /^(?:\+|in )(.+)$|^(.+) ago$/i.exec(normalized(text).replace(/^now$/i, "in 0s")) ?? [];
+  const span = ahead ?? ago ?? "";
+  const spanMs = numberWithoutUnit(span) === undefined ? parseDurationMs(span) : undefined;
+  if (spanMs !== undefined) return { type: "instant", epochMs: nowMs + (ago === undefined ? spanMs : -spanMs) };
+  if (/\bmidnight\b/i.test(text)) return refused("midnight may begin or end that day; write 0:00 or 24:00");
+  const plain = withDayFirst(normalized(text));
   const complete = parseInstant(plain);
-  if (complete.type === "instant") return complete;
-  const [, day = plain, time] = DAY_AND_TIME.exec(plain) ?? [];
+  if (complete.type === "instant" && !WEEKDAY.test(plain)) return complete;
+  const [, day = plain, time = ""] = DAY_AND_TIME.exec(plain) ?? [];
   const todayMs = Date.parse(new Intl.DateTimeFormat("sv-SE", { timeZone }).format(nowMs));
-  const dayMs = parseDay(day.toLowerCase(), todayMs);
+  const dayMs = parseDay(day.toLowerCase(), todayMs, looksBack);
   if (typeof dayMs !== "number") return refused(dayMs);
-  return parseInstant(`${new Date(dayMs).toISOString().slice(0, 10)} ${time ?? ""}`, timeZone);
+  const dated = `${new Date(dayMs).toISOString().slice(0, 10)} ${time}`;
+  const [, bare = "", zone = ""] = /^(.*) ([a-z]{3,4})$/i.exec(dated) ?? [];
+  const local = parseInstant(bare, timeZone);
+  return local.type === "instant" && isOwnAbbreviation(zone, local.epochMs, timeZone)
+    ? local
+    : parseInstant(dated, timeZone);
 }
 
 /** As `parseDate`, for a day that may be relative to today. */
-function parseDay(text: string, todayMs: number): number | string | undefined {
+function parseDay(text: string, todayMs: number, looksBack: boolean): number | string | undefined {
   const near = ["yesterday", "today", "tomorrow"].indexOf(text || "today");
   if (near >= 0) return todayMs + (near - 1) * DAY_MS;
   if (text.startsWith("next ")) return `"${text}" may be in this week or the next; give the date`;
   const today = new Date(todayMs);
   const weekday = WEEKDAYS.findIndex((name) => text.startsWith(name.slice(0, 3).toLowerCase()));
   const date = `${text} `.replace(WEEKDAY, "").trim();
-  if (date === "") {
+  if (WEEKDAY_ALONE.test(text)) {
     const ahead = (weekday + 7 - today.getUTCDay()) % 7;
-    return ahead === 0 ? "that may be today or in a week; give the date" : todayMs + ahead * DAY_MS;
+    return ahead === 0
+      ? "that may be today or in a week; give the date"
+      : todayMs + (looksBack ? ahead - 7 : ahead) * DAY_MS;
   }
-  const [thisYear, nextYear] = [0, 1].map((ahead) => parseDate(`${date} ${today.getUTCFullYear() + ahead}`));
-  const isLongPast = typeof thisYear === "number" && thisYear < todayMs - HALF_YEAR_MS;
-  const dayMs = isLongPast ? nextYear : (thisYear ?? parseDate(date));
+  const [thisYear, otherYear] = [0, looksBack ? -1 : 1].map((away) =>
+    parseDate(`${date} ${today.getUTCFullYear() + away}`),
+  );
+  const isOtherYear =
+    typeof thisYear === "number" && (looksBack ? thisYear - todayMs : todayMs - thisYear) > HALF_YEAR_MS;
+  const dayMs = isOtherYear ? otherYear : (thisYear ?? parseDate(date));
   const actual = typeof dayMs === "number" ? new Date(dayMs).getUTCDay() : weekday;
   return weekday < 0 || actual === weekday ? dayMs : `that date is a ${WEEKDAYS[actual]}`;
 }

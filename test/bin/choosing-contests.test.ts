@@ -116,10 +116,14 @@ test("hints: with several contests they name theirs once, and stay on one line",
     ["a PDF: dikast statement sum", "a PDF: dikast statement --contest r1 sum"],
     ["see `dikast contest list`, or `dikast web`"],
     ["note: dikast stopped"],
+    ["stop it with `dikast stop --all`"],
+    ['no team is "x: dikast board"; see dikast board', 'no team is "x: dikast board"; see dikast board --contest r1'],
   ]) {
     assert.equal(hinted(text, label), expected);
     assert.equal(hinted(expected, label), expected);
   }
+  const repeated = "there is no such file: dikast test.py";
+  commandScope.run({ label, typed: ["dikast test.py"] }, () => assert.equal(hinted(repeated), repeated));
   assert.deepEqual(wrapText("reveal it with: dikast contest unfreeze", 30), [
     "reveal it with:",
     "dikast contest unfreeze",

@@ -18,6 +18,19 @@ test("typed times: each usual form is read in this machine's zone", () => {
     "6 pm tomorrow": "03-28T16:00",
     "tomorrow 18:00 UTC": "03-28T18:00",
     "Fri 18:00": "04-02T16:00",
+    "6pm on Friday": "04-02T16:00",
+    "on Friday at 6pm": "04-02T16:00",
+    "18:00 UTC tomorrow": "03-28T18:00",
+    "18:00 14.03.2027": "03-14T17:00",
+    "6:30 pm, March 14": "03-14T17:30",
+    "14th of March 18.30": "03-14T17:30",
+    "18h30": "03-27T17:30",
+    "tomorrow noon": "03-28T10:00",
+    "tonight 8pm": "03-27T19:00",
+    "Sun, 14 Mar 2027 18:00:00 GMT": "03-14T18:00",
+    "Sun Mar 14 2027 18:00:00 GMT+0100 (Central European Standard Time)": "03-14T17:00",
+    "10 minutes ago": "03-26T23:20",
+    now: "03-26T23:30",
     "in 2h": "03-27T01:30",
     "2027-03-14 18:00": "03-14T17:00",
     "2027-03-14 18:00 CET": "03-14T17:00",
@@ -28,6 +41,9 @@ test("typed times: each usual form is read in this machine's zone", () => {
     assert.deepEqual(read(text), { type: "instant", epochMs: Date.parse(`2027-${expected}Z`) }, text);
   const newYear = parseTypedInstant("Jan 2 9:00", Date.parse("2026-12-30T12:00Z"), "UTC");
   assert.equal(newYear.epochMs, Date.parse("2027-01-02T09:00Z"));
+  const past = parseTypedInstant("Dec 31 18:00 EST", Date.parse("2027-01-02T12:00Z"), "America/New_York", true);
+  assert.equal(past.epochMs, Date.parse("2026-12-31T23:00Z"));
+  assert.equal(read("month 18:00").type, "refused");
 });
 
 test("typed times: an ambiguous one is refused with its cause", () => {
@@ -41,6 +57,8 @@ test("typed times: an ambiguous one is refused with its cause", () => {
     "Saturday 18:00": /today or in a week/,
     "next Monday 18:00": /this week or the next/,
     "Friday 2027-04-01 18:00": /is a Thursday/,
+    "Friday 2027-04-01 18:00 UTC": /is a Thursday/,
+    "Friday midnight": /begin or end/,
     tomorrow: /time of day is missing/,
   }))
     assert.match(read(text).reason, cause, text);

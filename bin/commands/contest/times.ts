@@ -49,7 +49,9 @@ export function registerTimes(contest: Command): void {
 
 async function run(options: TimesOptions): Promise<void> {
   const span = await Promise.all(
-    [options.from, options.until].map(async (text) => (text === undefined ? text : await typedTime(text))),
+    [options.from, options.until].map(async (text) =>
+      text === undefined ? text : await typedTime(text, { looksBack: true }),
+    ),
   );
   if (options.correct === undefined && (options.by ?? options.from ?? options.until) !== undefined)
     throw new CommandError("DIKAST_USAGE", "--by, --from and --until need --correct", EXIT_USAGE);
