@@ -66,7 +66,8 @@ function harmless(line: string): string {
 function headerLine({ data, nowMs }: View, columns: number): string {
   const { status, info, board } = data;
   const own = board?.rows[ownRowIndex(data)];
-  const rank = own === undefined || own.rank === 0 ? "" : `rank ${rankText(own)} of ${board?.rows.length}   `;
+  const rivals = board?.rows.filter(({ division }) => division === own?.division);
+  const rank = own === undefined || own.rank === 0 ? "" : `rank ${rankText(own)} of ${rivals?.length}   `;
   const names = oneLine(`${status.name ?? "dikast"}${info.displayName ? ` - ${info.displayName}` : ""}`);
   return styled("inverse", ` ${spread(names, `${rank}${clockText(status, nowMs)}`, columns - 2)} `);
 }

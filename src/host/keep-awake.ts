@@ -12,6 +12,8 @@ import {
 import { preventSleep } from "../../system/platform/index.ts";
 
 const POLL_INTERVAL_MS = 10_000;
+/** Delayed work and the final tests need this machine after the end, but many lessons are never finalized. */
+const AFTER_END_MS = 3_600_000;
 
 export interface Duties {
   readonly isWorkExpected: boolean;
@@ -25,6 +27,7 @@ export function mustStayAwake(
   duties: Duties = { isWorkExpected: isWorkExpected(status, Date.now(), 0), servesOthers: false, isBatteryLow: false },
 ): boolean {
   if (!duties.servesOthers) return duties.isWorkExpected && !duties.isBatteryLow;
+  if (!status.final && status.phase === "ended" && Date.now() < (status.endsAt ?? 0) + AFTER_END_MS) return true;
   // However quiet the contest is, a registration, the start or a submission could not wake this machine up.
   return duties.isWorkExpected || status.phase === "running" || status.phase === "waiting";
 }

@@ -6,8 +6,9 @@ import { type Command, InvalidArgumentError } from "commander";
 import { SETTINGS } from "../../../src/node/config/index.ts";
 import { lockDirectory } from "../../../src/node/store/index.ts";
 import { changeRules, type ForumOptions, serveForum } from "../../../src/servers/forum/index.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson } from "../../support/output.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson, printNote } from "../../support/output.ts";
 import { loadForum } from "./owner.ts";
+import { preventSleep } from "../../../system/platform/index.ts";
 
 const PORT = 8090;
 
@@ -58,13 +59,24 @@ async function serve(folder: string, options: ServeOptions): Promise<void> {
     else print(`the forum is at ${url}; press Ctrl-C to stop it`);
     if (!json && !isOpen && Object.keys(allowed).length === 0)
       print(`no one may post yet; allow an organizer with: dikast forum allow ${folder} NODE_ID`);
+    const allowSleep = stayAwake();
     await new Promise((resolve) => {
       for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, resolve);
     });
+    allowSleep?.();
     await forum.close();
   } finally {
     await lock.release();
   }
+}
+
+/** Contestants find their invites here. */
+function stayAwake(): (() => void) | undefined {
+  if (SETTINGS.keepAwake.read(process.env[SETTINGS.keepAwake.variable] ?? "") === "off") return undefined;
+  return preventSleep((reason) => {
+    if (process.stderr.isTTY)
+      printNote(`warning: cannot keep this machine awake (${reason}); turn off automatic sleep\n`);
+  });
 }
 
 function listenFailed(error: NodeJS.ErrnoException): never {

@@ -25,6 +25,8 @@ const SITUATIONS = {
   "in busy homework": [{ phase: "running", endsAt: 5 * DAY }, MINUTE, true, true],
   "in quiet homework": [{ phase: "running", endsAt: 5 * DAY }, 3 * HOUR, false, true],
   "before the last verdict": [{ phase: "ended", pending: 2 }, 0, true, true],
+  "just after the end": [{ phase: "ended", endsAt: Date.now() }, 0, false, true],
+  "after finalizing": [{ phase: "ended", endsAt: Date.now(), final: true }, 0, false, false],
   "after the last verdict": [{ phase: "ended" }, 0, false, false],
 };
 

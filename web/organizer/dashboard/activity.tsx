@@ -13,6 +13,9 @@ import { t } from "../../texts/index.ts";
 import { juryPath, problemPath, teamPath } from "../jury/paths.ts";
 import { submissions } from "./state.ts";
 import { teamLabel } from "../team-label.ts";
+import { Fragment } from "preact";
+import { sectionsOf } from "../../../protocol/contest/index.ts";
+import { boardTexts } from "../../texts/en/board.ts";
 
 const LATEST_SHOWN = 8;
 const LEADERS_SHOWN = 5;
@@ -69,14 +72,18 @@ export function Progress() {
   const words = dashboardTexts().now;
   if (board.value === null) return null;
   const { rows, problems, rules } = board.value;
-  const leaders = rows.slice(0, LEADERS_SHOWN).filter(({ solved, pointsMicros }) => solved + pointsMicros > 0);
+  const divisions = sectionsOf(rows.filter(({ solved, pointsMicros }) => solved + pointsMicros > 0));
+  const hasDivisions = rows.some(({ division }) => division !== undefined);
   return (
     <>
-      {leaders.length > 0 && (
-        <>
-          <h2>{words.leaders}</h2>
+      {divisions.map(({ heading, rows: leaders }) => (
+        <Fragment key={heading}>
+          <h2>
+            {words.leaders}
+            {hasDivisions && ` · ${leaders[0]?.division ?? boardTexts().teams.noDivision}`}
+          </h2>
           <dl class="card padded dashboard-ranks">
-            {leaders.map(({ team, rank, displayName, solved, pointsMicros }) => (
+            {leaders.slice(0, LEADERS_SHOWN).map(({ team, rank, displayName, solved, pointsMicros }) => (
               <div key={team}>
                 <dt>
                   {rank}. <a href={teamPath(team)}>{displayName}</a>
@@ -85,8 +92,8 @@ export function Progress() {
               </div>
             ))}
           </dl>
-        </>
-      )}
+        </Fragment>
+      ))}
       <h2>{words.solvedBy}</h2>
       <dl class="card padded dashboard-ranks">
         {problems.map(({ id, label, name }, index) => {

@@ -9,6 +9,7 @@ import { hello, status } from "../../state/contest.ts";
 import { refreshStandings, standings } from "../../state/standings.ts";
 import { thanksTexts } from "../../texts/en/thanks.ts";
 import { resource } from "../../resource.ts";
+import { sectionsOf } from "../../../protocol/contest/index.ts";
 
 const peers = resource("peers", {});
 
@@ -36,11 +37,12 @@ export function ThanksView() {
     <div class="sheet thanks">
       <h1>{words.title}</h1>
       <p class="thanks-lead">{words.lead(contest.name ?? "")}</p>
-      {winners.length > 0 && (
-        <p class="thanks-winner">
-          <span>{words.winner}</span> <strong>{winners.map(({ displayName }) => displayName).join(", ")}</strong>
+      {sectionsOf(winners).map(({ heading, rows: own }) => (
+        <p key={heading} class="thanks-winner">
+          <span>{[words.winner, own[0]?.division].filter(Boolean).join(" · ")}</span>{" "}
+          <strong>{own.map(({ displayName }) => displayName).join(", ")}</strong>
         </p>
-      )}
+      ))}
       <ResultsAge isFrozen={known.hiddenFrom !== null} />
       <ul class="thanks-numbers">
         {numbers.map(({ count, text }) => (
