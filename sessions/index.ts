@@ -109,6 +109,7 @@ export {
   isElecting,
   logOf,
   peersOf,
+  sageTitleOf,
   statusOf,
   submissionOf,
   submissionsOf,

@@ -157,19 +157,24 @@ export function peersOf(m: Machine): readonly PeerView[] {
   return [...ids].sort().map((peer) => peerView(m, live, peer, sages));
 }
 
+/** What one of the organizer's present or former machines is called, unless it has been given a name. */
+export function sageTitleOf(m: Machine, node: NodeId): string {
+  const standbys = m.joining.seats?.standbys() ?? [];
+  const isStandby = standbys.includes(node);
+  const hasNamesake = sagesOf(m).some((sage) => sage !== node && standbys.includes(sage) === isStandby);
+  const title = `${isStandby ? "standby" : "sage"}${hasNamesake ? ` ${node.slice(-6)}` : ""}`;
+  return (m.live && displayNameOf(m.live.ledger.maps, node)) ?? title;
+}
+
 function peerView(m: Machine, live: Live | null, peer: NodeId, sages: readonly NodeId[]): PeerView {
   const member = live?.ledger.maps.members.get(peer);
   const view = live?.sessions[0];
   const cluster = view?.drawn.map.clusterOf.get(peer) ?? null;
   const isSage = sages.includes(peer);
-  const standbys = m.joining.seats?.standbys() ?? [];
-  const isStandby = standbys.includes(peer);
-  const alike = sages.filter((sage) => standbys.includes(sage) === isStandby);
-  const title = `${isStandby ? "standby" : "sage"}${alike.length > 1 ? ` ${peer.slice(-6)}` : ""}`;
   const work = live?.ledger.work.get(peer);
   return {
     peer,
-    displayName: (member && live && displayNameOf(live.ledger.maps, peer)) ?? (isSage ? title : ""),
+    displayName: (member && live && displayNameOf(live.ledger.maps, peer)) ?? (isSage ? sageTitleOf(m, peer) : ""),
     role: member?.role ?? (isSage ? "sage" : "unknown"),
     ...(member?.team === undefined ? {} : { team: member.team }),
     ...(member?.region ? { region: member.region } : {}),

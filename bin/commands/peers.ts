@@ -42,8 +42,8 @@ async function peersAt(api: ApiClient): Promise<readonly PeerView[]> {
   const registered = new Map(registrations.map((each) => [each.node, each]));
   return peers.map((peer) => {
     const name = machines.find(({ node }) => node === peer.peer)?.name;
-    // Two machines may have the same host name, and one without a name is only called "node" there.
-    const isTelling = name?.startsWith("node ") === false && machines.filter((each) => each.name === name).length === 1;
+    // Two machines may have been given the same name.
+    const isTelling = name !== undefined && machines.filter((each) => each.name === name).length === 1;
     if (peer.role === "sage" && isTelling && machines.length > 1) return { ...peer, displayName: name };
     const known = registered.get(peer.peer);
     if (peer.role !== "unknown" || known === undefined || known.role === "guest") return peer;

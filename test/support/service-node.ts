@@ -39,6 +39,9 @@ export function serviceNode(given: Partial<ServiceNode> = {}): ServiceNode {
       desk: new LwwMap(new MemoryStore(), () => undefined),
       roster: { recordOf: () => null },
       classLink: {},
+      nameOf(id) {
+        return this.desk.get(`name/${id}`)?.value;
+      },
       watch: () => () => undefined,
     } as ServiceNode["organizing"],
     ...given,

@@ -56,7 +56,8 @@ export function nameOf(node: string): string {
 /** For sentences, in which "You" would need a grammar of its own. */
 export function properNameOf(node: string): string {
   const { machines, sages = [] } = overview.value ?? {};
-  if (sages.some((sage) => sage === node)) return networkTexts().sage;
+  const given = peersReply.value?.peers.find(({ peer }) => peer === node)?.machineName ?? "sage";
+  if (sages.some((sage) => sage === node)) return given === "sage" ? networkTexts().sage : given;
   const name = machines?.[node]?.name || peerNames.value.get(node);
   return name || (isSelf(node) ? t().common.you : `…${node.slice(-5)}`);
 }

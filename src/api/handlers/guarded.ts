@@ -5,7 +5,7 @@ import { nameOf } from "./machines.ts";
 import type { ServiceNode } from "./node-info.ts";
 
 export function namedDoubts(node: ServiceNode, doubts: readonly Doubt[]): readonly Doubt[] {
-  return doubts.map((doubt) => ("node" in doubt ? { ...doubt, name: nameOf(node, doubt.node) || doubt.name } : doubt));
+  return doubts.map((doubt) => ("node" in doubt ? { ...doubt, name: nameOf(node, doubt.node) } : doubt));
 }
 
 /** Waits for an admin command that the guard may refuse. */

@@ -1,6 +1,6 @@
 /** Lists participants and organizers, with the state of their machines. */
 import type { RegistrationView } from "../../../sage/index.ts";
-import { membersOf, peersOf, type PeerView } from "../../../sessions/index.ts";
+import { membersOf, peersOf, type PeerView, sageTitleOf } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { MachineView, OrganizerView, TeamIdentifiers } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
@@ -71,11 +71,11 @@ export function organizersOf(node: ServiceNode): readonly OrganizerView[] {
   }));
 }
 
-/** The peers, with the names that this machine's owner knows the organizer's machines by. */
+/** The peers, with the names that the organizer's machines have been given. */
 export function namedPeersOf(node: ServiceNode): readonly PeerView[] {
   return peersOf(node.state).map((each) => {
-    const machineName = each.role === "sage" ? nameOf(node, each.peer) : "";
-    return machineName === "" ? each : { ...each, machineName };
+    const machineName = each.role === "sage" ? node.organizing.nameOf(each.peer) : undefined;
+    return machineName === undefined ? each : { ...each, machineName };
   });
 }
 
@@ -91,8 +91,9 @@ export function placeOf(node: Pick<ServiceNode, "organizing" | "state">, team: N
   return [room, seat].filter(Boolean).join(", ");
 }
 
-export function nameOf(node: Pick<ServiceNode, "organizing">, id: NodeId): string {
-  return node.organizing.desk.get(`name/${id}`)?.value ?? "";
+/** What every message and view calls one of the organizer's machines. */
+export function nameOf(node: Pick<ServiceNode, "organizing" | "state">, id: NodeId): string {
+  return node.organizing.nameOf(id) ?? sageTitleOf(node.state, id);
 }
 
 /** The roster's label and external id, which balloons and printouts carry. */

@@ -40,7 +40,7 @@ export async function traceOf(node: ServiceNode, id: Hash): Promise<Trace> {
   );
   const sages = new Set(node.sages().map(({ id: sage }) => sage));
   const nameOf = (each: NodeId): string =>
-    (maps && displayNameOf(maps, each)) ?? (sages.has(each) ? machineNameOf(node, each) || "sage" : "");
+    (maps && displayNameOf(maps, each)) ?? (sages.has(each) ? machineNameOf(node, each) : "");
   const spans = spansOf(proof, reported, node.id).map((span) => ({ ...span, displayName: nameOf(span.node) }));
   const choices = (ledger?.submissions.get(id)?.assignments ?? []).flatMap(({ cluster, choice }, index) =>
     choice === undefined ? [] : [{ attempt: index + 1, cluster, ...choice }],

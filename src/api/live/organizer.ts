@@ -138,7 +138,7 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
           });
     // The log does not have the sages' names.
     const judges = view.judges.map((each) =>
-      each.state === "sage" ? { ...each, name: nameOf(node, each.node) || each.name } : each,
+      each.state === "sage" ? { ...each, name: nameOf(node, each.node) } : each,
     );
     return { type: "judges", ...view, judges, invite };
   },

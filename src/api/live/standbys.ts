@@ -132,9 +132,7 @@ async function showKey(node: ServiceNode): Promise<{ type: "recovery-key"; key: 
 
 /** This machine comes first. */
 function namedOrganizers(node: ServiceNode): readonly OrganizerView[] {
-  return organizersOf(node)
-    .map((each) => ({ ...each, name: each.name || `node ${each.node.slice(-6)}` }))
-    .sort((a, b) => Number(b.isSelf) - Number(a.isSelf));
+  return organizersOf(node).toSorted((a, b) => Number(b.isSelf) - Number(a.isSelf));
 }
 
 async function sagesAt(node: ServiceNode): Promise<readonly StandbyView[]> {

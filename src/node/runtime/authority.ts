@@ -63,6 +63,7 @@ export interface AuthorityOptions {
   readonly onAttached: () => void;
   readonly desk: LwwMap;
   readonly condition: () => MachineCondition;
+  readonly publicName: () => string;
 }
 
 export type AuthorityReply =
@@ -319,6 +320,10 @@ export class Authority implements SageSource {
 
   deskFor(requester: NodeId): LwwMap | null {
     return speaksForContest(this.#options.machine, requester) ? this.#options.desk : null;
+  }
+
+  publicName(): string {
+    return this.#options.publicName();
   }
 
   conditionFor(requester: NodeId): MachineCondition | null {

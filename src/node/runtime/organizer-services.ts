@@ -71,6 +71,7 @@ export function organizerServices(
       sageConfig,
       hasBundles: async () => await problems.hasBundles(),
       desk: organizing.desk,
+      publicName: () => (organizing.isOrganizer ? organizing.publicName() : ""),
       condition: () => ({
         disk: disk.level,
         isShortOfMemory: runtimeCheck(slots).state === "warn",

@@ -15,6 +15,7 @@ import { ClassLink } from "../../classroom/store/index.ts";
 import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
 import { takeMoveToDueDate } from "../organizer/due-date.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
+import { askForName } from "../sages/index.ts";
 
 export interface OrganizingOptions {
   readonly contest: ContestId;
@@ -37,7 +38,10 @@ export interface OrganizingOptions {
 const RECENT_BLOCK_MS = 5_000;
 
 /** The key under which an organizer's display name is stored. */
-export function nameKeyOf(node: NodeId): string {
+export /** After these notices, this node may be connected to an organizer's machine that it has not met. */
+const MEETINGS: ReadonlySet<string> = new Set(["registered", "authority-passed", "caught-up", "leader-elected"]);
+
+function nameKeyOf(node: NodeId): string {
   return `name/${node}`;
 }
 
@@ -49,6 +53,8 @@ export class Organizing {
   readonly #options: OrganizingOptions;
   readonly #sharing: LwwMapSync;
   readonly #machines: OtherMachines;
+  /** Other machines have no desk, so they ask the organizer's for their names. Empty if there is none. */
+  readonly #askedNames = new Map<NodeId, string>();
   #hasMovedEnd = false;
   #moveAwaitsLog = false;
   #isOnline = false;
@@ -152,6 +158,7 @@ export class Organizing {
   onNotice(notice: { readonly type: string }): void {
     this.roster.onNotice(notice);
     this.classLink.onNotice(notice);
+    if (MEETINGS.has(notice.type)) setImmediate(() => this.#askForNames());
     const isAwaited = notice.type === "block-committed" && this.#moveAwaitsLog;
     // Deferred, because the machine is in the middle of a step.
     if (notice.type === "roster" || isAwaited) setImmediate(() => this.#moveToDueDate());
@@ -186,9 +193,24 @@ export class Organizing {
     return this.#sharing.watch();
   }
 
-  /** The name of one of the organizer's machines. Undefined on other machines, which have no desk. */
+  /** The name that one of the organizer's machines has been given, if any. */
   nameOf(node: NodeId): string | undefined {
-    return this.desk.get(nameKeyOf(node))?.value || undefined;
+    const { name, network } = this.#options;
+    return (
+      this.desk.get(nameKeyOf(node))?.value || (node === network.id ? name : this.#askedNames.get(node)) || undefined
+    );
+  }
+
+  #askForNames(): void {
+    const { network, contest } = this.#options;
+    if (!this.#isOnline || this.isOrganizer) return;
+    for (const sage of this.organizers().filter((id) => !this.#askedNames.has(id))) {
+      if (!network.peers().some(({ id, connected }) => id === sage && connected)) continue;
+      this.#askedNames.set(sage, "");
+      askForName(network.host, contest, sage)
+        .then((name = "") => this.#askedNames.set(sage, name))
+        .catch(() => this.#askedNames.delete(sage));
+    }
   }
 
   /** What the connected machines report about themselves. */
@@ -206,12 +228,11 @@ export class Organizing {
     return chosen === hostname().slice(-60) ? "" : chosen;
   }
 
-  /** Among the organizers, a machine without a name goes by its host name. Such an entry has no author. */
+  /** Tells the organizer's other machines this one's name. */
   async introduce(): Promise<void> {
     const { name, network } = this.#options;
     const key = nameKeyOf(network.id);
-    if (!this.isOrganizer || this.desk.get(key) !== undefined) return;
-    const called = name === "" ? hostname() : name;
-    await this.desk.write(key, called.slice(0, 60).toWellFormed(), name).catch(() => undefined);
+    if (name === "" || !this.isOrganizer || this.desk.get(key) !== undefined) return;
+    await this.desk.write(key, name.slice(0, 60).toWellFormed(), name).catch(() => undefined);
   }
 }

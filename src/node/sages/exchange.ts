@@ -26,7 +26,7 @@ const ANSWER_BYTES_MAX = 1024 * 1024;
 const question = codec.struct({
   contest: codec.hash,
   /** Earlier versions treat the last few of these as malformed, and close the stream. */
-  ask: codec.oneOf(["credentials", "give-back", "status", "desk-digest", "desk", "condition"]),
+  ask: codec.oneOf(["credentials", "give-back", "status", "desk-digest", "desk", "condition", "name"]),
 });
 type Ask = codec.ShapeOf<typeof question>["ask"];
 
@@ -69,9 +69,12 @@ export interface SageSource {
   deskFor(client: NodeId): LwwMap | null;
   /** Null unless the client speaks for the contest. */
   conditionFor(client: NodeId): MachineCondition | null;
+  /** Empty unless this is an organizer's machine that has been given a name. */
+  publicName(): string;
 }
 
 const PROTOCOL = { name: SAGE_PROTOCOL, request: question, requestBytesMax: QUESTION_BYTES_MAX, timeoutMs: TIMEOUT_MS };
+const nameAnswer = codec.text(240);
 const chainAnswer = codec.list(signedMessage, AUTHORITIES_MAX);
 
 export async function serveSages(host: Host, contest: ContestId, source: SageSource): Promise<void> {
@@ -82,6 +85,7 @@ export async function serveSages(host: Host, contest: ContestId, source: SageSou
 
 async function answerTo(ask: Ask, client: NodeId, source: SageSource): Promise<Uint8Array | undefined> {
   if (ask === "status") return codec.encode(status, await source.status());
+  if (ask === "name") return codec.encode(nameAnswer, source.publicName());
   if (ask === "give-back") {
     const chain = await source.giveBackTo(client);
     return chain === null ? undefined : codec.encode(chainAnswer, chain);
@@ -118,6 +122,10 @@ export async function askToGiveBack(
 
 export async function askForStatus(host: Host, contest: ContestId, sage: NodeId): Promise<SageStatus | undefined> {
   return await ask(host, contest, sage, "status", status);
+}
+
+export async function askForName(host: Host, contest: ContestId, sage: NodeId): Promise<string | undefined> {
+  return await ask(host, contest, sage, "name", nameAnswer);
 }
 
 /** A digest of another organizer's shared notes, to compare with this node's (`src/node/desk`). */

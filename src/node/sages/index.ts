@@ -11,6 +11,7 @@ export { type Appointment, signStandby, signTakeover } from "../../../sage/index
 export { askAround, askAsNewcomer, type Search } from "./newcomer.ts";
 export {
   askForCondition,
+  askForName,
   askForCredentials,
   requestSharedNotes,
   requestSharedNotesDigest,

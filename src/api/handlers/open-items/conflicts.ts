@@ -49,7 +49,7 @@ export function machineItems({ node, state, live }: Situation, review: ResultsRe
 }
 
 function machineName(node: ServiceNode, machine: NodeId): Phrase {
-  return say("machine", machineNameOf(node, machine) || `node ${machine.slice(-6)}`);
+  return say("machine", machineNameOf(node, machine));
 }
 
 function commandText(node: ServiceNode, command: AdminCommandView): Phrase {
