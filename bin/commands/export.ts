@@ -167,7 +167,11 @@ async function exportFiles(options: ExportOptions): Promise<void> {
     const bytes =
       solutions === undefined
         ? exported.bytes
-        : await (await import("../support/published-solutions.ts")).publishSolutions(each.file, solutions);
+        : await (await import("../support/published-solutions.ts")).publishSolutions(
+            each.file,
+            solutions,
+            dataDirectory(options),
+          );
     if (options.json === true) printJson({ type: "exported", ...each, bytes, missing });
     else {
       print(`${each.file}: ${(bytes / 2 ** 20).toFixed(2)} MiB`);

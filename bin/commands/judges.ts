@@ -8,6 +8,7 @@ import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { sendAdminCommand } from "../support/admin-commands.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, shortId, styled, table } from "../support/output.ts";
+import { titlesAt } from "../support/problem-names.ts";
 
 const STATES: Readonly<Record<JudgeView["state"], string>> = {
   sage: "sage",
@@ -36,8 +37,9 @@ export function registerJudges(program: Command): void {
       ]);
       const left = view.left.map(({ name, node }) => [printable(name), STATES.trusted, "has left", node]);
       print(table([header, ...rows, ...(options.all === true ? left : [])]));
-      if (view.solvers.length > 0)
-        print(`solvers: ${view.solvers.map(({ problem, count }) => `${problem} ${count}`).join(", ")}`);
+      if (view.solvers.length === 0) return;
+      const titleOf = await withApi(options, titlesAt);
+      print(`solvers: ${view.solvers.map(({ problem, count }) => `${titleOf(problem)} ${count}`).join(", ")}`);
     });
   withSharedOptions(judges.command("invite"))
     .description("print the invite that makes a machine a trusted judge")

@@ -5,14 +5,16 @@ import { formatPenalty } from "../../protocol/contest/index.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
 import { counted, print, printable, printJson, table } from "../support/output.ts";
 import { formatTime } from "../../system/platform/index.ts";
+import { titlesAt } from "../support/problem-names.ts";
 
 export async function showTeam(api: ApiClient, team: string, isJson: boolean): Promise<void> {
   const reply = await api.call("jury-team", { team });
   if (isJson) return printJson(reply);
   const { displayName, row, rules, startedAt, endsAt, extraMs, disqualified, submissions } = reply;
   const result = row && (rules === "ioi" ? score(row) : `${row.solved} solved, penalty ${formatPenalty(row)}`);
+  const titleOf = await titlesAt(api);
   const cells = (row?.cells ?? []).map((cell) => [
-    cell.problem,
+    titleOf(cell.problem),
     [
       cell.solved ? `solved in minute ${cell.minutes}` : "not solved",
       ...(rules === "ioi" ? [score(cell)] : []),
@@ -24,7 +26,10 @@ export async function showTeam(api: ApiClient, team: string, isJson: boolean): P
       ["team", printable(displayName)],
       row === null
         ? ["disqualified", printable(disqualified ?? "")]
-        : ["rank", `${row.rank === 0 ? "unofficial" : row.rank} (${result})`],
+        : [
+            "rank",
+            `${row.rank === 0 ? "unofficial" : row.rank}${row.division === undefined ? "" : ` in ${printable(row.division)}`} (${result})`,
+          ],
       ["start", startedAt === null ? "not started" : formatTime(startedAt)],
       ...(endsAt === null ? [] : [["end", formatTime(endsAt)]]),
       ...(extraMs === 0 ? [] : [["extra time", formatDuration(extraMs)]]),

@@ -83,7 +83,7 @@ Examples:
           problems.map((problem) => [
             styled("bold", printable(problem.label)),
             printable(problem.name),
-            problem.id,
+            printable(problem.shortName ?? problem.id),
             stateText(problem),
             limits.get(problem.id) ?? "",
           ]),

@@ -31,6 +31,7 @@ import {
 import { formatTimeOfDay } from "../../system/platform/index.ts";
 import { type TitleOf, titlesAt } from "../support/problem-names.ts";
 import { hinted } from "../support/command-scope.ts";
+import { problemNamed } from "../../protocol/model/swapped-problems.ts";
 
 interface RejudgeOptions extends SharedOptions {
   readonly submission?: string;
@@ -183,11 +184,9 @@ async function selectionOf(api: ApiClient, options: RejudgeOptions): Promise<Sel
 
 async function mustBeKnown(api: ApiClient, problem: string): Promise<void> {
   const { problems } = await api.request({ type: "problems" });
-  const isIt = ({ id, label }: { readonly id: string; readonly label: string }): boolean =>
-    id === problem || label.toLowerCase() === problem.toLowerCase();
-  if (!problems.some(isIt))
+  if (problemNamed(problems, problem) === undefined)
     throw usage(
-      `unknown problem ${problem}; expected one of ${problems.map(({ id, label }) => `${label} (${id})`).join(", ")}`,
+      `unknown problem ${problem}; expected one of ${problems.map(({ id, label, shortName = id }) => `${label} (${shortName})`).join(", ")}`,
     );
 }
 

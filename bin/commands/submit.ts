@@ -28,6 +28,7 @@ import { encodedFiles, readProgramFiles } from "../support/program-files.ts";
 import { phaseText, verdictLines, withDetail } from "../support/submissions.ts";
 import { SOURCE_BYTES_MAX } from "../../protocol/model/limits.ts";
 import { mayBeAnswers, packAnswers } from "../support/answer-files.ts";
+import { problemNamed } from "../../protocol/model/swapped-problems.ts";
 
 interface SubmitOptions extends SharedOptions {
   readonly problem?: string;
@@ -80,9 +81,7 @@ Examples:
       const early = options.language === "text" || mayBeAnswers(files) ? undefined : await read();
       await withApi(options, async (api) => {
         const { problems, contest, name: contestName } = await api.call("outline", {});
-        const to =
-          problems.find(({ id }) => id === problem) ??
-          problems.find(({ label }) => label.toLowerCase() === problem.toLowerCase());
+        const to = problemNamed(problems, problem);
         const { language, files: given } =
           early ?? (await (to?.isOutputOnly ? readAnswers(api, to.id, files) : read()));
         const submit = { type: "submit", problem, language, ...encodedFiles(given) } as const;

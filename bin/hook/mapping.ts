@@ -7,6 +7,7 @@ export { type HelperRole, helperRoleOf, isSolutionName } from "../solution/names
 
 export interface HookProblem {
   readonly id: string;
+  readonly shortName?: string;
   /** The letter on the scoreboard. */
   readonly label: string;
 }
@@ -43,7 +44,8 @@ function named(name: string, problems: readonly HookProblem[]): HookProblem | un
     problems.find(({ id }) => id === name) ??
     problems.find(({ label }) => label === name) ??
     problems.find(({ id }) => id.toLowerCase() === folded) ??
-    problems.find(({ label }) => label.toLowerCase() === folded)
+    problems.find(({ label }) => label.toLowerCase() === folded) ??
+    problems.find(({ shortName }) => shortName?.toLowerCase() === folded)
   );
 }
 

@@ -4,11 +4,13 @@ import { readContest } from "../../problems/packages/index.ts";
 import { CommandError } from "./output.ts";
 import { withPackageFolder } from "./package-source.ts";
 import { withSignedIds } from "../../protocol/model/swapped-problems.ts";
+import { withSwappedPackages } from "../../src/node/organizer/index.ts";
 
 /** Returns the archive's new size in bytes. @throws CommandError, PackageError */
-export async function publishSolutions(archive: string, contest: string): Promise<number> {
+export async function publishSolutions(archive: string, contest: string, dataDirectory?: string): Promise<number> {
   return await withPackageFolder(contest, async (folder) => {
-    const { problems } = await readContest(folder);
+    const read = await readContest(folder);
+    const { problems } = dataDirectory === undefined ? read : await withSwappedPackages(read, dataDirectory);
     return await setMaterials(archive, async function* (id, signed) {
       const directory = withSignedIds(problems, signed).find((problem) => problem.id === id)?.package.directory;
       if (directory === undefined)

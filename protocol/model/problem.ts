@@ -185,6 +185,8 @@ export interface Problem {
   readonly name: string;
   /** Present in a replacement whose title differs from the manifest's. */
   readonly newTitle?: string;
+  /** The short name of a package that was swapped in. `id` stays the manifest's, because the log refers to it. */
+  readonly shortName?: string;
   readonly type: "pass-fail" | "scoring";
   /** Present if contestants get the inputs and submit the answers. In judging order. */
   readonly outputOnly?: readonly AnswerSlot[];

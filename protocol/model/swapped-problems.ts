@@ -3,6 +3,16 @@
 interface Labelled {
   readonly id: string;
   readonly label: string;
+  readonly shortName?: string | undefined;
+}
+
+/** Finds a problem by what the user typed: its id, its letter in any case, or the short name of its new package. */
+export function problemNamed<T extends Labelled>(problems: readonly T[], text: string): T | undefined {
+  return (
+    problems.find(({ id }) => id === text) ??
+    problems.find(({ label }) => label.toLowerCase() === text.toLowerCase()) ??
+    problems.find(({ shortName }) => shortName === text)
+  );
 }
 
 /** A folder's problems under the short names that the contest knows them by. A new one takes its letter's place. */

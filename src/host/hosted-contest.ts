@@ -39,7 +39,15 @@ export class HostedContestPage extends OrganizerBackend {
         replacePackage: async (problem, folder, reason) =>
           void (await node.call("exchange-tests", { problem, folder, reason }, hooks)),
         sandbox,
-        signedProblems: async () => await (await import("../node/organizer/index.ts")).hostedProblems(directory),
+        signedProblems: async () => {
+          const { hostedProblems, REPLACED_FILE } = await import("../node/organizer/index.ts");
+          const replaced = REPLACED_FILE.read(directory);
+          return (await hostedProblems(directory)).map(({ id, label }) => ({
+            id,
+            label,
+            shortName: replaced?.[id]?.shortName,
+          }));
+        },
         roster: async () => await rosterIn(directory),
       });
     let hosted: Promise<HostedContest> | undefined;

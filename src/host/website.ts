@@ -10,7 +10,7 @@ import { WEBSITE_OPERATIONS, type WebsiteChoices } from "../api/operations/websi
 import { auditDirectory } from "../archive/index.ts";
 import { fileNameOf } from "../../protocol/contest/export/index.ts";
 import { isFolder, replaceFile } from "../../system/files/index.ts";
-import { loadOrganized } from "../node/organizer/index.ts";
+import { loadOrganized, withSwappedPackages } from "../node/organizer/index.ts";
 import { zipFiles, type ZipInput } from "../../problems/packages/archive/index.ts";
 import { type Contest, readContest } from "../../problems/packages/index.ts";
 import type { PageBackend } from "../servers/page/index.ts";
@@ -46,7 +46,7 @@ async function withPlan<T>(
   { hasSolutions, ...choices }: WebsiteChoices,
   use: (plan: SitePlan, work: string, downloads: string) => Promise<T>,
 ): Promise<T> {
-  const solutionsFrom = hasSolutions ? await contestIn(source) : undefined;
+  const solutionsFrom = hasSolutions ? await withSwappedPackages(await contestIn(source), dataDirectory) : undefined;
   const hooks = { signal: new AbortController().signal };
   const { file } = (await node.call("download", { what: "archive" }, hooks)) as ReplyOf<"download">;
   const archive = (await node.download?.(file)) ?? "";

@@ -33,7 +33,9 @@ export interface HostingTools {
   /** Gives the running contest the package that is now in the folder. */
   readonly replacePackage: (problem: string, folder: string, reason: string) => Promise<void>;
   /** The manifest's problems. A swapped one has another short name in the folder. */
-  readonly signedProblems?: () => Promise<readonly { readonly id: string; readonly label: string }[]>;
+  readonly signedProblems?: () => Promise<
+    readonly { readonly id: string; readonly label: string; readonly shortName?: string | undefined }[]
+  >;
   /** The text of roster.csv, or undefined if there is no roster. */
   readonly roster: () => Promise<string | undefined>;
   /** Runs model solutions. Without it, answers cannot be generated. */
@@ -99,7 +101,12 @@ export class HostedContest implements EditorTarget {
   /** @throws SetupError */
   async refresh(): Promise<void> {
     const read = await readContest(await this.#folder());
-    this.#contest = { ...read, problems: withSignedIds(read.problems, (await this.#tools.signedProblems?.()) ?? []) };
+    const signed = (await this.#tools.signedProblems?.()) ?? [];
+    // Editing a package that has been swapped out would bring it back.
+    const problems = withSignedIds(read.problems, signed).filter(
+      ({ id, package: { problem } }) => (signed.find((each) => each.id === id)?.shortName ?? problem.id) === problem.id,
+    );
+    this.#contest = { ...read, problems };
   }
 
   async saveProblem(form: SavedProblem): Promise<SavedChange> {
@@ -152,7 +159,10 @@ export class HostedContest implements EditorTarget {
   #packageOf(id: string): ProblemPackage {
     const problem = this.#contest?.problems.find((each) => each.id === id);
     if (problem === undefined)
-      throw new SetupError("DIKAST_NOT_FOUND", "the contest's folder no longer has this problem");
+      throw new SetupError(
+        "DIKAST_NOT_FOUND",
+        "the contest's folder no longer has this problem; if you swapped it, put the new package in its place",
+      );
     return problem.package;
   }
 

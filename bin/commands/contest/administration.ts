@@ -21,6 +21,7 @@ import { confirmationLines, registerFinalize } from "./finalize.ts";
 import { queuedCommandLines } from "../../support/queued-commands.ts";
 import { openItemLines, openItemsText } from "../../support/open-items.ts";
 import { formatTime } from "../../../system/platform/index.ts";
+import { titlesAt } from "../../support/problem-names.ts";
 
 /** The end cannot be moved into the past, so the command needs some time to reach the log. */
 const END_DELAY_MS = 5_000;
@@ -96,7 +97,7 @@ export function registerAdministration(contest: Command): void {
     .option("--reason <text>", "the reason, for the audit log", "")
     .action(async (named: string | undefined, options: SharedOptions & { readonly reason: string }) => {
       const { delayed = [] } = (await ask(options, { type: "life" })).life;
-      if (named === undefined) return listDelayed(delayed, options);
+      if (named === undefined) return await listDelayed(delayed, options);
       const { submission, claimedAt } = byPrefix(delayed, (each) => each.submission, named, "delayed submission");
       const done = `submission ${submission.slice(0, 8)} now counts at ${formatTime(claimedAt)}`;
       await sendAdminCommand(options, { type: "accept-time", submission, at: claimedAt, reason: options.reason }, done);
@@ -167,13 +168,14 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
   return [table(rows), ...queuedCommandLines(life), ...(life.merges ?? []).map(mergeText)].join("\n\n");
 }
 
-function listDelayed(delayed: NonNullable<AdministrationView["delayed"]>, { json }: SharedOptions): void {
-  if (json === true) return printJson({ type: "delayed", delayed });
+async function listDelayed(delayed: NonNullable<AdministrationView["delayed"]>, options: SharedOptions): Promise<void> {
+  if (options.json === true) return printJson({ type: "delayed", delayed });
   if (delayed.length === 0) print("no submission claims an earlier time");
+  const titleOf = await withApi(options, titlesAt);
   for (const { submission, displayName, problem, claimedAt, receivedAt, practice } of delayed) {
     const [claimed, received] = [claimedAt, receivedAt].map((at) => formatTime(at));
     print(
-      `${submission.slice(0, 8)}  ${printable(displayName)}  ${problem}  claims ${claimed}, received ${received}${practice ? " (after the end)" : ""}`,
+      `${submission.slice(0, 8)}  ${printable(displayName)}  ${titleOf(problem)}  claims ${claimed}, received ${received}${practice ? " (after the end)" : ""}`,
     );
   }
 }

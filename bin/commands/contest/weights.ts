@@ -4,6 +4,7 @@ import { sendAdminCommand } from "../../support/admin-commands.ts";
 import { withApi, withReading } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { CommandError, print, printable, printJson } from "../../support/output.ts";
+import { problemNamed } from "../../../protocol/model/swapped-problems.ts";
 
 export function registerWeights(contest: Command): void {
   withSharedOptions(contest.command("weight"))
@@ -23,9 +24,7 @@ export function registerWeights(contest: Command): void {
     .option("--undo", "count it again")
     .action(async (named: string, options: SharedOptions & { readonly reason: string; readonly undo?: true }) => {
       const { problems } = await withApi(options, async (api) => await api.call("outline", {}));
-      const found =
-        problems.find(({ id }) => id === named) ??
-        problems.find(({ label }) => label.toLowerCase() === named.toLowerCase());
+      const found = problemNamed(problems, named);
       if (found === undefined)
         throw new CommandError("DIKAST_UNKNOWN_PROBLEM", `there is no problem ${printable(named)}`);
       const { id: problem, label } = found;

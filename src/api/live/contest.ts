@@ -57,7 +57,13 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
     const outputOnly = new Set(node.manifest()?.problems.flatMap((each) => (each.outputOnly ? [each.id] : [])));
     const problems = node
       .problems()
-      .map(({ id, label, name }) => ({ id, label, name, ...(outputOnly.has(id) && { isOutputOnly: true }) }));
+      .map(({ id, label, name, shortName }) => ({
+        id,
+        label,
+        name,
+        ...(shortName !== undefined && { shortName }),
+        ...(outputOnly.has(id) && { isOutputOnly: true }),
+      }));
     return { type: "outline", contest: node.contest, name: node.manifest()?.name ?? null, problems };
   },
   rules: async ({ node }) => await rulesOf(node),

@@ -18,7 +18,7 @@ import { type Contracts, typed } from "./operation.ts";
 import { anyText, flag, integer, nodeId, problem, text } from "./schemas.ts";
 import type { ResultCheck, ResultNotes } from "../../../protocol/contest/index.ts";
 
-type Outlined = Pick<ProblemView, "id" | "label" | "name"> & { readonly isOutputOnly?: boolean };
+type Outlined = Pick<ProblemView, "id" | "label" | "name" | "shortName"> & { readonly isOutputOnly?: boolean };
 type EncodedFile = { readonly path: string; readonly bytes: string };
 
 const RESETS_STANDINGS = [

@@ -14,6 +14,8 @@ export type ProblemState =
 /** A problem of the contest and its download state on this node. */
 export interface ProblemView {
   readonly id: string;
+  /** Present if the problem was swapped for one with another short name. Commands take both. */
+  readonly shortName?: string;
   readonly label: string;
   readonly name: string;
   /** The colour of its balloon, if contest.yaml names one: `#rrggbb` or a name. */

@@ -98,7 +98,13 @@ export async function replacementOf(
   const statementKey = revisedKeyOf(running ?? {}, fromHex(key), firstKey && statementKeyOf(firstKey, entry), isEarly);
   if (statementKey === undefined)
     throw new OrganizerError("DIKAST_NO_CONTEST", "this machine lacks the problem's key; use the organizer's machine");
-  const titled = { ...kept.package.problem, id: kept.id, ...(newTitle !== undefined && { newTitle }) };
+  const shortName = found.package.problem.id;
+  const titled = {
+    ...kept.package.problem,
+    id: kept.id,
+    ...(isSwap && { shortName }),
+    ...(newTitle !== undefined && { newTitle }),
+  };
   const options = { evaluators: running?.evaluators, statementKey };
   const packed = await packContestProblem(
     { ...kept, package: { ...kept.package, problem: titled } },
@@ -123,7 +129,10 @@ export async function replacementOf(
   const { contentHash: fingerprint } = await planPackageBundle(found.package.directory);
   const remember = async (): Promise<void> => {
     if (dataDirectory === undefined) return;
-    await REPLACED_FILE.write(dataDirectory, { ...REPLACED_FILE.read(dataDirectory), [id]: { name, fingerprint } });
+    await REPLACED_FILE.write(dataDirectory, {
+      ...REPLACED_FILE.read(dataDirectory),
+      [id]: { name, fingerprint, shortName, directory: found.package.directory },
+    });
   };
   return { label: problem.label, newTitle, remember, wish };
 }

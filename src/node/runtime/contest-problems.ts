@@ -12,6 +12,8 @@ import type { ProblemLibrary, ProblemStatus } from "./problem-library.ts";
 import type { ProblemView } from "./problem-text.ts";
 import { bundlesOfProblem, isSecretLevel, revisedKeyOf, statementKeyOf } from "../../../protocol/model/secrecy.ts";
 import { openTitle } from "../../../protocol/model/hidden-titles.ts";
+import { problemNamed } from "../../../protocol/model/swapped-problems.ts";
+import { LogWatch } from "./log-watch.ts";
 
 export type ReplacedNotice = Extract<Notice, { readonly type: "problem-replaced" }>;
 
@@ -36,9 +38,6 @@ export interface ContestProblemsOptions {
 
 /** A node compiles validators after this long without evaluations. */
 const QUIET_MS = 3_000;
-/** How long a node that has missed the start waits for any sign of a log, and for the rest of a log that exists. */
-const NO_LOG_MS = 10_000;
-const CATCH_UP_MS_MAX = 60_000;
 const CATCH_UP_POLL_MS = 100;
 
 export class ContestProblems {
@@ -50,6 +49,7 @@ export class ContestProblems {
   /** The statements' keys, once this node knows which revisions they are for. */
   #keys: ReadonlyMap<string, Uint8Array> | undefined;
   #awaitedStart = false;
+  readonly #logWatch = new LogWatch();
   #catchUpTimer: NodeJS.Timeout | undefined;
 
   constructor(options: ContestProblemsOptions) {
@@ -77,8 +77,10 @@ export class ContestProblems {
     return this.#entries().map(({ id, label, name, balloon }) => {
       const status = known.get(this.#catchUpTimer === undefined ? this.#options.library.latest(id) : id);
       if (status?.state === "open") this.#shown.add(id);
+      const shortName = this.#options.library.shortNameOf(id);
       return {
         id,
+        ...(shortName !== undefined && { shortName }),
         label,
         name: titles.get(label) ?? name,
         ...(balloon === undefined ? {} : { balloon }),
@@ -122,9 +124,7 @@ export class ContestProblems {
 
   /** Resolves a short name or a scoreboard label to the problem's short name. */
   named(text: string): string | undefined {
-    const problems = this.#entries();
-    const byId = problems.find(({ id }) => id === text);
-    return (byId ?? problems.find(({ label }) => label.toLowerCase() === text.toLowerCase()))?.id;
+    return (problemNamed(this.#entries(), text) ?? problemNamed(this.views(), text))?.id;
   }
 
   /** Registers the manifest's bundles with the library. */
@@ -205,25 +205,19 @@ export class ContestProblems {
    * Suppose that Ann registers on Monday, a problem is swapped on Thursday, and she returns a minute after the start.
    * The keys reach her before the log does, and would open Monday's problem.
    */
-  #mayLackRevisions(waitedMs: number): boolean {
+  #mayLackRevisions(): boolean {
     const { machine } = this.#options;
     if (this.#awaitedStart || machine.sage() !== null) return false;
-    const { live } = machine.participant;
-    const head = live?.chain.committed.head.index ?? -1;
-    if (live !== null && live.catchUp.target > head) return waitedMs < CATCH_UP_MS_MAX;
-    return head < 0 && waitedMs < NO_LOG_MS;
+    return !this.#logWatch.isCurrent(machine.participant);
   }
 
-  release(released: readonly ReleasedKey[], waitedMs = 0): void {
+  release(released: readonly ReleasedKey[]): void {
     const { library, keys, logger, machine } = this.#options;
     clearTimeout(this.#catchUpTimer);
     this.#catchUpTimer = undefined;
     // After a restart, the library already has the stored keys.
-    if (!released.every(({ problem }) => library.hasKey(problem)) && this.#mayLackRevisions(waitedMs)) {
-      // Silence says nothing about the log while no one is connected.
-      const isConnected = [...machine.participant.peers.values()].some(({ connected }) => connected);
-      const nextMs = isConnected ? waitedMs + CATCH_UP_POLL_MS : 0;
-      this.#catchUpTimer = setTimeout(() => this.release(released, nextMs), CATCH_UP_POLL_MS);
+    if (!released.every(({ problem }) => library.hasKey(problem)) && this.#mayLackRevisions()) {
+      this.#catchUpTimer = setTimeout(() => this.release(released), CATCH_UP_POLL_MS);
       return;
     }
     this.#keys = new Map(released.map(({ problem, key }) => [problem, fromHex(key)]));

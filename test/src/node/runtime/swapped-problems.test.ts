@@ -9,13 +9,19 @@ import { withTitles } from "../../../../protocol/model/hidden-titles.ts";
 import { toHex } from "../../../../protocol/model/index.ts";
 import { revisedKeyOf } from "../../../../protocol/model/secrecy.ts";
 import { BundleFiles } from "../../../../src/node/bundles/index.ts";
-import { checkSameKind, packageFor } from "../../../../src/node/organizer/swapping.ts";
+import {
+  checkSameKind,
+  packageFor,
+  REPLACED_FILE,
+  withSwappedPackages,
+} from "../../../../src/node/organizer/swapping.ts";
 import { packContestProblem } from "../../../../src/node/packing/index.ts";
 import { ContestProblems } from "../../../../src/node/runtime/contest-problems.ts";
 import { ProblemLibrary } from "../../../../src/node/runtime/problem-library.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { PACKAGE, writeTree } from "../../../support/trees.ts";
+import { rm } from "node:fs/promises";
 
 const SIGNED = [
   { id: "sum", label: "A" },
@@ -47,6 +53,17 @@ test("swapping: what the manifest has fixed, or the folder leaves open, is refus
   assert.throws(() => checkSameKind({ fullScoreMicros: 1 }, { fullScoreMicros: 100 }, true), /must keep its scoring/);
 });
 
+test("swapping: the folder still has the old package: its editorial is never taken for the new one's", async (t) => {
+  const root = await temporaryDirectory(t);
+  const folder = await readContest(await writeTree(path.join(root, "sum"), PACKAGE));
+  const directory = await writeTree(path.join(root, "maze"), PACKAGE);
+  await REPLACED_FILE.write(root, { sum: { name: "Maze", fingerprint: "", shortName: "maze", directory } });
+  const [problem] = (await withSwappedPackages(folder, root)).problems;
+  assert.deepEqual([problem.id, problem.package.problem.id], ["sum", "maze"]);
+  await rm(directory, { recursive: true });
+  await assert.rejects(withSwappedPackages(folder, root), /swapped for .*maze, which is gone/);
+});
+
 /** A node that has both bundles of a swapped problem, and an empty log. */
 async function nodeAtStart(t) {
   const root = await temporaryDirectory(t);
@@ -55,7 +72,10 @@ async function nodeAtStart(t) {
   const [firstKey, signedKey] = [1, 2].map((byte) => new Uint8Array(32).fill(byte));
   const key = revisedKeyOf({}, signedKey, firstKey, true);
   const manifest = { protocol: 7, problems: [await packContestProblem(old, firstKey, files)] };
-  const swapped = { ...old, package: { ...old.package, problem: { ...old.package.problem, newTitle: "Maze" } } };
+  const swapped = {
+    ...old,
+    package: { ...old.package, problem: { ...old.package.problem, newTitle: "Maze", shortName: "maze" } },
+  };
   const revision = { ...(await packContestProblem(swapped, key, files)), key: signedKey, isEarly: true };
   const ledger = { administration: { revisions: new Map() } };
   const live = {
@@ -63,6 +83,7 @@ async function nodeAtStart(t) {
     basis: { startsAt: 10 },
     chain: { committed: { head: { index: -1 } } },
     catchUp: { target: -1 },
+    leader: null,
   };
   const participant = {
     rulebook: new Map(),
@@ -118,6 +139,7 @@ test("swapping: a node that waits for the start opens only the new problem, with
   release();
   await opened();
   assert.deepEqual([...shown], ["Maze"]);
+  assert.deepEqual([problems.views()[0].shortName, problems.named("maze")], ["maze", "sum"]);
   log();
   assert.equal((await library.use("sum@1", AbortSignal.timeout(5_000))).problem.newTitle, "Maze");
   assert.deepEqual([library.openCount, library.status().length], [1, 2]);
@@ -158,8 +180,15 @@ test("swapping: a returning node that is cut off before the log arrives does not
   participant.peers.set("sage", { connected: false });
   release();
   assert.equal(opensWithinAMinute(), false);
+  participant.peers.set("sage", { connected: true, heardAt: 5 });
+  assert.equal(opensWithinAMinute(), false, "the line has stalled");
+  participant.peers.set("sage", { connected: true, heardAt: (participant.now = 60_000) });
+  participant.live.catchUp.target = 7;
+  assert.equal(opensWithinAMinute() || opensWithinAMinute(), false, "the log is slow to arrive");
+  participant.live.catchUp.target = -1;
+  assert.equal(opensWithinAMinute(), false, "no one has supplied it");
   // A peer that has no log either would have sent its lobby.
-  participant.peers.set("sage", { connected: true });
+  participant.peers.set("sage", { connected: true, heardAt: (participant.now = 70_000) });
   assert.equal(opensWithinAMinute(), true);
   t.mock.timers.reset();
 });

@@ -1,0 +1,30 @@
+/** Tells when a returning node has what its peers have. Waiting proves nothing, however slow its line is. */
+import type { ParticipantState } from "../../../sessions/index.ts";
+
+/** Peers that have kept in touch for this long, without a word of further blocks or a leader, have none. */
+const NO_NEWS_MS = 10_000;
+
+export class LogWatch {
+  #beganAt: number | undefined;
+  /** The last block that any peer has spoken of. The state forgets it if no one supplies it. */
+  #claimed = -1;
+  #inTouchSince: number | undefined;
+
+  /** Call it repeatedly. */
+  isCurrent({ live, peers, now }: ParticipantState): boolean {
+    if (live === null) return false;
+    const { head, at } = live.chain.committed;
+    this.#beganAt ??= now;
+    this.#claimed = Math.max(this.#claimed, live.catchUp.target);
+    // A new block is proof enough, so a busy contest or a lying peer cannot keep the problems sealed.
+    if (head.index >= 0 && (head.index >= this.#claimed || at >= this.#beganAt)) return true;
+    const connected = [...peers.values()].filter((peer) => peer.connected);
+    const expectsBlocks = live.catchUp.target > head.index || (head.index < 0 && live.leader !== null);
+    if (expectsBlocks || connected.length === 0) {
+      this.#inTouchSince = undefined;
+      return false;
+    }
+    const since = (this.#inTouchSince ??= now);
+    return connected.some(({ heardAt }) => heardAt >= since + NO_NEWS_MS);
+  }
+}
