@@ -7,14 +7,14 @@ import { Dialog } from "../../parts/dialog.tsx";
 import { stored } from "../../state/settings.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { Choice } from "./choice.tsx";
-import { afterSaves, attempt, WANTS_GUESTS } from "./state.ts";
+import { attempt, WANTS_GUESTS } from "./state.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import type { Preset } from "../../../protocol/contest/settings/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { hasLogins } from "../roster/setup-card.tsx";
 import { homeworkAddress } from "./handed-out.ts";
-import { untilSaved } from "./settings.tsx";
+import { untilRulesAreSaved, untilSaved } from "./settings.tsx";
 import { RulesSummary } from "./rules-summary.tsx";
 
 const PORT = 9000;
@@ -103,7 +103,7 @@ function Where({ making, errors, onClose }: WhereProps) {
   const open = async (): Promise<void> => {
     setBusy(true);
     const refused = await attempt(async () => {
-      await afterSaves();
+      await untilRulesAreSaved();
       const place = isFar ? { port: Number(port), announce: host } : { port: 0, announce: "" };
       const { path } = (await call("open-registration", { ...place, isNew })) as { readonly path?: string };
       if (isFar) publicHost.value = host;

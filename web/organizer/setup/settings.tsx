@@ -12,7 +12,7 @@ import {
   settingsIn,
 } from "../../../protocol/contest/settings/index.ts";
 import { Control, type Value } from "./setting-controls.tsx";
-import { preset, saveSetting, withUnsaved } from "./state.ts";
+import { afterSaves, preset, saveSetting, withUnsaved } from "./state.ts";
 import { withoutCommands } from "../../without-commands.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 
@@ -33,6 +33,13 @@ const saves = new Map<string, Promise<string | null>>();
 export async function untilSaved(): Promise<void> {
   const refused = (await Promise.all(saves.values())).find((each) => each !== null);
   if (refused !== undefined) throw new Error(refused);
+}
+
+/** Registration must not open with other rules than the form shows. @throws */
+export async function untilRulesAreSaved(): Promise<void> {
+  await afterSaves();
+  await untilSaved();
+  if (wantsList.peek()) throw new Error(setupTexts().settings.lacksList);
 }
 
 export function Settings({ making }: { readonly making: Setup }) {

@@ -5,6 +5,7 @@ import { checkView } from "../../pictures.ts";
 import { User } from "../user.ts";
 import { openLaptop } from "./laptop.ts";
 import { beginContest } from "./steps.ts";
+import { fastSigner } from "../../../../src/node/identity/index.ts";
 
 test("setup: clicks during a slow save all count, and the rules are summed up", { skip: NO_BROWSER }, async (t) => {
   const page = await (await openLaptop(t)).command("web");
@@ -29,4 +30,17 @@ test("setup: clicks during a slow save all count, and the rules are summed up", 
   await rules.getByText("points (IOI)").waitFor();
   assert.match(await rules.nth(1).innerText(), /^C\+\+[^,]*, Python[^,]*$/);
   await checkView(page, "setup-summary");
+
+  await page.keyboard.press("Escape");
+  await page.locator("select:has([value=allow-list])").selectOption("allow-list");
+  await user.press("Open registration");
+  await page.getByRole("dialog").getByRole("button", { name: "Open registration" }).click();
+  await page.getByRole("alert").getByText("list of who may join is empty").waitFor();
+  await page.keyboard.press("Escape");
+  await page
+    .locator(".setup-settings textarea")
+    .first()
+    .fill(fastSigner(new Uint8Array(32).fill(1)).id);
+  await user.press("Open registration");
+  await rules.last().getByText("list").waitFor();
 });

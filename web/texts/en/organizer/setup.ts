@@ -79,6 +79,7 @@ export const setupTexts = translated<SetupTexts>("organizer/setup", {
   },
   settings: {
     rules: "Rules",
+    lacksList: "The list of who may join is empty. Fill it in under Rules, or choose another kind of registration.",
     title: "Settings",
     lead: "Changes are saved as you make them.",
     more: "More settings",

@@ -83,6 +83,7 @@ export const setup: Translation<typeof setupTexts> = {
   },
   settings: {
     rules: "Reglas",
+    lacksList: "La lista de admitidos está vacía. Rellénala en Reglas, o elige otro tipo de inscripción.",
     days: "días",
     title: "Ajustes",
     lead: "Los cambios se guardan al momento.",
