@@ -3,7 +3,6 @@ import { DISPUTE_PANEL, type Hash, type Instant, rule, toHex } from "../../proto
 import { readsAsOrganizer } from "../administration/reading.ts";
 import { majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
 import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
-import { unattestedClaim } from "../../protocol/ledger/attestation.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/state.ts";
 import { isDead } from "../liveness/dead-nodes.ts";
 import type { Machine } from "../state.ts";
@@ -24,6 +23,7 @@ import { councilTimeOf } from "../../protocol/ledger/comparison/times.ts";
 import type { FactBook } from "../../protocol/ledger/facts/state.ts";
 import { actionInForce } from "../../protocol/result/decisions.ts";
 import { COUNCIL_LEAD_MS, isInOutage } from "../../protocol/result/times.ts";
+import { pendingClaim } from "./pending-claim.ts";
 
 export function submissionView(m: Machine, id: Hash): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
@@ -33,7 +33,7 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
     const shortage =
       logged.verdict === null && logged.phase !== "dead-letter" ? shortageMessage(m, detail?.shortage) : null;
     const waits = shortage === null ? {} : { waits: shortageText(shortage) };
-    const claimedAt = m.live === null ? undefined : unattestedClaim(m.live.ledger, logged);
+    const claimedAt = m.live === null ? undefined : pendingClaim(m, m.live, logged);
     const readable = readableSubmission(m, logged);
     const view = {
       ...viewOfLogged(readable, item, detail),

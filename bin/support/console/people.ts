@@ -51,8 +51,10 @@ const LINES: Lines = {
     submitter === node.id ? queuedLine(names, problem) : undefined,
   "submission-waits": (_node, names, notice) => noticeLine(notice, names),
   "submission-refused": (_node, names, notice) => noticeLine(notice, names),
-  "verdict-settled": (node, names, { submitter, problem, verdict, submission }) =>
-    submitter === node.id ? verdictLine(names, { submission, problem, verdict }) : undefined,
+  "verdict-settled": async (node, names, notice) => {
+    if (notice.submitter !== node.id) return undefined;
+    return verdictLine(names, notice, (await ownSubmission(node, notice.submission))?.claimedAt);
+  },
   "dead-letter": (node, names, { submitter, problem }) =>
     submitter === node.id ? deadLetterLine(names, problem) : undefined,
   rejudged: async (node, names, notice) =>
@@ -90,11 +92,16 @@ export function queuedLine(names: NodeNames, problem: string): string {
 export function verdictLine(
   names: NodeNames,
   { submission, problem, verdict }: Pick<NoticeOf<"verdict-settled">, "submission" | "problem" | "verdict">,
+  claimedAt?: number,
 ): string {
   const more = styled("dim", hinted(`  (dikast submissions ${submission.slice(0, 8)})`));
   const tests = verdict === "AC" ? names.provisionalTests(problem) : undefined;
   const result = tests === undefined ? verdictText(verdict) : styled("green", `${tests} passed`);
-  return `${names.problem(problem)}: ${result}${more}`;
+  const claim =
+    claimedAt === undefined
+      ? ""
+      : "\n  it arrived late; if that changes your result, the organizers decide which time counts";
+  return `${names.problem(problem)}: ${result}${more}${claim}`;
 }
 
 export function deadLetterLine(names: NodeNames, problem: string): string {

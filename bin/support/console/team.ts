@@ -71,7 +71,7 @@ export class TeamConsole {
     if (change !== undefined) this.#report(`${submission}/changed`, Infinity, change);
     if (view.dismissed !== undefined) return;
     if (phase === "dead-letter") report(deadLetterLine(this.#names, problem));
-    else if (verdict !== null) report(verdictLine(this.#names, { submission, problem, verdict }));
+    else if (verdict !== null) report(verdictLine(this.#names, { submission, problem, verdict }, view.claimedAt));
     else if (refusal !== null)
       report(styled("red", `submission ${submission.slice(0, 8)} refused: ${refusalText(refusal)}`));
     else if (view.waits !== undefined)

@@ -22,7 +22,7 @@ export const REPLACED_FILE = stateFile("replaced-problems.json", v.record(v.stri
 
 /**
  * A folder's problems as the contest has them now. If a package was swapped in from elsewhere, the folder still holds
- * the old one, whose editorial must not be published: it may be next week's problem. @throws OrganizerError
+ * the old one, whose editorial does not fit. @throws OrganizerError
  */
 export async function withSwappedPackages(folder: Contest, dataDirectory: string): Promise<Contest> {
   const replaced = new Map(Object.entries(REPLACED_FILE.read(dataDirectory) ?? {}));

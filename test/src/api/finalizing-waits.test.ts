@@ -78,8 +78,8 @@ test("finalizing: the caller leaves during a wait: nothing is finalized", async 
 });
 
 test("the guard's refusal names a machine as its organizers do", async () => {
-  const desk = new Map([["name/b", { value: "Ben's laptop" }]]);
-  const named = (outcome) => withMachineNames({ organizing: { desk } }, outcome);
+  const names = { a: "a", b: "Ben's laptop" };
+  const named = (outcome) => withMachineNames({ organizing: { nameOf: (id) => names[id] } }, outcome);
   const given = [
     { type: "silent", node: "a", name: "a" },
     { type: "ahead", node: "b", name: "b" },

@@ -102,13 +102,17 @@ test("open items: a short delay is listed only if it changes the penalty", async
   const exam = await openExam({ pupils: 2, ...PUBLIC_ROUND, durationMs: 120_000 });
   for (const pupil of exam.pupils) {
     exam.wait(10);
-    pupil.sign();
+    pupil.sent = pupil.sign();
     exam.wait(15);
     pupil.deliver();
   }
   exam.wait(3);
   assert.deepEqual(await exam.kinds(), ["claimed-times", "running"]);
+  const areTold = () =>
+    exam.pupils.map(({ id, sent }) => submissionOf({ ...exam.s.state(), self: id }, sent).claimedAt !== undefined);
+  assert.deepEqual(areTold(), [false, true]);
   assert.match(previewLines(await exam.answer("claimed-times", "accept"))[0], /^guest 1: penalty 1 → 0/);
+  assert.deepEqual(areTold(), [false, false]);
 });
 
 test("open items: a draft is counted before a better claim: the better one wins", async () => {
