@@ -82,6 +82,7 @@ interface Entry extends LibraryEntry {
   fault: string | null;
   notifiedMs: number;
   newTitle?: string | undefined;
+  shortName?: string | undefined;
   /** Set while it is unpacked on disk, with its size and its number of users. */
   unpacked: Unpacked | null;
   users: number;
@@ -178,6 +179,10 @@ export class ProblemLibrary {
     return this.#entries.get(this.latest(problem))?.newTitle;
   }
 
+  shortNameOf(problem: string): string | undefined {
+    return this.#entries.get(this.latest(problem))?.shortName;
+  }
+
   /** In the order of the manifest. */
   status(): readonly ProblemStatus[] {
     return [...this.#entries.values()].map(statusOf);
@@ -261,6 +266,7 @@ export class ProblemLibrary {
       entry.damage = null;
     }
     entry.newTitle = entry.unpacked.problem.newTitle;
+    entry.shortName = entry.unpacked.problem.shortName;
     const wasOpen = entry.state === "open";
     this.#change(entry, { state: "open", fault: null });
     if (!wasOpen) {
