@@ -68,7 +68,12 @@ async function giveAnswer(api: ApiClient, options: DecideOptions, answer: Answer
     throw new CommandError("DIKAST_USAGE", `this answer needs --with ${needs.toUpperCase()}`, EXIT_USAGE);
   const unheard = chosen.flatMap(({ separable = [] }) => separable);
   const teams = options.team?.map((name) => oneNamed(unheard, name, "unheard team"));
-  const request = { ids: chosen.map(({ id }) => id), answer, teams: teams?.map(({ id }) => id), input: options.with };
+  const request = {
+    ids: chosen.map(({ id }) => id),
+    answer,
+    ...(teams && { teams: teams.map(({ id }) => id) }),
+    input: options.with ?? "",
+  };
   // A script may answer a kind of which nothing is open this time.
   const none = { type: "preview", changes: [], more: 0, needsJudging: false };
   const preview = chosen.length === 0 ? none : await api.call("preview-answer", request);

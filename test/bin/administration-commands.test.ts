@@ -84,7 +84,7 @@ test("contest orders: pause, resume, extend, freeze, finalize: done, or one sent
   assert.equal((await sage("notice", "Lunch.")).stdout, "announcement posted\n");
   const early = await sage("contest", "finalize");
   assert.equal(early.exitCode, 1);
-  assert.match(early.stderr, /the contest has not ended yet\n.*\(dikast decide\)/);
+  assert.match(early.stderr, /the contest is still running; .*\(dikast contest settle running\)/);
   network.run(STARTS_AT + 1_200_000);
   const frozen = await sage("contest", "freeze");
   assert.equal(frozen.exitCode, 0, frozen.stderr);

@@ -78,6 +78,7 @@ const node: ConsoleNode = {
   problems: () => [{ id: "sum", label: "A", name: "Sum" }] as unknown as ReturnType<ConsoleNode["problems"]>,
   command: ({ type }, reply) => {
     if (type === "peers") reply({ type: "peers", peers: [{ peer: BOB, displayName: "Bob" }] }, true);
+    if (type === "submission") reply({ type: "submission" }, true);
     if (type === "clarifications")
       reply(
         {

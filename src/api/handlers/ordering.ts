@@ -63,9 +63,8 @@ async function withOpenItems<T>(node: ServiceNode, outcome: Promise<T>): Promise
     return await outcome;
   } catch (error) {
     if (!(error instanceof ApiError && error.message.startsWith(CANNOT_FINALIZE))) throw error;
-    const state = node.stateNow();
-    const kinds = new Set<string>(blockersAt(state, startedContest(state)).map(({ type }) => type));
-    const blocking = (await openItemsAt(node)).filter(({ kind }) => kinds.has(kind));
+    // Without the list, the log's own reasons are better than another error.
+    const blocking = await blockingItems(node).catch(() => []);
     if (blocking.length === 0) throw error;
     const lines = blocking.slice(0, REASONS_MAX).map(({ text }) => text);
     throw refused({
@@ -73,6 +72,12 @@ async function withOpenItems<T>(node: ServiceNode, outcome: Promise<T>): Promise
       reason: [CANNOT_FINALIZE, ...lines, "see everything that is open (dikast decide)"].join("\n  "),
     });
   }
+}
+
+async function blockingItems(node: ServiceNode): ReturnType<typeof openItemsAt> {
+  const state = node.stateNow();
+  const kinds = new Set<string>(blockersAt(state, startedContest(state)).map(({ type }) => type));
+  return (await openItemsAt(node)).filter(({ kind }) => kinds.has(kind));
 }
 
 /** Removes one kind of thing that blocks finalizing. @throws ApiError */

@@ -16,7 +16,8 @@ export type { ContestPlan } from "../../../problems/packages/index.ts";
 export { cardYaml, loadCard, sageCard, type SageCard } from "./card.ts";
 export { OrganizerError } from "./errors.ts";
 export { changesSince, type ContestChange } from "./changes.ts";
-export { REPLACED_FILE, withSwappedPackages } from "./swapping.ts";
+export { withSwappedPackages } from "./swapped-packages.ts";
+export { REPLACED_FILE } from "./swapping.ts";
 export { contestsFrom, type Replacement, replacementOf } from "./replacement.ts";
 export {
   keepOrganized,

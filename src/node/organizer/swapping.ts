@@ -1,11 +1,10 @@
 /** Finds the package that takes a problem's place, and checks it against what the signed manifest has fixed. */
 import * as v from "valibot";
-import { type Contest, type ContestProblem, readContest } from "../../../problems/packages/index.ts";
+import type { Contest, ContestProblem } from "../../../problems/packages/index.ts";
 import type { ProblemEntry } from "../../../protocol/model/messages/manifest.ts";
 import { withSignedIds } from "../../../protocol/model/swapped-problems.ts";
-import { isFolder, stateFile } from "../../../system/files/index.ts";
+import { stateFile } from "../../../system/files/index.ts";
 import { OrganizerError } from "./errors.ts";
-import { hostedProblems } from "./hosted-problems.ts";
 
 const START_AGAIN =
   "create a new contest with `dikast sage --contest FOLDER --new`, for which everyone registers again";
@@ -19,30 +18,6 @@ const applied = v.object({
 export type AppliedPackage = v.InferOutput<typeof applied>;
 /** By short name. A restarted sage compares its folder with these, and not with what it signed. */
 export const REPLACED_FILE = stateFile("replaced-problems.json", v.record(v.string(), applied), { hasSpare: false });
-
-/**
- * A folder's problems as the contest has them now. If a package was swapped in from elsewhere, the folder still holds
- * the old one, whose editorial does not fit. @throws OrganizerError
- */
-export async function withSwappedPackages(folder: Contest, dataDirectory: string): Promise<Contest> {
-  const replaced = new Map(Object.entries(REPLACED_FILE.read(dataDirectory) ?? {}));
-  const problems: ContestProblem[] = [];
-  for (const problem of withSignedIds(folder.problems, await hostedProblems(dataDirectory))) {
-    const { shortName, directory } = replaced.get(problem.id) ?? {};
-    if (directory === undefined || shortName === problem.package.problem.id) {
-      problems.push(problem);
-      continue;
-    }
-    const [swapped] = (await isFolder(directory)) ? (await readContest(directory)).problems : [];
-    if (swapped === undefined)
-      throw new OrganizerError(
-        "DIKAST_NOT_FOUND",
-        `problem ${problem.label} was swapped for ${directory}, which is gone; put that package in its place in ${folder.directory}`,
-      );
-    problems.push({ ...swapped, id: problem.id, label: problem.label });
-  }
-  return { ...folder, problems };
-}
 
 /** The result has the short name and the letter of the problem that it replaces. @throws OrganizerError */
 export function packageFor(

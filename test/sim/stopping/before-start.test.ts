@@ -107,7 +107,11 @@ test("lock-out before the start: the standby cannot ban a contestant", () => {
 test("lock-out: browsers are no longer sent to the standby", () => {
   const { contest, world, sage } = waiting({ sages: 2, appointed: { 1: "standby" }, participants: 2 }, 3);
   sage.guests.hosts.set(world.hosts[1].id, { pages: ["http://standby.example"], at: sage.now, heardAt: sage.now });
-  const node = completeNode({ state: sage, manifest: () => sage.manifest, organizing: { desk: new Map() } });
+  const node = completeNode({
+    state: sage,
+    manifest: () => sage.manifest,
+    organizing: { desk: new Map(), nameOf: () => undefined },
+  });
   assert.equal(offeredHosts(node).length, 1);
   replaceKey({ contest, world, sage });
   world.runUntil(5e6);

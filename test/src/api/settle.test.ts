@@ -18,7 +18,7 @@ async function waiting(t) {
   s.until(110);
   const node = serviceNode({
     state: s.state(),
-    organizing: { isOrganizer: true, watch: () => () => {}, desk: new Map() },
+    organizing: { isOrganizer: true, watch: () => () => {}, desk: new Map(), nameOf: () => undefined },
     command: (body, reply) => {
       const replies = s.command(0, body);
       const outcome = () => replies.find(({ type }) => type !== "sent");

@@ -113,8 +113,8 @@ function actionsOf({ facts }: Ledger, step: Step): readonly Action[] {
   if (step.type !== "order") return [];
   const { command } = step;
   if (command.type === "override") {
-    const { type, submission, ...ruling } = command;
-    return [{ type, submission, ruling: { type: "open", ...ruling } }];
+    const { type, submission, verdict = null, pointsMicros = null, reason } = command;
+    return [{ type, submission, ruling: { type: "open", verdict, pointsMicros, reason } }];
   }
   const movesTimes =
     command.type === "accept-time" || command.type === "reject-outage" || command.type === "correct-clock";

@@ -9,12 +9,7 @@ import { withTitles } from "../../../../protocol/model/hidden-titles.ts";
 import { toHex } from "../../../../protocol/model/index.ts";
 import { revisedKeyOf } from "../../../../protocol/model/secrecy.ts";
 import { BundleFiles } from "../../../../src/node/bundles/index.ts";
-import {
-  checkSameKind,
-  packageFor,
-  REPLACED_FILE,
-  withSwappedPackages,
-} from "../../../../src/node/organizer/swapping.ts";
+import { checkSameKind, packageFor, REPLACED_FILE } from "../../../../src/node/organizer/swapping.ts";
 import { packContestProblem } from "../../../../src/node/packing/index.ts";
 import { ContestProblems } from "../../../../src/node/runtime/contest-problems.ts";
 import { ProblemLibrary } from "../../../../src/node/runtime/problem-library.ts";
@@ -22,6 +17,7 @@ import { temporaryDirectory } from "../../../support/directories.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { PACKAGE, writeTree } from "../../../support/trees.ts";
 import { rm } from "node:fs/promises";
+import { withSwappedPackages } from "../../../../src/node/organizer/swapped-packages.ts";
 
 const SIGNED = [
   { id: "sum", label: "A" },

@@ -74,6 +74,7 @@ export interface SetupTexts {
   };
   readonly settings: {
     readonly rules: string;
+    readonly lacksList: string;
     readonly title: Text;
     readonly lead: Text;
     readonly more: Text;
