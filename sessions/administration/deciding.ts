@@ -90,9 +90,19 @@ export function factsToAccept(m: Machine): readonly Hash[] | undefined {
     if (isWhole && isPlausible(m, decision) && hasAuthority(authority, decision)) whole.set(id, decision);
   }
   const continued = new Set([...whole.values()].map(({ previous }) => previous));
-  const decisions = [...whole.keys()].filter((id) => !continued.has(id)).toReversed();
+  const ends = [...whole.keys()].filter((id) => !continued.has(id)).toReversed();
+  const decisions = [...new Set([...ends, ...decisionsBehindFreeze([...whole.values()])])];
   const stamps = knownLastFacts(m, result).flatMap(({ type, id }) => (type === "stamp" ? [id] : []));
   return [...decisions.slice(0, ACCEPTED_MAX / 2), ...stamps].slice(0, ACCEPTED_MAX);
+}
+
+/**
+ * A log cannot follow a chain until it has its end. Suppose that the laptop freezes the scoreboard, is cut off, posts a
+ * notice and hands over. If only the notice were named, the freeze would lapse wherever the hand-over arrives first,
+ * and the verdicts of that moment could be read. A new end moves the scheduled freeze, so it is named too.
+ */
+function decisionsBehindFreeze(inOrder: readonly Decision[]): readonly Hash[] {
+  return ["freeze", "extend"].flatMap((type) => inOrder.findLast(({ action }) => action.type === type)?.id ?? []);
 }
 
 /** A thief could use the highest counter that fits. This limit grows, so there is always room above a counter. */
