@@ -121,13 +121,25 @@ function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void
 /** The submissions that may need a run after this change. */
 function affectedBy({ administration, submissions }: Ledger, change: LedgerChange): readonly LedgerSubmission[] {
   const { type } = change;
-  if (type === "settled" || type === "rejudged" || type === "heard" || type === "contradicted")
-    return [change.submission];
+  if (type === "rejudged") return appliedWith(administration, change) ?? [change.submission];
+  if (type === "settled" || type === "heard" || type === "contradicted") return [change.submission];
   if (type === "disputed") return [change.hearing.submission];
   if (type === "merged") return [...submissions.values()];
   if (type !== "ordered") return [];
   const { action } = change.order;
   return "rejudging" in action ? (administration.rejudgings.get(action.rejudging)?.submissions ?? []) : [];
+}
+
+/** A rejudging that was approved on the other side of a fork takes effect with its last verdict, without a command. */
+function appliedWith(
+  { rejudgings }: Ledger["administration"],
+  { submission: { id }, verdict }: Extract<LedgerChange, { readonly type: "rejudged" }>,
+): readonly LedgerSubmission[] | undefined {
+  for (const { isApproved, status, results, submissions } of rejudgings.values()) {
+    if (isApproved !== true || status !== "applied" || results.get(id) !== verdict) continue;
+    if ([...results.keys()].at(-1) === id) return submissions;
+  }
+  return undefined;
 }
 
 /** In a large contest most verdicts concern other clusters, so nodes in one process share this table. */
