@@ -52,6 +52,7 @@ import { promiseAtLeast } from "../election/promise.ts";
 import { advanceCentralRound } from "../election/changes.ts";
 import { slackMs } from "../line.ts";
 import { deferReceipts, SPREAD_AGAIN_MS } from "./spreading.ts";
+import { votersOf } from "../../protocol/model/messages/election.ts";
 
 export const APPEND_TIMER = "leading/append";
 export const PREPARE_TIMER = "leading/prepare";
@@ -99,7 +100,7 @@ export function startLeading(m: Machine, live: Live, certificate: LeaderCertific
     openTerm(m, live, live.leading);
     return;
   }
-  const voters = certificate.votes.map((cast) => cast.voter).filter((voter) => voter !== m.self);
+  const voters = votersOf(certificate).filter((voter) => voter !== m.self);
   requestBodies(m, voters, missing);
   // If no voter has a source, the council must not take the wait for censorship, or it would depose every leader.
   setTimer(m, PREPARE_TIMER, Math.min(m.timing.suspectMs + slackMs(m), m.timing.censorshipMs / 2));

@@ -232,3 +232,10 @@ test("template: what it includes is copied with it", async (t) => {
   await addTemplate(folder, { languages: ["cpp"] }, await templateOf({ template: path.join(home, "t.cpp") }));
   assert.equal(await readFile(path.join(folder, "lib", "d.h"), "utf8"), "int d;");
 });
+
+test("problem folder: two solutions were saved after the chosen one: the newest is named", async (t) => {
+  const names = ["first.py", "second.py", "third.py"];
+  const folder = await folderWith(t, Object.fromEntries(names.map((name) => [name, "print(3)\n"])));
+  for (const [second, name] of names.entries()) await utimes(path.join(folder, name), second, second);
+  assert.equal(await newerSolutionThan(path.join(folder, "first.py")), path.join(folder, "third.py"));
+});

@@ -1,7 +1,7 @@
 /** How a sage decides whose time to take, and what a node holds back meanwhile (liveness.md, "Clocks"). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { hasJumped, onJump } from "../../sessions/clock/checking.ts";
+import { hasJumped, onJump, onTimeRequest } from "../../sessions/clock/checking.ts";
 import { decideTime } from "../../sessions/clock/decision.ts";
 import {
   certainNow,
@@ -290,4 +290,15 @@ test("clock samples: the newest 64 are kept, for five minutes", () => {
 test("clock samples: the largest group is the earliest of its size, and has its median", () => {
   const readings = [50_000, 10_000, 0, 70_000, 20_000, 60_000].map((offsetMs, node) => [node, offsetMs]);
   assert.deepEqual(largestGroup(readings), { nodes: [2, 1, 4], offsetMs: 10_000 });
+});
+
+test("a request for the time: a sage tells only another sage whether its clock is confirmed", () => {
+  const { m, sent } = loneNode(SAGES[0]);
+  Object.assign(m.clock, { isSage: true, check: null });
+  const answersTo = ({ id }) => {
+    onTimeRequest(m, { at: NOW }, id);
+    return sent().map(({ kind }) => kind);
+  };
+  assert.deepEqual(answersTo(SAGES[1]), ["clock-report", "time-answer"]);
+  assert.deepEqual(answersTo(MEMBERS[0]), ["time-answer"]);
 });

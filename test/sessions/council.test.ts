@@ -19,6 +19,7 @@ import { contest, forged, sign } from "../support/signers.ts";
 import { STARTS_AT } from "./support/contest.ts";
 import { lead } from "./support/leading.ts";
 import { loneNode, MEMBERS, SAGES } from "./support/lone-node.ts";
+import { onInternalEvent } from "../../sessions/internal-events.ts";
 
 const SKEW_MS = 15_000;
 const { head: GENESIS, councils } = loneNode(MEMBERS[0]).live.chain.committed;
@@ -342,4 +343,18 @@ test("council: a receipt comes without its source: the member asks for that befo
     sent().map(({ kind, submissions }) => [kind, submissions]),
     [["submission-request", [receipt.submission]]],
   );
+});
+
+test("leader: it lacks a pending source: it asks its other voters, and opens its term as soon as that arrives", () => {
+  const { m, live, sent } = follower(LEADER);
+  followClock(m, live);
+  const submission = hashOfText("pending");
+  live.ledger.pending.set(submission, { id: submission });
+  sent();
+  startLeading(m, live, CERTIFICATE);
+  assert.deepEqual(sent(), [{ to: MEMBER.id, kind: "submission-request", submissions: [submission] }]);
+  assert.ok(!m.local.some(({ kind }) => kind === "submission-request"), "it does not ask itself");
+  assert.equal(live.leading.status, "preparing");
+  onInternalEvent(m, { type: "body-kept", submission });
+  assert.equal(live.leading.status, "opening");
 });

@@ -3,6 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isCollected, membersOf, ordersOf, readableQuestionsOf, testsOf } from "../../sessions/index.ts";
 import { AdministeredContest } from "./administration/network.ts";
+import { cutOffOf } from "../../sessions/guard/reach.ts";
+import { ANN, SAGE } from "../protocol/ledger/support/log.ts";
+import { loggedNode } from "./support/logged-node.ts";
 
 const PLAIN = { team: null, problem: null, text: "", byMs: null, flag: false };
 test("audit log: each command is shown with its team, problem, text and amount, newest first", () => {
@@ -100,4 +103,11 @@ test("members: nodes come before guests, with their work and their disqualificat
       { ...usual, node: ids[2], displayName: "team 2" },
     ],
   );
+});
+
+test("reach: no member is heard: only an organizer's machine of a started contest says that it is cut off", () => {
+  const [sage, member] = [SAGE, ANN].map((signer) => loggedNode(signer));
+  for (const { log } of [sage, member]) log.at(5);
+  assert.deepEqual(cutOffOf(sage.m), { reachable: 0, members: 6 });
+  assert.deepEqual([cutOffOf(member.m), cutOffOf({ ...sage.m, live: null })], [undefined, undefined]);
 });

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { endOf } from "../../protocol/contest/index.ts";
 import { parseBlock } from "../../protocol/ledger/linked-block.ts";
 import { encodeBody, submissionIdOf, termOf, TRUSTED } from "../../protocol/model/index.ts";
-import { asDecision } from "../../sessions/administration/deciding.ts";
+import { asDecision, factsToAccept } from "../../sessions/administration/deciding.ts";
 import { checkClockAtStart, checkClockWithMembers } from "../../sessions/clock/checking.ts";
 import { onCentralElectionTimer } from "../../sessions/election/central-election.ts";
 import { onAsked } from "../../sessions/evaluation/evaluator.ts";
@@ -27,13 +27,20 @@ import {
   MINUTE,
   minute,
   newLog,
+  rulesWith,
   SAGE,
+  secretLevel,
   sign,
   signerOf,
   STANDBY,
   STRANGER,
 } from "../protocol/ledger/support/log.ts";
 import { bodyOf, loggedNode } from "./support/logged-node.ts";
+import { keepFact } from "../../sessions/unlogged/set.ts";
+import { foldRival } from "../../sessions/log/review.ts";
+import { continueReplay } from "../../sessions/log/replay.ts";
+import { logKey } from "../../sessions/log/catch-up.ts";
+import { onConfirmationEvent } from "../../sessions/confirmation/duties.ts";
 
 const kindsOf = (messages) => messages.map(({ kind }) => kind);
 
@@ -234,4 +241,63 @@ test("restarting: a stored group repeats blocks of the one before: the later blo
   for (const group of [blocks.slice(0, 2), blocks.slice(1)])
     restoreCommitted(live, encodeBody("committed", groupOf(group)), () => false);
   assert.equal(live.chain.committed.head.hash, parseBlock(blocks[2]).hash);
+});
+
+for (const action of [{ type: "freeze" }, { type: "extend", byMs: -45 * MINUTE }])
+  test(`forks: a machine leaves before its last notice is logged: its "${action.type}" keeps verdicts encrypted`, () => {
+    const { m, log } = loggedNode(SAGE, { ...secretLevel(), ...rulesWith({ freezeMs: 10 * MINUTE }) });
+    log.addStandby();
+    log.at(1).order(action, STANDBY);
+    keepFact(m, log.command({ type: "notice", problem: null, text: "Goodbye." }, STANDBY));
+    log.at(9).removeStandby(STANDBY, factsToAccept(m));
+    assert.equal(log.at(10).submit(ANN).sealed, true);
+  });
+
+test("forks: a team has two receipts of one moment: both are carried over with that time", () => {
+  const { m, live } = loggedNode(ANN);
+  const lost = newLog().at(1);
+  const [, second] = [lost.submit(ANN), lost.submit(ANN)];
+  assert.ok([...lost.ledger.submissions.values()].some(({ at }) => at > second.loggedAt));
+  assert.deepEqual(
+    takeFacts(m, live, branchOf(lost), lost.ledger.facts).map(({ at }) => at),
+    [minute(1), minute(1)],
+  );
+});
+
+test("forks: a rival's blocks do not follow the log: none of them is taken", () => {
+  const { m, live } = loggedNode(ANN);
+  assert.deepEqual(foldRival(m, live, { index: 1, groups: [groupOf(blocksAfter(live, 2).slice(1))] }), []);
+});
+
+test("forks: a stored group holds the fork: a review folds its common blocks, and a switch fetches them again", () => {
+  for (const [purpose, index] of [
+    ["review", 1],
+    ["switch", 0],
+  ]) {
+    const { m, live } = loggedNode(ANN);
+    const replay = {
+      purpose,
+      name: purpose,
+      rival: { index: 2 },
+      until: 2,
+      fresh: live,
+      voids: new Set(),
+      ownKeys: [],
+      own: [],
+    };
+    const value = encodeBody("committed", groupOf(blocksAfter(live, 2)));
+    continueReplay(m, replay, purpose, [{ key: logKey(2), value }]);
+    assert.equal(live.chain.committed.head.index, index, purpose);
+  }
+});
+
+test("forks: a rejudging was applied in the other room, and ends here later: the sage confirms all of its verdicts", () => {
+  const { m, live, log } = loggedNode();
+  onConfirmationEvent(m, { type: "roster-known" });
+  const [first, last] = [log.judged(ANN, "WA"), log.judged(BOB, "WA")];
+  log.order({ type: "rejudge-apply", rejudging: log.order({ type: "rejudge", selection: EVERYTHING, reason: "" }) });
+  log.judge(first, "AC");
+  log.assign(last);
+  onConfirmationEvent(m, { type: "block-committed", changes: log.settle(last, "AC") });
+  assert.deepEqual([...live.confirming.backlog.keys()], [first.id, last.id]);
 });

@@ -167,3 +167,25 @@ test("outages: blocks that were dated in the future do not say when the log was 
     [5, 10, 20, 20, 30],
   );
 });
+
+test("contact: the council reports again after an outage: it lasts until the reported blocks have arrived", () => {
+  const { m, live, leader, members, pollUntil } = watchingSage();
+  pollUntil(20, []);
+  live.catchUp.target = 5;
+  const endAfterReports = (index, until) => {
+    for (const member of [leader, ...members]) m.stamping.contact.poll.reported.set(member, index);
+    pollUntil(until);
+    return m.stamping.contact.outage.until;
+  };
+  assert.equal(endAfterReports(5, 22), null);
+  assert.equal(endAfterReports(live.chain.committed.head.index, 24), second(24));
+});
+
+test("contact: long after the end, the sage polls less often", () => {
+  const { m, live } = watchingSage();
+  const waitMs = () => m.stamping.contact.poll.nextAt - m.now;
+  const duringMs = waitMs();
+  m.now += 2 * m.manifest.durationMs;
+  onContactTimer(m, live);
+  assert.ok(waitMs() > duringMs);
+});

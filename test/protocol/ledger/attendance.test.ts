@@ -42,6 +42,7 @@ import {
   STANDBY,
   STRANGER,
 } from "./support/log.ts";
+import { newLedger } from "../../../protocol/ledger/new-ledger.ts";
 
 const drawnIn = ({ ledger }, session) => new Set(mapOf(ledger.maps, session).map.clusters.flat());
 const absentOf = ({ ledger }) => [...ledger.attendance.absent.keys()];
@@ -513,4 +514,11 @@ test("mandates: one login can add eight nodes, and a reset ends the mandate and 
     [undefined, impostor, LOGIN].map((login) => take(nodes[8], { login })),
     ["login-reset", "forged", "present"],
   );
+});
+
+test("attendance: a member that the member list calls absent is absent before the first block", () => {
+  const { basis } = newLog().ledger;
+  const [{ id }] = basis.roster.members;
+  const roster = { ...basis.roster, absent: [id] };
+  assert.deepEqual([...newLedger({ ...basis, roster }).attendance.absent], [[id, -1]]);
 });

@@ -203,3 +203,23 @@ test("result check: the results change while a node checks them: it starts again
   recordTeam(log.ledger.standings, ANN.id, []);
   assert.equal((await checking).unexplained, 1);
 });
+
+test("comparison: during a freeze, everyone is still told of a decision that concerns no single team", async () => {
+  const { log, checkOf } = contest({ freezeMs: 20 * MINUTE });
+  log.order({ type: "extend", byMs: 5 * MINUTE });
+  finalize(log);
+  const { isPartial, differences } = await checkOf(ANN);
+  assert.deepEqual([isPartial, differences.map(({ type }) => type)], [true, ["duration"]]);
+});
+
+test("comparison: a stamp explains an official time to within a millisecond for each of the team's submissions", () => {
+  for (const [offMs, expected] of [
+    [1, "moved stamp"],
+    [2, "moved none"],
+  ]) {
+    const { log, ann, listed } = contest();
+    stamp(log, { fact: ann.id, at: minute(9) });
+    finalize(log, ({ submissions }) => (submissions.find(({ submission }) => submission === ann.id).at += offMs));
+    assert.deepEqual(listed(), [expected]);
+  }
+});

@@ -15,6 +15,7 @@ import {
   resetClusters,
 } from "../../../protocol/ledger/scheduling/scheduler.ts";
 import { type Hash, hashOf } from "../../../protocol/model/index.ts";
+import { LeastLoaded } from "../../../protocol/ledger/scheduling/least-loaded.ts";
 
 function id(number: number): Hash {
   return hashOf(new TextEncoder().encode(String(number)));
@@ -136,4 +137,14 @@ test("scheduler: expected cost: moves a quarter of the way to what was seen", ()
   learnCost(scheduler, "p", "cpp", 1000, 2000);
   assert.equal(expectedCost(scheduler, "p", "cpp", 1000), 1250);
   assert.equal(expectedCost(scheduler, "p", "python3", 1000), 1000);
+});
+
+test("least loaded: for all loads of seven clusters, the tree finds the one that a scan finds", () => {
+  for (let bits = 0; bits < 2 ** 7; bits += 1) {
+    const loads = Array.from({ length: 7 }, (_, index) => (bits >> index) & 1);
+    for (const from of loads.keys()) {
+      const expected = [...loads, ...loads].indexOf(Math.min(...loads), from) % loads.length;
+      assert.equal(new LeastLoaded(loads).find(from), expected, `${loads.join()} from ${from}`);
+    }
+  }
 });

@@ -28,6 +28,8 @@ const FAILING = [
   [61901016, /counts only from 864/, "the laptop's clock jumps a day before the start, and only its standby is there"],
   [61901099, /no commands give/, "the organizer ends the contest by a clock that is 20 s behind, and the end moves"],
   [93502487, /no commands give/, "both sides of a split start the contest, and its end moves"],
+  [71100013, /was in time, and does not/, "a Start is delayed into an unheard pause, so its window runs during that"],
+  [71200250, /signs unfreeze without/, "a cut-off machine reclaims its seat, and another sage asks the former holder"],
   [93601454, /passed only the pretests/, "cheaters accept a program that cannot be judged, and the jury never rules"],
   [93601535, /has AC instead of/, "a disqualified cheater hides its source, and the organizer has not finalized"],
   [61900636, /^6-kept-promises/, "one key runs on two machines in protocol 2"],

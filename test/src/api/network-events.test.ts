@@ -8,6 +8,8 @@ import { hashOf } from "../../../protocol/model/index.ts";
 import { mapOf } from "../../../protocol/ledger/clusters/history.ts";
 import { ContestLogBuilder } from "../../support/contest-maker.ts";
 import { orderEntry, receiptEntry } from "../../support/entries.ts";
+import { ANN, newLog } from "../../protocol/ledger/support/log.ts";
+import { correct } from "../../protocol/ledger/support/rigging.ts";
 
 const signature = new Uint8Array(64);
 const bodyOf = (index) => new Uint8Array(16).fill(index);
@@ -75,3 +77,14 @@ for (const [name, isFrozen, ending, expected] of [
     contest.rejudge(ending);
     assert.equal(await contest.timeline(), expected);
   });
+
+test("network timeline: the organizer's machine corrects a verdict: both verdicts are shown", async (t) => {
+  const log = newLog();
+  correct(log, log.at(1).judged(ANN, "AC"), "WA");
+  const blockAt = (index) => ({ ...log.blocks[index], previous: hashOf(bodyOf(index - 1)) });
+  t.mock.method(StoredBlocks.prototype, "at", (index) => ({ block: blockAt(index), message: { body: bodyOf(index) } }));
+  const head = { ...log.head, hash: hashOf(bodyOf(log.head.index)) };
+  const state = { self: ANN.id, now: log.now, live: { ledger: log.ledger, chain: { committed: { head } } } };
+  const correction = (await recentEvents({ archived: {} }, state)).find(({ type }) => type === "corrected");
+  assert.deepEqual([correction?.before.verdict, correction?.verdict], ["AC", "WA"]);
+});

@@ -173,3 +173,10 @@ test("training: an archive of 0.6.0: JavaScript gets the verdicts and the times 
   const { verdict, costMax } = accepted.statement;
   assert.deepEqual([result.verdict, Math.max(...result.tests.map(({ cost }) => cost))], [verdict, costMax]);
 });
+
+test("training: a submission that is neither the reader's nor in the archive is refused", async (t) => {
+  const { service } = await open(t);
+  await assert.rejects(service.call("submission", { submission: "0".repeat(64) }), {
+    code: "DIKAST_UNKNOWN_SUBMISSION",
+  });
+});

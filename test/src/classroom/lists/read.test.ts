@@ -225,3 +225,12 @@ test("official fields: they survive DOMjudge's files and roster.csv, and dropped
   const again = await read(rosterCsv(rows));
   assert.deepEqual([again.rows.map(officialOf), again.notes], [official, []]);
 });
+
+test("lists: DOMjudge's accounts without their version line give the same logins as with it", async () => {
+  const accounts = "team\tOwls\tteam1\tfig-3\nteam\tLarks\tteam2\tplum-4\njudge\tJo\tjo\tpear-5\n";
+  for (const text of [`accounts\t1\n${accounts}`, accounts])
+    assert.deepEqual(logins(await read(text, undefined, "accounts.tsv")), [
+      ["Owls", "team1", "fig-3"],
+      ["Larks", "team2", "plum-4"],
+    ]);
+});

@@ -13,6 +13,7 @@ import { DRAFTS_FILE } from "../../../../src/setup/drafts/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { writeTree } from "../../../support/trees.ts";
 import { school } from "../store/school.ts";
+import { callClassOperation } from "../../../../src/classroom/operations/operations.ts";
 
 /**
  * Al and two pupils called Bo are in 9A. Al took the Quiz under his name and the Exam under a pseudonym, and missed the
@@ -128,4 +129,16 @@ test("erasing: in a contest, only erased and dropped teams lose their notes and 
     [new Set(erased), erasing(), GRADES_FILE.read(node.settings.dataDirectory)],
     [new Set(["his", "dropped"]), ["Quiz"], undefined],
   );
+});
+
+test("grouping: a contest's name must stand for exactly one, which has no class yet", async (t) => {
+  const { root, host } = await schoolOf(t);
+  const directory = await writeTree(path.join(root, "contests", "Open 2"), {});
+  await saveMembership(directory, { role: "sage", contest: hashOfText("Open 2"), sages: [], name: "Open", usedAt: 1 });
+  for (const [contest, refusal] of [
+    ["Open", /several contests/],
+    ["Final", /has not organized/],
+    ["Quiz", /already belongs/],
+  ])
+    await assert.rejects(callClassOperation(host, "group-contests", { only: { contest, class: "9A" } }), refusal);
 });
