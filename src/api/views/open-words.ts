@@ -14,6 +14,7 @@ export const OPEN_WORDS = {
   submissionsOf: (count: number, names: string) => `${counted(count, "submission")} of ${names}`,
   claim: (count: number, name: string, problem: string, delay: string, isLate: boolean) =>
     `${counted(count, "submission")} of ${name} to problem ${problem} arrived ${delay} after being sent${isLate ? ", and missed the end" : ""}`,
+  swapped: (name: string, problem: string) => `submissions of ${name} to problem ${problem} arrived in the wrong order`,
   timeIsAccepted: (isFinal: boolean) =>
     `The work counts from when it was sent. This is logged.${isFinal ? " The results are then finalized again." : ""}`,
   timeIsDeclined: (isLate: boolean, isTold: boolean) =>
@@ -30,6 +31,7 @@ export const OPEN_WORDS = {
   command: (command: string, machine: string) => `“${command}” on ${machine}`,
   conflict: (inForce: string, ...others: string[]) =>
     `the decision ${inForce} is in force, but was made without knowing of ${others.join(" and ")}`,
+  lateFreeze: (machine: string) => `${machine} froze the scoreboard after the results were finalized elsewhere`,
   held: (command: string) => `a removed machine's decision has no effect unless you confirm it: ${command}`,
   lateFacts: (...parts: string[]) => `${LATE_FACTS_TEXT}: ${parts.join("; ")}`,
   vouched: (machine: string, count: number, names: string) =>
@@ -85,6 +87,7 @@ export const OPEN_WORDS = {
   endStays: "The end stays as it is.",
   isExtended: "The contest is extended by that much for everyone.",
   ownWord: "Only their own device vouches for the earlier time.",
+  unfreeze: "Unfreeze",
   acceptTime: "Accept the time",
   countIt: "Count it",
   becomesMark: "Its points become a mark. They count in the grades, but not on the scoreboard.",

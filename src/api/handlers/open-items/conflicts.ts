@@ -93,7 +93,27 @@ export function decisionItems({ node, state, ledger }: Situation, review: Result
       decline: discarding(say("discard"), [command]),
     }),
   );
-  return [...conflicts, ...held];
+  return [...conflicts, ...lateFreezeItems(node, ledger), ...held];
+}
+
+/**
+ * A machine that was cut off can freeze results that are final and public. The log cannot tell that from a deliberate
+ * freeze, and what unfreezing reveals cannot be hidden again, so the organizer decides.
+ */
+function lateFreezeItems(node: ServiceNode, { facts }: Situation["ledger"]): readonly Item[] {
+  const { inForce, freeze, finalizations } = facts.result.decided;
+  const [decision, finalization] = [inForce.get("freeze"), finalizations[0]];
+  if (finalization === undefined || freeze.type !== "on" || decision?.at !== freeze.from) return [];
+  if (decision.by === finalization.by || decision.counter < finalization.counter) return [];
+  return [
+    {
+      kind: "conflicts",
+      subject: decision.id,
+      text: say("lateFreeze", machineName(node, decision.by)),
+      accept: { label: say("unfreeze"), text: say("takesEffect"), steps: [order({ type: "unfreeze" })] },
+      decline: leaving(say("keep")),
+    },
+  ];
 }
 
 export function lateFactItems({ node, ledger }: Situation, review: ResultsReview | null): readonly Item[] {

@@ -63,7 +63,7 @@ export function workItems(situation: Situation): readonly Item[] {
 }
 
 function claimItem({ node, state, ledger }: Situation, claims: readonly Claim[]): Item {
-  const { submission, at } = claims.at(-1) as Claim;
+  const { submission, at, isOvertaken } = claims.at(-1) as Claim;
   const { submitter: team, problem } = submission;
   const ids = claims.map((each) => each.submission.id);
   const delay = formatDuration(submission.at - at);
@@ -81,7 +81,9 @@ function claimItem({ node, state, ledger }: Situation, claims: readonly Claim[])
     subject: ids.join(),
     teams: [team],
     submission: submission.id,
-    text: say("claim", claims.length, nameOf(node, team), labelOf(ledger, problem), delay, submission.practice),
+    text: isOvertaken
+      ? say("swapped", nameOf(node, team), labelOf(ledger, problem))
+      : say("claim", claims.length, nameOf(node, team), labelOf(ledger, problem), delay, submission.practice),
     advice: say("ownWord"),
     accept: {
       label: say("acceptTime"),

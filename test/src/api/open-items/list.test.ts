@@ -7,6 +7,8 @@ import { giveOrder } from "../../../../src/api/handlers/ordering.ts";
 import { previewLines } from "../../../../src/api/views/index.ts";
 import { openExam, PUBLIC_ROUND } from "./exam.ts";
 import { checkExam } from "./model.ts";
+import { boardOf } from "../../../../protocol/contest/index.ts";
+import { hiddenFrom } from "../../../../protocol/ledger/administration/hidden-from.ts";
 
 const HIDDEN_TESTS = { finalTests: true, sessionMs: 60_000 };
 
@@ -145,4 +147,53 @@ test("open items: a question and a rejudging are listed, and their answers reach
 
 test("open items: a drawn exam agrees with the model", async () => {
   assert.notDeepEqual(await checkExam(2), []);
+});
+
+test("open items: a wrong attempt overtakes the solution by a moment: accepting takes its penalty back", async () => {
+  const exam = await openExam({ pupils: 2, ...PUBLIC_ROUND });
+  const [ann, ben] = exam.pupils;
+  for (const [pupil, first] of [
+    [ann, "AC"],
+    [ben, "WA"],
+  ]) {
+    pupil.sign(first);
+    const delayed = pupil.outbox.pop();
+    exam.wait(1);
+    pupil.sign("WA");
+    pupil.deliver();
+    exam.wait(1);
+    pupil.outbox.push(delayed);
+    pupil.deliver();
+  }
+  exam.wait(5);
+  const penalty = () => boardOf(exam.s.ledger().standings, null).rows[0].penaltyMinutes;
+  const claims = async () => (await exam.list()).filter(({ kind }) => kind === "claimed-times");
+  const items = await claims();
+  assert.deepEqual(
+    items.map(({ teams }) => teams),
+    [[ann.id]],
+    "the order of two wrong attempts changes nothing",
+  );
+  assert.match(items[0].text, /arrived in the wrong order/);
+  assert.equal(penalty(), 20);
+  await exam.answer(items, "accept");
+  assert.deepEqual([penalty(), await claims()], [0, []]);
+});
+
+test("open items: a sage that did not know of the finalization freezes: accepting makes the results public again", async () => {
+  const exam = await openExam({ pupils: 0, ...PUBLIC_ROUND, sages: 3, participants: 3 });
+  const { s } = exam;
+  const isFrozen = () => hiddenFrom(s.ledger(3), exam.now()) !== null;
+  s.cutUntil(90, [2]);
+  s.until(70);
+  s.order({ type: "finalize", force: true });
+  assert.equal(s.ledger(2).administration.finalized, null);
+  s.command(2, { type: "order", wish: { type: "freeze" } });
+  s.until(130);
+  assert.deepEqual([isFrozen(), await exam.kinds()], [true, ["conflicts"]]);
+  await exam.answer("conflicts", "accept");
+  exam.wait(2);
+  assert.deepEqual([isFrozen(), await exam.kinds()], [false, []]);
+  s.order({ type: "freeze" });
+  assert.deepEqual(await exam.kinds(), [], "the machine that finalized knows what it is doing");
 });

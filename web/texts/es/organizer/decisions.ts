@@ -14,6 +14,7 @@ const items: OpenWords = {
   submissionsOf: (count, names) => `${counted(count, "envío")} de ${names}`,
   claim: (count, name, problem, delay, isLate) =>
     `${counted(count, "envío")} de ${name} al problema ${problem} ${count === 1 ? "llegó" : "llegaron"} con ${delay} de retraso${isLate ? ", después del final" : ""}`,
+  swapped: (name, problem) => `los envíos de ${name} al problema ${problem} llegaron desordenados`,
   timeIsAccepted: (isFinal) =>
     `El trabajo cuenta desde que se envió. Esto queda registrado.${isFinal ? " Después se vuelven a finalizar los resultados." : ""}`,
   timeIsDeclined: (isLate, isTold) =>
@@ -29,6 +30,7 @@ const items: OpenWords = {
   command: (command, machine) => `«${command}» en ${machine}`,
   conflict: (inForce, ...others) =>
     `la decisión ${inForce} está en vigor, pero se tomó sin conocer ${others.join(" ni ")}`,
+  lateFreeze: (machine) => `${machine} congeló la clasificación cuando otra ya había finalizado los resultados`,
   held: (command) => `la decisión de una máquina retirada no tiene efecto si no la confirmas: ${command}`,
   lateFacts: (...parts) => `ha llegado trabajo que los resultados definitivos no incluyen: ${parts.join("; ")}`,
   vouched: (machine, count, names) =>
@@ -82,6 +84,7 @@ const items: OpenWords = {
   endStays: "El final no cambia.",
   isExtended: "El concurso se prolonga ese tiempo para todos.",
   ownWord: "Solo su propio dispositivo respalda la hora anterior.",
+  unfreeze: "Descongelar",
   acceptTime: "Aceptar la hora",
   countIt: "Contarlo",
   becomesMark: "Sus puntos se convierten en una nota. Cuentan en las calificaciones, pero no en la clasificación.",
