@@ -88,3 +88,8 @@ export function newStamping(): Stamping {
 export function isBeingStamped({ unsigned, unlogged }: Stamping, fact: Hash): boolean {
   return unsigned.has(fact) || unlogged.has(fact);
 }
+
+/** The fact may have an earlier time than it seemed to. A machine that stamps looks at it before its next poll. */
+export function stampAgain({ contact, late }: Stamping, fact: Hash): void {
+  if (contact.poll !== null) late.add(fact);
+}

@@ -15,6 +15,7 @@ import { submissionIn } from "../../protocol/result/reading.ts";
 import { forward } from "../effects.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { keepSighting } from "../stamps/sightings.ts";
+import { stampAgain } from "../stamps/state.ts";
 import type { Live, Machine } from "../state.ts";
 import type { OutboxItem, Upload } from "./state.ts";
 
@@ -97,13 +98,9 @@ export function completeUpload(m: Machine, live: Live, fact: SubmissionFact | un
   let at = Math.max(fact.signedAt, m.now - (m.clock.localMs - upload.localMs));
   for (const { id, datedAt } of uploads.slice(0, uploads.indexOf(upload)))
     at = Math.max(at, 1 + (datedAt ?? live.ledger.submissions.get(id)?.at ?? m.now));
-  if (upload.datedAt === undefined) stampAgain(m, uploads.slice(uploads.indexOf(upload) + 1));
+  // A short correction can overtake its long predecessor. Its header counts as soon as that has arrived too.
+  const successors = upload.datedAt === undefined ? uploads.slice(uploads.indexOf(upload) + 1) : [];
+  for (const { id, datedAt } of successors) if (datedAt !== undefined) stampAgain(m.stamping, id);
   upload.datedAt = instant(Math.min(m.now, Math.ceil(at)));
   return upload.datedAt;
-}
-
-/** A short correction can overtake its long predecessor. Its header counts as soon as that has arrived too. */
-function stampAgain({ stamping }: Machine, successors: readonly Upload[]): void {
-  if (stamping.contact.poll === null) return;
-  for (const { id, datedAt } of successors) if (datedAt !== undefined) stamping.late.add(id);
 }

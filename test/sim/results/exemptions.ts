@@ -106,6 +106,12 @@ export const CASES = {
   twin: ["right-unused", usual({ twin: 5 }), "centralLeader"],
   "perjured-panel": ["framed-stays-out", usual(), "rightVerdict"],
   "missed-reveal": ["late-return-drawn", usual(), "draws"],
+  cartel: ["penalty-forgotten", usual({ plot: plotOf({ type: "invent", atMs: 6000 }) }), "scores"],
+};
+
+/** With the checks of a receipt's time, which have no exemption of their own. */
+const ALL_CASES = {
+  ...CASES,
   "stalled-sage": [
     "outage-ignored",
     contest({
@@ -125,20 +131,19 @@ export const CASES = {
       removal: { type: "remove-standby", by: 0, removed: 1, atMs: 45_000 },
     }),
   ],
-  cartel: ["penalty-forgotten", usual({ plot: plotOf({ type: "invent", atMs: 6000 }) }), "scores"],
 };
 
 const WORLDS_MAX = 12;
 
 export function failureIn(name, seed) {
-  const [mutant, world, checker] = CASES[name];
+  const [mutant, world, checker] = ALL_CASES[name];
   const names = checker === undefined ? ["results", "finalTests"] : [checker];
   const checkers = CHECKERS.filter((each) => names.includes(each.name));
   return runScenario(typeof world === "function" ? world(seed, mutant) : world, { checkers }).failure;
 }
 
 function firstCatch(name) {
-  for (let seed = 1; seed <= (typeof CASES[name][1] === "function" ? WORLDS_MAX : 1); seed += 1) {
+  for (let seed = 1; seed <= (typeof ALL_CASES[name][1] === "function" ? WORLDS_MAX : 1); seed += 1) {
     const failure = failureIn(name, seed);
     // The machine's assertions and the referee's own invariant do not count.
     if (/^\d/.test(failure?.invariant) && failure.invariant !== "2-committed-log") return { seed, what: failure.what };
@@ -146,5 +151,5 @@ function firstCatch(name) {
   return {};
 }
 
-for (const [name, [mutant]] of Object.entries(import.meta.main ? CASES : {}))
+for (const [name, [mutant]] of Object.entries(import.meta.main ? ALL_CASES : {}))
   if (mutant === process.argv[2]) console.log(JSON.stringify({ name, ...firstCatch(name) }));
