@@ -76,7 +76,7 @@ export class Crowd {
 
   /** The sage's is the first. */
   async states(): Promise<readonly NodeState[]> {
-    return (await Promise.all(this.#processes.values().map((each) => each.ask("states")))).flat();
+    return (await Promise.all([...this.#processes.values()].map((each) => each.ask("states")))).flat();
   }
 
   /** What each node has used since the last call. */
@@ -84,7 +84,7 @@ export class Crowd {
     const { profile } = this.options;
     for (const [name, each] of profile === "" ? [] : this.#processes)
       await each.ask("profile", path.resolve(profile, `${phase}-${name}.cpuprofile`));
-    return (await Promise.all(this.#processes.values().map((each) => each.ask("read")))).flat();
+    return (await Promise.all([...this.#processes.values()].map((each) => each.ask("read")))).flat();
   }
 
   /** A step ends when every process is at rest. So a slow machine takes longer, but causes no timeouts. */
@@ -134,7 +134,7 @@ export class Crowd {
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.#processes.values().map((each) => each.kill()));
+    await Promise.all([...this.#processes.values()].map((each) => each.kill()));
     this.#namespace.close();
   }
 

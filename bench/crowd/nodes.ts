@@ -85,6 +85,8 @@ export function fail(error: unknown): never {
 /** Starts what `dikast join` starts, without its page and its socket. A node that returns has its key and its store. */
 export async function join(place: Place, invite: string): Promise<void> {
   const { name, dataDirectory, listen } = place;
+  const invited = config.parseInvite(invite);
+  if (typeof invited === "string") fail(invited);
   mkdirSync(dataDirectory, { recursive: true });
   await workFor(expect(place), async () => {
     const flags = { name, dataDirectory, listen };
@@ -93,7 +95,7 @@ export async function join(place: Place, invite: string): Promise<void> {
     const sandbox = runtime.openSandbox(settings);
     stores.set(name, store);
     await runtime.startNode({
-      ...config.parseInvite(invite),
+      ...invited,
       role: "participant",
       settings,
       secretKey: new Uint8Array(hash("sha256", `${invite} ${name}`, "buffer")),
