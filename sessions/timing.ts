@@ -49,7 +49,7 @@ export interface Timing {
   readonly appendRetryMs: number;
   /** The least time between two blocks. An idle leader cuts a block at once, and a busy one once per cycle. */
   readonly blockBatchMs: number;
-  /** A node works in cycles when it has more messages and log entries than this in half a second (§6.11). */
+  /** A node works in cycles when it has more messages and log entries than this in half a second (load.md). */
   readonly busyLoad: number;
   /** The length of a cycle under heavy load. With 0, nothing waits. */
   readonly roundMaxMs: number;

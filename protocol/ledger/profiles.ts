@@ -1,6 +1,6 @@
 /**
- * Which sandbox a task is judged with, while machines are upgraded one at a time (protocol.md §7, "Upgrades"). The log
- * decides that. If an evaluator could name any profile, a liar would invent one and never be convicted.
+ * Which sandbox a task is judged with, while machines are upgraded one at a time (administration.md, "Upgrades"). The
+ * log decides that. If an evaluator could name any profile, a liar would invent one and never be convicted.
  */
 import { type Hash, rule, type Statement } from "../model/index.ts";
 import { profileFor, profilesOfManifest, type SandboxProfiles } from "../model/judge-profile.ts";

@@ -1,5 +1,5 @@
 /**
- * A host asks the sages to sign the root of the tree of verdicts, and gives each guest a path to it (protocol.md §2
+ * A host asks the sages to sign the root of the tree of verdicts, and gives each guest a path to it (guests.md,
  * "Checkpoints"). The tree is built on demand, so a contest without guests pays nothing for it.
  */
 import type { Ledger } from "../../protocol/ledger/state.ts";

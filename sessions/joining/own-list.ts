@@ -1,4 +1,6 @@
-/** Shows this node's member list to a peer whose log starts from another one (protocol.md §2, "Two member lists"). */
+/**
+ * Shows this node's member list to a peer whose log starts from another one (administration.md, "Two member lists").
+ */
 import { type NodeId, rule } from "../../protocol/model/index.ts";
 import { send } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";

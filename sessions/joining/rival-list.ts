@@ -1,6 +1,7 @@
 /**
- * Repairs a contest that two of the organizer's machines started while they could not reach each other (protocol.md §2,
- * "Two member lists"). It is a fork at the first block: the side with fewer submissions gives way, and is merged.
+ * Repairs a contest that two of the organizer's machines started while they could not reach each other
+ * (administration.md, "Two member lists"). It is a fork at the first block: the side with fewer submissions gives way,
+ * and is merged.
  */
 import { memberListHashOf, openMemberList } from "../../protocol/ledger/certificates/member-list.ts";
 import { newLogHistory } from "../../protocol/ledger/forks.ts";

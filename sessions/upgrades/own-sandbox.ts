@@ -1,4 +1,4 @@
-/** What a node may judge while its sandbox is not the contest's (protocol.md §7, "Upgrades"). */
+/** What a node may judge while its sandbox is not the contest's (administration.md, "Upgrades"). */
 import { profilesAt } from "../../protocol/ledger/profiles.ts";
 import { isDecidedAlone } from "../../protocol/ledger/secrecy/route.ts";
 import { rule, type Statement, type Task } from "../../protocol/model/index.ts";

@@ -1,4 +1,4 @@
-/** Moves a contest to a new sandbox once enough machines have it (protocol.md §7, "Upgrades"). */
+/** Moves a contest to a new sandbox once enough machines have it (administration.md, "Upgrades"). */
 import { validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { evaluatorsOf } from "../../protocol/ledger/clusters/cluster-map.ts";

@@ -1,4 +1,4 @@
-/** Liars as interceptors around unmodified machines (simulator.md "Byzantine roles"). */
+/** Liars as interceptors around unmodified machines (simulator.md, "The world"). */
 import {
   ACK_KIND,
   ack,

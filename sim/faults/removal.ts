@@ -1,4 +1,4 @@
-/** The organizer takes the authority from one of two machines, which keeps running (protocol.md §2, "Removal"). */
+/** The organizer takes the authority from one of two machines, which keeps running (administration.md, "Removal"). */
 import { signKeyReplacement, signStandby } from "../../sage/index.ts";
 import type { ParticipantState } from "../../sessions/index.ts";
 import { encodeBody, type Event, type Signer, signMessage } from "../../protocol/model/index.ts";

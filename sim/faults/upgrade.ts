@@ -1,4 +1,4 @@
-/** Restarts a machine with a later release, whose sandbox gives other results (protocol.md §7, "Upgrades"). */
+/** Restarts a machine with a later release, whose sandbox gives other results (administration.md, "Upgrades"). */
 import type { ParticipantState } from "../../sessions/index.ts";
 import { type Event, hashOfText } from "../../protocol/model/index.ts";
 import type { Host } from "../world/host.ts";

@@ -64,3 +64,24 @@ test("docs: every promise names a quick test, in a form that the check above fin
     );
   }
 });
+
+/** Matches a comment's citation of a page, with a section's number, the beginning of a heading, or both. */
+const CITATION = /\b([\w-]+\.md)(?: §(\d+(?:\.\d+)?))?(?:,? "([A-Z][^"\n]+)")?/g;
+
+test("docs: every section of the internals that a comment cites is there", () => {
+  const read = (file: string) => readFileSync(path.join(ROOT, file), "utf8");
+  const internals = PAGES.filter((page) => page.includes("internals"));
+  const texts = new Map(internals.map((page) => [path.basename(page), read(page)]));
+  const broken = globSync("{protocol,sage,sessions,sim}/**/*.ts", { cwd: ROOT }).flatMap((file) =>
+    [
+      ...read(file)
+        .replace(/\r?\n +\*/g, "")
+        .matchAll(CITATION),
+    ].flatMap(([citation, page, number, heading]) => {
+      const text = texts.get(page);
+      const isMissing = (start?: string) => start !== undefined && !text.includes(`# ${start}`);
+      return text !== undefined && [number, heading].some(isMissing) ? [`${file}: ${citation}`] : [];
+    }),
+  );
+  assert.deepEqual(broken, []);
+});

@@ -1,4 +1,6 @@
-/** Since protocol 7: how decisions and questions spread before there is a log (protocol.md §2, "Before the start"). */
+/**
+ * Since protocol 7: how decisions and questions spread before there is a log (administration.md, "Before the start").
+ */
 import { boolean, bytes, integer, list, struct } from "../codec.ts";
 import { signedMessage } from "../signing.ts";
 import { INSTANT_MAX } from "./manifest.ts";

@@ -1,4 +1,4 @@
-/** Two of the organizer's machines have each started the contest (protocol.md §2, "Two member lists"). */
+/** Two of the organizer's machines have each started the contest (administration.md, "Two member lists"). */
 import { boolean, hash, integer, list, optional, struct } from "../codec.ts";
 import { logHead } from "./election.ts";
 import { memberListCertificate } from "./member-list.ts";

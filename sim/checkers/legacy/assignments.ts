@@ -1,5 +1,5 @@
 /**
- * No task goes to a busy cluster while another suitable one is idle (protocol.md §6.3, §9 "favouring a cluster"). This
+ * No task goes to a busy cluster while another suitable one is idle (protocol.md §6.3, §9). This
  * is weaker than the scheduling rule, but does not depend on how costs are counted.
  */
 import { type Block, type EntryOf, type Hash, type NodeId, TRUSTED } from "../../../protocol/model/index.ts";

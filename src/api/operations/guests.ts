@@ -1,5 +1,5 @@
 /**
- * The operations that only guests use (protocol.md, "Guests"). A guest's browser signs, and a node, its host, relays.
+ * The operations that only guests use (guests.md, "Guests"). A guest's browser signs, and a node, its host, relays.
  * `sealed` is base64, encrypted for a single reader: the host or the guest (`sealPayload`). Guests may also call every
  * row of `table.ts` that allows them.
  */

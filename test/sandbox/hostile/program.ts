@@ -1,5 +1,5 @@
 /**
- * Hostile programs (sandbox.md, "Hostile programs"). Each is judged as a submission to a problem whose only test has
+ * Hostile programs (sandbox.md, "Tests"). Each is judged as a submission to a problem whose only test has
  * the input `40 2` and the answer `42`: one that is kept from all harm prints 42 and is accepted, one that reaches
  * something prints what it found and is wrong.
  */

@@ -1,4 +1,4 @@
-/** Machines are upgraded one at a time, to a sandbox that gives other results (protocol.md §7, "Upgrades"). */
+/** Machines are upgraded one at a time, to a sandbox that gives other results (administration.md, "Upgrades"). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { statusOf } from "../../../sessions/index.ts";

@@ -1,4 +1,4 @@
-/** The short form of proving/upgrades.long.test.ts (protocol.md §7, "Upgrades"). */
+/** The short form of proving/upgrades.long.test.ts (administration.md, "Upgrades"). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hashOfText } from "../../../protocol/model/index.ts";

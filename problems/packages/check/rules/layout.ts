@@ -37,7 +37,7 @@ const KNOWN = [
 /** Files that authors commonly keep with a problem. They are ignored without a warning. */
 const OWN = /^(?:README|LICENSE|CHANGELOG|COPYING|Makefile)(?:\.[a-z]+)?$|\.(?:md|txt)$/i;
 const DATA_ENDINGS = /\.(?:in|ans|out|yaml|hint|desc|png|jpe?g|svg|files|interaction|args|statement|download)$/;
-/** More takes minutes to reach everybody; protocol.md §2 is designed for 100 MB. */
+/** More takes minutes to reach everybody; distribution is designed for 100 MB. */
 const DISTRIBUTED_BYTES_MANY = 100 * 1024 * 1024;
 
 export function checkLayout({ tree, package: read }: PackageSubject, report: Report): void {
