@@ -25,7 +25,7 @@ export const CONNECTIONS_TAKEN_SHARE = 0.9;
 export const MESH = { degree: 6, low: 4, high: 12 } as const;
 /** The rest of a publisher's mesh gets a block from others. */
 export const BLOCK_COPIES_MAX = 8;
-/** In a crowd, short news such as keys or a new leader goes to this many peers at once, which saves it a hop. */
+/** In a crowd, short gossip such as keys or a new leader goes to this many peers at once, which saves it a hop. */
 export const NEWS_RECEIVERS = 12;
 export const NEWS_BYTES_MAX = 2048;
 

@@ -12,7 +12,7 @@ import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX
 import { bestConnection, routeOf } from "../network/paths.ts";
 import { shuffled } from "../network/shuffled.ts";
 import { type BundleFiles, openIndex, type PartialBundle } from "./bundle-files.ts";
-import { patienceMs, type Swarm } from "./patience.ts";
+import { sparingMs, type Swarm } from "./sparing.ts";
 import { Turns } from "./turns.ts";
 import { answer, ANSWER_BYTES_MAX, BUNDLE_PROTOCOL, CHUNKS_WANTED_MAX, hasBit, question } from "./wire.ts";
 
@@ -198,7 +198,7 @@ class Fetch {
       this.#partial.missing.size === 0 ||
       this.#options.signal.aborted ||
       this.#failure !== undefined ||
-      (Date.now() - this.#progressMs > STALLED_MS && this.#patienceLeftMs() < -FAILED_MS)
+      (Date.now() - this.#progressMs > STALLED_MS && this.#sparingLeftMs() < -FAILED_MS)
     );
   }
 
@@ -206,21 +206,21 @@ class Fetch {
     return this.#options.swarm?.isSage(peer) === true;
   }
 
-  #patienceLeftMs(): number {
+  #sparingLeftMs(): number {
     const { host, swarm, sources } = this.#options;
     const hasNeighbour = sources().some((peer) => !this.#isSage(peer) && relayTo(host, peer) === undefined);
-    const waitMs = patienceMs(this.#partial.index.length, swarm?.knownContestants ?? 0, hasNeighbour, this.#fraction);
+    const waitMs = sparingMs(this.#partial.index.length, swarm?.knownContestants ?? 0, hasNeighbour, this.#fraction);
     return this.#sharedMs + waitMs - Date.now();
   }
 
   #insistsAt(peer: NodeId): boolean {
-    if (this.#isSage(peer)) return this.#patienceLeftMs() <= 0;
+    if (this.#isSage(peer)) return this.#sparingLeftMs() <= 0;
     return Date.now() - this.#progressMs > INSIST_MS || this.#sources().length === 1;
   }
 
   #restMsOf(peer: NodeId): number {
     if (!this.#isSage(peer)) return AGAIN_MS;
-    const leftMs = this.#patienceLeftMs();
+    const leftMs = this.#sparingLeftMs();
     return Math.min(leftMs > 0 ? leftMs : INSIST_MS, SAGE_REST_MS * (this.#options.swarm?.knownContestants ?? 0));
   }
 

@@ -116,9 +116,9 @@ export class Libp2pNetwork implements Network {
     });
     this.#traversal = new Traversal(host, id, this.#book, options, {
       connected: () => this.#peers.connectedPeers(),
-      dial: (peer, addresses) => {
+      dial: async (peer, addresses) => {
         this.#hear(peer, addresses, "others");
-        this.#peers.want(peer);
+        await this.connect(peer).catch(() => undefined);
       },
       onPathsChanged: (peer) => this.#peers.onPathsChanged(peer),
       onAddressesChanged: () => this.#discovery.announce(),

@@ -22,8 +22,9 @@ export interface RoutingOptions {
   /** Undefined if this node must not use relays. */
   readonly relays: Relays | undefined;
   readonly neighbours: () => readonly Neighbour[];
-  /** Starts to dial a relay that a peer names. Its address may be empty. */
-  readonly dialRelay: (relay: NodeId, address: string) => void;
+  /** Dials a relay that a peer names, whose address may be empty. Never rejects. */
+  readonly dialRelay: (relay: NodeId, address: string) => Promise<void>;
+  readonly book: AddressBook;
 }
 
 /** Resolves to false if the peer was not reached; `peer.dialFailures` then says why. */
@@ -55,27 +56,27 @@ export async function connectTo(peer: KnownPeer, options: RoutingOptions): Promi
 }
 
 /**
- * A circuit opens through a sage because both ends are connected to it. If it lasts, this opens another one through a
+ * A circuit may open through a sage, because both ends are connected to it. If it lasts, this opens another one through a
  * reachable contestant that the peer names, and resolves to whether that has worked.
  */
-export async function leaveSage(
-  peer: NodeId,
-  connection: Connection,
-  book: AddressBook,
-  { host, relays, dialRelay }: RoutingOptions,
-): Promise<boolean> {
+export async function leaveSage(peer: NodeId, connection: Connection, options: RoutingOptions): Promise<boolean> {
+  const { host, relays, book } = options;
   const route = routeOf(connection);
   if (relays === undefined || route.type !== "relayed" || book.get(route.relay)?.keep !== true) return false;
+  const relay = await meetRelayOf(peer, options);
+  if (relay === undefined) return false;
+  const step = { afterMs: 0, dial: async (dial: DialOptions) => await relays.dial(relay, peer, dial) };
+  return (await race(host, [step], DIAL_TIMEOUT_MS)) !== undefined;
+}
+
+/** Connects to the contestant that should relay for this pair, if there is one and it answers soon. */
+async function meetRelayOf(peer: NodeId, { host, book, dialRelay }: RoutingOptions): Promise<NodeId | undefined> {
   const named = (book.get(peer)?.addresses ?? []).flatMap((address) => relayIn(address) ?? []);
   // Each of a node's relays gets its share, so a single reachable contestant does not inherit everything.
   const relay = named[(positionOf(peer) + positionOf(host.peerId.toString() as NodeId)) % named.length];
-  if (relay === undefined || relay.address === "" || book.get(relay.id)?.keep === true) return false;
-  if (directConnection(host, relay.id) === undefined) {
-    dialRelay(relay.id, relay.address);
-    await delay(RELAY_AFTER_MS.unnamed, undefined, { ref: false });
-  }
-  const step = { afterMs: 0, dial: async (dial: DialOptions) => await relays.dial(relay.id, peer, dial) };
-  return (await race(host, [step], DIAL_TIMEOUT_MS)) !== undefined;
+  if (relay === undefined || relay.address === "" || book.get(relay.id)?.keep === true) return undefined;
+  await Promise.race([dialRelay(relay.id, relay.address), delay(RELAY_AFTER_MS.unnamed, undefined, { ref: false })]);
+  return directConnection(host, relay.id) === undefined ? undefined : relay.id;
 }
 
 async function throughRelay(
@@ -85,12 +86,14 @@ async function throughRelay(
   dial: DialOptions,
   keepsTrying: () => boolean,
 ): Promise<Connection> {
+  // At each session's start, a crowd's introductions alone would fill a sage's line.
+  const shared = options.book.isCrowd ? await meetRelayOf(peer.id, options) : undefined;
   for (const pauseMs of RETRY_PAUSES_MS) {
     if (pauseMs > 0 && !keepsTrying()) break;
     if (pauseMs > 0) await delay(pauseMs, undefined, { signal: dial.signal, ref: false });
-    // A sage can usually introduce the peer, which saves the handshakes with its relays.
+    // A sage can usually introduce the peer, which saves further handshakes.
     if (!options.neighbours().some(({ isSage, canRelay }) => isSage && canRelay)) dialRelaysOf(peer, options);
-    for (const relay of candidates(peer, options)) {
+    for (const relay of new Set([shared ?? [], ...candidates(peer, options)].flat())) {
       dial.signal.throwIfAborted();
       // The peer may have connected to this node in the meantime.
       const existing = bestConnection(options.host, peer.id);
@@ -104,7 +107,7 @@ async function throughRelay(
 }
 
 function dialRelaysOf({ addresses }: KnownPeer, { dialRelay }: RoutingOptions): void {
-  for (const { id, address } of addresses.flatMap((each) => relayIn(each) ?? [])) dialRelay(id, address);
+  for (const { id, address } of addresses.flatMap((each) => relayIn(each) ?? [])) void dialRelay(id, address);
 }
 
 /** The relays that the peer names, then the best of this node's neighbours, then some others at random. */

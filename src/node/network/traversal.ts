@@ -37,7 +37,7 @@ export interface TraversalOptions extends ListenerOptions {
 
 export interface TraversalView {
   connected(): readonly NodeId[];
-  dial(peer: NodeId, addresses: readonly string[]): void;
+  dial(peer: NodeId, addresses: readonly string[]): Promise<void>;
   onPathsChanged(peer: NodeId): void;
   onAddressesChanged(): void;
 }
@@ -79,7 +79,7 @@ export class Traversal {
       announce: options.announce ?? [],
       websocketAddress: options.websocketAddress,
       connected: () => view.connected(),
-      dial: (peer) => view.dial(peer, []),
+      dial: (peer) => void view.dial(peer, []),
       onAddressesChanged: () => view.onAddressesChanged(),
       onMoved: () => this.#onMoved(),
     });
@@ -87,7 +87,7 @@ export class Traversal {
     this.#directPaths = new DirectPaths(host, self, this.#punching, {
       addressesOf: (peer) => book.get(peer)?.addresses ?? [],
       isReachable: () => this.#reach.isReachable,
-      leaveSage: async (peer, connection) => await leaveSage(peer, connection, book, this.#routing()),
+      leaveSage: async (peer, connection) => await leaveSage(peer, connection, this.#routing()),
     });
     this.#liveness = new Liveness(host, (connection) => this.#onPathsChanged(connection));
   }
@@ -153,7 +153,8 @@ export class Traversal {
       host: this.#host,
       relays: this.#options.relay === "never" ? undefined : this.#relays,
       neighbours: () => this.#reach.neighbours(),
-      dialRelay: (relay, address) => this.#view.dial(relay, address === "" ? [] : [address]),
+      book: this.#book,
+      dialRelay: async (relay, address) => await this.#view.dial(relay, address === "" ? [] : [address]),
     };
   }
 

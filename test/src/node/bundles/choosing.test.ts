@@ -324,10 +324,16 @@ test("holding: a peer's chunks are counted for each bundle, and any failure is n
 
 const SAGE = { reply: (usual, { insist }) => (insist ? usual : { ...usual, chunks: [] }) };
 
-for (const [situation, peers, contestants, fromMs, toMs] of [
-  ["in a crowd", { sage: SAGE, other: EMPTY }, 31, 9_900, 12_000],
-  ["without a neighbour", { sage: SAGE }, 31, 3_000, 4_000],
-  ["if it could serve everyone sooner", { sage: SAGE, other: EMPTY }, 1, 1_600, 2_200],
+for (const { situation, peers, contestants, fromMs, toMs } of [
+  { situation: "in a crowd", peers: { sage: SAGE, other: EMPTY }, contestants: 31, fromMs: 9_900, toMs: 12_000 },
+  { situation: "without a neighbour", peers: { sage: SAGE }, contestants: 31, fromMs: 3_000, toMs: 4_000 },
+  {
+    situation: "if it could serve everyone sooner",
+    peers: { sage: SAGE, other: EMPTY },
+    contestants: 1,
+    fromMs: 1_600,
+    toMs: 2_200,
+  },
 ])
   test(`fetching: ${situation}, a sage is asked to repeat itself after ${fromMs} ms, and then without a pause`, async (t) => {
     const { fetch, of } = fetching(t, 8, peers, { contestants });

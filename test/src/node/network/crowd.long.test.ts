@@ -63,7 +63,7 @@ test("crowd: forty nodes and a newcomer", async (t) => {
     await until("all have it", () => nodes.every(({ heard }) => heard.messages.length > 0));
   });
 
-  await t.test("news leaves the sage a few times, and reaches everyone", async (inner) => {
+  await t.test("gossip leaves the sage a few times, and reaches everyone", async (inner) => {
     const publish = inner.mock.method(Uplink.prototype, "publish");
     sage.publish(messageOf(100));
     await until("all have it", () => nodes.every(({ heard }) => heard.gossip.length > 0));
@@ -71,12 +71,19 @@ test("crowd: forty nodes and a newcomer", async (t) => {
   });
 
   await t.test("it closes what it no longer needs, and keeps its partners and the sage", async () => {
-    for (const id of late.connectedPeers().slice(-4)) partners.add(id);
+    // After the clock's step, a connection that still lacks a gossip stream would count as mute.
+    const gossips = (from, to) => from.host.services.gossip.streamsOutbound.has(to.id);
+    const connected = () => nodes.filter(({ id }) => late.connectedPeers().includes(id));
+    await until("all streams are open", () => connected().every((node) => gossips(node, late) && gossips(late, node)));
+    // The others have no roles here, and would close what they have dialled.
+    const wasDialled = ({ host }) =>
+      late.host.getConnections(host.peerId).every(({ direction }) => direction === "outbound");
+    for (const { id } of connected().filter(wasDialled).slice(-6)) partners.add(id);
     const closed = t.mock.method(late.heard, "onPeerDisconnected");
-    const { now } = Date;
+    const now = Date.now.bind(Date);
     Date.now = () => now() + CONNECTION_IDLE_MS;
     t.after(() => (Date.now = now));
-    await until("most are closed", () => late.connectedPeers().length <= 24);
+    await until("most are closed", () => late.connectedPeers().length <= 28);
     assert.ok(closed.mock.calls.every(({ arguments: [id] }) => id !== sage.id && !partners.has(id)));
   });
 });

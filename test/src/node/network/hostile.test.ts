@@ -160,7 +160,7 @@ test("network: a taken port: a NetworkError with code and address", async (conte
 test("network: a malformed list of peers: ignored", async (context) => {
   const client = await started(context, "client");
   const liar = await started(context, "liar");
-  await liar.network.host.unhandle("/dikast/peers/1");
+  await liar.network.host.unhandle(["/dikast/peers/1", "/dikast/peers/2"]);
   let asked = 0;
   await liar.network.host.handle("/dikast/peers/1", async (stream) => {
     asked += 1;

@@ -7,6 +7,7 @@ import {
   type Libp2pNetwork,
   type Libp2pNetworkOptions,
 } from "../../../../src/node/network/index.ts";
+import { Relays } from "../../../../src/node/network/relays.ts";
 import { Recorder } from "../../../compliance/network.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { secretKeyFor } from "../../../support/keys.ts";
@@ -120,4 +121,27 @@ test("relay: the limit is lowered to 0 while it relays: the circuits close", asy
   await eventually("they are connected", isRelayed, 45_000);
   await relay.network.limitRelaying(0);
   await eventually("the circuit is closed", () => !isRelayed());
+});
+
+test("relay: in a crowd, a reachable contestant introduces a node, and the sage does not", async (t) => {
+  const sage = await peer(t, "crowd sage", { serves: true });
+  const open = await peer(t, "crowd open", {});
+  const hidden = await peer(t, "crowd hidden", { listen: [] }, sage.network);
+  hidden.network.remember(open.network.id, open.network.addresses());
+  await eventually("it has both relays", () => hidden.network.connectedPeers().length === 2);
+  // The caller is to know only the address that it is given, and enough peers for a crowd.
+  for (const { network } of [sage, open]) await network.host.unhandle(["/dikast/peers/1", "/dikast/peers/2"]);
+  const remembered = Array.from({ length: 25 }, (_, at) => ({
+    id: fastSigner(secretKeyFor(`${at}`)).id,
+    addresses: [],
+  }));
+  const { network: caller } = await peer(t, "crowd caller", { listen: [], remembered }, sage.network);
+  await eventually("it knows that the sage relays", () => caller.reach().relayed.length > 0);
+  const circuits = t.mock.method(Relays.prototype, "dial");
+  caller.remember(hidden.network.id, [`${open.network.addresses()[0]}/p2p-circuit`]);
+  await caller.connect(hidden.network.id);
+  assert.equal(
+    circuits.mock.calls.find(({ arguments: [, to] }) => to === hidden.network.id)?.arguments[0],
+    open.network.id,
+  );
 });

@@ -14,7 +14,7 @@ export interface Swarm {
 }
 
 /** `fraction` is uniform in [0, 1). If a chunk is really lost, few then ask for it, and the others get it from them. */
-export function patienceMs(bytes: number, contestants: number, hasNeighbour: boolean, fraction: number): number {
+export function sparingMs(bytes: number, contestants: number, hasNeighbour: boolean, fraction: number): number {
   // Waiting is pointless if the sage could serve everyone sooner.
   const servingMs = (bytes * contestants) / SAGE_BYTES_PER_MS;
   const spreadingMs = DOUBLING_MS * Math.log2(1 + contestants) * (1 + fraction);
