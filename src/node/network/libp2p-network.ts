@@ -388,8 +388,6 @@ export class Libp2pNetwork implements Network {
 
   /** The streams of messages and gossip always stay open. Any other is a circuit, a download or a request. */
   #isTransferring(id: NodeId): boolean {
-    const isLasting = (protocol: string): boolean =>
-      protocol === PACKET_PROTOCOL || protocol === MESSAGE_PROTOCOL || protocol.startsWith("/meshsub/");
     const streams = bestConnection(this.host, id)?.streams ?? [];
     return this.#direct.isUnderWay(id) || streams.some(({ protocol }) => !isLasting(protocol));
   }
@@ -431,6 +429,10 @@ export class Libp2pNetwork implements Network {
   #onDropped(count: number): void {
     this.#counters.dropped += count;
   }
+}
+
+function isLasting(protocol: string): boolean {
+  return protocol === PACKET_PROTOCOL || protocol === MESSAGE_PROTOCOL || protocol.startsWith("/meshsub/");
 }
 
 export async function createLibp2pNetwork(options: Libp2pNetworkOptions): Promise<Libp2pNetwork> {

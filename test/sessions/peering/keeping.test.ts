@@ -12,6 +12,7 @@ import {
 const NOW = 1_000_000;
 const held = (name, more = {}) => ({ name, sinceMs: 100, usedMs: 100, isOwn: true, need: "none", ...more });
 const many = (count, name, more) => Array.from({ length: count }, () => held(name, more));
+const relay = (name, kind, isHeld = false) => ({ name, kind, isHeld });
 const names = (list) => list.map(({ name }) => name);
 
 test("peering: a node closes only idle connections that it has dialled, and keeps the four oldest", () => {
@@ -50,7 +51,6 @@ test("peering: a sage drops nodes that have another relay, and is full only when
 });
 
 test("peering: reachable contestants relay before the sage, and an equal does not replace a relay", () => {
-  const relay = (name, kind, isHeld = false) => ({ name, kind, isHeld });
   const few = [relay("near", "nearby", true), relay("sage", "sage", true), relay("a", "reachable")];
   assert.deepEqual(names(chooseRelays(few)), ["a", "sage"]);
   assert.deepEqual(names(chooseRelays([...few, relay("b", "reachable"), relay("c", "reachable", true)])), ["c", "a"]);

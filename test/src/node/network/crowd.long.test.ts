@@ -16,6 +16,9 @@ const contest = hashOf(new TextEncoder().encode("crowd"));
 const signer = fastSigner(secretKeyFor("crowd"));
 const messageOf = (bytes, kind = "note") => signMessage(signer, contest, kind, new Uint8Array(randomBytes(bytes)));
 const until = (what, holds) => eventually(what, holds, 60_000);
+const gossips = (from, to) => from.host.services.gossip.streamsOutbound.has(to.id);
+const carries = ({ host }) =>
+  host.getConnections().some(({ streams }) => streams.some(({ protocol }) => protocol === "/dikast/relay/1"));
 const meshOf = (node) => node.host.services.gossip.getMeshPeers(`/dikast/1/${contest}`);
 
 async function start(t, name, sage, options = {}) {
@@ -72,7 +75,6 @@ test("crowd: forty nodes and a newcomer", async (t) => {
 
   await t.test("it closes what it no longer needs, and keeps its partners and the sage", async () => {
     // After the clock's step, a connection that still lacks a gossip stream would count as mute.
-    const gossips = (from, to) => from.host.services.gossip.streamsOutbound.has(to.id);
     const connected = () => nodes.filter(({ id }) => late.connectedPeers().includes(id));
     await until("all streams are open", () => connected().every((node) => gossips(node, late) && gossips(late, node)));
     // The others have no roles here, and would close what they have dialled.
@@ -100,8 +102,6 @@ test("crowd: a relay passes gossip on itself, and reachable contestants take its
 
   const closed = hidden.map(({ heard }) => t.mock.method(heard, "onPeerDisconnected"));
   const open = await startMany(t, 2, "open", sage);
-  const carries = ({ host }) =>
-    host.getConnections().some(({ streams }) => streams.some(({ protocol }) => protocol === "/dikast/relay/1"));
   await until("the sage has no circuit left", () => relays().length === 12 && !carries(sage));
   assert.ok(
     closed.every(({ mock }) => mock.callCount() === 0),
