@@ -10,7 +10,7 @@
  * `crowd/options.ts` explains the flags. `--against` runs the same with another checkout.
  *
  * The sage is `dikast sage`. Each contestant has its own runtime, libp2p host, TCP connections and Level store, and
- * checks every signature itself. What differs from a real round:
+ * by default checks every signature itself. What differs from a real round:
  * - The sandbox is the fake one, no page is served, and the stores are in memory (/dev/shm) if there is room.
  * - Lines have no limit, delay or loss. Bytes are counted without the headers of TCP/IP.
  * - The clocks wait until every node has done its work, so no latency is reported. `--step-ms 0` uses real clocks.

@@ -49,6 +49,8 @@ export class Crowd {
     });
     // The processes load their modules now, so that it does not count as joining.
     for (let index = 1; index <= this.options.nodes; index += 1) this.#processOf(`n${index}`);
+    if (this.options.verify === "process")
+      for (const each of this.#processes.values()) await each.ask("shareVerifications");
   }
 
   /** The node starts while the clock moves on. If it cannot, its process ends, and the next request fails. */

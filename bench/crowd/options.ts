@@ -43,6 +43,8 @@ export const DEFAULTS = {
   alone: 0,
   /** The others share processes. Each node needs about 50 file descriptors. */
   perProcess: 250,
+  /** With `process`, the nodes of a process verify each signature only once. Their processor time is then too low. */
+  verify: "node",
   /** The checkout that the nodes run. */
   checkout: path.join(import.meta.dirname, "../.."),
   /** Another checkout, which every second contestant runs. */

@@ -98,6 +98,18 @@ async function dikast(args: readonly string[]): Promise<number> {
   return process.exitCode;
 }
 
+async function shareVerifications(): Promise<void> {
+  const { fastVerifier } = await load<typeof import("../../src/node/identity/index.ts")>("src/node/identity/index.ts");
+  const verify = fastVerifier.verify.bind(fastVerifier);
+  const results = new Map<string, boolean>();
+  fastVerifier.verify = (digest, signature, signer) => {
+    const key = signer + Buffer.concat([digest, signature]).toString("latin1");
+    const isValid = results.get(key) ?? verify(digest, signature, signer);
+    results.set(key, isValid);
+    return isValid;
+  };
+}
+
 let profiler: Session | undefined;
 
 /** Saves the profile so far, and begins the next one. */
@@ -119,6 +131,7 @@ export const requests = {
   dikast,
   read,
   profile,
+  shareVerifications,
   states: (): readonly NodeState[] => [...running.values()].map(stateOf),
   /** Starts `dikast sage` or `dikast join`. */
   host(place: Place, args: readonly string[]): void {
