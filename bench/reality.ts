@@ -1,104 +1,74 @@
 /**
- * The demo contest real and simulated, side by side: `node bench/reality.ts [submissions]`. Nine contestants and a
- * sage: once with libp2p on loopback, Level, real signatures and the sandbox, in one process; once in the laboratory,
- * whose evaluations take as long as the real ones did. What differs is the protocol's part. One submission at a time.
+ * Runs the same contests on real nodes and in the simulator, and plots one against the other.
+ *
+ *     node bench/reality.ts [PART …] [--seeds 3] [--out results/reality]
+ *
+ *     10, 40, …    each role's upload among so many contestants, when waiting, idle and busy
+ *     verdicts     the time to a verdict among nine nodes at 1, 2 and 10 Mbit/s, which needs an idle machine
+ *     FILE.json    a real run that this command or `crowd.ts --json` has saved, which is then only simulated
+ *
+ * The default is `10 40 verdicts`. Real runs need what `crowd.ts` and `slow-lines.ts` need.
  */
-import { globSync, readFileSync } from "node:fs";
-import { mkdtemp, rm } from "node:fs/promises";
-import { availableParallelism, tmpdir } from "node:os";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { median } from "./support/statistics.ts";
-import { createWasmSandbox } from "../sandbox/index.ts";
-import type { Notice } from "../sessions/index.ts";
-import { type OwnMeasure, perform, pointOf, readStudy } from "../sim/laboratory/index.ts";
-import { LiveNetwork } from "../test/support/live-network.ts";
+import process from "node:process";
+import { parseArgs } from "node:util";
+import { linesMissing } from "../test/support/test-hosts.ts";
+import { crowdMissing, type CrowdReport, runCrowd } from "./crowd/index.ts";
+import { type Pair, plotOf, rowOf } from "./reality/pairs.ts";
+import { COMPARED_PHASES, compareUploads } from "./reality/uploads.ts";
+import { compareVerdicts, type RealVerdicts, runRealVerdicts } from "./reality/verdicts.ts";
 
-const COUNT = Number(process.argv[2] ?? 20);
-const PARTICIPANTS = 9;
-const CLUSTER_SIZE = 3;
-const SEEDS = 5;
-const DEMO = path.resolve(import.meta.dirname, "../examples/demo");
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { seeds: { type: "string", default: "3" }, out: { type: "string", default: "results/reality" } },
+});
+const parts = positionals.length > 0 ? positionals : ["10", "40", "verdicts"];
+const isCount = (text: string): boolean => /^[1-9]\d*$/.test(text);
 
-interface Measured {
-  /** From submitting to the verdict at the submitter, in milliseconds. */
-  readonly times: readonly number[];
-  /** From the start of an evaluation to its end. */
-  readonly evaluations: readonly number[];
+function obstacleTo(part: string): string | undefined {
+  if (part.endsWith(".json")) return undefined;
+  if (part === "verdicts") return linesMissing();
+  return isCount(part) ? crowdMissing() : `${part} is not a number of nodes, "verdicts" or a .json file`;
 }
 
-async function real(): Promise<Measured> {
-  const directory = await mkdtemp(path.join(tmpdir(), "dikast-reality-"));
-  const sandbox = await createWasmSandbox({ workers: Math.max(1, availableParallelism() - 1) });
-  await sandbox.warm(["python3"]);
-  const solutions = globSync("*/submissions/accepted/*.py", { cwd: DEMO }).sort();
-  const started = new Map<string, number>();
-  const evaluations: number[] = [];
-  const network = await LiveNetwork.start({
-    directory,
-    contest: DEMO,
-    participants: PARTICIPANTS,
-    clusterSize: CLUSTER_SIZE,
-    sandbox,
-    sessionMs: 600_000,
-    onNotice(node, given) {
-      const notice = given as Notice;
-      if (notice.type === "evaluation-started") started.set(`${node}/${notice.submission}`, performance.now());
-      if (notice.type !== "evaluation-finished") return;
-      const from = started.get(`${node}/${notice.submission}`);
-      if (from !== undefined) evaluations.push(performance.now() - from);
-    },
-  });
-  try {
-    const times: number[] = [];
-    // The first round over all problems fetches them and warms the path up.
-    for (let index = 0; index < solutions.length + COUNT; index += 1) {
-      const solution = solutions[index % solutions.length] ?? "";
-      const [problem = ""] = solution.split(path.sep);
-      const name = network.names[index % network.names.length] as string;
-      if (index === solutions.length) evaluations.length = 0;
-      const startMs = performance.now();
-      const source = `${readFileSync(path.join(DEMO, solution), "utf8")}\n# ${index}\n`;
-      const { verdict } = await network.verdict(name, await network.submit(name, problem, "python3", source));
-      if (verdict !== "AC") throw new Error(`${solution}: the real network says ${verdict}`);
-      if (index >= solutions.length) times.push(performance.now() - startMs);
-    }
-    return { times, evaluations };
-  } finally {
-    await network.stopAll();
-    await sandbox.close();
-    await rm(directory, { recursive: true, force: true });
+function save(name: string, content: string): void {
+  mkdirSync(values.out, { recursive: true });
+  writeFileSync(path.join(values.out, name), content);
+  console.log(`Wrote ${path.join(values.out, name)}`);
+}
+
+async function realRunOf(part: string): Promise<CrowdReport | RealVerdicts> {
+  if (part.endsWith(".json")) return JSON.parse(readFileSync(part, "utf8")) as CrowdReport | RealVerdicts;
+  const stop = new AbortController();
+  const [{ signal }, interrupt] = [stop, (): void => stop.abort()];
+  process.once("SIGINT", interrupt).once("SIGTERM", interrupt);
+  const real = await (part === "verdicts"
+    ? runRealVerdicts(signal)
+    : runCrowd({ nodes: Number(part), phases: COMPARED_PHASES }, { signal }));
+  process.off("SIGINT", interrupt).off("SIGTERM", interrupt);
+  save(`${part}.json`, JSON.stringify(real));
+  return real;
+}
+
+const obstacle = isCount(values.seeds) ? parts.map(obstacleTo).find(Boolean) : "--seeds needs a positive whole number";
+if (obstacle !== undefined) {
+  console.error(obstacle);
+  process.exit(2);
+}
+const uploads: Pair[] = [];
+for (const part of parts) {
+  const real = await realRunOf(part);
+  if ("phases" in real) {
+    const pairs = compareUploads(real, Number(values.seeds));
+    for (const pair of pairs) console.log(rowOf(pair, "bandwidth"));
+    uploads.push(...pairs);
+    continue;
   }
+  const { times, wire, judgingMs } = compareVerdicts(real, Number(values.seeds));
+  console.log(`This machine adds ${judgingMs} ms to a verdict.`);
+  for (const pair of times) console.log(rowOf(pair, "duration"));
+  console.log(rowOf(wire, "bandwidth"));
+  save("verdicts.svg", plotOf(times, "median time to a verdict", "duration"));
 }
-
-/** @param evaluationMs what an ordinary evaluation takes */
-function simulated(evaluationMs: number): readonly number[] {
-  const everyMs = Math.ceil(3 * evaluationMs + 1000);
-  const reading = readStudy(`
-contest: { nodes: ${PARTICIPANTS}, clusterSize: ${CLUSTER_SIZE}, sessionLength: 10 min }
-time: { warmUp: 5 s, duration: ${COUNT * everyMs} ms, patience: 60 s }
-work: { submissions: ${1000 / everyMs}/s, arrivals: even, evaluation: ${evaluationMs} ms, accepted: 100 % }
-network: { latency: 0.2 ms }
-machines: { messageCost: measured }
-`);
-  if ("problems" in reading) throw new Error(JSON.stringify(reading.problems));
-  const times: number[] = [];
-  const all: OwnMeasure = {
-    unit: "count",
-    about: "all times, for the median here",
-    watch:
-      ({ submissions }) =>
-      () =>
-        times.push(...submissions.map((each) => (each.verdictMs ?? Number.POSITIVE_INFINITY) - each.madeMs)),
-  };
-  const around = { extension: { roles: {}, measures: { all } }, matrix: undefined, availability: undefined };
-  for (let seed = 1; seed <= SEEDS; seed += 1) perform(pointOf(reading.study, 0), seed, around);
-  return times;
-}
-
-const { times, evaluations } = await real();
-const evaluationMs = median(evaluations);
-const [realMs, simulatedMs] = [median(times), median(simulated(evaluationMs))];
-process.stdout.write(`from submitting to the verdict, median: real ${realMs.toFixed(0)} ms, simulated ${simulatedMs.toFixed(0)} ms
-simulated / real: ${(simulatedMs / realMs).toFixed(2)}, target 0.8 to 1.2
-${times.length} submissions, ${evaluations.length} evaluations of ${evaluationMs.toFixed(0)} ms
-`);
+if (uploads.length > 0) save("uploads.svg", plotOf(uploads, "upload", "bandwidth"));

@@ -55,8 +55,8 @@ export class Uplinks {
     this.of(from).publish(peerAt(to), message, this.#nowMs);
   }
 
-  offer(from: number, to: number, message: SignedMessage): void {
-    this.of(from).offer(peerAt(to), message, this.#nowMs);
+  offer(from: number, to: number, message: SignedMessage, isLastResort = false): void {
+    this.of(from).offer(peerAt(to), message, this.#nowMs, isLastResort);
   }
 
   crashed(node: number): void {

@@ -25,6 +25,8 @@ export interface Series {
   readonly isDashed?: boolean;
   /** For a second measure in the colour of the first. Unlike a reference line, it has its intervals. */
   readonly isDotted?: boolean;
+  /** Its points have no order, so no line connects them. */
+  readonly isUnjoined?: boolean;
   /** The index of its colour and marker, which related series share. The default is the series' own index. */
   readonly color?: number;
 }
@@ -46,7 +48,7 @@ export interface PlotData {
 
 const WIDTH = 720;
 const HEIGHT = 420;
-const LEFT = 76;
+const LEFT = 88;
 const RIGHT = 24;
 const TOP = 44;
 const BOTTOM = 56;
@@ -139,7 +141,7 @@ function most(values: readonly number[]): number {
 }
 
 function seriesSvg(
-  { name, points, isDashed, isDotted, color: own }: Series,
+  { name, points, isDashed, isDotted, isUnjoined, color: own }: Series,
   index: number,
   data: PlotData,
   x: Scale,
@@ -154,7 +156,8 @@ function seriesSvg(
   const clipped = (value: number): number =>
     Number.isFinite(value) ? Math.min(bottom, Math.max(top, y.place(value))) : value > 0 ? top : bottom;
   const places = points.map((point) => ({ point, left: x.place(point.x) + shift, top: clipped(point.y) }));
-  const line = places.map((place, at_) => `${at_ === 0 ? "M" : "L"}${at(place.left)} ${at(place.top)}`).join("");
+  const joined = isUnjoined === true ? [] : places;
+  const line = joined.map((place, at_) => `${at_ === 0 ? "M" : "L"}${at(place.left)} ${at(place.top)}`).join("");
   const dash = dashOf(isDashed, isDotted);
   const markers = places.map(({ point, left, top: center }) => {
     const { y: mean, low, high } = point;

@@ -36,7 +36,7 @@ export class Mesh {
       const relay = peer.relayTo(other);
       if (relay === undefined) return this.#uplinks.publish(peer.index, other.index, message);
       serve(relay);
-      this.#uplinks.offer(peer.index, other.index, message);
+      this.#uplinks.offer(peer.index, other.index, message, true);
     };
     for (const other of peer.mesh) serve(other);
     // Gossipsub itself tops up a mesh that is too small.

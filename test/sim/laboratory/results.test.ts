@@ -41,6 +41,7 @@ test("results: runs that were cut off stay in the estimate, and every output say
   assert.match(warnings.join("\n"), /lower bound.*lacks verdicts.*too few seeds.*failOver.p50 has no value at 2 of 2/s);
   const read = (name) => readFileSync(at(`s-results/${name}`), "utf8");
   assert.match(read("report.html"), /<td>≥ [\d.]+ s \[[^,]+, \?\] \(cut off in 3 of 3\) \*</);
+  assert.match(read("report.html"), /What the model leaves out<.*<li>registration, relays/s);
   assert.match(read("figure-1.svg"), />≥ \*<.*is a lower bound/s);
   assert.match(read("runs.csv"), /^2,.*,verdictLatency.p95,wrongVerdicts$/m);
   assert.match(read("comparisons.csv"), /^verdictLatency.p95,.*\d,,3,0,3,0,true$/m);
