@@ -11,6 +11,8 @@ type Uploads = Readonly<Record<(typeof ROLES)[number], number>>;
 /** The phase `start` ends with the first election. */
 const ELECTION_MS = 200;
 const JUDGING_MS = 300;
+/** The real contestants share a process and the sage has its own, so it is the first to offer a block to its mesh. */
+const SHARED_PROCESS_MICROS = 1000;
 
 function spanOf({ phases }: CrowdReport, phase: PhaseName): { readonly fromMs: number; readonly toMs: number } {
   const lengthMs = (name: PhaseName): number => Math.round(1000 * (phases[name]?.seconds ?? 0));
@@ -43,6 +45,8 @@ function scenarioOf(real: CrowdReport, seed: number): Scenario {
 function simulate(real: CrowdReport, seed: number): readonly Uploads[] {
   const contest = new ContestWorld(scenarioOf(real, seed), idealKeys(seed));
   const { world } = contest;
+  for (const host of world.hosts.slice(1))
+    host.costOf = (event) => (event.type === "message-received" && event.via === "gossip" ? SHARED_PROCESS_MICROS : 0);
   contest.begin();
   return COMPARED_PHASES.map((phase) => {
     const { fromMs, toMs } = spanOf(real, phase);

@@ -16,6 +16,8 @@ export const CONNECTIONS_ENOUGH = 4;
 export const SAGE_REDIAL_MS = 60_000;
 /** How long the direct addresses are tried alone. A peer that names relays has found out that it cannot be dialled. */
 export const RELAY_AFTER_MS = { named: 200, unnamed: 1_500 };
+/** By then a circuit has given way to a punched hole or to another relay, if it ever will. */
+export const INTRODUCTION_MS = 10_000;
 
 /** How often the peer manager checks its peers. */
 export const PEER_CHECK_MS = 250;

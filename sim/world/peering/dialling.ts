@@ -1,5 +1,6 @@
 /** Whom a node dials, and by which path, as in `peer-manager.ts` and `routing.ts` of `src/node/network/`. */
 import {
+  CALLER_WAIT_MS,
   chooseRelays,
   CIRCUITS_MAX,
   CONNECTIONS_ENOUGH,
@@ -16,7 +17,7 @@ import {
   SAGE_REDIAL_MS,
 } from "../../../sessions/peering/index.ts";
 import type { Discovery } from "./discovery.ts";
-import { type Connection, type Peer, perPeer } from "./peer.ts";
+import { type Connection, type Peer, type PeeringOptions, perPeer } from "./peer.ts";
 import type { Switchboard } from "./switchboard.ts";
 
 /** About how long a real node tries to punch a hole, before it looks for another relay than the sage. */
@@ -31,8 +32,10 @@ export class Dialling {
   readonly #board: Switchboard;
   readonly #discovery: Discovery;
   readonly #sages: readonly number[];
+  readonly #roleOf: PeeringOptions["roleOf"];
   readonly #stateOf = perPeer(() => ({
-    wanted: new Set<number>(),
+    /** With the time from which each may be dialled. */
+    wanted: new Map<number, number>(),
     dialling: new Set<number>(),
     failed: new Map<number, { readonly failures: number; readonly nextMs: number }>(),
     nextNeighbourMs: 0,
@@ -40,17 +43,20 @@ export class Dialling {
     isDue: false,
   }));
 
-  constructor(board: Switchboard, discovery: Discovery, sages: readonly number[]) {
+  constructor(board: Switchboard, discovery: Discovery, { sages, roleOf }: PeeringOptions) {
     this.#board = board;
     this.#discovery = discovery;
     this.#sages = sages;
+    this.#roleOf = roleOf;
   }
 
   /** The node is dialled once, as soon as that is allowed. */
   want(peer: Peer, node: number): void {
     const state = this.#stateOf(peer);
     if (state.wanted.has(node) || state.dialling.has(node)) return;
-    state.wanted.add(node);
+    const { callers = [] } = isCrowd(peer.known.size) ? this.#roleOf(peer.host) : {};
+    const willCall = callers.some((id) => id === this.#board.world.hosts[node]?.id);
+    state.wanted.set(node, this.#board.nowMs + (willCall ? CALLER_WAIT_MS : 0));
     if (state.isDue) return;
     state.isDue = true;
     this.#board.after(peer, 0, () => this.#dialWanted(peer));
@@ -99,8 +105,9 @@ export class Dialling {
     const state = this.#stateOf(peer);
     state.isDue = false;
     const unknown: number[] = [];
-    for (const node of state.wanted) {
+    for (const [node, fromMs] of state.wanted) {
       if (peer.ends.has(node)) state.wanted.delete(node);
+      else if (fromMs > this.#board.nowMs) continue;
       else if (!peer.known.has(node)) unknown.push(node);
       else if (this.#mayDial(peer, node)) this.#dial(peer, node);
     }

@@ -1,5 +1,5 @@
 /** Gossipsub's mesh and its announcements, with the receivers that `src/node/network/gossip.ts` chooses. */
-import { ANNOUNCED_TO, isCrowd, MESH, receiversWanted } from "../../../sessions/peering/index.ts";
+import { ANNOUNCED_TO, INTRODUCTION_MS, isCrowd, MESH, receiversWanted } from "../../../sessions/peering/index.ts";
 import { type GossipRecord, hasSeen, HEARTBEAT_MICROS, LAZY_PULLS_MAX } from "../gossip.ts";
 import type { Uplinks } from "../uplinks.ts";
 import { CONTROL_BYTES, MESSAGE_ID_BYTES } from "./costs.ts";
@@ -43,12 +43,13 @@ export class Mesh {
     const wanted = Math.max(MESH.degree, receiversWanted(message, isCrowd(peer.known.size)));
     if (served.size < wanted)
       for (const other of this.#board.random.shuffle(peer.neighbours())) if (served.size < wanted) serve(other);
-    for (const other of peer.clients()) if (!served.has(other)) this.#uplinks.offer(peer.index, other.index, message);
+    for (const other of this.#clientsOf(peer))
+      if (!served.has(other)) this.#uplinks.offer(peer.index, other.index, message);
     this.#stateOf(peer).history[0]?.push(record);
   }
 
   forward(peer: Peer, record: GossipRecord, source: number): void {
-    const receivers = new Set(peer.clients());
+    const receivers = new Set(this.#clientsOf(peer));
     for (const other of peer.mesh) receivers.add(peer.relayTo(other) ?? other);
     for (const { index } of receivers) if (index !== source) this.#uplinks.offer(peer.index, index, record.message);
     this.#stateOf(peer).history[0]?.push(record);
@@ -63,6 +64,14 @@ export class Mesh {
     if (recent.length > 0)
       for (const other of this.#outside(peer).slice(0, ANNOUNCED_TO)) this.#announce(peer, other, recent);
     state.history = [[], ...state.history].slice(0, LAZY_PULLS_MAX);
+  }
+
+  /** A sage in a crowd leaves out the nodes that it only introduces to each other. */
+  #clientsOf(peer: Peer): readonly Peer[] {
+    if (peer.circuits.size === 0) return [];
+    if (!peer.isSage || !isCrowd(peer.known.size)) return [...peer.clients()];
+    const lasting = peer.clients(this.#board.nowMs - INTRODUCTION_MS);
+    return [...peer.clients()].filter((other) => lasting.has(other) || other.dependsOn(peer));
   }
 
   #outside(peer: Peer): readonly Peer[] {

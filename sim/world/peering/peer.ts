@@ -73,8 +73,13 @@ export class Peer {
   }
 
   /** The nodes at both ends of its circuits. */
-  clients(): ReadonlySet<Peer> {
-    return new Set([...this.circuits].flatMap(({ dialler, listener }) => [dialler, listener]));
+  clients(openedByMs = Number.POSITIVE_INFINITY): ReadonlySet<Peer> {
+    const circuits = [...this.circuits].filter(({ sinceMs }) => sinceMs <= openedByMs);
+    return new Set(circuits.flatMap(({ dialler, listener }) => [dialler, listener]));
+  }
+
+  dependsOn(relay: Peer): boolean {
+    return this.relays.length === 1 && this.relays[0] === relay;
   }
 
   relayTo(other: Peer): Peer | undefined {

@@ -35,7 +35,7 @@ export class Peering implements Carrier {
       closed: (peer, remote) => this.#closed(peer, remote),
     });
     this.#discovery = new Discovery(this.#board);
-    this.#dialling = new Dialling(this.#board, this.#discovery, options.sages);
+    this.#dialling = new Dialling(this.#board, this.#discovery, options);
     this.#upkeep = new Upkeep(this.#board, options);
     this.#mesh = new Mesh(this.#board, this.uplinks);
   }

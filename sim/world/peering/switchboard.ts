@@ -1,5 +1,5 @@
 /** The open connections of a world, and the way that bytes take over each of them. */
-import { PING_EVERY_MS } from "../../../sessions/peering/index.ts";
+import { PING_DEADLINES } from "../../../sessions/peering/index.ts";
 import type { RandomStream } from "../../engine/random.ts";
 import type { UplinkWorld } from "../uplinks.ts";
 import { HANDSHAKE, WRITE_BYTES } from "./costs.ts";
@@ -68,7 +68,7 @@ export class Switchboard {
     };
     relay?.circuits.add(connection);
     for (const [peer, remote] of bothWays(connection)) {
-      const nextPingMs = nowMs + PING_EVERY_MS * this.random.fraction();
+      const nextPingMs = nowMs + PING_DEADLINES.local.quietMs * this.random.fraction();
       peer.ends.set(remote.index, { connection, remote, heardMs: nowMs, nextPingMs, askedMs: undefined });
     }
     for (const [peer, remote] of bothWays(connection)) this.#events.opened(peer, remote);

@@ -60,7 +60,7 @@ export class Upkeep {
     const carrying = new Set([...peer.clients(), ...peer.neighbours().map((other) => peer.relayTo(other))]);
     const needOf = (other: Peer): HeldConnection["need"] => {
       if (other.isSage || partners.has(other.host.id) || peer.relays.includes(other)) return "role";
-      if (other.relays.includes(peer)) return other.relays.length === 1 ? "dependent" : "useful";
+      if (other.relays.includes(peer)) return other.dependsOn(peer) ? "dependent" : "useful";
       return peer.mesh.has(other) || carrying.has(other) ? "useful" : "none";
     };
     const held = [...peer.ends.values()].map(({ connection, remote }) => ({

@@ -1,6 +1,7 @@
 /** Everything that gets a node through routers and firewalls, behind one interface (docs/guides/networking.md). */
 import type { Connection } from "@libp2p/interface";
 import type { NodeId } from "../../../protocol/model/index.ts";
+import { INTRODUCTION_MS } from "../../../sessions/peering/index.ts";
 import type { AddressBook, KnownPeer } from "./address-book.ts";
 import { hostAndPort, relayIn, withoutPeer } from "./addresses.ts";
 import { type Connectivity, troubleOf } from "./connectivity.ts";
@@ -20,9 +21,6 @@ import { RELAY_PROTOCOL, Relays } from "./relays.ts";
 import { connectTo, leaveSage, type RoutingOptions } from "./routing.ts";
 import type { PortSharing } from "./shared-ports.ts";
 import type { StunServer } from "./stun.ts";
-
-/** By then a circuit has given way to a punched hole or to another relay, if it ever will. */
-const INTRODUCTION_MS = 10_000;
 
 export interface TraversalOptions extends ListenerOptions {
   /** Multiaddrs to announce in place of the TCP addresses that the node finds itself. */
