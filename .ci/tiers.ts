@@ -28,6 +28,7 @@ export const CORE: readonly string[] = [
   "test/released/upgrade.long.test.ts",
   "test/sandbox/hostile/wasm.long.test.ts",
   "test/sandbox/wasm/compliance.long.test.ts",
+  "test/sim/reality.long.test.ts",
   "test/deployment/manifests.long.test.ts",
   "test/web/guests/guests.long.test.ts",
   "test/web/organizer/setup/classroom.long.test.ts",
