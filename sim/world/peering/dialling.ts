@@ -9,6 +9,7 @@ import {
   DIAL_TIMEOUT_MS,
   DIALS_MAX,
   isCrowd,
+  MESH,
   NEIGHBOURS_DIALLED,
   REDIAL_FIRST_MS,
   REDIAL_MAX_MS,
@@ -22,6 +23,13 @@ import type { Switchboard } from "./switchboard.ts";
 
 /** About how long a real node tries to punch a hole, before it looks for another relay than the sage. */
 const LEAVE_SAGE_MS = 5000;
+const LOOK_EVERY_MS = 50;
+
+/** Each of a node's relays gets its share of the diallers. Undefined if this one's is a sage. */
+function namedRelayFor(dialler: Peer, { index, relays }: Peer): Peer | undefined {
+  const relay = relays[(dialler.index + index) % relays.length];
+  return relay?.isSage === false ? relay : undefined;
+}
 
 function canRelay(relay: Peer, one: Peer, other: Peer): boolean {
   if (relay.circuits.size >= CIRCUITS_MAX[relay.isSage ? "sage" : "other"]) return false;
@@ -87,8 +95,8 @@ export class Dialling {
   #newNeighbours(peer: Peer): readonly number[] {
     if (!isCrowd(peer.known.size)) return [...peer.known];
     const isOwn = (other: Peer): boolean => !other.isSage && peer.hasDialled(other);
-    if (peer.ends.size < CONNECTIONS_WANTED && peer.neighbours().filter(isOwn).length < NEIGHBOURS_DIALLED)
-      return [...peer.known];
+    const hasEnough = peer.neighbours().filter(isOwn).length >= NEIGHBOURS_DIALLED && peer.mesh.size >= MESH.low - 1;
+    if (peer.ends.size < CONNECTIONS_WANTED && !hasEnough) return [...peer.known];
     const lacksRelays = peer.reach !== "open" && peer.relays.filter(({ isSage }) => !isSage).length < RELAYS_WANTED;
     return lacksRelays ? [...peer.known].filter((node) => this.#board.peers.get(node)?.reach === "open") : [];
   }
@@ -135,22 +143,40 @@ export class Dialling {
     wanted.delete(node);
     const target = board.peers.get(node);
     if (target === undefined || target.ends.size >= target.places) return this.#backOff(peer, node);
-    const relay = target.reach === "open" ? undefined : this.#relayBetween(peer, target);
-    if (target.reach !== "open" && relay === undefined) return this.#backOff(peer, node);
     dialling.add(node);
     let isOver = false;
-    const finish = (isAnswered: boolean): void => {
+    const finish = (connect?: () => void): void => {
       if (isOver) return;
       isOver = true;
       dialling.delete(node);
-      if (isAnswered) this.#connect(peer, target, relay);
+      connect?.();
       if (peer.ends.has(node)) failed.delete(node);
       else this.#backOff(peer, node);
       this.#dialWanted(peer);
     };
-    const waitMs = relay === undefined ? 0 : RELAY_AFTER_MS.named;
-    board.after(peer, waitMs, () => board.shakeHands(peer, target, relay, () => finish(true)));
-    board.after(peer, DIAL_TIMEOUT_MS, () => finish(false));
+    const shakeHands = (relay: Peer | undefined): void =>
+      board.shakeHands(peer, target, relay, () => finish(() => this.#connect(peer, target, relay)));
+    board.after(peer, DIAL_TIMEOUT_MS, () => finish());
+    if (target.reach === "open") return shakeHands(undefined);
+    const introduce = (): void => {
+      const relay = peer.ends.has(node) ? undefined : this.#relayBetween(peer, target);
+      if (relay === undefined) finish();
+      else shakeHands(relay);
+    };
+    board.after(peer, RELAY_AFTER_MS.named, () => this.#meetRelayOf(peer, target, introduce));
+  }
+
+  /** In a crowd, a node spares the sage by connecting to one of the target's relays first. */
+  #meetRelayOf(peer: Peer, target: Peer, done: () => void): void {
+    const relay = namedRelayFor(peer, target);
+    if (relay === undefined || relay === peer || !isCrowd(peer.known.size)) return done();
+    const untilMs = this.#board.nowMs + RELAY_AFTER_MS.unnamed;
+    const look = (): void => {
+      if (peer.isDirectlyConnected(relay) || this.#board.nowMs >= untilMs) done();
+      else this.#board.after(peer, LOOK_EVERY_MS, look);
+    };
+    this.#dialRelay(peer, relay);
+    look();
   }
 
   /** If there is none yet, the target's relays are dialled for the next attempt. */
@@ -179,8 +205,8 @@ export class Dialling {
   #leaveSage(connection: Connection): void {
     const { dialler, listener, isOpen } = connection;
     if (!isOpen) return;
-    const relay = listener.relays[(dialler.index + listener.index) % listener.relays.length];
-    if (relay?.isSage === false) {
+    const relay = namedRelayFor(dialler, listener);
+    if (relay !== undefined) {
       if (canRelay(relay, dialler, listener)) return this.#move(connection, relay);
       this.#dialRelay(dialler, relay);
     }
