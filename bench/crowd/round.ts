@@ -11,11 +11,15 @@ const EVENT_SECONDS = 3;
 /** The nodes prepare for the next session in this time, which must not count as `busy`. */
 const SESSION_SPARE_SECONDS = 12;
 
-export async function writeContest(directory: string, options: CrowdOptions): Promise<string> {
-  const { phases, seconds, settleSeconds, problems, testBytes, evaluators } = options;
-  const ids = Array.from({ length: problems }, (_, at) => `p${at}`);
+/** For a round that has the phase `session`. */
+export function sessionSecondsOf({ phases, seconds, settleSeconds }: CrowdOptions): number {
   const measured = phases.filter((phase) => phase === "idle" || phase === "busy").length;
-  const sessionSeconds = Math.ceil(settleSeconds + measured * seconds + SESSION_SPARE_SECONDS);
+  return Math.ceil(settleSeconds + measured * seconds + SESSION_SPARE_SECONDS);
+}
+
+export async function writeContest(directory: string, options: CrowdOptions): Promise<string> {
+  const { phases, problems, testBytes, evaluators } = options;
+  const ids = Array.from({ length: problems }, (_, at) => `p${at}`);
   const tree: Record<string, string> = {
     "contest.yaml": [
       "name: Open round",
@@ -23,7 +27,7 @@ export async function writeContest(directory: string, options: CrowdOptions): Pr
       "languages: [c, cpp, python3, javascript, typescript]",
       `evaluators: ${evaluators}`,
       `problems: [${ids.join(", ")}]`,
-      phases.includes("session") ? `session_length: ${sessionSeconds}s\n` : "",
+      phases.includes("session") ? `session_length: ${sessionSecondsOf(options)}s\n` : "",
     ].join("\n"),
   };
   for (const id of ids) {

@@ -2,6 +2,7 @@
 import { ContestWorld, idealKeys, plainScenario, type Scenario, withShortCuts } from "../../sim/index.ts";
 import { meanOf } from "../../sim/statistics/intervals.ts";
 import { type CrowdReport, type PhaseName, PHASES } from "../crowd/index.ts";
+import { sessionSecondsOf } from "../crowd/round.ts";
 import { LIKE_REAL_NODES, packedBytes, type Pair } from "./pairs.ts";
 
 export const COMPARED_PHASES = ["waiting", "idle", "busy"] as const;
@@ -24,6 +25,7 @@ function scenarioOf(real: CrowdReport, seed: number): Scenario {
   const { nodes, arrivals, rate, sourceBytes, problems, relayed, evaluators } = real.options;
   return plainScenario({
     ...LIKE_REAL_NODES,
+    ...(real.options.phases.includes("session") && { sessionMs: 1000 * sessionSecondsOf(real.options) }),
     seed,
     participants: nodes,
     problems,

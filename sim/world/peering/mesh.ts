@@ -6,7 +6,7 @@ import { CONTROL_BYTES, MESSAGE_ID_BYTES } from "./costs.ts";
 import { type Peer, perPeer } from "./peer.ts";
 import type { Switchboard } from "./switchboard.ts";
 
-/** Gossipsub's defaults: how long a pruned peer stays away, and how much of a mesh the node must have dialled itself. */
+/** Gossipsub's defaults: how long a pruned peer stays away, and how much of a mesh the node must have dialled. */
 const PRUNE_BACKOFF_MS = 60_000;
 const OUTBOUND_MIN = 2;
 
