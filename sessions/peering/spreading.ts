@@ -14,7 +14,7 @@ export function receiversWanted({ kind, body }: SignedMessage, inCrowd: boolean)
 const RELAY_KINDS = ["reachable", "sage", "nearby", "introducer"] as const;
 export type RelayKind = (typeof RELAY_KINDS)[number];
 
-/** Neighbours are random, so the load spreads over the reachable contestants. A relay gives way only to a better one. */
+/** Neighbours are random, so the load spreads over reachable contestants. A relay gives way only to a better one. */
 export function chooseRelays<Relay extends { readonly kind: RelayKind; readonly isHeld: boolean }>(
   neighbours: readonly Relay[],
 ): readonly Relay[] {

@@ -56,8 +56,8 @@ export async function connectTo(peer: KnownPeer, options: RoutingOptions): Promi
 }
 
 /**
- * A circuit may open through a sage, because both ends are connected to it. If it lasts, this opens another one through a
- * reachable contestant that the peer names, and resolves to whether that has worked.
+ * A circuit may open through a sage, because both ends are connected to it. If it lasts, this opens another one
+ * through a reachable contestant that the peer names, and resolves to whether that has worked.
  */
 export async function leaveSage(peer: NodeId, connection: Connection, options: RoutingOptions): Promise<boolean> {
   const { host, relays, book } = options;
