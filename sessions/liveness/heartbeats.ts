@@ -67,8 +67,7 @@ export function onHeartbeatTimer(m: Machine, live: Live): void {
   }
   if (!inCluster && live.leading === null) return;
   const { heartbeatMs } = live.leading === null ? clusterTiming(m, live) : m.timing;
-  const electedAt = Math.max(live.leading?.openedAt ?? 0, live.clusterElection?.settledAt ?? 0);
-  setTimer(m, HEARTBEAT_TIMER, Math.max(heartbeatMs, heartbeatMsMin(m), quietIntervalMs(m, live, electedAt)));
+  setTimer(m, HEARTBEAT_TIMER, Math.max(heartbeatMs, heartbeatMsMin(m), quietIntervalMs(m, live)));
 }
 
 /** Called after each block, because a cluster may have changed between idle and busy. */
@@ -133,7 +132,7 @@ function beatCentral(m: Machine, live: Live, view: SessionView | undefined): voi
   const { leading } = live;
   if (leading === null) return;
   const receivers = new Set<NodeId>([...live.chain.committed.councils.flat(), ...firstLeaders(m, view)]);
-  for (const leader of nextInTurn(m, leading, view)) receivers.add(leader);
+  for (const leader of nextInTurn(m, live, leading, view)) receivers.add(leader);
   receivers.delete(m.self);
   const { session, round } = leading.certificate;
   sendAll(m, receivers, "heartbeat", {
@@ -148,10 +147,11 @@ function beatCentral(m: Machine, live: Live, view: SessionView | undefined): voi
 /**
  * Picks the next leaders outside the first clusters, so that all are covered within {@link TURN_MS_PART} of `deadMs`.
  */
-function nextInTurn(m: Machine, leading: Leading, view: SessionView | undefined): readonly NodeId[] {
+function nextInTurn(m: Machine, live: Live, leading: Leading, view: SessionView | undefined): readonly NodeId[] {
   if (view === undefined || view.drawn.map.clusters.length <= m.timing.standingClusters) return [];
   const clusters = view.drawn.map.clusters.length;
-  const share = Math.ceil((clusters * m.timing.heartbeatMs) / (m.timing.deadMs * TURN_MS_PART));
+  const intervalMs = Math.max(m.timing.heartbeatMs, quietIntervalMs(m, live));
+  const share = Math.ceil((clusters * intervalMs) / (m.timing.deadMs * TURN_MS_PART));
   const from = leading.beaten;
   leading.beaten = (from + share) % clusters;
   return Array.from({ length: Math.min(share, clusters) }, (_, index) => (from + index) % clusters).flatMap(

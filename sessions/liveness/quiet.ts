@@ -14,10 +14,11 @@ export function quietForMs(m: Machine, live: Live): number {
 
 /**
  * Followers need not be told. Those of every release wait for the longest recent silence plus a margin, so a leader
- * that slows down gradually from `sinceAt`, its election, keeps nearly all of that margin.
+ * that slows down gradually from its election on keeps nearly all of that margin.
  */
-export function quietIntervalMs(m: Machine, live: Live, sinceAt: number): number {
+export function quietIntervalMs(m: Machine, live: Live): number {
+  const electedAt = Math.max(live.leading?.openedAt ?? 0, live.clusterElection?.settledAt ?? 0);
   const { heartbeatMs, suspectMs } = m.timing;
-  const slowedMs = heartbeatMs + Math.floor(SLOWING * Math.min(quietForMs(m, live), m.now - sinceAt));
+  const slowedMs = heartbeatMs + Math.floor(SLOWING * Math.min(quietForMs(m, live), m.now - electedAt));
   return Math.min(slowedMs, 2 * heartbeatMs, suspectMs - MISSED_BEATS * heartbeatMs);
 }

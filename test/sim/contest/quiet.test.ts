@@ -61,3 +61,15 @@ test("crowd: nodes that miss a block's gossip get it from their neighbours, and 
   assert.ok(asked.length >= deaf.length && !asked.some(({ to }) => isBusy(world.hosts[to])));
   for (const host of deaf) assert.deepEqual(contest.stateOf(host).live.chain.committed.head, chain.committed.head);
 });
+
+test("quiet crowd: every cluster reports to the leader well before its members would count as dead", () => {
+  const timing = { ...DEFAULT_TIMING, standingClusters: 2 };
+  const { contest, world } = watched({ participants: 24, clusterSize: 3, timing });
+  world.runUntil(8e6);
+  const leader = world.hosts.map((host) => contest.stateOf(host)).find(({ live }) => live.leading !== null);
+  for (let micros = 8e6; micros < 14e6; micros += 1e5) {
+    world.runUntil(micros);
+    const ageMs = leader.now - Math.min(...leader.live.clusterNotified.values());
+    assert.ok(ageMs > 0 && ageMs <= 0.6 * timing.deadMs, `a report is ${ageMs} ms old`);
+  }
+});
