@@ -6,12 +6,13 @@ import { type Hash, hashOf, type NodeId, toHex } from "../../../protocol/model/i
 import { recoveryKeyFor, standbyToken } from "../../../protocol/model/recovery-key.ts";
 import type { LwwMap } from "../desk/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
-import { bestConnection } from "../network/paths.ts";
+import { bestConnection, directConnection } from "../network/paths.ts";
 import { appearanceIn } from "../organizer/appearance.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import { KEY_END, type Store } from "../store/index.ts";
 import { openEscrow, sealEscrow } from "./contents.ts";
 import { type EscrowCopy, type EscrowSource, fetchEscrow, requestDigest, serveEscrow } from "./exchange.ts";
+import { fetchFromNeighbour, isWorthSharing } from "./neighbours.ts";
 
 export interface EscrowOptions {
   readonly machine: NodeMachine;
@@ -121,13 +122,13 @@ export class Escrow implements EscrowSource {
       : { manifest, chain: machine.seats()?.chain ?? [], box: this.#held?.box ?? null };
   }
 
-  async pullFrom(client: NodeId): Promise<Hash | null> {
+  async pullFrom(client: NodeId, shared = ""): Promise<Hash | null> {
     const { machine, network, store, onStored } = this.#options;
     const seat = machine.manifest()?.organizer;
     // A partner's sage must not be able to replace the organizer's copy.
     const isEntitled = seat !== undefined && machine.seats()?.heldBy(client).includes(seat) === true;
     const connection = isEntitled ? bestConnection(network.host, client) : undefined;
-    const box = connection && (await fetchEscrow(connection))?.box;
+    const box = connection && (await this.#fetch(connection, shared));
     if (box == null) return null;
     const digest = hashOf(box);
     if (this.#secret !== undefined) return (await this.#merge(box)) ? digest : null;
@@ -135,6 +136,17 @@ export class Escrow implements EscrowSource {
     this.#held = { box, digest };
     onStored();
     return digest;
+  }
+
+  async #fetch(sage: Connection, shared: string): Promise<Uint8Array | null | undefined> {
+    // A standby must have a change at once.
+    if (shared === "" || this.#secret !== undefined) return (await fetchEscrow(sage))?.box;
+    const { network } = this.#options;
+    const neighbours = network
+      .peers()
+      .filter(({ id, connected }) => connected && !this.#isHolder(id))
+      .flatMap(({ id }) => directConnection(network.host, id) ?? []);
+    return (await fetchFromNeighbour(neighbours, shared)) ?? (await fetchEscrow(sage, shared))?.box;
   }
 
   #isHolder(node: NodeId): boolean {
@@ -229,6 +241,8 @@ export class Escrow implements EscrowSource {
       if (box == null) return null;
       delivery.isUnreliable = !(await this.#merge(box));
     }
-    return (await requestDigest(peer, "pull")) ?? null;
+    const held = this.#held;
+    const shared = held !== undefined && isWorthSharing(held.box.length, this.#deliveries.size) ? held.digest : "";
+    return (await requestDigest(peer, "pull", shared)) ?? null;
   }
 }

@@ -17,9 +17,16 @@ import { ESCROW_BYTES_MAX } from "./contents.ts";
 /** `pull` asks a node to fetch the client's copy, so that no large message arrives unasked. */
 const request = codec.struct({
   ask: codec.oneOf(["digest", "copy", "pull", "secret"]),
+  /** With `pull` and `copy`, the digest of a large copy that neighbours pass on. Releases before 0.8.0 ignore that. */
   proof: codec.optional(codec.text(100)),
 });
-const PROTOCOL = { name: "/dikast/escrow/1", request, requestBytesMax: 256, timeoutMs: 30_000 };
+const PROTOCOL = {
+  name: "/dikast/escrow/1",
+  request,
+  requestBytesMax: 256,
+  timeoutMs: 30_000,
+  isBulk: ({ ask, proof }: codec.ShapeOf<typeof request>): boolean => ask === "copy" && Boolean(proof),
+};
 
 const digest = codec.nullable(codec.hash);
 const secret = codec.nullable(codec.bytes(RECOVERY_SECRET_BYTES, RECOVERY_SECRET_BYTES));
@@ -35,7 +42,7 @@ export interface EscrowSource {
   digest(): Hash | null;
   copy(): Promise<EscrowCopy | undefined>;
   /** Returns the digest of what it has stored, or null. */
-  pullFrom(client: NodeId): Promise<Hash | null>;
+  pullFrom(client: NodeId, shared?: string): Promise<Hash | null>;
   /** Null unless the proof is that of a valid standby's invite. */
   secretFor(proof: string): Uint8Array | null;
 }
@@ -43,7 +50,7 @@ export interface EscrowSource {
 export async function serveEscrow(host: Host, source: EscrowSource): Promise<void> {
   await serveRequests(host, PROTOCOL, async ({ ask, proof = "" }, client) => {
     if (ask === "digest") return codec.encode(digest, source.digest());
-    if (ask === "pull") return codec.encode(digest, await source.pullFrom(client));
+    if (ask === "pull") return codec.encode(digest, await source.pullFrom(client, proof));
     if (ask === "secret") return codec.encode(secret, source.secretFor(proof));
     const found = await source.copy();
     return found && codec.encode(copy, found);
@@ -51,13 +58,22 @@ export async function serveEscrow(host: Host, source: EscrowSource): Promise<voi
 }
 
 /** Like the other requests, it returns undefined if the peer does not answer. */
-export async function requestDigest(peer: Connection, ask: "digest" | "pull"): Promise<Hash | null | undefined> {
-  return await sendRequest(peer.newStream.bind(peer), PROTOCOL, { ask }, { shape: digest, bytesMax: 128 });
+export async function requestDigest(
+  peer: Connection,
+  ask: "digest" | "pull",
+  shared = "",
+): Promise<Hash | null | undefined> {
+  return await sendRequest(
+    peer.newStream.bind(peer),
+    PROTOCOL,
+    { ask, proof: shared },
+    { shape: digest, bytesMax: 128 },
+  );
 }
 
-export async function fetchEscrow(peer: Connection): Promise<EscrowCopy | undefined> {
+export async function fetchEscrow(peer: Connection, shared = ""): Promise<EscrowCopy | undefined> {
   const reply = { shape: copy, bytesMax: COPY_BYTES_MAX };
-  return await sendRequest(peer.newStream.bind(peer), PROTOCOL, { ask: "copy" }, reply);
+  return await sendRequest(peer.newStream.bind(peer), PROTOCOL, { ask: "copy", proof: shared }, reply);
 }
 
 export async function requestRecoverySecret(peer: Connection, proof: string): Promise<Uint8Array | null | undefined> {

@@ -47,6 +47,8 @@ export interface KnownPeer {
   position?: number;
   /** The relay of the last connection; null if that was direct. */
   lastRelay: NodeId | null;
+  /** The last few relays through which it has not answered, the latest last. */
+  silentRelays: readonly NodeId[];
   /** Why its direct addresses have failed since the last connection. */
   dialFailures: readonly DialFailure[];
 }
@@ -123,6 +125,7 @@ export class AddressBook {
         spreadsAsRelay: false,
         isFull: false,
         lastRelay: null,
+        silentRelays: [],
         dialFailures: [],
       };
       this.#peers.set(id, made);

@@ -1,6 +1,7 @@
 /** How a node is connected, and why it cannot reach a peer, in words that name the cause and the remedy. */
 import { isIP } from "node:net";
 import { counted, type NodeId } from "../../../protocol/model/index.ts";
+import { isCrowd } from "../../../sessions/peering/index.ts";
 import type { KnownPeer } from "./address-book.ts";
 import { endpointOf, hostAndPort, type Interface, isOnOwnSubnet, ownInterfaces, scopeOf } from "./addresses.ts";
 import type { DialFailure } from "./dialer.ts";
@@ -29,7 +30,7 @@ export interface Connectivity {
   readonly trouble: string | null;
 }
 
-type Peer = Pick<KnownPeer, "id" | "keep" | "lastRelay" | "dialFailures" | "isFull">;
+type Peer = Pick<KnownPeer, "id" | "keep" | "lastRelay" | "failures" | "dialFailures" | "isFull">;
 
 const RELAY_GONE = "the relay is gone";
 const FULL = "this machine is full";
@@ -41,7 +42,10 @@ export function troubleOf(
   isConnected: (peer: NodeId) => boolean,
   isIsolated: (peer: NodeId) => boolean,
 ): string | null {
-  const lost = peers.filter(({ id, lastRelay }) => !isConnected(id) && lastRelay !== null && !isConnected(lastRelay));
+  const hasSage = peers.some(({ id, keep }) => keep && isConnected(id));
+  // In a crowd, idle circuits and their relays' connections close all the time, and a sage can replace any relay.
+  const missed = isCrowd(peers.length) ? peers.filter(({ failures }) => !hasSage && failures > 0) : peers;
+  const lost = missed.filter(({ id, lastRelay }) => !isConnected(id) && lastRelay !== null && !isConnected(lastRelay));
   const isAlone = !peers.some(({ id }) => isConnected(id));
   if (isAlone && peers.some(({ keep, isFull, dialFailures }) => keep && isFull && dialFailures.length === 0))
     return "the organizer's machine is full, and no other node can be reached; this machine keeps trying, and the organizer has been told";

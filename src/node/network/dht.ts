@@ -9,6 +9,7 @@ import { CID } from "multiformats/cid";
 import { create as digestOf } from "multiformats/hashes/digest";
 import { fromHex, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { type AddressBook, positionOfKey } from "./address-book.ts";
+import { bounded, type DhtRequest, RequestFilter } from "./dht-bounds.ts";
 import type { Host, HostComponents } from "./host.ts";
 import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
 
@@ -43,7 +44,10 @@ interface Table extends KadDHT {
   readonly network: Part & EventTarget;
   readonly queryManager: Part;
   readonly reprovider: Part;
-  readonly rpc: { onIncomingStream(stream: Stream, connection: Connection): Promise<void> };
+  readonly rpc: {
+    onIncomingStream(stream: Stream, connection: Connection): Promise<void>;
+    handleMessage(peer: PeerId, request: DhtRequest): Promise<unknown>;
+  };
   readonly providers: { addProvider(cid: CID, peer: PeerId): Promise<void> };
 }
 
@@ -70,7 +74,7 @@ export class Dht {
   async serve(): Promise<void> {
     await this.#host.handle(
       PROTOCOL,
-      async (stream, connection) => await (await this.#open()).rpc.onIncomingStream(stream, connection),
+      async (stream, connection) => await (await this.#open()).rpc.onIncomingStream(bounded(stream), connection),
       { runOnLimitedConnection: true },
     );
   }
@@ -145,6 +149,12 @@ export class Dht {
         .closestTo(positionOfKey(key), QUERY.kBucketSize)
         .map(({ id }) => peerIdOf(id))
         .filter((peer) => !exclude.some((each) => each.equals(peer)));
+    const filter = new RequestFilter();
+    const handle = table.rpc.handleMessage.bind(table.rpc);
+    table.rpc.handleMessage = async (peer, request) => {
+      if (!filter.admits(request, Date.now())) throw new Error("the request is refused");
+      return await handle(peer, request);
+    };
     table.network.addEventListener("peer", (event) => this.#learn((event as CustomEvent<PeerInfo>).detail));
     for (const part of runningPartsOf(table)) await part.start();
     return table;
@@ -163,7 +173,7 @@ export class Dht {
         const id = nodeIdOf(peer);
         if (id === undefined) throw new NotFoundError("not a node of this protocol");
         const connection = await this.#view.connect(id);
-        return await connection.newStream(protocol, { signal, runOnLimitedConnection: true });
+        return bounded(await connection.newStream(protocol, { signal, runOnLimitedConnection: true }));
       },
     };
     return Object.create(this.#host.services.components(), {

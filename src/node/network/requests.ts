@@ -1,7 +1,8 @@
 /** Protocols with one request and at most one reply per stream. Noise authenticates the client. */
 import type { Connection, Stream } from "@libp2p/interface";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
-import { framesOf } from "./frames.ts";
+import { writeInTurn } from "./direct-messages.ts";
+import { framePrefix, framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
 import { nodeIdOf } from "./peer-ids.ts";
 
@@ -10,6 +11,8 @@ export interface RequestProtocol<Request> {
   readonly request: codec.Shape<Request>;
   readonly requestBytesMax: number;
   readonly timeoutMs: number;
+  /** Whether the reply gives way to the contest's messages. Its client must then be a running node. */
+  isBulk?(request: Request): boolean;
 }
 
 /** If `answer` returns undefined, the client just sees the stream end. */
@@ -27,7 +30,9 @@ export async function serveRequests<Request>(
       const client = nodeIdOf(connection.remotePeer);
       if (request === undefined || client === undefined) throw new Error("malformed request");
       const reply = await answer(request, client);
-      if (reply !== undefined) await frames.write(reply, { signal });
+      if (reply !== undefined && protocol.isBulk?.(request) === true)
+        await writeInTurn(host, client, stream, Buffer.concat([framePrefix(reply.length), reply]), "bulk");
+      else if (reply !== undefined) await frames.write(reply, { signal });
       await stream.close({ signal });
     } catch (error) {
       stream.abort(error as Error);

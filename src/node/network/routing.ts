@@ -16,6 +16,7 @@ import { shuffled } from "./shuffled.ts";
 const NEIGHBOURS_ASKED = 3;
 /** Relays come and go while a dial waits for addresses that never answer. */
 const RETRY_PAUSES_MS = [0, 1_000, 2_000, 3_000];
+const SILENT_RELAYS_MAX = 4;
 
 export interface RoutingOptions {
   readonly host: Host;
@@ -30,6 +31,9 @@ export interface RoutingOptions {
 /** Resolves to false if the peer was not reached; `peer.dialFailures` then says why. */
 export async function connectTo(peer: KnownPeer, options: RoutingOptions): Promise<boolean> {
   const { host, relays } = options;
+  const earlier = bestConnection(host, peer.id);
+  const route = earlier !== undefined && isSilent(earlier) ? routeOf(earlier) : undefined;
+  if (route?.type === "relayed") noteSilent(peer, route.relay);
   const failures: DialFailure[] = [];
   let isConnected = false;
   const steps = directSteps(host, peer.id, peer.addresses, (failure) => {
@@ -55,6 +59,11 @@ export async function connectTo(peer: KnownPeer, options: RoutingOptions): Promi
   return isConnected;
 }
 
+/** A relay can accept a circuit and then carry nothing, so the others come first from now on. */
+function noteSilent(peer: KnownPeer, relay: NodeId): void {
+  peer.silentRelays = [...peer.silentRelays.filter((id) => id !== relay), relay].slice(-SILENT_RELAYS_MAX);
+}
+
 /**
  * A circuit may open through a sage, because both ends are connected to it. If it lasts, this opens another one
  * through a reachable contestant that the peer names, and resolves to whether that has worked.
@@ -71,7 +80,8 @@ export async function leaveSage(peer: NodeId, connection: Connection, options: R
 
 /** Connects to the contestant that should relay for this pair, if there is one and it answers soon. */
 async function meetRelayOf(peer: NodeId, { host, book, dialRelay }: RoutingOptions): Promise<NodeId | undefined> {
-  const named = (book.get(peer)?.addresses ?? []).flatMap((address) => relayIn(address) ?? []);
+  const { addresses = [], silentRelays = [] } = book.get(peer) ?? {};
+  const named = addresses.flatMap((address) => relayIn(address) ?? []).filter(({ id }) => !silentRelays.includes(id));
   // Each of a node's relays gets its share, so a single reachable contestant does not inherit everything.
   const relay = named[(positionOf(peer) + positionOf(host.peerId.toString() as NodeId)) % named.length];
   if (relay === undefined || relay.address === "" || book.get(relay.id)?.keep === true) return undefined;
@@ -93,13 +103,15 @@ async function throughRelay(
     if (pauseMs > 0) await delay(pauseMs, undefined, { signal: dial.signal, ref: false });
     // A sage can usually introduce the peer, which saves further handshakes.
     if (!options.neighbours().some(({ isSage, canRelay }) => isSage && canRelay)) dialRelaysOf(peer, options);
-    for (const relay of new Set([shared ?? [], ...candidates(peer, options)].flat())) {
+    const able = [...new Set([shared ?? [], ...candidates(peer, options)].flat())];
+    for (const relay of able.sort((a, b) => peer.silentRelays.indexOf(a) - peer.silentRelays.indexOf(b))) {
       dial.signal.throwIfAborted();
       // The peer may have connected to this node in the meantime.
       const existing = bestConnection(options.host, peer.id);
       if (existing !== undefined && !isSilent(existing)) return existing;
       const connection = await relays.dial(relay, peer.id, dial).catch(() => undefined);
       if (connection !== undefined) return connection;
+      if (dial.signal.aborted && directConnection(options.host, peer.id) === undefined) noteSilent(peer, relay);
     }
     dialRelaysOf(peer, options);
   }

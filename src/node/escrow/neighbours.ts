@@ -1,0 +1,33 @@
+/** A logo or a long roster makes the escrow too large for a sage to send to everyone, so nodes pass it on. */
+import { setTimeout as delay } from "node:timers/promises";
+import type { Connection } from "@libp2p/interface";
+import { hashOf } from "../../../protocol/model/index.ts";
+import { shuffled } from "../network/shuffled.ts";
+import { fetchEscrow, requestDigest } from "./exchange.ts";
+
+/** Below either size, asking around saves the sage too little. */
+const SHARED_BYTES_MIN = { each: 16 * 1024, all: 250_000 };
+const ASKED_MAX = 24;
+/** Together, these leave half of the sage's timeout for fetching its own copy. */
+const ANSWER_MS = 1_000;
+const DOWNLOAD_MS = 14_000;
+
+export function isWorthSharing(bytes: number, receivers: number): boolean {
+  return bytes >= SHARED_BYTES_MIN.each && bytes * receivers >= SHARED_BYTES_MIN.all;
+}
+
+/** Returns undefined unless a neighbour soon delivers the copy with this digest. */
+export async function fetchFromNeighbour(
+  neighbours: readonly Connection[],
+  digest: string,
+): Promise<Uint8Array | undefined> {
+  const asked = shuffled(neighbours).slice(0, ASKED_MAX);
+  const digests = await Promise.all(asked.map(async (peer) => await within(ANSWER_MS, requestDigest(peer, "digest"))));
+  const holder = asked.find((_, at) => digests[at] === digest);
+  const box = holder && (await within(DOWNLOAD_MS, fetchEscrow(holder, digest)))?.box;
+  return box != null && hashOf(box) === digest ? box : undefined;
+}
+
+async function within<T>(ms: number, work: Promise<T>): Promise<T | undefined> {
+  return await Promise.race([work, delay(ms, undefined, { ref: false })]);
+}
