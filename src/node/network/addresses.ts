@@ -194,7 +194,9 @@ export function byScope(addresses: readonly string[], temporary = ownTemporaryAd
   const expires = (address: string): number => Number(temporary.includes(endpointOf(address)?.host ?? ""));
   const sorted = addresses.toSorted((a, b) => scopeRank(a) - scopeRank(b) || expires(a) - expires(b));
   const ipv6 = sorted.filter((address) => address.startsWith("/ip6/"));
-  const dropped = ipv6.filter((address, at) => at >= 2 || (scopeRank(address) === 2 && at > 0));
+  const further = ipv6.slice(1).filter((address) => scopeRank(address) < 2);
+  const second = further.find((address) => expires(address) === 0) ?? further[0];
+  const dropped = ipv6.slice(1).filter((address) => address !== second);
   return sorted.filter((address) => !dropped.includes(address));
 }
 

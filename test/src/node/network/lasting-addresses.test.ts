@@ -20,3 +20,8 @@ for (const platform of ["linux", "win32"])
       [all[2], all[0]],
     );
   });
+
+test("addresses: a lasting private one is kept rather than a second, temporary public one", () => {
+  const [lasting, temporary, local] = ["2a01::1", "2a01::2", "fd00::3"].map((host) => `/ip6/${host}/tcp/1`);
+  assert.deepEqual(byScope([temporary, local, lasting], ["2a01::2"]), [lasting, local]);
+});
