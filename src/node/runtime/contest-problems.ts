@@ -212,7 +212,7 @@ export class ContestProblems {
   }
 
   release(released: readonly ReleasedKey[]): void {
-    const { library, keys, logger, machine } = this.#options;
+    const { library, keys, logger } = this.#options;
     clearTimeout(this.#catchUpTimer);
     this.#catchUpTimer = undefined;
     // After a restart, the library already has the stored keys.

@@ -61,9 +61,8 @@ export async function checkExam(seed) {
     else if (event === 2 && !items.some(({ kind }) => kind === "running")) await model.restart();
     else if (open.length > 0) {
       const item = pick(open);
-      const answer = item.accept === undefined ? "decline" : pick(["accept", "decline"]);
-      const alone = item.separable !== undefined && below(2) === 0 ? [pick(item.teams)] : undefined;
-      await model.answer(below(2) === 0 ? [item] : open.filter(({ kind }) => kind === item.kind), answer, alone);
+      const answer = item.accept === undefined || item.kind === "unheard" ? "decline" : pick(["accept", "decline"]);
+      await model.answer(below(2) === 0 ? [item] : open.filter(({ kind }) => kind === item.kind), answer);
       answers.push(`${answer} ${item.kind}`);
     }
     await model.pass(open.length > 0 ? 3 : 8);
@@ -175,12 +174,12 @@ class Model {
     return new Map(own.map(([id, { points, isPending }]) => [id, isPending ? null : points]));
   }
 
-  async answer(items, answer, alone) {
+  async answer(items, answer) {
     const { exam } = this;
     const [{ kind }] = items;
     const expected = await this.points();
     const isJudging = (await exam.kinds()).some((each) => each === "unjudged" || each === "final-tests-running");
-    const { changes, needsJudging } = await exam.answer(items, answer, { teams: alone });
+    const { changes, needsJudging } = await exam.answer(items, answer);
     for (const { team, before, after } of changes) {
       assert.equal(before.points, expected.get(team));
       expected.set(team, after.points);
@@ -196,7 +195,7 @@ class Model {
       this.answered.add(key);
     }
 
-    const teams = new Set(alone ?? items.flatMap((item) => item.teams));
+    const teams = new Set(items.flatMap((item) => item.teams));
     if (kind === "unheard") for (const team of teams) this.givenUp.add(team);
     for (const work of this.works.filter(({ pupil, state }) => teams.has(pupil.id) && state === kind))
       work.state = answer === "accept" ? "counts" : "declined";

@@ -19,3 +19,4 @@ export { lists } from "./lists.ts";
 export { people } from "./people.ts";
 export { teaching } from "./teaching.ts";
 export { decisions } from "./decisions.ts";
+export { rescue } from "./rescue.ts";
