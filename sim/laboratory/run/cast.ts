@@ -2,7 +2,7 @@
 import type { EvaluationOutcome, EvaluationRequest, Hash } from "../../../protocol/model/index.ts";
 import { claimOf, type ContestWorld, type EvaluatorModel, type Host, truthOf, wrongVerdict } from "../../index.ts";
 import type { Behaviour, OwnRole, Task } from "./extension.ts";
-import { type Gauge, shareOf } from "./gauge.ts";
+import { type Gauge, shareOf, type Watched } from "./gauge.ts";
 
 /** They get the verdict without running anything. */
 const IDLE: ReadonlySet<string> = new Set(["lazy", "guessing", "copying"]);
@@ -102,15 +102,17 @@ function keyOf({ submission, attempt }: { readonly submission: Hash; readonly at
 }
 
 /** How often results of nodes that run nothing agree with the verdict. */
-export function freeRideGauge(cast: Cast): Gauge {
+export function freeRideGauge({ contest, fromMs }: Watched, cast: Cast): Gauge {
   const idle = new Set([...cast].flatMap(([role, nodes]) => (IDLE.has(role) ? nodes : [])));
   const claims = new Map<string, string[]>();
   const settled = new Map<string, string>();
   return {
-    noticed(_atMs, host, notice) {
+    noticed(atMs, host, notice) {
       if (idle.size === 0) return;
       if (notice.type === "verdict-settled") settled.set(keyOf(notice), notice.verdict);
       if (notice.type !== "evaluation-finished" || !idle.has(host.index)) return;
+      // They judge the warm-up's submissions honestly.
+      if ((contest.plannedOf.get(notice.submission)?.atMs ?? atMs) < fromMs) return;
       const known = claims.get(keyOf(notice));
       if (known === undefined) claims.set(keyOf(notice), [notice.verdict]);
       else known.push(notice.verdict);

@@ -2,7 +2,7 @@
 import { EPOCH_MS, History, TOLERANCE_MS, wronglyRanked } from "../../index.ts";
 import { type Gauge, shareOf, type Watched } from "./gauge.ts";
 
-export function rankingGauge({ contest }: Watched): Gauge {
+export function rankingGauge({ contest, fromMs }: Watched): Gauge {
   const { world, scenario } = contest;
   const history = new History(contest);
   const shownBySage = () =>
@@ -24,10 +24,12 @@ export function rankingGauge({ contest }: Watched): Gauge {
       if (shown === undefined) return { wrongRanks: unknown, wrongTimes: unknown };
       const isIncomplete = lacksVerdicts() || isProvisional();
       const wrongRanks = wronglyRanked(history, shown).length / shown.standings.teams.size;
-      const wrongTimes = shareOf([...shown.submissions.values()], ({ id, submitter, at }) => {
+      const times = [...shown.submissions.values()].map(({ id, submitter, at }) => {
         const madeMs = history.submission(id, submitter)?.madeMs ?? Number.POSITIVE_INFINITY;
-        return Math.abs(at - EPOCH_MS - madeMs) > TOLERANCE_MS;
+        return { madeMs, isWrong: Math.abs(at - EPOCH_MS - madeMs) > TOLERANCE_MS };
       });
+      const measured = times.filter(({ madeMs }) => madeMs >= fromMs);
+      const wrongTimes = shareOf(measured, ({ isWrong }) => isWrong);
       return { wrongRanks: { value: wrongRanks, isIncomplete }, wrongTimes: { value: wrongTimes, isIncomplete } };
     },
   };

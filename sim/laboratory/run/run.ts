@@ -108,7 +108,7 @@ function run(point: Point, seed: number, around: Surroundings, listeners: RunLis
     electionGauge(watched),
     steeringGauge(watched),
     presenceGauge(watched),
-    freeRideGauge(cast),
+    freeRideGauge(watched, cast),
     rankingGauge(watched),
     { read: () => ({ cartelAttacks: [...attacks.values()].reduce((sum, count) => sum + count, 0) }) },
     traffic,

@@ -12,7 +12,10 @@ const OMISSIONS: readonly (readonly [what: string, applies: (point: Point) => bo
   ['the processor time of messages (set "messageCost")', (point) => point["messageCost"] === "none"],
   ["the processor time of libp2p and the disk", (point) => point["messageCost"] !== "none"],
   ["compression, the DHT, TCP's congestion window, and lines that nodes share", (point) => !isIdeal(point)],
-  ["all of dikast's own code in the baselines, which are ideal servers", (point) => designOf(point) !== "dikast"],
+  [
+    "dikast's code and all limits on bandwidth in the baselines, which are ideal servers",
+    (point) => designOf(point) !== "dikast",
+  ],
   ["downloads of tests, compilers, guests in browsers, and the jury's decisions", () => true],
 ];
 

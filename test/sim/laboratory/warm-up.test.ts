@@ -19,3 +19,12 @@ test("warm-up: judges that err only at first do so after it", () => {
   const { notices } = oneRun(`${BRIEF}, accepted: 100 %, reforming: 100 %`);
   assert.ok(notices.some(({ type, verdict }) => type === "evaluation-finished" && verdict === "WA"));
 });
+
+test("warm-up: the honest results of lazy judges are not free rides", () => {
+  assert.equal(oneRun(`${BRIEF}, accepted: 0 %, lazy: 17 %, clusterSize: 5, redundancy: 5`).values.freeRides, 0);
+});
+
+test("warm-up: its submissions do not dilute the share of wrong times", () => {
+  const { values } = oneRun("nodes: 3, warmUp: 6 s, duration: 1 s, submissions: 0.4/s, arrivals: even");
+  assert.deepEqual([values.submissions, values.wrongTimes], [0, Number.NaN]);
+});
