@@ -16,7 +16,7 @@ import { divide, isLong, secondsFor, shareOfCommit, slowestFirst } from "./sched
 export const USAGE = `Usage: npm test -- [OPTION …] [PART …]
 
 Runs the quick tests, without the heavy ones. A PART chooses the files whose path contains it, heavy or not.
-The path of a test file runs that file, whatever its tier.
+The path of a test file runs that file, whatever its tier. The path of a source runs the nearest tests.
 
   --name=TEXT       run only the tests whose name contains TEXT
   --watch           run again whenever a source or a test is saved
@@ -88,14 +88,27 @@ export function parseOptions(args: readonly string[]): Options {
   return { ...values, ...numbers, parts: positionals.map(partOf), not: (values.not ?? []).map(partOf) };
 }
 
-/** A path to tests may be absolute, or relative to the folder in which npm was started. */
+/** A path may be absolute, or relative to the folder in which npm was started. */
 function partOf(argument: string): string {
   const paths = [process.env["INIT_CWD"] ?? STARTED_IN, ROOT].map((folder) => path.resolve(folder, argument));
   for (const each of paths.filter((candidate) => existsSync(candidate))) {
     const inCheckout = path.relative(ROOT, realpathSync(each)).replaceAll(path.sep, "/");
-    if (/^test(\/|$)/.test(inCheckout)) return statSync(each).isDirectory() ? `${inCheckout}/` : inCheckout;
+    const isFolder = statSync(each).isDirectory();
+    if (/^test(\/|$)/.test(inCheckout)) return isFolder ? `${inCheckout}/` : inCheckout;
+    // A bare word such as `sim` stays a part of a path, although a folder has that name.
+    const isPath = !isFolder || path.basename(argument) !== argument;
+    const nearest = isPath && !inCheckout.startsWith("..") ? nearestTestsOf(inCheckout) : undefined;
+    if (nearest !== undefined) return nearest;
   }
   return path.posix.normalize(argument.replaceAll(path.sep, "/"));
+}
+
+/** `test/` mirrors the sources, but not every file or folder has tests of its own name. */
+function nearestTestsOf(source: string): string | undefined {
+  if (source === ".") return undefined;
+  const mirrored = path.posix.join("test", source.replace(/\.tsx?$/, ""));
+  const hasTests = globSync(`${mirrored}*`, { cwd: ROOT }).length > 0;
+  return hasTests ? mirrored : nearestTestsOf(path.posix.dirname(source));
 }
 
 export function select(options: Options, costs: Costs): Selection {
