@@ -29,6 +29,7 @@ export const CORE: readonly string[] = [
   "test/sandbox/hostile/wasm.long.test.ts",
   "test/sandbox/wasm/compliance.long.test.ts",
   "test/sim/reality.long.test.ts",
+  "test/sim/scenarios/fixed.long.test.ts",
   "test/deployment/manifests.long.test.ts",
   "test/web/guests/guests.long.test.ts",
   "test/web/organizer/setup/classroom.long.test.ts",
