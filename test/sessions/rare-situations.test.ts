@@ -15,7 +15,7 @@ import { keepDropped, keepDroppedLog } from "../../sessions/log/dropped.ts";
 import { takeFacts } from "../../sessions/log/exchange.ts";
 import { restoreCommitted } from "../../sessions/log/restoring.ts";
 import { followClock } from "../../sessions/session.ts";
-import { attest, deliverAttested, hold } from "../../sessions/submissions/attesting.ts";
+import { attest, deliverAttested, hold, mayAttest } from "../../sessions/submissions/attesting.ts";
 import { cutOffTime } from "../../sessions/submissions/cut-off-council.ts";
 import { deliver, keepSubmission } from "../../sessions/submissions/outbox.ts";
 import {
@@ -41,6 +41,8 @@ import { foldRival } from "../../sessions/log/review.ts";
 import { continueReplay } from "../../sessions/log/replay.ts";
 import { logKey } from "../../sessions/log/catch-up.ts";
 import { onConfirmationEvent } from "../../sessions/confirmation/duties.ts";
+import { startWatchingContact } from "../../sessions/stamps/contact.ts";
+import { stamp } from "../protocol/ledger/support/rigging.ts";
 
 const kindsOf = (messages) => messages.map(({ kind }) => kind);
 
@@ -300,4 +302,26 @@ test("forks: a rejudging was applied in the other room, and ends here later: the
   log.assign(last);
   onConfirmationEvent(m, { type: "block-committed", changes: log.settle(last, "AC") });
   assert.deepEqual([...live.confirming.backlog.keys()], [first.id, last.id]);
+});
+
+test("times: a council member has just lost a seat: it attests nothing while the log would take that for a sage's word", () => {
+  const member = signerOf(loggedNode().live.chain.committed.councils[0][0]);
+  const { m, live, log } = loggedNode(member);
+  const pass = (from, { id }, serial) =>
+    sign(from, "authority", { seat: SAGE.id, serial, to: id, addresses: [], at: m.now, roster: null, accepts: [] });
+  log.carry(pass(SAGE, member, 1));
+  const givingBack = pass(member, SAGE, 2);
+  assert.ok(learnAuthorities(m, [givingBack]));
+  assert.equal(mayAttest(m, live), false);
+  log.carry(givingBack);
+  assert.equal(mayAttest(m, live), true);
+});
+
+test("restarting: the sage has stamped a submission whose receipt is from its time away: it looks at that again", () => {
+  const { m, live, log } = loggedNode();
+  const [before, during] = [log.at(1).submit(ANN), log.at(10).submit(ANN)];
+  for (const { id } of [before, during]) stamp(log.at(20), { fact: id, at: minute(20) });
+  m.stamping.contact.inTouchAt = minute(5);
+  startWatchingContact(m, live);
+  assert.deepEqual([...m.stamping.late], [during.id]);
 });

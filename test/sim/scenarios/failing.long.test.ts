@@ -20,9 +20,7 @@ const FAILING = [
   [61900896, LATE, "a machine is locked out, the sages are cut off, and the leader clings to its office"],
   [93140180, LATE, "both sides of a split start the contest, and a machine is destroyed"],
   [93501929, LATE, "most members strike while the sage is cut off"],
-  [93502149, LATE, "most members shun a sage that is also cut off"],
   [93501926, SWAPPED, "a machine is locked out, the sages are cut off, and all machines crash"],
-  [93602442, SWAPPED, "a seat is reclaimed, the sages are cut off, and the leader stalls"],
   [61900294, EARLY, "a council that shuns the sages backdates by just over five seconds"],
   [93601488, EARLY, "clocks jump while the network flaps"],
   [61901016, /counts only from 864/, "the laptop's clock jumps a day before the start, and only its standby is there"],
@@ -32,7 +30,6 @@ const FAILING = [
   [71200250, /signs unfreeze without/, "a cut-off machine reclaims its seat, and another sage asks the former holder"],
   [93601454, /passed only the pretests/, "cheaters accept a program that cannot be judged, and the jury never rules"],
   [93601535, /has AC instead of/, "a disqualified cheater hides its source, and the organizer has not finalized"],
-  [61900636, /^6-kept-promises/, "one key runs on two machines in protocol 2"],
 ] as const;
 
 function firstFailure(seed, expected) {

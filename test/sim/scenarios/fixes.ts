@@ -45,13 +45,6 @@ export const FIXES = {
     fixed: "misencryptedRulings(m, live)",
     undone: "[]",
   },
-  "seat-given-back": {
-    situation: "a council member has just given the seat back",
-    breaks: "21-results/outages",
-    file: "sessions/submissions/attesting.ts",
-    fixed: "!live.ledger.administration.seats.isHolder(m.self)",
-    undone: "true",
-  },
   "resume-in-the-future": {
     situation: "a wrong clock dates a resume in the future",
     breaks: "18-any-one-machine",
@@ -107,13 +100,6 @@ export const FIXES = {
     file: "sessions/secrecy/automatic-orders.ts",
     fixed: "!hasLateFacts(ledger)",
     undone: "true",
-  },
-  "crash-between-stamps": {
-    situation: "the sage crashes between its own stamp and naming an earlier receipt",
-    breaks: "21-results/outages",
-    file: "sessions/stamps/contact.ts",
-    fixed: "at >= awaySince",
-    undone: "false",
   },
   "attested-after-receipt": {
     situation: "a submitter is not told of an attested time that is later than its receipt",
