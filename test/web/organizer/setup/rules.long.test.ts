@@ -5,7 +5,6 @@ import { checkView } from "../../pictures.ts";
 import { User } from "../user.ts";
 import { openLaptop } from "./laptop.ts";
 import { beginContest } from "./steps.ts";
-import { fastSigner } from "../../../../src/node/identity/index.ts";
 
 test("setup: clicks during a slow save all count, and the rules are summed up", { skip: NO_BROWSER }, async (t) => {
   const page = await (await openLaptop(t)).command("web");
