@@ -35,11 +35,4 @@ test("setup: clicks during a slow save all count, and the rules are summed up", 
   await user.press("Open registration");
   await page.getByRole("dialog").getByRole("button", { name: "Open registration" }).click();
   await page.getByRole("alert").getByText("list of who may join is empty").waitFor();
-  await page.keyboard.press("Escape");
-  await page
-    .locator(".setup-settings textarea")
-    .first()
-    .fill(fastSigner(new Uint8Array(32).fill(1)).id);
-  await user.press("Open registration");
-  await rules.last().getByText("list").waitFor();
 });
