@@ -1,7 +1,7 @@
 /**
  * Limits the copies of the member list that a sage sends itself. Suppose that a thousand nodes poll every three
- * seconds, and gossip needs one second to reach them. The sage would otherwise upload 300 copies in that second, and its
- * line would still be full at the start. Those that get no copy ask their peers.
+ * seconds, and gossip needs one second to reach them. The sage would otherwise upload 300 copies in that second, and
+ * its line would still be full at the start. Those that get no copy ask their peers.
  */
 import type { Sage } from "./state.ts";
 

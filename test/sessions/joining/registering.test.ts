@@ -180,7 +180,7 @@ test("registering: the problems' keys count only from a sage, and are passed on 
 
 const requestOf = ({ effects }) => effects.find(({ message }) => message?.kind === "contest-request").message;
 
-test("waiting: a poll gets only a sign of life, which keeps the node from asking its peers", () => {
+test("waiting: a poll gets only a short status, which keeps the node from asking its peers", () => {
   const node = admitted();
   for (const { id } of [A, cyd]) node.step({ type: "peer-connected", peer: id });
   for (let polls = 0; polls < 10; polls += 1) {
