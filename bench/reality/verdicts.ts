@@ -59,8 +59,9 @@ export async function runRealVerdicts(signal: AbortSignal): Promise<RealVerdicts
   }
 }
 
+const stageFromMs = (stage: number): number => 3 * SETTLE_MS + stage * STAGE_MS;
+
 function simulate(seed: number, costMs: number): RealVerdicts {
-  const stageFromMs = (stage: number): number => 3 * SETTLE_MS + stage * STAGE_MS;
   const program = { problem: 0, verdict: "AC", costMs, extraBytes: packedBytes(SOURCE_BYTES) } as const;
   const stages = MBITS.map((_, stage) =>
     Array.from({ length: PROGRAMS }, (__, turn) => ({
@@ -102,11 +103,12 @@ function simulate(seed: number, costMs: number): RealVerdicts {
   return { mediansMs, wireBytes: sentBytes() - before };
 }
 
+const run = (seed: number, costMs: number): RealVerdicts => withShortCuts({}, () => simulate(seed, costMs));
+
 export function compareVerdicts(
   real: RealVerdicts,
   seeds: number,
 ): { readonly times: readonly Pair[]; readonly wire: Pair; readonly judgingMs: number } {
-  const run = (seed: number, costMs: number): RealVerdicts => withShortCuts({}, () => simulate(seed, costMs));
   const fastestMs = ({ mediansMs }: RealVerdicts): number => mediansMs.at(-1) as number;
   const judgingMs = Math.max(1, Math.round(fastestMs(real) - fastestMs(run(1, 1))));
   const runs = Array.from({ length: seeds }, (_, index) => run(1 + index, judgingMs));

@@ -7,6 +7,8 @@ import type { Switchboard } from "./switchboard.ts";
 /** The next look-up starts if one takes longer. */
 const ANSWER_MS = 1000;
 
+const half = (bytes: number) => ({ bytes: REQUEST.bytes / 2 + bytes, writes: REQUEST.writes / 2 });
+
 export class Discovery {
   readonly #board: Switchboard;
   readonly #stateOf = perPeer(() => ({
@@ -57,7 +59,6 @@ export class Discovery {
 
   /** The first round trip agrees on the stream's protocol. */
   #ask(peer: Peer, source: Peer, questionBytes: number, answer: readonly number[], done?: () => void): void {
-    const half = (bytes: number) => ({ bytes: REQUEST.bytes / 2 + bytes, writes: REQUEST.writes / 2 });
     const exchange = (there: number, back: number, then: () => void): void =>
       this.#board.send(peer, source.index, half(there), () => this.#board.send(source, peer.index, half(back), then));
     exchange(0, 0, () =>

@@ -29,17 +29,19 @@ test("peering: a crowd keeps a few neighbours each, and a small network connects
   assert.ok(lobbyOf(6, {}, 12).others.every(({ ends }) => ends.size === 6));
 });
 
+const withinLimit = ({ peering }) => assert.ok(peering.peers.get(0).ends.size <= 20);
+
 test("peering: a sage with few places never exceeds them, and everyone registers in turn", () => {
-  const withinLimit = ({ peering }) => assert.ok(peering.peers.get(0).ends.size <= 20);
   const { contest, others } = lobbyOf(26, { connectionsMax: 20 }, 60, withinLimit);
   assert.ok(others.every(({ host }) => contest.stateOf(host).admission !== null));
 });
 
+const circuitsOf = (...reach) => {
+  const { sage, others } = lobbyOf(reach.length, { reach: ["open", ...reach] }, 25);
+  return [sage.circuits.size, others.reduce((sum, { circuits }) => sum + circuits.size, 0)];
+};
+
 test("peering: a sage relays only until a hole is punched or a contestant takes over", () => {
-  const circuitsOf = (...reach) => {
-    const { sage, others } = lobbyOf(reach.length, { reach: ["open", ...reach] }, 25);
-    return [sage.circuits.size, others.reduce((sum, { circuits }) => sum + circuits.size, 0)];
-  };
   assert.deepEqual(circuitsOf("relayed", "relayed", "relayed"), [3, 0]);
   assert.deepEqual(circuitsOf("punching", "punching", "punching"), [0, 0]);
   assert.deepEqual(circuitsOf("relayed", "relayed", "relayed", "open", "open"), [0, 3]);
