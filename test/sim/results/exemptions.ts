@@ -115,7 +115,7 @@ const ALL_CASES = {
   "stalled-sage": [
     "outage-ignored",
     contest({
-      lines: Array(6).fill({ upBitsPerSecond: 2e6, downBitsPerSecond: 2e7, delayMicros: 10_000 }),
+      lines: Array.from({ length: 6 }, () => ({ upBitsPerSecond: 2e6, downBitsPerSecond: 2e7, delayMicros: 10_000 })),
       faults: [{ type: "stall", node: 0, atMs: 8000, forMs: 20_000 }],
       workload: everyone(10_000),
     }),
