@@ -37,11 +37,11 @@ export interface OrganizingOptions {
 /** A node whose last block is this recent has caught up. */
 const RECENT_BLOCK_MS = 5_000;
 
-/** The key under which an organizer's display name is stored. */
-export /** After these notices, this node may be connected to an organizer's machine that it has not met. */
+/** After these notices, this node may be connected to an organizer's machine that it has not met. */
 const MEETINGS: ReadonlySet<string> = new Set(["registered", "authority-passed", "caught-up", "leader-elected"]);
 
-function nameKeyOf(node: NodeId): string {
+/** The key under which an organizer's display name is stored. */
+export function nameKeyOf(node: NodeId): string {
   return `name/${node}`;
 }
 

@@ -137,7 +137,7 @@ describe("jury", () => {
     assert.equal((await sage.ask("jury-submissions", { verdict: "AC" })).total, 2);
     assert.match(
       (await run("--team", "P1", "-p", "A", "--summary")).stdout,
-      /sum +solved in minute 0, 1 attempt\n[^]*2 solved it and 2 tried, of 3\n[^]*AC 2, WA 1/,
+      /A \(Sum\) +solved in minute 0, 1 attempt\n[^]*2 solved it and 2 tried, of 3\n[^]*AC 2, WA 1/,
     );
     assert.match((await run(id, "--similar")).stdout, new RegExp(`^100% +${id} p1 +\\w{8} p2\\n`));
   });
