@@ -83,3 +83,9 @@ test("peering: a study replaces its crashed leader, and can be repeated", () => 
   assert.ok(first.values.leaders > 1 && first.values.unjudged === 0);
   assert.equal(first.traceHash, again.traceHash);
 });
+
+test("peering: a study shows that the organizer's line is too slow to open the problems", () => {
+  const { values, lowerBounds } = oneRun("connections: homes, lobby: 15 s, patience: 1 s, sageUplink: 10 kbit/s");
+  assert.ok(values.lobbyUpload < 11_000);
+  assert.ok(lowerBounds.includes("openingTime.p99"));
+});
