@@ -31,7 +31,7 @@ export { playCoalition } from "./byzantine/coalition.ts";
 export { liar, LIAR_ROLES, type LiarRole } from "./byzantine/liar.ts";
 export { firstInPower, withCartel } from "./randomized/lying-leader.ts";
 export { drawScenario } from "./randomized/generate.ts";
-export { campaignScenario, type WorldKind } from "./randomized/campaign.ts";
+export { campaignScenario, steadyScenario, type WorldKind } from "./randomized/campaign.ts";
 export { type RunOptions, type RunResult, runScenario } from "./randomized/run.ts";
 export { shrink, type Shrunk } from "./randomized/shrink.ts";
 export { narrate, type Narrator } from "./randomized/transcript.ts";

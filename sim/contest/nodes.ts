@@ -209,7 +209,7 @@ const timings = new WeakMap<Scenario["timing"], Scenario["timing"]>();
 
 /**
  * Stored scenarios must replay as they were recorded, so a world on the fixed overlay has steady heartbeats unless it
- * names `quietMs`, as every study does. All nodes share one object.
+ * names `quietMs`, as every study and campaign does. All nodes share one object.
  */
 function timingOf({ timing, peering }: Scenario): Scenario["timing"] {
   if (peering !== undefined) return timing;

@@ -1,5 +1,6 @@
 /** Which world a seed of `dikast sim test` stands for. */
 import { PROTOCOL, supports } from "../../protocol/model/index.ts";
+import { DEFAULT_TIMING } from "../../sessions/index.ts";
 import { assignsByLoad, hasFacts, type Scenario } from "../contest/scenario.ts";
 import { Randomness } from "../engine/random.ts";
 import { drawCartelScenario } from "./generate-cartel.ts";
@@ -90,6 +91,12 @@ const PROTOCOL_3_SHARE = 0.1;
 
 /** @param protocol the newest one applies to every world, and an older one to those that do not draw their own */
 export function campaignScenario(seed: number, worlds: WorldKind, protocol?: number): Scenario {
+  const scenario = steadyScenario(seed, worlds, protocol);
+  return { ...scenario, timing: { quietMs: DEFAULT_TIMING.quietMs, ...scenario.timing } };
+}
+
+/** The same world with heartbeats that never slow down, for tests whose seeds were chosen that way. */
+export function steadyScenario(seed: number, worlds: WorldKind, protocol?: number): Scenario {
   const drawn = drawWorld(seed, worlds, protocol);
   const keepsOwn = protocol === undefined || (protocol < PROTOCOL && drawn.protocol !== undefined);
   const versioned = keepsOwn ? drawn : { ...drawn, protocol };

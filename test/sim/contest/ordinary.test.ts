@@ -1,8 +1,9 @@
 /** Small worlds with slow lines, and the invariant that watches them. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { DEFAULT_TIMING } from "../../../sessions/index.ts";
 import { slowLines } from "../../../sim/checkers/slow-lines.ts";
-import { campaignScenario, plainScenario, runScenario } from "../../../sim/index.ts";
+import { campaignScenario, ContestWorld, idealKeys, plainScenario, runScenario } from "../../../sim/index.ts";
 
 const LINE = { upBitsPerSecond: 500_000, downBitsPerSecond: 5e6, delayMicros: 20_000 };
 const SMALL = {
@@ -15,10 +16,12 @@ const program = (atMs, extraBytes) => ({ atMs, node: 1, problem: 0, verdict: "WA
 
 test("ordinary worlds: they are a third of the mixed ones, and have the default timing", () => {
   const worlds = [1, 2, 3, 4, 5, 6].map((seed) => campaignScenario(seed, "mixed")).filter(({ lines }) => lines);
-  assert.deepEqual(
-    worlds.map(({ timing }) => timing),
-    [{}, {}],
-  );
+  assert.equal(worlds.length, 2);
+  for (const scenario of worlds) {
+    const contest = new ContestWorld(scenario, idealKeys(1));
+    contest.world.start(1);
+    assert.deepEqual(contest.stateOf(contest.world.hosts[1]).timing, DEFAULT_TIMING);
+  }
 });
 
 test("slow lines: the contest ends during an upload: that program and the correction behind it keep their times", () => {

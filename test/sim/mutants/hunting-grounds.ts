@@ -2,7 +2,7 @@
  * For each mutant, a family of small worlds that is made to expose it. Many worlds of a family catch the mutant, so the
  * search stays short when a change to the protocol shifts the traces. Mutants without a family get random worlds.
  */
-import { campaignScenario, ContestWorld, drawScenario, idealKeys, plainScenario } from "../../../sim/index.ts";
+import { steadyScenario, ContestWorld, drawScenario, idealKeys, plainScenario } from "../../../sim/index.ts";
 import { PROTOCOL } from "../../../protocol/model/index.ts";
 import { MUTANTS } from "../../../sim/mutants/index.ts";
 import { SECRECY_MUTANTS } from "../../../sim/mutants/secrecy.ts";
@@ -386,7 +386,7 @@ export function worldFor(mutant, n, protocol = ONLY_OLDER.has(mutant) ? 6 : PROT
 }
 
 function suitableWorld(mutant, n, protocol) {
-  const campaign = (worlds) => (seed) => campaignScenario(seed, worlds, protocol);
+  const campaign = (worlds) => (seed) => steadyScenario(seed, worlds, protocol);
   if (mutant in FAMILIES) return plainScenario({ seed: n, ...FAMILIES[mutant](n, protocol) });
   if (mutant in ORGANIZED) return drawn(n, ORGANIZED[mutant], campaign("organized"));
   if (mutant in ONE_MACHINE) return drawn(n, ONE_MACHINE[mutant], campaign("one-machine"));

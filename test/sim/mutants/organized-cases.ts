@@ -5,7 +5,7 @@
 import { applyMutant } from "../../../bin/commands/sim/worker.ts";
 
 if (import.meta.main) await applyMutant(process.argv[2]);
-const { campaignScenario, plainScenario, runScenario } = await import("../../../sim/index.ts");
+const { steadyScenario, plainScenario, runScenario } = await import("../../../sim/index.ts");
 const { CHECKERS, checkersFor } = await import("../../../sim/checkers/index.ts");
 const { RELEASED_PROFILE } = await import("../../../sim/faults/upgrade.ts");
 const { worldFor } = await import("./hunting-grounds.ts");
@@ -21,7 +21,7 @@ const submission = (node, atMs, costMs = 20) => ({ node, atMs, problem: 0, verdi
 
 /** The mutant's usual world, with an organizer at work. */
 const usual = (n, mutant, protocol) => ({ ...worldFor(mutant, n, protocol), agenda: RULINGS });
-const organized = (n, _mutant, protocol) => campaignScenario(n, "organized", protocol);
+const organized = (n, _mutant, protocol) => steadyScenario(n, "organized", protocol);
 
 /** The laptop and node 2 are cut off from second 5 to 30, and the laptop takes over. */
 const outage = (rest) => (seed, _mutant, protocol) =>
@@ -201,7 +201,7 @@ export const CASES = {
       removal: { type: "replace-key", by: 0, removed: 1, atMs: 12_000 },
     }),
   ],
-  "removed-commands-merged": ["removalEndsAuthority", (n) => campaignScenario(n, "removal", 6)],
+  "removed-commands-merged": ["removalEndsAuthority", (n) => steadyScenario(n, "removal", 6)],
 };
 
 export function failureOf(mutant, n) {

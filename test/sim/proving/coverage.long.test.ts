@@ -1,7 +1,7 @@
 /** A command or an entry that campaigns never reach is not tested by them, however many seeds pass. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { campaignScenario, runScenario } from "../../../sim/index.ts";
+import { steadyScenario, runScenario } from "../../../sim/index.ts";
 import { logEntry } from "../../../protocol/model/messages/log.ts";
 import { action } from "../../../protocol/model/messages/orders.ts";
 
@@ -27,7 +27,7 @@ describe("simulator: what a campaign reaches", () => {
 
   it("every admin command takes effect, and every type of entry is committed", () => {
     for (let [seed, runs] = [1, 0]; runs < SEEDS_MAX && (missing.size > 0 || seed <= SEEDS_MIN); seed += 1) {
-      const scenario = campaignScenario(seed, "adverse");
+      const scenario = steadyScenario(seed, "adverse");
       const mayHelp = [...missing].some((name) => NEEDS[name]?.(scenario) ?? scenario.agenda !== undefined);
       if (seed > SEEDS_MIN && !mayHelp) continue;
       const result = runScenario(scenario);
@@ -46,7 +46,7 @@ describe("simulator: what a campaign reaches", () => {
   it("each failure of one machine is drawn at every secrecy level and in every phase", () => {
     const drawn = new Set();
     for (let seed = 1; seed <= 2000; seed += 1) {
-      const { mishap, evaluators, agenda } = campaignScenario(seed, "one-machine");
+      const { mishap, evaluators, agenda } = steadyScenario(seed, "one-machine");
       const phase = mishap.atMs < 3000 ? "registration" : mishap.atMs < agenda.closesMs ? "contest" : "finalization";
       if (["all", "solvers", "organizers"].includes(evaluators)) drawn.add(`${mishap.type}/${evaluators}/${phase}`);
     }
@@ -54,7 +54,7 @@ describe("simulator: what a campaign reaches", () => {
   });
 
   it("organized contests have every combination that the rules distinguish", () => {
-    const all = Array.from({ length: 200 }, (_, seed) => campaignScenario(seed, "organized"));
+    const all = Array.from({ length: 200 }, (_, seed) => steadyScenario(seed, "organized"));
     const features = {
       "several sages": ({ sages }) => sages > 1,
       "a team with several devices": ({ guests }) => guests.some(({ enrolled, devices }) => enrolled && devices > 1),
