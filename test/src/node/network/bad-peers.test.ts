@@ -84,9 +84,11 @@ async function pair(t) {
   return { server, connection: bestConnection(client.host, server.id) };
 }
 
+/** In the encoding of Protocol Buffers. */
+const field = (number, length) => [8 * number + 2, ...framePrefix(length), ...new Uint8Array(length).fill(1)];
+
 test("DHT: a long key, a long message and a request for a value are refused", async (t) => {
   const { connection } = await pair(t);
-  const field = (number, length) => [8 * number + 2, ...framePrefix(length), ...new Uint8Array(length).fill(1)];
   async function ask(type, ...fields) {
     const frames = framesOf(await connection.newStream("/dikast/kad/1.0.0"), { maxDataLength: 1e6 });
     await frames.write(Uint8Array.from([8, type, ...fields.flat()]));
