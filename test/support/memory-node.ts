@@ -128,12 +128,12 @@ export async function memoryNode(t, yaml) {
     call,
     seal,
     browserOf,
-    async pass(ms) {
+    pass: async (ms) => {
       const endMs = Date.now() + ms;
       await until("the time passes", () => Date.now() >= endMs, STEP_MS);
     },
     /** Registers these guests under their names, and starts the contest. */
-    async start(signers = {}) {
+    start: async (signers = {}) => {
       for (const [name, signer] of Object.entries(signers)) await (await browserOf(signer)).register(name);
       await call("open-contest");
       await until("the problem opens", () => node.status().blocks > 0 && node.problems()[0].state === "open", 100);
