@@ -26,6 +26,11 @@ const ignoreVerdicts = (event) => (["result", "verdict"].includes(event.message?
 
 const withoutMerges = (event) => (event.message?.kind === "merge" ? undefined : event);
 
+const hasNoCandidateOnCouncil = ({ state, ledger }) =>
+  state()
+    .live.sessions[0].leaders.values()
+    .every(({ leader }) => !ledger().council.includes(leader));
+
 describe("simulator: faults that campaigns found", () => {
   for (const protocol of [3, 4, PROTOCOL]) {
     it(`protocol ${protocol}: a late joiner's submission survives a fork that also drops its admission`, () => {
@@ -315,10 +320,6 @@ describe("simulator: faults that campaigns found", () => {
 
   for (const protocol of [6, PROTOCOL])
     it(`a central leader is elected although every candidate sat on the council of a losing branch (protocol ${protocol})`, () => {
-      const hasNoCandidateOnCouncil = ({ state, ledger }) =>
-        state()
-          .live.sessions[0].leaders.values()
-          .every(({ leader }) => !ledger().council.includes(leader));
       const seeds = Array(20).keys();
       const s = seeds
         .map((seed) => begin({ protocol, seed, participants: 12, clusterSize: 3, councilSize: 3 }))

@@ -35,12 +35,11 @@ for (const options of [{ manifest: { scheduling: "lot" } }, { protocol: 4 }]) {
   });
 }
 
+const areTogether = ({ state, id }) =>
+  state().live.sessions[0].drawn.map.clusters.some((members) => [1, 2, 3].every((node) => members.includes(id(node))));
+
 test("scheduling: a cluster with four times the slots gets four times the work", () => {
   const machines = Object.fromEntries([1, 2, 3].map((node) => [node, { slots: 4, speed: 1 }]));
-  const areTogether = ({ state, id }) =>
-    state().live.sessions[0].drawn.map.clusters.some((members) =>
-      [1, 2, 3].every((node) => members.includes(id(node))),
-    );
   const seeds = Array(100).keys();
   const seed = seeds.find((each) => areTogether(begin({ seed: each, participants: 6, machines })));
   const s = burst(10, { seed, participants: 6, machines });
