@@ -82,7 +82,6 @@ export const FIELD_AUDIENCES = {
     clockOffMs: "public",
     problems: "public",
     condition: "organizers",
-    hostName: "organizers",
     folders: "organizers",
   },
 } as const satisfies Record<string, Record<string, FieldAudience>>;

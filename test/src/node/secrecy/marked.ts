@@ -130,7 +130,7 @@ export const STUDENT_NUMBER = field("roster", "externalId", "onlyId");
 const SECOND = { Team: "Second", "External ID": STUDENT_NUMBER };
 const HEADINGS = Object.keys(COLUMNS);
 export const ROSTER = [HEADINGS, Object.values(COLUMNS), HEADINGS.map((heading) => SECOND[heading])].join("\n");
-export const HOST_NAME = field("machine", "hostName");
+export const HOST_NAME = kept`hostName`;
 export const FOLDER = field("machine", "folders");
 export const REASON = field("adjustment", "reason");
 
