@@ -3,6 +3,7 @@
  * offline catches up from any node, and a recovered sage from its contestants. An empty lobby causes no message.
  */
 import { readersOf } from "../../protocol/ledger/administration/authority.ts";
+import { openOrder } from "../../protocol/ledger/administration/orders.ts";
 import {
   type BodyOf,
   fromHex,
@@ -20,7 +21,7 @@ import { publish, send, setTimer, signed } from "../effects.ts";
 import { ACCEPT, ignore, type Route, route, type Validity } from "../routing.ts";
 import type { Machine } from "../state.ts";
 import { isOrganizer, keepInLobby, publiclyAnswered, takeFacts } from "./facts.ts";
-import { lobbyLedger } from "./ledger.ts";
+import { lobbyLedger, unloggedRevisionsOf } from "./ledger.ts";
 import { LOBBY_TIMER } from "./state.ts";
 
 /** A lost message is repaired within this time. */
@@ -32,6 +33,11 @@ const SHORT_ID_DIGITS = 2 * SHORT_ID_BYTES;
 /** The lobby stays open until the log has begun, because the member list is signed a few seconds before the start. */
 function isOpen({ live }: Machine): boolean {
   return live === null || live.chain.committed.head.index < 0;
+}
+
+/** The first block has no decisions, so for a moment neither the log nor an open lobby would tell of a replacement. */
+function isAheadOfLog(m: Machine): boolean {
+  return m.live !== null && unloggedRevisionsOf(m).size > 0;
 }
 
 function shortId(id: Hash): string {
@@ -51,7 +57,14 @@ function publicIds({ lobby }: Machine): readonly Hash[] {
 }
 
 export function offerLobby(m: Machine, peer: NodeId): void {
-  if (m.lobby.facts.size > 0 && isOpen(m) && peer !== m.self) sendIds(m, peer, false);
+  if (m.lobby.facts.size === 0 || peer === m.self) return;
+  // The keys and the first block could overtake a comparison of ids, and the peer would open the old problem.
+  if (isAheadOfLog(m)) send(m, peer, "lobby-facts", { messages: bundled(m, replacementIds(m)) });
+  if (isOpen(m) || isAheadOfLog(m)) sendIds(m, peer, false);
+}
+
+function replacementIds({ lobby }: Machine): readonly Hash[] {
+  return [...lobby.facts].flatMap(([id, { message }]) => (openOrder(message)?.action.type === "replace" ? [id] : []));
 }
 
 function sendIds(m: Machine, peer: NodeId, isReply: boolean): void {
@@ -124,7 +137,7 @@ export function onLobbyAuthorityChanged(m: Machine): void {
 }
 
 function onIds(m: Machine, { ids, isReply }: BodyOf<"lobby-ids">, signer: NodeId, from: NodeId): Validity {
-  if (signer === m.self || !isOpen(m)) return ignore("not-now");
+  if (signer === m.self || !(isOpen(m) || isAheadOfLog(m))) return ignore("not-now");
   // Only an organizer's ids are gossiped, and only they may have come through another node.
   if (from !== signer && !isOrganizer(m, signer)) return ignore("not-a-sage");
   const hex = toHex(ids);

@@ -24,6 +24,7 @@ import {
   type ParticipantCommand,
   START_IS_FIXED,
   statusOf,
+  unloggedRevisionsOf,
 } from "../../../sessions/index.ts";
 import { idealKeys } from "../../../sim/index.ts";
 import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
@@ -277,6 +278,25 @@ test("before the start: a replacement's key is known only from the start on", ()
   const derived = revisedKeyOf(manifestOf(), logged, FIRST_KEY, true) ?? assert.fail();
   assert.notDeepEqual(derived, logged);
   assert.deepEqual([...new Set(keys())], [toHex(derived)]);
+});
+
+test("a contestant returns between the first block and the one with a replacement: she has it before the keys", () => {
+  const round = new Round();
+  round.world.crash(CYD);
+  const replacement = { problem: "hello", sealedBundle: BUNDLE, package: null, key: toHex(FIRST_KEY), reason: "" };
+  round.decide({ type: "replace", ...replacement, isEarly: true });
+  round.run(STARTS_AT - 100);
+  const present = [ADA, BOB, SAGE];
+  const lacksLog = (node) => round.state(node).live.chain.committed.head.index < 0;
+  round.world.runWhile(() => present.some(lacksLog), round.world.now + 60_000_000, 500);
+  round.world.crash(present.find((node) => round.state(node).live.leading !== null));
+  const known = [];
+  round.onNotice((node, { type }) => {
+    if (node === CYD && type === "keys-released") known.push(unloggedRevisionsOf(round.state(CYD)).has("hello"));
+  });
+  round.world.start(CYD);
+  round.wait(5000);
+  assert.deepEqual(known, [true]);
 });
 
 test("before the start: a contest of protocol 6 takes no decisions", () => {
