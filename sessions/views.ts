@@ -122,7 +122,7 @@ export interface SubmissionView {
   readonly attestedAt?: Instant;
   /** True while a guest's client keeps it, because the host has no room for it yet. */
   readonly isHostBusy?: boolean;
-  /** The submitter's own, much earlier time. No one attested it, so it counts only if an organizer accepts it. */
+  /** The submitter's own, earlier time. No one attested it, so it counts only if an organizer accepts it. */
   readonly claimedAt?: Instant;
   readonly settledAt: Instant | null;
   /** True if it was received after the end. It is judged but not scored. */

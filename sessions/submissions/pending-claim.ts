@@ -1,31 +1,30 @@
 /** Whether a team is told that the time of its submission is up to the organizers. */
-import { boardOf } from "../../protocol/contest/index.ts";
-import { timeToAccept, unattestedClaim } from "../../protocol/ledger/attestation.ts";
+import { unattestedClaim } from "../../protocol/ledger/attestation.ts";
+import { claimsIn, claimsMatter } from "../../protocol/ledger/claims.ts";
 import { teamOf } from "../../protocol/ledger/clusters/history.ts";
-import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import { isOvertaken } from "../../protocol/ledger/facts/overtaken.ts";
+import { isSealed, type LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { submissionsBy } from "../../protocol/ledger/submission-index.ts";
-import { supposing } from "../../protocol/ledger/supposing.ts";
-import type { Action, Instant } from "../../protocol/model/index.ts";
-import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
+import type { Instant } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { readableSubmission } from "../secrecy/readable.ts";
 
 /**
- * The time that it claims. Slow lines delay many submissions by some seconds, so such a delay is mentioned only if it
- * changes the team's result. That gives verdicts away, so no other team hears of it.
+ * The time that it claims, if the organizer's list has it. That depends on the team's verdicts and gives them away, so
+ * other teams, and a guest's host that cannot read them, go by the length of the delay alone.
  */
 export function pendingClaim(m: Machine, { ledger }: Live, submission: LedgerSubmission): Instant | undefined {
-  const notable = unattestedClaim(ledger, submission);
-  const team = submission.submitter;
-  if (notable !== undefined || submission.verdict === null || team !== teamOf(ledger.maps, m.self)) return notable;
-  const at = timeToAccept(ledger, submission, COUNCIL_LEAD_MS);
-  if (at === undefined || at >= submission.at) return undefined;
-  const own = submissionsBy(ledger, team).flatMap(({ id }) => ledger.submissions.get(id) ?? []);
-  const verdicts = new Map(own.map((each) => [each.id, readableSubmission(m, each).verdict]));
-  const resultAfter = (...actions: readonly Action[]): string => {
-    const [row] = boardOf(supposing(ledger, { actions, verdicts, at: m.now, only: team }).standings, null).rows;
-    return [row?.solved, row?.penaltyMinutes, row?.penaltySeconds, row?.pointsMicros].join();
-  };
-  const isAtStake = resultAfter() !== resultAfter({ type: "accept-time", submission: submission.id, at, reason: "" });
-  return isAtStake ? submission.claimedAt : undefined;
+  const { id, submitter: team, problem } = submission;
+  if (team !== teamOf(ledger.maps, m.self)) return unattestedClaim(ledger, submission);
+  if (submission.claimedAt === undefined && !isOvertaken(ledger, submission)) return undefined;
+  const claims = claimsIn(ledger, submission);
+  if (!claims.some((claim) => claim.submission.id === id)) return undefined;
+  const logged = submissionsBy(ledger, team);
+  const own = logged.map((each) => readableSubmission(m, each));
+  if (own.some((each) => each.problem === problem && each.verdict !== null && isSealed(each)))
+    return unattestedClaim(ledger, submission);
+  const submissions = logged.some(isSealed) ? new Map(own.map((each) => [each.id, each])) : ledger.submissions;
+  const readable = claims.map((claim) => ({ ...claim, submission: readableSubmission(m, claim.submission) }));
+  if (!claimsMatter({ ...ledger, submissions }, team, readable, m.now)) return undefined;
+  return submission.claimedAt ?? (ledger.facts.result.outcomes.get(id)?.fact.signedAt as Instant | undefined);
 }

@@ -1,7 +1,7 @@
 /** A contestant's result once their time is over. The list of problems below it has each problem's outcome. */
 import type { SubmissionView } from "../../sessions/index.ts";
 import { isClass } from "../state/classroom.ts";
-import { resultOf, status, submissions } from "../state/contest.ts";
+import { status, submissions } from "../state/contest.ts";
 import { outcomeTexts } from "../texts/en/outcome.ts";
 import { t } from "../texts/index.ts";
 
@@ -31,14 +31,8 @@ export function Summary({ total, solved, problems, rank, arePointsUnknown }: Sum
   );
 }
 
-/** The organizers are not asked about a time that could earn nothing. */
-function isPendingClaim(view: SubmissionView, arePointsUnknown: boolean): boolean {
-  const { claimedAt, practice, isPunctual, problem, verdict, scoreMicros } = view;
-  if (claimedAt === undefined || !practice || isPunctual === true) return false;
-  if (arePointsUnknown || verdict === null) return true;
-  const counted = submissions.value?.filter((each) => each.problem === problem && !each.practice) ?? [];
-  const bestMicros = Math.max(0, ...counted.map((each) => each.scoreMicros ?? 0));
-  return resultOf(problem) === "upsolved" || (scoreMicros ?? 0) > bestMicros;
+function awaitsAcceptance({ claimedAt, practice, isPunctual }: SubmissionView): boolean {
+  return claimedAt !== undefined && practice && isPunctual !== true;
 }
 
 function stateOf(arePointsUnknown: boolean) {
@@ -46,7 +40,7 @@ function stateOf(arePointsUnknown: boolean) {
     ({ verdict, practice, refusal }) => verdict === null && !practice && refusal === null,
   );
   if (waiting?.some(({ receivedAt }) => receivedAt === null)) return "undelivered";
-  if (submissions.value?.some((each) => isPendingClaim(each, arePointsUnknown))) return "claimed";
+  if (submissions.value?.some(awaitsAcceptance)) return "claimed";
   if (arePointsUnknown || (status.value?.secrecy?.pretests.length ?? 0) > 0) return "hiddenTests";
   // A teacher can give marks even after finalizing.
   if (isClass.value) return "teacher";

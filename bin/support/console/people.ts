@@ -41,9 +41,11 @@ function forOrganizers(node: ConsoleNode, names: NodeNames, notice: Notice): Lin
 const LINES: Lines = {
   "false-recovery": forOrganizers,
   "fork-merged": forOrganizers,
-  "submission-delayed": (node, names, notice) => {
+  "submission-delayed": async (node, names, notice) => {
     const own = `your submission ${notice.submission.slice(0, 8)} arrived late; the organizers can count it from when you sent it`;
-    return forOrganizers(node, names, notice) ?? (notice.submitter === node.id ? styled("yellow", own) : undefined);
+    const line = forOrganizers(node, names, notice);
+    if (line !== undefined || notice.submitter !== node.id) return line;
+    return (await ownSubmission(node, notice.submission))?.claimedAt === undefined ? undefined : styled("yellow", own);
   },
   registered: (_node, _names, { name, registered }) =>
     `registered for ${printable(name)} (${registered} registered so far)`,

@@ -22,7 +22,8 @@ import { outagesOf, ownOutages } from "../../../sessions/index.ts";
 import { endOf, isOverForAll, withOvertime } from "../../../protocol/contest/index.ts";
 import { TIME_GIVEN_BACK } from "../../../protocol/ledger/administration/announced.ts";
 import { allowsExtraTime } from "../../../protocol/ledger/administration/windows.ts";
-import { type Acceptance, acceptanceOf, openClaims } from "./open-items/claims.ts";
+import { type Acceptance, acceptanceOf } from "../../../protocol/ledger/claims.ts";
+import { openClaims } from "./open-items/claims.ts";
 
 export const OUTAGE_PREFIX = "outage/";
 const REASON = "time lost in an outage";

@@ -8,7 +8,8 @@ import { elapsedMs } from "../../../protocol/contest/index.ts";
 import { withShortCuts } from "../../../sim/crypto/short-cuts.ts";
 import { runScenario } from "../../../sim/index.ts";
 import { TOLERANCE_MS } from "../../../sim/results/promises.ts";
-import { acceptanceOf, openClaims } from "../../../src/api/handlers/open-items/claims.ts";
+import { acceptanceOf } from "../../../protocol/ledger/claims.ts";
+import { openClaims } from "../../../src/api/handlers/open-items/claims.ts";
 import { serviceNode } from "../../support/service-node.ts";
 import { variationsOf } from "./stored.ts";
 

@@ -1,9 +1,8 @@
 /** What an answer's steps would do to points and ranks. */
 import { readableRejudging } from "../../../../sessions/index.ts";
-import { isPending } from "../../../../protocol/contest/index.ts";
+import { changesScore, lacksResult } from "../../../../protocol/ledger/claims.ts";
 import type { Ledger } from "../../../../protocol/ledger/state.ts";
-import { judged, type LedgerSubmission } from "../../../../protocol/ledger/submission.ts";
-import { isPretested, problemOf } from "../../../../protocol/ledger/secrecy/tests.ts";
+import type { LedgerSubmission } from "../../../../protocol/ledger/submission.ts";
 import { supposing } from "../../../../protocol/ledger/supposing.ts";
 import type { Action, Hash, NodeId } from "../../../../protocol/model/index.ts";
 import {
@@ -17,10 +16,7 @@ import {
 import { resultsIn } from "../../../classroom/rules/results/index.ts";
 import type { Preview, Standing } from "../../views/index.ts";
 import { nameOf } from "../jury.ts";
-import { acceptanceOf, type Claim } from "./claims.ts";
-import { order, type Situation, type Step } from "./item.ts";
-import { problemsWithPretests } from "../../../../protocol/ledger/secrecy/final-tests.ts";
-import { submissionsBy } from "../../../../protocol/ledger/submission-index.ts";
+import type { Situation, Step } from "./item.ts";
 
 /** A class fits, and a public round's reply stays small. */
 const CHANGES_MAX = 50;
@@ -51,38 +47,9 @@ export function previewOf(situation: Situation, steps: readonly Step[]): Preview
   };
 }
 
-/** Whether the claims of one team for one problem could change a result. */
-export function claimsMatter(situation: Situation, team: NodeId, claims: readonly Claim[]): boolean {
-  const { ledger } = situation;
-  const isUnknown = ({ submission }: Claim): boolean => {
-    if (!submission.practice) return false;
-    return lacksResult(ledger, submission) || problemOf(ledger, submission.problem)?.optimization !== undefined;
-  };
-  if (claims.some(isUnknown)) return true;
-  if (claims.every((claim) => isHarmless(ledger, claim))) return false;
-  return changesScoreOf(
-    situation,
-    team,
-    claims.map((claim) => order(acceptanceOf(claim))),
-  );
-}
-
-/** It scores only that team, so it is cheap enough to decide what is listed. */
-export function changesScoreOf({ ledger, state, marks }: Situation, team: NodeId, steps: readonly Step[]): boolean {
-  const scoreAfter = (actions: readonly Action[]): string => {
-    const results = { ...resultsIn(supposing(ledger, { actions, at: state.now, only: team })), marks };
-    const { solved, penaltyMinutes, penaltySeconds, pointsMicros, measured } = results.board.rows[0] ?? {};
-    const grade = contestGradesOf("", results).teams[0]?.cells.map(({ micros }) => micros);
-    return [solved, penaltyMinutes, penaltySeconds, pointsMicros, measured, grade].join();
-  };
-  return scoreAfter([]) !== scoreAfter(steps.flatMap((step) => actionsOf(ledger, step)));
-}
-
-/** Slow lines delay thousands of submissions, and most of them can be ruled out without scoring anything. */
-function isHarmless(ledger: Ledger, { submission, at }: Claim): boolean {
-  if (submission.practice) return false;
-  if (ledger.standings.rules.type === "icpc" && judged(submission).verdict === "AC") return false;
-  return !submissionsBy(ledger, submission.submitter).some((other) => at <= other.at && other.at < submission.at);
+export function changesScoreOf({ ledger, state }: Situation, team: NodeId, steps: readonly Step[]): boolean {
+  const actions = steps.flatMap((step) => actionsOf(ledger, step));
+  return changesScore(ledger, team, actions, state.now);
 }
 
 const UNRANKED: Standing = { points: 0, rank: null, penaltyMinutes: 0 };
@@ -144,10 +111,4 @@ function awaitsJudges(ledger: Ledger, step: Step): boolean {
   if (step.command.type !== "accept-time") return step.command.type === "replay";
   const submission = ledger.submissions.get(step.command.submission);
   return submission !== undefined && lacksResult(ledger, submission);
-}
-
-function lacksResult(ledger: Ledger, submission: LedgerSubmission): boolean {
-  if (isPending(judged(submission))) return true;
-  const { problem, override } = submission;
-  return override === undefined && isPretested(ledger, submission) && problemsWithPretests(ledger).includes(problem);
 }

@@ -16,10 +16,10 @@ import { resultsIn } from "../../../classroom/rules/results/index.ts";
 import { draftScoresOf } from "../draft-scores.ts";
 import { nameOf } from "../jury.ts";
 import { hasLateRule } from "../marks.ts";
-import { acceptanceOf, type Claim, openClaims } from "./claims.ts";
+import { openClaims } from "./claims.ts";
 import { isClosed } from "./closed.ts";
 import { type Item, isErased, labelOf, leaving, namesOf, order, type Plan, type Situation, type Step } from "./item.ts";
-import { claimsMatter } from "./preview.ts";
+import { acceptanceOf, type Claim, claimsMatter } from "../../../../protocol/ledger/claims.ts";
 import { validateAdminCommand } from "../../../../protocol/ledger/administration/orders.ts";
 import { say } from "../../views/index.ts";
 import { malformed } from "../../client/errors.ts";
@@ -38,7 +38,7 @@ export function workItems(situation: Situation): readonly Item[] {
   );
   const claimed = [...groups.values()].filter((claims) => {
     const team = (claims[0] as Claim).submission.submitter;
-    return ledger.standings.teams.has(team) && !isErased(node, team) && claimsMatter(situation, team, claims);
+    return !isErased(node, team) && claimsMatter(ledger, team, claims, situation.state.now);
   });
   const items = claimed.map((claims) => claimItem(situation, claims));
   const hasMarks = marks.lateDeduction !== null || Object.keys(marks.decisions).length > 0;

@@ -1,7 +1,7 @@
 /** Single cases of the list of open items, on a simulated contest. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { submissionOf } from "../../../../sessions/index.ts";
+import { submissionOf, submissionsOf } from "../../../../sessions/index.ts";
 import { gradesAt } from "../../../../src/api/classes/index.ts";
 import { giveOrder } from "../../../../src/api/handlers/ordering.ts";
 import { previewLines } from "../../../../src/api/views/index.ts";
@@ -11,6 +11,11 @@ import { boardOf } from "../../../../protocol/contest/index.ts";
 import { hiddenFrom } from "../../../../protocol/ledger/administration/hidden-from.ts";
 
 const HIDDEN_TESTS = { finalTests: true, sessionMs: 60_000 };
+
+function teamsTold({ pupils, s }) {
+  const isTold = (id) => submissionsOf({ ...s.state(), self: id }, id, 10).some(({ claimedAt }) => claimedAt > 0);
+  return pupils.map(({ id }) => id).filter(isTold);
+}
 
 async function reportAll({ pupils }) {
   for (const pupil of pupils) await pupil.report();
@@ -67,6 +72,7 @@ test("open items: claims arrive after finalizing: one is accepted, one declined,
   const items = await exam.list();
   const of = ({ id }) => items.filter(({ teams }) => teams.includes(id));
   assert.equal(items.length, 2);
+  assert.deepEqual(teamsTold(exam), [ann.id, ben.id]);
   assert.ok(submissionOf(exam.s.state(1), declined).claimedAt > 0);
   await exam.answer(of(ben), "decline");
   const lines = previewLines(await exam.answer(of(ann), "accept"));
@@ -175,9 +181,9 @@ test("open items: a wrong attempt overtakes the solution by a moment: accepting 
     "the order of two wrong attempts changes nothing",
   );
   assert.match(items[0].text, /arrived in the wrong order/);
-  assert.equal(penalty(), 20);
+  assert.deepEqual([penalty(), teamsTold(exam)], [20, [ann.id]]);
   await exam.answer(items, "accept");
-  assert.deepEqual([penalty(), await claims()], [0, []]);
+  assert.deepEqual([penalty(), await claims(), teamsTold(exam)], [0, [], []]);
 });
 
 test("open items: a sage that did not know of the finalization freezes: accepting makes the results public again", async () => {
