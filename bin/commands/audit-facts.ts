@@ -13,6 +13,7 @@ import {
 } from "../../protocol/ledger/facts/reports.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { type Hash, supports } from "../../protocol/model/index.ts";
+import { letterText } from "../../protocol/model/swapped-problems.ts";
 import { secondText } from "../../protocol/model/time.ts";
 import { counted, printable, shortId } from "../support/output.ts";
 
@@ -53,10 +54,11 @@ export function capped(lines: readonly string[]): readonly string[] {
   return [...lines.slice(0, LINES_MAX), ...more].map((line) => `  ${line}`);
 }
 
-function describe({ submissions, maps }: Ledger, id: Hash): string {
+function describe({ submissions, maps, basis }: Ledger, id: Hash): string {
   const submission = submissions.get(id);
   const name = submission && displayNameOf(maps, submission.submitter);
-  return printable([id.slice(0, 8), name, submission?.problem].filter(Boolean).join(" "));
+  const problem = submission && `(${letterText(basis.manifest.problems, submission.problem)})`;
+  return printable([id.slice(0, 8), name, problem].filter(Boolean).join(" "));
 }
 
 const decisionText = ({ by, at, action }: Decision): string => `${action.type} by ${shortId(by)} at ${secondText(at)}`;

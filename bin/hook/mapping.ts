@@ -8,6 +8,7 @@ export { type HelperRole, helperRoleOf, isSolutionName } from "../solution/names
 export interface HookProblem {
   readonly id: string;
   readonly shortName?: string;
+  readonly name?: string;
   /** The letter on the scoreboard. */
   readonly label: string;
 }

@@ -10,7 +10,7 @@ export const LOG_FILE = "dikast-hook.log";
 export function linesOf({ submitted, skipped, waiting }: HookReport): readonly string[] {
   return [
     ...submitted.map((each) => {
-      const line = `${each.path} → problem ${each.problem}: submitted ${each.submission} to ${each.title}`;
+      const line = `${each.path} → problem ${each.problemTitle}: submitted ${each.submission} to ${each.title}`;
       return each.isWaiting ? `${line}; it is not delivered yet, so keep dikast running` : line;
     }),
     ...skipped,

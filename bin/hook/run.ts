@@ -5,6 +5,7 @@ import path from "node:path";
 import { choose, filesOf, isTemplate } from "../solution/choice.ts";
 import type { Files } from "../solution/files.ts";
 import { helperRoleOf, isSolutionName } from "../solution/names.ts";
+import { titleAmong } from "../support/problem-names.ts";
 import { markerIn } from "../support/problem-folder.ts";
 import { type ProgramFiles, readProgramFiles } from "../support/program-files.ts";
 import { type Language, languageOfFile } from "../../protocol/model/index.ts";
@@ -34,6 +35,7 @@ export interface HookReport {
   readonly submitted: {
     path: string;
     problem: string;
+    problemTitle: string;
     submission: string;
     contest: string;
     title: string;
@@ -257,7 +259,7 @@ async function sendQueue(run: Run, known: KnownContest, node: HookNode, latest?:
       if (startsAt === null ? queued.commit === latest : queued.at < startsAt)
         await drop(run, queued, `${titleOf(known)} had not started at this commit`);
       // A node that was off at the start learns of it a moment after it is back.
-      else if (startsAt !== null) await sendCommit(run, queued, problems, { known, node });
+      else if (startsAt !== null) await sendCommit(run, queued, { known, node, problems });
     }
   } catch (error) {
     const { code = "DIKAST_FAILURE", message: reason } = error as NodeJS.ErrnoException;
@@ -271,11 +273,12 @@ async function sendQueue(run: Run, known: KnownContest, node: HookNode, latest?:
 interface Receiver {
   readonly known: KnownContest;
   readonly node: HookNode;
+  readonly problems: readonly HookProblem[];
 }
 
-async function sendCommit(run: Run, queued: Queued, problems: readonly HookProblem[], to: Receiver): Promise<void> {
+async function sendCommit(run: Run, queued: Queued, to: Receiver): Promise<void> {
   if (!(await run.repository.has(queued.commit))) return await drop(run, queued, "Git no longer has its commit");
-  await keepSolutions(run, queued, problems);
+  await keepSolutions(run, queued, to.problems);
   const { files } = queued;
   if (files.length > SOLUTIONS_PER_COMMIT_MAX)
     return await drop(
@@ -296,7 +299,12 @@ async function sendCommit(run: Run, queued: Queued, problems: readonly HookProbl
   await run.save();
 }
 
-async function sendSolution(run: Run, commit: string, solution: Solution, { known, node }: Receiver): Promise<void> {
+async function sendSolution(
+  run: Run,
+  commit: string,
+  solution: Solution,
+  { known, node, problems }: Receiver,
+): Promise<void> {
   const { repository, state, report } = run;
   const { path: file, problem, language } = solution;
   const committed = committedFiles(repository, commit);
@@ -318,6 +326,7 @@ async function sendSolution(run: Run, commit: string, solution: Solution, { know
   report.submitted.push({
     path: file,
     problem,
+    problemTitle: titleAmong(problems, problem),
     submission,
     contest: known.contest,
     title: titleOf(known),

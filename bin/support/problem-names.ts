@@ -12,9 +12,12 @@ export function problemTitle({ label, name }: Pick<NamedProblem, "label" | "name
   return printable(`${label} (${name})`);
 }
 
-export function titleAmong(problems: readonly NamedProblem[], id: string): string {
+export function titleAmong(
+  problems: readonly (Omit<NamedProblem, "name"> & { readonly name?: string })[],
+  id: string,
+): string {
   const problem = problems.find((each) => each.id === id);
-  return problem === undefined ? printable(id) : problemTitle(problem);
+  return problem === undefined ? printable(id) : problemTitle({ name: id, ...problem });
 }
 
 /** Turns a short name into the problem's title. */

@@ -15,6 +15,12 @@ export function problemNamed<T extends Labelled>(problems: readonly T[], text: s
   );
 }
 
+/** For a reader of the manifest alone. Of its names for a problem, only the letter is still right after a swap. */
+export function letterText(problems: readonly Labelled[], id: string): string {
+  const label = problems.find((each) => each.id === id)?.label;
+  return label === undefined ? id : `problem ${label}`;
+}
+
 /** A folder's problems under the short names that the contest knows them by. A new one takes its letter's place. */
 export function withSignedIds<T extends Labelled>(folder: readonly T[], signed: readonly Labelled[]): readonly T[] {
   const vacant = signed.filter(({ id }) => !folder.some((each) => each.id === id));

@@ -54,6 +54,7 @@ import {
   profileHash,
   profileOfRecord,
 } from "../../protocol/model/judge-profile.ts";
+import { letterText } from "../../protocol/model/swapped-problems.ts";
 import { BundleAudit, problemDirectory } from "./bundle-audit.ts";
 import { bundlesIn, packBundlesIn } from "./collect.ts";
 import { checkFinalBoard, claimedVerdicts, uncertifiedFigures } from "./final-results.ts";
@@ -356,7 +357,7 @@ class ArchiveAudit {
     this.#sources += 1;
     const name = this.#contents?.names.get(wanted.submitter) ?? wanted.submitter;
     this.#remarks.push(
-      `the source of submission ${id} (${name}, ${wanted.problem}) is missing: it cannot be re-executed`,
+      `the source of submission ${id} (${name}, ${letterText(this.#manifest?.problems ?? [], wanted.problem)}) is missing: it cannot be re-executed`,
     );
   }
 

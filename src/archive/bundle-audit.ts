@@ -11,6 +11,7 @@ import { openPack } from "../../sandbox/packs/using/index.ts";
 import type { AuditedContest } from "../../sessions/index.ts";
 import type { Manifest } from "../../protocol/model/index.ts";
 import type { PackEntry } from "../../protocol/model/messages/manifest.ts";
+import { letterText } from "../../protocol/model/swapped-problems.ts";
 import { chunkLength, openIndex } from "../node/bundles/index.ts";
 import { openSealed } from "../node/packing/index.ts";
 import type { WantedBundle } from "./collect.ts";
@@ -50,14 +51,18 @@ export class BundleAudit {
 
   /** The problem whose bundle is still incomplete. */
   get unfinished(): string | undefined {
-    return this.#bundle?.problem;
+    return this.#bundle && this.#nameOf(this.#bundle.problem);
+  }
+
+  #nameOf(problem = "no problem"): string {
+    return letterText(this.#options.manifest.problems, problem);
   }
 
   async onBundle(payload: Uint8Array): Promise<void> {
     const wanted = this.#options.wanted[this.seen];
     const index = wanted === undefined ? undefined : openIndex(wanted.bundle, payload);
     if (wanted === undefined || index === undefined) {
-      throw new Fault("bundle", `the bundle of ${wanted?.problem ?? "no problem"} does not match the manifest`);
+      throw new Fault("bundle", `the bundle of ${this.#nameOf(wanted?.problem)} does not match the manifest`);
     }
     this.seen += 1;
     const file = path.join(
@@ -76,7 +81,8 @@ export class BundleAudit {
     const isRight =
       payload.length === chunkLength(bundle.index, bundle.next) &&
       createHash("sha256").update(payload).digest("hex") === expected;
-    if (!isRight) throw new Fault("bundle", `chunk ${bundle.next} of the bundle of ${bundle.problem} was changed`);
+    if (!isRight)
+      throw new Fault("bundle", `chunk ${bundle.next} of the bundle of ${this.#nameOf(bundle.problem)} was changed`);
     bundle.next += 1;
     if (bundle.sealed || bundle.pack !== undefined) await appendFile(bundle.file, payload);
     if (bundle.next < bundle.index.chunkHashes.length) return;
@@ -104,7 +110,7 @@ export class BundleAudit {
     const key = locked === undefined ? statementKey : this.#options.secrets.testsKey(problem, locked);
     if (key === undefined && locked !== undefined) return;
     if (key === undefined || key === null) {
-      this.#options.remark(`the key of ${problem} was not released: its bundle stays encrypted`);
+      this.#options.remark(`the key of ${this.#nameOf(problem)} was not released: its bundle stays encrypted`);
       return;
     }
     const named = this.#options.manifest.problems.find(({ id }) => id === problem)?.package;
@@ -116,7 +122,7 @@ export class BundleAudit {
       await openSealed(createReadStream(file), key, target, content);
     } catch (error) {
       if (!isBundleError(error)) throw error;
-      throw new Fault("bundle", `the bundle of ${problem} cannot be decrypted: ${error.message}`);
+      throw new Fault("bundle", `the bundle of ${this.#nameOf(problem)} cannot be decrypted: ${error.message}`);
     }
     this.opened += 1;
   }
@@ -127,7 +133,7 @@ export class BundleAudit {
     else if (this.seen === this.#options.wanted.findIndex(({ pack }) => pack !== undefined))
       this.#options.remark("the archive names its language packs, but does not include them");
     else if (this.seen < this.#options.wanted.length) {
-      throw new Fault("bundle", `the bundle of ${this.#options.wanted[this.seen]?.problem ?? ""} is missing`);
+      throw new Fault("bundle", `the bundle of ${this.#nameOf(this.#options.wanted[this.seen]?.problem)} is missing`);
     }
   }
 }

@@ -117,7 +117,7 @@ async function commits(team) {
   await team.git("init", "-q");
   assert.match((await team.spawn(["hook", "install", "--repository", team.folder]).ended).stdout, /go to "Round"/);
   const said = await team.commit({ "A/sol.py": SOURCES.WA, "A/gen.py": "print(1)\n" });
-  assert.match(said, /A\/sol.py → problem sum: submitted \w+ to "Round"\n.*A\/gen.py was not submitted/);
+  assert.match(said, /A\/sol.py → problem A \(Sum\): submitted \w+ to "Round"\n.*A\/gen.py was not submitted/);
   await team.sees(/A \(Sum\): WA/);
   team.node.process.kill();
   await team.node.ended;

@@ -65,7 +65,7 @@ function list(commands: readonly AdminCommandView[], reviewed: Reviewed | undefi
   if (json === true) return printJson({ type: "held-commands", commands, ...(conflicts.length > 0 && { conflicts }) });
   if (commands.length + conflicts.length === 0) return print("no command is held");
   if (commands.length > 0) {
-    print(table(commands.map((each) => commandRow(each, reviewed?.nameOf))));
+    print(table(commands.map((each) => commandRow(each, reviewed?.nameOf, reviewed?.titleOf))));
     print(hinted("decide with: dikast contest held --confirm ID, or --discard ID"));
   }
   for (const line of reviewed === undefined ? [] : conflictLines(reviewed)) print(line);

@@ -8,6 +8,7 @@ import { withApi } from "../../support/api.ts";
 import type { SharedOptions } from "../../support/options.ts";
 import { printable, shortId, styled, table } from "../../support/output.ts";
 import { formatTimeOfDay } from "../../../system/platform/index.ts";
+import { type TitleOf, titlesAt } from "../../support/problem-names.ts";
 import { hinted } from "../../support/command-scope.ts";
 
 /** `--json` has more. */
@@ -20,13 +21,17 @@ export interface Reviewed {
   /** The organizer's present and former machines. */
   readonly machines: readonly NodeId[];
   readonly nameOf: (machine: NodeId) => string;
+  readonly titleOf: TitleOf;
 }
 
 /** Undefined before the start and before protocol 7. */
 export async function reviewAt(options: SharedOptions): Promise<Reviewed | undefined> {
-  const { review, claims, machines } = await withApi(options, async (api) => await api.call("results-review", {}));
+  const { review, claims, machines, titleOf } = await withApi(options, async (api) => ({
+    ...(await api.call("results-review", {})),
+    titleOf: await titlesAt(api),
+  }));
   const nameOf = (machine: NodeId): string => machines.find(({ node }) => node === machine)?.name || shortId(machine);
-  return review === null ? undefined : { review, claims, machines: machines.map(({ node }) => node), nameOf };
+  return review === null ? undefined : { review, claims, machines: machines.map(({ node }) => node), nameOf, titleOf };
 }
 
 export function offsetText(ms: number): string {
@@ -40,24 +45,41 @@ function indented(rows: readonly (readonly string[])[]): readonly string[] {
     .map((line) => `  ${line}`);
 }
 
-function submissionLines({ total, items }: Listed<ReviewedSubmission & { change?: string }>): readonly string[] {
+function submissionLines(
+  { total, items }: Listed<ReviewedSubmission & { change?: string }>,
+  titleOf: TitleOf,
+): readonly string[] {
   const rows = items
     .slice(0, LINES_MAX)
     .map(({ submission, at, displayName, problem, change = "" }) =>
-      [submission.slice(0, 8), formatTimeOfDay(at), displayName, problem, change].map(printable),
+      [submission.slice(0, 8), formatTimeOfDay(at), displayName, titleOf(problem), change].map(printable),
     );
   return [...indented(rows), ...(total > rows.length ? [`  and ${total - rows.length} more`] : [])];
 }
 
-export function commandRow(command: AdminCommandView, nameOf: Reviewed["nameOf"] = shortId): readonly string[] {
+export function commandRow(
+  command: AdminCommandView,
+  nameOf: Reviewed["nameOf"] = shortId,
+  titleOf: TitleOf = printable,
+): readonly string[] {
   const { id, at, by, order, flag, team, problem, byMs, override, text } = command;
   const isReversal = !flag && ["disqualify", "judge", "withdraw", "reject-outage"].includes(order);
-  const about = [team, problem, byMs === null ? null : offsetText(byMs), override?.verdict, text].filter(Boolean);
+  const about = [
+    team,
+    problem && titleOf(problem),
+    byMs === null ? null : offsetText(byMs),
+    override?.verdict,
+    text,
+  ].filter(Boolean);
   const action = isReversal ? `undo ${order}` : order;
   return [id.slice(0, 8), formatTimeOfDay(at), printable(nameOf(by)), action, printable(about.join(", "))];
 }
 
-export function timeLines({ review: { outages, disagreements, corrections }, nameOf }: Reviewed): readonly string[] {
+export function timeLines({
+  review: { outages, disagreements, corrections },
+  nameOf,
+  titleOf,
+}: Reviewed): readonly string[] {
   const lines: string[] = [];
   for (const { id, machine, from, until, isRejected, submissions } of outages) {
     const outage = `${id}  ${printable(nameOf(machine))} was out of touch from ${formatTimeOfDay(from)} to ${formatTimeOfDay(until)}`;
@@ -65,14 +87,14 @@ export function timeLines({ review: { outages, disagreements, corrections }, nam
     else
       lines.push(
         `${outage}. Only the council vouches for these times:`,
-        ...submissionLines(submissions),
+        ...submissionLines(submissions, titleOf),
         hinted(`  If you doubt them: dikast contest times --reject ${id}`),
       );
   }
   for (const { id, machine, byMs, submissions } of disagreements)
     lines.push(
       `${id}  The council's times differ from those of ${printable(nameOf(machine))} by ${offsetText(byMs)}. Yours count:`,
-      ...submissionLines(submissions),
+      ...submissionLines(submissions, titleOf),
       `  The council may have lied${byMs > 0 ? ", or got them late because the network was split" : ""}.`,
       hinted(`  If that machine's clock was wrong: dikast contest times --correct ${id}`),
     );
@@ -85,11 +107,11 @@ export function timeLines({ review: { outages, disagreements, corrections }, nam
   return lines;
 }
 
-export function conflictLines({ review: { conflicts }, nameOf }: Reviewed): readonly string[] {
+export function conflictLines({ review: { conflicts }, nameOf, titleOf }: Reviewed): readonly string[] {
   if (conflicts.length === 0) return [];
   const rows = conflicts.flatMap(({ inForce, overruled }) => [
-    ["in force", ...commandRow(inForce, nameOf)],
-    ...overruled.map((each) => [each.canConfirm ? "overruled" : "also given", ...commandRow(each, nameOf)]),
+    ["in force", ...commandRow(inForce, nameOf, titleOf)],
+    ...overruled.map((each) => [each.canConfirm ? "overruled" : "also given", ...commandRow(each, nameOf, titleOf)]),
   ]);
   return [
     styled("yellow", "These decisions were made without knowing of each other:"),

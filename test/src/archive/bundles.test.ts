@@ -83,13 +83,13 @@ const changed = (index, change) =>
 for (const [records, outcome] of [
   [RECORDS.slice(0, 4), "the archive holds no bundles: no verdict can be re-executed"],
   [RECORDS.slice(0, -2), "the archive names its language packs, but does not include them"],
-  [RECORDS.toSpliced(2, 1), "the key of hello was not released: its bundle stays encrypted"],
-  [RECORDS.slice(0, 6), "bundle: the bundle of hello is missing"],
+  [RECORDS.toSpliced(2, 1), "the key of problem A was not released: its bundle stays encrypted"],
+  [RECORDS.slice(0, 6), "bundle: the bundle of problem A is missing"],
   [RECORDS.slice(0, -1), "bundle-cut: the bundle of the go pack is truncated"],
-  [RECORDS.toSpliced(4, 2), "bundle: the bundle of hello does not match the manifest"],
+  [RECORDS.toSpliced(4, 2), "bundle: the bundle of problem A does not match the manifest"],
   [
     changed(5, (bytes) => Uint8Array.from(bytes).with(0, bytes[0] ^ 1)),
-    "bundle: chunk 0 of the bundle of hello was changed",
+    "bundle: chunk 0 of the bundle of problem A was changed",
   ],
 ] as const) {
   test(`bundles: the audit says "${outcome}"`, async (t) => {
@@ -138,7 +138,7 @@ async function auditBundle(t, wanted, { key, revisions = [], testsKey, named = c
     manifest: {
       problems: [
         { id: "other", package: hashOfText("other") },
-        { id: "hello", package: named },
+        { id: "hello", label: "A", package: named },
       ],
     },
     contents: { revisions: new Map([["hello", revisions]]) },
@@ -199,7 +199,7 @@ test("bundles: one that its key does not open, or that has other content than wa
     [{ locked: { content: WRONG } }, { testsKey: KEY }],
   ])
     await assert.rejects(auditBundle(t, wanted, known), ({ fault }) =>
-      /^bundle: the bundle of hello cannot be decrypted: \w/.test(`${fault.code}: ${fault.reason}`),
+      /^bundle: the bundle of problem A cannot be decrypted: \w/.test(`${fault.code}: ${fault.reason}`),
     );
 });
 

@@ -180,7 +180,7 @@ const remarksOn = async (records) => (await audit(records)).audited.remarks;
 test("audit: missing sources are remarked on, and an archive without submissions lacks none", async () => {
   assert.deepEqual(await remarksOn(BEFORE_SOURCES), ["the archive holds no sources: no verdict can be re-executed"]);
   assert.deepEqual(await remarksOn([...BEFORE_SOURCES, ...SOURCES.with(1, missing(ids[1]))]), [
-    `the source of submission ${ids[1]} (team 1, sum) is missing: it cannot be re-executed`,
+    `the source of submission ${ids[1]} (team 1, problem A) is missing: it cannot be re-executed`,
   ]);
   assert.deepEqual(await remarksOn([MANIFEST, ROSTER]), []);
 });

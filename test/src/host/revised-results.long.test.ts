@@ -103,7 +103,10 @@ describe("revised results", { concurrency: 2, skip: NO_BROWSER }, () => {
     for (const machine of [spare, late])
       await until("the solve counts", async () => (await w.solvers(machine)).length === 2, LONG_MS);
     assert.match((await late.ok("board")).stdout, /revised .*: 1 submission added\nthese results are final/);
-    assert.match(await w.audit(spare), /finalization 1 .*\nfinalization 2 .*1 submission added\n +added: \w+ Late sum/);
+    assert.match(
+      await w.audit(spare),
+      /finalization 1 .*\nfinalization 2 .*1 submission added\n +added: \w+ Late \(problem A\)/,
+    );
   });
 
   test("the organizer is offline from the start until after the end: the results say whose times they have", async (t) => {

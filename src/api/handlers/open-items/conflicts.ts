@@ -9,6 +9,7 @@ import {
 import { reasonOf } from "../../../../protocol/model/doubts.ts";
 import { formatDuration } from "../../../../protocol/model/format.ts";
 import type { NodeId } from "../../../../protocol/model/index.ts";
+import { letterText } from "../../../../protocol/model/swapped-problems.ts";
 import { namedDoubts } from "../guarded.ts";
 import { nameOf } from "../jury.ts";
 import { nameOf as machineNameOf } from "../machines.ts";
@@ -56,7 +57,8 @@ function commandText(node: ServiceNode, command: AdminCommandView): Phrase {
   const { order: type, flag, team, problem, byMs, override, text, by } = namedAt(node, command);
   const isReversal = !flag && ["disqualify", "judge", "withdraw", "reject-outage"].includes(type);
   const offset = byMs === null ? null : `${byMs < 0 ? "-" : "+"}${formatDuration(Math.abs(byMs))}`;
-  const words = [isReversal && "undo", type.replaceAll("-", " "), team, problem, offset, override?.verdict, text];
+  const about = problem && letterText(node.state.manifest?.problems ?? [], problem);
+  const words = [isReversal && "undo", type.replaceAll("-", " "), team, about, offset, override?.verdict, text];
   return say("command", words.filter(Boolean).join(" "), machineName(node, by));
 }
 
