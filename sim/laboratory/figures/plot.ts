@@ -164,7 +164,9 @@ function seriesSvg(
     const label = `${name === "" ? "" : `${name}: `}${point.isLowerBound === true ? "≥ " : ""}${data.writeY(mean)} [${bound(data, low)}, ${bound(data, high)}]`;
     const dots = point.isUnseen === true ? ' stroke-dasharray="1 5"' : "";
     const end = point.isLowerBound === true ? `${at(center - 16)}m-4 5l4 -5l4 5` : at(clipped(high));
-    const bar = isDashed === true ? "" : `<path d="M${at(left)} ${at(clipped(low))}V${end}"${dots}/>`;
+    // One seed has no interval, and a bar across the whole plot would only hide the points.
+    const isUnbounded = !Number.isFinite(low) && !Number.isFinite(high);
+    const bar = isDashed === true || isUnbounded ? "" : `<path d="M${at(left)} ${at(clipped(low))}V${end}"${dots}/>`;
     const fitsRight = left + 6 + CHARACTER_WIDTH * (point.label?.length ?? 0) < WIDTH;
     const beside = point.label
       ? text(left + (fitsRight ? 6 : -6), center - 6, point.label, fitsRight ? "start" : "end", "n")
