@@ -143,8 +143,10 @@ test("hook: a solution is submitted with what it imports, and a module never alo
   const { git, node, commit, download } = await worldOf(t, "One");
   await download("A", "One");
   await writeTree(git.top, { ".gitignore": "ignored.js", "A/ignored.js": "2" });
+  node.problems = [{ id: "hello", label: "A", name: "Maze" }];
   const first = await commit({ "A/x.js": "require('./lib/a'); require('./ignored')", "A/lib/a.js": "1" });
   assert.deepEqual(first.skipped, []);
+  assert.deepEqual([first.submitted[0].problem, first.submitted[0].problemTitle], ["hello", "A (Maze)"]);
   assert.match((await commit({ "A/lib/a.js": "3" })).skipped.join(), /a\.js was not submitted: it is part of A\/x\.js/);
   assert.deepEqual(node.sent, ["One hello A/x.js require('./lib-a.js'); require('./ignored') + 1 + 2"]);
 });
