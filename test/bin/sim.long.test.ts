@@ -66,11 +66,11 @@ describe("bin: sim", () => {
     const file = path.join(mkdtempSync(path.join(tmpdir(), "dikast-")), "study.yaml");
     assert.equal(sim("new", file).status, 0);
     const text = readFileSync(file, "utf8");
-    assert.equal(JSON.parse(sim("check", file, "--json").lines[0] ?? "").runs, 40);
-    writeFileSync(file, text.replace("clusterSize: [", "clusterSise: ["));
+    assert.equal(JSON.parse(sim("check", file, "--json").lines[0] ?? "").runs, 64);
+    writeFileSync(file, text.replace("clusterSize:", "clusterSise:"));
     const { status, lines } = sim("check", file, "--json");
     const { line, column, message } = JSON.parse(lines[0] ?? "");
-    const wanted = text.split("\n").findIndex((each) => each.includes("clusterSize: [")) + 1;
+    const wanted = text.split("\n").findIndex((each) => each.includes("clusterSize:")) + 1;
     assert.deepEqual([status, line, column], [2, wanted, 3]);
     assert.match(message, /"clusterSize"/);
   });
