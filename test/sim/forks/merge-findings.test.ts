@@ -22,13 +22,21 @@ test("merge: both rooms extend the contest: the organizer is told", () => {
 });
 
 test("merge: the losing room extends and freezes: both apply, and the other room's readable verdict is reported", () => {
-  let end;
-  const { s, findings } = afterSplit((during) => {
-    during.order(EXTEND);
-    during.order({ type: "freeze" });
-    during.order({ type: "notice", problem: null, text: "Hello." }, 1);
-    during.submit(3);
-    end = during.end();
+  // A tie decides which room loses, so each one tries.
+  const lost = [0, 1].flatMap((sage) => {
+    const rival = 3 - sage;
+    let end;
+    const { s, findings } = afterSplit((during) => {
+      during.order(EXTEND, sage);
+      during.order({ type: "freeze" }, sage);
+      during.order({ type: "notice", problem: null, text: "Hello." }, 1 - sage);
+      during.submit(rival);
+      end = during.end(sage);
+    });
+    assert.equal(s.end(rival), end);
+    return s.notices.some(({ type, switched, seenBy }) => type === "fork" && switched && seenBy === sage)
+      ? [findings]
+      : [];
   });
-  assert.deepEqual([s.end(3), findings], [end, ["not-frozen"]]);
+  assert.deepEqual(lost[0], ["not-frozen"]);
 });
