@@ -14,10 +14,11 @@ import { loadSettings } from "../../src/node/config/index.ts";
 import { fastSigner } from "../../src/node/identity/index.ts";
 import { readContest } from "../../problems/packages/index.ts";
 import { toBase64 } from "../../protocol/model/base64.ts";
-import { encodeMessage } from "../../protocol/model/index.ts";
+import { encodeMessage, hashOfText } from "../../protocol/model/index.ts";
 import { sealPayload } from "../../protocol/model/sealed-box.ts";
 import { Activity } from "../../src/api/handlers/activity.ts";
-import { entryTo, registrationOf, submissionOf } from "../../src/guest-client/messages.ts";
+import { knownKey } from "../../src/guest-client/key.ts";
+import { entryTo, questionOf, registrationOf, startOf, submissionOf } from "../../src/guest-client/messages.ts";
 import { FakeSandbox } from "../../sandbox/index.ts";
 import { GuestService, NodeService } from "../../src/api/service/index.ts";
 import { organize } from "../../src/node/organizer/index.ts";
@@ -35,6 +36,7 @@ const PROBLEM = {
   "sum/data/secret/1.in": "20 22\n",
   "sum/data/secret/1.ans": "42\n",
 };
+const SECRET_KEY = secretKeyFor("memory node");
 const LOOPBACK = "/ip4/127.0.0.1/tcp/0";
 /** After a longer step, the node would take itself to have been asleep. */
 const STEP_MS = 500;
@@ -45,23 +47,20 @@ const isUsingFiles = () => process.getActiveResourcesInfo().some((kind) => /FSRe
 /** A signer that can also encrypt its submissions. */
 export const guestNamed = (name) => ({ ...fastSigner(secretKeyFor(name)), secret: secretKeyFor(name) });
 
-/** `yaml` is the text of contest.yaml. The contest has not started yet. */
-export async function memoryNode(t, yaml) {
-  const dataDirectory = await mkdtemp(path.join(tmpdir(), "dikast-node-"));
+/** Until the test ends, handlers see these fields in the node's state. Use it for what one node cannot cause. */
+export function overrideState(t, node, fields) {
+  const view = Object.create(node.state, Object.getOwnPropertyDescriptors(fields));
+  t.mock.getter(node, "state", () => view);
+}
+
+const rooms = new WeakMap();
+
+/** The nodes of one test share a clock, and stop before it does. */
+function roomOf(t) {
+  if (rooms.has(t)) return rooms.get(t);
   const opened = new AsyncDisposableStack();
   t.after(async () => await opened.disposeAsync());
-  opened.defer(async () => {
-    await until("the last file is written", () => !isUsingFiles());
-    rmSync(dataDirectory, { recursive: true, force: true, maxRetries: 3 });
-  });
   const clock = virtualTime(t);
-  const node = await settle(startSage(dataDirectory, yaml));
-  opened.defer(async () => await settle(node.stop()));
-  const options = { node, dataDirectory, version: "1", activity: new Activity() };
-  const service = new NodeService(options);
-  const guests = new GuestService(options, { isAnnounced: false });
-  guests.open(["http://127.0.0.1:1"]);
-  opened.defer(() => guests.close());
 
   /** Moves the clock until the condition holds. It is paused while files are read, however slow the disk is. */
   async function until(what, condition, stepMs = 10) {
@@ -79,6 +78,51 @@ export async function memoryNode(t, yaml) {
     return await promise;
   }
 
+  async function pass(ms) {
+    const endMs = Date.now() + ms;
+    await until("the time passes", () => Date.now() + STEP_MS > endMs, STEP_MS);
+    await until("the time passes", () => Date.now() >= endMs, endMs - Date.now());
+  }
+
+  async function newDirectory() {
+    const directory = await mkdtemp(path.join(tmpdir(), "dikast-node-"));
+    opened.defer(async () => {
+      await until("the last file is written", () => !isUsingFiles());
+      rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
+    });
+    return directory;
+  }
+
+  rooms.set(t, { opened, until, settle, pass, newDirectory });
+  return rooms.get(t);
+}
+
+/** `yaml` is the text of contest.yaml, and `files` are added to its folder. The contest has not started yet. */
+export async function memoryNode(t, yaml, files = {}) {
+  const { newDirectory, settle } = roomOf(t);
+  const dataDirectory = await newDirectory();
+  const organized = await settle(organizeIn(dataDirectory, { "contest.yaml": yaml, ...PROBLEM, ...files }));
+  return await run(t, dataDirectory, { role: "sage", organized, contest: organized.contest, store: new MemoryStore() });
+}
+
+/** A contestant's node that has reached no one, and so knows nothing of its contest. */
+export async function joiningNode(t) {
+  const sages = [{ id: guestNamed("absent sage").id, addresses: [] }];
+  const given = { role: "participant", contest: hashOfText("unknown contest"), sages, store: new MemoryStore() };
+  return await run(t, await roomOf(t).newDirectory(), given);
+}
+
+async function run(t, dataDirectory, given) {
+  const { until, settle, pass } = roomOf(t);
+  const opened = roomOf(t).opened.use(new AsyncDisposableStack());
+  const node = await settle(startIn(dataDirectory, given));
+  opened.defer(async () => await settle(node.stop()));
+  const options = { node, dataDirectory, version: "1", activity: new Activity() };
+  const service = new NodeService(options);
+  const guests = new GuestService(options, { isAnnounced: false });
+  guests.open(["http://127.0.0.1:1"]);
+  opened.defer(() => guests.close());
+
   /** Calls an operation as the command line does. */
   const call = async (name, request = {}) => await settle(service.call(name, request, {}, "socket"));
   const asGuest =
@@ -90,7 +134,7 @@ export async function memoryNode(t, yaml) {
   /** Opens a guest's session. */
   async function browserOf(signer, device = "desk", address = "127.0.0.1") {
     const context = () => ({
-      key: { signer, secret: signer.secret },
+      key: { signer, secret: signer.secret, login: signer.login, box: signer.box },
       contest: node.contest,
       manifest: node.manifest(),
       at: node.stateNow().now,
@@ -106,6 +150,9 @@ export async function memoryNode(t, yaml) {
       call: ask,
       register: async (name) =>
         await ask("register", { sealed: seal(registrationOf(context(), name, node.organized.token)) }),
+      pressStart: async () => await ask("present", { sealed: seal(startOf(context())) }),
+      askJury: async (text) =>
+        await ask("present", { sealed: seal(questionOf(context(), [node.id], { problem: null, text })) }),
       /** Returns the submission's id. The fake sandbox follows the source's `@FAKE@` lines. */
       async submit(source) {
         const program = { problem: "sum", language: "cpp", filename: "a.cpp", source: btoa(source) };
@@ -120,17 +167,40 @@ export async function memoryNode(t, yaml) {
     };
   }
 
+  /** The keys that the team's current password unlocks. */
+  function guestOf({ team }) {
+    const { key, loginKey } = node.organizing.roster.recordOf(team.id).login;
+    const { secret, login, box } = knownKey(loginKey === null ? key : `${key}.${loginKey}`);
+    return { ...fastSigner(secret), secret, login, box };
+  }
+
   return {
     ...options,
+    service,
     guests,
     until,
     settle,
     call,
     seal,
     browserOf,
-    pass: async (ms) => {
-      const endMs = Date.now() + ms;
-      await until("the time passes", () => Date.now() >= endMs, STEP_MS);
+    pass,
+    /** Moves the clock to this time after the start. The state's own clock follows only with an event. */
+    passTo: async (ms) => {
+      await pass(node.status().startsAt + ms - Date.now());
+      node.command({ type: "status" }, () => {});
+      await until("the node reads its clock", () => node.state.now >= Date.now(), 0);
+    },
+    judged: async (id) =>
+      await until("it is judged", () => node.state.live.ledger.submissions.get(id)?.phase === "settled", 50),
+    /** Adds a team to the roster. A name has the same login in every contest. */
+    enroll: async (name) =>
+      guestOf(await call("roster-add", { name, username: name.toLowerCase(), password: `${name}'s password` })),
+    resetLogin: async ({ id }) => guestOf(await call("roster-reset", { team: id })),
+    /** Stops the node, and returns a new one with its store. */
+    restart: async ({ afterMs = 0, isReadOnly = false } = {}) => {
+      await opened.disposeAsync();
+      await pass(afterMs);
+      return await run(t, dataDirectory, { ...given, isReadOnly });
     },
     /** Registers these guests under their names, and starts the contest. */
     start: async (signers = {}) => {
@@ -141,21 +211,25 @@ export async function memoryNode(t, yaml) {
   };
 }
 
-async function startSage(dataDirectory, yaml) {
-  const folder = await writeTree(path.join(dataDirectory, "source"), { "contest.yaml": yaml, ...PROBLEM });
-  const secretKey = secretKeyFor("memory node");
-  const sandbox = new FakeSandbox();
+async function organizeIn(dataDirectory, files) {
+  const folder = await writeTree(path.join(dataDirectory, "source"), files);
   const organized = await organize({
     dataDirectory,
     files: new BundleFiles(path.join(dataDirectory, "bundles")),
     contest: await readContest(folder),
-    signer: fastSigner(secretKey),
-    profile: sandbox.profile,
+    signer: fastSigner(SECRET_KEY),
+    profile: new FakeSandbox().profile,
     deterministic: true,
     listen: [LOOPBACK],
     announce: [],
     nowMs: Date.now(),
   });
+  // No one dials this node, and another test could take a fixed port before it starts or restarts.
+  return { ...organized, listen: [LOOPBACK] };
+}
+
+async function startIn(dataDirectory, given) {
+  const sandbox = new FakeSandbox();
   const settings = await loadSettings({
     flags: { dataDirectory, name: "laptop", listen: LOOPBACK },
     environment: { DIKAST_WARM_UP: "off", DIKAST_LOW_BATTERY: "0", DIKAST_INTERNET: "off" },
@@ -163,13 +237,10 @@ async function startSage(dataDirectory, yaml) {
   });
   return await startNode({
     settings,
-    secretKey,
-    organized,
-    role: "sage",
-    contest: organized.contest,
+    secretKey: SECRET_KEY,
     sages: [],
     token: null,
-    store: new MemoryStore(),
+    ...given,
     sandbox: async () => sandbox,
     logger: pino({ level: "silent" }),
     onFatal: (error) => assert.fail(error),

@@ -2,32 +2,25 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Devices } from "../../../src/api/handlers/devices.ts";
-import { LwwMap } from "../../../src/node/desk/index.ts";
-import { AdministeredContest } from "../../sessions/administration/network.ts";
-import { MemoryStore } from "../../support/memory-store.ts";
+import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 
 const DESK = { device: "desk", address: "192.0.2.1" };
 const PHONE = { device: "phone", address: "192.0.2.2" };
 const HOME = { device: "home", address: "198.51.100.1" };
 
-const network = new AdministeredContest(3, {}, 0, 1);
-const ADA = network.guests[0].id;
+const GUEST = guestNamed("ada");
+const ADA = GUEST.id;
 
-function devicesWith(registration = { oneDevice: true, loginAddresses: "192.0.2.0/24" }) {
-  const state = { ...network.state(0) };
-  const desk = new LwwMap(new MemoryStore(), () => {});
-  const devices = new Devices({
-    state,
-    stateNow: () => state,
-    manifest: () => ({ registration }),
-    organizing: { desk },
-  });
+async function devicesWith(t, limits = "one_device: true\nlogin_addresses: 192.0.2.0/24\n") {
+  const laptop = await memoryNode(t, `name: Lesson\nduration: 1m\nevaluators: organizers\n${limits}`);
+  await (await laptop.browserOf(GUEST)).register("Ada");
+  const devices = new Devices(laptop.node);
   const refusals = () => [DESK, PHONE, HOME].map((origin) => devices.reasonAgainst(ADA, origin) ?? "allowed");
-  return { devices, state, refusals };
+  return { ...laptop, devices, refusals };
 }
 
-test("devices: the first device keeps the login, until the organizer releases it for another one", async () => {
-  const { devices, refusals } = devicesWith();
+test("devices: the first device keeps the login, until the organizer releases it for another one", async (t) => {
+  const { devices, refusals } = await devicesWith(t);
   await assert.rejects(devices.move(ADA, null), /not tied to a device/);
   for (const origin of [DESK, PHONE]) await devices.claim(ADA, origin);
   assert.deepEqual(refusals(), ["allowed", "device", "address"]);
@@ -35,8 +28,8 @@ test("devices: the first device keeps the login, until the organizer releases it
   assert.deepEqual(refusals(), ["device", "allowed", "address"]);
 });
 
-test("devices: the organizer moves a team to a refused device, and only that device may use its address", async () => {
-  const { devices, refusals } = devicesWith();
+test("devices: the organizer moves a team to a refused device, and only that device may use its address", async (t) => {
+  const { devices, refusals } = await devicesWith(t);
   await assert.rejects(devices.move(ADA, "home"), /has not tried/);
   await devices.noteRefusal(ADA, HOME, "address");
   await devices.move(ADA, "home");
@@ -46,12 +39,12 @@ test("devices: the organizer moves a team to a refused device, and only that dev
   assert.deepEqual([holder.device, attempts.map(({ isAllowed }) => isAllowed)], ["home", [true]]);
 });
 
-test("devices: the last five refusals are kept, at most one a second, and one a minute from the same device", async () => {
-  const { devices, state } = devicesWith();
+test("devices: the last five refusals are kept, at most one a second, and one a minute from the same device", async (t) => {
+  const { devices, pass } = await devicesWith(t);
   async function notedAfter(ms, device) {
-    state.now += ms;
+    await pass(ms);
     await devices.noteRefusal(ADA, { ...HOME, device }, "address");
-    return devices.view().teams[0].refusals[0].at === state.now;
+    return devices.view().teams[0].refusals[0].at === Date.now();
   }
   const attempts = [
     [0, "a"],
@@ -71,14 +64,15 @@ test("devices: the last five refusals are kept, at most one a second, and one a 
   );
 });
 
-test("devices: the addresses can be corrected, but only in a contest that has limits and is not over", async () => {
-  const { devices, state, refusals } = devicesWith();
+test("devices: the addresses can be corrected, but only in a contest that has limits and is not over", async (t) => {
+  const { devices, start, passTo, refusals } = await devicesWith(t);
+  await start();
   await assert.rejects(devices.setAddresses("the hall"), /is invalid/);
   await devices.setAddresses("198.51.100.0/24");
   assert.deepEqual(refusals(), ["address", "address", "allowed"]);
-  state.now += state.manifest.durationMs;
+  await passTo(60_000);
   assert.deepEqual(refusals(), Array(3).fill("allowed"));
-  for (const unlimited of [devices, devicesWith({}).devices]) {
+  for (const unlimited of [devices, (await devicesWith(t, "")).devices]) {
     await assert.rejects(unlimited.setAddresses(""), /not limited/);
     await assert.rejects(unlimited.move(ADA, null), /not limited/);
   }

@@ -1,6 +1,7 @@
 /** What the API does on a caller's behalf when the machine refuses to finalize. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import { refusalText } from "../../../protocol/model/doubts.ts";
 import { ApiError } from "../../../src/api/client/errors.ts";
 import { nodeAddresses } from "../../../src/api/handlers/addresses.ts";
@@ -12,7 +13,7 @@ import {
 } from "../../../src/api/handlers/finalizing.ts";
 import { withMachineNames } from "../../../src/api/handlers/guarded.ts";
 import { ContestLogBuilder } from "../../support/contest-maker.ts";
-import { instantWaits } from "../../support/instant-waits.ts";
+import { joiningNode, overrideState } from "../../support/memory-node.ts";
 
 const FINALIZE = { type: "finalize" };
 const DONE = { type: "ordered" };
@@ -20,7 +21,13 @@ const refusal = (code, details) => new ApiError(code, "refused", { details });
 
 /** Two verdicts of peers, which no one has confirmed. */
 const { ledger } = new ContestLogBuilder({ participants: 5, submissions: 2, perBlock: 2 }).audit;
-const node = { state: { live: { ledger, rulebook: new Map() } } };
+
+/** A node with that log, which it could not have written alone. */
+async function nodeWithLog(t, changes = {}) {
+  const joining = await joiningNode(t);
+  overrideState(t, joining.node, { live: { ledger: { ...ledger, ...changes }, rulebook: new Map() } });
+  return { ...joining, signal: t.signal };
+}
 
 /** A machine that throws these errors in turn, and then obeys. `sent` has the commands that it got. */
 function refusing(...errors) {
@@ -33,7 +40,8 @@ function refusing(...errors) {
   return { send, sent };
 }
 
-test("finalizing: a script's only judge has stopped: it finalizes without confirmations, and is warned", async () => {
+test("finalizing: a script's only judge has stopped: it finalizes without confirmations, and is warned", async (t) => {
+  const { node } = await nodeWithLog(t);
   const { send, sent } = refusing(refusal("DIKAST_UNCONFIRMED", { lacksOnlyJudge: true }));
   const warning = "2 of 2 verdicts could not be confirmed and may be false: no trusted judge is running";
   assert.deepEqual(await despiteStoppedJudge(node, FINALIZE, send), { ...DONE, warning });
@@ -41,7 +49,8 @@ test("finalizing: a script's only judge has stopped: it finalizes without confir
   assert.deepEqual(sent, [FINALIZE, { ...FINALIZE, skipConfirmations: true }, FINALIZE]);
 });
 
-test("finalizing: a person who can be asked, another command and another refusal get no such help", async () => {
+test("finalizing: a person who can be asked, another command and another refusal get no such help", async (t) => {
+  const { node } = await nodeWithLog(t);
   const stopped = refusal("DIKAST_UNCONFIRMED", { lacksOnlyJudge: true });
   for (const [command, error] of [
     [{ ...FINALIZE, skipConfirmations: false }, stopped],
@@ -57,29 +66,33 @@ test("finalizing: a person who can be asked, another command and another refusal
 });
 
 test("finalizing: while verdicts are being confirmed, the command is repeated until it succeeds", async (t) => {
-  const clock = instantWaits(t);
-  const idle = { ledger: { ...ledger, submissions: new Map() } };
-  const context = { node: { state: { self: "sage", live: idle } }, signal: t.signal };
+  const context = await nodeWithLog(t, { submissions: new Map() });
   const { send, sent } = refusing(refusal("DIKAST_CONFIRMING"), refusal("DIKAST_CONFIRMING"));
-  assert.deepEqual([await afterConfirmations(context, send), sent.length, clock.ms], [DONE, 3, 400]);
+  const startMs = Date.now();
+  const waiting = afterConfirmations(context, send).then((reply) => [reply, sent.length, Date.now() - startMs]);
+  await setImmediate();
+  assert.deepEqual(await context.settle(waiting), [DONE, 3, 400]);
   for (const error of [refusal("DIKAST_UNCONFIRMED"), Object.assign(new Error("other"), { code: "DIKAST_CONFIRMING" })])
     await assert.rejects(afterConfirmations(context, refusing(error).send), error);
 });
 
 test("finalizing: the caller leaves during a wait: nothing is finalized", async (t) => {
-  instantWaits(t);
+  const { node, settle } = await nodeWithLog(t);
+  t.mock.getter(node, "isWarmingUp", () => true);
   const gone = new Error("gone");
-  const context = { node: { ...node, isWarmingUp: true }, signal: AbortSignal.abort(gone) };
+  const context = { node, signal: AbortSignal.abort(gone) };
   const { send, sent } = refusing(refusal("DIKAST_CONFIRMING"));
-  await assert.rejects(afterConfirmations(context, send), gone);
-  await assert.rejects(waitForWarmUp(context, FINALIZE), gone);
+  await assert.rejects(settle(afterConfirmations(context, send)), gone);
+  await assert.rejects(settle(waitForWarmUp(context, FINALIZE)), gone);
   await waitForWarmUp(context, { type: "unfreeze" });
   assert.equal(sent.length, 1);
 });
 
-test("the guard's refusal names a machine as its organizers do", async () => {
-  const names = { a: "a", b: "Ben's laptop" };
-  const named = (outcome) => withMachineNames({ organizing: { nameOf: (id) => names[id] } }, outcome);
+test("the guard's refusal names a machine as its organizers do", async (t) => {
+  const { node } = await joiningNode(t);
+  for (const [id, name] of Object.entries({ a: "a", b: "Ben's laptop" }))
+    await node.organizing.desk.write(`name/${id}`, name, name);
+  const named = (outcome) => withMachineNames(node, outcome);
   const given = [
     { type: "silent", node: "a", name: "a" },
     { type: "ahead", node: "b", name: "b" },
@@ -111,7 +124,7 @@ test("addresses of nodes: they are read as people type them, and a mistake is qu
     });
 });
 
-test("finalizing: a rejudging on new tests missed a submission: a script has it rejudged and applied, once", async () => {
+test("finalizing: a rejudging on new tests missed a submission: a script has it rejudged and applied, once", async (t) => {
   const [missed] = ledger.submissions.values();
   const selection = { submission: missed.id };
   const results = new Map([[missed.id, null]]);
@@ -121,21 +134,19 @@ test("finalizing: a rejudging on new tests missed a submission: a script has it 
   ]);
   const administration = { ...ledger.administration, rejudgings, revisions: new Map([["sum", [{ at: 1 }]]]) };
   const wishes = [];
-  const own = {
-    state: { live: { ledger: { ...ledger, administration }, rulebook: new Map() } },
-    command: ({ wish }, onReply) => {
-      onReply({ type: "ordered", id: "again" }, wishes.push(wish) > 0);
-      return () => {};
-    },
-  };
+  const { node } = await nodeWithLog(t, { administration });
+  t.mock.method(node, "command", ({ wish }, onReply) => {
+    onReply({ type: "ordered", id: "again" }, wishes.push(wish) > 0);
+    return () => {};
+  });
   const unconfirmed = refusal("DIKAST_UNCONFIRMED");
   for (const [command, error] of [
     [{ ...FINALIZE, skipConfirmations: false }, unconfirmed],
     [{ type: "unfreeze" }, unconfirmed],
     [FINALIZE, refusal("DIKAST_CUT_OFF")],
   ])
-    await assert.rejects(afterMissedRejudgings(own, command, refusing(error).send), error);
-  assert.equal(await afterMissedRejudgings(own, FINALIZE, refusing(unconfirmed).send), DONE);
+    await assert.rejects(afterMissedRejudgings(node, command, refusing(error).send), error);
+  assert.equal(await afterMissedRejudgings(node, FINALIZE, refusing(unconfirmed).send), DONE);
   assert.partialDeepStrictEqual(wishes, [
     { type: "rejudge", selection, reason: "an earlier rejudging on new tests missed it" },
     { type: "rejudge-apply", rejudging: "again" },

@@ -2,379 +2,279 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
-import { completeNode } from "../../../compat/partial-node.ts";
 import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
-import { codec, encodeMessage, GUEST_ENTRY_KIND, guestEntry, signMessage } from "../../../protocol/model/index.ts";
-import { sealedBox, sealPayload } from "../../../protocol/model/sealed-box.ts";
-import { Activity } from "../../../src/api/handlers/activity.ts";
+import { sealPayload } from "../../../protocol/model/sealed-box.ts";
 import { Devices } from "../../../src/api/handlers/devices.ts";
 import { visitsOf } from "../../../src/api/handlers/presence.ts";
 import { guestFolderOf } from "../../../src/api/handlers/problem-page.ts";
-import { guestAudience, ownerAudience } from "../../../src/api/service/audiences.ts";
-import { ANYONE } from "../../../src/api/service/events.ts";
-import { servedContests, wasAddedByMistake } from "../../../src/api/service/exams.ts";
+import { servedContests } from "../../../src/api/service/exams.ts";
 import { GuestService, isLargeOperation } from "../../../src/api/service/guest-service.ts";
 import { LoginGate } from "../../../src/api/service/login-gate.ts";
-import { LwwMap } from "../../../src/node/desk/index.ts";
-import { AdministeredContest } from "../../sessions/administration/network.ts";
-import { secretKeyFor } from "../../support/keys.ts";
-import { MemoryStore } from "../../support/memory-store.ts";
-import { signerNamed } from "../../support/signers.ts";
+import { toBase64 } from "../../../protocol/model/base64.ts";
+import { guestNamed, joiningNode, memoryNode } from "../../support/memory-node.ts";
 
-const [ANN, BOB, STRANGER, SELF] = ["ann", "bob", "stranger", "host"].map(signerNamed);
-const PAGES = ["http://192.0.2.1:8080"];
+const STRANGER = guestNamed("stranger");
+const PAGES = ["http://127.0.0.1:1"];
 const [HALL, HOME] = ["192.0.2.5", "198.51.100.5"];
-const LIMITED = { oneDevice: true, loginAddresses: "192.0.2.0/24" };
-const PICTURE = { path: "attachments/a.txt", bytes: Uint8Array.of(1) };
+const DESK = { device: "0123456789", address: HALL };
+const LESSON = "name: Lesson\nduration: 2m\nevaluators: organizers\n";
+const ATTACHMENT = "attachments/a.txt";
+const ENDED = { type: "ended", code: "DIKAST_LOGIN_RESET", message: LOGIN_RESET };
 
-/** A running contest with the guests Ann and Bob. */
-function contestWith(windowMs) {
-  const network = new AdministeredContest(3);
-  const { manifest, live } = network.state(0);
-  live.ledger.maps.guests
-    .set(ANN.id, { id: ANN.id, displayName: "Ann" })
-    .set(BOB.id, { id: BOB.id, displayName: "Bob" });
-  if (windowMs !== undefined)
-    for (const each of [manifest, live.ledger.administration.timeline]) each.windowMs = windowMs;
-  return network;
-}
-
-const ORDINARY = contestWith();
-const WINDOWS = contestWith(60_000);
-
-function hostOf(t, registration = {}, network = ORDINARY) {
-  const state = Object.assign(Object.create(network.state(0)), { problemKeys: { body: Uint8Array.of(1) } });
-  const listeners = new Set();
-  const resets = new Map();
-  const node = completeNode({
-    id: state.self,
-    contest: network.contest,
-    state,
-    manifest: () => ({ ...state.manifest, registration }),
-    status: () => ({ evaluating: 0, queued: 0, registered: 2 }),
-    problemNamed: () => undefined,
-    statement: t.mock.fn(async (id) => ({ id, name: "Hello", files: [PICTURE] })),
-    command: t.mock.fn(() => () => {}),
-    subscribe(listener) {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
-    organizing: {
-      isOrganizer: true,
-      desk: new LwwMap(new MemoryStore(), () => {}),
-      organizers: () => [],
-      roster: { recordOf: () => null },
-      logins: { newerKeyOf: (team) => resets.get(team), areOffered: async () => true },
-    },
-  });
-  const options = { node, dataDirectory: "unused", version: "1", activity: new Activity() };
-  const service = new GuestService(options);
-  service.open(PAGES);
-  t.after(() => service.close());
-  const call = (name, request, session = null, address = HALL) =>
-    service.call(name, request, { signal: t.signal, session, address });
-
-  async function browserOf(guest, device = "desk", address = HALL) {
-    const body = codec.encode(guestEntry, { host: node.id, at: state.now });
-    const entry = Buffer.from(encodeMessage(signMessage(guest, node.contest, GUEST_ENTRY_KIND, body))).toString(
-      "base64",
-    );
-    const { session, ...entered } = await call("enter", { entry, device }, null, address);
-    const events = [];
-    return {
-      session,
-      entered,
-      events,
-      call: (name, request = {}) => call(name, request, session, address),
-      listen() {
-        const stop = service.listen(session, (event) => events.push(event), false, address);
-        t.after(stop);
-        return stop;
-      },
-    };
+/** A running contest in which Ann and Bob have logins. Its problem has an attachment. */
+async function hostOf(t, settings = "", files = {}) {
+  const laptop = await memoryNode(t, LESSON + settings, { [`sum/${ATTACHMENT}`]: "attached", ...files });
+  const [ann, bob] = [await laptop.enroll("Ann"), await laptop.enroll("Bob")];
+  await laptop.start();
+  async function attachmentIn(folder, address) {
+    const file = await laptop.settle(laptop.guests.file(folder, ATTACHMENT, address));
+    return file && Buffer.from(file.bytes).toString();
   }
-
-  const notify = (notice) => [...listeners].forEach((listener) => listener(notice));
-  return { ...options, options, service, state, listeners, resets, call, browserOf, notify };
+  return { ...laptop, ann, bob, attachmentIn };
 }
 
-const openProblem = async (browser, problem = "hello") => (await browser.call("problem-page", { problem })).page;
+/** The listeners that subscribe from now on, for as long as they stay. */
+function listenersOf(t, node) {
+  const listeners = new Set();
+  for (const name of ["subscribe", "subscribeUnfiltered"]) {
+    const subscribe = node[name].bind(node);
+    t.mock.method(node, name, (listener) => {
+      const stop = subscribe(listener);
+      listeners.add(listener);
+      return () => listeners.delete(listener) && stop();
+    });
+  }
+  return listeners;
+}
+
+const openProblem = async (browser, problem = "sum") => (await browser.call("problem-page", { problem })).page;
 const refusedFor = (message) => ({ code: "DIKAST_LOGIN_REFUSED", status: 403, message });
 
-test("guest service: opening and closing it are announced, and closing ends every session", async (t) => {
-  const { service, node, browserOf, listeners, options } = hostOf(t);
-  const ann = await browserOf(ANN);
-  const isServed = () => [...servedContests].some((each) => each.node === node);
-  service.open(PAGES);
-  assert.deepEqual([service.addresses, service.contest, listeners.size, isServed()], [PAGES, node.contest, 1, true]);
-  service.close();
-  assert.deepEqual([service.addresses, listeners.size, isServed()], [[], 0, false]);
-  const isOff = { code: "DIKAST_GUESTS_OFF", message: "this node does not serve guests" };
-  await assert.rejects(ann.call("status"), isOff);
-  assert.throws(() => ann.listen(), isOff);
-  service.open(PAGES);
-  await assert.rejects(ann.call("status"), { code: "DIKAST_GUEST_UNKNOWN", message: /no session with this host/ });
-  const silent = new GuestService(options, { isAnnounced: false });
-  assert.deepEqual(silent.addresses, []);
-  silent.close();
-  assert.deepEqual(
-    node.command.mock.calls.map(({ arguments: [command] }) => command),
-    [PAGES, PAGES, [], PAGES].map((pages) => ({ type: "serve-guests", pages })),
+const OUTPUT_ONLY = {
+  "words/problem.yaml": "problem_format_version: 2025-09\nname: Words\ntype: [pass-fail, submit-answer]\n",
+  "words/statement/problem.en.md": "Guess.\n",
+  "words/data/secret/1.in": "1\n",
+  "words/data/secret/1.ans": "1\n",
+};
+
+test("guest service: a running contest", async (outer) => {
+  const host = await hostOf(outer, "", OUTPUT_ONLY);
+  const { node, guests, browserOf, ann, bob, pass } = host;
+
+  await outer.test("opening and closing it are announced, unless it is to be silent", (t) => {
+    const { mock } = t.mock.method(node, "command");
+    const service = new GuestService(host);
+    for (const step of ["open", "open", "close", "open", "close"]) service[step](PAGES);
+    const silent = new GuestService(host, { isAnnounced: false });
+    assert.deepEqual(silent.addresses, []);
+    silent.close();
+    assert.deepEqual(
+      mock.calls.map(({ arguments: [command] }) => command),
+      [PAGES, PAGES, [], PAGES, []].map((pages) => ({ type: "serve-guests", pages })),
+    );
+  });
+
+  await outer.test("closing it ends every session", async (t) => {
+    guests.close();
+    const listeners = listenersOf(t, node);
+    guests.open(PAGES);
+    const browser = await browserOf(ann);
+    const isServed = () => [...servedContests].some((each) => each.node === node);
+    guests.open(PAGES);
+    assert.deepEqual([guests.addresses, guests.contest, listeners.size, isServed()], [PAGES, node.contest, 1, true]);
+    guests.close();
+    assert.deepEqual([guests.addresses, listeners.size, isServed()], [[], 0, false]);
+    const isOff = { code: "DIKAST_GUESTS_OFF", message: "this node does not serve guests" };
+    await assert.rejects(browser.call("status"), isOff);
+    assert.throws(() => browser.listen(), isOff);
+    guests.open(PAGES);
+    await assert.rejects(browser.call("status"), {
+      code: "DIKAST_GUEST_UNKNOWN",
+      message: /no session with this host/,
+    });
+  });
+
+  await outer.test("it takes answers to an output-only problem, and serves files without a session", async () => {
+    assert.deepEqual([guests.takesAnswers, await host.attachmentIn("sum")], [true, "attached"]);
+  });
+
+  await outer.test(
+    "a statement is rendered once for everyone, until it fails or its problem is replaced",
+    async (t) => {
+      await host.until("both problems open", () => node.problems().every(({ state }) => state === "open"));
+      const [hers, his] = [await browserOf(ann), await browserOf(bob)];
+      const reads = t.mock.method(node, "statement").mock;
+      reads.mockImplementationOnce(() => Promise.reject(new Error("still sealed")));
+      await assert.rejects(openProblem(hers), /still sealed/);
+      assert.deepEqual(await openProblem(hers), await openProblem(his));
+      assert.deepEqual([(await openProblem(hers, "words")).id, reads.callCount()], ["words", 3]);
+      for (const [type, count] of [
+        ["notice-posted", 3],
+        ["progress", 3],
+        ["problem-replaced", 4],
+      ]) {
+        node.emit({ type });
+        await openProblem(his);
+        assert.equal(reads.callCount(), count, type);
+      }
+      for (const browser of [hers, his]) await browser.call("file", { problem: "sum", path: "a" });
+      assert.equal(reads.callCount(), 6, "other replies are not cached");
+    },
   );
+
+  await outer.test("open pages get the events with the class's names, and keep the contest in use", async (t) => {
+    const listeners = listenersOf(t, node);
+    t.mock.method(node, "named", (value) => ({ ...value, isNamed: true }));
+    const browser = await browserOf(ann, "phone");
+    const [visits, at] = [visitsOf(node, ann.id).length, Date.now()];
+    const stop = browser.listen();
+    node.emit({ type: "contest-changed" });
+    await pass(1);
+    assert.deepEqual(
+      [host.activity.idleMs, visitsOf(node, ann.id).length, browser.entered.isNamed],
+      [0, visits + 1, true],
+    );
+    stop();
+    node.emit({ type: "contest-changed" });
+    await pass(1);
+    const [hello, { status }, ...notices] = browser.events;
+    assert.deepEqual(hello, { type: "hello", state: "contest", node: ann.id, version: "1", at, isNamed: true });
+    assert.deepEqual([status.node, notices.map(({ notice }) => notice)], [ann.id, [{ type: "contest-changed" }]]);
+    assert.deepEqual([host.activity.idleMs, listeners.size], [1, 0]);
+  });
+
+  await outer.test(
+    "a guest's own run waits while the node has something to judge, and the log is served",
+    async (t) => {
+      const browser = await browserOf(ann);
+      assert.equal((await browser.call("log", { from: 0 })).type, "log");
+      const request = { problem: "sum", language: "cpp", files: [{ filename: "a.cpp", source: "" }] };
+      const sealed = toBase64(sealPayload(node.id, Buffer.from(JSON.stringify(request)), randomBytes));
+      t.mock.method(node, "testRun", async () => ({ load: node.status().evaluating + node.status().queued }));
+      const submission = await browser.submit("// @FAKE@ delay 1000");
+      await host.until("it is being judged", () => node.status().evaluating > 0);
+      assert.deepEqual(await browser.call("sealed-try", { sealed }), { load: 0 });
+      await host.judged(submission);
+      const [idle, freeAt] = [node.status(), Date.now() + 200];
+      t.mock.method(node, "status", () => ({ ...idle, queued: Date.now() < freeAt ? 1 : 0 }));
+      assert.deepEqual(await browser.call("sealed-try", { sealed }), { load: 0 }, "queued work comes first, too");
+    },
+  );
+
+  await outer.test("a reset that causes no event ends an open page within 2 s", async (t) => {
+    const browsers = [await browserOf(ann), await browserOf(bob)];
+    const endings = () => browsers.map(({ events }) => events.filter(({ type }) => type === "ended"));
+    t.mock.method(node, "subscribeUnfiltered", () => () => {});
+    for (const browser of browsers) t.after(browser.listen());
+    await pass(2000);
+    const checkAt = Date.now() + 2000;
+    await host.resetLogin(bob);
+    await pass(checkAt - 1 - Date.now());
+    assert.deepEqual(endings(), [[], []]);
+    await pass(1);
+    assert.deepEqual(endings(), [[], [ENDED]]);
+  });
+
+  await outer.test("a reset ends an open page with the next event, and the old login no longer works", async () => {
+    const browser = await browserOf(ann);
+    browser.listen();
+    browser.events.length = 0;
+    await host.resetLogin(ann);
+    for (const type of ["contest-changed", "contest-changed"]) node.emit({ type });
+    assert.deepEqual(browser.events, [ENDED]);
+    await assert.rejects(browser.call("status"), { code: ENDED.code, message: LOGIN_RESET });
+    assert.deepEqual((await browserOf(ann)).entered, { type: "entered", isReset: true, name: null });
+  });
 });
 
 test("guest service: it describes its contest for the list at the guests' address", async (t) => {
-  const { service, state, node, browserOf } = hostOf(t);
-  const { hasLogins, ...described } = service.describe();
-  assert.deepEqual([described, await hasLogins()], [{ name: state.manifest.name, stage: "running" }, true]);
-  assert.deepEqual([service.others(), service.takesAnswers, await service.toolchain("c")], [[], false, undefined]);
-  const { session } = await browserOf(ANN);
-  const { startsAt } = state.live.basis;
-  const stages = [-1, 0, 599_999, 600_000].map((ms) => {
-    node.stateNow = () => Object.assign(Object.create(state), { now: startsAt + ms });
-    return [service.describe().stage, service.isLastMinute(session)];
-  });
-  assert.deepEqual(stages, [
-    ["upcoming", false],
-    ["running", false],
-    ["running", true],
-    ["finished", false],
-  ]);
-  node.forBrowsers = { toolchain: async (language) => `files for ${language}` };
-  node.manifest = () => ({ problems: [{}, { outputOnly: {} }] });
-  assert.deepEqual([service.takesAnswers, await service.toolchain("c")], [true, "files for c"]);
-  node.manifest = () => null;
-  assert.equal(service.takesAnswers, false);
+  const { guests, node, browserOf, enroll, call, until, passTo, settle } = await memoryNode(t, LESSON);
+  const { session } = await browserOf(await enroll("Ann"));
+  await call("open-contest");
+  await until("the start is fixed", () => node.state.live !== null);
+  for (const [ms, stage, isLastMinute] of [
+    [-1, "upcoming", false],
+    [0, "running", false],
+    [119_999, "running", true],
+    [120_000, "finished", false],
+  ]) {
+    await passTo(ms);
+    const { hasLogins: _, ...described } = guests.describe();
+    assert.deepEqual([described, guests.isLastMinute(session)], [{ name: "Lesson", stage }, isLastMinute]);
+  }
+  assert.deepEqual(
+    [await settle(guests.describe().hasLogins()), guests.others(), guests.takesAnswers],
+    [true, [], false],
+  );
+  t.mock.method(node.forBrowsers, "toolchain", async (language) => `files for ${language}`);
+  assert.equal(await guests.toolchain("c"), "files for c");
+  t.mock.getter(node, "forBrowsers", () => undefined);
+  assert.equal(await guests.toolchain("c"), undefined);
   assert.deepEqual(["present", "status", "made-up"].map(isLargeOperation), [true, false, false]);
 });
 
-test("guest service: a statement is rendered once for everyone, until it fails or its problem is replaced", async (t) => {
-  const { node, browserOf, notify } = hostOf(t);
-  const [ann, bob] = [await browserOf(ANN), await browserOf(BOB)];
-  const reads = node.statement.mock;
-  reads.mockImplementationOnce(() => Promise.reject(new Error("still sealed")));
-  await assert.rejects(openProblem(ann), /still sealed/);
-  assert.deepEqual(await openProblem(ann), await openProblem(bob));
-  assert.deepEqual([(await openProblem(ann, "other")).id, reads.callCount()], ["other", 3]);
-  for (const [type, count] of [
-    ["notice-posted", 3],
-    ["progress", 3],
-    ["problem-replaced", 4],
-  ]) {
-    notify({ type });
-    await openProblem(bob);
-    assert.equal(reads.callCount(), count, type);
-  }
-  for (const browser of [ann, bob]) await browser.call("file", { problem: "hello", path: "a" });
-  assert.equal(reads.callCount(), 6, "other replies are not cached");
+test("guest service: before the contest is known, it takes no answers and limits nothing", async (t) => {
+  const { guests, node } = await joiningNode(t);
+  assert.equal(guests.takesAnswers, false);
+  assert.deepEqual(new Devices(node).view(), { areLimited: false, isOneDevice: false, addresses: "", teams: [] });
 });
 
 test("guest service: with individual windows, the problems and their files are closed until Start", async (t) => {
-  const { browserOf, service, node } = hostOf(t, {}, WINDOWS);
-  const ann = await browserOf(ANN);
-  await assert.rejects(openProblem(ann), { code: "DIKAST_NOT_STARTED", message: /press Start first/ });
-  assert.equal((await ann.call("status")).type, "status");
-  assert.equal(await service.file("hello", PICTURE.path), undefined);
-  assert.equal(await service.file(guestFolderOf(node, "hello"), PICTURE.path), PICTURE);
-  assert.equal(await hostOf(t).service.file("hello", PICTURE.path), PICTURE);
+  const { browserOf, attachmentIn, node, ann } = await hostOf(t, "individual_window: 1m\n");
+  const browser = await browserOf(ann);
+  await assert.rejects(openProblem(browser), { code: "DIKAST_NOT_STARTED", message: /press Start first/ });
+  assert.equal((await browser.call("status")).type, "status");
+  assert.equal(await attachmentIn("sum"), undefined);
+  assert.equal(await attachmentIn(guestFolderOf(node, "sum")), "attached");
 });
 
-test("limited logins: a statement's files have an address of their own for each guest", async (t) => {
-  const { browserOf, service, node, resets } = hostOf(t, LIMITED);
-  const [own, other] = [await openProblem(await browserOf(ANN)), await openProblem(await browserOf(BOB))];
-  assert.deepEqual([own.folder.split("~")[1], other.folder.split("~")[1]], [ANN.id, BOB.id]);
-  assert.equal(await service.file(own.folder, PICTURE.path, HALL), PICTURE);
-  for (const address of [HOME, undefined])
-    await assert.rejects(service.file(own.folder, PICTURE.path, address), refusedFor(/network address/));
-  resets.set(ANN.id, "new key");
-  for (const folder of ["hello", guestFolderOf(node, "hello"), own.folder])
-    assert.equal(await service.file(folder, PICTURE.path, HALL), undefined);
-});
+test("guest service: limited logins", async (outer) => {
+  const host = await hostOf(outer, "one_device: true\nlogin_addresses: 192.0.2.0/24\n");
+  const { node, browserOf, attachmentIn, ann, bob } = host;
 
-const ENDED = { type: "ended", code: "DIKAST_LOGIN_RESET", message: LOGIN_RESET };
-
-test("open pages: they get the events with the class's names, and keep the contest in use until they close", async (t) => {
-  const { browserOf, notify, node, activity, state, listeners } = hostOf(t);
-  node.named = (value) => ({ ...value, isNamed: true });
-  const ann = await browserOf(ANN);
-  const stop = ann.listen();
-  notify({ type: "contest-changed" });
-  assert.deepEqual([activity.idleMs, visitsOf(node, ANN.id).length, ann.entered.isNamed], [0, 1, true]);
-  stop();
-  notify({ type: "contest-changed" });
-  const [hello, { status }, ...notices] = ann.events;
-  assert.deepEqual(hello, {
-    type: "hello",
-    state: "contest",
-    node: ANN.id,
-    version: "1",
-    at: state.now,
-    isNamed: true,
+  await outer.test("a page is told why it is refused, unless signing in comes first", (t) => {
+    const gate = new LoginGate(host);
+    const proxied = { ...DESK, address: "via 192.0.2.1" };
+    assert.deepEqual(gate.refusalOf(ann.id, proxied), { reason: "proxy", device: "012345", address: proxied.address });
+    assert.throws(() => gate.admit(ann.id, proxied, "work"), /--trusted-proxies/);
+    assert.equal(new Devices(node).view().teams[0].refusals[0].reason, "proxy");
+    const { roster } = node.organizing;
+    const record = { ...roster.recordOf(bob.id), id: STRANGER.id };
+    t.mock.method(roster, "recordOf", () => record);
+    assert.equal(gate.refusalOf(STRANGER.id, proxied), undefined, "it has a login, but has not registered yet");
+    gate.admit(STRANGER.id, DESK, "work");
+    t.mock.getter(node.organizing, "isOrganizer", () => false);
+    assert.deepEqual(gate.refusalOf(STRANGER.id, DESK), { reason: "host", device: "012345", address: HALL });
+    assert.throws(() => gate.admit(bob.id, DESK, "work"), /only at the organizers' address/);
+    assert.equal(new Devices(node).view().teams.length, 1);
   });
-  assert.deepEqual([status.node, notices.map(({ notice }) => notice)], [ANN.id, [{ type: "contest-changed" }]]);
-  assert.deepEqual([activity.idleMs > 0, listeners.size], [true, 1]);
-});
 
-test("open pages: a reset ends them with the next event, or within 2 s, and the old login no longer works", async (t) => {
-  t.mock.timers.enable({ apis: ["setInterval"] });
-  const { browserOf, notify, resets } = hostOf(t);
-  const [ann, bob] = [await browserOf(ANN), await browserOf(BOB)];
-  for (const browser of [ann, bob]) browser.listen();
-  t.mock.timers.tick(2000);
-  for (const { events } of [ann, bob]) events.length = 0;
-  resets.set(BOB.id, "new key");
-  t.mock.timers.tick(1999);
-  assert.deepEqual(bob.events, []);
-  t.mock.timers.tick(1);
-  assert.deepEqual([ann.events, bob.events], [[], [ENDED]]);
-  resets.set(ANN.id, "new key");
-  for (const type of ["contest-changed", "contest-changed"]) notify({ type });
-  assert.deepEqual([ann.events, bob.events], [[ENDED], [ENDED]]);
-  await assert.rejects(ann.call("status"), { code: ENDED.code, message: LOGIN_RESET });
-  assert.deepEqual((await browserOf(ANN)).entered, { type: "entered", isReset: true, name: null });
-});
+  await outer.test("a statement's files have an address of their own for each guest", async () => {
+    const own = await openProblem(await browserOf(ann, "desk", HALL));
+    const other = await openProblem(await browserOf(bob, "desk", HALL));
+    assert.deepEqual([own.folder.split("~")[1], other.folder.split("~")[1]], [ann.id, bob.id]);
+    assert.equal(await attachmentIn(own.folder, HALL), "attached");
+    for (const address of [HOME, undefined])
+      await assert.rejects(attachmentIn(own.folder, address), refusedFor(/network address/));
+    await host.resetLogin(ann);
+    for (const folder of ["sum", guestFolderOf(node, "sum"), own.folder])
+      assert.equal(await attachmentIn(folder, HALL), undefined);
+  });
 
-const DESK = { device: "0123456789", address: HALL };
-
-test("login gate: a page is told why it is refused, unless signing in comes first", (t) => {
-  const { options, node } = hostOf(t, LIMITED);
-  const gate = new LoginGate(options);
-  const proxied = { ...DESK, address: "via 192.0.2.1" };
-  assert.deepEqual(gate.refusalOf(ANN.id, proxied), { reason: "proxy", device: "012345", address: proxied.address });
-  assert.throws(() => gate.admit(ANN.id, proxied, "work"), /--trusted-proxies/);
-  assert.equal(new Devices(node).view().teams[0].refusals[0].reason, "proxy");
-  node.organizing.roster.recordOf = () => ({});
-  assert.equal(gate.refusalOf(STRANGER.id, proxied), undefined, "it has a login, but has not registered yet");
-  gate.admit(STRANGER.id, DESK, "work");
-  node.organizing.isOrganizer = false;
-  assert.deepEqual(gate.refusalOf(STRANGER.id, DESK), { reason: "host", device: "012345", address: HALL });
-  assert.throws(() => gate.admit(BOB.id, DESK, "work"), /only at the organizers' address/);
-  assert.equal(new Devices(node).view().teams.length, 1);
-});
-
-test("login gate: during an exam, homework can be delivered but not read", (t) => {
-  const [exam, homework] = [{ exam: true }, {}].map((registration) => hostOf(t, registration));
-  for (const { node } of [exam, homework]) node.organizing.roster = { recordOf: () => ({}), teamsLike: () => [ANN.id] };
-  const gate = new LoginGate(homework.options);
-  gate.admit(ANN.id, DESK, "delivery");
-  assert.throws(
-    () => gate.admit(ANN.id, DESK, "overview"),
-    refusedFor(/^this contest is closed while you take an exam/),
+  await outer.test(
+    "a place that the team took itself does not exempt it from the addresses, and a reset frees it",
+    async () => {
+      const devices = new Devices(node);
+      await devices.claim(ann.id, DESK);
+      await devices.setAddresses(HOME);
+      assert.equal(devices.reasonAgainst(ann.id, DESK), "address");
+      await devices.setAddresses("");
+      const phone = { device: "phone", address: HOME };
+      assert.equal(devices.reasonAgainst(ann.id, phone), "device");
+      await host.resetLogin(ann);
+      assert.equal(devices.reasonAgainst(ann.id, phone), undefined);
+      await devices.claim(ann.id, phone);
+      assert.equal(devices.reasonAgainst(ann.id, DESK), "device");
+    },
   );
-});
-
-test("devices: a place that the team took itself does not exempt it from the addresses, and a reset frees it", async (t) => {
-  const { node, state } = hostOf(t, LIMITED);
-  const devices = new Devices(node);
-  await devices.claim(ANN.id, DESK);
-  await devices.setAddresses(HOME);
-  assert.equal(devices.reasonAgainst(ANN.id, DESK), "address");
-  await devices.setAddresses("");
-  const phone = { device: "phone", address: HOME };
-  assert.equal(devices.reasonAgainst(ANN.id, phone), "device");
-  const { ledger } = state.live;
-  const administration = { ...ledger.administration, teams: new Map([[ANN.id, { login: "new key" }]]) };
-  state.live = { ...state.live, ledger: { ...ledger, administration } };
-  assert.equal(devices.reasonAgainst(ANN.id, phone), undefined);
-  await devices.claim(ANN.id, phone);
-  assert.equal(devices.reasonAgainst(ANN.id, DESK), "device");
-});
-
-test("devices: before the contest is known nothing is limited, and before it starts no one is absent", (t) => {
-  const { node, state } = hostOf(t, { exam: true });
-  const devices = new Devices(node);
-  state.live = null;
-  assert.deepEqual([devices.areLimited, devices.wasAbsent(ANN.id), devices.hasAttended(ANN.id)], [true, false, false]);
-  node.manifest = () => null;
-  assert.deepEqual(devices.view(), { areLimited: false, isOneDevice: false, addresses: "", teams: [] });
-});
-
-test("audiences: the owner's page learns whether its node organizes or only reads, and watches the desk", (t) => {
-  t.mock.method(Date, "now", () => 5);
-  const stopped = [];
-  const organizing = { isOrganizer: false, watch: () => () => stopped.push("desk") };
-  const node = completeNode({
-    id: "node",
-    state: {},
-    status: () => "status",
-    subscribe: () => () => stopped.push("notices"),
-    organizing,
-  });
-  const owner = ownerAudience({ node, version: "1" });
-  assert.deepEqual([owner.hello(), owner.roles()], [{ node: "node", version: "1", at: 5 }, ["owner"]]);
-  [node.isReadOnly, organizing.isOrganizer] = [true, true];
-  assert.deepEqual(owner.hello(), { node: "node", version: "1", at: 5, isReadOnly: true, organizes: true });
-  assert.deepEqual([owner.roles(), owner.stateOf(), owner.status()], [["owner", "organizer"], node.state, "status"]);
-  owner.subscribe(() => {})();
-  assert.deepEqual([stopped, owner.volatile, owner.isStatusThrottled], [["desk", "notices"], { clock: null }, false]);
-});
-
-test("audiences: frequent notices are not sent to the owner, and make pages read again only after a delay", (t) => {
-  const { options } = hostOf(t);
-  const [owner, guests] = [ownerAudience(options), guestAudience(options)];
-  const changes = ["board", "problem", "damage", "disk", "battery", "network", "desk"].map((each) => `${each}-changed`);
-  for (const type of ["verdicts-confirmed", "progress", "block-committed", "refused", ...changes])
-    assert.equal(owner.recipientOf({ type }), undefined, type);
-  const delaysOf = (trigger) => [owner.staleDelayMs(trigger), guests.staleDelayMs(trigger)];
-  for (const trigger of ["rejudged", "standings-changed"]) assert.deepEqual(delaysOf(trigger), [300, 150]);
-  const rush = ["latecomer", "died", "returned", "leader-elected", "session-started"];
-  for (const trigger of [...rush, "submission-retimed", "submission-delayed"])
-    assert.deepEqual(delaysOf(trigger), [0, 5000], trigger);
-  assert.deepEqual(guests.volatile, { clock: 0, blocks: 0, head: 0, pending: 0, judged: 0 });
-  assert.deepEqual([guests.isStatusThrottled, guests.status(ANYONE).node], [true, options.node.id]);
-  assert.equal(guests.recipientOf({ type: "verdict-overridden", submission: "unknown" }), undefined);
-  assert.equal(guests.recipientOf({ type: "question-answered", question: "unknown" }), undefined);
-  options.node.subscribeUnfiltered = () => "with the frozen verdicts";
-  assert.equal(guests.subscribe(), "with the frozen verdicts");
-});
-
-const sealedOf = (bytes) => Buffer.from(sealPayload(SELF.id, bytes, randomBytes)).toString("base64");
-
-/** The host can decrypt what `sealedOf` gives. */
-function withLetterBox({ state }) {
-  state.config = { ...state.config, letterBox: sealedBox(secretKeyFor("host"), randomBytes) };
-}
-
-test("guest service: a guest's own run waits while the node has something to judge, and the log is served", async (t) => {
-  const host = hostOf(t);
-  withLetterBox(host);
-  const ann = await host.browserOf(ANN);
-  assert.equal((await ann.call("log", { from: 0 })).type, "log");
-  t.mock.timers.enable({ apis: ["setTimeout"] });
-  const request = { problem: "hello", language: "cpp", files: [{ filename: "a.cpp", source: "" }] };
-  const loads = [
-    { evaluating: 1, queued: 1 },
-    { evaluating: 0, queued: 1 },
-    { evaluating: 0, queued: 0 },
-  ];
-  Object.assign(host.node, { status: () => loads.shift(), testRun: async () => ({ left: loads.length }) });
-  const running = ann.call("sealed-try", { sealed: sealedOf(Buffer.from(JSON.stringify(request))) });
-  for (let polls = 0; polls < 2; polls += 1) {
-    await new Promise(setImmediate);
-    t.mock.timers.tick(100);
-  }
-  assert.deepEqual(await running, { left: 0 });
-});
-
-test("exams: a late joiner who has left the class was added by mistake, unless she has opened the exam", async (t) => {
-  const { node, state } = hostOf(t, { exam: true });
-  Object.assign(node.organizing, {
-    roster: { recordOf: (person) => ({ person }) },
-    classLink: { departureOf: () => "left" },
-  });
-  await new Devices(node).claim(ANN.id, DESK);
-  const { ledger } = state.live;
-  const areMistakes = (guests) => {
-    state.live = { ledger: { ...ledger, basis: { roster: { guests } } } };
-    return [ANN, BOB].map(({ id }) => wasAddedByMistake(node, id));
-  };
-  assert.deepEqual(
-    [areMistakes(undefined), areMistakes([STRANGER, BOB])],
-    [
-      [false, true],
-      [false, false],
-    ],
-  );
-  state.live = null;
-  assert.equal(wasAddedByMistake(node, BOB.id), false);
 });

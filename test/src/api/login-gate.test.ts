@@ -1,29 +1,128 @@
+/** Which contests an exam closes, and whom it keeps out. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { completeNode } from "../../../compat/partial-node.ts";
+import { Devices } from "../../../src/api/handlers/devices.ts";
+import { isInAnotherExam, wasAddedByMistake } from "../../../src/api/service/exams.ts";
 import { LoginGate } from "../../../src/api/service/login-gate.ts";
-import { LwwMap } from "../../../src/node/desk/index.ts";
-import { AdministeredContest } from "../../sessions/administration/network.ts";
-import { MemoryStore } from "../../support/memory-store.ts";
+import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 
-test("login gate: a wrong import is undone during an exam: its people are kept out, and can do their own work", (t) => {
-  const network = new AdministeredContest(3, {}, 0, 2);
-  const [ada, stranger] = network.guests.map(({ id }) => id);
-  const [exam, homework] = [{ exam: true }, {}].map((registration) => {
-    const organizing = {
-      isOrganizer: true,
-      desk: new LwwMap(new MemoryStore(), () => {}),
-      roster: { recordOf: (person) => ({ person }), teamsLike: ({ person }) => [person] },
-      classLink: { departureOf: (person) => (person === stranger ? "undone" : undefined) },
-    };
-    const node = completeNode({ state: network.machines[0].state, manifest: () => ({ registration }), organizing });
-    const gate = new LoginGate({ node, dataDirectory: "unused" });
-    gate.setServed(true);
-    t.after(() => gate.setServed(false));
-    return (guest) => gate.admit(guest, { device: "desk", address: "192.0.2.1" }, "work");
+const DESK = { device: "desk", address: "192.0.2.1" };
+const HOMEWORK = "name: Homework\nduration: 1m\nevaluators: organizers\n";
+const EXAM = "name: Exam\nduration: 1m\nexam: true\n";
+
+async function contestOf(t, yaml, names) {
+  const laptop = await memoryNode(t, yaml);
+  const pupils = {};
+  for (const name of names) pupils[name] = await laptop.enroll(name);
+  return { ...laptop, pupils };
+}
+
+/** Whether the exam would close the other contest to this pupil, if both were in the exam's data directory. */
+const closes = (exam, { node, pupils }, name = "Ann") =>
+  isInAnotherExam({ node, root: exam.dataDirectory }, pupils[name].id);
+
+/** Until the test ends, the teams are people of a class, which reports these departures by name. */
+function withDepartures(t, { organizing: { roster, classLink } }, departures) {
+  const recordOf = roster.recordOf.bind(roster);
+  t.mock.method(roster, "recordOf", (id) => recordOf(id) && { ...recordOf(id), person: recordOf(id).name });
+  t.mock.method(classLink, "departureOf", (person) => departures[person]);
+}
+
+test("exams: from before the start until the results are final", async (outer) => {
+  const homework = await contestOf(outer, HOMEWORK, ["Ann", "Bob", "Eve"]);
+  await homework.start();
+  const exam = await contestOf(outer, EXAM, ["Ann", "Bob"]);
+  const { node, pupils, call, passTo } = exam;
+  const homeworkGate = new LoginGate({ ...homework, dataDirectory: exam.dataDirectory });
+  const isMistake = (name) => wasAddedByMistake(node, pupils[name].id);
+
+  await outer.test("before the start, logins are limited, but no one is absent or was added by mistake", (t) => {
+    const [devices, { id }] = [new Devices(node), pupils.Ann];
+    assert.deepEqual([devices.areLimited, devices.wasAbsent(id), devices.hasAttended(id)], [true, false, false]);
+    withDepartures(t, node, { Ann: "left" });
+    assert.equal(isMistake("Ann"), false);
   });
-  exam(ada);
-  assert.throws(() => homework(ada), /while you take an exam/);
-  assert.throws(() => exam(stranger), /not taken this exam/);
-  homework(stranger);
+
+  await outer.test("an ordinary contest closes nothing", () => assert.equal(closes(homework, exam), false));
+
+  await outer.test("an exam closes a pupil's other contests from its first millisecond", async () => {
+    await call("open-contest");
+    await exam.until("the start is fixed", () => node.state.live !== null);
+    await passTo(-1);
+    assert.equal(closes(exam, homework), false);
+    await passTo(0);
+    assert.equal(closes(exam, homework), true);
+  });
+
+  await outer.test("it does not concern another class, another data directory or a guest without a login", () => {
+    assert.equal(closes(exam, homework, "Eve"), false);
+    assert.equal(isInAnotherExam({ node: homework.node, root: homework.dataDirectory }, homework.pupils.Ann.id), false);
+    assert.equal(isInAnotherExam({ node: homework.node, root: exam.dataDirectory }, guestNamed("stranger").id), false);
+  });
+
+  await outer.test("it closes nothing while it is only open for reading", (t) => {
+    t.mock.property(node, "isReadOnly", true);
+    assert.equal(closes(exam, homework), false);
+  });
+
+  await outer.test("homework can be delivered but not read", () => {
+    homeworkGate.admit(homework.pupils.Ann.id, DESK, "delivery");
+    assert.throws(() => homeworkGate.admit(homework.pupils.Ann.id, DESK, "overview"), {
+      code: "DIKAST_LOGIN_REFUSED",
+      status: 403,
+      message: /^this contest is closed while you take an exam/,
+    });
+  });
+
+  await outer.test("a wrong import is undone: its people are kept out, and can do their own work", (t) => {
+    withDepartures(t, node, { Bob: "undone" });
+    assert.deepEqual(["Ann", "Bob"].map(isMistake), [false, true]);
+    const gate = new LoginGate(exam);
+    gate.admit(pupils.Ann.id, DESK, "work");
+    assert.throws(() => homeworkGate.admit(homework.pupils.Ann.id, DESK, "work"), /while you take an exam/);
+    assert.throws(() => gate.admit(pupils.Bob.id, DESK, "work"), /not taken this exam/);
+    homeworkGate.admit(homework.pupils.Bob.id, DESK, "work");
+  });
+
+  await outer.test(
+    "of those who leave the class, only a late joiner who never came was added by mistake",
+    async (t) => {
+      for (const name of ["Cat", "Dan"]) pupils[name] = await exam.enroll(name);
+      await exam.until("the log has them", () => node.state.live.ledger.maps.guests.size === 4, 100);
+      await new Devices(node).claim(pupils.Cat.id, DESK);
+      withDepartures(t, node, { Bob: "left", Cat: "left", Dan: "left" });
+      assert.deepEqual(["Bob", "Cat", "Dan"].map(isMistake), [false, false, true]);
+    },
+  );
+
+  await outer.test("the other contests open at each pupil's own end", async () => {
+    await call("order", { wish: { type: "extra-time", node: pupils.Bob.id, extraMs: 1000, reason: "" } });
+    for (const [ms, ...expected] of [
+      [59_999, true, true],
+      [60_000, false, true],
+      [61_000, false, false],
+    ]) {
+      await passTo(ms);
+      assert.deepEqual([closes(exam, homework), closes(exam, homework, "Bob")], expected, `at ${ms} ms`);
+    }
+  });
+
+  await outer.test("a pupil who leaves the class stays in a contest that is finalized", async (t) => {
+    await call("order", { wish: { type: "finalize" } });
+    withDepartures(t, node, { Dan: "left" });
+    assert.equal(isMistake("Dan"), false);
+  });
+});
+
+test("exams: one closes other contests only during a pupil's window, and two do not close each other", async (t) => {
+  const yaml = "name: Exam\nduration: 5m\nexam: true\nindividual_window: 1m\n";
+  const [exam, other] = [await contestOf(t, yaml, ["Ann", "Bob"]), await contestOf(t, yaml, ["Ann", "Bob"])];
+  for (const { start } of [exam, other]) await start();
+  assert.equal(closes(exam, other), false, "she has not pressed Start");
+  for (const pupil of Object.values(exam.pupils)) await (await exam.browserOf(pupil)).pressStart();
+  await (await other.browserOf(other.pupils.Bob)).pressStart();
+  assert.equal(closes(exam, other), true);
+  assert.deepEqual([closes(exam, other, "Bob"), closes(other, exam, "Bob")], [false, false]);
+  await exam.pass(60_000);
+  assert.equal(closes(exam, other), false, "her window has closed");
 });

@@ -7,19 +7,14 @@ import { globSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { codec, encodeMessage, GUEST_ENTRY_KIND, guestEntry, signMessage } from "../../../protocol/model/index.ts";
 import { statusOf } from "../../../sessions/index.ts";
 import { GUEST_OPERATIONS } from "../../../src/api/operations/guests.ts";
 import { route } from "../../../src/api/operations/router.ts";
 import { OPERATIONS } from "../../../src/api/operations/table.ts";
-import { GuestService } from "../../../src/api/service/guest-service.ts";
-import { NodeService } from "../../../src/api/service/index.ts";
-import { LwwMap } from "../../../src/node/desk/index.ts";
 import { AdministeredContest } from "../../sessions/administration/network.ts";
 import { manifestOf, STARTS_AT } from "../../sessions/support/contest.ts";
-import { MemoryStore } from "../../support/memory-store.ts";
-import { serviceNode } from "../../support/service-node.ts";
 import { signerNamed } from "../../support/signers.ts";
+import { joiningNode, memoryNode } from "../../support/memory-node.ts";
 
 const words = (text) => text.split(/\s+/).filter((word) => word !== "");
 const sorted = (names) => names.toSorted((a, b) => a.localeCompare(b));
@@ -99,36 +94,6 @@ const FOR_GUESTS = Object.entries({ ...OPERATIONS, ...GUEST_OPERATIONS })
   .filter(([, { allow }]) => allow.includes("guest") || allow.includes("visitor"))
   .map(([name]) => name);
 
-/** The guests' address of a node with this state. `enter` opens a session, and returns a way to call with it. */
-function hostOf(t, state, given = {}) {
-  const organizing = {
-    isOrganizer: true,
-    desk: new LwwMap(new MemoryStore(), () => {}),
-    roster: { recordOf: () => null },
-    logins: { newerKeyOf: () => undefined },
-  };
-  const node = serviceNode({
-    state,
-    manifest: () => state.manifest,
-    status: () => statusOf(state),
-    organizing,
-    ...given,
-  });
-  const service = new GuestService({ node, dataDirectory: "unused", version: "1" }, { isAnnounced: false });
-  service.open(["http://127.0.0.1:1"]);
-  t.after(() => service.close());
-  const { signal } = new AbortController();
-  const callerWith = (session, address) => (name, request) => service.call(name, request, { signal, session, address });
-  const visitor = callerWith(null, ROOM);
-  async function enter(signer, device = "desk", address = ROOM) {
-    const body = codec.encode(guestEntry, { host: node.id, at: state.now });
-    const entry = Buffer.from(encodeMessage(signMessage(signer, node.contest, GUEST_ENTRY_KIND, body)));
-    const { session } = await callerWith(null, address)("enter", { entry: entry.toString("base64"), device });
-    return callerWith(session, address);
-  }
-  return { visitor, enter };
-}
-
 const ROOM = "192.0.2.1";
 const [ADA, BEN, STRANGER] = ["ada", "ben", "stranger"].map(signerNamed);
 
@@ -156,10 +121,11 @@ const IN_AN_EXAM = {
 };
 
 test("rights: an exam: every operation of guests, for every kind of guest", async (t) => {
-  const registration = { ...manifestOf().registration, exam: true, oneDevice: true, loginAddresses: "192.0.2.0/24" };
-  const network = classOf();
-  const state = { ...network.state(network.sage) };
-  const { visitor, enter } = hostOf(t, state, { manifest: () => ({ ...state.manifest, registration }) });
+  const yaml = "name: Exam\nduration: 1m\nexam: true\none_device: true\nlogin_addresses: 192.0.2.0/24\n";
+  const { guests, start, browserOf, passTo } = await memoryNode(t, yaml);
+  await start({ Ada: ADA, Ben: BEN });
+  const visitor = (name, request) => guests.call(name, request, { signal: t.signal, session: null, address: ROOM });
+  const enter = async (guest, device, address = ROOM) => (await browserOf(guest, device, address)).call;
   const rows = Object.entries(IN_AN_EXAM).flatMap(([group, names]) => words(names).map((name) => [name, group]));
   assert.deepEqual(sorted(rows.map(([name]) => name)), sorted(FOR_GUESTS));
 
@@ -174,7 +140,7 @@ test("rights: an exam: every operation of guests, for every kind of guest", asyn
   await expectAccess("her second device", await enter(ADA, "phone"), [anyone, session]);
   await expectAccess("a pupil at home", await enter(BEN, "desk", "198.51.100.1"), [anyone, session]);
 
-  state.now += state.manifest.durationMs;
+  await passTo(60_000);
   await expectAccess("afterwards, the key", await enter(STRANGER), [anyone, session, inRoom]);
   await expectAccess("afterwards, the pupil", await enter(ADA, "phone", "198.51.100.1"), Object.keys(IN_AN_EXAM));
   await expectAccess("afterwards, the absent pupil", await enter(BEN), [anyone, session, inRoom]);
@@ -207,24 +173,33 @@ const UNAFFECTED_BY_FREEZE = `classroom compare-copies deliver enter failed-test
   sealed-source sealed-try statement test-detail verdict-proof`;
 
 test("rights: a freeze: a rival's verdict changes no reply to a guest or to a contestant's own node", async (t) => {
+  const [host, contestant] = [await memoryNode(t, "name: Round\n"), await joiningNode(t)];
+  const guest = (await host.browserOf(ADA)).call;
+  // Only a simulation gives two contests that differ in nothing but one verdict.
+  let network;
+  for (const [{ node }, stateOf] of [
+    [host, () => network.state(network.sage)],
+    [contestant, () => network.state(1)],
+  ]) {
+    t.mock.getter(node, "state", stateOf);
+    t.mock.method(node, "stateNow", stateOf);
+    t.mock.method(node, "status", () => statusOf(stateOf()));
+    t.mock.method(node, "manifest", () => stateOf().manifest);
+  }
   async function repliesAfter(verdict, freezeMs) {
-    const network = classOf({ rules: { ...manifestOf().rules, freezeMs } });
+    network = classOf({ rules: { ...manifestOf().rules, freezeMs } });
     network.judge = () => verdict;
     const submission = network.submit(0, "int main() {}");
     network.run(STARTS_AT + 3000);
     const reads = readsDuringFreeze(submission, network.machines[0].signer.id);
     assert.deepEqual(sorted([...Object.keys(reads), ...words(UNAFFECTED_BY_FREEZE)]), sorted(FOR_GUESTS));
 
-    const state = network.state(1);
-    const node = serviceNode({ state, status: () => statusOf(state) });
-    const own = new NodeService({ node, dataDirectory: "unused", version: "1" });
-    const guest = await hostOf(t, network.state(network.sage)).enter(ADA);
     const replies = {};
     for (const [name, request] of Object.entries(reads)) {
-      // Without a freeze, the proof would be read from a store, which these nodes lack.
+      // Without a freeze, the proof would be read from the store, which lacks the simulated log.
       if (name === "proof" && freezeMs === null) continue;
       replies[`guest ${name}`] = await guest(name, request);
-      if (OPERATIONS[name].allow.includes("owner")) replies[`owner ${name}`] = await own.call(name, request);
+      if (OPERATIONS[name].allow.includes("owner")) replies[`owner ${name}`] = await contestant.call(name, request);
     }
     // The logs differ, and so do their hashes.
     return JSON.parse(JSON.stringify(replies, (key, value) => (key === "head" ? undefined : value)));

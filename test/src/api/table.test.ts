@@ -4,15 +4,14 @@ import { test } from "node:test";
 import { GUEST_OPERATIONS } from "../../../src/api/operations/guests.ts";
 import type { Role } from "../../../src/api/operations/operation.ts";
 import { allows, OPERATIONS, STALE_AFTER } from "../../../src/api/operations/table.ts";
-import { NodeService } from "../../../src/api/service/index.ts";
-import { serviceNode } from "../../support/service-node.ts";
+import { joiningNode } from "../../support/memory-node.ts";
 
 const NAMES = Object.keys(OPERATIONS);
 const namesFor = (role: Role) => NAMES.filter((name) => allows(name, [role])).sort();
 const words = (text: string) => text.trim().split(/\s+/);
-const service = new NodeService({ node: serviceNode(), dataDirectory: "", version: "1" });
 
-test("table: a contestant's page: every operation of organizers or of the socket is refused before it is parsed", async () => {
+test("table: a contestant's page: every operation of organizers or of the socket is refused before it is parsed", async (t) => {
+  const { service } = await joiningNode(t);
   const closed = NAMES.filter((name) => !allows(name, ["owner"]));
   for (const name of ["export", "export-feed", "ban", "machines", "jury-test"]) assert.ok(closed.includes(name), name);
   for (const name of [...closed, "constructor", "__proto__"]) {
@@ -49,18 +48,22 @@ test("table: a change of the freeze: the submissions are stale, too", () => {
 });
 
 const SUBMIT = { problem: "A", language: "cpp", filename: "a.cpp", source: "" };
-for (const [name, request, message] of [
-  ["status", null, "the request must be an object"],
-  ["submission", {}, "`submission` is missing"],
-  ["submission", { submission: "3fa2" }, "`submission` must be an id of 64 hex digits"],
-  ["submissions", { countMax: 1e9 }, "`countMax` must be at most 10000"],
-  ["submit", { ...SUBMIT, language: "cobol" }, /^`language` must be one of "c", "cpp"/],
-  ["submit", { ...SUBMIT, companions: [{ filename: 7 }] }, "`companions.0.filename` must be a string"],
-  ["ask", { text: "\ud800" }, "`text` must be valid Unicode"],
-  ["order", { wish: { type: "reboot" } }, "`wish` is not a valid admin command, or exceeds a limit"],
-  ["order", { wish: { type: "answer", text: "Yes." } }, "`wish.question` is missing"],
-] as const) {
-  test(`table: an invalid ${name}: ${message}`, async () => {
-    await assert.rejects(service.call(name, request), { code: "DIKAST_API_MALFORMED", message });
-  });
-}
+
+test("table: invalid requests", async (t) => {
+  const { service } = await joiningNode(t);
+  for (const [name, request, message] of [
+    ["status", null, "the request must be an object"],
+    ["submission", {}, "`submission` is missing"],
+    ["submission", { submission: "3fa2" }, "`submission` must be an id of 64 hex digits"],
+    ["submissions", { countMax: 1e9 }, "`countMax` must be at most 10000"],
+    ["submit", { ...SUBMIT, language: "cobol" }, /^`language` must be one of "c", "cpp"/],
+    ["submit", { ...SUBMIT, companions: [{ filename: 7 }] }, "`companions.0.filename` must be a string"],
+    ["ask", { text: "\ud800" }, "`text` must be valid Unicode"],
+    ["order", { wish: { type: "reboot" } }, "`wish` is not a valid admin command, or exceeds a limit"],
+    ["order", { wish: { type: "answer", text: "Yes." } }, "`wish.question` is missing"],
+  ] as const) {
+    await t.test(`${name}: ${message}`, async () => {
+      await assert.rejects(service.call(name, request), { code: "DIKAST_API_MALFORMED", message });
+    });
+  }
+});

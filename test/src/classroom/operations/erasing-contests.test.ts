@@ -4,7 +4,6 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { gradedContests } from "../../../../src/classroom/operations/contests.ts";
-import { completeNode } from "../../../../compat/partial-node.ts";
 import { hashOfText } from "../../../../protocol/model/index.ts";
 import { erasePerson, finishErasing } from "../../../../src/classroom/operations/erasing.ts";
 import { GRADES_FILE, isErased, personBehind, readRegistry, saveEdit } from "../../../../src/classroom/store/index.ts";
@@ -14,6 +13,8 @@ import { temporaryDirectory } from "../../../support/directories.ts";
 import { writeTree } from "../../../support/trees.ts";
 import { school } from "../store/school.ts";
 import { callClassOperation } from "../../../../src/classroom/operations/operations.ts";
+import { TeamStore } from "../../../../src/node/roster/store.ts";
+import { memoryNode } from "../../../support/memory-node.ts";
 
 /**
  * Al and two pupils called Bo are in 9A. Al took the Quiz under his name and the Exam under a pseudonym, and missed the
@@ -113,21 +114,22 @@ test("erasing: a draft's list goes if it has no one else, and stays if it has on
 test("erasing: in a contest, only erased and dropped teams lose their notes and programs, and damage keeps it unfinished", async (t) => {
   const { root, host, opener, erasing } = await schoolOf(t);
   await saveEdit(root, (registry) => registry.erasing.add(hashOfText("Quiz")));
-  const [teams, erased] = [[], []];
-  const desk = { entries: () => [], get: () => undefined, writeAll: async () => {} };
-  const classLink = { follow: async () => teams.push({ id: "his", isErased: true }, { id: "another" }) };
-  const node = completeNode({
-    organizing: { classLink, desk, roster: { teams: async () => teams, droppedKeys: () => ["dropped"] } },
-    settings: { dataDirectory: path.join(root, "contests", "Quiz") },
-    state: { live: null, outbox: { of: (team) => erased.push(team) && new Map() } },
-    manifest: () => null,
-    damage: { view: () => ({ missing: "a part of the log is missing" }) },
-  });
+  const { node, enroll, call, settle, dataDirectory } = await memoryNode(t, "name: Quiz\n");
+  const [his, dropped] = [await enroll("Al"), await enroll("Bo")];
+  await enroll("Cy");
+  await call("roster-remove", { team: dropped.id });
+  await GRADES_FILE.write(dataDirectory, GRADES_FILE.read(path.join(root, "contests", "Quiz")));
+  const teams = new TeamStore(node.organizing.desk);
+  t.mock.method(node.organizing.classLink, "follow", () =>
+    teams.write([{ ...teams.recordOf(his.id), isErased: true }]),
+  );
+  t.mock.method(node.damage, "view", () => ({ missing: "a part of the log is missing" }));
+  const searched = t.mock.method(node.state.outbox, "of").mock;
   opener.withNode = (_known, use) => use(node);
-  assert.match((await finishErasing(host)).join(), /^Quiz may still have .*a part of the log is missing/);
+  assert.match((await settle(finishErasing(host))).join(), /^Quiz may still have .*a part of the log is missing/);
   assert.deepEqual(
-    [new Set(erased), erasing(), GRADES_FILE.read(node.settings.dataDirectory)],
-    [new Set(["his", "dropped"]), ["Quiz"], undefined],
+    [new Set(searched.calls.map((each) => each.arguments[0])), erasing(), GRADES_FILE.read(dataDirectory)],
+    [new Set([his.id, dropped.id]), ["Quiz"], undefined],
   );
 });
 

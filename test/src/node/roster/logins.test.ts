@@ -4,10 +4,9 @@ import { test } from "node:test";
 import { codec, toHex } from "../../../../protocol/model/index.ts";
 import { loginRequest, teamSecrets } from "../../../../protocol/model/login.ts";
 import { decryptDeterministic } from "../../../../protocol/model/secrecy.ts";
-import { latestLoginOf } from "../../../../src/api/handlers/logins.ts";
 import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { Logins } from "../../../../src/node/roster/logins.ts";
-import { defaultDetails, idOfKey, RETIRED } from "../../../../src/node/roster/records.ts";
+import { defaultDetails, RETIRED } from "../../../../src/node/roster/records.ts";
 import { TeamStore } from "../../../../src/node/roster/store.ts";
 import { MemoryStore } from "../../../support/memory-store.ts";
 
@@ -92,13 +91,4 @@ test("logins: they are offered as soon as a team has one", async () => {
   assert.equal(await logins.areOffered(), false);
   await store.write([teamWith()]);
   assert.equal(await logins.areOffered(), true);
-});
-
-test("logins: the key of a reset comes from this machine or from the log, whichever is newer", async () => {
-  const { logins, store } = await organizerWith(teamWith({ loginKey: LOGIN_KEY }));
-  const latestWithLogAhead = (by) => {
-    const teams = new Map([["Ada", { revision: store.revisionOf("Ada") + by, login: "logged" }]]);
-    return latestLoginOf({ state: { live: { ledger: { administration: { teams } } } }, organizing: { logins } }, "Ada");
-  };
-  assert.deepEqual([-1, 0, 1].map(latestWithLogAhead), [idOfKey(LOGIN_KEY), "logged", "logged"]);
 });
