@@ -11,11 +11,12 @@ const bytesOf = (serial: number) => new TextEncoder().encode(String(serial).padS
 /** What the organizer's node would sign if it held nothing for the log. */
 export function orderOn(ledger: Ledger, at: number, action: Action, serial: number) {
   const node = { self: ledger.basis.manifest.organizer, now: at, requests: new Map(), joining: { seats: null } };
+  const live = { ledger, chain: { committed: { at }, tail: [] } };
   return {
     nonce: bytesOf(serial),
     at,
     action,
-    ...asDecision({ ...node, rulebook: sessionRulebookOf(ledger.basis.manifest), live: { ledger } } as never, action),
+    ...asDecision({ ...node, rulebook: sessionRulebookOf(ledger.basis.manifest), live } as never, action),
   };
 }
 

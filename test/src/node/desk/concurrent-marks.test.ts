@@ -7,6 +7,7 @@ import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { MemoryStore } from "../../../support/memory-store.ts";
 import { markItems } from "../../../../src/api/handlers/open-items/conflicts.ts";
 import { serviceNode } from "../../../support/service-node.ts";
+import { phraseText } from "../../../../src/api/views/open-words.ts";
 
 const TEAMS = ["ada", "bob"];
 const GRADES = {
@@ -92,7 +93,7 @@ test("desk: conflicting marks: the teacher is told both, and erasing the pupil r
   await one.hear(other);
   const ledger = { basis: { manifest: GRADES } };
   const [{ text, teams, accept }] = markItems({ node: serviceNode(), ledger, marks: marksAt(one) });
-  assert.match(text, /problem A .* mark of 2 instead of a mark of 1/);
+  assert.match(phraseText(text), /problem A .* mark of 2 instead of a mark of 1/);
   assert.deepEqual([teams, accept.steps[0].decision.points], [["ada"], 1]);
   await eraseNotes(one, ["ada"]);
   await one.hear(other);
