@@ -32,8 +32,10 @@ test("peering: a crowd keeps a few neighbours each, and a small network connects
 const withinLimit = ({ peering }) => assert.ok(peering.peers.get(0).ends.size <= 20);
 
 test("peering: a sage with few places never exceeds them, and everyone registers in turn", () => {
-  const { contest, others } = lobbyOf(26, { connectionsMax: 20 }, 60, withinLimit);
-  assert.ok(others.every(({ host }) => contest.stateOf(host).admission !== null));
+  const { contest, others } = lobbyOf(26, { connectionsMax: 20 }, 20, withinLimit);
+  const isAnyoneLeft = () => others.some(({ host }) => contest.stateOf(host).admission === null);
+  // Newcomers back off while registered nodes redial for their polls, so the last one can take minutes.
+  assert.ok(withShortCuts({}, () => contest.world.runWhile(isAnyoneLeft, 590e6)));
 });
 
 const circuitsOf = (...reach) => {
