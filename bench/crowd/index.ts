@@ -79,7 +79,11 @@ export async function runCrowd(given: Partial<CrowdOptions>, observer: Observer 
     await crowd.read("setup");
     for (const name of withPrerequisites(options.phases)) {
       current = { name, fromMs: crowd.nowMs };
-      await round[name]().finally(() => record(name));
+      try {
+        await round[name]();
+      } finally {
+        await record(name);
+      }
     }
     if (options.phases.includes("end")) report.audit = audit(crowd);
     return report;

@@ -61,7 +61,8 @@ test("commands: a leading --data-dir is never dropped", async (t) => {
 });
 
 test("commands: every export takes --yes, as scripts for 0.6.0 expect", () => {
-  for (const command of below(program).filter((each) => EXPORTERS.has(each.name())))
+  // `sim keys` only lists the keys of a study file.
+  for (const command of below(program).filter((each) => EXPORTERS.has(each.name()) && each.parent.name() !== "sim"))
     assert.ok(
       command.options.some(({ flags }) => flags === "-y, --yes"),
       command.name(),

@@ -49,7 +49,7 @@ const kindsOf = (messages) => messages.map(({ kind }) => kind);
 for (const [who, sage] of [
   ["the sage", SAGE],
   ["a standby that its log does not name yet", STANDBY],
-])
+] as const)
   test(`joining: ${who} admits a node in the last second: it delivers the admission after the end`, () => {
     const { m, log, unlogged } = loggedNode(STRANGER);
     learnAuthorities(m, [log.transfer(STANDBY, { standby: true })]);

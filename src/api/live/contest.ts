@@ -55,15 +55,13 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
   }),
   outline: ({ node }) => {
     const outputOnly = new Set(node.manifest()?.problems.flatMap((each) => (each.outputOnly ? [each.id] : [])));
-    const problems = node
-      .problems()
-      .map(({ id, label, name, shortName }) => ({
-        id,
-        label,
-        name,
-        ...(shortName !== undefined && { shortName }),
-        ...(outputOnly.has(id) && { isOutputOnly: true }),
-      }));
+    const problems = node.problems().map(({ id, label, name, shortName }) => ({
+      id,
+      label,
+      name,
+      ...(shortName !== undefined && { shortName }),
+      ...(outputOnly.has(id) && { isOutputOnly: true }),
+    }));
     return { type: "outline", contest: node.contest, name: node.manifest()?.name ?? null, problems };
   },
   rules: async ({ node }) => await rulesOf(node),
