@@ -8,6 +8,10 @@ const SET_UP = [
   "PATH=$PATH:/usr/sbin:/sbin",
   "ip link set lo up",
   ...BLOCKS.map((block) => `ip route add local ${block}.0/24 dev lo`),
+  // Without UDP, no hole can be punched. That rule must come before the one for local addresses.
+  "ip rule add pref 1 ipproto udp prohibit",
+  "ip rule add pref 2 lookup local",
+  "ip rule del pref 0",
 ].join(" && ");
 
 export interface Namespace {

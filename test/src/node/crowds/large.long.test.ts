@@ -15,5 +15,5 @@ test("crowd: 140 nodes: one final log, and the sage and the leader fit a home li
 test("crowd: a secret level, and a third of 30 nodes relayed: one final log", { skip }, async ({ signal }) => {
   const report = await runCrowd({ nodes: 30, relayed: 10, evaluators: "solvers", problems: 2, seconds: 4 }, { signal });
   assert.match(report.audit, / 26 submissions/);
-  assert.equal(report.phases.end.roles.relayed.nodes, 10);
+  assert.ok(Object.keys(report.phases.busy.roles.relayed.protocols).some((name) => name.includes("/relay")));
 });
