@@ -16,10 +16,14 @@ import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import type { Live, Machine } from "../state.ts";
 import { isWithheldByTeam } from "./withheld.ts";
 
-/** Remembers the overrides that a sage has given automatically, whichever sage that was. */
+/**
+ * Remembers the overrides that a sage has given automatically, whichever sage that was. Once one is removed, the
+ * earlier refusals no longer count. A sage that has the source and one that lacks it would otherwise overrule each
+ * other in every block.
+ */
 export function noteRuling({ confirming }: Live, { id, override }: LedgerSubmission): void {
   if (override?.reason === SOURCE_WITHHELD) confirming.rulings.add(id);
-  else confirming.rulings.delete(id);
+  else if (confirming.rulings.delete(id)) confirming.refusals.delete(id);
 }
 
 /** Issues one command at a time. The block that logs it leads to the next. */

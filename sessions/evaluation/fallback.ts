@@ -1,4 +1,5 @@
 /** The central leader turns to the organizer's machines when the clusters cannot judge a task (protocol.md §6.8). */
+import { FREE_ATTEMPTS_MAX } from "../../protocol/ledger/attempts.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { hasFallback } from "../../protocol/ledger/clusters/attendance.ts";
 import { mapOf } from "../../protocol/ledger/clusters/history.ts";
@@ -16,9 +17,14 @@ const OFFERS_MAX = 2;
 /** The cluster that the log gives, or `TRUSTED` if that cluster is unlikely to deliver. Undefined: the task waits. */
 export function clusterFor(m: Machine, live: Live, task: Task, at: number, declined = false): number | undefined {
   const placed = placeTask(live.ledger, task, at, declined);
-  const tries = (task.assignments?.length ?? 0) - (task.triesFrom ?? 0);
-  const isStranded = placed === undefined || tries >= live.basis.manifest.attemptsMax || isShort(m, live, task, placed);
+  const isStranded = placed === undefined || hasNoAttemptToSpare(live, task) || isShort(m, live, task, placed);
   return isStranded && mayFallBack(m, live, task) ? TRUSTED : placed;
+}
+
+function hasNoAttemptToSpare({ basis }: Live, { assignments = [], triesFrom = 0 }: Task): boolean {
+  // From here on the log allows no attempt after the clusters', so cheaters could abstain until it is given up.
+  if (assignments.length + 1 >= FREE_ATTEMPTS_MAX) return true;
+  return assignments.length - triesFrom >= basis.manifest.attemptsMax;
 }
 
 export function mayFallBack(m: Machine, live: Live, task: Task): boolean {

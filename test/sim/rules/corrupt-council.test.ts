@@ -152,6 +152,21 @@ test("a rejudging of a submission with no attempt left: it ends without a new ve
   assert.equal(s.ledger().administration.rejudgings.get(rejudging).results.get(id), null);
 });
 
+test("a leader has used up the free attempts, and the liars abstain from a rejudging: the sage judges it", () => {
+  const s = begin(SMALL);
+  const id = s.submit(1, "AC");
+  wait(s, 1);
+  const [first] = s.ledger().submissions.get(id).assignments;
+  for (const node of range(0, 4))
+    editLogged(s, id, [node], { assignments: Array.from({ length: FREE_ATTEMPTS_MAX }, () => first) });
+  lie(s, ALL, (request) => claimOf(request, "JE", ""));
+  const selection = { submission: id, problem: null, language: null, verdict: null };
+  const rejudging = s.order({ type: "rejudge", selection, reason: "" });
+  const { results } = s.ledger().administration.rejudgings.get(rejudging);
+  s.world.runWhile(() => !results.has(id), 200e6, 1e6);
+  assert.equal(results.get(id)?.statement.verdict, "AC");
+});
+
 const withoutConfirmations = (event) => (event.message?.kind === "confirmation" ? undefined : event);
 
 test("the liars ignore a correction: finalizing waits however long that takes", () => {
@@ -296,6 +311,22 @@ test("a team withholds its source: it counts as a wrong attempt without the jury
   s.world.hosts[1].interceptors = [];
   assertFinalizes(s);
   assert.deepEqual([scored(s), s.ledger().submissions.get(id).override], [["p0 AC"], undefined]);
+});
+
+const withoutSources = (event) => (/^submissions?$/.test(event.message?.kind) ? undefined : event);
+
+test("a withheld source reaches only one of two sages: they do not overrule each other in every block", () => {
+  const s = begin({ ...SMALL, sages: 2, durationMs: 200_000 });
+  for (const sage of [0, 1]) s.world.hosts[sage].interceptors = [{ name: "kept out", inbound: withoutSources }];
+  const id = s.submit(2, "AC");
+  wait(s, 45);
+  const rulings = () => s.ledger().administration.orders.filter(({ action }) => action.type === "override").length;
+  const before = rulings();
+  assert.equal(s.ledger().submissions.get(id).override?.reason, SOURCE_WITHHELD);
+  s.world.hosts[1].interceptors = [];
+  s.world.runWhile(() => rulings() === before, 150e6, 1e4);
+  wait(s, 2);
+  assert.deepEqual([rulings() - before, s.ledger().submissions.get(id).override], [1, undefined]);
 });
 
 test("a team withholds the source of a false AC for good: finalizing asks no one, and the team has a wrong attempt", () => {
