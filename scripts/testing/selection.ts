@@ -16,7 +16,8 @@ import { divide, isLong, secondsFor, shareOfCommit, slowestFirst } from "./sched
 export const USAGE = `Usage: npm test -- [OPTION …] [PART …]
 
 Runs the quick tests, without the heavy ones. A PART chooses the files whose path contains it, heavy or not.
-The path of a test file runs that file, whatever its tier. The path of a source runs the nearest tests.
+The path of a test file runs that file, whatever its tier. Any other path runs the nearest quick tests,
+or the integration tests if it has only those.
 
   --name=TEXT       run only the tests whose name contains TEXT
   --watch           run again whenever a source or a test is saved
@@ -94,7 +95,7 @@ function partOf(argument: string): string {
   for (const each of paths.filter((candidate) => existsSync(candidate))) {
     const inCheckout = path.relative(ROOT, realpathSync(each)).replaceAll(path.sep, "/");
     const isFolder = statSync(each).isDirectory();
-    if (/^test(\/|$)/.test(inCheckout)) return isFolder ? `${inCheckout}/` : inCheckout;
+    if (/^test(\/|$)/.test(inCheckout)) return inCheckout.endsWith(".test.ts") ? inCheckout : testFolderOf(inCheckout);
     // A bare word such as `sim` stays a part of a path, although a folder has that name.
     const isPath = !isFolder || path.basename(argument) !== argument;
     const nearest = isPath && !inCheckout.startsWith("..") ? nearestTestsOf(inCheckout) : undefined;
@@ -103,11 +104,17 @@ function partOf(argument: string): string {
   return path.posix.normalize(argument.replaceAll(path.sep, "/"));
 }
 
+/** Helpers and data stand beside or below the tests that use them. */
+function testFolderOf(entry: string): string {
+  const hasTests = entry === "test" || globSync(`${entry}/**/*.test.ts`, { cwd: ROOT }).length > 0;
+  return hasTests ? `${entry}/` : testFolderOf(path.posix.dirname(entry));
+}
+
 /** `test/` mirrors the sources, but not every file or folder has tests of its own name. */
 function nearestTestsOf(source: string): string | undefined {
   if (source === ".") return undefined;
   const mirrored = path.posix.join("test", source.replace(/\.tsx?$/, ""));
-  const hasTests = globSync(`${mirrored}*`, { cwd: ROOT }).length > 0;
+  const hasTests = globSync([`${mirrored}*.test.ts`, `${mirrored}*/**/*.test.ts`], { cwd: ROOT }).length > 0;
   return hasTests ? mirrored : nearestTestsOf(path.posix.dirname(source));
 }
 
@@ -125,6 +132,7 @@ export function select(options: Options, costs: Costs): Selection {
     ...(options.core ? coreOf(integration, costs) : []),
     ...(options.release ? BEFORE_RELEASE : []),
     ...all.filter((file) => isLong(file) && options.parts.includes(file)),
+    ...(hasQuick ? options.parts.flatMap((part) => onlyLongTestsAt(part, all)) : []),
   ]);
   const isDefaultRun = hasQuick && !options.quick && options.parts.length === 0 && options.name === undefined;
   const heavy = isDefaultRun ? all.filter((file) => isHeavy(file, costs)) : [];
@@ -149,6 +157,11 @@ export function select(options: Options, costs: Costs): Selection {
   const notes =
     heavy.length === 0 ? [] : [`Left out: ${heavy.length} heavy files. CI and \`npm test -- --quick\` run them.`];
   return { share: [], notes, ...rotation, files };
+}
+
+function onlyLongTestsAt(part: string, all: readonly string[]): readonly string[] {
+  const files = all.filter((file) => file.startsWith(part));
+  return files.every(isLong) ? files.filter((file) => !BEFORE_RELEASE.includes(file)) : [];
 }
 
 function isHeavy(file: string, costs: Costs): boolean {

@@ -142,15 +142,19 @@ test("test runner: heavy files and paths: a plain run leaves a heavy file out, a
     "test/x/heavy.test.ts": PASSES,
     "test/xy/light.test.ts": PASSES,
     "test/z.long.test.ts": PASSES,
+    "test/slow/only.long.test.ts": PASSES,
+    "test/xy/deep/helper.ts": "",
+    "slow/source.ts": "",
     "xy/deep/source.ts": "",
   });
   const listed = (...args) => runner("--list", ...args).stdout;
   assert.match(listed(), /^Left out: 1 heavy.*\ntest\/xy\/light.test.ts\n$/);
   assert.equal(listed("--quick"), "test/x/heavy.test.ts\ntest/xy/light.test.ts\n");
   assert.equal(listed("./test/x"), "test/x/heavy.test.ts\n");
-  for (const each of ["xy/deep/source.ts", path.join(cwd, "xy")])
+  for (const each of ["xy/deep/source.ts", "test/xy/deep/helper.ts", path.join(cwd, "xy")])
     assert.equal(listed(each), "test/xy/light.test.ts\n", each);
   assert.equal(listed(path.join(cwd, "test/z.long.test.ts")), "test/z.long.test.ts\n");
+  for (const each of ["test/slow", "slow/source.ts"]) assert.equal(listed(each), "test/slow/only.long.test.ts\n", each);
 });
 
 test("test runner: --name: only matching tests run, and a name that matches none is an error", async (t) => {
