@@ -23,6 +23,7 @@ import { FakeSandbox } from "../../sandbox/index.ts";
 import { GuestService, NodeService } from "../../src/api/service/index.ts";
 import { organize } from "../../src/node/organizer/index.ts";
 import { startNode } from "../../src/node/runtime/index.ts";
+import { section } from "../../src/node/store/index.ts";
 import { secretKeyFor } from "./keys.ts";
 import { MemoryStore } from "./memory-store.ts";
 import { writeTree } from "./trees.ts";
@@ -56,11 +57,11 @@ export function overrideState(t, node, fields) {
 const rooms = new WeakMap();
 
 /** The nodes of one test share a clock, and stop before it does. */
-function roomOf(t) {
+function roomOf(t, startMs = Date.now()) {
   if (rooms.has(t)) return rooms.get(t);
   const opened = new AsyncDisposableStack();
   t.after(async () => await opened.disposeAsync());
-  const clock = virtualTime(t);
+  const clock = virtualTime(t, startMs);
 
   /** Moves the clock until the condition holds. It is paused while files are read, however slow the disk is. */
   async function until(what, condition, stepMs = 10) {
@@ -97,6 +98,11 @@ function roomOf(t) {
   return rooms.get(t);
 }
 
+/** Call this before the test's first node. */
+export function startClockAt(t, atMs) {
+  roomOf(t, atMs);
+}
+
 /** `yaml` is the text of contest.yaml, and `files` are added to its folder. The contest has not started yet. */
 export async function memoryNode(t, yaml, files = {}) {
   const { newDirectory, settle } = roomOf(t);
@@ -110,6 +116,17 @@ export async function joiningNode(t) {
   const sages = [{ id: guestNamed("absent sage").id, addresses: [] }];
   const given = { role: "participant", contest: hashOfText("unknown contest"), sages, store: new MemoryStore() };
   return await run(t, await roomOf(t).newDirectory(), given);
+}
+
+/** A node that has stored the log of a `ContestLogBuilder`, and has opened it for reading under that key's name. */
+export async function readingNode(t, { contest, writes, at, audit }, name) {
+  const store = new MemoryStore();
+  await section(store, "machine/").write(writes);
+  const { organizer } = audit.ledger.basis.manifest;
+  const role = guestNamed(name).id === organizer ? "sage" : "participant";
+  const sages = [{ id: organizer, addresses: [] }];
+  const given = { role, contest, sages, store, secretKey: secretKeyFor(name), isReadOnly: true };
+  return await run(t, await roomOf(t, at).newDirectory(), given);
 }
 
 async function run(t, dataDirectory, given) {

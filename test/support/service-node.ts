@@ -1,4 +1,4 @@
-/** A node whose answers a test supplies, for the API's clients and for simulated contests. See also `memoryNode`. */
+/** A node whose answers a test supplies, for the API's clients and transports. Handlers get a `memoryNode`. */
 import { LwwMap } from "../../src/node/desk/index.ts";
 import { completeNode } from "../../compat/partial-node.ts";
 import { FakeSandbox } from "../../sandbox/index.ts";

@@ -9,15 +9,16 @@ const STEPS_MAX = 10_000;
 // `rm` keeps the `setTimeout` that it finds at its first use. With a test's, its retries would hang in all later tests.
 await rm(new URL("no such file", import.meta.url), { recursive: true, force: true });
 
-export function virtualTime(t) {
-  const startMs = Date.now();
+export function virtualTime(t, startMs = Date.now()) {
   const elapsedMs = () => Date.now() - startMs;
   t.mock.timers.enable({ apis: ["Date", "setTimeout", "setInterval"], now: startMs });
-  t.mock.method(performance, "now", elapsedMs);
+  // A mock would record a stack trace at each call.
+  performance.now = elapsedMs;
   // Named imports from node:timers/promises follow only after this.
   syncBuiltinESMExports();
   t.after(() => {
     t.mock.reset();
+    delete performance.now;
     syncBuiltinESMExports();
   });
   async function pass(ms) {

@@ -1,7 +1,6 @@
 /** A fleet is usually started, scaled and tried out before its contest begins. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { completeNode } from "../../../compat/partial-node.ts";
 import { signKeyReplacement } from "../../../sage/index.ts";
 import { judgesView } from "../../../sessions/secrecy/view.ts";
 import { peersOf } from "../../../sessions/view.ts";
@@ -10,6 +9,7 @@ import { FaultInjector } from "../../../sim/faults/injector.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../../sim/index.ts";
 import { offeredHosts } from "../../../src/api/handlers/guests.ts";
 import { encodeBody, signMessage } from "../../../protocol/model/index.ts";
+import { simulatedNode } from "../../support/simulated-node.ts";
 import { fleet, range } from "./script.ts";
 
 /** The contest starts when its contestant is switched on. */
@@ -104,14 +104,10 @@ test("lock-out before the start: the standby cannot ban a contestant", () => {
   assert.ok(sage.live.ledger.maps.members.has(world.hosts[2].id));
 });
 
-test("lock-out: browsers are no longer sent to the standby", () => {
+test("lock-out: browsers are no longer sent to the standby", async (t) => {
   const { contest, world, sage } = waiting({ sages: 2, appointed: { 1: "standby" }, participants: 2 }, 3);
   sage.guests.hosts.set(world.hosts[1].id, { pages: ["http://standby.example"], at: sage.now, heardAt: sage.now });
-  const node = completeNode({
-    state: sage,
-    manifest: () => sage.manifest,
-    organizing: { desk: new Map(), nameOf: () => undefined },
-  });
+  const { node } = await simulatedNode(t, contest);
   assert.equal(offeredHosts(node).length, 1);
   replaceKey({ contest, world, sage });
   world.runUntil(5e6);

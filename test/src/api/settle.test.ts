@@ -1,14 +1,11 @@
-/** A person starts waiting final tests through the socket, at the sage of a simulated contest. */
+/** A person starts waiting final tests at the sage of a simulated contest. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { connectApi } from "../../../src/api/client/index.ts";
 import { problemsWithPretests } from "../../../protocol/ledger/secrecy/final-tests.ts";
 import { overruling } from "../../../protocol/model/doubts.ts";
-import { serveApi } from "../../../src/servers/socket/index.ts";
 import { ROOMS } from "../../sim/forks/rooms.ts";
 import { begin } from "../../sim/forks/script.ts";
-import { temporaryDirectory } from "../../support/directories.ts";
-import { serviceNode } from "../../support/service-node.ts";
+import { simulatedNode } from "../../support/simulated-node.ts";
 
 /** One of two standbys is silent, so the final tests wait. */
 async function waiting(t) {
@@ -16,25 +13,8 @@ async function waiting(t) {
   const s = begin({ ...ROOMS, ...standbys, finalTests: true, problems: 6, durationMs: 30_000 });
   s.world.crash(1);
   s.until(110);
-  const node = serviceNode({
-    state: s.state(),
-    organizing: { isOrganizer: true, watch: () => () => {}, desk: new Map(), nameOf: () => undefined },
-    command: (body, reply) => {
-      const replies = s.command(0, body);
-      const outcome = () => replies.find(({ type }) => type !== "sent");
-      for (let steps = 0; steps < 300 && outcome() === undefined; steps += 1) s.world.runUntil(s.world.now + 1e5);
-      reply(outcome(), true);
-      return () => {};
-    },
-  });
-  const dataDirectory = await temporaryDirectory(t);
-  const server = await serveApi({ node, dataDirectory, version: "1", onStop: () => {} });
-  const api = await connectApi(dataDirectory);
-  t.after(async () => {
-    api.close();
-    await server.close();
-  });
-  const settle = async (decision) => await api.call("settle", { blocker: "final-tests-due", ...decision });
+  const { call } = await simulatedNode(t, s.contest);
+  const settle = async (decision) => await call("settle", { blocker: "final-tests-due", ...decision });
   const refusal = await settle({}).catch((error) => error);
   assert.equal(refusal.code, "DIKAST_CUT_OFF", refusal.message);
   return { ...s, settle, refusal };

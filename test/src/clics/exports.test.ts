@@ -5,16 +5,12 @@ import path from "node:path";
 import { test } from "node:test";
 import { serveApi } from "../../../src/servers/socket/index.ts";
 import { type ApiObject, endpointsOf, type FeedEvent, viewOf } from "../../../src/clics/index.ts";
-import type { NodeId, ListedMember } from "../../../protocol/model/index.ts";
 import { readZip, SUBMISSION_ZIP } from "../../../problems/packages/archive/index.ts";
-import { BundleFiles } from "../../../src/node/bundles/index.ts";
 import { nameOf, schemaChecker } from "../../support/clics.ts";
 import { dikast } from "../../support/in-process.ts";
-import { temporaryDirectory } from "../../support/directories.ts";
 import { eventful } from "../../support/eventful-contest.ts";
-import { MemoryStore } from "../../support/memory-store.ts";
+import { readingNode } from "../../support/memory-node.ts";
 import { releasedSample } from "../../support/released.ts";
-import { answerReads, serviceNode } from "../../support/service-node.ts";
 
 function judged(events: readonly FeedEvent[]): number {
   return events.filter(({ type }) => type === "judgements").length;
@@ -27,19 +23,20 @@ function eventsIn(text: string): readonly FeedEvent[] {
     .map((line) => JSON.parse(line) as FeedEvent);
 }
 
-const answerStatus = (_body, reply) => reply({ type: "status", status: { final: true } }, true);
+const [SAGE, PARTICIPANT] = ["made sage", "made 0"];
+
+/** Returns the data directory of a node that has this log, and listens on its socket. */
+async function serve(t, maker, reader): Promise<string> {
+  const { node, dataDirectory } = await readingNode(t, maker, reader);
+  const server = await serveApi({ node, dataDirectory, version: "1", onStop: () => undefined });
+  t.after(async () => await server.close());
+  return dataDirectory;
+}
 
 test("export --feed: a sage exports every verdict once the contest is finalized, and a participant only the public ones", async (t) => {
   const maker = eventful("icpc", "finalized");
-  const store = new MemoryStore();
-  await store.write(maker.writes);
-  const { manifest, roster } = maker.audit.ledger.basis;
-  const exported = async (reader: NodeId): Promise<readonly FeedEvent[]> => {
-    const directory = await temporaryDirectory(t);
-    const node = serviceNode({ archived: { store, files: new BundleFiles(directory), reader }, command: answerStatus });
-    const server = await serveApi({ node, dataDirectory: directory, version: "1", onStop: () => undefined });
-    answerReads(server.service, node);
-    t.after(async () => await server.close());
+  const exported = async (reader: string): Promise<readonly FeedEvent[]> => {
+    const directory = await serve(t, maker, reader);
     const args = ["export", "--feed", "feed.ndjson", "--data-dir", directory, "--json"];
     const outcome = await dikast(args, { cwd: directory });
     assert.equal(outcome.exitCode, 0, outcome.stderr);
@@ -47,10 +44,10 @@ test("export --feed: a sage exports every verdict once the contest is finalized,
     const text = await readFile(file, "utf8");
     const [told] = outcome.json;
     assert.deepEqual([told?.["bytes"], told?.["feed"]], [Buffer.byteLength(text), "2023-06"]);
-    assert.deepEqual([told?.["frozen"], told?.["finalized"]], [reader !== manifest.organizer, true]);
+    assert.deepEqual([told?.["frozen"], told?.["finalized"]], [reader !== SAGE, true]);
     return eventsIn(text);
   };
-  const whole = await exported(manifest.organizer);
+  const whole = await exported(SAGE);
   assert.equal(judged(whole), 15);
   assert.notEqual(whole.at(-1)?.data["end_of_updates"], null);
   // With an award in the feed the resolver would give no medals.
@@ -58,7 +55,7 @@ test("export --feed: a sage exports every verdict once the contest is finalized,
     whole.some(({ type }) => type === "awards"),
     false,
   );
-  const open = await exported((roster.members[0] as ListedMember).id);
+  const open = await exported(PARTICIPANT);
   assert.equal(judged(open), 9);
   assert.equal(open.at(-1)?.data["end_of_updates"], null);
 });
@@ -80,27 +77,17 @@ test("export --feed: from the data directory of a stopped node of a released ver
 
 test("export --contest-package: every endpoint, the feed, and a sage's sources in one new folder", async (t) => {
   const maker = eventful("icpc", "finalized");
-  const store = new MemoryStore();
-  await store.write(maker.writes);
-  const { manifest, roster } = maker.audit.ledger.basis;
-  const packed = async (reader: NodeId): Promise<string> => {
-    const cwd = await temporaryDirectory(t);
-    const node = serviceNode({ archived: { store, files: new BundleFiles(cwd), reader }, command: answerStatus });
-    const server = await serveApi({ node, dataDirectory: cwd, version: "1", onStop: () => undefined });
-    answerReads(server.service, node);
-    t.after(async () => await server.close());
+  const packed = async (reader: string): Promise<string> => {
+    const cwd = await serve(t, maker, reader);
     const args = ["export", "--contest-package", "spring", "--data-dir", cwd, "--json"];
     const { json, exitCode, stderr } = await dikast(args, { cwd });
     assert.equal(exitCode, 0, stderr);
-    assert.deepEqual(
-      [json[0]?.["sources"], json[0]?.["frozen"]],
-      reader === manifest.organizer ? [15, false] : [0, true],
-    );
+    assert.deepEqual([json[0]?.["sources"], json[0]?.["frozen"]], reader === SAGE ? [15, false] : [0, true]);
     const again = await dikast(args, { cwd });
     assert.match(again.stderr, /spring is not empty/);
     return path.join(cwd, "spring");
   };
-  const whole = await packed(manifest.organizer);
+  const whole = await packed(SAGE);
   const read = async (name: string): Promise<unknown> => JSON.parse(await readFile(path.join(whole, name), "utf8"));
   const submissions = (await read("submissions.json")) as readonly ApiObject[];
   for (const { id, files } of submissions) {
@@ -109,7 +96,7 @@ test("export --contest-package: every endpoint, the feed, and a sage's sources i
     assert.equal((await readZip(new Uint8Array(zip), SUBMISSION_ZIP)).size, 1);
   }
   assert.equal(eventsIn(await readFile(path.join(whole, "event-feed.ndjson"), "utf8")).at(-1)?.type, "state");
-  const open = await packed((roster.members[0] as ListedMember).id);
+  const open = await packed(PARTICIPANT);
   assert.equal((JSON.parse(await readFile(path.join(open, "judgements.json"), "utf8")) as unknown[]).length, 9);
   const fault = schemaChecker("2023-06");
   assert.equal(fault("api_information", await read("api.json")), undefined);

@@ -1,7 +1,7 @@
 /** Drafts in browsers and at the organizer's host, and what the next person at a browser finds. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { authorOf, draftsOf, eraseDrafts, saveDrafts } from "../../../src/api/handlers/guest-drafts.ts";
+import { draftsOf, eraseDrafts, saveDrafts } from "../../../src/api/handlers/guest-drafts.ts";
 import { Drafts, migrateDrafts, recordIn } from "../../../src/guest-client/drafts.ts";
 import { newKey } from "../../../src/guest-client/key.ts";
 import { GuestMemory } from "../../../src/guest-client/memory.ts";
@@ -9,6 +9,7 @@ import { signOut, switchTo } from "../../../src/guest-client/sign-out.ts";
 import { GuestStore } from "../../../src/guest-client/store.ts";
 import { newStorage } from "../../src/host/machine.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
+import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 
 const [HOMEWORK, LESSON] = ["a", "b"].map((digit) => digit.repeat(64));
 const NAME = `dikast/draft/${HOMEWORK}/sum/python3`;
@@ -73,8 +74,11 @@ test("drafts: the host no longer has one: it waits to be sent again, but an eras
   assert.deepEqual(draftsOf(directory, ADA.signer.id), []);
 });
 
-test("drafts: something else is sent as one: it is refused", () => {
-  for (const text of ["", "not base64!", btoa("text")]) assert.throws(() => authorOf({}, [text]), /not a signed draft/);
+test("drafts: something else is sent as one: it is refused", async (t) => {
+  const { browserOf } = await memoryNode(t, "name: Homework\nproblems: [sum]\n");
+  const { call } = await browserOf(guestNamed("Ada"));
+  for (const text of ["", "not base64!", btoa("text")])
+    await assert.rejects(call("save-drafts", { drafts: [text] }), /not a signed draft/);
 });
 
 function signIn(storage, contest, password, key) {

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { answerOutages } from "../../../../src/api/handlers/outages.ts";
-import { giveOrder } from "../../../../src/api/handlers/ordering.ts";
 import { superviseOpenItems } from "../../../../src/host/open-items.ts";
 import { openExam, PUBLIC_ROUND } from "./exam.ts";
 import { openItemsAt } from "../../../../src/api/classes/index.ts";
@@ -10,8 +9,8 @@ import { phraseText, previewLines } from "../../../../src/api/views/index.ts";
 import { openLetter } from "../../../../sessions/index.ts";
 import { decisions } from "../../../../web/texts/es/organizer/decisions.ts";
 
-test("open items: the teacher stops waiting for a verdict: the submission's claim stays open", async () => {
-  const exam = await openExam({ pupils: 1 });
+test("open items: the teacher stops waiting for a verdict: the submission's claim stays open", async (t) => {
+  const exam = await openExam(t, { pupils: 1 });
   const {
     s,
     pupils: [ann],
@@ -30,8 +29,8 @@ for (const [what, scenario, points, kinds] of [
   ["a class's work from the outage counts", {}, 1, ["running"]],
   ["a round's claims stay open", PUBLIC_ROUND, 0, ["claimed-times", "running"]],
 ] as const)
-  test(`open items: a script gives time back without a preview: ${what}`, async () => {
-    const exam = await openExam({ pupils: 1, ...scenario });
+  test(`open items: a script gives time back without a preview: ${what}`, async (t) => {
+    const exam = await openExam(t, { pupils: 1, ...scenario });
     const [ann] = exam.pupils;
     exam.wait(20);
     exam.s.world.crash(0);
@@ -46,8 +45,8 @@ for (const [what, scenario, points, kinds] of [
     assert.deepEqual([await ann.points(), await exam.kinds()], [points, kinds]);
   });
 
-test("open items: a submission cannot be judged: it is tried again, and then dismissed", async () => {
-  const exam = await openExam({ pupils: 1 });
+test("open items: a submission cannot be judged: it is tried again, and then dismissed", async (t) => {
+  const exam = await openExam(t, { pupils: 1 });
   const [ann] = exam.pupils;
   ann.sign("JE");
   ann.deliver();
@@ -60,18 +59,19 @@ test("open items: a submission cannot be judged: it is tried again, and then dis
   assert.deepEqual(await exam.kinds(), []);
 });
 
-test("open items: the host stops right after finalizing: the forum's last post knows of them", async () => {
-  const exam = await openExam({ pupils: 1, ...PUBLIC_ROUND });
+test("open items: the host stops right after finalizing: the forum's last post knows of them", async (t) => {
+  const exam = await openExam(t, { pupils: 1, ...PUBLIC_ROUND });
   exam.wait(50);
   const counts = [];
-  const forum = { status: () => ({ url: "https://forum.example" }), noteOpenItems: (count) => counts.push(count) };
-  await giveOrder(exam, { type: "finalize" }, {});
-  await superviseOpenItems(Object.assign(exam.node, { forum }))();
+  t.mock.method(exam.node.forum, "status", () => ({ url: "https://forum.example" }));
+  t.mock.method(exam.node.forum, "noteOpenItems", (count) => counts.push(count));
+  await exam.finalize();
+  await superviseOpenItems(exam.node)();
   assert.deepEqual(counts, [1]);
 });
 
-test("open items: the teacher gives up on one unheard pupil: the hidden tests still wait for the other", async () => {
-  const exam = await openExam({ pupils: 2, finalTests: true, sessionMs: 60_000 });
+test("open items: the teacher gives up on one unheard pupil: the hidden tests still wait for the other", async (t) => {
+  const exam = await openExam(t, { pupils: 2, finalTests: true, sessionMs: 60_000 });
   const [ann, ben] = exam.pupils;
   await assert.rejects(exam.answer("running", "accept"), /only needs waiting/);
   await assert.rejects(exam.answer("running", "decline", { teams: [ann.id] }), /those teams alone/);
@@ -82,14 +82,14 @@ test("open items: the teacher gives up on one unheard pupil: the hidden tests st
   assert.match(phraseText(phrases.text, decisions.items), /^puede faltar trabajo .*: guest 1$/);
 });
 
-test("open items: a question and an unscored draft are accepted with what the teacher types", async () => {
-  const exam = await openExam({ pupils: 1 });
+test("open items: a question and an unscored draft are accepted with what the teacher types", async (t) => {
+  const exam = await openExam(t, { pupils: 1 });
   const [ann] = exam.pupils;
   exam.s.command(1, { type: "ask", problem: null, text: "Is there cake?" });
   await exam.collectDraft(ann, null);
   exam.wait(50);
   await ann.report();
-  await assert.rejects(giveOrder(exam, { type: "finalize" }, {}), /yet:\n {2}a question of .*\n.*dikast decide/);
+  await assert.rejects(exam.finalize(), /yet:\n {2}a question of .*\n.*dikast decide/);
   assert.equal((await exam.list()).at(-1).advice, "“Is there cake?”");
   for (const input of ["", "half", "-1", "2"])
     await assert.rejects(exam.answer("drafts", "accept", { input }), { code: "DIKAST_API_MALFORMED" });

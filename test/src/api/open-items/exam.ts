@@ -1,19 +1,15 @@
-/** The real handlers and desk on the sage of a simulated exam, whose pupils' browsers the test plays. */
+/** A complete node as the sage of a simulated exam, whose pupils' browsers the test plays. */
 import { HIDDEN_FREEZE_MS } from "../../../../protocol/model/hidden-scoreboard.ts";
 import { submissionIdOf } from "../../../../protocol/model/index.ts";
-import { statusOf } from "../../../../sessions/index.ts";
 import { GUEST_KEYS_FROM } from "../../../../sim/contest/scenario.ts";
 import { signProgram } from "../../../../sim/contest/signed-submission.ts";
 import { areFinalTestsFree, gradesAt, openItemsAt } from "../../../../src/api/classes/index.ts";
 import { pointsIn } from "../../../../src/api/handlers/grades.ts";
-import { answerItems, previewAnswer } from "../../../../src/api/handlers/open-items/answering.ts";
 import { lastOutageEnd } from "../../../../src/api/handlers/outages.ts";
 import { deviceIdOf, noteDelivered, recordVisit } from "../../../../src/api/handlers/presence.ts";
 import { noteReport } from "../../../../src/api/handlers/unheard-guests.ts";
-import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { begin } from "../../../sim/forks/script.ts";
-import { MemoryStore } from "../../../support/memory-store.ts";
-import { serviceNode } from "../../../support/service-node.ts";
+import { simulatedNode } from "../../../support/simulated-node.ts";
 
 const REGISTRATION = {
   opensAt: null,
@@ -27,7 +23,7 @@ const REGISTRATION = {
 export const PUBLIC_ROUND = { freezeMs: undefined, scoring: undefined, manifest: undefined };
 
 /** It returns at second 20 with everyone at work. The exam lasts a minute, and its problem is worth a point. */
-export async function openExam({ pupils: count = 3, ...scenario } = {}) {
+export async function openExam(t, { pupils: count = 3, ...scenario } = {}) {
   const s = begin({
     seed: 1,
     participants: 1,
@@ -45,32 +41,7 @@ export async function openExam({ pupils: count = 3, ...scenario } = {}) {
   const now = () => Math.floor(s.world.now / 1000 + clockOffsetMs);
   const signers = Array.from({ length: count }, (_, index) => s.contest.keys.signer(GUEST_KEYS_FROM + index));
   const teams = signers.map(({ id }) => ({ id, name: s.ledger().maps.guests.get(id).displayName, login: null }));
-  const store = new MemoryStore();
-  const organizing = {
-    isOrganizer: true,
-    desk: new LwwMap(store, () => {}, now),
-    roster: { teams: async () => teams, recordOf: () => undefined },
-    classLink: {},
-    nameOf: () => undefined,
-    logins: { newerKeyOf: () => undefined },
-  };
-  const node = serviceNode({
-    id: s.id(0),
-    contest: s.contest.contest,
-    organizing,
-    settings: { dataDirectory: "/nonexistent" },
-    stateNow: () => s.state(),
-    status: () => statusOf(s.state()),
-    manifest: () => s.state().manifest,
-    command(body, reply) {
-      const replies = s.command(0, body);
-      const outcome = () => replies.find(({ type }) => type !== "sent");
-      for (let steps = 0; steps < 300 && outcome() === undefined; steps += 1) run(50);
-      reply(outcome(), true);
-      return () => {};
-    },
-  });
-  Object.defineProperty(node, "state", { get: () => s.state() });
+  let { node, call, restart } = await simulatedNode(t, s.contest);
   const { signal } = new AbortController();
   const [device, firstLedger] = [deviceIdOf(node.contest, "laptop"), s.ledger()];
   let serial = 0;
@@ -97,12 +68,15 @@ export async function openExam({ pupils: count = 3, ...scenario } = {}) {
   const list = async () => await openItemsAt(node, { previews: true });
   return {
     s,
-    node,
+    get node() {
+      return node;
+    },
     signal,
     pupils,
     now,
     isUp,
     list,
+    finalize: async () => await call("order", { wish: { type: "finalize" } }),
     kinds: async () => (await list()).map(({ kind }) => kind),
     /** The host allows the final tests as a real one does. */
     wait(seconds) {
@@ -114,20 +88,23 @@ export async function openExam({ pupils: count = 3, ...scenario } = {}) {
     /** Returns the preview. */
     async answer(items, answer, particulars) {
       const chosen = Array.isArray(items) ? items : (await list()).filter(({ kind }) => kind === items);
-      const ids = chosen.map(({ id }) => id);
-      const preview = await previewAnswer(node, ids, answer, particulars);
-      await answerItems({ node, signal }, ids, answer, particulars);
+      const request = { ids: chosen.map(({ id }) => id), answer, ...particulars };
+      const preview = await call("preview-answer", request);
+      await call("answer-items", request);
       return preview;
     },
     async restart() {
-      organizing.desk = new LwwMap(store, () => {}, now);
-      await organizing.desk.load();
       s.world.start(0);
+      ({ node, call, restart } = await restart());
     },
     /** As another of the organizer's machines would note a draft that it has tested. */
     async collectDraft({ id: team }, points) {
       const draft = { team, problem: "p0", id: `${team}-${points}`, at: now(), micros: points && points * 1e6 };
-      await organizing.desk.write(`draft/${team}/p0`, JSON.stringify({ ...draft, host: "standby", revision: 0 }), "");
+      await node.organizing.desk.write(
+        `draft/${team}/p0`,
+        JSON.stringify({ ...draft, host: "standby", revision: 0 }),
+        "",
+      );
     },
   };
 }

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { submissionOf, submissionsOf } from "../../../../sessions/index.ts";
 import { gradesAt } from "../../../../src/api/classes/index.ts";
-import { giveOrder } from "../../../../src/api/handlers/ordering.ts";
 import { previewLines } from "../../../../src/api/views/index.ts";
 import { openExam, PUBLIC_ROUND } from "./exam.ts";
 import { checkExam } from "./model.ts";
@@ -21,8 +20,8 @@ async function reportAll({ pupils }) {
   for (const pupil of pupils) await pupil.report();
 }
 
-test("open items: an ordinary lesson, which one pupil leaves early: the list ends empty", async () => {
-  const exam = await openExam({ pupils: 2 });
+test("open items: an ordinary lesson, which one pupil leaves early: the list ends empty", async (t) => {
+  const exam = await openExam(t, { pupils: 2 });
   const [ann, ben] = exam.pupils;
   ann.sign();
   ann.deliver();
@@ -36,23 +35,23 @@ test("open items: an ordinary lesson, which one pupil leaves early: the list end
   assert.deepEqual(await exam.list(), []);
 });
 
-test("open items: a pupil is cut off at the end: the hidden tests wait, but not for ever", async () => {
-  const exam = await openExam({ pupils: 1, ...HIDDEN_TESTS });
+test("open items: a pupil is cut off at the end: the hidden tests wait, but not for ever", async (t) => {
+  const exam = await openExam(t, { pupils: 1, ...HIDDEN_TESTS });
   exam.wait(90);
   assert.deepEqual(await exam.kinds(), ["unheard", "final-tests-due"]);
   exam.wait(30);
   assert.deepEqual(await exam.kinds(), ["unheard"]);
-  assert.equal((await gradesAt(exam.node)).teams[0].outage, "missing-work");
+  assert.equal((await gradesAt(exam.node)).teams.find(({ name }) => name === "guest 0").outage, "missing-work");
 });
 
-test("open items: a hundred contestants vanish from a public round: one item, which holds nothing up", async () => {
-  const exam = await openExam({ pupils: 100, ...PUBLIC_ROUND, ...HIDDEN_TESTS });
+test("open items: a hundred contestants vanish from a public round: one item, which holds nothing up", async (t) => {
+  const exam = await openExam(t, { pupils: 100, ...PUBLIC_ROUND, ...HIDDEN_TESTS });
   exam.wait(70);
   assert.deepEqual(
     (await exam.list()).map(({ kind, teams }) => [kind, teams.length]),
     [["unheard", 100]],
   );
-  assert.match((await giveOrder(exam, { type: "finalize" }, {})).warning, /not heard .* and 60 more/);
+  assert.match((await exam.finalize()).warning, /not heard .* and 60 more/);
   await exam.answer("unheard", "accept");
   // A browser that says that it has work, but never delivers it, must not bring the item back.
   exam.pupils[0].sign();
@@ -60,12 +59,12 @@ test("open items: a hundred contestants vanish from a public round: one item, wh
   assert.deepEqual(await exam.list(), []);
 });
 
-test("open items: claims arrive after finalizing: one is accepted, one declined, and a futile one is not listed", async () => {
-  const exam = await openExam(PUBLIC_ROUND);
+test("open items: claims arrive after finalizing: one is accepted, one declined, and a futile one is not listed", async (t) => {
+  const exam = await openExam(t, PUBLIC_ROUND);
   const [ann, ben, cyd] = exam.pupils;
   const [, declined] = [ann.sign(), ben.sign(), cyd.sign("WA")];
   exam.wait(50);
-  await giveOrder(exam, { type: "finalize" }, {});
+  await exam.finalize();
   for (const pupil of exam.pupils) pupil.deliver();
   await reportAll(exam);
   exam.wait(5);
@@ -86,8 +85,8 @@ for (const [protocol, kind] of [
   [7, "lost-time"],
   [6, "claimed-times"],
 ])
-  test(`open items: ${kind} is accepted after an outage, in protocol ${protocol}: late work stays late`, async () => {
-    const exam = await openExam({ pupils: 2, protocol });
+  test(`open items: ${kind} is accepted after an outage, in protocol ${protocol}: late work stays late`, async (t) => {
+    const exam = await openExam(t, { pupils: 2, protocol });
     const [ann, ben] = exam.pupils;
     exam.wait(20);
     exam.s.world.crash(0);
@@ -106,8 +105,8 @@ for (const [protocol, kind] of [
     assert.ok((await exam.kinds()).includes("late-work"));
   });
 
-test("open items: a short delay is listed only if it changes the penalty", async () => {
-  const exam = await openExam({ pupils: 2, ...PUBLIC_ROUND, durationMs: 120_000 });
+test("open items: a short delay is listed only if it changes the penalty", async (t) => {
+  const exam = await openExam(t, { pupils: 2, ...PUBLIC_ROUND, durationMs: 120_000 });
   for (const pupil of exam.pupils) {
     exam.wait(10);
     pupil.sent = pupil.sign();
@@ -123,8 +122,8 @@ test("open items: a short delay is listed only if it changes the penalty", async
   assert.deepEqual(areTold(), [false, false]);
 });
 
-test("open items: a draft is counted before a better claim: the better one wins", async () => {
-  const exam = await openExam({ pupils: 1 });
+test("open items: a draft is counted before a better claim: the better one wins", async (t) => {
+  const exam = await openExam(t, { pupils: 1 });
   const [ann] = exam.pupils;
   ann.sign();
   await exam.collectDraft(ann, 0.5);
@@ -137,8 +136,8 @@ test("open items: a draft is counted before a better claim: the better one wins"
   assert.equal(await ann.points(), 1);
 });
 
-test("open items: a question and a rejudging are listed, and their answers reach the log", async () => {
-  const exam = await openExam({ pupils: 0, ...PUBLIC_ROUND });
+test("open items: a question and a rejudging are listed, and their answers reach the log", async (t) => {
+  const exam = await openExam(t, { pupils: 0, ...PUBLIC_ROUND });
   exam.s.submit(1);
   exam.s.command(1, { type: "ask", problem: null, text: "Is there cake?" });
   exam.wait(5);
@@ -151,12 +150,12 @@ test("open items: a question and a rejudging are listed, and their answers reach
   assert.deepEqual(await exam.list(), []);
 });
 
-test("open items: a drawn exam agrees with the model", async () => {
-  assert.notDeepEqual(await checkExam(2), []);
+test("open items: a drawn exam agrees with the model", async (t) => {
+  assert.notDeepEqual(await checkExam(t, 2), []);
 });
 
-test("open items: a wrong attempt overtakes the solution by a moment: accepting takes its penalty back", async () => {
-  const exam = await openExam({ pupils: 2, ...PUBLIC_ROUND });
+test("open items: a wrong attempt overtakes the solution by a moment: accepting takes its penalty back", async (t) => {
+  const exam = await openExam(t, { pupils: 2, ...PUBLIC_ROUND });
   const [ann, ben] = exam.pupils;
   for (const [pupil, first] of [
     [ann, "AC"],
@@ -186,8 +185,8 @@ test("open items: a wrong attempt overtakes the solution by a moment: accepting 
   assert.deepEqual([penalty(), await claims(), teamsTold(exam)], [0, [], []]);
 });
 
-test("open items: a sage that did not know of the finalization freezes: accepting makes the results public again", async () => {
-  const exam = await openExam({ pupils: 0, ...PUBLIC_ROUND, sages: 3, participants: 3 });
+test("open items: a sage that did not know of the finalization freezes: accepting makes the results public again", async (t) => {
+  const exam = await openExam(t, { pupils: 0, ...PUBLIC_ROUND, sages: 3, participants: 3 });
   const { s } = exam;
   const isFrozen = () => hiddenFrom(s.ledger(3), exam.now()) !== null;
   s.cutUntil(90, [2]);

@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkExam } from "./model.ts";
 
-test("open items: whenever the list is empty, every grade follows from the work and the answers", async (t) => {
+test("open items: whenever the list is empty, every grade follows from the work and the answers", async (all) => {
   const answers = new Set();
   for (let seed = 1; seed <= Number(process.env.EXAMS ?? 60); seed += 1)
-    await t.test(`exam ${seed}`, async () => {
-      for (const answer of await checkExam(seed)) answers.add(answer);
+    await all.test(`exam ${seed}`, async (t) => {
+      for (const answer of await checkExam(t, seed)) answers.add(answer);
     });
   for (const kind of ["claimed-times", "drafts", "late-work", "lost-time"])
     for (const answer of ["accept", "decline"]) assert.ok(answers.has(`${answer} ${kind}`), `${answer} ${kind}`);

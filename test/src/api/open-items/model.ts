@@ -17,9 +17,9 @@ import { openExam } from "./exam.ts";
 const FAILURES = ["host", "network", "all-networks", "tab", "proxy", "stale-proxy", "leaves"];
 
 /** Returns the answers that were given, such as "accept drafts". */
-export async function checkExam(seed) {
+export async function checkExam(t, seed) {
   const { below, pick, shuffled } = dice(seed);
-  const exam = await openExam({ seed, ...(below(2) === 0 && { finalTests: true, feedback: "samples" }) });
+  const exam = await openExam(t, { seed, ...(below(2) === 0 && { finalTests: true, feedback: "samples" }) });
   const model = new Model(exam);
   const { pupils, s } = exam;
   const failures = shuffled(FAILURES)

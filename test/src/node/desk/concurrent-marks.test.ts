@@ -5,10 +5,9 @@ import * as fc from "fast-check";
 import { eraseNotes, gradesRevision, marksAt, setMark } from "../../../../src/api/handlers/marks.ts";
 import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { MemoryStore } from "../../../support/memory-store.ts";
-import { markItems } from "../../../../src/api/handlers/open-items/conflicts.ts";
-import { serviceNode } from "../../../support/service-node.ts";
-import { phraseText } from "../../../../src/api/views/open-words.ts";
+import { guestNamed, memoryNode } from "../../../support/memory-node.ts";
 
+const YAML = "name: Marks\nproblems: [sum]\n";
 const TEAMS = ["ada", "bob"];
 const GRADES = {
   startsAt: 0,
@@ -21,9 +20,12 @@ class Machine {
   store = new MemoryStore();
   known = new Set();
   now = 1000;
-  state = { live: null };
-  stateNow = () => this.state;
-  organizing = { desk: this.newDesk() };
+
+  /** The node gets an empty desk with a clock of its own. */
+  constructor({ node }) {
+    this.node = node;
+    this.organizing = Object.assign(node.organizing, { desk: this.newDesk() });
+  }
 
   newDesk() {
     return new LwwMap(
@@ -34,7 +36,11 @@ class Machine {
   }
 
   async mark(team, points) {
-    await setMark(this, GRADES, { team, problem: "sum", decision: points === null ? null : { type: "mark", points } });
+    await setMark(this.node, GRADES, {
+      team,
+      problem: "sum",
+      decision: points === null ? null : { type: "mark", points },
+    });
     this.known.add({ team, points, knew: new Set(this.known) });
   }
 
@@ -49,7 +55,7 @@ class Machine {
   }
 
   check() {
-    const { decisions, conflicts = {} } = marksAt(this);
+    const { decisions, conflicts = {} } = marksAt(this.node);
     for (const [team, edits] of Map.groupBy(this.known, (edit) => edit.team)) {
       const standing = edits.filter((edit) => !edits.some(({ knew }) => knew.has(edit)));
       const shown = [decisions[`${team}/sum`], ...(conflicts[`${team}/sum`] ?? [])].map((each) => each?.points ?? null);
@@ -68,34 +74,41 @@ const STEP = fc.record({
   now: fc.constantFrom(0, 1000, 1001, 3_600_000),
 });
 
-test("desk: concurrent marks, partitions and wrong clocks: each counts, was knowingly replaced, or is a conflict", async () => {
+test("desk: concurrent marks, partitions and wrong clocks: each counts, was knowingly replaced, or is a conflict", async (t) => {
+  const laptops = [await memoryNode(t, YAML), await memoryNode(t, YAML), await memoryNode(t, YAML)];
   const property = fc.asyncProperty(fc.array(STEP, { minLength: 10, maxLength: 30 }), async (steps) => {
-    const machines = [new Machine(), new Machine(), new Machine()];
+    const machines = laptops.map((laptop) => new Machine(laptop));
     for (const { action, machine, other, team, points, now } of steps) {
       const own = Object.assign(machines[machine], { now });
-      const before = { revision: gradesRevision(own), edits: own.known.size };
+      const before = { revision: gradesRevision(own.node), edits: own.known.size };
       if (action === "mark") await own.mark(team, points);
       else if (action === "hear") await own.hear(machines[other]);
       else await own.restart();
       own.check();
-      if (own.known.size > before.edits) assert.notEqual(gradesRevision(own), before.revision);
+      if (own.known.size > before.edits) assert.notEqual(gradesRevision(own.node), before.revision);
     }
     for (const own of machines) for (const other of machines) await own.hear(other);
     machines[0].check();
-    for (const own of machines) assert.deepEqual(marksAt(own), marksAt(machines[0]));
+    for (const own of machines) assert.deepEqual(marksAt(own.node), marksAt(machines[0].node));
   });
   await fc.assert(property, { seed: 1, numRuns: 80 });
 });
 
-test("desk: conflicting marks: the teacher is told both, and erasing the pupil removes both", async () => {
-  const [one, other] = [new Machine(), new Machine()];
-  await Promise.all([one.mark("ada", 1), other.mark("ada", 2)]);
-  await one.hear(other);
-  const ledger = { basis: { manifest: GRADES } };
-  const [{ text, teams, accept }] = markItems({ node: serviceNode(), ledger, marks: marksAt(one) });
-  assert.match(phraseText(text), /problem A .* mark of 2 instead of a mark of 1/);
-  assert.deepEqual([teams, accept.steps[0].decision.points], [["ada"], 1]);
-  await eraseNotes(one, ["ada"]);
-  await one.hear(other);
-  assert.doesNotMatch(JSON.stringify(one.organizing.desk.entries()), /points/);
+test("desk: conflicting marks: the teacher is told both, and erasing the pupil removes both", async (t) => {
+  const Ada = guestNamed("Ada");
+  async function marking(points) {
+    const { node, call, start } = await memoryNode(t, YAML);
+    await start({ Ada });
+    await call("mark", { team: Ada.id, problem: "sum", decision: { type: "mark", points } });
+    return { node, call, desk: node.organizing.desk };
+  }
+  const [{ node, call, desk }, other] = [await marking(0.5), await marking(1)];
+  await desk.merge(other.desk.entries());
+  const { id, text, teams } = (await call("open-items")).items.find(({ kind }) => kind === "marks");
+  assert.match(text, /problem A .* mark of 1 instead of a mark of 0.5/);
+  const { changes } = await call("preview-answer", { ids: [id], answer: "accept" });
+  assert.deepEqual([teams, changes[0].after.points], [[Ada.id], 0.5]);
+  await eraseNotes(node, [Ada.id]);
+  await desk.merge(other.desk.entries());
+  assert.doesNotMatch(JSON.stringify(desk.entries()), /points/);
 });

@@ -18,6 +18,7 @@ import {
 } from "../../../../src/node/packing/index.ts";
 import { problemTextOf } from "../../../../src/node/runtime/problem-text.ts";
 import { packageFiles, writeFolder } from "../../../support/folders.ts";
+import { guestNamed, memoryNode } from "../../../support/memory-node.ts";
 import { collect } from "../../../support/streams.ts";
 import { readTree } from "../../../support/trees.ts";
 import { markersFor, markersIn, PACKAGES } from "../secrecy/marked.ts";
@@ -39,7 +40,6 @@ const store = {
     return hashOf(bytes);
   },
   chunks: (bundle) => [bundles.get(bundle)],
-  isComplete: () => true,
 };
 let count = 0;
 async function opened(bundle, key) {
@@ -74,7 +74,7 @@ test("audiences: afterwards: the editorials appear with their figures", async ()
   assert.match(textOf(files), /solution\/proof\.png.*solution\/solution\.tex/s);
 });
 
-test("audiences: whole folders, as 0.7.0 packed them: a node serves only what is used, and warns its organizer", async () => {
+test("audiences: whole folders, as 0.7.0 packed them: a node serves only what is used, and warns its organizer", async (t) => {
   const [problems, served] = [[], []];
   for (const {
     id,
@@ -87,15 +87,28 @@ test("audiences: whole folders, as 0.7.0 packed them: a node serves only what is
     served.push(...(await problemTextOf({ id }, problem, await opened(sealedBundle, KEY))).files);
   }
   assert.deepEqual(markersIn(textOf(served)), markersFor(...READ));
-  const revisions = new Map();
-  const nodeWith = (entries) => ({
-    state: { lobby: { facts: new Map() }, live: { ledger: { administration: { revisions } } } },
-    status: () => ({ final: false }),
-    manifest: () => ({ problems: entries }),
-    organized: { problemKeys: entries.map(({ id }) => ({ problem: id, key: KEY })) },
-    archived: { files: store },
-  });
-  assert.partialDeepStrictEqual(await exposuresOf(nodeWith(problems)), [
+
+  const { node, start } = await memoryNode(t, "name: Old\nproblems: [sum]\n");
+  await start({ Ann: guestNamed("Ann") });
+  const download = async ({ sealedBundle }) => await node.archived.files.add(store.chunks(sealedBundle));
+  // Today's node cannot pack such a contest, so it is given these problems in place of its own.
+  const manifest = {
+    ...node.manifest(),
+    problems: [await packContestProblem(contest.problems[0], KEY, node.archived.files)],
+  };
+  t.mock.method(node, "manifest", () => manifest);
+  node.organized.problemKeys.push(...problems.map(({ id }) => ({ problem: id, key: KEY })));
+  assert.deepEqual(await exposuresOf(node), []);
+  const { revisions } = node.state.live.ledger.administration;
+  revisions.set("a", [{ sealedBundle: problems[0].sealedBundle, key: KEY }]);
+  assert.deepEqual(await exposuresOf(node), [], "a replacement is still being downloaded");
+  revisions.set("a", [{ sealedBundle: await download(problems[0]), key: KEY }]);
+  assert.partialDeepStrictEqual(await exposuresOf(node), [{ unused: ["problem_statement/solution.tex"] }]);
+  revisions.clear();
+  manifest.problems = await Promise.all(
+    problems.map(async (each) => ({ ...each, sealedBundle: await download(each) })),
+  );
+  assert.partialDeepStrictEqual(await exposuresOf(node), [
     {
       label: "A",
       unused: ["problem_statement/solution.tex"],
@@ -103,13 +116,6 @@ test("audiences: whole folders, as 0.7.0 packed them: a node serves only what is
     },
     { label: "B", unused: ["output_validator/proof.md"] },
   ]);
-  const standby = nodeWith([await packContestProblem(contest.problems[0], KEY, store)]);
-  assert.deepEqual(await exposuresOf(standby), []);
-  revisions.set("a", [{ sealedBundle: problems[0].sealedBundle, key: KEY }]);
-  standby.archived.files = { isComplete: () => false };
-  assert.deepEqual(await exposuresOf(standby), []);
-  standby.archived.files = store;
-  assert.partialDeepStrictEqual(await exposuresOf(standby), [{ unused: ["problem_statement/solution.tex"] }]);
 });
 
 test("audiences: the organizer's overview says who gets each file", async () => {
