@@ -80,7 +80,7 @@ class Coalition {
 
   #isTarget(id: Hash): boolean {
     const planned = this.#contest.plannedOf.get(id);
-    if (planned === undefined) return false;
+    if (planned === undefined || planned.atMs < (this.#contest.scenario.warmUpMs ?? 0)) return false;
     const isRivals = !this.#members.has(this.#contest.world.hosts[planned.node]?.id as NodeId);
     return this.#isOwnCheat(planned) || (this.#sabotages && isRivals && planned.verdict === "AC");
   }

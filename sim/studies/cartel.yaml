@@ -17,7 +17,7 @@ work:
 roles:
   cartel: [25 %, 50 %]
 
-measures: [wrongRanks, wrongTimes, verdictLatency.p95]
+measures: [wrongRanks, wrongTimes, cartelAttacks, verdictLatency.p95]
 
 plot:
   - { x: cartel, y: wrongRanks, lines: cartelAttack }

@@ -3,7 +3,7 @@ question: Do they keep their leader, open the problems together, and get quick v
 seeds: 1
 
 contest: { clusterSize: 5, sessionLength: 10 min }
-time: { warmUp: 3 s, duration: 21 s, patience: 3 s }
+time: { warmUp: 3 s, duration: 20 s, patience: 3 s }
 work: { submissions: 1/s, arrivals: even }
 # Everyone can be dialled. Remove the last two keys to put most nodes behind routers.
 network: { connections: homes, uplink: 10 Mbit/s, punching: 0 %, relayed: 0 % }

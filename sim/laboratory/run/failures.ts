@@ -8,7 +8,7 @@ import { type Availability, distribution, type Draw, livesFrom } from "../worlds
 import type { Watched } from "./gauge.ts";
 import { number, optional, workFromMs } from "./scenario.ts";
 
-/** A machine has come and gone about this often before the run, so that churn starts in its steady state. */
+/** A machine has come and gone about this often before the measurement, so that churn is in its steady state. */
 const EARLIER_CYCLES = 100;
 
 export class Failures {
@@ -96,7 +96,7 @@ export class Failures {
     const [up, down] = [times("up", upMs), times("down", downMs)];
     for (const [index, node] of nodes.entries()) {
       const random = this.#random(prefix, index);
-      let returnsMs = -(EARLIER_CYCLES + random.fraction()) * (upMs + downMs);
+      let returnsMs = this.#watched.fromMs - (EARLIER_CYCLES + random.fraction()) * (upMs + downMs);
       const planOutage = (): void => {
         let failsMs: number;
         do {

@@ -1,14 +1,12 @@
 /** A point of a study as a simulated contest. */
 import type { Timing } from "../../../sessions/index.ts";
 import { DEFAULT_TIMING } from "../../../sessions/index.ts";
-import type { Verdict } from "../../../protocol/model/index.ts";
 import {
   type EvaluatorRole,
   type LatencyModel,
   LIAR_ROLES,
   type LiarRole,
   plainScenario,
-  type PlannedSubmission,
   Randomness,
   type Scenario,
 } from "../../index.ts";
@@ -16,12 +14,15 @@ import { designOf, networkOf, nodesWith, type Point, roleCountsOf } from "../sce
 import type { LatencyMatrix } from "../worlds/index.ts";
 import type { Watched } from "./gauge.ts";
 import { linesOf } from "./lines.ts";
-import { problemSetWorkload, SOLVED_SHARES } from "./problem-set.ts";
+import { SOLVED_SHARES } from "./problem-set.ts";
+import { workloadOf } from "./workload.ts";
 
 /** The contest has a leader this long after any lobby, and its workload starts. */
 const WORK_FROM_MS = 3000;
 /** Slack after the last verdict, during which nothing is measured. */
 const SLACK_MS = 60_000;
+/** A contest's length is part of its id, from which the clusters are drawn. It leaves this much for any warm-up. */
+const WARM_UP_ROOM_MS = 600_000;
 
 export function number(point: Point, key: string): number {
   const value = point[key];
@@ -45,12 +46,13 @@ export function isSageAtRisk(point: Point): boolean {
   return keys.some((key) => number(point, key) > 0) || point["wrongSageClock"] === true;
 }
 
+function teamsOf(point: Point): readonly number[] {
+  return Array.from({ length: number(point, "nodes") }, (_, index) => organizerMachines(point) + index);
+}
+
 /** All shares come from one ordering of the contestants' nodes, so a larger share only adds nodes. */
 function orderOf(point: Point, seed: number): readonly number[] {
-  const [sages, nodes] = [organizerMachines(point), number(point, "nodes")];
-  return new Randomness(seed)
-    .stream(-1, "laboratory/cast")
-    .shuffle(Array.from({ length: nodes }, (_, index) => sages + index));
+  return new Randomness(seed).stream(-1, "laboratory/cast").shuffle(teamsOf(point));
 }
 
 /** The nodes whose slots differ from `slots`. They come from the end of the ordering, where roles arrive last. */
@@ -91,6 +93,7 @@ export function scenarioOf(
   matrix: LatencyMatrix | undefined,
 ): Scenario {
   const { fromMs, toMs, endMs } = measuredTime(point);
+  const latestEndMs = Math.max(fromMs, WARM_UP_ROOM_MS) + endMs - fromMs;
   const evaluatorRoles: Record<number, EvaluatorRole> = {};
   const liars: Record<number, LiarRole> = {};
   for (const [role, nodes] of cast) {
@@ -116,7 +119,7 @@ export function scenarioOf(
     attemptsMax: number(point, "attempts"),
     sessionMs: number(point, "sessionLength"),
     // A clock that is ahead must not find the contest over just because runs are short.
-    durationMs: endMs + SLACK_MS + clockLeadMs(point, endMs),
+    durationMs: latestEndMs + SLACK_MS + clockLeadMs(point, latestEndMs),
     timing: timingOf(point),
     latency: latencyOf(point, seed, matrix),
     ...(regions > 1 ? { regions, keepRegions: point["keepRegions"] === true } : {}),
@@ -131,7 +134,7 @@ export function scenarioOf(
     warmUpMs: fromMs,
     ...(point["reruns"] === "all" ? {} : { reruns: point["reruns"] as Scenario["reruns"] }),
     disputers: point["disputes"] === "wronged" ? "wronged" : "none",
-    workload: withSources(point, withCosts(point, seed, workloadOf(point, seed, toMs))),
+    workload: workloadOf(point, seed, { teams: teamsOf(point), warmUpFromMs: workFromMs(point), fromMs, toMs }),
     ...namedNetworkOf(point, seed),
   });
 }
@@ -141,11 +144,6 @@ function namedNetworkOf(point: Point, seed: number): Partial<Scenario> {
   if (network === undefined || designOf(point) !== "dikast") return {};
   const lobby = { arrivalsMs: lobbyMs(point) / 2, startMs: lobbyMs(point) };
   return { joining: "sages", lobby, ...linesOf(point, network, seed, organizerMachines(point)) };
-}
-
-function withSources(point: Point, workload: readonly PlannedSubmission[]): readonly PlannedSubmission[] {
-  const extraBytes = number(point, "sourceBytes");
-  return extraBytes === 0 ? workload : workload.map((each) => ({ ...each, extraBytes }));
 }
 
 function clockLeadMs(point: Point, endMs: number): number {
@@ -162,12 +160,6 @@ function machinesOf(point: Point, seed: number): NonNullable<Scenario["machines"
     slots: ownSlots.get(node) ?? number(point, "slots"),
     speed: 1 + 2 * number(point, "speedSpread") * (traits.stream(node, "speed").fraction() - 0.5),
   }));
-}
-
-function withCosts(point: Point, seed: number, workload: readonly PlannedSubmission[]): readonly PlannedSubmission[] {
-  if (point["evaluationTimes"] !== "exponential") return workload;
-  const random = new Randomness(seed).stream(-1, "laboratory/costs");
-  return workload.map((each) => ({ ...each, costMs: Math.ceil(each.costMs * random.exponential() * 1000) / 1000 }));
 }
 
 const SIMULATED_ROLES: ReadonlySet<string> = new Set<EvaluatorRole>([
@@ -213,30 +205,4 @@ function latencyOf(point: Point, seed: number, matrix: LatencyMatrix | undefined
     Array.from({ length: regions }, (__, to) => (from === to ? near : far)),
   );
   return { type: "regions", medianMicros, sigma };
-}
-
-const WRONG_ANSWERS: readonly Verdict[] = ["WA", "WA", "TLE", "RE"];
-
-function workloadOf(point: Point, seed: number, toMs: number): PlannedSubmission[] {
-  const rate = number(point, "submissions");
-  const random = new Randomness(seed).stream(-1, "laboratory/arrivals");
-  const [sages, nodes, accepted] = [organizerMachines(point), number(point, "nodes"), number(point, "accepted")];
-  // Costs are whole microseconds.
-  const costMs = Math.max(1, Math.round(number(point, "evaluation") * 1000)) / 1000;
-  if (point["problems"] === "twelve") {
-    const teams = Array.from({ length: nodes }, (_, index) => sages + index);
-    return problemSetWorkload(random, { nodes: teams, fromMs: workFromMs(point), toMs, costMs });
-  }
-  if (rate === 0) return [];
-  const planned: PlannedSubmission[] = [];
-  for (let atMs = workFromMs(point); ; ) {
-    const wait = random.exponential();
-    atMs += (1000 / rate) * (point["arrivals"] === "even" ? 1 : wait);
-    const node = sages + random.integer(nodes);
-    const isRight = random.chance(accepted);
-    const wrong = random.pick(WRONG_ANSWERS);
-    if (atMs >= toMs) return planned;
-    const verdict = isRight ? "AC" : wrong;
-    planned.push({ atMs, node, problem: 0, verdict, costMs });
-  }
 }

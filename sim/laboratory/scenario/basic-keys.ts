@@ -136,7 +136,7 @@ export const BASIC_KEYS: readonly Key[] = [
     standard: "10 s",
     min: 3000,
     max: 86_400_000,
-    about: "not measured: leaders are elected, queues fill, and everyone is honest",
+    about: "not measured: leaders are elected, queues fill, and no one lies or scores",
   },
   {
     section: "time",

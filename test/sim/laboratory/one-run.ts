@@ -1,18 +1,19 @@
 import assert from "node:assert/strict";
 import { NO_EXTENSION, perform, pointOf, readStudy } from "../../../sim/laboratory/index.ts";
 
-/** Runs a small scenario whose keys are given without their sections, and records its notices and crashes. */
+/** Runs a small scenario whose keys are given without their sections, and records what happens. */
 export function oneRun(keys, { seed = 3, schedulers = {}, availability, prepared } = {}) {
   const text = `contest: { nodes: 9 }\ntime: { warmUp: 4 s, duration: 8 s }\narms: { only: { ${keys} } }`;
   const reading = readStudy(text, { roles: [], measures: [], schedulers: Object.keys(schedulers) });
   assert.equal(reading.problems, undefined);
-  const [notices, crashes] = [[], []];
+  const [notices, crashes, workload] = [[], [], []];
   const outcome = perform(
     pointOf(reading.study, 0),
     seed,
     { extension: { ...NO_EXTENSION, schedulers }, availability },
     {
-      prepared({ world }) {
+      prepared({ world, scenario }) {
+        workload.push(...scenario.workload);
         world.observers.push({
           noticed: ({ index }, notice) => notices.push({ ...notice, heardBy: index }),
           crashed: ({ index }) => crashes.push({ node: index, atMs: world.now / 1000 }),
@@ -21,5 +22,5 @@ export function oneRun(keys, { seed = 3, schedulers = {}, availability, prepared
       },
     },
   );
-  return { ...outcome, notices, crashes };
+  return { ...outcome, notices, crashes, workload };
 }
