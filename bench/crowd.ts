@@ -12,7 +12,7 @@
  * The sage is `dikast sage`. Each contestant has its own runtime, libp2p host, TCP connections and Level store, and
  * by default checks every signature itself. What differs from a real round:
  * - The sandbox is the fake one, no page is served, and the stores are in memory (/dev/shm) if there is room.
- * - Lines have no limit, delay or loss. Bytes are counted without the headers of TCP/IP.
+ * - Lines have no limit or loss, and by default no delay. Bytes are counted without the headers of TCP/IP.
  * - The clocks wait until every node has done its work, so no latency is reported. `--step-ms 0` uses real clocks.
  * - Up to 250 contestants share a process, with its code, its heap and its caches of public keys. Their memory is an
  *   equal share of it, and their processor time includes the counting. `--alone` gives a node its own `dikast join`.

@@ -16,7 +16,7 @@ import { parseArgs } from "node:util";
 import { linesMissing } from "../test/support/test-hosts.ts";
 import { crowdMissing, type CrowdReport, runCrowd } from "./crowd/index.ts";
 import { type Pair, plotOf, rowOf } from "./reality/pairs.ts";
-import { COMPARED_PHASES, compareUploads } from "./reality/uploads.ts";
+import { COMPARED_CROWD, compareUploads } from "./reality/uploads.ts";
 import { compareVerdicts, type RealVerdicts, runRealVerdicts } from "./reality/verdicts.ts";
 
 const { values, positionals } = parseArgs({
@@ -45,7 +45,7 @@ async function realRunOf(part: string): Promise<CrowdReport | RealVerdicts> {
   process.once("SIGINT", interrupt).once("SIGTERM", interrupt);
   const real = await (part === "verdicts"
     ? runRealVerdicts(signal)
-    : runCrowd({ nodes: Number(part), phases: COMPARED_PHASES }, { signal }));
+    : runCrowd({ ...COMPARED_CROWD, nodes: Number(part) }, { signal }));
   process.off("SIGINT", interrupt).off("SIGTERM", interrupt);
   save(`${part}.json`, JSON.stringify(real));
   return real;

@@ -141,13 +141,13 @@ export class Crowd {
   }
 
   #placeOf(name: string): Place {
-    const { nodes, relayed } = this.options;
+    const { nodes, relayed, latencyMs } = this.options;
     const index = Number(name.slice(1));
     const address = addressOf(index);
     // The relayed nodes are spread evenly over the order of arrival.
     const isRelayed = index > 0 && (index * relayed) % nodes < relayed;
     const listen = isRelayed ? "none" : `/ip4/${address}/tcp/${FIRST_PORT + index}`;
-    return { name, address, listen, dataDirectory: path.join(this.directory, name) };
+    return { name, address, listen, latencyMs, dataDirectory: path.join(this.directory, name) };
   }
 
   #processOf(name: string): CrowdProcess {

@@ -45,9 +45,24 @@ function kindOf(frame: Frame): string {
   return "message" in frame ? frame.message.kind : `(${frame.type})`;
 }
 
+function delayed(latencyMs: number, receive: RawConnection["onData"]): RawConnection["onData"] {
+  if (latencyMs === 0) return receive;
+  const arriving: Uint8Array[] = [];
+  return (data) => {
+    arriving.push(data);
+    // Timers overtake each other, but a connection's bytes must not.
+    setTimeout(() => receive(arriving.shift() as Uint8Array), latencyMs * (1 - Math.random() / 2));
+  };
+}
+
 export class Meter implements Account {
   processorMicros = 0;
   counts = noCounts();
+  readonly #latencyMs: number;
+
+  constructor(latencyMs: number) {
+    this.#latencyMs = latencyMs;
+  }
 
   reset(): void {
     this.processorMicros = 0;
@@ -83,10 +98,10 @@ export class Meter implements Account {
       noteSent();
       return result;
     };
-    raw.onData = (data) => {
+    raw.onData = delayed(this.#latencyMs, (data) => {
       this.counts.receivedBytes += data.byteLength;
       workFor(this, () => receive(data));
-    };
+    });
   }
 
   #watchStream(stream: Stream): Stream {

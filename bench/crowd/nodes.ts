@@ -15,6 +15,7 @@ export interface Place {
   readonly dataDirectory: string;
   readonly address: string;
   readonly listen: string;
+  readonly latencyMs: number;
 }
 
 export interface Watched {
@@ -72,7 +73,7 @@ around(Libp2pNetwork.prototype, "start", async ({ id, host }, start) => {
 });
 
 export function expect(place: Place): Meter {
-  const meter = new Meter();
+  const meter = new Meter(place.latencyMs);
   expected.set(place.name, { place, meter });
   return meter;
 }

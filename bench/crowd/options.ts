@@ -21,6 +21,8 @@ export const DEFAULTS = {
   phases: PHASES as readonly PhaseName[],
   /** The clocks move in steps of this length. With 0 they are real. */
   stepMs: 20,
+  /** Data arrives after half to all of this time. Without it, a node with its own process wins every race. */
+  latencyMs: 0,
   /** The length of `waiting`, `idle` and `busy`. */
   seconds: 10,
   /** How long the crowd is left alone after the last download, and after the start. */

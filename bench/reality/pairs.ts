@@ -32,7 +32,8 @@ const written = (value: number, unit: Unit): string => amountText(Number(value.t
 
 export function rowOf(pair: Pair, unit: Unit): string {
   const [real, simulated] = [pair.real, meanOf(pair.simulated)].map((value) => written(value, unit).padStart(12));
-  const ratio = `${ratioOf(pair).toFixed(2)}×${agrees(pair) ? "" : " (off)"}`;
+  const range = [Math.min(...pair.simulated), Math.max(...pair.simulated)].map((each) => (each / pair.real).toFixed(2));
+  const ratio = `${ratioOf(pair).toFixed(2)}× [${range.join(", ")}]${agrees(pair) ? "" : " (off)"}`;
   return `${pair.situation.padEnd(20)} ${pair.subject.padEnd(14)} real ${real}   simulated ${simulated}   ${ratio}`;
 }
 

@@ -5,15 +5,15 @@ import { type CrowdReport, type PhaseName, PHASES } from "../crowd/index.ts";
 import { sessionSecondsOf } from "../crowd/round.ts";
 import { LIKE_REAL_NODES, packedBytes, type Pair } from "./pairs.ts";
 
-export const COMPARED_PHASES = ["waiting", "idle", "busy"] as const;
+const COMPARED_PHASES = ["waiting", "idle", "busy"] as const;
+/** Gossip is fetched from whoever offers it first. Each hop takes one step, so that no process is ahead of another. */
+export const COMPARED_CROWD = { phases: COMPARED_PHASES, stepMs: 20, latencyMs: 20, problems: 1, verify: "process" };
 const ROLES = ["sage", "leader", "contestant"] as const;
 type Uploads = Readonly<Record<(typeof ROLES)[number], number>>;
 
 /** The phase `start` ends with the first election. */
 const ELECTION_MS = 200;
 const JUDGING_MS = 300;
-/** The real contestants share a process and the sage has its own, so it is the first to offer a block to its mesh. */
-const SHARED_PROCESS_MICROS = 1000;
 
 function spanOf({ phases }: CrowdReport, phase: PhaseName): { readonly fromMs: number; readonly toMs: number } {
   const lengthMs = (name: PhaseName): number => Math.round(1000 * (phases[name]?.seconds ?? 0));
@@ -22,10 +22,11 @@ function spanOf({ phases }: CrowdReport, phase: PhaseName): { readonly fromMs: n
 }
 
 function scenarioOf(real: CrowdReport, seed: number): Scenario {
-  const { nodes, arrivals, rate, sourceBytes, problems, relayed, evaluators } = real.options;
+  const { nodes, arrivals, rate, sourceBytes, problems, relayed, evaluators, latencyMs } = real.options;
   return plainScenario({
     ...LIKE_REAL_NODES,
     ...(real.options.phases.includes("session") && { sessionMs: 1000 * sessionSecondsOf(real.options) }),
+    ...(latencyMs > 0 && { latency: { type: "log-normal", medianMicros: 1000 * latencyMs, sigma: 0.05 } }),
     seed,
     participants: nodes,
     problems,
@@ -47,8 +48,6 @@ function scenarioOf(real: CrowdReport, seed: number): Scenario {
 function simulate(real: CrowdReport, seed: number): readonly Uploads[] {
   const contest = new ContestWorld(scenarioOf(real, seed), idealKeys(seed));
   const { world } = contest;
-  for (const host of world.hosts.slice(1))
-    host.costOf = (event) => (event.type === "message-received" && event.via === "gossip" ? SHARED_PROCESS_MICROS : 0);
   contest.begin();
   return COMPARED_PHASES.map((phase) => {
     const { fromMs, toMs } = spanOf(real, phase);

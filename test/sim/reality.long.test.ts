@@ -3,19 +3,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { crowdMissing, runCrowd } from "../../bench/crowd/index.ts";
 import { agrees, rowOf } from "../../bench/reality/pairs.ts";
-import { COMPARED_PHASES, compareUploads } from "../../bench/reality/uploads.ts";
+import { COMPARED_CROWD, compareUploads } from "../../bench/reality/uploads.ts";
 
-/** The mesh and the races within it differ from one real run to the next. Drift shows in all of them. */
-const RUNS_MAX = 3;
+/** With so few, every mesh has everyone. In a larger network, the sage's upload depends on the neighbours it draws. */
+const NODES = 4;
 
 test("reality: each role uploads as much in the simulator as on real nodes", { skip: crowdMissing() }, async (t) => {
-  const agreed = new Set();
-  for (let run = 0; run < RUNS_MAX && agreed.size < 8; run += 1) {
-    const real = await runCrowd({ nodes: 5, phases: COMPARED_PHASES, seconds: 15, rate: 1 });
-    for (const pair of compareUploads(real, 3)) {
-      t.diagnostic(rowOf(pair, "bandwidth"));
-      if (agrees(pair)) agreed.add(`${pair.situation}, ${pair.subject}`);
-    }
-  }
-  assert.equal(agreed.size, 8, "three roles in three phases, without a leader before the start");
+  const pairs = compareUploads(await runCrowd({ ...COMPARED_CROWD, nodes: NODES, seconds: 20, rate: 1 }), 4);
+  for (const pair of pairs) t.diagnostic(rowOf(pair, "bandwidth"));
+  assert.equal(pairs.length, 8, "three roles in three phases, without a leader before the start");
+  for (const pair of pairs) assert.ok(agrees(pair), rowOf(pair, "bandwidth"));
 });
