@@ -80,6 +80,7 @@ import {
   signed,
 } from "./state.ts";
 import { receive } from "./routes.ts";
+import { staggerMs } from "../protocol/ledger/clusters/session-clock.ts";
 
 const SYNC_TIMER = "sage/sync";
 
@@ -272,6 +273,8 @@ function onTimer(s: Sage, timer: string): void {
       publishAuthorities(s);
       if (s.certificate === null) for (const sage of othersOf(s)) askForMemberList(s, sage);
       remindFormer(s);
+      // A crowd that has grown needs its member list earlier.
+      if (!s.closed && staggerMs(presentOf(s)) > 0) scheduleOpening(s);
       setTimer(s, SYNC_TIMER, s.timing.syncMs * SYNC_INTERVALS);
       return;
     case RESCHEDULE_TIMER:

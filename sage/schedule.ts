@@ -2,10 +2,10 @@
  * A sage's scheduled work: opening the contest, releasing keys at the start, and one reveal before each session
  * (protocol.md §2, §3).
  */
-import { revealLeadMs } from "../protocol/ledger/clusters/session-clock.ts";
+import { revealLeadMs, staggerMs } from "../protocol/ledger/clusters/session-clock.ts";
 import { type Instant, later, rule } from "../protocol/model/index.ts";
 import { keysMessage } from "./registration.ts";
-import { isSage, type Sage, setTimer, signed } from "./state.ts";
+import { isSage, presentOf, type Sage, setTimer, signed } from "./state.ts";
 import { withholdsStatements } from "../protocol/model/messages/manifest.ts";
 
 export const OPEN_TIMER = "sage/open";
@@ -32,14 +32,19 @@ export function plannedStartOf({ decidedStart, manifest }: Sage): number | null 
   return decidedStart ?? manifest.startsAt;
 }
 
+/** How long before a planned start registration closes. */
+function closeLeadMsOf(s: Sage): number {
+  return s.timing.closeLeadMs + staggerMs(presentOf(s));
+}
+
 export function isOpeningDue(s: Sage): boolean {
-  return s.now - s.doubtMs >= (plannedStartOf(s) ?? 0) - s.timing.closeLeadMs;
+  return s.now - s.doubtMs >= (plannedStartOf(s) ?? 0) - closeLeadMsOf(s);
 }
 
 /** Whether the organizer has moved the start, and it is still too early to close registration for it. */
-export function isPostponed({ decidedStart, timing, now }: Sage): boolean {
+export function isPostponed(s: Sage): boolean {
   // Twice the lead allows for the clock of another sage that is a little ahead.
-  return decidedStart !== null && now < decidedStart - 2 * timing.closeLeadMs;
+  return s.decidedStart !== null && s.now < s.decidedStart - 2 * closeLeadMsOf(s);
 }
 
 /** A waiting page reports at least this often, even in a background tab. */
@@ -68,7 +73,7 @@ export const mayLackPostponement = rule((s: Sage): boolean => {
 export function scheduleOpening(s: Sage): void {
   const startsAt = plannedStartOf(s);
   if (s.certificate !== null || startsAt === null || !isSage(s)) return;
-  setTimer(s, OPEN_TIMER, startsAt - s.timing.closeLeadMs - s.now);
+  setTimer(s, OPEN_TIMER, startsAt - closeLeadMsOf(s) - s.now);
 }
 
 export const leadMsOf = rule(({ manifest }: Sage): number => {

@@ -20,7 +20,13 @@ import { checkClockWithMembers, onSeatsChanged } from "./clock/checking.ts";
 import { beginCarrying, carryLobby } from "./lobby/carrying.ts";
 import { onLobbyAuthorityChanged } from "./lobby/exchange.ts";
 import { askTime } from "./liveness/clock.ts";
-import { greetNextCluster, DISCOVERY_TIMER, followWork, startBeating } from "./liveness/heartbeats.ts";
+import {
+  DISCOVERY_TIMER,
+  followWork,
+  PREPARATION_TIMER,
+  prepareForStart,
+  startBeating,
+} from "./liveness/heartbeats.ts";
 import { onBackgroundBody, pumpBackground } from "./administration/background.ts";
 import { scheduleCollecting } from "./administration/collecting.ts";
 import { afterBlock } from "./administration/logged.ts";
@@ -48,6 +54,7 @@ import { isHeardWithin } from "./liveness/dead-nodes.ts";
 import { askWitnessesAgain } from "./guard/restored.ts";
 import { startWatchingContact } from "./stamps/contact.ts";
 import { forgetReviews } from "./log/state.ts";
+import { preparationDelayMs } from "./liveness/staggering.ts";
 
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
@@ -156,12 +163,13 @@ function onMemberListKnown(m: Machine, live: Live): void {
     m.pending.push({ type: "central-led", certificate: live.ledger.central, won: false });
   checkClockWithMembers(m, live);
   followClock(m, live, m.now > live.basis.startsAt);
-  setTimer(m, DISCOVERY_TIMER, m.timing.suspectMs);
+  const delayMs = preparationDelayMs(m, live);
+  setTimer(m, DISCOVERY_TIMER, delayMs + m.timing.suspectMs);
   resumeSigned(m, live);
   startWatching(m, live);
   startWatchingContact(m, live);
-  askTime(m, live.ledger.administration.seats.holders());
-  if (m.now < live.basis.startsAt) greetNextCluster(m, live, 0);
+  if (delayMs > 0) setTimer(m, PREPARATION_TIMER, delayMs);
+  else prepareForStart(m, live);
   greetSagesOnReturn(m, live);
   deliver(m);
   keepTransfers(m, live);

@@ -22,7 +22,14 @@ import { HOSTING_TIMER, onHostingTimer } from "./guests/hosts.ts";
 import { continueJoining, JOIN_TIMER } from "./joining/joining.ts";
 import { KEYS_TIMER, onKeysTimer } from "./joining/requests.ts";
 import { continueHandOver, HAND_OVER_TIMER } from "./stopping/hand-over.ts";
-import { HEARTBEAT_TIMER, onHeartbeatTimer, onDiscoveryTimer, DISCOVERY_TIMER } from "./liveness/heartbeats.ts";
+import {
+  HEARTBEAT_TIMER,
+  onHeartbeatTimer,
+  onDiscoveryTimer,
+  DISCOVERY_TIMER,
+  PREPARATION_TIMER,
+  prepareForStart,
+} from "./liveness/heartbeats.ts";
 import { CATCH_UP_TIMER, onCatchUpTimer } from "./log/catch-up.ts";
 import { BACKGROUND_TIMER, pumpBackground } from "./administration/background.ts";
 import { COLLECT_TIMER, onCollectTimer } from "./administration/collecting.ts";
@@ -66,6 +73,7 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [PREPARE_TIMER]: onPrepareTimer,
   [HEARTBEAT_TIMER]: onHeartbeatTimer,
   [DISCOVERY_TIMER]: onDiscoveryTimer,
+  [PREPARATION_TIMER]: prepareForStart,
   [CATCH_UP_TIMER]: onCatchUpTimer,
   [OUTBOX_TIMER]: (m) => deliver(m),
   [RECOVERY_TIMER](m, live) {

@@ -9,6 +9,7 @@ import { councilsInForce } from "../recovery/councils.ts";
 import { type ClusterTiming, isReserve } from "./first-clusters.ts";
 import { roundTrip } from "./intervals.ts";
 import { arrivingAt, slackMs } from "../line.ts";
+import { reportDelayMs } from "../liveness/staggering.ts";
 
 /** Heartbeats allowed beyond the longest recent silence. A live leader's process may stall for two of them. */
 export const MISSED_BEATS = 2.2;
@@ -67,7 +68,9 @@ export function othersOf({ self }: Machine, live: Live, election: Election): rea
 
 /** How long a candidate tolerates the central leader's silence before it requests votes. */
 export function centralTimeoutMs(m: Machine, live: Live): number {
-  return isReserve(m, live) ? 2 * m.timing.deadMs : leaderTimeoutMs(m, live, live.centralElection, m.timing);
+  if (!isReserve(m, live)) return leaderTimeoutMs(m, live, live.centralElection, m.timing);
+  // It gets no heartbeats before it has reported.
+  return 2 * m.timing.deadMs + reportDelayMs(m, live, live.sessions[0]?.cluster ?? null);
 }
 
 /** Whether a voter of this scope still hears its leader, and therefore votes for no one else. */

@@ -10,6 +10,8 @@ import { sendAll } from "../effects.ts";
 import { sourcesOf } from "../log/catch-up.ts";
 import type { Live, Machine } from "../state.ts";
 import { noteAgreement } from "../clock/reading.ts";
+import { connectedMembers } from "./neighbours.ts";
+import { isStaggered } from "./staggering.ts";
 
 /**
  * Longer round trips are smoothed as in TCP (RFC 6298). A shorter one applies at once, because a busy process can
@@ -35,7 +37,8 @@ export function askTime(m: Machine, nodes: Iterable<NodeId>): void {
  */
 export function sendClockProbe(m: Machine, live: Live): void {
   const sages = live.ledger.administration.seats.holders();
-  const sources = sourcesOf(m, live);
+  // Before the start the only other sources are the council, which thousands would dial.
+  const sources = isStaggered(m, live) && m.now < live.basis.startsAt ? connectedMembers(m, live) : sourcesOf(m, live);
   const near = sources.filter((node) => m.peers.get(node)?.connected === true);
   const pool = nextInteger(m.random, 4) === 0 ? sages : near.length >= ENOUGH_NEAR ? near : sources;
   const node = pool[nextInteger(m.random, Math.max(1, pool.length))];

@@ -5,6 +5,7 @@
 import type { NodeId } from "../../protocol/model/index.ts";
 import { lastHeardAt } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
+import { reportDelayMs } from "./staggering.ts";
 
 /** This scans every peer, and a leader has thousands. To check a few nodes, use {@link isDead}. */
 export function deadNodes(m: Machine, live: Live): ReadonlySet<NodeId> {
@@ -37,9 +38,11 @@ export function isHeardWithin(m: Machine, node: NodeId, ms: number): boolean {
 const LOST_AFTER = 3;
 
 /** At the central leader: the cluster has had no leader for a while, so no one reports on its members. */
-export function isClusterLost(m: Machine, { ledger, leading, clusterNotified }: Live, cluster: number): boolean {
+export function isClusterLost(m: Machine, live: Live, cluster: number): boolean {
+  const { ledger, leading, clusterNotified } = live;
   const leader = ledger.leaders.get(cluster)?.leader;
   if (leading === null || leader === m.self) return false;
   const heardAt = leader === undefined ? 0 : (clusterNotified.get(leader) ?? lastHeardAt(m, leader) ?? 0);
-  return m.now - Math.max(heardAt, leading.openedAt, ledger.scheduler.drawn.at) > LOST_AFTER * m.timing.deadMs;
+  const allowedMs = LOST_AFTER * m.timing.deadMs + (leader === undefined ? reportDelayMs(m, live, cluster) : 0);
+  return m.now - Math.max(heardAt, leading.openedAt, ledger.scheduler.drawn.at) > allowedMs;
 }

@@ -48,6 +48,7 @@ import { quietForMs, quietIntervalMs } from "./quiet.ts";
 
 export const HEARTBEAT_TIMER = "heartbeat";
 export const DISCOVERY_TIMER = "roam";
+export const PREPARATION_TIMER = "preparation";
 
 /** A new leader sends a heartbeat at once. Only leaders send them. */
 export function startBeating(m: Machine): void {
@@ -323,6 +324,11 @@ export const followReportedHead = rule((m: Machine, live: Live, peer: NodeId, in
   if (isSage(m, peer)) noteHead(m, live, peer, index);
   else expectHead(m, live, peer, index);
 });
+
+export function prepareForStart(m: Machine, live: Live): void {
+  askTime(m, live.ledger.administration.seats.holders());
+  if (m.now < live.basis.startsAt) greetNextCluster(m, live, 0);
+}
 
 /** Connects to the next session's cluster in advance, so that the first votes do not wait for a dial. */
 export function greetNextCluster(m: Machine, live: Live, session: number): void {

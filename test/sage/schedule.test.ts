@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { decodeMemberList } from "../../protocol/model/index.ts";
 import { setSageClock } from "../../sage/index.ts";
 import { STARTS_AT } from "../sessions/support/contest.ts";
-import { A, ada, B, bea, BEGINS_AT, CHAIN, cyd, LoneSage } from "./lone-sage.ts";
+import { A, ada, B, bea, BEGINS_AT, CHAIN, cyd, LoneSage, stranger } from "./lone-sage.ts";
 
 const KEYS = [{ problem: "hello", key: new Uint8Array(32).fill(5) }];
 const NONCE = { nonce: new Uint8Array(16) };
@@ -27,6 +27,23 @@ test("opening: a planned contest closes its registration five seconds before the
   assert.deepEqual(sage.fire("open", STARTS_AT - 4901), ["timer sage/open in 1000 ms"]);
   sage.fire("open", STARTS_AT - 4900);
   assert.equal(decodeMemberList(sage.sent("roster").roster).startsAt, STARTS_AT);
+});
+
+function crowded(options) {
+  const sage = new LoneSage(options);
+  for (let number = 0; number < 1020; number += 1) sage.register(stranger(number));
+  return sage;
+}
+
+test("opening: each node beyond a thousand puts 5 ms more between the member list and the start", () => {
+  const planned = crowded({ manifest: { startsAt: STARTS_AT } });
+  planned.fire("sync");
+  assert.equal(planned.timerIn("open"), 54_900);
+  planned.fire("open", STARTS_AT - 5100);
+  assert.equal(decodeMemberList(planned.sent("roster").roster).startsAt, STARTS_AT);
+  const byHand = crowded({ leadMs: 2000 });
+  byHand.open();
+  assert.equal(decodeMemberList(byHand.sent("roster").roster).startsAt, byHand.now + 2100);
 });
 
 test("opening: without a planned start, timers open nothing", () => {

@@ -30,3 +30,11 @@ export function revealLeadMs({ sessionMs }: SessionClock["manifest"]): number {
 export function closingLeadMs({ sessionMs }: SessionClock["manifest"]): number {
   return Math.min(75_000, sessionMs / 2);
 }
+
+/** A home line can answer this many nodes at once. Each further one takes it a few milliseconds. */
+const STAGGER = { fromNodes: 1000, eachMs: 5 };
+
+/** How much longer than usual so many nodes need to prepare for the start. */
+export function staggerMs(nodes: number): number {
+  return Math.max(0, nodes - STAGGER.fromNodes) * STAGGER.eachMs;
+}
