@@ -21,7 +21,7 @@ import { ballotOf, castFor, CLUSTER_ELECTION_TIMER, mayVote } from "./cluster-sc
 import { candidacyWait, electionTimeout, requestRetry } from "./intervals.ts";
 import { missedIn, noteHeartbeat, noteNewLeader, leaderTimeoutMs, waitOn } from "./timeouts.ts";
 import { forgetSuspicions } from "../liveness/state.ts";
-import { reportDelayMs } from "../liveness/staggering.ts";
+import { isReportDue } from "../liveness/staggering.ts";
 
 /**
  * A node that was present when the session began requests votes soon. One that arrived later first listens for a
@@ -304,7 +304,7 @@ export function reportLeadership(m: Machine, live: Live, isNews: boolean): void 
   const logged = live.ledger.leaders.get(view.cluster);
   if (logged?.session === view.session && logged.round >= certificate.round) return;
   if (isNews ? standsFirst(m, view.drawn.map, view.cluster) : m.now - live.reportedAt < m.timing.suspectMs) return;
-  if (Math.abs(m.now - view.enteredAt) < reportDelayMs(m, live, view.cluster)) return;
+  if (!isReportDue(m, live, view)) return;
   live.reportedAt = m.now;
   if (central.leader !== m.self) send(m, central.leader, "leader-known", certificate);
 }

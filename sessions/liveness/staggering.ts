@@ -2,11 +2,11 @@
 import { staggerMs } from "../../protocol/ledger/clusters/session-clock.ts";
 import { randomWait } from "../effects.ts";
 import { standsFirst } from "../election/first-clusters.ts";
-import type { Live, Machine } from "../state.ts";
+import type { Live, Machine, SessionView } from "../state.ts";
 
 /** A report costs the central leader a handshake, and a log entry that it uploads a dozen times. */
 const REPORTS_SLOWER = 2;
-/** A cluster gets no work before its report. */
+/** Until its report, a cluster starts its first task late. */
 const SESSION_SHARE_MAX = 1 / 4;
 
 function spanMs({ line }: Machine, { roster }: Live): number {
@@ -29,4 +29,11 @@ export function reportDelayMs(m: Machine, live: Live, cluster: number | null): n
   if (map === undefined || cluster === null || standsFirst(m, map, cluster)) return 0;
   const allMs = Math.min(REPORTS_SLOWER * spanMs(m, live), SESSION_SHARE_MAX * live.basis.manifest.sessionMs);
   return Math.floor((allMs * cluster) / map.clusters.length);
+}
+
+/** A cluster that the log gives a task reports at once, because the central leader must know where to send it. */
+export function isReportDue(m: Machine, live: Live, { session, cluster, enteredAt }: SessionView): boolean {
+  const { scheduler } = live.ledger;
+  const hasTask = scheduler.session === session && (scheduler.clusters[cluster ?? -1]?.tasks ?? 0) > 0;
+  return hasTask || Math.abs(m.now - enteredAt) >= reportDelayMs(m, live, cluster);
 }

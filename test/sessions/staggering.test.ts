@@ -40,6 +40,13 @@ test("staggering: first candidates, and all clusters of 1,000 nodes, report at o
   assert.deepEqual([among(3000, 300), among(1000, 199)].map(secondOfReport), [0, 0]);
 });
 
+test("staggering: a cluster that has a task does not wait for its turn", () => {
+  const node = among(3000, 599);
+  const scheduler = { session: 0, clusters: { 599: { tasks: 1 } } };
+  node.live.ledger = { ...node.live.ledger, scheduler };
+  assert.equal(secondOfReport(node), 0);
+});
+
 test("staggering: a cluster and the central leader do not give each other up before its turn", () => {
   const { m, live } = among(3000, 330);
   assert.equal(centralTimeoutMs(m, live), 16_000);
