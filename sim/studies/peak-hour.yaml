@@ -8,12 +8,12 @@ contest:
   sessionLength: 60 min
 
 time:
-  warmUp: 3500 ms
+  warmUp: 7 s # submissions begin at 3 s, and the load takes a few seconds to build up
   duration: 1500 ms
   patience: 10 s
 
 work:
-  submissions: [300/s, 1150/s, 1700/s, 2300/s, 3000/s]
+  submissions: [300/s, 1150/s, 2300/s]
   evaluation: 1 ms
 
 machines:
@@ -22,7 +22,7 @@ machines:
 protocol:
   submissionBurst: 100000
 
-measures: [verdictLatency.p50, verdictLatency.p95, leaderProcessor, processor, pending]
+measures: [throughput, verdictLatency.p50, verdictLatency.p95, leaderProcessor, processor, pending]
 
 plot:
   - { x: submissions, y: [leaderProcessor, processor] }
