@@ -4,6 +4,7 @@ seeds: 10
 
 contest:
   nodes: 12
+  sessionLength: 10 min # a new session would take the cartel's seats away
 
 time:
   warmUp: 5 s
