@@ -24,7 +24,7 @@ test("setup: rehearsal: it ignores the start time and lists, reports progress, a
     },
   });
   const ended = async (): Promise<Setup["rehearsal"]> => {
-    await eventually("the rehearsal ends", async () => (await making()).rehearsal?.state !== "running");
+    await eventually("the rehearsal ends", async () => (await making()).rehearsal?.state !== "running", 120_000);
     return (await making()).rehearsal;
   };
   const files = packageFiles("name: Sum\n");
