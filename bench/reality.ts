@@ -1,7 +1,7 @@
 /**
  * Runs the same contests on real nodes and in the simulator, and plots one against the other.
  *
- *     node bench/reality.ts [PART …] [--seeds 3] [--out results/reality]
+ *     node bench/reality.ts [PART …] [--seeds 6] [--out results/reality]
  *
  *     10, 40, …    each role's upload among so many contestants, when waiting, idle and busy
  *     verdicts     the time to a verdict among nine nodes at 1, 2 and 10 Mbit/s, which needs an idle machine
@@ -21,7 +21,7 @@ import { compareVerdicts, type RealVerdicts, runRealVerdicts } from "./reality/v
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { seeds: { type: "string", default: "3" }, out: { type: "string", default: "results/reality" } },
+  options: { seeds: { type: "string", default: "6" }, out: { type: "string", default: "results/reality" } },
 });
 const parts = positionals.length > 0 ? positionals : ["10", "40", "verdicts"];
 const isCount = (text: string): boolean => /^[1-9]\d*$/.test(text);
