@@ -6,7 +6,7 @@ import { sessionSecondsOf } from "../crowd/round.ts";
 import { LIKE_REAL_NODES, packedBytes, type Pair } from "./pairs.ts";
 
 const COMPARED_PHASES = ["waiting", "idle", "busy"] as const;
-/** A node fetches gossip from the first peer to offer it. Each hop takes one step, so no process has a head start. */
+/** Gossip comes from the first peer to offer it. Each hop takes one step, so that no process is ahead. */
 export const COMPARED_CROWD = { phases: COMPARED_PHASES, stepMs: 20, latencyMs: 20, problems: 1, verify: "process" };
 const ROLES = ["sage", "leader", "contestant"] as const;
 type Uploads = Readonly<Record<(typeof ROLES)[number], number>>;
