@@ -12,8 +12,6 @@ import { MAIN } from "../support/main.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
 const SOURCES = [...SHIPPED_FOLDERS, "package.json"];
-/** The layout of the releases up to 0.6.0. */
-const RELEASED_SOURCES = ["bin", "sage", "sandbox", "sessions", "sim", "src", "package.json"];
 const LOCAL = ["--json", "--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0", "--slots", "1"];
 const WAIT_MS = 120_000;
 
@@ -55,7 +53,10 @@ function skipWithout(commit) {
 /** Unpacks a release's sources, and returns its program. */
 function released(commit) {
   mkdirSync(file(commit));
-  execFileSync("git", ["archive", "--output", file(commit, "old.tar"), commit, ...RELEASED_SOURCES], { cwd: ROOT });
+  const git = (...args) => execFileSync("git", args, { cwd: ROOT, encoding: "utf8" }).trim();
+  // Earlier releases have fewer folders.
+  const sources = git("ls-tree", "--name-only", commit, ...SOURCES).split("\n");
+  git("archive", "--output", file(commit, "old.tar"), commit, ...sources);
   execFileSync("tar", ["-xf", "old.tar"], { cwd: file(commit) });
   // 0.4.0 runs JavaScript with "quickjs-wasi", which is a development dependency for this reason.
   symlinkSync(path.join(ROOT, "node_modules"), file(commit, "node_modules"), "junction");

@@ -62,7 +62,7 @@ test("network: thousands of direct messages: the stream has as many listeners as
     a.host
       .getConnections()
       .flatMap(({ streams }) => streams)
-      .filter(({ protocol }) => protocol === "/dikast/message/2")
+      .filter(({ protocol, direction }) => protocol === "/dikast/message/2" && direction === "outbound")
       .flatMap((stream) => ["message", "close", "drain"].map((type) => stream.listenerCount(type)));
   const message = note("one of many");
   const sendAndWait = async (count: number): Promise<void> => {
