@@ -1,4 +1,5 @@
 /** One contest of `bench/peak.ts`, in a process of its own. Its argument is a {@link Plan} in JSON. */
+import { once } from "node:events";
 import { type Setup, startContest } from "./contest.ts";
 import { drain, idleVerdictMs, overload, stall, type Step, step, warmUp } from "./measures.ts";
 
@@ -26,37 +27,50 @@ export interface Climbed {
   readonly idleVerdictMs: number;
 }
 
-const GROWTH = 1.3;
+const GROWTH = { far: 1.25, near: 1.1 };
 
 process.once("SIGINT", () => process.exit(130));
 process.once("SIGTERM", () => process.exit(143));
 process.once("disconnect", () => process.exit(1));
 const plan = JSON.parse(process.argv[2] ?? "") as Plan;
 const report = (line: object): Promise<unknown> => new Promise((resolve) => void process.send?.(line, resolve));
+/** Lets the other checkout take a step. A machine's speed drifts, and this way both meet the same drift. */
+async function awaitTurn(): Promise<void> {
+  await Promise.all([once(process, "message"), report({ awaitsTurn: true })]);
+}
+
+await awaitTurn();
 const contest = await startContest(plan, (stage) => report({ stage }));
 
-/** Raises the rate until a step fails, and then halves the gap. */
-async function climb(from: number): Promise<{ readonly best: Step | undefined; readonly failedRate: number }> {
+/** Raises the rate after a success and lowers it after a failure, so that one disturbed step sets no ceiling. */
+async function climb(from: number): Promise<{ readonly best: Step | undefined; readonly hasFailed: boolean }> {
   let best: Step | undefined;
-  let failedRate = Infinity;
+  let hasFailed = false;
   for (let index = 0, rate = from; index < plan.steps; index += 1) {
+    await awaitTurn();
     const found = await step(contest, Math.round(rate), plan.seconds);
     await report(found);
     await drain(contest, plan.endAt - Date.now());
-    if (found.isSustained) best = found;
-    else failedRate = rate;
-    rate = best === undefined ? rate / GROWTH : Math.min(GROWTH * best.perSecond, (best.perSecond + failedRate) / 2);
+    if (found.isSustained && rateOf(found) > rateOf(best)) best = found;
+    hasFailed ||= !found.isSustained;
+    const growth = hasFailed && best !== undefined ? GROWTH.near : GROWTH.far;
+    rate = found.isSustained ? rate * growth : rate / growth;
   }
-  return { best, failedRate };
+  return { best, hasFailed };
+}
+
+function rateOf(found: Step | undefined): number {
+  return found === undefined ? 0 : Math.min(found.perSecond, found.judgedPerSecond);
 }
 
 const warmRate = await warmUp(contest, plan.warmUpSeconds);
 await report({ warmUpPerSecond: warmRate });
-const { best, failedRate } = plan.sustained === undefined ? await climb(plan.from ?? warmRate) : {};
-const sustained = plan.sustained ?? Math.min(best?.perSecond ?? 0, best?.judgedPerSecond ?? 0);
+const { best, hasFailed } = plan.sustained === undefined ? await climb(plan.from ?? warmRate) : {};
+const sustained = plan.sustained ?? rateOf(best);
+await awaitTurn();
 await report({
   sustainedPerSecond: sustained,
-  isLowerBound: failedRate === Infinity,
+  isLowerBound: hasFailed === false,
   leaderCpuMs: best?.cpuMsPerVerdict.leader ?? Number.NaN,
   nodesCpuMs: best?.cpuMsPerVerdict.nodes ?? Number.NaN,
   idleVerdictMs: await idleVerdictMs(contest),
