@@ -74,14 +74,15 @@ function follow(
   message: SignedMessage | null,
 ): Validity {
   if (live.forks.replay !== null) return ignore("switching-branches");
-  noticeOwnAck(m, live, body);
+  const messages = body.blocks.map((each) => heldCopyOf(live, each));
+  noticeOwnAck(m, live, { ...body, blocks: messages });
   const followed = followings.get(body)?.find((each) => isSamePlace(each, live));
   if (followed !== undefined && objectionToCommitted(m, live, followed.blocks, from) === undefined) {
     moveCommitted(live.chain, followed.blocks);
     followOn(m, live, groups, followed.blocks, body, from, message);
     return ACCEPT;
   }
-  const blocks = parseBlocks(body.blocks.map((each) => heldCopyOf(live, each)));
+  const blocks = parseBlocks(messages);
   const [first] = blocks ?? [];
   const last = blocks?.at(-1);
   if (blocks === undefined || first === undefined || last === undefined) return reject("malformed-block");

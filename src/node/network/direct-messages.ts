@@ -168,7 +168,7 @@ export class DirectMessages {
 
   /** Everything that is sent in one turn of the event loop shares its packets. */
   #use(): Uplink {
-    if (!this.#isFlushDue) queueMicrotask(() => this.#flush());
+    if (!this.#isFlushDue) setImmediate(() => this.#flush());
     this.#isFlushDue = true;
     return this.#uplink;
   }

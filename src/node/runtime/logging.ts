@@ -17,13 +17,19 @@ export interface Log {
   close(): void;
 }
 
+let stamped = { atMs: 0, text: "" };
+
+/** A block causes hundreds of lines at once, and formatting the time costs as much as the rest of a line. */
+function timestamp(): string {
+  const atMs = Date.now();
+  if (atMs !== stamped.atMs) stamped = { atMs, text: pino.stdTimeFunctions.isoTime() };
+  return stamped.text;
+}
+
 export function openLog(dataDirectory: string, level: LogLevel, bindings: Readonly<Record<string, string>>): Log {
   const file = path.join(dataDirectory, LOG_FILE);
   mkdirSync(path.dirname(file), { recursive: true });
   const sink = new LogFile(file);
-  const logger = pino(
-    { level, base: { pid: process.pid, ...bindings }, timestamp: pino.stdTimeFunctions.isoTime },
-    sink,
-  );
+  const logger = pino({ level, base: { pid: process.pid, ...bindings }, timestamp }, sink);
   return { logger, flush: () => sink.flushSync(), close: () => sink.close() };
 }
