@@ -50,7 +50,6 @@ import {
 } from "./state.ts";
 import { isPostponed, plannedStartOf } from "./schedule.ts";
 import { absentAtStart } from "./stopped.ts";
-import { staggerMs } from "../protocol/ledger/clusters/session-clock.ts";
 
 export const BALLOT_TIMER = "sage/ballot";
 const BALLOTS_KEY = STORED.sageBallots;
@@ -229,7 +228,7 @@ function ownMemberList(s: Sage, proposing: Proposing): MemberList {
     .sort((a, b) => (a.sage < b.sage ? -1 : 1));
   return {
     epoch: s.ballots.epoch,
-    startsAt: startOf(s, members.length),
+    startsAt: startOf(s),
     members,
     ...(guests.length === 0 ? {} : { guests }),
     absent: absentAtStart(s, ids, isHeard),
@@ -237,8 +236,8 @@ function ownMemberList(s: Sage, proposing: Proposing): MemberList {
   };
 }
 
-function startOf(s: Sage, members: number): Instant {
-  const soonest = s.now + (s.openInMs ?? s.config.leadMs + staggerMs(members));
+function startOf(s: Sage): Instant {
+  const soonest = s.now + (s.openInMs ?? s.config.leadMs);
   return (plannedStartOf(s) ?? soonest) as Instant;
 }
 

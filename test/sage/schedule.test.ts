@@ -35,7 +35,7 @@ function crowded(options) {
   return sage;
 }
 
-test("opening: each node beyond a thousand puts 5 ms more between the member list and the start", () => {
+test("opening: each node beyond a thousand puts 5 ms more between the member list and a planned start", () => {
   const planned = crowded({ manifest: { startsAt: STARTS_AT } });
   planned.fire("sync");
   assert.equal(planned.timerIn("open"), 54_900);
@@ -43,7 +43,7 @@ test("opening: each node beyond a thousand puts 5 ms more between the member lis
   assert.equal(decodeMemberList(planned.sent("roster").roster).startsAt, STARTS_AT);
   const byHand = crowded({ leadMs: 2000 });
   byHand.open();
-  assert.equal(decodeMemberList(byHand.sent("roster").roster).startsAt, byHand.now + 2100);
+  assert.equal(decodeMemberList(byHand.sent("roster").roster).startsAt, byHand.now + 2000, "a given lead is exact");
 });
 
 test("opening: without a planned start, timers open nothing", () => {
