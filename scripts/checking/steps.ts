@@ -29,11 +29,7 @@ const STEPS: readonly Step[] = [
     // Tests need no type annotations, so only the source is checked. The linter covers both.
     name: "types",
     alias: "page types",
-    invocations: ifChanged(
-      /^(?!test\/).*\.(tsx?|mts|json)$/,
-      [...types(".", "node"), "--declaration"],
-      types("web", "page"),
-    ),
+    invocations: ifChanged(/^(?!test\/).*\.(tsx?|mts|json)$/, types(".", "node"), types("web", "page")),
   },
   {
     name: "lint",
@@ -57,8 +53,21 @@ export function chooseSteps(names: readonly string[]): readonly Step[] {
 
 /** The compiler remembers its last run, and checks only the files that a change can have affected. */
 function types(project: string, name: string): Invocation {
+  const folder = `.tools/types/${name}`;
+  const memory = ["--incremental", "--tsBuildInfoFile", `${folder}/tsbuildinfo`];
+  // Without a file's earlier declarations, it cannot tell that an edit has left the exports alone.
+  const declarations = [
+    "--noEmit",
+    "false",
+    "--declaration",
+    "--emitDeclarationOnly",
+    "--rootDir",
+    ".",
+    "--outDir",
+    folder,
+  ];
   // Each further checker would work out the shared types again.
-  return [TSC, "-p", project, "--checkers", "1", "--incremental", "--tsBuildInfoFile", `.tools/${name}.tsbuildinfo`];
+  return [TSC, "-p", project, "--checkers", "1", ...memory, ...declarations];
 }
 
 /** For tools that look at the whole tree, because a change in one file can break another. */
