@@ -31,7 +31,8 @@ describe("real processes", { concurrency: true }, () => {
     await network.submit("Ada", "AC");
     const attested = await network.said("Ada", "submission-attested");
     network.signal("sage", "SIGSTOP");
-    await network.submit("Bob", "AC");
+    // A claim is listed only if it changes a result, so this program has to be right.
+    await network.submit("Bob", "AC", "// @FAKE@ print hello\n");
     assert.ok(Date.now() < end, "the machine is too slow for this test");
     const isWarned = async () => /counts only if an organizer accepts it/.test((await network.status("Bob")).waits);
     await eventually("Bob is warned", isWarned, 30_000);

@@ -43,8 +43,12 @@ test("real processes: a contest outlives all its contestants, and the organizer 
 
   // Everybody leaves, Ada right after her last submission. It counts at the time when the sage attested it.
   await Promise.all(["Bob", "Cyd", "Eve"].map((name) => network.kill(name)));
+  // Her first submission was attested too if its receipt took over a second.
+  const attestations = () => network.lines("Ada").filter(({ type }) => type === "submission-attested");
+  const earlier = attestations().length;
   await network.submit("Ada", "WA");
-  const attested = await network.said("Ada", "submission-attested");
+  await eventually("the sage has attested it", () => attestations().length > earlier, 60_000);
+  const attested = attestations()[earlier];
   await network.kill("Ada");
   await eventually("the sage has judged it", async () => (await status()).judged === 3, 200_000);
   assert.deepEqual(lastVerdict()?.["voters"], [(await status()).node]);
