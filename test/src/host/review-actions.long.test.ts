@@ -105,6 +105,8 @@ describe("the organizer's review", { concurrency: 2, skip: NO_BROWSER }, () => {
     const { submission } = await until("it is sent", async () => await ada.ask("submit", programOf("AC"), () => {}));
     follow();
     await w.judged(1);
+    // The verdict may have come before the stream was open, so a page asks for the list too.
+    await ada.ask("submissions", { of: ada.id }, () => {});
     const [closed, offline] = await Promise.all([newPage(w.browser), newPage(w.browser)]);
     for (const [page, name] of [
       [closed, "Closed"],
