@@ -4,7 +4,7 @@
  *
  *     node bench/peak.ts [--nodes 5] [--guests 400] [--warm-up 30] [--seconds 15] [--steps 6]
  *
- *     --against FOLDER   also measures another checkout, step by step in turns, and prints the ratios
+ *     --against FOLDER   also measures another checkout, and prints the ratios
  *     --etcd PROGRAM     also measures five members of etcd, with writes of a submission's size
  *     --overload         offers this checkout three times its rate for 30 seconds, and waits for every verdict
  *     --stress           does that to each checkout, after suspending its leader for three seconds at half of its rate
@@ -18,7 +18,7 @@
  * shows the processor time by role. A process at 1.0 cores is the limit, and a total near the machine's cores means
  * that the machine is. One guest may submit only every two seconds, so use at least twice as many guests as the rate.
  */
-import { type ChildProcess, fork } from "node:child_process";
+import { fork } from "node:child_process";
 import { once } from "node:events";
 import path from "node:path";
 import { parseArgs } from "node:util";
@@ -73,20 +73,6 @@ function planFor(checkout: string): Plan {
   };
 }
 
-/** The process whose turn it is comes first. */
-const turns: ChildProcess[] = [];
-
-function endTurn(child: ChildProcess): void {
-  const place = turns.indexOf(child);
-  if (place >= 0) turns.splice(place, 1);
-  if (place === 0 && turns[0]?.connected === true) turns[0].send("go");
-}
-
-function queueUp(child: ChildProcess): void {
-  endTurn(child);
-  if (turns.push(child) === 1) child.send("go");
-}
-
 async function measure(checkout: string): Promise<Climbed | undefined> {
   const script = path.join(import.meta.dirname, "peak", "run.ts");
   const timeout = Math.max(1, Math.round(endAt - Date.now()));
@@ -94,12 +80,10 @@ async function measure(checkout: string): Promise<Climbed | undefined> {
   const name = checkout === HERE ? "this" : checkout;
   let climbed: Climbed | undefined;
   child.on("message", (line: object) => {
-    if ("awaitsTurn" in line) return queueUp(child);
     if ("sustainedPerSecond" in line) climbed = line as Climbed;
     print({ checkout: name, ...line });
   });
   await once(child, "close");
-  endTurn(child);
   if (child.exitCode !== 0) {
     print({ checkout: name, hasFailed: true, isOutOfTime: Date.now() >= endAt });
     process.exitCode = 1;
@@ -109,10 +93,8 @@ async function measure(checkout: string): Promise<Climbed | undefined> {
 
 const etcd = values.etcd === undefined ? undefined : await etcdWritesPerSecond(values.etcd, SUBMISSION_BYTES);
 if (etcd !== undefined) print({ etcd: { bytes: SUBMISSION_BYTES, writesPerSecond: etcd } });
-const [own, other] = await Promise.all([
-  measure(HERE),
-  values.against === undefined ? undefined : measure(values.against),
-]);
+const other = values.against === undefined ? undefined : await measure(values.against);
+const own = await measure(HERE);
 if (own !== undefined && other !== undefined) {
   const names = ["sustainedPerSecond", "leaderCpuMs", "nodesCpuMs", "idleVerdictMs"] as const;
   print({ ratios: Object.fromEntries(names.map((name) => [name, round3(own[name] / other[name])])) });

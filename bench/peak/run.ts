@@ -1,5 +1,4 @@
 /** One contest of `bench/peak.ts`, in a process of its own. Its argument is a {@link Plan} in JSON. */
-import { once } from "node:events";
 import { type Setup, startContest } from "./contest.ts";
 import { drain, idleVerdictMs, overload, stall, type Step, step, warmUp } from "./measures.ts";
 
@@ -34,12 +33,6 @@ process.once("SIGTERM", () => process.exit(143));
 process.once("disconnect", () => process.exit(1));
 const plan = JSON.parse(process.argv[2] ?? "") as Plan;
 const report = (line: object): Promise<unknown> => new Promise((resolve) => void process.send?.(line, resolve));
-/** Lets the other checkout take a step. A machine's speed drifts, and this way both meet the same drift. */
-async function awaitTurn(): Promise<void> {
-  await Promise.all([once(process, "message"), report({ awaitsTurn: true })]);
-}
-
-await awaitTurn();
 const contest = await startContest(plan, (stage) => report({ stage }));
 
 /** Raises the rate after a success and lowers it after a failure, so that one disturbed step sets no ceiling. */
@@ -47,7 +40,6 @@ async function climb(from: number): Promise<{ readonly best: Step | undefined; r
   let best: Step | undefined;
   let hasFailed = false;
   for (let index = 0, rate = from; index < plan.steps; index += 1) {
-    await awaitTurn();
     const found = await step(contest, Math.round(rate), plan.seconds);
     await report(found);
     await drain(contest, plan.endAt - Date.now());
@@ -67,7 +59,6 @@ const warmRate = await warmUp(contest, plan.warmUpSeconds);
 await report({ warmUpPerSecond: warmRate });
 const { best, hasFailed } = plan.sustained === undefined ? await climb(plan.from ?? warmRate) : {};
 const sustained = plan.sustained ?? rateOf(best);
-await awaitTurn();
 await report({
   sustainedPerSecond: sustained,
   isLowerBound: hasFailed === false,
