@@ -373,7 +373,7 @@ export const CONTEST_SETTINGS = {
     label: "Fastest solution wins",
     help:
       "What decides between contestants who solved as many problems. Time and memory are exact, and each problem's " +
-      "best accepted submission counts. It needs scoreboard_type: pass-fail.",
+      "best accepted submission counts. It needs a pass-fail scoreboard.",
     default: "penalty",
   },
   tieBreak: {
