@@ -19,6 +19,7 @@ import { opening, sealing } from "./sealed-stream.ts";
 import type { LockedBundle } from "../../../protocol/model/messages/manifest.ts";
 import { hashOf } from "../../../protocol/model/hashing.ts";
 import { testsKeyOf } from "../../../protocol/model/secrecy.ts";
+import { BUNDLE_BYTES_MAX } from "../network/limits.ts";
 
 /** Stores a stream under its content hash (`src/node/bundles`). */
 export interface BundleSink {
@@ -38,6 +39,8 @@ export interface PackOptions {
   readonly needed?: readonly string[];
   /** Selects among `bundledFiles`, by default all. A contest takes none of them, and lists its files in `needed`. */
   readonly keeps?: (path: string) => boolean;
+  /** By default, as much as nodes download. */
+  readonly compressedBytesMax?: number;
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: { readonly doneBytes: number; readonly totalBytes: number }) => void;
 }
@@ -84,15 +87,21 @@ async function sealBundle(
   plan: BundlePlan,
   key: Uint8Array,
   sink: BundleSink,
-  options: Pick<PackOptions, "signal" | "onProgress">,
+  options: Pick<PackOptions, "name" | "compressedBytesMax" | "signal" | "onProgress">,
 ): Promise<{ readonly sealedBundle: Hash; readonly sealedBytes: number }> {
   const compressed = (pass: 0 | 1): AsyncIterable<Uint8Array> =>
     compressBundle(watched(packBundle(plan), plan.sizeBytes, pass, options));
+  const { name, compressedBytesMax = BUNDLE_BYTES_MAX } = options;
   const hash = createHash("sha256");
   let plainBytes = 0;
   for await (const bytes of compressed(0)) {
     hash.update(bytes);
     plainBytes += bytes.length;
+    if (plainBytes > compressedBytesMax)
+      throw new BundleError(
+        "DIKAST_BUNDLE_TOO_LARGE",
+        `the problem "${name}" exceeds ${compressedBytesMax / 2 ** 20} MiB even when compressed; remove or shorten some of its tests`,
+      );
   }
   let sealedBytes = 0;
   const sealedBundle = await pipe(

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { hash } from "node:crypto";
 import { readdir } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
@@ -38,6 +39,19 @@ class MemorySink implements BundleSink {
 }
 
 const key = new Uint8Array(32).fill(5);
+
+test("packing: a package that compresses to more than the limit is refused by name, and nothing is stored", async (t) => {
+  const pack = async (input, sink) => {
+    const directory = await writeTree(await temporaryDirectory(t), { ...PACKAGE, "data/secret/1.in": input });
+    return await packProblem({ id: "hello", name: "Hello", directory, key, compressedBytesMax: 2 ** 20 }, sink);
+  };
+  const noise = hash("shake256", "seed", { outputLength: 2 ** 20 });
+  const sink = new MemorySink();
+  await assert.rejects(pack(noise, sink), { code: "DIKAST_BUNDLE_TOO_LARGE", message: /"Hello" exceeds 1 MiB/ });
+  assert.equal(sink.files.size, 0);
+  await pack("1".repeat(noise.length), sink);
+  assert.equal(sink.files.size, 2);
+});
 
 test("packing: a package: opens with its key to what was packed, the same bytes every time", async (t) => {
   const directory = await temporaryDirectory(t);
