@@ -1,21 +1,36 @@
 /** Where a sage listens, and the addresses that the manifest and the invites name. */
-import { createServer } from "node:net";
+import { randomInt } from "node:crypto";
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
 import { multiaddr } from "@multiformats/multiaddr";
 import { byScope, endpointOf, expandWildcard, isPublic, scopeOf, withoutPeer } from "../network/addresses.ts";
+
+/**
+ * Systems take the ports of outgoing connections from above this range. One of those could be in use by the time that
+ * the sage listens, or listens again.
+ */
+const STABLE_PORTS = { from: 20_000, below: 30_000, attempts: 20 } as const;
 
 /** Replaces port 0 by a port that is free now. The manifest names the port, so it must survive a restart. */
 export async function withFixedPort(address: string): Promise<string> {
   const match = /^\/(ip4|ip6)\/([^/]+)\/tcp\/0$/.exec(address);
-  if (match === null) return address;
+  return match === null ? address : `/${match[1]}/${match[2]}/tcp/${await freePort(match[2]!)}`;
+}
+
+async function freePort(host: string): Promise<number> {
+  for (let attempt = 0; attempt < STABLE_PORTS.attempts; attempt += 1) {
+    const port = await listenBriefly(host, randomInt(STABLE_PORTS.from, STABLE_PORTS.below)).catch(() => undefined);
+    if (port !== undefined) return port;
+  }
+  return await listenBriefly(host, 0);
+}
+
+async function listenBriefly(host: string, wanted: number): Promise<number> {
   const server = createServer();
-  const { promise, resolve, reject } = Promise.withResolvers<number>();
-  server.once("error", reject);
-  server.listen(0, match[2], () => resolve((server.address() as { port: number }).port));
-  const port = await promise;
-  const closed = Promise.withResolvers<void>();
-  server.close(() => closed.resolve());
-  await closed.promise;
-  return `/${match[1]}/${match[2]}/tcp/${port}`;
+  await once(server.listen(wanted, host), "listening");
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), "close");
+  return port;
 }
 
 /** The addresses at which a listener can be dialled. The IPv4 wildcard includes IPv6 (`network/listeners.ts`). */
