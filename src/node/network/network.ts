@@ -11,7 +11,7 @@ export type GossipValidity = "accept" | "ignore" | "reject";
 export interface NetworkHandlers {
   /** A direct message; well-formed and within the size bounds, the signature unchecked. Never throws. */
   onMessage(from: NodeId, message: SignedMessage): void;
-  /** A gossiped message; `from` is the forwarder. It must be validated within 100 ms, or it is ignored. */
+  /** A gossiped message; `from` is the forwarder. It is ignored unless validated within `VALIDATION_MS_MAX`. */
   onGossip(from: NodeId, message: SignedMessage): GossipValidity | Promise<GossipValidity>;
   /** The first connection to a peer is open. */
   onPeerConnected(peer: NodeId): void;
