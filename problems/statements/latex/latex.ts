@@ -66,6 +66,8 @@ export class Latex implements LatexParser {
   #typewriter = false;
   /** A command that ended the text before it. */
   #held: string | undefined;
+  /** From `\documentclass` to `\begin{document}`: the list that receives the preamble's text, and where that begins. */
+  #preamble: { readonly nodes: Html[]; readonly from: number } | undefined;
   readonly #floats = { figure: 0, table: 0 };
 
   constructor(source: string, { name, images, samples, words, budget }: Surroundings) {
@@ -83,6 +85,7 @@ export class Latex implements LatexParser {
   /** The whole statement. */
   document(): Html[] {
     const nodes = paragraphs(this.content({}));
+    if (this.#preamble !== undefined) this.budget.warn("\\documentclass is not followed by \\begin{document}");
     if (this.notes.length === 0) return nodes;
     const notes = this.notes.map((note) => element("li", paragraphs(note, true)));
     return [...nodes, element("section", [element("ol", notes)], { class: "notes" })];
@@ -154,6 +157,7 @@ export class Latex implements LatexParser {
           break;
         }
         flush();
+        if (name === "documentclass") this.#preamble = { nodes, from: nodes.length };
         for (const node of this.#command(name, until)) nodes.push(node);
       } else if (character === "") break;
       else if (character === "}" && until.group === true) break;
@@ -269,11 +273,16 @@ export class Latex implements LatexParser {
     }
     const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
     if (command !== undefined) return command(this, until);
-    this.budget.warn(`\\${name} is not supported; only its text is shown`);
+    if (this.#preamble === undefined) this.budget.warn(`\\${name} is not supported; only its text is shown`);
     return [];
   }
 
   #environment(name: string, until: Terminators): Html[] {
+    if (name === "document") {
+      // TeX typesets nothing in a preamble, where `\keywords{dp}` would give the solution away.
+      this.#preamble?.nodes.splice(this.#preamble.from);
+      this.#preamble = undefined;
+    }
     const bare = name.replace(/\*$/, "");
     const read = Object.hasOwn(environments, bare) ? environments[bare] : undefined;
     if (read !== undefined) return read(this, name, until);

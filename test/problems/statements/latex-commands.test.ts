@@ -52,3 +52,15 @@ test("latex: a TikZ drawing is left out with a warning", () => {
   assert.doesNotMatch(html, /draw/);
   assert.match(warnings.join(), /TikZ/);
 });
+
+test("latex: a whole document: its preamble defines macros, and shows nothing", () => {
+  const preamble = tex`\documentclass[a4paper]{article}\keywords{dp}\newcommand{\most}{20}`;
+  const whole = tex`${preamble}\begin{document}\odd{\most}\end{document}`;
+  const { html, warnings } = statement({ "statement/problem.en.tex": whole });
+  assert.deepEqual([html, warnings], ["<p>20</p>", [tex`\odd is not supported; only its text is shown`]]);
+  const including = statement({ "statement/problem.en.tex": tex`before \input{part}`, "statement/part.tex": whole });
+  assert.match(including.html, /^<p>before\W+(p\W+)*20/);
+  const unopened = statement({ "statement/problem.en.tex": `${preamble} text` });
+  assert.match(unopened.html, /text/);
+  assert.match(unopened.warnings.join(), /is not followed by/);
+});
