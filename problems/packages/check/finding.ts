@@ -43,18 +43,11 @@ export class Findings {
   list(): Finding[] {
     return [...this.#byRule.values()].flatMap((found) => {
       const shown = found.slice(0, SAME_RULE_MAX);
-      const last = shown.at(-1);
+      const last = sortedFindings(shown).at(-1);
       const more = found.length - shown.length;
       if (last === undefined || more === 0) return shown;
-      return [
-        ...shown,
-        {
-          severity: last.severity,
-          rule: last.rule,
-          file: this.#prefix || ".",
-          message: `… and ${more} more of the same`,
-        },
-      ];
+      // With the same position, the count still follows its findings after they are sorted.
+      return [...shown, { ...last, message: `… and ${more} more of the same` }];
     });
   }
 }

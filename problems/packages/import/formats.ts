@@ -79,7 +79,7 @@ export async function importAdvice(folder: string): Promise<string | undefined> 
   const format = await formatOf(folder);
   if (format === undefined || format.type === "package") return undefined;
   if (format.type === "unsupported") return unsupportedFormat(format.name);
-  return `is ${FORMAT_NAMES[format.type]}; convert it with "dikast contest import FOLDER CONTEST", or drop it on the setup page`;
+  return `is ${FORMAT_NAMES[format.type]}; keep it outside the contest's folder and convert it with "dikast contest import FOLDER CONTEST", or drop it on the setup page`;
 }
 
 export function unsupportedFormat(name: string): string {

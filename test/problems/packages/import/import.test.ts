@@ -249,7 +249,7 @@ test("check: a folder in another format is named, with the command that converts
     for (const folder of [root, path.join(root, "sum")])
       assert.match(
         (await checkContest(folder)).findings.map(formatFinding).join(),
-        new RegExp(`is ${name}.*dikast contest import`),
+        new RegExp(`is ${name}.*outside the contest's folder.*dikast contest import`),
       );
   }
 });
