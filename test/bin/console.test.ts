@@ -228,3 +228,19 @@ test("console: a submission that was reported as moved gets its time back: the c
   assert.match(changeLine(names, view) ?? "", /original time again/);
   assert.equal(changeLine(names, view), undefined);
 });
+
+test("window: the other machines leave: a contestant who has the final results gets no advice", (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout", "setInterval"] });
+  const done = { ...RUNNING, phase: "ended", role: "participant", final: true, undelivered: 0, clock: { offsetMs: 0 } };
+  const isAdvised = (change) => {
+    const output = new NodeConsole({ node: { ...node, status: () => ({ ...done, ...change }) }, verbose: false });
+    const lines = [];
+    output.say = (text) => void lines.push(text);
+    output.onNotice({ type: "network-changed", dependents: 0, trouble: "the relay is gone" });
+    t.mock.timers.tick(MINUTE);
+    return lines.join().includes("the relay is gone");
+  };
+  assert.equal(isAdvised({}), false);
+  for (const change of [{ final: false }, { frozen: true }, { undelivered: 1 }, { role: "sage" }])
+    assert.ok(isAdvised(change), JSON.stringify(change));
+});

@@ -124,13 +124,17 @@ export class NodeConsole {
     const { trouble } = now;
     if (trouble !== before?.trouble) clearTimeout(this.#troubleTimer);
     if (trouble !== null && trouble !== before?.trouble)
-      this.#troubleTimer = setTimeout(
-        () => this.say(styled("yellow", hinted(printable(trouble)))),
-        TROUBLE_DELAY_MS,
-      ).unref();
+      this.#troubleTimer = setTimeout(() => this.#reportTrouble(trouble), TROUBLE_DELAY_MS).unref();
     if (now.dependents === (before?.dependents ?? 0)) return;
     const warning = dependentsWarning({ dependents: { length: now.dependents } });
     this.say(warning === null ? "no node depends on this machine any more" : styled("yellow", warning));
+  }
+
+  /** Everyone leaves after the final results, and a contestant can practise without them. */
+  #reportTrouble(trouble: string): void {
+    const { role, final, frozen, undelivered } = this.#options.node.status();
+    if (role === "participant" && final && !frozen && undelivered === 0) return;
+    this.say(styled("yellow", hinted(printable(trouble))));
   }
 
   /** One lost packet makes a peer a suspect for a moment. People hear only of a peer that is declared offline. */
