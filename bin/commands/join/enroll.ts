@@ -1,5 +1,6 @@
 /** `dikast join --from`: fetches the invite from a sage, which may not have started yet. */
 import { hostname } from "node:os";
+import { standbyProofIn } from "../../../protocol/model/recovery-key.ts";
 import { fetchInvite } from "../../../src/host/enrollment.ts";
 import {
   contestsIn,
@@ -28,7 +29,6 @@ export async function enroll(options: JoinOptions, given: Settings): Promise<Con
     throw new CommandError("DIKAST_USAGE", `--from needs addresses such as sage:9000, not "${from}"`, EXIT_USAGE);
   // In a container, the host name is the one that the engine lists.
   const settings = { ...given, name: given.name || hostname().slice(-NAME_LENGTH_MAX) };
-  if (!given.name) printNote(`contestants will see this machine as "${settings.name}"; --name chooses another name\n`);
   const reasons = {
     unreachable: `no sage answers at ${from}`,
     "no-invite": `the node at ${from} gives no invite (it needs --judge-secret-file or --standby-secret-file)`,
@@ -39,7 +39,12 @@ export async function enroll(options: JoinOptions, given: Settings): Promise<Con
   for (;;) {
     const answer = await fetchInvite({ addresses, secretFile, waitMs: ATTEMPT_MS });
     const found = typeof answer === "object" && wouldAbandon(stored, answer.invite) ? "other-contest" : answer;
-    if (typeof found === "object") return { name: "join", invite: found.invite, options, settings };
+    if (typeof found === "object") {
+      // A judge is on the member list, but a standby's host name stays among the organizer's machines.
+      if (!given.name && !isForStandby(found.invite))
+        printNote(`contestants will see this machine as "${settings.name}"; --name chooses another name\n`);
+      return { name: "join", invite: found.invite, options, settings };
+    }
     // A standby must be able to restart while the sage is lost.
     if (stored !== undefined) {
       printNote(`${reasons[found]}; resuming the stored contest\n`);
@@ -49,6 +54,11 @@ export async function enroll(options: JoinOptions, given: Settings): Promise<Con
     if (found !== reported) printNote(`${reasons[found]}; waiting …\n`);
     reported = found;
   }
+}
+
+function isForStandby(text: string): boolean {
+  const invite = parseInvite(text);
+  return typeof invite === "object" && standbyProofIn(invite.token) !== undefined;
 }
 
 /** An engine restarts a sage that has lost its volume, with a new contest. The standby then has the only real one. */

@@ -66,6 +66,8 @@ test("enrollment: a standby waits for the sage, restarts without it, and then en
   assert.equal(after.node, before.node);
   const from = `${sageAt},${after.addresses[0].replace(/\/p2p\/.*/, "")}`;
   const judge = await ready(node("judge", "join", "--from", from, "--secret-file", at("j.secret")));
+  assert.match(started.at(-1).stderr(), /contestants will see this machine as/);
+  assert.doesNotMatch(standby.stderr() + restarted.stderr(), /contestants will see/);
   const isApproved = async () => {
     const [{ judges }] = (await run("judges", "--json", "--data-dir", at("standby"))).lines;
     return judges.some((each) => each.node === judge.node && each.state === "planned");
