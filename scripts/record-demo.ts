@@ -40,7 +40,8 @@ async function timed(what: string, work: () => Promise<unknown>): Promise<void> 
 }
 
 async function press(page: Page, [name, effect, outcome]: readonly [string, string, string]): Promise<void> {
-  await page.locator(".demo-controls button", { hasText: name }).dispatchEvent("click");
+  // A blocked button goes on to name the one that unblocks it.
+  await page.locator(".demo-controls button", { hasText: new RegExp(`^\\s*${name}`) }).dispatchEvent("click");
   await timed(
     `${name}, first effect`,
     async () => await page.waitForSelector(`${effect}, .outcome-${outcome}`, { state: "attached" }),
