@@ -1,6 +1,6 @@
 /** Removes the text of a LaTeX source that TeX never typesets. */
 import { isLegalNotice } from "../legal-notice.ts";
-import { commands } from "./commands.ts";
+import { commands, IGNORED } from "./commands.ts";
 import { SYMBOLS } from "./symbols.ts";
 
 /** Here a percent sign or `\iffalse` hides nothing. The title's comment is part of the package format. */
@@ -30,13 +30,29 @@ const SWITCHED_ON = /\\([A-Za-z@]+)true\b|\\let\s*\\if([A-Za-z@]+)|\\setboolean\
 /** `\iff` is an arrow, and the others take arguments instead of a `\fi`. */
 const CONDITION = /^if(?!f$|thenelse$|toggle$|bool$)/;
 
+/** These commands of a preamble give credit, or load and define what TeX needs to compile the document. */
+const SETUP = /^(?:documentclass|title|copyright|licen[cs]e|begin|end)$|^(?:use|Require|(?:re)?new|New|Declare)/;
+/** These commands affect the statement even where their own text is not shown. */
+const LASTING =
+  /^(?:[egx]?def|let|(?:(?:re)?new|provide)(?:command|environment)|Declare\w+|input|include|graphicspath|problem(?:name|title)|\w+counter|footnote\w*|label|\w+samples?)$/;
+const CONSTANT = /\\(?:newcommand\*?|def)[\s{]*\\[A-Za-z@]+[\s}]*\{(?:[^\\{}]|\\,|\{[^\\{}]{0,20}\}){0,200}\}/g;
+const NEXT_ARGUMENT = /\*?[\s%]*(?:(?<option>\[[^\]]{0,1000}\])|(?=\{))/y;
+
 /** Takes the sources together, because one may define a macro or a switch that another uses. */
 export function withoutLatexComments(sources: readonly string[]): string[] {
   const unmarked = withUndefinedAsFalse(sources.map(withoutMarkedComments));
   const conditions = falseConditions(unmarked.join("\n"));
   const taken = unmarked.map((text) => withoutFalseBranches(text, conditions));
   const macros = emptyMacros(taken.join("\n"));
-  return taken.map((text) => withoutDroppedArguments(text, macros));
+  const typeset = taken.map((text) => withoutDroppedArguments(text, macros));
+  const all = typeset.join("\n");
+  const known = new Set([...definedIn(all), ...Object.keys(commands), ...Object.keys(IGNORED)]);
+  const active = new Set(definedIn(all.replaceAll(CONSTANT, "")));
+  return typeset.map((text) => withoutPreambleNotes(text, known, active));
+}
+
+function definedIn(text: string): string[] {
+  return Array.from(text.matchAll(ANY_DEFINITION), ([, name = ""]) => name);
 }
 
 function withoutMarkedComments(text: string): string {
@@ -49,7 +65,7 @@ function withoutMarkedComments(text: string): string {
 
 /** Rewrites `\ifdefined\solutions` to a false condition if nothing defines that macro. */
 function withUndefinedAsFalse(sources: readonly string[]): string[] {
-  const own = Array.from(sources.join("\n").matchAll(ANY_DEFINITION), ([, name = ""]) => name);
+  const own = definedIn(sources.join("\n"));
   const defined = new Set([...own, ...Object.keys(commands), ...Object.keys(SYMBOLS)]);
   return sources.map((text) =>
     text.replaceAll(TOKEN, (written, ...rest) => {
@@ -121,6 +137,54 @@ function withoutDroppedArguments(text: string, macros: ReadonlyMap<string, numbe
     }
   }
   return kept + text.slice(from);
+}
+
+/**
+ * Empties the unknown commands of a preamble, such as `\keywords{dp}`.
+ * @param active the statement's own macros that may do more than produce text
+ */
+function withoutPreambleNotes(text: string, known: ReadonlySet<string>, active: ReadonlySet<string>): string {
+  const tokens = new RegExp(TOKEN);
+  let isPreamble = false;
+  let kept = "";
+  let from = 0;
+  for (let token = tokens.exec(text); token !== null; token = tokens.exec(text)) {
+    const command = token.groups?.["command"] ?? "";
+    const start = tokens.lastIndex;
+    if (token[0] === "{") {
+      tokens.lastIndex = token.index;
+      endOfGroup(text, tokens);
+    }
+    isPreamble ||= command === "documentclass";
+    if (!isPreamble || !/^[A-Za-z@]/.test(command)) continue;
+    const emptied = skipArguments(text, tokens);
+    const written = text.slice(start, tokens.lastIndex);
+    if (command === "begin" && /^\s*\{document\}/.test(written)) return kept + text.slice(from);
+    // In `\setlength\parskip{1em}` and `\def\a#1\stop{b}`, the group belongs to the first command.
+    const isArgument = /(?:\\[A-Za-z@]+|#\d)$/.test(text.slice(Math.max(0, token.index - 40), token.index));
+    if (isArgument || known.has(command) || SETUP.test(command)) continue;
+    const used = Array.from(written.matchAll(new RegExp(COMMAND, "g")), ([, name = ""]) => name);
+    if ([command, ...used].some((name) => LASTING.test(name) || active.has(name))) continue;
+    kept += text.slice(from, start) + emptied;
+    from = tokens.lastIndex;
+  }
+  // Without `\begin{document}`, all of the text is shown.
+  return text;
+}
+
+/** Advances `tokens` past the options and groups that come next, and returns them without their contents. */
+function skipArguments(text: string, tokens: RegExp): string {
+  const next = new RegExp(NEXT_ARGUMENT);
+  let emptied = "";
+  while (true) {
+    next.lastIndex = tokens.lastIndex;
+    const found = next.exec(text);
+    if (found === null) return emptied;
+    tokens.lastIndex = next.lastIndex;
+    const isGroup = found.groups?.["option"] === undefined;
+    if (isGroup) endOfGroup(text, tokens);
+    emptied += isGroup ? "{}" : "[]";
+  }
 }
 
 /** Advances `tokens` past the `\else` or `\fi` of the open condition, and returns where that command begins. */

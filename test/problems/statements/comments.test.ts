@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { filesUsedBy, withoutComments } from "../../../problems/statements/index.ts";
 import { statementFiles } from "../../../protocol/model/statement-files.ts";
+import { statement } from "./render.ts";
 
 /** The type, the source, and what is left of it if that differs. */
 for (const [type, text, expected = text] of [
@@ -40,11 +41,32 @@ for (const [type, text, expected = text] of [
   ["html", "5% \\(a &lt; b % c &lt; d\\)<pre>$a % b$</pre>", "5% \\(a &lt; b %\\)<pre>$a % b$</pre>"],
   ["md", "---\ntags:\n  - dp\nlicense: MIT\n---\na", "<!-- license: MIT -->\n\na"],
   ["md", "---\nNote: a\n\nSome prose.\n\n---\nb"],
+  ["tex", "\\documentclass{article}\\odd{a}"],
+  ["tex", "\\verb|\\documentclass| \\odd{a} \\begin{document}"],
   ["txt", "a % b <!-- c -->"],
 ])
   test(`comments: ${type}: ${JSON.stringify(text)}`, () => {
     assert.deepEqual(withoutComments([{ type, text }]), [expected]);
     assert.deepEqual(withoutComments([{ type, text: expected }]), [expected]);
+  });
+
+const tex = String.raw;
+
+for (const [preamble, expected = preamble] of [
+  [tex`\keywords{dp} \comments [a] {\emph{b} $n \log n$}{c}`, tex`\keywords{} \comments[]{}{}`],
+  [tex`\def\most{10^{5}}\comments{dp up to \most}`, tex`\def\most{10^{5}}\comments{}`],
+  [tex`\usepackage{a}\title{b}\author{c}\license{MIT}\problemname{d}\newtheorem{e}{f}\setlength\parskip{1em}`],
+  [tex`\providecommand{\most}[1][\odd{2}]{\odd{#1}}`],
+  [tex`\def\most#1\stop{20}`],
+  [tex`\AtBeginDocument{\def\most{20}}`],
+  [tex`\def\limit#1{\def\most{#1}}\limit{10}\AtBeginDocument{\limit{20}}`],
+])
+  test(`comments: a preamble loses its notes, and the statement looks the same: ${preamble}`, () => {
+    const [text, cleaned] = [preamble, expected].map(
+      (each) => tex`\odd{a}\documentclass[a4paper]{article}${each}\begin{document}\odd{b} \most.\end{document}`,
+    );
+    for (const each of [text, cleaned]) assert.deepEqual(withoutComments([{ type: "tex", text: each }]), [cleaned]);
+    assert.deepEqual(statement({ "statement/problem.tex": cleaned }), statement({ "statement/problem.tex": text }));
   });
 
 const BESIDE = ["a.pdf", "a.svg", "b c.png", "d.tex", "e.py", "f.eps", "g(1).dat", "img/h.png"];
