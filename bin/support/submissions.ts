@@ -27,10 +27,11 @@ export async function withDetail(api: ApiClient, view: SubmissionView): Promise<
 }
 
 /** The time of the slowest test. Empty if nothing ran, or if the judges measured different times. */
-export function timeText({ verdict, costMax }: SubmissionView, { judge }: NodeInfo, status: Status): string {
+export function timeText(view: SubmissionView, { judge }: NodeInfo, status: Status): string {
+  const { verdict, costMax } = view;
   return verdict === null || verdict === "CE" || costMax === null || costMax === 0
     ? ""
-    : (isRoundedUp(status) ? formatMsBound : formatMs)(costMax / judge.costPerVirtualMs);
+    : (isRoundedUp(view, status) ? formatMsBound : formatMs)(costMax / judge.costPerVirtualMs);
 }
 
 /** The points as the scoreboard counts them. Empty if the contest has no points. */
@@ -62,7 +63,8 @@ export function phaseText(view: SubmissionView): string {
 }
 
 /** Where the tests are secret, the judges round time and memory up. */
-function isRoundedUp({ secrecy }: Status): boolean {
+function isRoundedUp({ local }: SubmissionView, { secrecy }: Status): boolean {
+  if (local === true) return false;
   return secrecy?.level === "solvers" || secrecy?.level === "organizers";
 }
 
@@ -122,7 +124,7 @@ export function verdictLines(view: SubmissionView, info: NodeInfo, status: Statu
   if (isAnswers && view.verdict === "WA" && info.points !== null)
     lines.push("some answers are wrong or missing; the best answer to each test counts across your submissions");
   const time = timeText(view, info, status);
-  const memory = (isRoundedUp(status) ? formatBytesBound : formatBytes)(view.memoryBytesMax ?? 0);
+  const memory = (isRoundedUp(view, status) ? formatBytesBound : formatBytes)(view.memoryBytesMax ?? 0);
   if (time !== "") lines.push(`time ${time}, memory ${memory}`);
   if (view.verdict === "CE" && view.compileLog !== null) lines.push("", printable(view.compileLog).trimEnd());
   else lines.push(...(view.compileLog?.match(/^hint: .*/gm) ?? []).map((hint) => printable(hint)));

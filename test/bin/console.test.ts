@@ -7,6 +7,7 @@ import { NodeNames, type ConsoleNode } from "../../bin/support/console/names.ts"
 import { changeLine, personalLine } from "../../bin/support/console/people.ts";
 import { noticeLine, plainNames } from "../../bin/support/notices.ts";
 import { otherTerminal, print, Progress } from "../../bin/support/output.ts";
+import { timeText } from "../../bin/support/submissions.ts";
 import type { Notice, SubmissionView } from "../../sessions/index.ts";
 import { hashOf, type Instant, type NodeId } from "../../protocol/model/index.ts";
 import { formatTime } from "../../system/platform/index.ts";
@@ -243,4 +244,26 @@ test("window: the other machines leave: a contestant who has the final results g
   assert.equal(isAdvised({}), false);
   for (const change of [{ final: false }, { frozen: true }, { undelivered: 1 }, { role: "sage" }])
     assert.ok(isAdvised(change), JSON.stringify(change));
+});
+
+test("window: the number of dependent nodes keeps changing: the warning is repeated only after an all-clear", () => {
+  const output = new NodeConsole({
+    node: { ...node, status: () => ({ ...RUNNING, clock: { offsetMs: 0 } }) },
+    verbose: false,
+  });
+  const lines = [];
+  output.say = (text) => void lines.push(/(\w+) nodes? depend/.exec(text)[1]);
+  for (const dependents of [0, 1, 3, 1, 2, 0, 0, 2])
+    output.onNotice({ type: "network-changed", dependents, trouble: null });
+  assert.deepEqual(lines, ["one", "no", "one"]);
+});
+
+test("console: with secret tests, a judge's time is a bound, and one measured on this machine is exact", () => {
+  const timeOf = (local) =>
+    timeText(
+      { verdict: "AC", costMax: 32, local },
+      { judge: { costPerVirtualMs: 10 } },
+      { secrecy: { level: "solvers" } },
+    );
+  assert.deepEqual([timeOf(undefined), timeOf(true)], ["≤ 3.2 ms", "3.2 ms"]);
 });

@@ -5,7 +5,6 @@ import { formatDuration } from "../../../protocol/model/format.ts";
 import type { ForumChanged, NetworkChanged, NodeNotice } from "../../../src/node/runtime/index.ts";
 import { forumText } from "../forum-text.ts";
 import { concealmentOf } from "../hidden-board.ts";
-import { dependentsWarning } from "../network.ts";
 import { noticeLine } from "../notices.ts";
 import { forTerminal, otherTerminal, print, printable, Progress, styled } from "../output.ts";
 import { checkLine } from "../result-check.ts";
@@ -125,9 +124,11 @@ export class NodeConsole {
     if (trouble !== before?.trouble) clearTimeout(this.#troubleTimer);
     if (trouble !== null && trouble !== before?.trouble)
       this.#troubleTimer = setTimeout(() => this.#reportTrouble(trouble), TROUBLE_DELAY_MS).unref();
-    if (now.dependents === (before?.dependents ?? 0)) return;
-    const warning = dependentsWarning({ dependents: { length: now.dependents } });
-    this.say(warning === null ? "no node depends on this machine any more" : styled("yellow", warning));
+    // The number changes whenever a node joins or finds a direct path, so only `dikast status` gives it.
+    const wasNeeded = (before?.dependents ?? 0) > 0;
+    if (now.dependents > 0 && !wasNeeded)
+      this.say(styled("yellow", "at least one node depends on this machine and will be cut off if it stops"));
+    if (now.dependents === 0 && wasNeeded) this.say("no node depends on this machine any more");
   }
 
   /** Everyone leaves after the final results, and a contestant can practise without them. */
