@@ -75,8 +75,15 @@ async function messagesIn(file: string): Promise<readonly SignedMessage[] | unde
 }
 
 export function crossCheckLines({ receipts, isNewer, contradictions }: CrossCheck, file: string): readonly string[] {
-  if (contradictions.length === 0)
-    return [`the archive agrees with ${file} (${counted(receipts, "receipt")})${isNewer ? ", but ends earlier" : ""}`];
+  if (contradictions.length === 0) {
+    const agreement = `the archive agrees with ${file} (${counted(receipts, "receipt")})`;
+    if (!isNewer) return [agreement];
+    return [
+      `${agreement}, but ends earlier`,
+      "  That is normal if the contest or practice went on after the export.",
+      "  To check the later part too, ask the organizer for a newer archive.",
+    ];
+  }
   const lines = contradictions.map(({ type, displayName, submission, signer }) => {
     const subject = submission === undefined ? "" : `${printable(displayName ?? "")}, ${submission.slice(0, 8)}: `;
     return `${subject}${TEXTS[type]}; signed by ${signer === null ? "the council alone" : shortId(signer)}`;

@@ -136,14 +136,17 @@ export function differenceText(difference: Difference): string {
     change === undefined ? what : `${what} (${change})`,
     reason ? `${BASIS_TEXTS[basis]}: "${reason}"` : BASIS_TEXTS[basis],
   ];
-  if (rank !== undefined) parts.push(rank.before === rank.after ? "same rank" : `rank ${rankChangeText(rank)}`);
+  if (rank !== undefined)
+    parts.push(
+      rank.before === rank.after ? "same rank after all changes" : `rank ${rankChangeText(rank)} after all changes`,
+    );
   return parts.join("; ");
 }
 
 /** The page has these sentences in each of its languages. */
 export const CHECK_TEXTS = {
   checked: "Your machine checked the final results.",
-  partial: "Frozen verdicts are checked once they are revealed.",
+  partial: "This leaves out frozen verdicts and decisions about other teams until they are revealed.",
   allCount: (total: number): string =>
     total === 1 ? "Your submission counts." : `All ${total} of your submissions count.`,
   uncounted: (missing: number): string => `${missing} of your submissions ${missing === 1 ? "does" : "do"} not count.`,

@@ -115,7 +115,7 @@ function Entry({ difference }: { readonly difference: Difference }) {
       </p>
       <p class="small sentence">
         {words.bases[basis]} {reason && <q>{reason}</q>}
-        {rank !== undefined && ` · ${boardTexts().rank} ${rankChangeText(rank)}`}
+        {rank !== undefined && ` · ${words.rank} ${rankChangeText(rank)}`}
         {` · ${words.signer} …${signer.slice(-6)}`}
       </p>
     </li>

@@ -121,7 +121,7 @@ test("result check: a dismissal has its team, signer, reason and ranks, and each
   assert.deepEqual(
     [differenceText(own.differences[0]), checkText(own), checkText(other)],
     [
-      `team 0, A, ${ann.id.slice(0, 8)}: dismissed (0:10:00); the jury's decision: "copied"; rank 1 → 2`,
+      `team 0, A, ${ann.id.slice(0, 8)}: dismissed (0:10:00); the jury's decision: "copied"; rank 1 → 2 after all changes`,
       "Your machine checked the final results. 1 of your submissions does not count. The jury made 1 decision.",
       "Your machine checked the final results. Your submission counts. The jury made 1 decision.",
     ],
@@ -178,6 +178,7 @@ test("result check: during the freeze, a team sees no rank and no other team's r
   finalize(log);
   const { check, evidence } = await resultCheckFor(m, ANN.id);
   assert.deepEqual([check.differences, check.decisions, check.isPartial, evidence], [[], 0, true, []]);
+  assert.match(checkText(check), /leaves out .* decisions about other teams/);
   assert.deepEqual(
     (await checkOf(BOB)).differences.map(({ change, rank }) => [change, rank]),
     [["AC → WA", undefined]],

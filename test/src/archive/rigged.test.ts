@@ -71,7 +71,7 @@ test("audit: a wrong answer is finalized as accepted: it is run again without be
   assert.equal(code, 3);
   assert.match(
     stdout,
-    /false: team 0, A, \w{8}: has another verdict \(WA → AC\); .* disproves it; same rank; signed by/,
+    /false: team 0, A, \w{8}: has another verdict \(WA → AC\); .* disproves it; same rank after all changes; signed by/,
   );
   assert.match(stdout, /changed ranks:\n {2}team 1 1 → 2\n.*the results fail the audit/s);
   assert.partialDeepStrictEqual((await audit(file, "--json", "--reexecute", "all")).lines, [
@@ -122,8 +122,11 @@ test("audit: a rewritten log is valid on its own, and a contestant's archive exp
     [own, own],
     [own, earlier],
     [earlier, own],
-  ])
-    assert.equal((await audit(one, "--against", other)).code, 0);
+  ]) {
+    const agreed = await audit(one, "--against", other);
+    assert.equal(agreed.code, 0);
+    assert.equal(/ends earlier\n.*practice went on after the export/.test(agreed.stdout), one === earlier);
+  }
 });
 
 test("audit: a browser's receipts expose it too, however they were saved, and forged ones are refused", async () => {

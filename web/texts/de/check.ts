@@ -3,7 +3,7 @@ import type { Translation } from "../translated.ts";
 
 export const check: Translation<typeof checkTexts> = {
   checked: "Dieser Rechner hat das Endergebnis geprüft.",
-  partial: "Eingefrorene Urteile werden geprüft, sobald sie aufgedeckt sind.",
+  partial: "Eingefrorene Urteile und Entscheidungen zu anderen Teams fehlen hier, bis sie aufgedeckt sind.",
   allCount: (count) => `Alle eigenen Einsendungen zählen (${count}).`,
   uncounted: (count) => `Eigene Einsendungen, die nicht zählen: ${count}.`,
   decisions: (count) => `Entscheidungen der Jury: ${count}.`,
@@ -15,6 +15,7 @@ export const check: Translation<typeof checkTexts> = {
   title: "Was die Veranstalter geändert haben",
   lead: "Die Rangliste wurde ohne die Veranstalter aus den signierten Einsendungen und Urteilen neu berechnet.",
   none: "Das offizielle Ergebnis stimmt damit überein.",
+  rank: "Platz nach allen Änderungen:",
   signer: "Signiert von",
   save: "Meine Quittungen speichern",
   saveMore: "Mit dieser Datei kann jeder ein veröffentlichtes Archiv prüfen:",

@@ -10,6 +10,7 @@ export const checkTexts = translated("check", {
   title: "What the organizers changed",
   lead: "The scoreboard was worked out again from the signed submissions and verdicts, without the organizers.",
   none: "The official results are the same.",
+  rank: "Rank after all changes:",
   signer: "Signed by",
   save: "Save my receipts",
   saveMore: "Anyone can check a published archive against this file:",

@@ -3,7 +3,7 @@ import type { Translation } from "../translated.ts";
 
 export const check: Translation<typeof checkTexts> = {
   checked: "Tu máquina comprobó los resultados finales.",
-  partial: "Los veredictos congelados se comprueban al revelarse.",
+  partial: "No se incluyen los veredictos congelados ni las decisiones sobre otros equipos hasta que se revelen.",
   allCount: (count) => `Todos tus envíos cuentan (${count}).`,
   uncounted: (count) => `Envíos tuyos que no cuentan: ${count}.`,
   decisions: (count) => `Decisiones del jurado: ${count}.`,
@@ -15,6 +15,7 @@ export const check: Translation<typeof checkTexts> = {
   title: "Qué cambió la organización",
   lead: "La clasificación se recalculó con los envíos y veredictos firmados, sin la organización.",
   none: "Los resultados oficiales coinciden.",
+  rank: "Puesto tras todos los cambios:",
   signer: "Firmado por",
   save: "Guardar mis recibos",
   saveMore: "Con este fichero, cualquiera puede comprobar un archivo publicado:",

@@ -3,7 +3,7 @@ import type { Translation } from "../translated.ts";
 
 export const check: Translation<typeof checkTexts> = {
   checked: "Votre machine a vérifié les résultats définitifs.",
-  partial: "Les verdicts gelés seront vérifiés une fois révélés.",
+  partial: "Les verdicts gelés et les décisions sur les autres équipes ne seront inclus qu’une fois révélés.",
   allCount: (count) => `Toutes vos soumissions comptent (${count}).`,
   uncounted: (count) => `Vos soumissions qui ne comptent pas : ${count}.`,
   decisions: (count) => `Décisions du jury : ${count}.`,
@@ -15,6 +15,7 @@ export const check: Translation<typeof checkTexts> = {
   title: "Ce que les organisateurs ont changé",
   lead: "Le classement a été recalculé à partir des soumissions et des verdicts signés, sans les organisateurs.",
   none: "Les résultats officiels sont identiques.",
+  rank: "Rang après tous les changements :",
   signer: "Signé par",
   save: "Enregistrer mes reçus",
   saveMore: "Ce fichier permet à chacun de vérifier une archive publiée :",

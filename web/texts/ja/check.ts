@@ -3,7 +3,7 @@ import type { Translation } from "../translated.ts";
 
 export const check: Translation<typeof checkTexts> = {
   checked: "このマシンが最終結果を検証しました。",
-  partial: "凍結中の判定は公開後に検証されます。",
+  partial: "凍結中の判定と他チームに関する決定は、公開されるまで含まれません。",
   allCount: (count) => `あなたの提出 ${count} 件はすべて集計されています。`,
   uncounted: (count) => `あなたの提出のうち ${count} 件は集計されていません。`,
   decisions: (count) => `審判の決定は ${count} 件です。`,
@@ -15,6 +15,7 @@ export const check: Translation<typeof checkTexts> = {
   title: "主催者による変更",
   lead: "署名付きの提出と判定から、主催者に頼らずに順位表を再計算しました。",
   none: "公式結果と一致しています。",
+  rank: "全変更を反映した順位",
   signer: "署名者",
   save: "受領証を保存",
   saveMore: "このファイルがあれば、誰でも公開アーカイブを検証できます：",

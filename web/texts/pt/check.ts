@@ -3,7 +3,7 @@ import type { Translation } from "../translated.ts";
 
 export const check: Translation<typeof checkTexts> = {
   checked: "Sua máquina verificou os resultados finais.",
-  partial: "Os veredictos congelados serão verificados quando forem revelados.",
+  partial: "Os veredictos congelados e as decisões sobre outras equipes só serão incluídos quando forem revelados.",
   allCount: (count) => `Todas as suas submissões contam (${count}).`,
   uncounted: (count) => `Submissões suas que não contam: ${count}.`,
   decisions: (count) => `Decisões do júri: ${count}.`,
@@ -15,6 +15,7 @@ export const check: Translation<typeof checkTexts> = {
   title: "O que a organização alterou",
   lead: "O placar foi recalculado a partir das submissões e dos veredictos assinados, sem a organização.",
   none: "Os resultados oficiais são iguais.",
+  rank: "Posição após todas as alterações:",
   signer: "Assinado por",
   save: "Salvar meus recibos",
   saveMore: "Com eles, qualquer pessoa pode verificar um arquivo publicado:",

@@ -3,7 +3,7 @@ import type { Translation } from "../translated.ts";
 
 export const check: Translation<typeof checkTexts> = {
   checked: "你的机器已核验最终结果。",
-  partial: "封榜期间的评测结果将在揭晓后核验。",
+  partial: "封榜期间的评测结果和涉及其他队伍的决定在揭晓前不计入。",
   allCount: (count) => `你的 ${count} 次提交全部计入成绩。`,
   uncounted: (count) => `你有 ${count} 次提交未计入成绩。`,
   decisions: (count) => `裁判作出了 ${count} 项决定。`,
@@ -15,6 +15,7 @@ export const check: Translation<typeof checkTexts> = {
   title: "主办方的更改",
   lead: "排行榜已根据签名的提交和评测结果重新计算，不依赖主办方。",
   none: "官方结果与之一致。",
+  rank: "计入全部变更后的排名",
   signer: "签名者",
   save: "保存我的回执",
   saveMore: "任何人都可以用此文件核验已发布的存档：",
