@@ -80,7 +80,7 @@ export function crossCheckLines({ receipts, isNewer, contradictions }: CrossChec
     if (!isNewer) return [agreement];
     return [
       `${agreement}, but ends earlier`,
-      "  That is normal if the contest or practice went on after the export.",
+      "  That is normal if the contest or practice continued after the export.",
       "  To check the later part too, ask the organizer for a newer archive.",
     ];
   }

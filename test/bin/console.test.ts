@@ -259,11 +259,9 @@ test("window: the number of dependent nodes keeps changing: the warning is repea
 });
 
 test("console: with secret tests, a judge's time is a bound, and one measured on this machine is exact", () => {
-  const timeOf = (local) =>
-    timeText(
-      { verdict: "AC", costMax: 32, local },
-      { judge: { costPerVirtualMs: 10 } },
-      { secrecy: { level: "solvers" } },
-    );
-  assert.deepEqual([timeOf(undefined), timeOf(true)], ["≤ 3.2 ms", "3.2 ms"]);
+  const view = { verdict: "AC", costMax: 32 };
+  const info = { judge: { costPerVirtualMs: 10 } };
+  const status = { secrecy: { level: "solvers" } };
+  assert.equal(timeText(view, info, status), "≤ 3.2 ms");
+  assert.equal(timeText({ ...view, local: true }, info, status), "3.2 ms");
 });

@@ -125,7 +125,7 @@ test("audit: a rewritten log is valid on its own, and a contestant's archive exp
   ]) {
     const agreed = await audit(one, "--against", other);
     assert.equal(agreed.code, 0);
-    assert.equal(/ends earlier\n.*practice went on after the export/.test(agreed.stdout), one === earlier);
+    assert.equal(/ends earlier\n.*practice continued after the export/.test(agreed.stdout), one === earlier);
   }
 });
 
