@@ -63,7 +63,8 @@ export const STALLING = {
     ...stolen,
     agenda: agendaOf(45_000),
     plot: {
-      ...plotOf({ type: "ignore-removals", atMs: 0 }, { type: "keep-busy", atMs: 14_000, forMs: FOREVER_MS }),
+      // The thief needs several tries before its removal, because each new block outdates its takeover.
+      ...plotOf({ type: "ignore-removals", atMs: 0 }, { type: "keep-busy", atMs: 11_000, forMs: FOREVER_MS }),
       size: 4,
     },
   }),

@@ -85,9 +85,9 @@ test("work belongs to the login", { skip: NO_BROWSER }, async (t) => {
   });
 
   await step("with the host off, Ada submits homework, opens a problem and signs out in the lesson's tab", async () => {
-    const statement = lab.waitForResponse(/\/assets\/settings-/);
+    const prefetched = lab.waitForResponse(/\/assets\/contestant-parts-/);
     await lab.goto(`${lesson.address}/${ADA}`);
-    await statement;
+    await (await prefetched).finished();
     const tab = await lab.context().newPage();
     await tab.goto(`${homework.address}/problems/A`);
     await editorOf(tab).getByText("begun at school").waitFor();
