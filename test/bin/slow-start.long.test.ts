@@ -12,6 +12,8 @@ import { PACKAGE, writeTree } from "../support/trees.ts";
 const FAKE = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0" };
 /** The bundle has no modules whose loading could be delayed. */
 const SOURCES = path.resolve(import.meta.dirname, "../../bin/main.ts");
+/** Loading them one by one takes over a minute under Wine. */
+const LOADING_MS_MAX = 240_000;
 /** That module is loaded after the node has started. */
 const SLOW_DISK = `
 import { registerHooks } from "node:module";
@@ -30,9 +32,9 @@ test("join: the sage answers before the page is up: the registration is printed,
   await writeFile(at("contest/contest.yaml"), "name: Spring\nproblems: [hello]\nregistration: token\n");
   await writeFile(at("slow.mjs"), SLOW_DISK);
   const started: Running[] = [];
-  const daemon = (name: string, args: readonly string[], environment = {}): Running => {
+  const daemon = (name: string, args: readonly string[], environment = {}, main?: string): Running => {
     const all = [...args, "--data-dir", at(name), "--stop-with-input"];
-    const running = start(all, { ...FAKE, ...environment }, 60_000, [], SOURCES);
+    const running = start(all, { ...FAKE, ...environment }, LOADING_MS_MAX, [], main);
     started.push(running);
     return running;
   };
@@ -40,9 +42,9 @@ test("join: the sage answers before the page is up: the registration is printed,
     const sage = daemon("sage", ["sage", "--contest", at("contest"), "--json"]);
     const invite = String((await lineOf(sage, "ready"))["invite"]);
     const slow = { NODE_OPTIONS: `--import ${pathToFileURL(at("slow.mjs")).href}` };
-    const ada = daemon("ada", ["join", invite, "--name", "Ada", "--json"], slow);
-    const bob = daemon("bob", ["join", changedInvite(invite, { token: "nope" }), "--name", "Bob"], slow);
-    await lineOf(ada, "registered", 40_000);
+    const ada = daemon("ada", ["join", invite, "--name", "Ada", "--json"], slow, SOURCES);
+    const bob = daemon("bob", ["join", changedInvite(invite, { token: "nope" }), "--name", "Bob"], slow, SOURCES);
+    await lineOf(ada, "registered", LOADING_MS_MAX);
     assert.match(ada.stdout(), /^\{"type":"ready"/);
     const { code, stderr } = await bob.ended;
     assert.match(stderr, /slowed.*the organizer's node refused your registration/s);

@@ -1,10 +1,11 @@
 /** The quick tests on Node for Windows, under Wine. `DIKAST_TEST_PARTS=platform,files` chooses some of them. */
 import assert from "node:assert/strict";
-import { globSync } from "node:fs";
+import { globSync, mkdirSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { lockedPackage, nodePackage, SYSTEMS } from "../../scripts/release/system-folder.ts";
 import { ROOT } from "../../scripts/release/tools.ts";
+import { isLong } from "../../scripts/testing/schedule.ts";
 import { lacking, workFolder } from "./machines.ts";
 import { openWindows } from "./wine.ts";
 
@@ -31,8 +32,9 @@ const PORTABLE = [
   "system/platform/checkout",
   "web/guest-client/live",
 ];
-/** Loading modules is slow under Wine, and the tests of pure code cannot disturb each other. */
-const SHARE_A_PROCESS = /^test\/(src\/(clics|classroom\/rules)|protocol|sage|sessions|problems\/statements|sim\/\w+)\//;
+/** Loading modules is slow under Wine, so quick files share a process, as they do in `npm test`. */
+const FILES_PER_RUN = 40;
+const RUN_MS_MAX = 30 * 60_000;
 
 test("Windows: each pattern of integration tests matches a file", () => {
   const stale = PORTABLE.filter((pattern) => globSync(`test/${pattern}.long.test.ts`, { cwd: ROOT }).length === 0);
@@ -42,18 +44,13 @@ test("Windows: each pattern of integration tests matches a file", () => {
 test("Windows: the quick tests", { skip: lacking(), concurrency: 3 }, async (t) => {
   const mounts = [
     ["--ro-bind", path.join(await nodePackage(SYSTEMS.windows), "bin"), "/node"],
-    [
-      "--ro-bind",
-      ROOT,
-      "/project/dikast",
-      "--bind",
-      workFolder(),
-      "/project/dikast/.tools",
-      "--chdir",
-      "/project/dikast",
-    ],
+    ["--ro-bind", ROOT, "/project/dikast", "--chdir", "/project/dikast"],
     ["--ro-bind-try", path.join(ROOT, "..", "shared"), "/project/shared"],
   ];
+  for (const name of [".tools", "results"]) {
+    mkdirSync(path.join(ROOT, name), { recursive: true });
+    mounts.push(["--bind", workFolder(), `/project/dikast/${name}`]);
+  }
   // Node also looks for packages in the folder above the checkout.
   for (const name of ["@esbuild/win32-x64", "@node-datachannel/win32-x64-msvc"])
     mounts.push(["--ro-bind", await lockedPackage(name), `/project/node_modules/${name}`]);
@@ -62,7 +59,7 @@ test("Windows: the quick tests", { skip: lacking(), concurrency: 3 }, async (t) 
 
   const parts = (process.env.DIKAST_TEST_PARTS ?? "").split(",");
   const files = globSync("test/**/*.test.ts", { cwd: ROOT })
-    .filter((file) => !file.endsWith(".long.test.ts"))
+    .filter((file) => !isLong(file))
     .concat(
       globSync(
         PORTABLE.map((pattern) => `test/${pattern}.long.test.ts`),
@@ -72,21 +69,19 @@ test("Windows: the quick tests", { skip: lacking(), concurrency: 3 }, async (t) 
     .sort();
   const environment = { DIKAST_KEEP_WARM: "off", DIKAST_LISTEN: undefined, NODE_COMPILE_CACHE: "C:\\compile-cache" };
   const chosen = new Set(parts.flatMap((part) => files.filter((each) => each.includes(part))));
-  const runs = Map.groupBy(chosen, (file) => SHARE_A_PROCESS.exec(file)?.[0] ?? file);
+  const runs = Map.groupBy(chosen, (file, index) => (isLong(file) ? file : Math.floor(index / FILES_PER_RUN)));
   const check = async (t, group) => {
-    const options = ["--test", "--test-isolation=none", "--test-reporter=tap", "--test-force-exit"];
-    const { code, stdout, stderr } = await windows.start(["Z:\\node\\node.exe", ...options, ...group], environment)
-      .ended;
-    const failures = [...stdout.matchAll(/^( *)not ok \d+ - (.*)\n((?:\1 .*\n|\n)*)/gm)].filter(
-      ([, , , details]) => !details.includes("subtestsFailed"),
-    );
-    const unexpected = failures.filter(([text]) => !WINE_GAPS.some((gap) => gap.test(text)));
-    const count = (name) => new RegExp(`^# ${name} (\\d+)`, "m").exec(stdout)?.[1];
-    t.diagnostic(
-      `${count("pass")} passed, ${count("skipped")} skipped, ${failures.length - unexpected.length} gaps of Wine`,
-    );
-    assert.ok(unexpected.length === 0, unexpected.map(([text]) => text.slice(0, 1200)).join("\n"));
-    assert.ok(code === 0 || failures.length > 0, `exit code ${code}: ${stdout.slice(-500)}${stderr}`);
+    const command = ["Z:\\node\\node.exe", "scripts/test.ts", "--jobs=1", ...group];
+    const { code, stdout, stderr } = await windows.start(command, environment, RUN_MS_MAX).ended;
+    const summary = /^(\d+) passed, (\d+) failed, (\d+) skipped$/m.exec(stdout);
+    assert.ok(summary, `exit code ${code}: ${stdout.slice(-500)}${stderr}`);
+    const [, passed, failed, skipped] = summary.map(Number);
+    const failures = stdout.match(/^FAIL test\/\S+: .*\n(?: {4}.*\n|\n)*/gm) ?? [];
+    const unexpected = failures.filter((text) => !WINE_GAPS.some((gap) => gap.test(text)));
+    assert.ok(unexpected.length === 0, unexpected.map((text) => text.slice(0, 1200)).join("\n"));
+    assert.equal(failures.length, failed, stdout);
+    t.diagnostic(`${passed} passed, ${skipped} skipped, ${failed} gaps of Wine`);
   };
-  await Promise.all(Array.from(runs, ([name, group]) => t.test(name, (t) => check(t, group))));
+  const nameOf = (group) => (group.length === 1 ? group[0] : `${group[0]} to ${group.at(-1)}`);
+  await Promise.all(Array.from(runs.values(), (group) => t.test(nameOf(group), (t) => check(t, group))));
 });

@@ -68,8 +68,8 @@ export async function openWindows(mounts: readonly string[] = []) {
     FONTCONFIG_FILE: "/usr/share/fonts.conf",
   };
   const linux = (...command: string[]) => startWith(work, [...container, ...command], environment);
-  const start = (command: readonly string[], more = {}) =>
-    startWith(work, [...container, "/usr/lib/wine/wine64", ...command], { ...environment, ...more });
+  const start = (command: readonly string[], more = {}, timeoutMs?: number) =>
+    startWith(work, [...container, "/usr/lib/wine/wine64", ...command], { ...environment, ...more }, timeoutMs);
   const run = (...command: string[]) => succeeds(start(command));
   const stop = async () => void (await linux("/usr/lib/wine/wineserver64", "--kill").ended);
 
