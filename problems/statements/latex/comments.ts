@@ -51,6 +51,16 @@ export function withoutLatexComments(sources: readonly string[]): string[] {
   return typeset.map((text) => withoutPreambleNotes(text, known, active));
 }
 
+/** Whether the source opens a document whose class is in another file, such as a header that all problems share. */
+export function beginsInPreamble(source: string): boolean {
+  if (!source.includes("{document}")) return false;
+  for (const { 0: token, index } of source.matchAll(TOKEN)) {
+    if (token === "\\documentclass") return false;
+    if (token === "\\begin" && source.startsWith("{document}", index + token.length)) return true;
+  }
+  return false;
+}
+
 function definedIn(text: string): string[] {
   return Array.from(text.matchAll(ANY_DEFINITION), ([, name = ""]) => name);
 }
@@ -145,7 +155,7 @@ function withoutDroppedArguments(text: string, macros: ReadonlyMap<string, numbe
  */
 function withoutPreambleNotes(text: string, known: ReadonlySet<string>, active: ReadonlySet<string>): string {
   const tokens = new RegExp(TOKEN);
-  let isPreamble = false;
+  let isPreamble = beginsInPreamble(text);
   let kept = "";
   let from = 0;
   for (let token = tokens.exec(text); token !== null; token = tokens.exec(text)) {

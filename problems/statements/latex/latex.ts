@@ -15,6 +15,10 @@ import { Macros } from "./macros.ts";
 import type { LatexParser, Terminators } from "./parser.ts";
 import { Reader } from "./reader.ts";
 import { ACCENTS, accented, SYMBOLS } from "./symbols.ts";
+import { beginsInPreamble } from "./comments.ts";
+
+/** A warning names at most this many commands of a preamble. */
+const UNSHOWN_NAMED_MAX = 20;
 
 /** At the start of a table's row, or its end. */
 const ROW_COMMANDS = new Set(
@@ -66,12 +70,14 @@ export class Latex implements LatexParser {
   #typewriter = false;
   /** A command that ended the text before it. */
   #held: string | undefined;
-  /** From `\documentclass` to `\begin{document}`: the list that receives the preamble's text, and where that begins. */
-  #preamble: { readonly nodes: Html[]; readonly from: number } | undefined;
+  /** While a preamble is read: its unsupported commands. */
+  #unshown: Set<string> | undefined;
+  readonly #beginsInPreamble: boolean;
   readonly #floats = { figure: 0, table: 0 };
 
   constructor(source: string, { name, images, samples, words, budget }: Surroundings) {
     this.budget = budget;
+    this.#beginsInPreamble = beginsInPreamble(source);
     this.equations = new Equations(budget);
     this.reader = new Reader(source, budget);
     this.macros = new Macros(budget);
@@ -84,8 +90,7 @@ export class Latex implements LatexParser {
 
   /** The whole statement. */
   document(): Html[] {
-    const nodes = paragraphs(this.content({}));
-    if (this.#preamble !== undefined) this.budget.warn("\\documentclass is not followed by \\begin{document}");
+    const nodes = paragraphs([...(this.#beginsInPreamble ? this.#preamble({}) : []), ...this.content({})]);
     if (this.notes.length === 0) return nodes;
     const notes = this.notes.map((note) => element("li", paragraphs(note, true)));
     return [...nodes, element("section", [element("ol", notes)], { class: "notes" })];
@@ -157,7 +162,6 @@ export class Latex implements LatexParser {
           break;
         }
         flush();
-        if (name === "documentclass") this.#preamble = { nodes, from: nodes.length };
         for (const node of this.#command(name, until)) nodes.push(node);
       } else if (character === "") break;
       else if (character === "}" && until.group === true) break;
@@ -180,6 +184,25 @@ export class Latex implements LatexParser {
     return nodes;
   }
 
+  /** TeX typesets nothing before `\begin{document}`, where `\keywords{dp}` would give the solution away. */
+  #preamble(until: Terminators): Html[] {
+    const unshown = (this.#unshown = new Set<string>());
+    const nodes = this.content({ ...until, preamble: true });
+    this.#unshown = undefined;
+    if (this.#held !== "begin") {
+      this.budget.warn("the preamble is not followed by \\begin{document}, so its text is shown");
+      return nodes;
+    }
+    if (unshown.size > 0) this.budget.warn(`the preamble is not shown, including ${[...unshown].join(", ")}`);
+    return [];
+  }
+
+  #isDocumentNext(): boolean {
+    const name = this.reader.argument();
+    this.reader.push(`{${name}}`);
+    return name.trim() === "document";
+  }
+
   /** Expands the end of an environment that the statement defined, which may close other environments. */
   #endsOwnEnvironment(): boolean {
     const name = this.reader.argument().trim();
@@ -191,6 +214,7 @@ export class Latex implements LatexParser {
 
   #ends(until: Terminators, name: string): boolean {
     if (name === "end") return until.environment === true;
+    if (name === "begin") return until.preamble === true && this.#isDocumentNext();
     if (name === "item") return until.list === true;
     return until.row === true && ROW_COMMANDS.has(name);
   }
@@ -258,6 +282,7 @@ export class Latex implements LatexParser {
     }
     if (Object.hasOwn(ACCENTS, name)) return [accented(name, this.reader)];
     if (this.macros.define(name, this.reader)) return [];
+    if (name === "documentclass") return this.#unshown === undefined ? this.#preamble(until) : [];
     if (name === "begin") return this.#environment(this.reader.argument().trim(), until);
     if (name === "end") {
       this.reader.argument();
@@ -273,16 +298,12 @@ export class Latex implements LatexParser {
     }
     const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
     if (command !== undefined) return command(this, until);
-    if (this.#preamble === undefined) this.budget.warn(`\\${name} is not supported; only its text is shown`);
+    if (this.#unshown === undefined) this.budget.warn(`\\${name} is not supported; only its text is shown`);
+    else if (this.#unshown.size < UNSHOWN_NAMED_MAX) this.#unshown.add(`\\${name}`);
     return [];
   }
 
   #environment(name: string, until: Terminators): Html[] {
-    if (name === "document") {
-      // TeX typesets nothing in a preamble, where `\keywords{dp}` would give the solution away.
-      this.#preamble?.nodes.splice(this.#preamble.from);
-      this.#preamble = undefined;
-    }
     const bare = name.replace(/\*$/, "");
     const read = Object.hasOwn(environments, bare) ? environments[bare] : undefined;
     if (read !== undefined) return read(this, name, until);

@@ -10,6 +10,8 @@ import type { Reader } from "./reader.ts";
 
 /** What ends the text that is being read. */
 export interface Terminators {
+  /** `\begin{document}` */
+  readonly preamble?: boolean;
   readonly group?: boolean;
   readonly environment?: boolean;
   readonly list?: boolean;

@@ -42,7 +42,7 @@ for (const [type, text, expected = text] of [
   ["md", "---\ntags:\n  - dp\nlicense: MIT\n---\na", "<!-- license: MIT -->\n\na"],
   ["md", "---\nNote: a\n\nSome prose.\n\n---\nb"],
   ["tex", "\\documentclass{article}\\odd{a}"],
-  ["tex", "\\verb|\\documentclass| \\odd{a} \\begin{document}"],
+  ["tex", "\\odd{a} \\verb|\\begin{document}|"],
   ["txt", "a % b <!-- c -->"],
 ])
   test(`comments: ${type}: ${JSON.stringify(text)}`, () => {
@@ -51,6 +51,11 @@ for (const [type, text, expected = text] of [
   });
 
 const tex = String.raw;
+
+test("comments: a preamble loses its notes although its class is in another file", () => {
+  const withKeywords = (words) => tex`\input{../header}\keywords{${words}}\begin{document}Add.\end{document}`;
+  assert.deepEqual(withoutComments([{ type: "tex", text: withKeywords("dp") }]), [withKeywords("")]);
+});
 
 for (const [preamble, expected = preamble] of [
   [tex`\keywords{dp} \comments [a] {\emph{b} $n \log n$}{c}`, tex`\keywords{} \comments[]{}{}`],

@@ -57,10 +57,24 @@ test("latex: a whole document: its preamble defines macros, and shows nothing", 
   const preamble = tex`\documentclass[a4paper]{article}\keywords{dp}\newcommand{\most}{20}`;
   const whole = tex`${preamble}\begin{document}\odd{\most}\end{document}`;
   const { html, warnings } = statement({ "statement/problem.en.tex": whole });
-  assert.deepEqual([html, warnings], ["<p>20</p>", [tex`\odd is not supported; only its text is shown`]]);
+  assert.equal(html, "<p>20</p>");
+  assert.deepEqual(warnings, [
+    tex`the preamble is not shown, including \keywords`,
+    tex`\odd is not supported; only its text is shown`,
+  ]);
   const including = statement({ "statement/problem.en.tex": tex`before \input{part}`, "statement/part.tex": whole });
   assert.match(including.html, /^<p>before\W+(p\W+)*20/);
   const unopened = statement({ "statement/problem.en.tex": `${preamble} text` });
   assert.match(unopened.html, /text/);
   assert.match(unopened.warnings.join(), /is not followed by/);
 });
+
+for (const start of [tex`\documentclass{a}\large\bfseries\centering`, tex`\input{header}`, tex`\input{../../shared}`])
+  test(`latex: a preamble stays hidden after ${start}`, () => {
+    const { html, warnings } = statement({
+      "statement/problem.en.tex": tex`${start}\keywords{dp}\begin{document}Add.\end{document}`,
+      "statement/header.tex": tex`\documentclass{a}`,
+    });
+    assert.equal(html, "<p>Add.</p>");
+    assert.match(warnings.join(), /not shown, including \\keywords/);
+  });
