@@ -102,6 +102,10 @@ async function contestOf(t, name, main, next = NEXT) {
     upgrade: (who) => launch(who, who === "sage" ? ["sage"] : ["join", invite], next),
     status: async (who) => (await run("status", "--json", ...at(who))).lines[0].status,
     said: (who, text) => eventually(`${who} says ${text}`, () => nodes.get(who).stdout().includes(text), WAIT_MS),
+    async rowsAt(who) {
+      const { rows } = (await run("board", "--json", ...at(who))).lines[0].board;
+      return rows.map(({ displayName, solved, penalty }) => [displayName, solved, penalty]);
+    },
     verdictCount: () => verdictsAt(nodes.get("ada")).length,
     // While the leader takes a restarted or stalled member for dead, it gives tasks straight to the sage.
     // So both of these submit again until the members have been asked.
@@ -145,11 +149,7 @@ test("rolling upgrade: from 0.5.0: an older and an upgraded member sign the same
 
   for (const who of ["sage", "cleo"]) await contest.upgrade(who);
   await contest.membersJudge();
-  const rowsAt = async (who) => {
-    const { rows } = (await run("board", "--json", ...contest.at(who))).lines[0].board;
-    return rows.map(({ displayName, solved, penalty }) => [displayName, solved, penalty]);
-  };
-  assert.deepEqual(await rowsAt("sage"), await rowsAt("ada"));
+  assert.deepEqual(await contest.rowsAt("sage"), await contest.rowsAt("ada"));
 });
 
 for (const [version, commit] of [
@@ -160,10 +160,17 @@ for (const [version, commit] of [
     skip: skipWithout(commit),
   }, async (t) => {
     const contest = await contestOf(t, commit, released(commit), MAIN);
-    for (const who of ["sage", "cleo", "bob"]) {
+    await contest.membersJudge();
+    const rows = await contest.rowsAt("ada");
+    for (const who of ["sage", "cleo", "bob", "ada"]) {
       await contest.upgrade(who);
       await contest.membersJudge();
+      assert.deepEqual(await contest.rowsAt(who), rows);
     }
+    const archive = file(commit, "upgraded.dikast-archive");
+    await run("export", "--archive", archive, ...contest.at("sage"));
+    const { code, stdout, stderr } = await run("audit", archive);
+    assert.equal(code, 0, stdout + stderr);
   });
 
 test("rolling upgrade: from this version: the contest switches when most members have the sage's sandbox", async (t) => {
