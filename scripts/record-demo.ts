@@ -40,7 +40,7 @@ async function timed(what: string, work: () => Promise<unknown>): Promise<void> 
 }
 
 async function press(page: Page, [name, effect, outcome]: readonly [string, string, string]): Promise<void> {
-  // A blocked button goes on to name the one that unblocks it.
+  // A blocked button also names the one that unblocks it.
   await page.locator(".demo-controls button", { hasText: new RegExp(`^\\s*${name}`) }).dispatchEvent("click");
   await timed(
     `${name}, first effect`,

@@ -36,6 +36,8 @@ const PORTABLE = [
 const FILES_PER_RUN = 40;
 const RUN_MS_MAX = 30 * 60_000;
 
+const nameOf = (group) => (group.length === 1 ? group[0] : `${group[0]} to ${group.at(-1)}`);
+
 test("Windows: each pattern of integration tests matches a file", () => {
   const stale = PORTABLE.filter((pattern) => globSync(`test/${pattern}.long.test.ts`, { cwd: ROOT }).length === 0);
   assert.deepEqual(stale, []);
@@ -82,6 +84,5 @@ test("Windows: the quick tests", { skip: lacking(), concurrency: 3 }, async (t) 
     assert.equal(failures.length, failed, stdout);
     t.diagnostic(`${passed} passed, ${skipped} skipped, ${failed} gaps of Wine`);
   };
-  const nameOf = (group) => (group.length === 1 ? group[0] : `${group[0]} to ${group.at(-1)}`);
   await Promise.all(Array.from(runs.values(), (group) => t.test(nameOf(group), (t) => check(t, group))));
 });

@@ -52,8 +52,9 @@ for (const [type, text, expected = text] of [
 
 const tex = String.raw;
 
+const withKeywords = (words) => tex`\input{../header}\keywords{${words}}\begin{document}Add.\end{document}`;
+
 test("comments: a preamble loses its notes although its class is in another file", () => {
-  const withKeywords = (words) => tex`\input{../header}\keywords{${words}}\begin{document}Add.\end{document}`;
   assert.deepEqual(withoutComments([{ type: "tex", text: withKeywords("dp") }]), [withKeywords("")]);
 });
 
