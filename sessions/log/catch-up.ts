@@ -122,12 +122,7 @@ export function onCatchUpTimer(m: Machine, live: Live): void {
   }
   if (isAnswerArriving(m, live)) return setTimer(m, CATCH_UP_TIMER, periodMs(m));
   catchUp.attempts += 1;
-  const neighbours = neighboursToAsk(m, live);
-  const peers = neighbours.length > 0 ? neighbours : sourcesOf(m, live);
-  // After a fork none of the usual sources has the blocks, but the node that spoke of them does.
-  const isClaimantsTurn = neighbours.length === 0 && catchUp.attempts % 2 === 0;
-  const claimant = peers.length === 0 || isClaimantsTurn ? catchUp.claimant : null;
-  const peer = claimant ?? peers[nextInteger(m.random, Math.max(1, peers.length))];
+  const peer = peerToAsk(m, live);
   // A head that no peer can supply is forgotten, because the node that claimed it may have lied. The next claim starts
   // over.
   if (peer === undefined || catchUp.attempts > CLAIM_ATTEMPTS_MAX) {
@@ -143,13 +138,23 @@ const CLAIM_ATTEMPTS_MAX = 8;
 const NEIGHBOUR_ATTEMPTS = 2;
 
 /**
- * Suppose that a long block is still on its way through a thousand nodes. If all that have heard of it asked the leader
- * or the council, their lines would be too full for heartbeats. A voter cannot wait, so it asks them all the same.
+ * Every second request goes to the peer that spoke of the blocks. After a fork, or if their announcement was lost,
+ * hardly anyone else has them.
  */
-function neighboursToAsk(m: Machine, live: Live): readonly NodeId[] {
+function peerToAsk(m: Machine, live: Live): NodeId | undefined {
+  const { attempts, claimant } = live.catchUp;
   const busy = [live.leader?.leader, ...live.chain.committed.councils.flat()];
-  if (!isCrowd(live) || live.catchUp.attempts > NEIGHBOUR_ATTEMPTS || busy.includes(m.self)) return [];
-  return connectedMembers(m, live).filter((member) => !busy.includes(member));
+  // Suppose that a long block is still on its way through a thousand nodes. If all that have heard of it asked the
+  // leader or the council, their lines would be too full for heartbeats. A voter cannot wait, so it asks them anyway.
+  const isBystander = isCrowd(live) && !busy.includes(m.self);
+  const sparesBusy = isBystander && attempts <= NEIGHBOUR_ATTEMPTS;
+  const neighbours = sparesBusy ? connectedMembers(m, live).filter((member) => !busy.includes(member)) : [];
+  const peers = neighbours.length > 0 ? neighbours : sourcesOf(m, live);
+  const mayAskClaimant = claimant !== null && (neighbours.length === 0 || !busy.includes(claimant));
+  // A bystander begins with the claimant, because its neighbours depend on the same gossip as it does.
+  const isClaimantsTurn = peers.length === 0 || attempts % 2 === (isBystander ? 1 : 0);
+  if (mayAskClaimant && isClaimantsTurn) return claimant;
+  return peers[nextInteger(m.random, Math.max(1, peers.length))];
 }
 
 /** The peers that surely have the log: leaders, the council and this node's cluster. */

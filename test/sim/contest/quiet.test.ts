@@ -15,6 +15,11 @@ function watched(options) {
   return { contest, world, sent, notices };
 }
 
+function blockGossip(host) {
+  const receive = host.receive.bind(host);
+  host.receive = (from, via, message) => (via === "gossip" ? undefined : receive(from, via, message));
+}
+
 test("quiet contest: half as many heartbeats, no one is suspected, and a killed leader is soon replaced", () => {
   const workload = [{ atMs: 20_000, node: 2, problem: 0, verdict: "AC", costMs: 8000 }];
   const { world, sent, notices } = watched({ participants: 10, clusterSize: 5, workload });
@@ -52,14 +57,21 @@ test("crowd: nodes that miss a block's gossip get it from their neighbours, and 
   const { leader, ledger, chain } = contest.stateOf(world.hosts[0]).live;
   const isBusy = ({ id }) => id === leader.leader || ledger.council.includes(id);
   const deaf = world.hosts.filter((host) => host.index > 2 && !isBusy(host)).slice(0, 4);
-  for (const host of deaf) {
-    const receive = host.receive.bind(host);
-    host.receive = (from, via, message) => (via === "gossip" ? undefined : receive(from, via, message));
-  }
+  deaf.forEach(blockGossip);
   world.runUntil(9e6);
   const asked = sent.filter(({ kind, from }) => kind === "log-request" && deaf.includes(world.hosts[from]));
   assert.ok(asked.length >= deaf.length && !asked.some(({ to }) => isBusy(world.hosts[to])));
   for (const host of deaf) assert.deepEqual(contest.stateOf(host).live.chain.committed.head, chain.committed.head);
+});
+
+test("crowd: a block whose announcement is lost soon reaches everyone through the cluster leaders", () => {
+  const workload = [{ atMs: 6000, node: 2, problem: 0, verdict: "AC", costMs: 100 }];
+  const { contest, world } = watched({ participants: 60, clusterSize: 7, workload });
+  world.runUntil(5.9e6);
+  world.hosts.forEach(blockGossip);
+  world.runUntil(8.5e6);
+  const behind = world.hosts.slice(1).filter((host) => contest.stateOf(host).live.ledger.submissions.size === 0);
+  assert.equal(behind.length, 0);
 });
 
 test("quiet crowd: every cluster reports to the leader well before its members would count as dead", () => {
