@@ -50,7 +50,11 @@ export function expectHead(m: Machine, live: Live, from: NodeId, index: number):
   live.catchUp.claimant = from;
   const { asked, askedAt } = live.catchUp;
   const isUnanswered = asked !== null && m.now - askedAt > TIMEOUT_PERIODS * periodMs(m);
-  if (missing > COMING_MAX || isUnanswered) noteHead(m, live, from, index);
+  // In a crowd, a node may hear only from its cluster's leader, which could otherwise stay the only one that is asked.
+  if (isUnanswered && asked === from && isCrowd(live)) {
+    awaitBlocks(m, live, index);
+    onCatchUpTimer(m, live);
+  } else if (missing > COMING_MAX || isUnanswered) noteHead(m, live, from, index);
   else awaitBlocks(m, live, index);
 }
 

@@ -15,10 +15,13 @@ function watched(options) {
   return { contest, world, sent, notices };
 }
 
-function blockGossip(host) {
+function block(host, isBlocked) {
   const receive = host.receive.bind(host);
-  host.receive = (from, via, message) => (via === "gossip" ? undefined : receive(from, via, message));
+  host.receive = (from, via, message, ...rest) =>
+    isBlocked(via, message) ? undefined : receive(from, via, message, ...rest);
 }
+
+const blockGossip = (host) => block(host, (via) => via === "gossip");
 
 test("quiet contest: half as many heartbeats, no one is suspected, and a killed leader is soon replaced", () => {
   const workload = [{ atMs: 20_000, node: 2, problem: 0, verdict: "AC", costMs: 8000 }];
@@ -72,6 +75,23 @@ test("crowd: a block whose announcement is lost soon reaches everyone through th
   world.runUntil(8.5e6);
   const behind = world.hosts.slice(1).filter((host) => contest.stateOf(host).live.ledger.submissions.size === 0);
   assert.equal(behind.length, 0);
+});
+
+test("crowd: a cluster's leader that speaks of a block and never sends it does not keep its members behind", () => {
+  const workload = [{ atMs: 6000, node: 2, problem: 0, verdict: "AC", costMs: 100 }];
+  const { contest, world } = watched({ participants: 40, clusterSize: 5, workload });
+  world.runUntil(5.9e6);
+  const { leader, ledger, sessions } = contest.stateOf(world.hosts[0]).live;
+  const isBusy = (id) => id === leader.leader || ledger.council.includes(id);
+  const mute = [...sessions[0].leaders.values()].find((each) => !isBusy(each.leader));
+  const members = sessions[0].drawn.map.clusters[mute.cluster];
+  const deaf = world.hosts.filter(({ id }) => members.includes(id) && id !== mute.leader && !isBusy(id));
+  deaf.forEach(blockGossip);
+  // The first requests to anyone else are lost too.
+  for (const host of world.hosts)
+    block(host, (_, { kind }) => kind === "log-request" && (host.id === mute.leader || world.now < 8e6));
+  world.runUntil(20e6);
+  assert.deepEqual(new Set(deaf.map((host) => contest.stateOf(host).live.ledger.submissions.size)), new Set([1]));
 });
 
 test("quiet crowd: every cluster reports to the leader well before its members would count as dead", () => {
