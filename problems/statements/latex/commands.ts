@@ -29,7 +29,7 @@ function counted(count: number, names: string): Record<string, number> {
   return Object.fromEntries(names.split(/\s+/).map((name) => [name, count]));
 }
 
-const SIZES = "tiny scriptsize footnotesize small large Large LARGE huge Huge".split(" ");
+export const SIZES: readonly string[] = "tiny scriptsize footnotesize small large Large LARGE huge Huge".split(" ");
 
 function around(tag: string, attributes: Readonly<Record<string, string>> = {}): Command {
   return (latex) => formatted(latex.argument(), tag, attributes);

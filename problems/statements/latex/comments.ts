@@ -1,6 +1,6 @@
 /** Removes the text of a LaTeX source that TeX never typesets. */
 import { isLegalNotice } from "../legal-notice.ts";
-import { commands, IGNORED } from "./commands.ts";
+import { commands, IGNORED, SIZES } from "./commands.ts";
 import { SYMBOLS } from "./symbols.ts";
 
 /** Here a percent sign or `\iffalse` hides nothing. The title's comment is part of the package format. */
@@ -31,7 +31,8 @@ const SWITCHED_ON = /\\([A-Za-z@]+)true\b|\\let\s*\\if([A-Za-z@]+)|\\setboolean\
 const CONDITION = /^if(?!f$|thenelse$|toggle$|bool$)/;
 
 /** These commands of a preamble give credit, or load and define what TeX needs to compile the document. */
-const SETUP = /^(?:documentclass|title|copyright|licen[cs]e|begin|end)$|^(?:use|Require|(?:re)?new|New|Declare)/;
+const SETUP =
+  /^(?:documentclass|title|copyright|licen[cs]e|begin|end)$|^(?:use|Require|PassOptions|(?:re)?new|New|Declare)/;
 /** These commands affect the statement even where their own text is not shown. */
 const LASTING =
   /^(?:[egx]?def|let|(?:(?:re)?new|provide)(?:command|environment)|Declare\w+|input|include|graphicspath|problem(?:name|title)|\w+counter|footnote\w*|label|\w+samples?)$/;
@@ -51,13 +52,11 @@ export function withoutLatexComments(sources: readonly string[]): string[] {
   return typeset.map((text) => withoutPreambleNotes(text, known, active));
 }
 
-/** Whether the source opens a document whose class is in another file, such as a header that all problems share. */
+/** Whether the source opens a document. Its class may come late, or in a header that all problems share. */
 export function beginsInPreamble(source: string): boolean {
   if (!source.includes("{document}")) return false;
-  for (const { 0: token, index } of source.matchAll(TOKEN)) {
-    if (token === "\\documentclass") return false;
-    if (token === "\\begin" && source.startsWith("{document}", index + token.length)) return true;
-  }
+  for (const { 0: token, index } of source.matchAll(TOKEN))
+    if (token === "\\begin" && /^\\begin\s*\{document\}/.test(source.slice(index, index + 40))) return true;
   return false;
 }
 
@@ -154,8 +153,8 @@ function withoutDroppedArguments(text: string, macros: ReadonlyMap<string, numbe
  * @param active the statement's own macros that may do more than produce text
  */
 function withoutPreambleNotes(text: string, known: ReadonlySet<string>, active: ReadonlySet<string>): string {
+  if (!beginsInPreamble(text)) return text;
   const tokens = new RegExp(TOKEN);
-  let isPreamble = beginsInPreamble(text);
   let kept = "";
   let from = 0;
   for (let token = tokens.exec(text); token !== null; token = tokens.exec(text)) {
@@ -165,13 +164,13 @@ function withoutPreambleNotes(text: string, known: ReadonlySet<string>, active: 
       tokens.lastIndex = token.index;
       endOfGroup(text, tokens);
     }
-    isPreamble ||= command === "documentclass";
-    if (!isPreamble || !/^[A-Za-z@]/.test(command)) continue;
+    if (!/^[A-Za-z@]/.test(command)) continue;
     const emptied = skipArguments(text, tokens);
     const written = text.slice(start, tokens.lastIndex);
     if (command === "begin" && /^\s*\{document\}/.test(written)) return kept + text.slice(from);
     // In `\setlength\parskip{1em}` and `\def\a#1\stop{b}`, the group belongs to the first command.
-    const isArgument = /(?:\\[A-Za-z@]+|#\d)$/.test(text.slice(Math.max(0, token.index - 40), token.index));
+    const before = /(?:\\([A-Za-z@]+)|#\d)$/.exec(text.slice(Math.max(0, token.index - 40), token.index));
+    const isArgument = before !== null && !takesNoArgument(before[1] ?? "");
     if (isArgument || known.has(command) || SETUP.test(command)) continue;
     const used = Array.from(written.matchAll(new RegExp(COMMAND, "g")), ([, name = ""]) => name);
     if ([command, ...used].some((name) => LASTING.test(name) || active.has(name))) continue;
@@ -180,6 +179,10 @@ function withoutPreambleNotes(text: string, known: ReadonlySet<string>, active: 
   }
   // Without `\begin{document}`, all of the text is shown.
   return text;
+}
+
+function takesNoArgument(command: string): boolean {
+  return IGNORED[command] === 0 || SIZES.includes(command);
 }
 
 /** Advances `tokens` past the options and groups that come next, and returns them without their contents. */

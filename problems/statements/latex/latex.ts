@@ -5,7 +5,7 @@
  */
 import type { Budget } from "../budget.ts";
 import { Equations } from "../equations.ts";
-import { BREAK, element, type Html, paragraphs } from "../html.ts";
+import { BREAK, element, type Html, paragraphs, plainText } from "../html.ts";
 import type { Images } from "../images.ts";
 import type { SamplePlaces } from "../sample-places.ts";
 import type { Words } from "../words.ts";
@@ -194,6 +194,7 @@ export class Latex implements LatexParser {
       return nodes;
     }
     if (unshown.size > 0) this.budget.warn(`the preamble is not shown, including ${[...unshown].join(", ")}`);
+    else if (plainText(nodes).trim() !== "") this.budget.warn("the text before \\begin{document} is not shown");
     return [];
   }
 
@@ -282,7 +283,11 @@ export class Latex implements LatexParser {
     }
     if (Object.hasOwn(ACCENTS, name)) return [accented(name, this.reader)];
     if (this.macros.define(name, this.reader)) return [];
-    if (name === "documentclass") return this.#unshown === undefined ? this.#preamble(until) : [];
+    if (name === "documentclass") {
+      this.reader.option();
+      this.reader.argument();
+      return this.#unshown === undefined ? this.#preamble(until) : [];
+    }
     if (name === "begin") return this.#environment(this.reader.argument().trim(), until);
     if (name === "end") {
       this.reader.argument();

@@ -54,8 +54,14 @@ const tex = String.raw;
 
 const withKeywords = (words) => tex`\input{../header}\keywords{${words}}\begin{document}Add.\end{document}`;
 
-test("comments: a preamble loses its notes although its class is in another file", () => {
-  assert.deepEqual(withoutComments([{ type: "tex", text: withKeywords("dp") }]), [withKeywords("")]);
+test("comments: a preamble loses its notes however it begins", () => {
+  for (const withKeywords of [
+    (words) => tex`\input{../header}\keywords{${words}}\begin {document}Add.\end{document}`,
+    (words) => tex`\keywords{${words}}\documentclass{a}\begin{document}Add.\end{document}`,
+    (words) =>
+      tex`\documentclass{a}\makeatother\keywords{${words}}\large\tags{${words}}\begin{document}Add.\end{document}`,
+  ])
+    assert.deepEqual(withoutComments([{ type: "tex", text: withKeywords("dp") }]), [withKeywords("")]);
 });
 
 for (const [preamble, expected = preamble] of [
@@ -69,7 +75,8 @@ for (const [preamble, expected = preamble] of [
 ])
   test(`comments: a preamble loses its notes, and the statement looks the same: ${preamble}`, () => {
     const [text, cleaned] = [preamble, expected].map(
-      (each) => tex`\odd{a}\documentclass[a4paper]{article}${each}\begin{document}\odd{b} \most.\end{document}`,
+      (each) =>
+        tex`\PassOptionsToClass{a}{b}\documentclass[a4paper]{article}${each}\begin{document}\odd{b} \most.\end{document}`,
     );
     for (const each of [text, cleaned]) assert.deepEqual(withoutComments([{ type: "tex", text: each }]), [cleaned]);
     assert.deepEqual(statement({ "statement/problem.tex": cleaned }), statement({ "statement/problem.tex": text }));

@@ -69,6 +69,13 @@ test("latex: a whole document: its preamble defines macros, and shows nothing", 
   assert.match(unopened.warnings.join(), /is not followed by/);
 });
 
+test("latex: prose before the document is not dropped silently", () => {
+  const warningsOf = (start) =>
+    statement({ "statement/problem.en.tex": tex`${start}\begin{document}Add.\end{document}` }).warnings;
+  assert.deepEqual(warningsOf(tex`\problemname{Sum} Intro`), [tex`the text before \begin{document} is not shown`]);
+  assert.deepEqual(warningsOf(tex`\documentclass[a4paper]{article}\usepackage[T1]{fontenc}`), []);
+});
+
 for (const start of [tex`\documentclass{a}\large\bfseries\centering`, tex`\input{header}`, tex`\input{../../shared}`])
   test(`latex: a preamble stays hidden after ${start}`, () => {
     const { html, warnings } = statement({
