@@ -33,6 +33,13 @@ export function drawLargeScenario(seed: number): Scenario {
     comesMs: comesMs % safetyMs,
     submissions: submissions.map((each) => ({ ...each, atMs: each.atMs % safetyMs })),
   }));
+  const hasOneSession = drawn.sessionMs > LIVENESS_MS;
+  const sessionMs = hasOneSession
+    ? drawn.sessionMs
+    : Math.min(SESSION_MS_MAX, Math.max(SESSION_MS_MIN, drawn.sessionMs));
+  // Hundreds of leaders keep the log busy, so a run may last until its time is up. That must not be during the
+  // elections, which begin shortly after each multiple of a session's length.
+  const endMs = Math.ceil((safetyMs + LIVENESS_MS) / sessionMs) * sessionMs;
   return {
     ...drawn,
     // They come before the run ends.
@@ -47,15 +54,12 @@ export function drawLargeScenario(seed: number): Scenario {
     ),
     // The constants of real contests, not those of small test networks.
     timing: { ...drawn.timing, standingClusters: 16, announcePerThousandMs: 1000 },
-    sessionMs:
-      drawn.sessionMs > LIVENESS_MS
-        ? drawn.sessionMs
-        : Math.min(SESSION_MS_MAX, Math.max(SESSION_MS_MIN, drawn.sessionMs)),
+    sessionMs,
     // At this size the twin's host index would belong to a different node.
     twin: null,
     workload: workload.sort((a, b) => a.atMs - b.atMs),
     faults: drawn.faults.filter(({ atMs }) => atMs < safetyMs),
     safetyMs,
-    livenessMs: LIVENESS_MS,
+    livenessMs: hasOneSession ? LIVENESS_MS : endMs - safetyMs,
   };
 }
