@@ -52,8 +52,6 @@ for (const [type, text, expected = text] of [
 
 const tex = String.raw;
 
-const withKeywords = (words) => tex`\input{../header}\keywords{${words}}\begin{document}Add.\end{document}`;
-
 test("comments: a preamble loses its notes however it begins", () => {
   for (const withKeywords of [
     (words) => tex`\input{../header}\keywords{${words}}\begin {document}Add.\end{document}`,
