@@ -24,6 +24,8 @@ const SECRET = "evaluators: organizers\n";
 const FINAL_TESTS = `${SECRET}feedback: samples\n`;
 /** A takeover and a merge, or the minute before the final tests. */
 const LONG_MS = 3 * WAIT_MS;
+/** An outage counts from a machine's last sign of life, and affects guests if that was before or just after the end. */
+const WELL_PAST_END_MS = 12_000;
 
 async function begin(t, settings) {
   let machines = [];
@@ -74,6 +76,10 @@ async function begin(t, settings) {
       await order(machine, { type: "notice", problem: null, text: "Time is up." });
       await machine.end(contest);
     },
+    /** Otherwise a slow restart is lost time, for which the final tests wait ten minutes before they are even due. */
+    async outliveEnd(machine) {
+      await waitFor(machine, "life", ({ life }) => life.over && Date.now() > life.endsAt + WELL_PAST_END_MS);
+    },
     solved: async (machine) => (await machine.call(contest, "board", { full: true })).board.rows[0]?.solved,
   };
 }
@@ -93,6 +99,7 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     const { laptop, spare, node, ...w } = await begin(t, FINAL_TESTS);
     await w.addStandby();
     await w.end(laptop);
+    await w.outliveEnd(laptop);
     await laptop.kill();
     for (const text of ["Room 2 closes at six.", "Everyone has won."])
       await w.order(spare, { type: "notice", problem: null, text });
@@ -155,7 +162,7 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     const { laptop, spare, ...w } = await begin(t, FINAL_TESTS);
     await w.addStandby();
     await w.end(laptop);
-    await w.waitFor(spare, "life", ({ life }) => life.over);
+    await w.outliveEnd(spare);
     await spare.kill();
     await w.order(laptop, { type: "extend", byMs: 1_800_000 });
     await laptop.kill();
