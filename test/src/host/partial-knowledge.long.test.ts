@@ -24,7 +24,7 @@ const SECRET = "evaluators: organizers\n";
 const FINAL_TESTS = `${SECRET}feedback: samples\n`;
 /** A takeover and a merge, or the minute before the final tests. */
 const LONG_MS = 3 * WAIT_MS;
-/** An outage counts from a machine's last sign of life, and affects guests if that was before or just after the end. */
+/** An outage counts from a machine's last heartbeat, and affects guests if that was before or just after the end. */
 const WELL_PAST_END_MS = 12_000;
 
 async function begin(t, settings) {
