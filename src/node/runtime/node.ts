@@ -17,9 +17,7 @@ import { laneOf } from "./message-priority.ts";
 import type { Logger } from "./logging.ts";
 import { judgeWith } from "./judging.ts";
 import type { Authority, AuthorityReply } from "./authority.ts";
-import { troubleInContest, troubleOfOnlySage } from "../network/connectivity.ts";
 import { NetworkWatch } from "./network-watch.ts";
-import { inviteAddresses } from "../organizer/addresses.ts";
 import type { Practice } from "../practice/index.ts";
 import { practiceOn } from "./practice.ts";
 import { organizerServices } from "./organizer-services.ts";
@@ -28,9 +26,9 @@ import { type NodeMachine } from "../../../sessions/core/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import type { ProblemView } from "./problem-text.ts";
 import { ContestPacks } from "./contest-packs.ts";
-import { ContestProblems, type ReleasedKey, type ReplacedNotice } from "./contest-problems.ts";
+import { ContestProblems } from "./contest-problems.ts";
 import { type LibraryDamage, ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
-import { type Check, DiskWatch, inviteCheck, reachCheck, type Readiness } from "../readiness/index.ts";
+import { type Check, DiskWatch, type Readiness } from "../readiness/index.ts";
 import { checkReadiness } from "./diagnostics.ts";
 import type { NodeCounters, NodeNotice, NodeOptions, NoticeListener } from "./options.ts";
 import { NoticeHub } from "./notice-hub.ts";
@@ -39,24 +37,23 @@ import { StoredResults } from "./stored-results.ts";
 import { type StoredContest, storedContest } from "./stored-contest.ts";
 import { ProblemAccess, type TestsWanted, type TestsWork } from "./problem-access.ts";
 import { type Enroller, serveEnrollment } from "../enrollment/index.ts";
-import { hasAutomaticSlots, type Settings, SettingsError } from "../config/index.ts";
+import type { Settings } from "../config/index.ts";
 import { SLOTS_MAX } from "../../../protocol/model/messages/registration.ts";
 import type { Escrow } from "../escrow/index.ts";
 import type { Tracing } from "../tracing/index.ts";
 import { DamageReport } from "./damage.ts";
 import { storedProfile } from "./judge-record.ts";
-import { type Hardware, readHardware, slotsInMemory } from "./slots.ts";
-import { warmUp } from "./warm-up.ts";
 import { ForumPoster } from "./forum-poster.ts";
 import { BatteryWatch } from "./battery-watch.ts";
 import { LanguageLoader } from "./language-loader.ts";
-import { servesOthers, WorkForecast } from "./work-forecast.ts";
 import { CopyWatch } from "./copy-watch.ts";
 import { withTitles } from "../../../protocol/model/hidden-titles.ts";
+import { connectivityOf, currentSages, reachabilityOf, rememberSages } from "./contacts.ts";
+import { Preparation } from "./preparation.ts";
+import { updateProblems } from "./problem-notices.ts";
+import { type LimitChanges, type Limits, ResourceLimits } from "./resource-limits.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
-
-type LimitChanges = { readonly [Name in keyof RunningNode["limits"]]?: RunningNode["limits"][Name] | undefined };
 
 export class RunningNode {
   readonly id: NodeId;
@@ -79,8 +76,7 @@ export class RunningNode {
   readonly damage: DamageReport;
   readonly languages: LanguageLoader;
   readonly battery: BatteryWatch;
-  readonly #forecast = new WorkForecast();
-  #forecastTimer: NodeJS.Timeout | undefined;
+  readonly #preparation: Preparation;
   readonly #authority: Authority;
   readonly #disk: DiskWatch;
   readonly #networkWatch = new NetworkWatch(() => this.connectivity());
@@ -95,10 +91,8 @@ export class RunningNode {
   readonly #notices: NoticeHub;
   readonly #logger: Logger;
   readonly #onArrival: NodeOptions["onMessage"];
-  /** As it was at the start. Undefined once the owner has chosen a number of slots. */
-  #hardwareOfSlots: Hardware | undefined;
+  readonly #limits: ResourceLimits;
   #rejection: string | null = null;
-  #warmUp: AbortController | undefined;
 
   /** Use `startNode`. */
   constructor(
@@ -153,13 +147,12 @@ export class RunningNode {
       () => this.manifest(),
     );
     this.#results = new StoredResults(machine);
-    const hasAutomatic = hasAutomaticSlots(options.settings);
-    this.#hardwareOfSlots = hasAutomatic ? (options.hardware ?? readHardware()) : undefined;
+    this.#limits = new ResourceLimits(this, { ...options, network, sandbox });
     const judge = judgeWith(
       sandbox,
       library,
       (language) => this.#packs.canJudge(language),
-      ({ limits }) => this.#fitSlots(limits.memoryMiB),
+      ({ limits }) => this.#limits.fitSlots(limits.memoryMiB),
     );
     const alterOutcome = options.alterOutcome ?? ((_request, outcome) => outcome);
     this.#driver = new Driver({
@@ -207,6 +200,7 @@ export class RunningNode {
         this.emit({ type: "battery-changed", isLow, text } as NodeNotice);
       },
     });
+    this.#preparation = new Preparation(this, sandbox, options.logger);
     const parts = { machine, network, signer, slots, sageConfig, problems: this.#problems, files: this.archived.files };
     const emit = (notice: NodeNotice): void => this.emit(notice);
     const services = organizerServices(options, { ...parts, driver: this.#driver, disk: this.#disk, emit });
@@ -242,7 +236,7 @@ export class RunningNode {
     await this.escrow.start();
     await this.#copies.start();
     this.#driver.start();
-    if (this.settings.warmUp === "on") void this.#startWarmUp();
+    if (this.settings.warmUp === "on") void this.#preparation.warmUp();
     this.#disk.start();
     this.#networkWatch.start((notice) => this.emit(notice));
     await this.#network.start({
@@ -275,34 +269,11 @@ export class RunningNode {
     await this.practice.submissions.load();
     await this.organizing.resume();
     this.forum.start();
-    this.#forecastTimer = setInterval(() => this.#followForecast(), FORECAST_INTERVAL_MS).unref();
-    this.#followForecast();
-  }
-
-  #followForecast(): void {
-    const status = this.#machine.status();
-    // With `warm-up: on`, the machine is a dedicated judge.
-    const isExpected = this.#forecast.isWorkExpected(status) || this.settings.warmUp === "on";
-    const onFailed = (error: unknown): void => this.#logger.warn({ err: error }, "the node could not adapt its work");
-    this.languages.expectWork(isExpected).catch(onFailed);
-    const isContestant = status.role === "participant" && !servesOthers(status) && !this.isWarmingUp;
-    if ((isExpected && isContestant) || this.battery.isLow) this.battery.check().catch(onFailed);
+    this.#preparation.start();
   }
 
   get isWarmingUp(): boolean {
-    return this.#warmUp !== undefined;
-  }
-
-  async #startWarmUp(): Promise<void> {
-    this.#warmUp = new AbortController();
-    const { signal } = this.#warmUp;
-    try {
-      await warmUp(this, this.#sandbox, signal);
-      this.#logger.info("the warm-up has finished");
-    } catch (error) {
-      if (!signal.aborted) this.#logger.warn({ err: error }, "the warm-up did not finish");
-    }
-    this.#warmUp = undefined;
+    return this.#preparation.isWarmingUp;
   }
 
   async #startReading(): Promise<void> {
@@ -327,14 +298,7 @@ export class RunningNode {
 
   /** The current sages and their addresses. */
   sages(): NodeOptions["sages"] {
-    const seats = this.#machine.seats();
-    return (seats?.holders() ?? []).map((id) => {
-      const told = seats?.addressesOf(id) ?? [];
-      // The manifest does not have the addresses of a sage that has moved.
-      const moved = id === this.id ? this.organized?.addresses : undefined;
-      const own = moved ?? (id === this.id && told.length === 0 ? this.addresses() : told);
-      return { id, addresses: inviteAddresses(own, id === this.id ? this.addresses() : []) };
-    });
+    return currentSages(this, this.#machine);
   }
 
   async serveEnrollment(enrollers: readonly Enroller[]): Promise<void> {
@@ -347,11 +311,7 @@ export class RunningNode {
   }
 
   #rememberSages(): void {
-    if (this.isReadOnly) return;
-    for (const { id, addresses } of this.sages()) if (id !== this.id) this.#network.remember(id, addresses, true);
-    // A machine that this one has replaced must learn of that if it returns.
-    const seats = this.organized?.authorities === undefined ? null : this.#machine.seats();
-    for (const id of seats?.formerHolders() ?? []) this.#network.remember(id, seats?.addressesOf(id) ?? [], true);
+    if (!this.isReadOnly) rememberSages(this, this.#machine, this.#network);
   }
 
   /** @see Driver.command */
@@ -364,49 +324,16 @@ export class RunningNode {
     return this.state.slots;
   }
 
-  /** Lasts until the node stops. Running tests finish first. @throws SettingsError */
   async setSlots(slots: number): Promise<void> {
-    const atStart = this.state.config.capabilities.slots;
-    if (!Number.isInteger(slots) || slots < 0 || slots > SLOTS_MAX)
-      throw new SettingsError(`slots is ${slots}; expected a number from 0 to ${SLOTS_MAX}`);
-    // A node that started without slots has registered no languages, and a pool of containers cannot grow.
-    if (slots > atStart && (atStart === 0 || this.profile.sandbox === "docker"))
-      throw new SettingsError(`this node started with --slots ${atStart}; restart it with --slots ${slots}`);
-    this.#hardwareOfSlots = undefined;
-    await this.#changeSlots(slots);
+    await this.#limits.setSlots(slots);
   }
 
-  /** Lowers automatic slots for a problem's memory limit, which the manifest does not state. Returns their number. */
-  #fitSlots(limitMiB: number): number {
-    const fitting = this.#hardwareOfSlots === undefined ? this.slots : slotsInMemory(this.#hardwareOfSlots, limitMiB);
-    if (fitting >= this.slots) return this.slots;
-    this.#logger.info({ slots: fitting, limitMiB }, "fewer slots fit into memory at this problem's limit");
-    // If the node is busy, the next evaluation tries again.
-    this.#changeSlots(fitting).catch(() => undefined);
-    return fitting;
+  get limits(): Limits {
+    return this.#limits.current;
   }
 
-  async #changeSlots(slots: number): Promise<void> {
-    (await this.#sandbox()).resize?.(Math.max(1, slots));
-    await new Promise((resolve, reject) => {
-      const command = { type: "set-slots", slots };
-      if (this.command(command, resolve) === undefined) reject(new SettingsError("the node is busy; try again"));
-    });
-  }
-
-  /** `relayLimit` is in Mbit/s, and null if there is none. */
-  get limits(): { readonly slots: number; readonly cacheMib: number; readonly relayLimit: number | null } {
-    const { relayLimit } = this.#network;
-    const cacheMib = this.library.cacheBytesMax / 2 ** 20;
-    return { slots: this.slots, cacheMib, relayLimit: relayLimit < Number.MAX_SAFE_INTEGER ? relayLimit : null };
-  }
-
-  /** Lasts until the node stops. @throws SettingsError, and then nothing has changed */
-  async setLimits({ slots, cacheMib, relayLimit }: LimitChanges): Promise<void> {
-    if (slots !== undefined) await this.setSlots(slots);
-    if (cacheMib !== undefined) await this.library.limitCache(cacheMib * 2 ** 20);
-    if (relayLimit !== undefined) await this.#network.limitRelaying(relayLimit ?? Number.POSITIVE_INFINITY);
-    this.#logger.info(this.limits, "the limits were changed");
+  async setLimits(changes: LimitChanges): Promise<void> {
+    await this.#limits.change(changes);
   }
 
   status(): ReturnType<NodeMachine["status"]> {
@@ -438,7 +365,7 @@ export class RunningNode {
   /** Whether this node can take part. Loads the contest's languages, and runs the sandbox's self-test. */
   async readiness(): Promise<Readiness> {
     // The last forecast may be older than the manifest, and decides whether the languages stay loaded.
-    this.#followForecast();
+    this.#preparation.followForecast();
     const parts = { machine: this.#machine, network: this.#network, packs: this.#packs, rejection: this.#rejection };
     return await checkReadiness(this, parts);
   }
@@ -524,30 +451,17 @@ export class RunningNode {
   }
 
   connectivity(): Connectivity {
-    const network = this.#network.connectivity();
-    const copy = this.#copies.warning();
-    if (copy !== undefined) return { ...network, trouble: copy };
-    const [first, second] = this.organizing.organizers();
-    if (first === this.id && second === undefined) return { ...network, trouble: troubleOfOnlySage(network.trouble) };
-    if (this.state.live === null) return network;
-    return { ...network, trouble: troubleInContest(network.trouble, this.organized !== undefined) };
+    return connectivityOf(this, this.#network.connectivity(), this.#copies.warning());
   }
 
-  /** Whether others can reach this node. For a sage that depends on the addresses in its invite. */
   reachability(): Check {
-    const own = this.sages().find(({ id }) => id === this.id);
-    if (own === undefined) return reachCheck(this.reach(), false);
-    const check = inviteCheck(own.addresses, this.connectivity(), this.settings.internet === "on");
-    // The invite also has the other sages' addresses.
-    const isPartial = this.sages().length > 1 && check.text.startsWith("the invite");
-    return isPartial ? { ...check, text: `this machine's part of ${check.text}` } : check;
+    return reachabilityOf(this);
   }
 
   counters(): NodeCounters {
     return { network: this.#network.counters(), driver: this.#driver.counters() };
   }
 
-  /** Shuts down in order: it stops taking work, stores and sends what was decided, and closes the connections. */
   /**
    * Kills a node that shares its process with others. It drops its unfinished work and resets its connections at once,
    * so its peers get no last message. Resolves when its resources are released.
@@ -569,10 +483,9 @@ export class RunningNode {
     this.#driver.onMessage(message.signer, message);
   }
 
+  /** Shuts down in order: it stops taking work, stores and sends what was decided, and closes the connections. */
   async stop(): Promise<void> {
-    this.#warmUp?.abort();
-    clearInterval(this.#forecastTimer);
-    this.languages.stop();
+    this.#preparation.stop();
     await this.forum.stop();
     await this.practice.submissions.stop();
     await this.#problems.stop();
@@ -602,7 +515,6 @@ export class RunningNode {
       this.#problems.expect();
       this.#packs.expect();
     }
-    if (notice.type === "roster") this.#problems.noteMemberList();
     if (notice.type === "registration-rejected")
       this.#rejection = (notice as { readonly reason?: string }).reason ?? "";
     if (notice.type === "leader-elected" && "scope" in notice && notice.scope === "central") this.library.settled();
@@ -612,19 +524,8 @@ export class RunningNode {
       setImmediate(() => void this.#authority.takeOver());
       setImmediate(() => void this.organizing.introduce());
     }
-    if (notice.type === "keys-released" && "keys" in notice) {
-      // Deferred until the rush of the start is over.
-      this.#problems.keepOpenBundles(OPEN_BUNDLES_MS * (1 + Math.random()));
-      this.#problems.release(notice.keys as readonly ReleasedKey[]);
-    }
-    if (notice.type === "keys-received" || notice.type === "contest-changed") this.#problems.unlock();
-    if (notice.type === "lobby-changed" || notice.type === "authority-passed")
-      setImmediate(() => this.#problems.expect());
-    if (notice.type === "problem-replaced") this.#problems.replace(notice as ReplacedNotice);
+    updateProblems(this.#problems, notice);
     const explained = notice.type === "submission-waits" ? this.explain(notice) : notice;
     this.#notices.fromMachine(notice, this.#machine.mayRead(notice) ? explained : undefined);
   }
 }
-
-const OPEN_BUNDLES_MS = 20_000;
-const FORECAST_INTERVAL_MS = 5_000;

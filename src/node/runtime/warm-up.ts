@@ -9,7 +9,7 @@ import { withSignal } from "./waiting.ts";
 const WARM_UP_MS_MAX = 5 * 60_000;
 const POLL_MS = 200;
 
-interface WarmingNode {
+export interface WarmingNode {
   readonly slots: number;
   readonly library: Pick<ProblemLibrary, "status">;
   manifest(): Manifest | null;
