@@ -14,6 +14,9 @@ interface FolderRule {
   readonly pure: boolean;
 }
 
+/** The handlers for `catch`, which all code that may have promises can import. */
+const ERRORS = "system/errors";
+
 const NODE_FOLDERS: readonly string[] = [
   "src/classroom/rules",
   "src/classroom/lists",
@@ -34,6 +37,7 @@ const NODE_FOLDERS: readonly string[] = [
 
 /** The layers of docs/ARCHITECTURE.md, lowest first. A folder may name only earlier ones. The longest prefix wins. */
 const RULES: Readonly<Record<string, FolderRule>> = {
+  [ERRORS]: { folders: [], packages: [], pure: false },
   // What differs between operating systems.
   "system/platform": { folders: [], packages: ["node:*"], pure: false },
   "system/files": { folders: [], packages: ["node:*"], pure: false },
@@ -543,6 +547,7 @@ export function arrowProblems(file: string, text: string): readonly string[] {
 function relativeProblem(file: string, folder: string, rule: FolderRule, specifier: string): string | undefined {
   const target = path.normalize(path.join(path.dirname(file), specifier));
   if (target === RELEASED_FIELDS) return undefined;
+  if (target === `${ERRORS}/index.ts` && !rule.pure) return undefined;
   if (within(file, "bin/launch") && FOR_LAUNCHER.has(target)) return undefined;
   if (within(target, `${COMPAT}/paths`)) return `${folder} may not import ${target}`;
   if (within(target, COMPAT)) return isFace(file) ? undefined : `only an index.ts may export from ${COMPAT}`;

@@ -1,4 +1,5 @@
 /** Loads a script, however many attempts that takes. The build turns every `import()` into a call of `loadScript`. */
+import { logFailure } from "../system/errors/index.ts";
 import { setWaiting } from "./state/waiting.ts";
 
 const RETRY_FIRST_MS = 500;
@@ -46,7 +47,8 @@ async function isAnswered(address: string, cache: RequestCache, attempt: number)
     const response = await fetch(address, { cache, signal: AbortSignal.timeout(attempt * TIMEOUT_MS) });
     await response.arrayBuffer();
     return response.status < 500 && response.status !== 429;
-  } catch {
+  } catch (error) {
+    logFailure("download a script")(error);
     return false;
   }
 }

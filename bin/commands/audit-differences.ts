@@ -1,4 +1,5 @@
 /** The audit's list of differences between the official scoreboard and the independent one. */
+import { handledElsewhere } from "../../system/errors/index.ts";
 import {
   type Difference,
   differenceText,
@@ -52,7 +53,7 @@ export async function checkDifferences(
     }
   }
   progress.clear();
-  await (await opening?.catch(() => undefined))?.close();
+  await (await opening?.catch(handledElsewhere))?.close();
   return {
     differences: found.map((each) => settled.get(each) ?? each),
     unverified: [...reasons].map(([submission, reason]) => ({ submission, reason })),

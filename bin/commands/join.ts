@@ -2,6 +2,7 @@
 import process from "node:process";
 import { createInterface } from "node:readline";
 import { type Command, Option } from "commander";
+import { handledElsewhere } from "../../system/errors/index.ts";
 import type { Membership } from "../../src/node/config/index.ts";
 import { inviteText } from "../support/invites.ts";
 import { RESET_OPTIONS, settingsOf, withDaemonOptions } from "../support/options.ts";
@@ -63,7 +64,7 @@ Examples:
       if (text !== undefined && /^https?:\/\//i.test(text) && !/dikast:\/\//i.test(text))
         text = await (await import("./join/forum.ts")).inviteFromForum(text, options);
       const line = text === "-" ? firstLine() : undefined;
-      line?.catch(() => undefined);
+      line?.catch(handledElsewhere);
       await hostContest({
         name: "join",
         invite: line ?? (await inviteText(text)),

@@ -5,6 +5,7 @@ import path from "node:path";
 import process from "node:process";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { handledElsewhere } from "../../system/errors/index.ts";
 
 /** How much of a process's standard error is kept for the error message. */
 const STDERR_CHARACTERS_MAX = 2_000;
@@ -53,7 +54,7 @@ export class Child {
       env: { ...process.env, ...environment },
       windowsHide: true,
     });
-    this.#ready.promise.catch(() => undefined);
+    this.#ready.promise.catch(handledElsewhere);
     this.#process.stdin?.on("error", () => undefined);
     this.#process.on("error", (error) => this.#onExit(error.message));
     this.#process.on("exit", (code, signal) => {

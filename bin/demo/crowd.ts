@@ -7,6 +7,7 @@
 import path from "node:path";
 import process from "node:process";
 import { createInterface } from "node:readline";
+import { handledElsewhere } from "../../system/errors/index.ts";
 import { isConcealed } from "../../protocol/model/sealed-verdict.ts";
 import { serveApi } from "../../src/servers/socket/index.ts";
 import { loadSettings, saveMembership } from "../../src/node/config/index.ts";
@@ -56,7 +57,7 @@ async function join(name: string, dataDirectory: string, evaluator: string, invi
   const store = await openStore(path.join(dataDirectory, "store"));
   const membership = { role: "participant", ...(await invited) } as const;
   const sandbox = openSandbox(settings);
-  sandbox.catch(() => undefined); // The first evaluation that needs the sandbox reports the error.
+  sandbox.catch(handledElsewhere); // The first evaluation that needs the sandbox reports the error.
   const node = await startNode({
     ...membership,
     settings,

@@ -5,6 +5,7 @@
 import { mkdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
+import { handledElsewhere } from "../../system/errors/index.ts";
 import type { Placed } from "../../protocol/ledger/scheduling/placement.ts";
 import { LANGUAGES, type NodeId } from "../../protocol/model/index.ts";
 import type { Contest } from "../../problems/packages/index.ts";
@@ -84,7 +85,7 @@ export class DemoNetwork {
     const { directory, participants } = options;
     this.directory = directory;
     this.program = options.program;
-    this.#invite.promise.catch(() => undefined);
+    this.#invite.promise.catch(handledElsewhere);
     const socket = path.join(directory, "evaluator.sock");
     const evaluatorArgs = [socket, `${slotsOf(availableParallelism())}`, ...(options.once ? ["once"] : [])];
     this.#evaluator =
@@ -135,10 +136,7 @@ export class DemoNetwork {
     });
     this.#crowds = crowds;
     // Started while the sage still prepares; the invite follows.
-    this.#invite.promise.then(
-      (invite) => crowds.forEach((crowd) => crowd.child.writeLine(invite)),
-      () => undefined,
-    );
+    this.#invite.promise.then((invite) => crowds.forEach((crowd) => crowd.child.writeLine(invite)), handledElsewhere);
     this.#makeParticipant = (name, crowd) =>
       this.#makeNode(options, name, () => ["join", ...shared, "--listen", "/ip4/127.0.0.1/tcp/0"], crowd);
     this.participants = names.map((name, index) => this.#makeParticipant(name, crowds[index % processes]));

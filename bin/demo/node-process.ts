@@ -1,4 +1,5 @@
 /** One node of the demo: its process, restarted when it dies, and the connection to its API. */
+import { handledElsewhere } from "../../system/errors/index.ts";
 import { type AnswerTo, type ApiClient, type ApiCommand, ApiError, connectApi } from "../../src/api/client/index.ts";
 import type { NodeId } from "../../protocol/model/index.ts";
 import type { Notice } from "../../sessions/index.ts";
@@ -43,7 +44,7 @@ export class NodeProcess {
     this.dataDirectory = options.dataDirectory;
     this.#options = options;
     this.#api = this.#first.promise.then((child) => this.#follow(child));
-    this.#api.catch(() => undefined);
+    this.#api.catch(handledElsewhere);
   }
 
   /** Starts the process, if it was not stopped before. */
@@ -82,10 +83,7 @@ export class NodeProcess {
     this.#stopping = true;
     if (this.#child === undefined) return;
     await this.#child.stop();
-    await this.#api.then(
-      (api) => api.close(),
-      () => undefined,
-    );
+    await this.#api.then((api) => api.close(), handledElsewhere);
   }
 
   kill(): void {
@@ -96,7 +94,7 @@ export class NodeProcess {
   /** Connects to a new process and restarts it when it dies. */
   #follow(child: ProcessHandle): Promise<ApiClient> {
     const api = this.#connect(child);
-    api.catch(() => undefined);
+    api.catch(handledElsewhere);
     void child.exited.then((reason) => {
       if (this.#stopping) return;
       const startsAgain = this.id !== undefined && this.#restarts < RESTARTS_MAX;

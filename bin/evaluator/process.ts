@@ -9,6 +9,7 @@ import { flushCompileCache } from "node:module";
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import process from "node:process";
+import { logRoutine } from "../../system/errors/index.ts";
 import { serveEvaluator } from "../../sandbox/wasm/evaluator/index.ts";
 import { stampOf } from "../../system/files/build-cache/index.ts";
 import { version } from "../../src/host/version.ts";
@@ -17,7 +18,7 @@ import { type EvaluatorRecord, readRecord, removeRecord } from "./registry.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..", "..");
 /** All of our code that an evaluator and its processes can load. The import rules keep `sandbox` within these. */
-const CODE_FOLDERS = ["sandbox", "protocol/model", "system/files", "system/platform", "compat", "bin/evaluator"];
+const CODE_FOLDERS = ["sandbox", "protocol/model", "system", "compat", "bin/evaluator"];
 /** Every command waits for the check of the code, and no evaluator reads these: Java sources go into packs. */
 const NOT_LOADED = /^sandbox.(browser|docker|packs.recipes|wasm.jvm.(compilers|runtime|tools))\b/;
 /** A user rarely runs more programs at once, and each worker holds memory. */
@@ -59,7 +60,7 @@ const host = await serveEvaluator(record.socket, {
   onIdle(hasWorked) {
     if (hasWorked) lastUsedMs = Date.now();
     // V8 optimizes the compiler on a few samples while the user edits. If that was done before, only one is compiled.
-    if (hasWorked) warmed ??= host.warm([language as Language]).catch(() => undefined);
+    if (hasWorked) warmed ??= host.warm([language as Language]).catch(logRoutine("warm up a compiler"));
     exitWhenIdle();
   },
 });

@@ -1,5 +1,6 @@
 /** The tests that a contestant adds to `test/` in a problem's folder, as with online-judge-tools. */
 import path from "node:path";
+import { ifError } from "../../system/errors/index.ts";
 import { OWN_TEST_BYTES_MAX, plainTest } from "../../protocol/model/own-test.ts";
 import { filesIn, readInput } from "../solution/files.ts";
 import { CommandError } from "./output.ts";
@@ -31,7 +32,7 @@ export async function ownTestsIn(problemFolder: string): Promise<OwnTests> {
     if (!/^sample-\d+\.(?:in|out)$/.test(name)) return false;
     // Earlier releases did not record what they wrote.
     if (marker?.downloaded === undefined) return true;
-    const content = await readInput(pathOf(name), OWN_TEST_BYTES_MAX).catch(() => undefined);
+    const content = await readInput(pathOf(name), OWN_TEST_BYTES_MAX).catch(ifError(["CommandError"]));
     return content !== undefined && isAsDownloaded(marker, `${TEST_FOLDER}/${name}`, content);
   };
   const names = filesIn(pathOf(".")).toSorted(new Intl.Collator("en", { numeric: true }).compare);

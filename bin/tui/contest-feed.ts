@@ -1,5 +1,6 @@
 /** What the screen knows about the contest. It follows the same events as the page, and outlives a restart. */
 import { setTimeout as delay } from "node:timers/promises";
+import { ifAborted } from "../../system/errors/index.ts";
 import type { Board, ResultCheck } from "../../protocol/contest/index.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
@@ -79,7 +80,7 @@ export class ContestFeed {
       this.api?.close();
       this.api = undefined;
       this.#update({ isConnected: false });
-      await delay(RECONNECT_MS, undefined, { signal }).catch(() => undefined);
+      await delay(RECONNECT_MS, undefined, { signal }).catch(ifAborted);
     }
   }
 

@@ -1,4 +1,5 @@
 /** The package's example submissions and what each of them must get. */
+import { logRoutine } from "../../system/errors/index.ts";
 import { SOURCE_BYTES_MAX, SUBMISSIONS_MAX, YAML_BYTES_MAX } from "./bounds.ts";
 import { PackageError, type Fail, type Warning } from "./errors.ts";
 import { combinedExpectation, expectationOfFolder, expectationOfTag } from "./expectations.ts";
@@ -62,7 +63,8 @@ async function readEntryPoints(tree: PackageTree, warn: (warning: Warning) => vo
   let parsed: unknown;
   try {
     parsed = JSON.parse(await tree.readText(file, YAML_BYTES_MAX));
-  } catch {
+  } catch (error) {
+    logRoutine("read the expected results")(error);
     warn({ file, message: "is not JSON; it is ignored" });
     return [];
   }

@@ -1,6 +1,7 @@
 /** One container: it is created, used and removed, and shares nothing with any other. */
 import type { Duplex } from "node:stream";
 import type Docker from "dockerode";
+import { logRoutine } from "../../system/errors/index.ts";
 import { SandboxError } from "../sandbox.ts";
 import { answered, LABEL, ownerLabel, type Cancellation } from "./engine-client.ts";
 import { encodeMessage, MessageReader, OutputReader, type Part } from "./messages.ts";
@@ -53,7 +54,7 @@ function workAreas({ hasOldRunner }: ContainerOptions): Record<string, string> {
 async function remove(container: Docker.Container): Promise<void> {
   const removing = (cancellation: Cancellation): Promise<unknown> =>
     container.remove({ force: true, v: true, ...cancellation });
-  await answered(removing, REMOVE_MS_MAX).catch(() => undefined);
+  await answered(removing, REMOVE_MS_MAX).catch(logRoutine("remove a container"));
 }
 
 export class Container {

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
+import { handledElsewhere } from "../../system/errors/index.ts";
 import { profileHash } from "../../protocol/model/judge-profile.ts";
 import type { Language } from "../../protocol/model/language.ts";
 import type { JudgeResult } from "../../protocol/model/verdict.ts";
@@ -174,7 +175,7 @@ class DockerSandbox implements Sandbox {
         this.#queue.shift()?.();
       }
     });
-    carriedOut.catch(() => undefined);
+    carriedOut.catch(handledElsewhere);
     try {
       return await Promise.race([carriedOut, aborted]);
     } finally {

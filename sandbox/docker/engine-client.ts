@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import type Docker from "dockerode";
+import { logRoutine } from "../../system/errors/index.ts";
 import { isAlive } from "../../system/platform/index.ts";
 import type { Language } from "../../protocol/model/language.ts";
 import { SandboxError } from "../sandbox.ts";
@@ -114,10 +115,7 @@ export async function reapOrphans(docker: Docker): Promise<void> {
   const orphans = found.filter(({ Labels }) => isOrphan(Labels[LABEL] ?? ""));
   await Promise.all(
     orphans.map(({ Id }) =>
-      docker
-        .getContainer(Id)
-        .remove({ force: true, v: true })
-        .catch(() => undefined),
+      docker.getContainer(Id).remove({ force: true, v: true }).catch(logRoutine("remove a leftover container")),
     ),
   );
 }

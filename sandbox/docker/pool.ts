@@ -1,6 +1,7 @@
 /** A pool of containers that are started in advance. Each is used for one submission and then removed. */
 import type Docker from "dockerode";
 import { setTimeout as delay } from "node:timers/promises";
+import { handledElsewhere, logRoutine } from "../../system/errors/index.ts";
 import { Container, type ContainerOptions } from "./container.ts";
 
 /** A restarting engine is away for a few seconds. Failing during that time would use up a submission's attempts. */
@@ -27,7 +28,7 @@ export class Pool {
     if (this.#options.isPodman) return await this.#start({ ...this.#options, memoryMiB });
     const waiting = this.#ready.shift();
     if (!this.#closed) this.fill();
-    const ready = await waiting?.catch(() => undefined);
+    const ready = await waiting?.catch(logRoutine("start a spare container"));
     // It died while it waited.
     if (ready?.usable === false) void this.give(ready);
     const container = ready?.usable === true ? ready : await this.#start();
@@ -49,7 +50,7 @@ export class Pool {
   fill(): void {
     while (this.#ready.length < this.#sizeMax) {
       const started = this.#start();
-      started.catch(() => undefined);
+      started.catch(handledElsewhere);
       this.#ready.push(started);
     }
   }

@@ -1,4 +1,5 @@
 /** Judges one submission: compile, run the tests that the rules need, grade, digest. */
+import { logRoutine } from "../../system/errors/index.ts";
 import { earlierPricesIn } from "../../protocol/model/earlier-prices.ts";
 import type { Explanation } from "../../protocol/model/explanation.ts";
 import {
@@ -74,7 +75,8 @@ export async function prepare(
 ): Promise<Program | undefined> {
   try {
     return (await prepareValidator(problem, packageDirectory, engine, signal)).program;
-  } catch {
+  } catch (error) {
+    logRoutine("prepare the checker early")(error);
     signal?.throwIfAborted();
     return undefined;
   }

@@ -5,7 +5,8 @@ import { mkdir, open, readdir, rm } from "node:fs/promises";
 import type { IncomingMessage } from "node:http";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { replaceFile, statOf } from "../../system/files/index.ts";
+import { logRoutine } from "../../system/errors/index.ts";
+import { ifMissing, replaceFile, statOf } from "../../system/files/index.ts";
 import { ProxyError, reasonOf, request } from "../../system/http-client/index.ts";
 import { isAlive } from "../../system/platform/index.ts";
 import { SandboxError } from "../sandbox.ts";
@@ -45,7 +46,7 @@ class BusyServer extends Error {
 /** Returns the path of the file. @throws SandboxError if it cannot be fetched, or is not the pinned package. */
 export async function download(wanted: Download, directory: string, options: DownloadOptions = {}): Promise<string> {
   const file = path.join(directory, `${wanted.sha256.slice(0, 16)}-${path.posix.basename(wanted.url)}`);
-  if ((await hashOfFile(file).catch(() => undefined)) === wanted.sha256) return file;
+  if ((await hashOfFile(file).catch(ifMissing(undefined))) === wanted.sha256) return file;
   await mkdir(directory, { recursive: true });
   const url = mirrored(wanted.url);
   const partial = await takePartial(file);
@@ -87,7 +88,7 @@ async function takePartial(file: string): Promise<string> {
     if (match === null || (match[1] !== undefined && isAlive(Number(match[1])))) continue;
     const left = path.join(directory, name);
     const isLonger = (await sizeOf(left)) > (await sizeOf(own));
-    await (isLonger ? replaceFile(left, own) : rm(left)).catch(() => undefined);
+    await (isLonger ? replaceFile(left, own) : rm(left)).catch(logRoutine("reuse a partial download"));
   }
   return own;
 }

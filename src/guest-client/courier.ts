@@ -2,6 +2,7 @@
  * Delivers everything that waits in a browser, in every contest, no matter who is signed in. It is all signed, so
  * the courier enters each host with a key of its own and learns nothing about the results.
  */
+import { ifError, logRoutine } from "../../system/errors/index.ts";
 import type { GuestHost } from "../api/operations/guests.ts";
 import { fromBase64 } from "../../protocol/model/base64.ts";
 import { allCopies, Copies } from "./copies.ts";
@@ -39,7 +40,7 @@ export async function deliverAll(
     const keeper = authors.length === 0 ? undefined : await keeperFor(host, known, newKey(), memory.device());
     if (keeper === undefined) return true;
     for (const author of new Set(authors))
-      await sendDrafts(keeper, memory, `${prefix}${author}/`).catch(() => undefined);
+      await sendDrafts(keeper, memory, `${prefix}${author}/`).catch(logRoutine("deliver saved drafts"));
     return true;
   });
   return (await Promise.all(attempts)).includes(true);
@@ -89,7 +90,7 @@ async function enterAny(
     await HostConnection.enter(address, newKey, contest, device);
   return await enter(first)
     .catch(async () => await Promise.any(others.filter((each) => each !== first).map(enter)))
-    .catch(() => undefined);
+    .catch(ifError(["AggregateError"]));
 }
 
 function signerOf({ signer, view }: Unlogged): string | undefined {
@@ -101,7 +102,11 @@ async function deliverInOrder(host: HostConnection, memory: GuestMemory, message
   const stalled = new Set<string>();
   for (const unlogged of messages.toSorted((a, b) => timeOf(a) - timeOf(b))) {
     const queue = `${signerOf(unlogged)}/${unlogged.view?.problem ?? unlogged.id}`;
-    if (!stalled.has(queue)) await deliver(host, memory, unlogged).catch(() => stalled.add(queue));
+    if (!stalled.has(queue))
+      await deliver(host, memory, unlogged).catch((error: unknown) => {
+        logRoutine("deliver saved work")(error);
+        stalled.add(queue);
+      });
   }
 }
 

@@ -1,5 +1,6 @@
 /** A guest's client. It fails over to another host without losing anything that the guest signed. */
 import { computed, type ReadonlySignal, signal } from "@preact/signals-core";
+import { logRoutine } from "../../system/errors/index.ts";
 import type { GuestHost, OwnGrade } from "../api/operations/guests.ts";
 import type { LoginRefusal, PageEvent } from "../api/operations/index.ts";
 import { encodePrintRequest, packed, PRINTED_CHARACTERS_MAX, unpacked } from "../../protocol/contest/index.ts";
@@ -241,7 +242,7 @@ class BrowserGuest implements Guest {
   }
 
   connect(): void {
-    this.#hosts.connect().catch(() => undefined);
+    this.#hosts.connect().catch(logRoutine("connect to a host"));
   }
 
   async saveConnection(): Promise<SavedConnection> {

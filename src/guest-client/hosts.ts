@@ -1,5 +1,6 @@
 /** Chooses a guest's host and fails over to the next one. */
 import { signal } from "@preact/signals-core";
+import { handledElsewhere, logRoutine } from "../../system/errors/index.ts";
 import type { GuestHost } from "../api/operations/guests.ts";
 import { UNREACHABLE, isUnreachable, NodeError } from "./transport.ts";
 import { ENTER_MS_MAX, HostConnection } from "./host.ts";
@@ -78,7 +79,7 @@ export class Hosts {
 
   /** Drops this connection, unless it was already replaced. */
   async lost(connection: HostConnection): Promise<void> {
-    const current = await this.#connecting?.catch(() => undefined);
+    const current = await this.#connecting?.catch(handledElsewhere);
     if (current === connection) this.disconnect();
   }
 
@@ -97,7 +98,9 @@ export class Hosts {
 
   /** Tells the host that this page is being closed, so that no one waits for its work. */
   leave(hasUndelivered: boolean): void {
-    void this.#known?.ask("hosts", { hasUndelivered, isLeaving: true }).catch(() => undefined);
+    void this.#known
+      ?.ask("hosts", { hasUndelivered, isLeaving: true })
+      .catch(logRoutine("tell the host that the page is closing"));
   }
 
   /** Polls the list of hosts. `report` tells the host soon that this browser is still there. */
@@ -213,7 +216,7 @@ export class Hosts {
     const timeout = new Promise<undefined>((resolve) => {
       timer = setTimeout(() => resolve(undefined), timeoutMs);
     });
-    const entered = await Promise.race([attempt.catch(() => undefined), timeout]);
+    const entered = await Promise.race([attempt.catch(logRoutine("connect to a host")), timeout]);
     clearTimeout(timer);
     return entered;
   }

@@ -1,4 +1,5 @@
 /** Stores a guest's signed messages until the log has them, and sends them to every host that the guest enters. */
+import { logRoutine } from "../../system/errors/index.ts";
 import type { QuestionView, SubmissionView } from "../../sessions/index.ts";
 import type { PageEvent } from "../api/operations/index.ts";
 import type { Hash, NodeId } from "../../protocol/model/ids.ts";
@@ -137,7 +138,9 @@ export class GuestOutbox {
     this.#sealedAgain.add(name);
     const context = this.contextAt(await this.#hosts.connect());
     // Another tab may have sent it already.
-    await this.#send(questionOf(context, readers, { problem, text, again: id }), () => {}).catch(() => undefined);
+    await this.#send(questionOf(context, readers, { problem, text, again: id }), () => {}).catch(
+      logRoutine("send a question again"),
+    );
   }
 
   async dispute(
@@ -352,8 +355,9 @@ export class GuestOutbox {
       const other = await this.#hosts.another();
       if (other === undefined) await this.#presentMissing(await this.#hosts.known());
       else await this.presentAgain(other);
-    } catch {
+    } catch (error) {
       // That host is gone too. The next attempt picks another one.
+      logRoutine("reach another host")(error);
     }
   }
 

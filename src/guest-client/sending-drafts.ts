@@ -1,4 +1,5 @@
 /** Sends a browser's drafts to the organizer's host. They are signed already, so this needs no key. */
+import { ifError } from "../../system/errors/index.ts";
 import type { GuestHost } from "../api/operations/guests.ts";
 import { DRAFT_CHARACTERS_MAX, DRAFTS_AT_ONCE } from "../../protocol/model/guest-draft.ts";
 import { type DraftRecord, recordIn } from "./drafts.ts";
@@ -28,7 +29,9 @@ export async function keeperFor(
     known.length > HOSTS_MAX ? [] : known.filter(({ node }) => node !== host.host && readers.includes(node));
   const enter = async (address: string): Promise<HostConnection> =>
     await HostConnection.enter(address, () => key, host.contest.id, device);
-  const entered = await Promise.any(sages.flatMap(({ addresses }) => addresses).map(enter)).catch(() => undefined);
+  const entered = await Promise.any(sages.flatMap(({ addresses }) => addresses).map(enter)).catch(
+    ifError(["AggregateError"]),
+  );
   return entered?.invitation.keepsDrafts === true ? entered : undefined;
 }
 

@@ -2,6 +2,7 @@
 import { flushCompileCache } from "node:module";
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
+import { handledElsewhere, logFailure } from "../../system/errors/index.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
 import { undeliveredWarning } from "../../protocol/model/undelivered.ts";
 import { Activity, type NodeService, type TeamLogin, undeliveredAt } from "../api/service/index.ts";
@@ -140,7 +141,7 @@ export class ContestRun {
     this.ended = this.#run(shared, started.resolve);
     const stopped = new Error("the contest was stopped while it started");
     this.ended.then(() => started.reject(stopped), started.reject);
-    this.ready.catch(() => undefined);
+    this.ready.catch(handledElsewhere);
   }
 
   get directory(): string {
@@ -266,7 +267,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const { logger } = parts.log;
   logger.info({ version: version(), runtime: process.version, id: signer.id, cpuMs: cpuMs() }, "the node is starting");
   const opened = openSandbox(settings, shared.sandboxes.share);
-  opened.catch(() => undefined); // The first evaluation that needs the sandbox reports the error.
+  opened.catch(handledElsewhere); // The first evaluation that needs the sandbox reports the error.
   parts.sandbox = opened;
   const sandbox = async (): Promise<Sandbox> => await opened;
   const store = await openCheckedStore(root, directory, { isReadOnly });
@@ -396,7 +397,8 @@ async function keepMembership(
   };
   await save();
   follow((notice) => {
-    if (notice.type === "contest-known") void writeIn(settings.dataDirectory, save).catch(() => undefined);
+    if (notice.type === "contest-known")
+      void writeIn(settings.dataDirectory, save).catch(logFailure("save how this contest was joined"));
     // A rejected participant comes back with the same key.
     if (notice.type === "registration-rejected")
       parts.isKept ||= !MISTYPED.has((notice as { readonly code?: string }).code ?? "");
@@ -440,5 +442,5 @@ async function stop(open: Parts): Promise<void> {
 }
 
 async function closeSandbox(sandbox: Promise<Sandbox> | undefined): Promise<void> {
-  await (await sandbox?.catch(() => undefined))?.close();
+  await (await sandbox?.catch(handledElsewhere))?.close();
 }

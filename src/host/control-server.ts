@@ -1,5 +1,6 @@
 /** The socket through which commands add their contest to the running process. Only its owner can connect. */
 import { addAbortListener } from "node:events";
+import { handledElsewhere } from "../../system/errors/index.ts";
 import { errorBody, LINE_BYTES_MAX, otherRelease, receiveLines } from "../api/client/index.ts";
 import { PROCESS_OPERATIONS, type RunProgress } from "../api/operations/process.ts";
 import { implement, route, type Routes } from "../api/operations/router.ts";
@@ -72,7 +73,7 @@ const ROUTES: Routes<ControlOptions & { host: Host; hangUp: () => void }> = impl
     const write: RemoteTerminal["write"] = (stream, text) => emit({ type: "output", stream, text });
     const run = await inTerminal({ isTerminal, write }, async () => await host.runForCommand(await plan(command)));
     addAbortListener(signal, () => run.end("its command was stopped"));
-    run.ready.then(() => emit({ type: "started", contest: run.node?.contest ?? "" })).catch(() => undefined);
+    run.ready.then(() => emit({ type: "started", contest: run.node?.contest ?? "" })).catch(handledElsewhere);
     // Without a final reply, the other command takes over its contest.
     if (OWN_ENDS.has(await run.ended)) hangUp();
   },

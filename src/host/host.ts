@@ -3,6 +3,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { mkdir, rm, rmdir } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
+import { handledElsewhere, logRoutine, logToConsole, setFailureLog } from "../../system/errors/index.ts";
 import { InvariantError } from "../../protocol/model/index.ts";
 import { hasLeft, isFinished, type Settings } from "../node/config/index.ts";
 import { SharedPorts } from "../node/network/index.ts";
@@ -86,6 +87,11 @@ export class Host {
       },
     };
     this.#stopClosingIdle = closeIdleContests(this, this.#shared.isOfCommand);
+    setFailureLog((failure) => {
+      const logger = (this.#current.getStore()?.run ?? this.runs[0])?.logger;
+      if (logger === undefined) logToConsole(failure);
+      else logger[failure.level]({ err: failure.error }, failure.message);
+    });
     // An unhandled rejection in a library must not stop a contest. Our own bugs are `InvariantError`s, and do.
     process.on("unhandledRejection", (error) => {
       const run = this.#current.getStore()?.run;
@@ -135,13 +141,13 @@ export class Host {
     const before = this.#runs.get(plan.settings.dataDirectory);
     // A new contest's folder looks free until it has started, so two commands can pick the same one.
     if (before !== undefined && before !== awaited && plan.again !== undefined) {
-      await before.ready.catch(() => undefined);
+      await before.ready.catch(handledElsewhere);
       return await this.runForCommand(await plan.again(), before);
     }
     if (before !== undefined && (!this.#owned.has(before) || before.isEnding)) {
       this.#runs.delete(before.directory);
       before.end("restarted");
-      await before.ended.catch(() => undefined);
+      await before.ended.catch(handledElsewhere);
     }
     const run = this.run(plan);
     this.#owned.add(run);
@@ -189,13 +195,13 @@ export class Host {
     }, STOP_MS_MAX);
     this.#stopClosingIdle();
     this.#shared.meter?.close();
-    await (await this.#pages?.catch(() => undefined))?.close(failure);
+    await (await this.#pages?.catch(handledElsewhere))?.close(failure);
     await Promise.allSettled(this.runs.map(({ ended }) => ended));
     // A first start that led nowhere, as with a mistyped invite, leaves nothing behind.
     const isUnused = (failure !== undefined || !this.options.isKept) && this.opener.contests().length === 0;
     if (isUnused) await rm(path.join(this.options.root, "page.json"), { force: true });
     await this.#lock.release();
-    await rmdir(processFolder(this.options.root)).catch(() => undefined);
+    await rmdir(processFolder(this.options.root)).catch(logRoutine("remove the process's folder"));
     await this.#startupFiles.removeFolders();
     clearTimeout(guard);
   }

@@ -1,4 +1,5 @@
 /** Opens a data directory's stored contests when the process starts, or when a page or a guest asks for one. */
+import { handledElsewhere, logFailure, logRoutine } from "../../system/errors/index.ts";
 import { contestPath } from "../../protocol/model/contest-path.ts";
 import {
   contestsIn,
@@ -83,11 +84,11 @@ export class Opener {
   /** A contest that is not open is read without a network for as long as `use` takes, and opens only after that. */
   async withNode<T>(known: KnownContest, use: (node: RunningNode) => Promise<T>): Promise<T> {
     const { directory } = known;
-    await this.#summarizing.get(directory)?.catch(() => undefined);
+    await this.#summarizing.get(directory)?.catch(handledElsewhere);
     const run = this.#host.runIn(directory);
     const busy =
       this.#reading.get(directory) ?? this.#opening.get(directory) ?? (run?.isEnding ? run.ended : undefined);
-    if (busy !== undefined) return await busy.catch(() => undefined).then(async () => await this.withNode(known, use));
+    if (busy !== undefined) return await busy.catch(handledElsewhere).then(async () => await this.withNode(known, use));
     if (run !== undefined)
       return await run.ready.then(async () => await use(run.node as RunningNode)).finally(run.activity.begin());
     const reading = whileReading(known, this.#host.options.settings, use).finally(() =>
@@ -116,7 +117,7 @@ export class Opener {
   /** Takes a contest offline, even while it starts. */
   async stop(directory: string): Promise<void> {
     this.closedAsUnused.delete(directory);
-    await this.#opening.get(directory)?.catch(() => undefined);
+    await this.#opening.get(directory)?.catch(handledElsewhere);
     const run = this.#host.runIn(directory);
     run?.end("asked to stop");
     await run?.ended;
@@ -168,7 +169,7 @@ export class Opener {
 
   /** For the home page. A contest that cannot be read reports that when it is opened. */
   async summarizeAll(): Promise<void> {
-    for (const known of this.contests()) await this.#summarize(known).catch(() => undefined);
+    for (const known of this.contests()) await this.#summarize(known).catch(logRoutine("summarize a contest"));
   }
 
   /** The finished contests that guests took part in. They are opened when a guest comes back. */
@@ -198,12 +199,12 @@ export class Opener {
   }
 
   async #open(known: KnownContest, isForGuests: boolean): Promise<ContestRun> {
-    await this.#summarizing.get(known.directory)?.catch(() => undefined);
-    await this.#reading.get(known.directory)?.catch(() => undefined);
+    await this.#summarizing.get(known.directory)?.catch(handledElsewhere);
+    await this.#reading.get(known.directory)?.catch(handledElsewhere);
     const running = this.#host.runIn(known.directory);
     running?.activity.touch();
     if (running?.isEnding === false) return await running.ready.then(() => running);
-    await running?.ended.catch(() => undefined);
+    await running?.ended.catch(handledElsewhere);
     const { isKept, resume } = this.#host.options;
     const hasRivals = this.contests().some((other) => other.contest !== known.contest && isStillOn(other, Date.now()));
     const given = hasRivals ? this.#besideOthers() : this.settings();
@@ -222,8 +223,9 @@ export class Opener {
       return await this.start({ ...plan, isForGuests }).catch(
         async () => await this.start({ ...onFreePorts(plan), isForGuests }),
       );
-    } catch {
+    } catch (error) {
       // Its address may belong to another network.
+      logFailure("open a contest at its stored address")(error);
       return await this.start({ ...(await storedPlan(known, settings, true)), isForGuests });
     }
   }

@@ -1,4 +1,5 @@
 /** The owner's one address: the home page, and a page for each contest below it. */
+import { handledElsewhere, logRoutine } from "../../system/errors/index.ts";
 import { contestPath, HOME_PATH } from "../../protocol/model/contest-path.ts";
 import { isFinished, membershipIn } from "../node/config/index.ts";
 import { loadAccess, type PageBackend, type PageServer, type Site } from "../servers/page/index.ts";
@@ -76,7 +77,7 @@ export class Pages {
     const port = asked || (earlier === this.#server.port ? 0 : earlier);
     if (port !== 0 && !this.#ownServers.has(directory)) {
       const serving = this.#serve(directory, port, () => page);
-      const server = await (asked === 0 ? serving.catch(() => undefined) : serving);
+      const server = await (asked === 0 ? serving.catch(logRoutine("serve the page on its earlier port")) : serving);
       if (server !== undefined) this.#ownServers.set(directory, server);
     }
     const own = asked === 0 ? undefined : this.#ownServers.get(directory);
@@ -86,7 +87,7 @@ export class Pages {
   /** Open pages show `failure` as the reason why the process stopped. */
   async close(failure?: unknown): Promise<void> {
     await Promise.all([this.#server, ...this.#ownServers.values()].map(async (server) => await server.close(failure)));
-    await (await this.#home?.catch(() => undefined))?.close();
+    await (await this.#home?.catch(handledElsewhere))?.close();
   }
 
   async #serve(dataDirectory: string, port: number, front: () => ContestPage | undefined): Promise<PageServer> {
@@ -125,7 +126,7 @@ export class Pages {
     if (known === undefined) return;
     const opening = opener.open(known);
     page?.expect(opening);
-    await opening.catch(() => undefined);
+    await opening.catch(logRoutine("open a contest for its page"));
   }
 
   /** Opens a contest that is not running. After a stop or a failure only a person does that, not an open tab. */

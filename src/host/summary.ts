@@ -2,6 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import Mutex from "p-mutex";
 import * as v from "valibot";
+import { logFailure } from "../../system/errors/index.ts";
 import { gradesRevision } from "../api/classes/index.ts";
 import type { NodeService } from "../api/service/index.ts";
 import { reviewOf } from "../../sessions/index.ts";
@@ -59,7 +60,7 @@ export class SummaryKeeper {
   async save(): Promise<void> {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    await this.#saveLock.withLock(async () => await this.#save()).catch(() => undefined);
+    await this.#saveLock.withLock(async () => await this.#save()).catch(logFailure("save the contest's summary"));
   }
 
   async close(): Promise<void> {

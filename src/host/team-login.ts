@@ -5,6 +5,7 @@
 import { getDefaultAutoSelectFamilyAttemptTimeout, setDefaultAutoSelectFamilyAttemptTimeout } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import * as v from "valibot";
+import { handledElsewhere, logFailure, logRoutine } from "../../system/errors/index.ts";
 import { hostsOf } from "../../sessions/index.ts";
 import { ApiError } from "../api/client/index.ts";
 import { askMachine, type ServiceNode, type TeamClient, type TeamLogin } from "../api/service/index.ts";
@@ -62,7 +63,7 @@ class StoredLogin implements TeamLogin {
   async close(): Promise<void> {
     this.#isClosed = true;
     clearInterval(this.#returnTimer);
-    await (await this.#ownHost?.catch(() => undefined))?.close();
+    await (await this.#ownHost?.catch(handledElsewhere))?.close();
   }
 
   /** @throws ApiError once the node is stopping */
@@ -93,7 +94,7 @@ class StoredLogin implements TeamLogin {
     FILE.remove(this.#dataDirectory);
     if (Object.keys(storage).length > 0) FILE.writeSync(this.#dataDirectory, { address: null, name: "", storage });
     [this.#saved, this.team] = [undefined, null];
-    this.#setTeam(null).catch(() => undefined);
+    this.#setTeam(null).catch(logFailure("sign the node out of its team"));
     for (const listener of this.#listeners) listener();
   }
 
@@ -173,11 +174,11 @@ class StoredLogin implements TeamLogin {
     const { signer, login } = knownKey(guest.exportKey());
     const proof = proveTeamNode(this.#node.contest, this.#node.id, signer, login);
     // A contest that is only being read takes no commands, and needs no mandate.
-    await this.#setTeam(proof).catch(() => undefined);
+    await this.#setTeam(proof).catch(logRoutine("sign the node in as its team"));
     this.#saved = saved;
     clearInterval(this.#returnTimer);
     this.#returnTimer = setInterval(
-      () => void this.#returnToOrganizer(guest).catch(() => undefined),
+      () => void this.#returnToOrganizer(guest).catch(logRoutine("return to the organizer's machine")),
       RETURN_MS,
     ).unref();
     this.team = {

@@ -1,7 +1,8 @@
 /** Creates contest folders, and remembers those that were opened in this data directory. */
 import { mkdir, readdir, realpath, rm, stat } from "node:fs/promises";
 import path from "node:path";
-import { exists, ifMissing, isFile, writeAtomic } from "../../system/files/index.ts";
+import { logRoutine } from "../../system/errors/index.ts";
+import { exists, ifMissing, ifUnreadable, isFile, writeAtomic } from "../../system/files/index.ts";
 import { CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
 import { readContestFile } from "../../problems/packages/index.ts";
 import { shortName } from "../../problems/packages/import/index.ts";
@@ -49,9 +50,12 @@ async function draftOf(folder: string): Promise<Draft | undefined> {
       ...(typeof ofClass === "string" && { class: ofClass }),
       ...(emptyPreset && { emptyPreset }),
     };
-  } catch {
+  } catch (error) {
     // tidy-allow: a draft that cannot be read stays in the list, and opening it gives the reason.
-    return (await exists(folder).catch(() => true)) ? { folder, name: path.basename(folder), changedAt: 0 } : undefined;
+    logRoutine("read a draft contest")(error);
+    return (await exists(folder).catch(ifUnreadable(true)))
+      ? { folder, name: path.basename(folder), changedAt: 0 }
+      : undefined;
   }
 }
 

@@ -1,6 +1,7 @@
 /** Serves the page's problem editor: its form, the preview, generated answers, and the package that it saves. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { logRoutine } from "../../system/errors/index.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
 import type {
   ModelSolution,
@@ -85,10 +86,7 @@ export class ProblemEditor {
   }
 
   async basics(id: string): Promise<ProblemBasics & { readonly isEditable: boolean }> {
-    const isEditable = await this.form(id).then(
-      () => true,
-      () => false,
-    );
+    const isEditable = await this.form(id).then(() => true, logRoutine("open a problem in the editor", false));
     return { ...(await basicsOf(this.#parts.packageOf(id))), isEditable };
   }
 

@@ -2,6 +2,7 @@
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { logFailure } from "../../system/errors/index.ts";
 import type { Rehearsal } from "../api/operations/types.ts";
 import { CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
 import { SetupError } from "./errors.ts";
@@ -81,7 +82,8 @@ export class RehearsalRun {
       this.#record({ type: "said", text: error instanceof Error ? error.message : String(error) });
       return "bad";
     } finally {
-      if (copy !== undefined) await rm(copy, { recursive: true, force: true }).catch(() => undefined);
+      if (copy !== undefined)
+        await rm(copy, { recursive: true, force: true }).catch(logFailure("remove the rehearsal's folder"));
     }
   }
 

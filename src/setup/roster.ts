@@ -1,6 +1,7 @@
 /** The roster of a contest that is being set up: `roster.csv` in its folder, which the sage imports. */
 import { rm } from "node:fs/promises";
 import path from "node:path";
+import { ifError } from "../../system/errors/index.ts";
 import { previewOf, readFolderRoster, readUpload, type RosterUpload, rowsToImport } from "../api/service/index.ts";
 import {
   disclosureOf,
@@ -39,7 +40,7 @@ export async function previewDraftRoster(upload: RosterUpload, folder?: string):
 /** Those who were on the list that is being replaced keep their login, because their cards may be printed. */
 async function withKeptLogins(folder: string, rows: readonly RosterRow[]): Promise<readonly RosterRow[]> {
   // A list that cannot be read must still be replaceable.
-  const before = (await readFolderRoster(folder).catch(() => undefined))?.rows ?? [];
+  const before = (await readFolderRoster(folder).catch(ifError(["RosterError"])))?.rows ?? [];
   const [known = [], given = []] = [before, rows].map((list) =>
     list.map((row) => ({ ...row, keys: loginKeysOf(row) })),
   );

@@ -1,4 +1,5 @@
 /** Judges the packages' reference solutions in the background, one package at a time, and caches the results. */
+import { handledElsewhere, whenRejected } from "../../system/errors/index.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
 import type { Finding } from "../../problems/packages/check/index.ts";
 import type { ProblemPackage } from "../../problems/packages/index.ts";
@@ -62,7 +63,7 @@ export class SolutionVerifier {
   /** Opened on first use. After a failure, the next call tries again. */
   async sandbox(): Promise<Sandbox> {
     this.#sandbox ??= this.#tools.openSandbox();
-    this.#sandbox.catch(() => (this.#sandbox = undefined));
+    whenRejected(this.#sandbox, () => (this.#sandbox = undefined));
     return await this.#sandbox;
   }
 
@@ -75,7 +76,7 @@ export class SolutionVerifier {
     this.#tasks = [];
     this.#left.abort(new Error("the setup was closed"));
     await this.#working;
-    const sandbox = await this.#sandbox?.catch(() => undefined);
+    const sandbox = await this.#sandbox?.catch(handledElsewhere);
     this.#sandbox = undefined;
     await sandbox?.close();
   }

@@ -1,6 +1,7 @@
 /** Only a missing file is absent. Any other error, such as a denied permission or a failing disk, is passed on. */
 import type { Stats } from "node:fs";
 import { stat } from "node:fs/promises";
+import { logRoutine } from "../errors/index.ts";
 
 /** Nothing has this path, or nothing can have it. */
 const MISSING: ReadonlySet<unknown> = new Set(["ENOENT", "ENOTDIR", "ENAMETOOLONG", "ERR_INVALID_ARG_VALUE"]);
@@ -14,8 +15,8 @@ export function ifMissing<T>(absent: T): (error: unknown) => T {
 }
 
 /** For caches, and for searches through folders that may belong to other users. Never use it for a user's data. */
-export function ifUnreadable<T>(absent: T): () => T {
-  return () => absent;
+export function ifUnreadable<T>(absent: T): (error: unknown) => T {
+  return logRoutine("read a file", absent);
 }
 
 /** `catch` for a synchronous operation: `attempt(() => readdirSync(folder), ifMissing([]))`. */

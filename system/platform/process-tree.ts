@@ -2,6 +2,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import process from "node:process";
 import { promisify } from "node:util";
+import { ifError, logRoutine } from "../errors/index.ts";
 
 export interface ProcessUse {
   readonly pid: number;
@@ -22,7 +23,7 @@ const PS_MS_MAX = 2000;
 export async function processTree(platform: NodeJS.Platform = process.platform): Promise<ProcessTree> {
   // Windows would need a PowerShell process for every reading.
   const read = platform === "linux" ? fromProc : platform === "win32" ? undefined : fromPs;
-  const processes = (await read?.(process.pid).catch(() => undefined)) ?? [];
+  const processes = (await read?.(process.pid).catch(logRoutine("list this node's processes"))) ?? [];
   if (processes.length > 0) return { processes, isComplete: true };
   const { user, system } = process.cpuUsage();
   const own = { pid: process.pid, processorMs: (user + system) / 1000, residentBytes: process.memoryUsage.rss() };
@@ -37,9 +38,13 @@ async function fromProc(pid: number): Promise<readonly ProcessUse[]> {
   const processorMs = (Number(fields[11]) + Number(fields[12])) * TICK_MS;
   const residentBytes = Number(/^VmRSS:\s*(\d+)/m.exec(status)?.[1] ?? 0) * 1024;
   // A thread or a child can end at any moment.
-  const lists = await Promise.all(threads.map((thread) => read(`task/${thread}/children`).catch(() => "")));
+  const lists = await Promise.all(
+    threads.map((thread) => read(`task/${thread}/children`).catch(ifError(["ENOENT", "ESRCH"], ""))),
+  );
   const children = lists.join(" ").split(" ").filter(Boolean);
-  const below = await Promise.all(children.map((child) => fromProc(Number(child)).catch(() => [])));
+  const below = await Promise.all(
+    children.map((child) => fromProc(Number(child)).catch(logRoutine("read a child process's usage", []))),
+  );
   return [{ pid, processorMs, residentBytes }, ...below.flat()];
 }
 

@@ -1,6 +1,7 @@
 /** Each grammar is loaded when its language is chosen. */
 import { type LanguageSupport, indentUnit } from "@codemirror/language";
 import type { Extension } from "@codemirror/state";
+import { logFailure } from "../../system/errors/index.ts";
 import type { Language } from "../../protocol/model/language.ts";
 
 const GRAMMARS: Readonly<Record<Language, () => Promise<LanguageSupport | Extension>>> = {
@@ -18,7 +19,7 @@ const GRAMMARS: Readonly<Record<Language, () => Promise<LanguageSupport | Extens
 
 /** While the page is offline, code is shown without colours. */
 export async function grammarOf(language: Language): Promise<Extension> {
-  return await GRAMMARS[language]().catch(() => []);
+  return await GRAMMARS[language]().catch(logFailure("load syntax highlighting", []));
 }
 
 /** Detects the indentation from the first indented line. */

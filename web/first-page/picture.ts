@@ -1,5 +1,6 @@
 /** Decodes an invite from a screenshot or a photo of its QR code. */
 import { decodeQR } from "qr/decode.js";
+import { logFailure } from "../../system/errors/index.ts";
 
 /** Large photos are scaled down, which is faster and decodes just as well. */
 const SIDE_MAX = 1_600;
@@ -19,7 +20,8 @@ export async function textInPicture(file: Blob): Promise<string | null> {
     context.drawImage(bitmap, 0, 0, width, height);
     bitmap.close();
     return decodeQR({ width, height, data: context.getImageData(0, 0, width, height).data });
-  } catch {
+  } catch (error) {
+    logFailure("read the picture")(error);
     return null;
   }
 }

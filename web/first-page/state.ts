@@ -1,6 +1,7 @@
 /** This machine's contests and drafts, which several parts of the home page show. */
 import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { logFailure } from "../../system/errors/index.ts";
 import type { ClassView } from "../../src/api/operations/index.ts";
 import { call, isUnreachable, type ReplyOf } from "../node.ts";
 import { classesReply, classNamed } from "../organizer/classes/state.ts";
@@ -23,7 +24,7 @@ export async function loadListing(): Promise<void> {
   try {
     const [{ earlier, looks }, made] = await Promise.all([
       call("contests", { look: false }),
-      call("drafts", {}).catch(() => ({ drafts: [] })),
+      call("drafts", {}).catch(logFailure("list the draft contests", { drafts: [] })),
       classesReply.reload(),
     ]);
     const drafts = made.drafts.filter(({ folder }) => !earlier.some(({ source }) => source === folder));

@@ -1,5 +1,6 @@
 /** A guest's contests at this address, and the delivery of whatever anyone has left waiting in this browser. */
 import { signal } from "@preact/signals";
+import { logFailure } from "../../system/errors/index.ts";
 import {
   allCopies,
   deliverAll,
@@ -57,7 +58,8 @@ export async function listContests(): Promise<readonly ListedContest[] | null> {
       signal: AbortSignal.timeout(LIST_MS_MAX),
     });
     return (await answerIn<{ readonly contests: readonly ListedContest[] }>(response, () => {})).contests;
-  } catch {
+  } catch (error) {
+    logFailure("list the contests")(error);
     return null;
   }
 }
@@ -74,7 +76,9 @@ async function findLost(): Promise<void> {
   if (allCopies(memory).every(({ owner }) => owner === `${GUEST_CONTEST}/${own}`)) return;
   for (const { contest, stage, hasLogins } of (await listContests()) ?? []) {
     if (hasLogins === null || stage === "upcoming") continue;
-    await queueLost(ADDRESS, memory, contest, contest === GUEST_CONTEST ? own : undefined).catch(() => undefined);
+    await queueLost(ADDRESS, memory, contest, contest === GUEST_CONTEST ? own : undefined).catch(
+      logFailure("queue lost submissions"),
+    );
   }
 }
 

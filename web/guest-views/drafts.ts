@@ -1,4 +1,5 @@
 /** Stores a guest's work under their key, and keeps it in step with the copy at the organizer's host. */
+import { logFailure } from "../../system/errors/index.ts";
 import type { DraftChange, Drafts, Guest } from "../../src/guest-client/index.ts";
 import { contestOfKey } from "../../protocol/model/page-storage.ts";
 import { GUEST_CONTEST } from "../base.ts";
@@ -102,7 +103,7 @@ function collect(own: Drafts, name: string, text: string): void {
 async function synchronize(guest: Guest, own: Drafts): Promise<void> {
   if (hasLeft.peek()) return;
   fetchedMs = performance.now();
-  const held = await guest.fetchDrafts().catch(() => undefined);
+  const held = await guest.fetchDrafts().catch(logFailure("fetch the drafts"));
   isFetchDue = held === undefined;
   if (held !== undefined) apply(own.merge(held, isInUse));
   isRestored.value = true;
@@ -120,7 +121,8 @@ async function send(guest: Guest, own: Drafts): Promise<void> {
     draftState.value = !isAccepted ? "refused" : own.isWaiting() ? "waiting" : "saved";
     // A slow host gets fewer requests.
     delayMs = Math.min(Math.max(SEND_DELAY_MS, 5 * (performance.now() - startedMs)), SEND_DELAY_MS_MAX);
-  } catch {
+  } catch (error) {
+    logFailure("send the drafts")(error);
     retry(guest, own);
   }
 }

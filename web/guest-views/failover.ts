@@ -3,6 +3,7 @@
  * As soon as the user is idle, the page navigates to the new host and takes its storage along in the URL fragment.
  */
 import { effect, signal } from "@preact/signals";
+import { logFailure } from "../../system/errors/index.ts";
 import { GUEST_CONTEST, scoped, unscoped, withoutBase } from "../base.ts";
 import { guest } from "../state/guest.ts";
 import { loadTexts } from "../texts/index.ts";
@@ -46,8 +47,9 @@ export async function importMigratedStorage(): Promise<void> {
     }
     await loadTexts();
     if (typeof from === "string") movedFrom.value = from;
-  } catch {
+  } catch (error) {
     // A damaged fragment loses only drafts and settings. The key precedes it in the URL.
+    logFailure("read the data from the previous host")(error);
   }
 }
 

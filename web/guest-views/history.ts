@@ -1,5 +1,6 @@
 /** A guest's submissions in all contests of this address. The browser keeps them for contests that are offline. */
 import { signal } from "@preact/signals";
+import { logFailure } from "../../system/errors/index.ts";
 import { pastSubmissionOf } from "../../protocol/contest/index.ts";
 import type { Guest } from "../../src/guest-client/index.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
@@ -26,7 +27,7 @@ export async function loadHistory(listed: readonly ListedContest[]): Promise<voi
     if (!isOwn && !(await guest.signInAgain())) continue;
     await pastIn(guest, contest, name).then(
       (past) => memory.saveHistory(contest, past),
-      () => undefined,
+      logFailure("read an earlier contest"),
     );
   }
   show(true);

@@ -1,5 +1,6 @@
 /** The state of the guests' home page. It asks the host again and again, so a new lesson appears without a reload. */
 import { signal } from "@preact/signals";
+import { logFailure } from "../../system/errors/index.ts";
 import type { Guest } from "../../src/guest-client/index.ts";
 import { contestPath } from "../../protocol/model/contest-path.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
@@ -122,7 +123,7 @@ async function updateAll(): Promise<void> {
     const isKnown = each.hasLogins === null && own.peek().get(each.contest) != null;
     if (isFresh || isKnown || isBusy.peek() || hasLeft.peek()) continue;
     askedMs.set(id, performance.now());
-    await update(each).catch(() => undefined);
+    await update(each).catch(logFailure("update a contest's overview"));
     showOwn();
   }
 }

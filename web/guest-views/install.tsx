@@ -1,5 +1,6 @@
 /** The downloads that this host offers. Most hosts have none, and then nothing is shown. */
 import { useEffect, useState } from "preact/hooks";
+import { logFailure } from "../../system/errors/index.ts";
 import { formatBytes } from "../../protocol/model/format.ts";
 import type { OfferedFile } from "../../src/servers/guests/index.ts";
 import { PROXY_BASE } from "../base.ts";
@@ -14,7 +15,7 @@ async function offeredFiles(): Promise<readonly OfferedFile[]> {
 
 export function Install() {
   const [files, setFiles] = useState<readonly OfferedFile[]>([]);
-  useEffect(() => void offeredFiles().then(setFiles, () => undefined), []);
+  useEffect(() => void offeredFiles().then(setFiles, logFailure("list the downloads")), []);
   const words = installTexts();
   const ending = (end: string): readonly OfferedFile[] => files.filter(({ name }) => name.endsWith(end));
   const links = Object.entries(words.kinds).flatMap(([end, label]) => ending(end).map((file) => ({ ...file, label })));

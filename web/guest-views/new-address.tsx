@@ -1,5 +1,6 @@
 /** Lets a guest whose hosts are all gone continue at a replacement, which the page cannot find on its own. */
 import { useState } from "preact/hooks";
+import { logFailure } from "../../system/errors/index.ts";
 import type { Guest } from "../../src/guest-client/index.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { ContinueAt, isPrivate, mayBeBlocked } from "./blocked-hosts.tsx";
@@ -29,7 +30,10 @@ export function NewAddress({ guest }: { readonly guest: Guest }) {
       class="new-address"
       onSubmit={(event) => {
         event.preventDefault();
-        connect().catch(() => setState("failed"));
+        connect().catch((error: unknown) => {
+          logFailure("connect to the new address")(error);
+          setState("failed");
+        });
       }}
     >
       <label for="new-address">{words.label}</label>

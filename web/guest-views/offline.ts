@@ -3,6 +3,7 @@
  * remembers what the host last said. That is gone when the tab closes, so a shared computer keeps no exam's problems.
  */
 import { signal } from "@preact/signals";
+import { logFailure } from "../../system/errors/index.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
 import { type Guest, keyIn, type SavedConnection } from "../../src/guest-client/index.ts";
 import { BASE, GUEST_CONTEST, PROXY_BASE } from "../base.ts";
@@ -86,7 +87,7 @@ export function prepareForReload(guest: Guest, isResumed: boolean): void {
     if (event.type !== "hello") return;
     remember("hello", event);
     // Without the copy, the page warns against reloading.
-    keepPage(guest).catch(() => undefined);
+    keepPage(guest).catch(logFailure("save the page for offline use"));
   });
 }
 

@@ -1,4 +1,5 @@
 /** A guest's name, deadline and points in one contest. The browser keeps them for when the contest is offline. */
+import { logFailure } from "../../system/errors/index.ts";
 import type { OwnGrade } from "../../src/api/views/index.ts";
 import { boardOf, hasMaximum, newStandings, unhidden, record, unpacked } from "../../protocol/contest/index.ts";
 import { type Guest, nameIn } from "../../src/guest-client/index.ts";
@@ -48,7 +49,9 @@ export async function updateOverview(guest: Guest, contest: string): Promise<voi
     // The samples give no points.
     ...(secrecy?.samplesOnly === true && phase === "running" && { result: null }),
     grade: marked,
-    comments: hasBegun ? await unreadComments(guest, contest).catch(() => overviewIn(contest)?.comments ?? []) : [],
+    comments: hasBegun
+      ? await unreadComments(guest, contest).catch(logFailure("read the comments", overviewIn(contest)?.comments ?? []))
+      : [],
     closed: Object.fromEntries(closed),
   };
   // Someone else may have signed in meanwhile.

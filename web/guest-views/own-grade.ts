@@ -1,5 +1,6 @@
 /** Keeps a pupil's grade current. Only the teacher's machine knows it. */
 import { computed, effect } from "@preact/signals";
+import { logFailure } from "../../system/errors/index.ts";
 import type { Guest } from "../../src/guest-client/index.ts";
 import { GUEST_CONTEST } from "../base.ts";
 import { isClass } from "../state/classroom.ts";
@@ -14,7 +15,7 @@ export function followGrade(guest: Guest): void {
   const results = computed(() => submissions.value?.map(({ verdict, scoreMicros }) => [verdict, scoreMicros]).join());
   const reload = async (): Promise<void> => {
     // The banner already says so if the host is gone.
-    const grades = document.hidden ? undefined : await guest.grades().catch(() => undefined);
+    const grades = document.hidden ? undefined : await guest.grades().catch(logFailure("read the grade"));
     if (grades !== undefined) ownGrade.value = grades[GUEST_CONTEST ?? ""];
   };
   effect(() => {

@@ -1,5 +1,6 @@
 /** Loads ahead what a class needs to keep working while its only host is off. */
 import { effect } from "@preact/signals";
+import { logFailure } from "../../system/errors/index.ts";
 import { isClass } from "../state/classroom.ts";
 import { hello, isClosed, problems } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
@@ -18,7 +19,10 @@ export function prefetch(): void {
       for (const { id } of missing) if (!pageOf(id).isKnown) await pageOf(id).reload();
       await Promise.all([import("../views/problem.tsx"), import("../contestant-parts.ts")]);
     };
-    const timer = setTimeout(() => void load().catch(() => undefined), DELAY_MS * (0.5 + Math.random()));
+    const timer = setTimeout(
+      () => void load().catch(logFailure("preload the problems")),
+      DELAY_MS * (0.5 + Math.random()),
+    );
     return () => clearTimeout(timer);
   });
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { logRoutine } from "../../system/errors/index.ts";
 import { t } from "../texts/index.ts";
 import { announce, toast } from "./announce.tsx";
 import { Icon } from "./icon.tsx";
@@ -33,7 +34,8 @@ export function CopyButton({ text, label }: { readonly text: string; readonly la
       await copied(text);
       setDone(true);
       announce(t().common.copied);
-    } catch {
+    } catch (error) {
+      logRoutine("copy to the clipboard")(error);
       toast(t().common.copyFailed, { tone: "slow" });
     }
   };

@@ -1,4 +1,5 @@
 /** Reads, packs and sends the files of an output-only problem. */
+import { logFailure } from "../../system/errors/index.ts";
 import type { ProblemPage } from "../../src/api/operations/index.ts";
 import {
   ANSWERS_FILENAME,
@@ -36,7 +37,7 @@ export async function readAnswers(
   for (const file of files) {
     const name = only === undefined ? file.name : `${only}.out`;
     // Reading fails for a dropped folder.
-    const content = await file.arrayBuffer().catch(() => undefined);
+    const content = await file.arrayBuffer().catch(logFailure("read a dropped file"));
     if (content === undefined) throw refuse({ type: "unreadable", file: file.name, reason: "" });
     given.push({ name, bytes: new Uint8Array(content) });
   }

@@ -8,6 +8,7 @@ import {
   version,
 } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { WorkerMessageHandler } from "pdfjs-dist/legacy/build/pdf.worker.min.mjs";
+import { logFailure } from "../../system/errors/index.ts";
 import { retrying } from "../../src/guest-client/retrying.ts";
 import { NodeError, reading, UNREACHABLE } from "../../src/guest-client/transport.ts";
 import { withBase } from "../base.ts";
@@ -63,8 +64,9 @@ export async function drawPdf(place: HTMLElement): Promise<void> {
     canvas.setAttribute("role", "img");
     canvas.setAttribute("aria-label", place.textContent);
     place.replaceChildren(canvas);
-  } catch {
+  } catch (error) {
     // The link to the PDF remains as a fallback.
+    logFailure("draw the PDF")(error);
   }
 }
 

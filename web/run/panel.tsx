@@ -1,6 +1,7 @@
 /** The panel below the editor: samples, custom input and this problem's submissions. */
 import { type Signal, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { logFailure } from "../../system/errors/index.ts";
 import type { ProblemPage } from "../../src/api/operations/index.ts";
 import type { Workbench } from "../editor/workbench.ts";
 import { lazy } from "../parts/lazy.tsx";
@@ -46,10 +47,7 @@ export function RunPanel({ page, bench, runner, tab, onTab, tests, onSubmit }: P
     if (guest.peek())
       import("../editor/code-editor.ts")
         .then(async () => await import("../sandbox/guest-runs.tsx"))
-        .then(
-          (loaded) => (guestRuns.value = loaded),
-          () => {},
-        );
+        .then((loaded) => (guestRuns.value = loaded), logFailure("load the browser's sandbox"));
   }, []);
   return (
     <section class="run-panel" aria-label={words.panel}>

@@ -1,5 +1,6 @@
 /** Runs a draft in the node's sandbox without submitting it. */
 import { signal } from "@preact/signals";
+import { logFailure } from "../../system/errors/index.ts";
 import type { Language, Verdict } from "../../protocol/model/index.ts";
 import type { ProgressOf, ReplyOf, RequestOf } from "../node.ts";
 import { errorText } from "../error-text.ts";
@@ -127,7 +128,7 @@ export class Runner {
       { problem, language, files: encoded(files), input: input ?? null, explain },
       () => {},
       stopped,
-    ).catch(() => undefined);
+    ).catch(logFailure("explain a failed run"));
     if (this.explained.peek()?.run !== run) return;
     const search = reply === undefined ? (stopped.aborted ? undefined : "failed") : reply.checksAreOff && "off";
     this.explained.value = { run, explanation: reply?.explanation ?? run.explanation, search };

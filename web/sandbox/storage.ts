@@ -1,4 +1,6 @@
 /** Keeps large values in IndexedDB, which plain HTTP has too. Where that fails, they last as long as the page. */
+import { logFailure } from "../../system/errors/index.ts";
+
 const STORE = "entries";
 
 export class LargeStorage {
@@ -17,7 +19,8 @@ export class LargeStorage {
 
   async get<T>(key: string): Promise<T | undefined> {
     const value: unknown =
-      this.#unsaved.get(key) ?? (await this.#request((store) => store.get(key)).catch(() => undefined));
+      this.#unsaved.get(key) ??
+      (await this.#request((store) => store.get(key)).catch(logFailure("read a cached file")));
     return (value instanceof ArrayBuffer ? new Blob([value]) : value) as T | undefined;
   }
 
@@ -35,12 +38,12 @@ export class LargeStorage {
 
   async delete(key: string): Promise<void> {
     this.#unsaved.delete(key);
-    await this.#request((store) => store.delete(key), "readwrite").catch(() => undefined);
+    await this.#request((store) => store.delete(key), "readwrite").catch(logFailure("delete a cached file"));
   }
 
   /** The keys that begin with `prefix`, without it. */
   async names(prefix: string): Promise<readonly string[]> {
-    const saved = await this.#request((store) => store.getAllKeys()).catch(() => []);
+    const saved = await this.#request((store) => store.getAllKeys()).catch(logFailure("list the cached files", []));
     const keys = new Set([...this.#unsaved.keys(), ...(saved as string[])]);
     return [...keys].filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
   }

@@ -2,6 +2,7 @@
 import Mutex from "p-mutex";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { signal } from "@preact/signals";
+import { logRoutine, whenRejected } from "../../system/errors/index.ts";
 import { SandboxError, type ToolchainFile, type ToolchainManifest } from "../../sandbox/browser/index.ts";
 import { toHex } from "../../protocol/model/bytes.ts";
 import type { Language } from "../../protocol/model/language.ts";
@@ -43,7 +44,7 @@ export class Toolchains {
   }
 
   async has(language: Language): Promise<boolean> {
-    const manifest = await this.#manifest(language).catch(() => undefined);
+    const manifest = await this.#manifest(language).catch(logRoutine("read a compiler's manifest"));
     return manifest !== undefined && (await this.#missing(manifest)).length === 0;
   }
 
@@ -87,7 +88,7 @@ export class Toolchains {
     if (manifest === undefined) {
       manifest = this.#fetchManifest(`${this.#url}${language}.json`);
       this.#manifests.set(language, manifest);
-      manifest.catch(() => this.#manifests.delete(language));
+      whenRejected(manifest, () => this.#manifests.delete(language));
     }
     return manifest;
   }

@@ -1,5 +1,6 @@
 /** What the Practice view has only on a static website: the visitor's progress, and saving for offline use. */
 import { useRef, useState } from "preact/hooks";
+import { logFailure } from "../../system/errors/index.ts";
 import { programLanguagesOf } from "../../sandbox/packs/profiles/index.ts";
 import { fileNameOf } from "../../protocol/contest/export/index.ts";
 import type { Language } from "../../protocol/model/index.ts";
@@ -95,7 +96,7 @@ async function saveOffline(language: Language): Promise<void> {
       ...[entry.tests, entry.statement, entry.solutions, ...parts].map((name) => `data/${name}`),
       ...shown,
     ]) {
-      await fetch(siteUrl(path)).catch(() => undefined);
+      await fetch(siteUrl(path)).catch(logFailure("save a file for offline use"));
       if ((await caches.match(siteUrl(path), { ignoreVary: true })) === undefined)
         throw new Error(siteTexts().notSaved);
     }

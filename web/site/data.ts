@@ -1,4 +1,5 @@
 /** Loads the files below the site's `data/` folder. */
+import { logFailure, whenRejected } from "../../system/errors/index.ts";
 import { concat } from "../../protocol/model/bytes.ts";
 import type { DataName, SiteTests } from "../../src/site/index.ts";
 import { siteTexts } from "../texts/en/site.ts";
@@ -13,7 +14,7 @@ const parts = new Map<DataName, Promise<Uint8Array>>();
 
 /** gzip's checksum also catches a download that was cut off. */
 async function unpacked(name: DataName): Promise<Uint8Array> {
-  const response = await fetch(siteUrl(`data/${name}`)).catch(() => undefined);
+  const response = await fetch(siteUrl(`data/${name}`)).catch(logFailure("download a file"));
   try {
     if (response?.ok !== true || response.body === null) throw new Error("no such file");
     return new Uint8Array(await new Response(response.body.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer());
@@ -29,7 +30,7 @@ function remembered<T>(known: Map<DataName, Promise<T>>, name: DataName, load: (
   // The map keeps the order of use.
   known.delete(name);
   known.set(name, loading);
-  loading.catch(() => known.delete(name));
+  whenRejected(loading, () => known.delete(name));
   return loading;
 }
 

@@ -1,5 +1,6 @@
 /** Starts the service worker, which keeps whatever the visitor opens. Browsers allow one only over HTTPS. */
 import { signal } from "@preact/signals";
+import { logFailure } from "../../system/errors/index.ts";
 import { siteUrl } from "./addresses.ts";
 
 /** True once the page's requests go through the service worker. */
@@ -14,11 +15,12 @@ export function keepForOffline(): void {
     // After a forced reload the worker is active, but does not control this page.
     ({ active }) => active?.postMessage("claim"),
     // The site works without it, for example in a private window.
-    () => undefined,
+    logFailure("register the service worker"),
   );
 }
 
-const keep = async (address: string): Promise<unknown> => await fetch(address).catch(() => undefined);
+const keep = async (address: string): Promise<unknown> =>
+  await fetch(address).catch(logFailure("save a file for offline use"));
 
 /** The first visit has loaded some files before the worker existed, so they are requested again through it. */
 function keepEarlierFiles(): void {

@@ -1,4 +1,5 @@
 /** Installs the site's transport and components before any view makes a request. */
+import { handledElsewhere } from "../../system/errors/index.ts";
 import { type Name, NodeError, type ProgressOf, type ReplyOf, useTransport } from "../node.ts";
 import { lazy } from "../parts/lazy.tsx";
 import { siteKind } from "./addresses.ts";
@@ -46,4 +47,4 @@ useTransport({
   },
 });
 
-void opened?.then(keepForOffline, () => undefined);
+void opened?.then(keepForOffline, handledElsewhere);

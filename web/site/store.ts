@@ -1,4 +1,5 @@
 /** A visitor's submissions and virtual participation in one contest, in the browser's database. */
+import { logFailure } from "../../system/errors/index.ts";
 import type { TextStore } from "../../src/api/archive/training/index.ts";
 import { requestPersistence } from "../state/settings.ts";
 import { siteTexts } from "../texts/en/site.ts";
@@ -18,7 +19,9 @@ export class BrowserStore implements TextStore {
 
   /** If the browser blocks storage, the visitor can still read the contest. */
   async names(): Promise<readonly string[]> {
-    return (await this.#use("readonly", (table) => table.getAllKeys()).catch(() => [])) as string[];
+    return (await this.#use("readonly", (table) => table.getAllKeys()).catch(
+      logFailure("list the saved work", []),
+    )) as string[];
   }
 
   async read(name: string): Promise<string> {

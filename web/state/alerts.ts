@@ -3,6 +3,7 @@
  * If the user turned on desktop notifications, one tab shows them.
  */
 import { effect, signal } from "@preact/signals";
+import { logFailure } from "../../system/errors/index.ts";
 import type { Notice, SubmissionView } from "../../sessions/index.ts";
 import { isListeningTab, onEvent } from "../events.ts";
 import { toast } from "../parts/announce.tsx";
@@ -72,7 +73,7 @@ const judged = new Map<string, string | null>();
 
 /** Corrections are rare, so the first view does not load their texts. */
 async function correctionText(): Promise<string> {
-  const texts = await unlessDelayed(import("../texts/en/disputes.ts")).catch(() => undefined);
+  const texts = await unlessDelayed(import("../texts/en/disputes.ts")).catch(logFailure("load an alert's text"));
   return texts?.disputeTexts().confirmation.corrected ?? "";
 }
 
@@ -83,7 +84,10 @@ async function onChanged(view: SubmissionView): Promise<void> {
   const { submission, problem, dismissed, receivedAt } = view;
   const toldAt = movedTo.get(submission);
   if (view.movedMs !== undefined && receivedAt !== null) movedTo.set(submission, receivedAt);
-  const text = (await import("../submissions/change.ts").catch(() => undefined))?.changeText(view, toldAt);
+  const text = (await import("../submissions/change.ts").catch(logFailure("load an alert's text")))?.changeText(
+    view,
+    toldAt,
+  );
   const id = `${submission.slice(0, 16)}/${dismissed === undefined ? receivedAt : "dismissed"}`;
   if (text === undefined || judged.has(id)) return;
   judged.set(id, null);
@@ -91,7 +95,9 @@ async function onChanged(view: SubmissionView): Promise<void> {
 }
 
 async function onFinal(version: string): Promise<void> {
-  const outcome = await (await import("../board/result-check.tsx").catch(() => undefined))?.currentOutcome();
+  const outcome = await (
+    await import("../board/result-check.tsx").catch(logFailure("load the check of the results"))
+  )?.currentOutcome();
   // The scoreboard shows the same line.
   if (outcome === undefined || route.peek()[0] === "board") return;
   notify({ ...outcome, id: `${hello.peek()?.node}/${version}`, text: "", href: "/board" });
@@ -120,7 +126,7 @@ async function onSubmission(view: SubmissionView): Promise<void> {
 
 /** An announcement without its markup. The first view does not need the parser otherwise. */
 async function plainTextOf(text: string): Promise<string> {
-  const parser = await unlessDelayed(import("../parts/message-text.tsx")).catch(() => undefined);
+  const parser = await unlessDelayed(import("../parts/message-text.tsx")).catch(logFailure("load the text parser"));
   return parser?.plainMessage(text) ?? text;
 }
 

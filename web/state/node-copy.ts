@@ -2,6 +2,7 @@
  * Keeps the owner's drafts, custom tests and preferences on the node too, so that they follow to another port or
  * browser. For each key the later change wins, and a draft that loses stays among the earlier versions.
  */
+import { logFailure } from "../../system/errors/index.ts";
 import { isKeptFor } from "../../protocol/model/page-storage.ts";
 import { retrying } from "../../src/guest-client/retrying.ts";
 import { keepStoredVersion } from "../editor/drafts.ts";
@@ -52,7 +53,7 @@ async function send(): Promise<void> {
     if (text === null) continue;
     const entry = { key, text, at: changedAt(key) };
     // After an outage the browser still has it, and the next hello tries again.
-    await retrying(async () => await call("store-for-page", entry)).catch(() => undefined);
+    await retrying(async () => await call("store-for-page", entry)).catch(logFailure("copy a draft to the node"));
   }
   timer = undefined;
 }

@@ -3,6 +3,7 @@
  * queues it until a leader accepts it.
  */
 import { signal } from "@preact/signals";
+import { logFailure } from "../../system/errors/index.ts";
 import type { Hash, Language, NodeId } from "../../protocol/model/index.ts";
 import { base64Of, isSame, type SourceFile } from "../editor/files.ts";
 import { onEvent, retryLater } from "../events.ts";
@@ -113,7 +114,10 @@ let retry: ReturnType<typeof setTimeout> | undefined;
 /** A node that just restarted may refuse at first. Retries until the queue is empty or the event stream is lost. */
 function deliverAll(failures = 0): void {
   clearTimeout(retry);
-  deliver().catch(() => (retry = retryLater(() => deliverAll(failures + 1), failures)));
+  deliver().catch((error: unknown) => {
+    logFailure("deliver a submission")(error);
+    retry = retryLater(() => deliverAll(failures + 1), failures);
+  });
 }
 
 askBeforeClosing(() => waitingHere().length > 0);

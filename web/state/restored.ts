@@ -1,5 +1,6 @@
 /** Whether the drafts that the node keeps have reached this browser. The editor waits for them. */
 import { signal } from "@preact/signals";
+import { logFailure } from "../../system/errors/index.ts";
 import { retrying } from "../../src/guest-client/retrying.ts";
 import { onEvent } from "../events.ts";
 import { call } from "../node.ts";
@@ -14,7 +15,7 @@ export function startRestoring(): void {
     if (event.type !== "hello" || event.state !== "contest" || guest.peek() !== null) return;
     // Without the node's copy, the editor opens with the browser's.
     void retrying(restore)
-      .catch(() => undefined)
+      .catch(logFailure("restore the node's drafts"))
       .then(() => (isRestored.value = true));
   });
 }

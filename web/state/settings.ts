@@ -1,5 +1,6 @@
 /** Settings that are stored in the browser. */
 import { effect, signal, type Signal } from "@preact/signals";
+import { logRoutine } from "../../system/errors/index.ts";
 import { scoped } from "../base.ts";
 
 export type Theme = "system" | "light" | "dark";
@@ -99,7 +100,8 @@ let hasRequested = false;
 
 /** Asks the browser not to evict this site's storage. Plain HTTP cannot ask, and a node has its own copy. */
 export function requestPersistence(): void {
-  if (!hasRequested && (isGuest || import.meta.site)) navigator.storage?.persist?.().catch(() => undefined);
+  if (!hasRequested && (isGuest || import.meta.site))
+    navigator.storage?.persist?.().catch(logRoutine("make the storage persistent"));
   hasRequested = true;
 }
 

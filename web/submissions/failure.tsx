@@ -1,5 +1,6 @@
 /** Shows a contestant why a submission failed: on a sample always, and on a hidden test once that is allowed. */
 import { useEffect, useMemo } from "preact/hooks";
+import { logFailure } from "../../system/errors/index.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { call } from "../node.ts";
 import { practice } from "../practice/state.ts";
@@ -32,7 +33,7 @@ export function FailedSample({
       );
     };
     // The section about the source says if it is missing.
-    run().catch(() => undefined);
+    run().catch(logFailure("run the failed test"));
     return () => {
       closed.abort();
       runner.stop();

@@ -2,6 +2,7 @@
  * The page's languages, with one folder each. A view imports its English part from `en/`, so the part loads with the
  * view. Another language loads when it is chosen, and its `organizer/` folder only with an organizer's view.
  */
+import { logFailure } from "../../system/errors/index.ts";
 import { stored } from "../state/settings.ts";
 import { translation, usedParts } from "./translated.ts";
 import { unlessDelayed } from "../state/waiting.ts";
@@ -75,7 +76,9 @@ async function translate(): Promise<void> {
   const language = humanLanguage.peek();
   const { contestant, organizer } = LANGUAGES[language];
   const organizes = [...usedParts].some((part) => part.startsWith("organizer/"));
-  const loaded = await Promise.all([contestant?.(), organizes ? organizer?.() : undefined]).catch(() => undefined);
+  const loaded = await Promise.all([contestant?.(), organizes ? organizer?.() : undefined]).catch(
+    logFailure("load a translation"),
+  );
   if (loaded === undefined || humanLanguage.peek() !== language) return;
   // Every view calls this, and setting the signal would render the whole page again.
   if (loaded.every((module, index) => module === shown[index])) return;

@@ -1,6 +1,7 @@
 /** `dikast contest import SOURCE DIR` */
 import process from "node:process";
 import type { Command } from "commander";
+import { ifError } from "../../../system/errors/index.ts";
 import { summaryRows } from "../../../protocol/model/problem-summary.ts";
 import { commandLine } from "../../../system/platform/index.ts";
 import { withGeneration } from "../judging/generation.ts";
@@ -83,7 +84,7 @@ Tests that the source lacks are made by its generators and its model solution, w
 async function nextStep(directory: string, ids: readonly string[]): Promise<string> {
   const { listedProblems } = await import("../../../problems/packages/index.ts");
   // The check explains what is wrong with the settings, and the import has succeeded regardless.
-  const listed = await listedProblems(directory).catch(() => undefined);
+  const listed = await listedProblems(directory).catch(ifError(["ContestError", "PackageError"]));
   const missing = ids.filter((id) => listed?.includes(id) === false);
   const check = commandLine(["dikast", "contest", "check", directory, "--verify"]);
   if (missing.length === 0) return `Next: ${check}`;

@@ -1,4 +1,5 @@
 /** What `dikast contest check` says about a folder's roster.csv, which is imported without a preview. */
+import { ifError } from "../../../system/errors/index.ts";
 import { disclosureOf, ROSTER_FILE } from "../../../src/classroom/rules/roster/index.ts";
 import { readFolderRoster } from "../../../src/node/roster/index.ts";
 import type { Finding, Severity } from "../../../problems/packages/check/index.ts";
@@ -17,7 +18,7 @@ export async function rosterFindings(directory: string): Promise<readonly Findin
 
 /** Empty if there is no readable list. */
 export async function rosterDisclosure(directory: string): Promise<readonly string[]> {
-  return disclosureOf((await readFolderRoster(directory).catch(() => undefined))?.rows ?? []);
+  return disclosureOf((await readFolderRoster(directory).catch(ifError(["RosterError"])))?.rows ?? []);
 }
 
 function findingOf(severity: Severity, rule: string, text: string): Finding {
@@ -28,7 +29,7 @@ function findingOf(severity: Severity, rule: string, text: string): Finding {
 export async function medalFindings(directory: string, medals: Medals | undefined): Promise<readonly Finding[]> {
   const named = Object.keys(medals?.divisions ?? {});
   // `rosterFindings` reports a list that cannot be read.
-  const roster = named.length === 0 ? undefined : await readFolderRoster(directory).catch(() => undefined);
+  const roster = named.length === 0 ? undefined : await readFolderRoster(directory).catch(ifError(["RosterError"]));
   if (roster === undefined) return [];
   const finding = { file: "contest.yaml", severity: "warning", rule: "medals-division" } as const;
   return unusedMedalNotes(medals, roster.rows).map((message) => ({ ...finding, message }));

@@ -1,4 +1,5 @@
 /** Tells a node's terminal when it has become the sage, and what it means that the last sage has stopped. */
+import { logFailure } from "../../../system/errors/index.ts";
 import { inviteOf } from "../../../src/api/service/index.ts";
 import type { Served } from "../../../src/host/contest-run.ts";
 import type { Follow } from "../../../src/host/follow.ts";
@@ -22,5 +23,5 @@ export function followAuthority(node: RunningNode, { service, stopped }: Served,
     else otherTerminal.run(terminal, say);
   };
   // Only an organizer's machine answers.
-  stopped.addEventListener("abort", () => void explain().catch(() => undefined));
+  stopped.addEventListener("abort", () => void explain().catch(logFailure("explain why the sage stopped")));
 }

@@ -1,6 +1,7 @@
 /** `dikast join FORUM`: offers the contests of a forum or a directory. */
 import process from "node:process";
 import { createInterface } from "node:readline/promises";
+import { ifError } from "../../../system/errors/index.ts";
 import {
   downloadDirectory,
   listAnnouncements,
@@ -55,7 +56,9 @@ async function choose(offered: readonly ListedContest[]): Promise<ListedContest 
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   try {
     for (;;) {
-      const answer = await terminal.question("Which contest do you want to join? [1] ").catch(() => undefined);
+      const answer = await terminal
+        .question("Which contest do you want to join? [1] ")
+        .catch(ifError(["AbortError", "ERR_USE_AFTER_CLOSE"]));
       if (answer === undefined) return undefined;
       const chosen = offered[Number(answer.trim() || "1") - 1];
       if (chosen !== undefined) return chosen;

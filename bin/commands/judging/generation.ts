@@ -1,5 +1,6 @@
 /** Generated tests, for the commands that read packages. */
 import path from "node:path";
+import { handledElsewhere } from "../../../system/errors/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { GenerationOptions } from "../../../problems/packages/generate/index.ts";
 import { printable, Progress } from "../../support/output.ts";
@@ -20,7 +21,7 @@ export async function withGeneration<T>(
     return await use({ sandbox, jobs, onProgress: (text) => progress.show(text) });
   } finally {
     progress.clear();
-    await (await opened?.catch(() => undefined))?.close();
+    await (await opened?.catch(handledElsewhere))?.close();
   }
 }
 

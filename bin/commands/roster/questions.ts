@@ -1,6 +1,7 @@
 /** Gets the answers to an import's questions: from the options, or else at the terminal. */
 import process from "node:process";
 import { InvalidArgumentError } from "commander";
+import { ifError } from "../../../system/errors/index.ts";
 import { otherRelease } from "../../../src/api/client/index.ts";
 import {
   described,
@@ -74,7 +75,7 @@ async function choose(count: number): Promise<string> {
   for (;;) {
     const typed = await terminal
       .question("Type a number, a to accept all suggestions, or q to cancel: ")
-      .catch(() => "q");
+      .catch(ifError(["AbortError", "ERR_USE_AFTER_CLOSE"], "q"));
     if (valid.includes(typed.trim())) return typed.trim();
   }
 }

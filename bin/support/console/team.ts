@@ -4,6 +4,7 @@
  * repeated when the client changes its host.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
+import { logFailure } from "../../../system/errors/index.ts";
 import type { QuestionView, Status, SubmissionView } from "../../../sessions/index.ts";
 import type { PageEvent } from "../../../src/api/operations/index.ts";
 import type { Served } from "../../../src/host/contest-run.ts";
@@ -31,7 +32,9 @@ export class TeamConsole {
 
   constructor(source: TeamSource, names: NodeNames, now: () => number, say: Say) {
     [this.#source, this.#names, this.#say] = [source, names, say];
-    const onEvent = AsyncLocalStorage.bind((event: PageEvent) => void this.#onEvent(event).catch(() => undefined));
+    const onEvent = AsyncLocalStorage.bind(
+      (event: PageEvent) => void this.#onEvent(event).catch(logFailure("describe an event of the team")),
+    );
     const follow = (): void => {
       this.#stop?.();
       this.#printed.clear();

@@ -6,6 +6,7 @@ import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { crc32, createInflateRaw } from "node:zlib";
 import type { ZipFile } from "yauzl";
+import { handledElsewhere } from "../../../system/errors/index.ts";
 import { PACKAGE_ZIP, type ZipBounds } from "./bounds.ts";
 import { ZipError } from "./errors.ts";
 import { damaged, listZip, type ZipEntry } from "./zip-listing.ts";
@@ -137,6 +138,6 @@ async function* contentOf(zip: ZipFile, entry: ZipEntry): AsyncGenerator<Uint8Ar
 function inflated(stored: Readable): Readable {
   const inflate = createInflateRaw();
   // Its error reaches the reader of `inflate`.
-  pipeline(stored, inflate).catch(() => undefined);
+  pipeline(stored, inflate).catch(handledElsewhere);
   return inflate;
 }

@@ -2,6 +2,7 @@
  * Compiles in processes of their own, so that a compilation never holds up a run; equal requests share one compilation.
  */
 import { createHash } from "node:crypto";
+import { logFailure } from "../../../system/errors/index.ts";
 import type { Language } from "../../../protocol/model/language.ts";
 import type { Program } from "../../engine.ts";
 import type { PackReference } from "../../sandbox.ts";
@@ -128,7 +129,9 @@ export class CompileService {
   }
 
   async #compileWithFullStack(request: CompileRequest, wallMs: number): Promise<FromCompileProcess | undefined> {
-    const child = await this.#start({ stackMibMax: undefined }).catch(() => undefined);
+    const child = await this.#start({ stackMibMax: undefined }).catch(
+      logFailure("start a compiler with a larger stack"),
+    );
     if (child === undefined) return undefined;
     try {
       return await exchange(child, { type: "compile", request }, wallMs);

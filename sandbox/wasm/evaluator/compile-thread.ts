@@ -1,6 +1,7 @@
 /** Entry of the thread that compiles, one request at a time. */
 import { flushCompileCache } from "node:module";
 import { parentPort, workerData } from "node:worker_threads";
+import { logRoutine } from "../../../system/errors/index.ts";
 import type { Toolchain } from "../../engine.ts";
 import type { Language } from "../../../protocol/model/language.ts";
 import type { PackReference } from "../../sandbox.ts";
@@ -41,8 +42,9 @@ async function warm(languages: readonly Language[], packs: readonly PackReferenc
       );
       if (toolchain?.warmPart !== undefined) more = (await toolchain.warmPart(step)) || more;
       else if (step === 0) await toolchain?.warm();
-    } catch {
+    } catch (error) {
       // The first compilation will report the error.
+      logRoutine("load a compiler early")(error);
     }
   }
   return more;

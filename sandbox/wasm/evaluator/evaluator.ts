@@ -1,5 +1,6 @@
 /** Dispatches jobs to run processes, one at a time each, and manages those processes. */
 import { availableParallelism } from "node:os";
+import { logRoutine } from "../../../system/errors/index.ts";
 import { readMemory } from "../../../system/platform/index.ts";
 import { isPackLanguage, type Language } from "../../../protocol/model/language-table.ts";
 import { SandboxError } from "../../sandbox.ts";
@@ -210,7 +211,7 @@ export class Evaluator {
     const helper: Waiting = { ...owner, options, resolve, reject, stop: undefined, isHelper: true };
     signal.addEventListener("abort", () => helper.stop?.(signal.reason));
     void this.#carryOut(helper);
-    const done = await promise.catch(() => undefined);
+    const done = await promise.catch(logRoutine("run tests in a second process"));
     if (done === undefined) return false;
     if (isUndecided(done)) return helper.wasDismissed === true;
     if (done.type === "judge" && owner.job.type === "judge")
@@ -365,7 +366,7 @@ export class Evaluator {
   #refill(): void {
     if (this.#options.lazy || this.#children.size >= this.#keptWorkers) return;
     // The next job will report the error.
-    this.#addIdle().catch(() => undefined);
+    this.#addIdle().catch(logRoutine("start a spare process"));
   }
 
   async #addIdle(): Promise<void> {

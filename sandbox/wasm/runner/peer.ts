@@ -1,6 +1,7 @@
 /** The threads of programs that talk to each other: one for interactors, and a pool for communication tasks. */
 import { once } from "node:events";
 import { resourceLimits, Worker } from "node:worker_threads";
+import { handledElsewhere, logRoutine } from "../../../system/errors/index.ts";
 import type { CommunicationOutcome, CommunicationRun, InteractionOutcome, ValidatorOutcome } from "../../engine.ts";
 import type { PackReference } from "../../sandbox.ts";
 import { threadStackMib } from "../../../system/platform/index.ts";
@@ -40,7 +41,7 @@ export class Peer {
     // The caller blocks its thread while the conversation lasts: the peer must be up before that.
     this.#ready = once(this.#worker, "message");
     // The first conversation reports the error.
-    this.#ready.catch(() => undefined);
+    this.#ready.catch(handledElsewhere);
     this.#worker.unref();
   }
 
@@ -65,14 +66,14 @@ export class Peer {
   ): Promise<{ readonly outcome: ValidatorOutcome; readonly result: T }> {
     await this.#ready;
     const reply = once(this.#worker, "message") as Promise<[PeerReply]>;
-    reply.catch(() => undefined);
+    reply.catch(handledElsewhere);
     this.#worker.postMessage(job);
     let result: T;
     try {
       result = meanwhile();
     } catch (error) {
       // Waits for the interactor's reply, so that the next conversation does not mistake it for its own.
-      await reply.catch(() => undefined);
+      await reply.catch(logRoutine("wait for the interactor"));
       throw error;
     }
     const [message] = await reply;

@@ -1,4 +1,5 @@
 /** The service of a node in another process, over its socket: the demo's page uses it. */
+import { handledElsewhere, logRoutine } from "../../../system/errors/index.ts";
 import { type ApiClient, connectApi } from "./client.ts";
 import type { OperationName, PageEvent } from "../operations/types.ts";
 import type { OperationHooks } from "./wire.ts";
@@ -49,10 +50,7 @@ export class RemoteService {
   }
 
   close(): void {
-    void this.#api?.then(
-      (api) => api.close(),
-      () => undefined,
-    );
+    void this.#api?.then((api) => api.close(), handledElsewhere);
   }
 
   /** Reports that the node is not running. */
@@ -67,8 +65,9 @@ export class RemoteService {
         const api = await this.#connected();
         wasConnected = true;
         for await (const event of api.stream({ type: "events" }, signal)) listener(event);
-      } catch {
+      } catch (error) {
         // The node sends `hello` when it is back.
+        logRoutine("follow the node's events")(error);
         if (wasConnected && !signal.aborted) this.#reportDown(listener);
       }
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS));

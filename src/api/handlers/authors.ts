@@ -2,6 +2,7 @@
  * Who gave an answer through a jury link. The log has only the signature of the machine, and contestants can read it,
  * so the person's name is kept on the organizers' desk.
  */
+import { handledElsewhere } from "../../../system/errors/index.ts";
 import { type AdminCommand, type AdminCommandView, ordersOf } from "../../../sessions/index.ts";
 import type { Hash } from "../../../protocol/model/index.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
@@ -24,7 +25,7 @@ export async function orderAs(
     await (noting ??= node.organizing.desk.write(keyOf(id), author, author));
   // Without a leader the command waits, perhaps beyond a restart. A failure to store the name is reported below.
   const emit = (sent: Sent): void => {
-    note(sent.id).catch(() => undefined);
+    note(sent.id).catch(handledElsewhere);
     onSent(sent);
   };
   const reply = await askMachine<"ordered">({ node, emit }, orderOf(command));

@@ -1,5 +1,6 @@
 /** What each collected draft would earn. The scores are on the organizers' desk, so a standby has them too. */
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { logFailure } from "../../../system/errors/index.ts";
 import { isOverFor } from "../../../protocol/contest/index.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
 import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
@@ -92,7 +93,9 @@ export async function scoreDrafts(node: ServiceNode, signal: AbortSignal): Promi
     for (const draft of scoresOf(node, team).filter(({ micros }) => micros === undefined)) {
       const revision = revisionOf(live.ledger, draft.problem);
       // A draft that cannot be judged is listed as such, and the teacher sees the reason on opening it.
-      const { micros } = await judgeDraft(options, team, draft.problem, signal).catch(() => ({ micros: null }));
+      const { micros } = await judgeDraft(options, team, draft.problem, signal).catch(
+        logFailure("judge a draft", { micros: null }),
+      );
       signal.throwIfAborted();
       // Time that was given back meanwhile has closed the draft again, which is no reason to give up on it.
       if (!finishedTeams(node).includes(team)) break;

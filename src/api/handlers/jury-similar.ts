@@ -1,5 +1,6 @@
 /** Similar solutions during a contest. `dikast similar` compares a whole archive afterwards. */
 import { setImmediate } from "node:timers/promises";
+import { ifError } from "../../../system/errors/index.ts";
 import { judged, type LedgerSubmission } from "../../../protocol/ledger/submission.ts";
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { Solution } from "../../../problems/similarity/index.ts";
@@ -61,7 +62,7 @@ async function compare(
   const { rankSolutions } = await import("../../../problems/similarity/index.ts");
   const solutions: Solution[] = [];
   for (const each of submissions.slice(0, TEAMS_MAX)) {
-    const files = await sourceFiles(node, each.id).catch(() => []);
+    const files = await sourceFiles(node, each.id).catch(ifError(["ApiError"], []));
     const bytes = files.reduce((sum, { source }) => sum + source.length, 0);
     if (each.language === "text" || bytes === 0 || bytes > SOURCE_BYTES_MAX) continue;
     const text = files.map(({ source }) => new TextDecoder().decode(source)).join("\n");

@@ -1,4 +1,5 @@
 /** The jury's page for a team and for a problem. Both look behind the freeze. */
+import { logFailure } from "../../../system/errors/index.ts";
 import { boardOf } from "../../../sessions/index.ts";
 import {
   type BoardCell,
@@ -43,7 +44,7 @@ export interface TeamSummary extends TeamTime {
 /** `named` is a node id, a team's name or username, or a part of only one team's name. @throws ApiError */
 export async function teamSummary(node: ServiceNode, named: string): Promise<TeamSummary> {
   // Only a sage has the logins.
-  const roster = await node.organizing.roster.teams().catch(() => []);
+  const roster = await node.organizing.roster.teams().catch(logFailure("read the teams' usernames", []));
   const usernames = new Map(roster.map(({ id, login }) => [id, login?.username]));
   const ledger = node.state.live?.ledger;
   if (ledger === undefined) throw new ApiError("DIKAST_NOT_FOUND", "the contest has not started");

@@ -1,4 +1,5 @@
 /** The jury's view of submissions. Nodes store no outputs, so tests are shown by running the program again. */
+import { ifError } from "../../../system/errors/index.ts";
 import { logOf, submissionOf, type SubmissionView } from "../../../sessions/index.ts";
 import { isFull, ownElapsedMs, pointsOf } from "../../../protocol/contest/index.ts";
 import { displayNameOf } from "../../../protocol/ledger/clusters/history.ts";
@@ -100,7 +101,7 @@ export async function detailsOf(node: ServiceNode, id: Hash): Promise<JuryDetail
       submitter === found.submitter && problem === found.problem && index < found.index,
   );
   const filesOf = async (each: Hash): Promise<SourceReply["files"]> =>
-    (await sourceOf(node, each, null).catch(() => undefined))?.files ?? [];
+    (await sourceOf(node, each, null).catch(ifError(["ApiError"])))?.files ?? [];
   const [files, earlier] = [await filesOf(id), before === undefined ? [] : await filesOf(before.id)];
   const diff = files.length === 0 || earlier.length === 0 ? null : await diffOf(earlier, files);
   return { submission: viewOf(node, found), files, previous: before === undefined ? null : viewOf(node, before), diff };

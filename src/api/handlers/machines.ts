@@ -1,4 +1,5 @@
 /** Lists participants and organizers, with the state of their machines. */
+import { ifError } from "../../../system/errors/index.ts";
 import type { RegistrationView } from "../../../sage/index.ts";
 import { membersOf, peersOf, type PeerView, sageTitleOf } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
@@ -56,7 +57,7 @@ export async function machinesOf(node: ServiceNode): Promise<readonly MachineVie
 
 /** Empty on an organizer's node that is not a sage. */
 async function registrationsOf(node: ServiceNode): Promise<readonly RegistrationView[]> {
-  const reply = await askMachine<"registrations">({ node }, { type: "registrations" }).catch(() => undefined);
+  const reply = await askMachine<"registrations">({ node }, { type: "registrations" }).catch(ifError(["ApiError"]));
   // A reset before the start replaces a team's key, and the old one is of no interest.
   return reply?.registrations.filter((each) => !each.removed || !node.organizing.roster.hasDropped(each.node)) ?? [];
 }

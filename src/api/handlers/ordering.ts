@@ -1,4 +1,5 @@
 /** Sends an organizer's command, with the waits before it and the warnings after it. */
+import { logFailure } from "../../../system/errors/index.ts";
 import {
   type AdminCommand,
   blockersAt,
@@ -64,7 +65,7 @@ async function withOpenItems<T>(node: ServiceNode, outcome: Promise<T>): Promise
   } catch (error) {
     if (!(error instanceof ApiError && error.message.startsWith(CANNOT_FINALIZE))) throw error;
     // Without the list, the log's own reasons are better than another error.
-    const blocking = await blockingItems(node).catch(() => []);
+    const blocking = await blockingItems(node).catch(logFailure("list what blocks finalizing", []));
     if (blocking.length === 0) throw error;
     const lines = blocking.slice(0, REASONS_MAX).map(({ text }) => text);
     throw refused({

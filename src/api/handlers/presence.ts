@@ -1,4 +1,5 @@
 /** Which guests are at this host now, and which browsers they have used. The latter is on the organizers' desk. */
+import { logFailure } from "../../../system/errors/index.ts";
 import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
 import { hostsOf, type Visit } from "../../classroom/rules/outages/index.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -81,7 +82,7 @@ async function recordGuest(node: ServiceNode, team: NodeId, device: string): Pro
   if (!node.organizing.isOrganizer || node.isReadOnly) return;
   if (wasJustWritten(node, team) && visitsOf(node, team).length > 2) return;
   // A full disk must not lock a pupil out. The browser's next request tries again.
-  await recordVisit(node, team, device).catch(() => undefined);
+  await recordVisit(node, team, device).catch(logFailure("record a visit"));
 }
 
 function isLeavingAgain(node: ServiceNode, team: NodeId): boolean {
@@ -106,7 +107,9 @@ export async function amendVisit(node: ServiceNode, team: NodeId, visit: Visit):
   if (!node.organizing.isOrganizer || node.isReadOnly) return;
   if (visit.hasLeft === true && isLeavingAgain(node, team)) return;
   const visits = visitsOf(node, team).map((each) => (each.device === visit.device ? visit : each));
-  await node.organizing.desk.write(VISITS_PREFIX + team, JSON.stringify(visits), "").catch(() => undefined);
+  await node.organizing.desk
+    .write(VISITS_PREFIX + team, JSON.stringify(visits), "")
+    .catch(logFailure("record a visit"));
 }
 
 /** @throws RangeError if the desk is full */

@@ -1,5 +1,6 @@
 /** The steps around a rejudging that the organizer need not take: waiting before it, and applying it. */
 import { setTimeout as sleep } from "node:timers/promises";
+import { logFailure } from "../../../system/errors/index.ts";
 import { isJudgingOnOldTests } from "../../../protocol/ledger/administration/rejudging.ts";
 import type { Rejudging } from "../../../protocol/ledger/administration/state.ts";
 import type { Hash, Selection } from "../../../protocol/model/index.ts";
@@ -36,7 +37,8 @@ export async function rejudgeAndApply(node: ServiceNode, problem: string): Promi
     if (requests?.has(rejudging) !== true || status === "judging") return;
     unsubscribe();
     // Another organizer may apply or cancel it first.
-    if (status === "judged") sendToLog(node, orderOf({ type: "rejudge-apply", rejudging })).catch(() => undefined);
+    if (status === "judged")
+      sendToLog(node, orderOf({ type: "rejudge-apply", rejudging })).catch(logFailure("apply a rejudging"));
   };
   const unsubscribe = node.subscribe(check);
   check();

@@ -1,6 +1,7 @@
 /** Handlers for standbys and the recovery key. */
 import { statSync } from "node:fs";
 import path from "node:path";
+import { logFailure } from "../../../system/errors/index.ts";
 import { COUNCIL_MIN, presentCount } from "../../../protocol/ledger/clusters/attendance.ts";
 import { isTrustedJudge, keepsSecrets } from "../../../protocol/ledger/secrecy/judges.ts";
 import { type NodeId, protocolOf, supports } from "../../../protocol/model/index.ts";
@@ -126,7 +127,9 @@ async function showKey(node: ServiceNode): Promise<{ type: "recovery-key"; key: 
   const secret = node.organized?.recoverySecret;
   if (secret === undefined || node.escrow.hasOutdatedKey) throw noKey(node);
   // A full disk, or a contest that is open only for reading, must not keep the organizer from the key.
-  await node.organizing.desk.write(KEY_SHOWN, node.state.joining.seats?.recoveryKey ?? "", "").catch(() => undefined);
+  await node.organizing.desk
+    .write(KEY_SHOWN, node.state.joining.seats?.recoveryKey ?? "", "")
+    .catch(logFailure("record that the recovery key was shown"));
   return { type: "recovery-key", key: formatRecoveryKey(secret), name: node.manifest()?.name ?? "" };
 }
 

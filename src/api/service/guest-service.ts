@@ -3,6 +3,7 @@
  * loses nothing if this node fails, because the browser fails over to another host.
  */
 import Mutex from "p-mutex";
+import { logRoutine, whenRejected } from "../../../system/errors/index.ts";
 import type { ToolchainFiles } from "../../../sandbox/index.ts";
 import { guestNameOf, isClosed, isLastMinuteFor, statusOf } from "../../../sessions/index.ts";
 import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
@@ -113,7 +114,9 @@ export class GuestService {
     this.#gate.setServed(addresses.length > 0);
     if (!this.#isAnnounced) return;
     // A node that is shutting down no longer accepts commands.
-    askMachine(this.#options, { type: "serve-guests", pages: addresses }).catch(() => undefined);
+    askMachine(this.#options, { type: "serve-guests", pages: addresses }).catch(
+      logRoutine("announce the address for browsers"),
+    );
   }
 
   get contest(): string {
@@ -291,7 +294,7 @@ export class GuestService {
     if (this.#pages.size >= CACHED_PAGES_MAX) this.#pages.clear();
     const page = this.#pages.get(key) ?? render();
     this.#pages.set(key, page);
-    page.catch(() => this.#pages.delete(key));
+    whenRejected(page, () => this.#pages.delete(key));
     return await page;
   }
 }

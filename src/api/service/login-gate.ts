@@ -1,4 +1,5 @@
 /** Applies a contest's limits on logins to the requests of its guests. */
+import { logFailure } from "../../../system/errors/index.ts";
 import { isClosed, seenBy } from "../../../sessions/index.ts";
 import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
@@ -70,11 +71,11 @@ export class LoginGate {
     // The desk changes at once. A full disk must neither lock a team out nor let one in.
     if (reason === undefined) {
       if (purpose === "work" && this.#devices.areLimited && this.#hasStarted(guest))
-        this.#devices.claim(guest, origin).catch(() => undefined);
+        this.#devices.claim(guest, origin).catch(logFailure("record a team's device"));
       return;
     }
     if (purpose === "work" && (reason === "address" || reason === "device" || reason === "proxy"))
-      this.#devices.noteRefusal(guest, origin, reason).catch(() => undefined);
+      this.#devices.noteRefusal(guest, origin, reason).catch(logFailure("record a refused login"));
     const message = `${MESSAGES[reason]} (device ${deviceLabel(origin.device)}, address ${origin.address})`;
     throw new ApiError("DIKAST_LOGIN_REFUSED", message, { status: 403 });
   }

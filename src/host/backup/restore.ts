@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { appendFile, mkdir, mkdtemp, open, readdir, rm } from "node:fs/promises";
 import path from "node:path";
+import { ifError } from "../../../system/errors/index.ts";
 import { DRAFTS_FILE } from "../../setup/drafts/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { move, replaceFile } from "../../../system/files/index.ts";
@@ -51,7 +52,7 @@ export async function restoreBackup(
     const inOrder = [...names.filter((name) => name !== "key"), ...names.filter((name) => name === "key")];
     for (const name of inOrder) await replaceFile(path.join(work, name), path.join(root, name));
     // A file on a read-only disk cannot be marked.
-    if (about.isMove && usedAt !== undefined) await markUsed(file, usedAt).catch(() => undefined);
+    if (about.isMove && usedAt !== undefined) await markUsed(file, usedAt).catch(ifError(["EROFS", "EACCES", "EPERM"]));
   } finally {
     await rm(work, { recursive: true, force: true });
   }

@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { access, constants, rm, stat } from "node:fs/promises";
 import path from "node:path";
+import { handledElsewhere, ifError, logRoutine } from "../../../system/errors/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { exists, replaceFile, statOf, writeAtomic } from "../../../system/files/index.ts";
 import { BACKUP_TIME_FILE, contestsIn } from "../../node/config/index.ts";
@@ -46,7 +47,7 @@ export async function writeBackup(
   const folders = contestsIn(root).map(({ directory }) => directory);
   if ((await statOf(file))?.isFile() === false)
     throw new ApiError("DIKAST_BACKUP", `${file} is not a file; name one, or use --keep for a folder`);
-  if ((await headerOf(file).catch(() => undefined))?.version === 2)
+  if ((await headerOf(file).catch(ifError(["DIKAST_NOT_FOUND", "DIKAST_BACKUP"])))?.version === 2)
     throw new ApiError(
       "DIKAST_BACKUP",
       `${file} is an automatic backup, and is never replaced; did you mean \`dikast restore\`?`,
@@ -60,7 +61,7 @@ export async function writeBackup(
     for (const each of readOnlyFiles) await writeAtomic(each, `This contest was moved away with ${file}.\n`);
     for (const run of isMove ? running.runs : []) {
       run.end("moved");
-      await run.ended.catch(() => undefined);
+      await run.ended.catch(handledElsewhere);
     }
     for (const folder of isMove ? folders : []) await (await lockDirectory(folder)).release();
     const savedAt = Date.now();
@@ -110,7 +111,8 @@ async function* lastCopiesIn(
   try {
     if ((await aboutOf(file, givePassphrase)).root !== root) return;
     await generationsIn(file, givePassphrase);
-  } catch {
+  } catch (error) {
+    logRoutine("read the earlier backup")(error);
     return;
   }
   yield* lastCopies(contentsOf(file, givePassphrase), unreadable, outside);

@@ -1,6 +1,7 @@
 /** What the checks of one contest folder share: the findings, the place for damaged files, and the backup. */
 import { mkdir, rm, rmdir } from "node:fs/promises";
 import path from "node:path";
+import { ifError, logRoutine } from "../../../system/errors/index.ts";
 import { exists, move } from "../../../system/files/index.ts";
 import { membershipIn } from "../../node/config/index.ts";
 import { loadKey } from "../../node/identity/index.ts";
@@ -71,7 +72,7 @@ export class Checkup {
     if (this.#backup === undefined) return;
     await rm(this.#unpacked, { recursive: true, force: true });
     // This succeeds only if nothing was damaged.
-    await rmdir(path.dirname(this.#unpacked)).catch(() => undefined);
+    await rmdir(path.dirname(this.#unpacked)).catch(ifError(["ENOTEMPTY", "EEXIST", "ENOENT"]));
   }
 
   #nameOf(file: string): string {
@@ -82,7 +83,9 @@ export class Checkup {
     const { keptBackups } = await import("../backup/folder.ts");
     for (const { file, passphrase } of await keptBackups(this.root)) {
       // If the newest backup is damaged too, an older one may do.
-      const folder = await this.#unpack({ file, passphrase: async () => passphrase ?? "" }).catch(() => undefined);
+      const folder = await this.#unpack({ file, passphrase: async () => passphrase ?? "" }).catch(
+        logRoutine("unpack a backup"),
+      );
       if (folder !== undefined) return folder;
     }
     return undefined;

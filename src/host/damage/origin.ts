@@ -5,6 +5,7 @@
 import type { BigIntStats } from "node:fs";
 import { rm, stat, utimes, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { logFailure } from "../../../system/errors/index.ts";
 import { STORED } from "../../../protocol/model/index.ts";
 import { ifMissing } from "../../../system/files/index.ts";
 import { copiesKeepBirthTime } from "../../../system/platform/index.ts";
@@ -25,7 +26,8 @@ export async function markIfCopied(directory: string, store: Store): Promise<voi
   // The record goes first, so that a crash in between raises no suspicion.
   await store.write([{ key: ORIGIN_KEY, value: undefined }]);
   // A copy that consists of hard links shares the old file, and is out of date from now on.
-  if (found !== undefined && found.nlink > 1n) await utimes(file, 0, 0).catch(() => undefined);
+  if (found !== undefined && found.nlink > 1n)
+    await utimes(file, 0, 0).catch(logFailure("mark a linked copy as outdated"));
   await rm(file, { force: true });
   await writeFile(file, "");
   const created = await stat(file, { bigint: true });

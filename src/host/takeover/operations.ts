@@ -1,4 +1,5 @@
 /** The home page's handlers that take a contest over from a lost machine. */
+import { handledElsewhere } from "../../../system/errors/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import type { HOME_OPERATIONS } from "../../api/operations/home.ts";
 import type { Handlers } from "../../api/operations/router.ts";
@@ -21,7 +22,7 @@ export const TAKEOVER_HANDLERS: Handlers<Contracts, { readonly host: PageHost }>
       await continueAll(chosen, async ({ directory }) => {
         const run = host.runIn(directory);
         run?.end("continued");
-        await run?.ended.catch(() => undefined);
+        await run?.ended.catch(handledElsewhere);
       });
     } finally {
       await host.opener.resumeAll();

@@ -5,6 +5,7 @@
  */
 import type { Stream } from "@libp2p/interface";
 import { setTimeout as delay } from "node:timers/promises";
+import { logRoutine } from "../../../system/errors/index.ts";
 import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
@@ -90,13 +91,14 @@ async function findIndex(
   const isRelayed = (peer: NodeId): number => Number(relayTo(options.host, peer) !== undefined);
   for (const peer of shuffled(options.sources()).sort((a, b) => isRelayed(a) - isRelayed(b))) {
     if (options.signal.aborted) return undefined;
-    const source = await Source.open(peer, options).catch(() => undefined);
+    const source = await Source.open(peer, options).catch(logRoutine("ask a peer for a bundle"));
     try {
       const found = await source?.ask(id, [], { index: true, insist: false });
       if (found !== undefined && found.index.length > 0 && openIndex(id, found.index) !== undefined)
         return { encoded: found.index, peer };
-    } catch {
+    } catch (error) {
       // Another peer may have it.
+      logRoutine("ask a peer for a bundle's index")(error);
     } finally {
       source?.close();
     }

@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
+import { ifError } from "../../../system/errors/index.ts";
 import { stateFile, writeAtomic } from "../../../system/files/index.ts";
 import { fromHex, toHex } from "../../../protocol/model/index.ts";
 import { restrictToOwner } from "../../../system/platform/index.ts";
@@ -29,7 +30,7 @@ export async function loadOrCreateKey(directory: string): Promise<Uint8Array> {
 export async function loadKey(directory: string): Promise<Uint8Array | undefined> {
   const spare = SPARE_KEY_FILE.read(directory)?.key;
   if (spare === undefined) return await readKey(directory);
-  const key = await readKey(directory).catch(() => undefined);
+  const key = await readKey(directory).catch(ifError(["KeyError"]));
   const isOther =
     key !== undefined &&
     toHex(key)

@@ -5,6 +5,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Connection, Upgrader } from "@libp2p/interface";
 import { multiaddr } from "@multiformats/multiaddr";
+import { handledElsewhere, ifError, logRoutine } from "../../../system/errors/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { endpointOf, isOnOwnSubnet, scopeOf, withoutPeer } from "./addresses.ts";
 import type { Host } from "./host.ts";
@@ -84,13 +85,13 @@ export async function race(host: Host, steps: readonly DialStep[], timeoutMs: nu
     await handshakes;
     if (controller.signal.aborted || host.status !== "started") break;
     const attempt = step.dial({ signal: controller.signal, upgrader: upgraderOf(controller) });
-    attempt.catch(() => undefined);
+    attempt.catch(logRoutine("dial an address"));
     running.push(attempt);
   }
   const onStop = (): void => abortAllBut();
   host.addEventListener("stop", onStop);
   try {
-    return await Promise.any(running).catch(() => undefined);
+    return await Promise.any(running).catch(ifError(["AggregateError"]));
   } finally {
     clearTimeout(timer);
     host.removeEventListener("stop", onStop);
@@ -98,7 +99,7 @@ export async function race(host: Host, steps: readonly DialStep[], timeoutMs: nu
 }
 
 async function settledOrAfter(work: Promise<unknown>, ms: number): Promise<void> {
-  await Promise.race([work.catch(() => undefined), delay(ms, undefined, { ref: false })]);
+  await Promise.race([work.catch(handledElsewhere), delay(ms, undefined, { ref: false })]);
 }
 
 async function dialAddress(host: Host, address: string, options: DialOptions): Promise<Connection> {

@@ -4,6 +4,7 @@
  */
 import { TopicValidatorResult } from "@libp2p/gossipsub";
 import type { Connection, PeerId } from "@libp2p/interface";
+import { logFailure, logRoutine } from "../../../system/errors/index.ts";
 import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
 import { receiversWanted } from "../../../sessions/peering/index.ts";
 import { type Host, messageIdOf } from "./host.ts";
@@ -211,7 +212,7 @@ export class Gossip {
     const { remotePeer, direction, remoteAddr } = connection;
     const earlier = this.#internals.streamsOutbound.get(remotePeer.toString());
     this.#internals.streamsOutbound.delete(remotePeer.toString());
-    earlier?.close().catch(() => undefined);
+    earlier?.close().catch(logRoutine("close a gossip stream"));
     this.#internals.addPeer(remotePeer, direction, remoteAddr);
     void this.#internals.createOutboundStream(remotePeer, connection);
   }
@@ -235,6 +236,9 @@ async function withDeadline(answer: GossipValidity | Promise<GossipValidity>): P
   if (typeof answer === "string") return answer;
   const { promise, resolve } = Promise.withResolvers<GossipValidity>();
   const timer = setTimeout(() => resolve("ignore"), VALIDATION_MS_MAX);
-  answer.then(resolve, () => resolve("ignore"));
+  answer.then(resolve, (error: unknown) => {
+    logFailure("validate a message")(error);
+    resolve("ignore");
+  });
   return await promise.finally(() => clearTimeout(timer));
 }

@@ -6,6 +6,7 @@ import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import type { Connection, Stream } from "@libp2p/interface";
 import type { IceUdpMuxListener } from "node-datachannel";
+import { logRoutine } from "../../../system/errors/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { isOnOwnSubnet, ownInterfaces, scopeOf } from "./addresses.ts";
 import { type Candidate, Channel, type Description, description, loadRtc, type Rtc } from "./data-channel.ts";
@@ -119,7 +120,8 @@ export class HolePunching {
       const signal = AbortSignal.timeout(EXCHANGE_TIMEOUT_MS);
       const options = { signal, skipEncryption: true, remotePeer: peerIdOf(peer) } as const;
       await (direction === "inbound" ? upgrader.upgradeInbound(raw, options) : upgrader.upgradeOutbound(raw, options));
-    } catch {
+    } catch (error) {
+      logRoutine("open a direct channel")(error);
       channel?.close();
     } finally {
       this.#punching.delete(peer);

@@ -4,6 +4,7 @@
  * again, and the silent connection is closed when another one works.
  */
 import type { Connection } from "@libp2p/interface";
+import { logRoutine } from "../../../system/errors/index.ts";
 import { PEER_CHECK_MS, PING_DEADLINES, PING_EVERY_MS } from "../../../sessions/peering/index.ts";
 import type { Host } from "./host.ts";
 import { lastHeardMs, pingOver } from "./muxer.ts";
@@ -86,7 +87,7 @@ export class Liveness {
     Object.assign(watched, { askedMs: nowMs, waitedMs: 0, nextPingMs: nowMs + PING_EVERY_MS });
     pingOver(connection, LOCAL.deadMs, this.#host.services.ping).then(
       (roundTripMs) => (watched.roundTripMs = roundTripMs),
-      () => undefined,
+      logRoutine("ping a peer"),
     );
   }
 

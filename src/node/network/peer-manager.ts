@@ -4,6 +4,7 @@
  * a bounded back-off for as long as it takes, and keeps each peer's gossip stream on the best connection.
  */
 import type { Connection } from "@libp2p/interface";
+import { logRoutine } from "../../../system/errors/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import {
   CONNECTION_REVIEW_MS,
@@ -216,7 +217,7 @@ export class PeerManager {
   }
 
   hangUp(id: NodeId): void {
-    void this.#host.hangUp(peerIdOf(id)).catch(() => undefined);
+    void this.#host.hangUp(peerIdOf(id)).catch(logRoutine("close a connection"));
   }
 
   #tick(nowMs: number): void {

@@ -4,6 +4,7 @@
  * the question came from, so it cannot be aimed at anyone else.
  */
 import type { Connection, Stream } from "@libp2p/interface";
+import { logRoutine } from "../../../system/errors/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { endpointOf, hostAddress } from "./addresses.ts";
 import { type DialStep, directSteps, race } from "./dialer.ts";
@@ -99,7 +100,8 @@ export async function askReachability(
     const frames = framesOf(stream, { maxDataLength: BYTES_MAX });
     await frames.write(codec.encode(question, [...new Set(ports)].slice(0, PORTS_MAX)), { signal });
     return codec.decode(answer, (await frames.read({ signal })).subarray(), BYTES_MAX);
-  } catch {
+  } catch (error) {
+    logRoutine("ask a peer to dial back")(error);
     return undefined;
   } finally {
     stream?.abort(new Error("done"));

@@ -6,6 +6,7 @@
  * `/dikast/relay/1` asks a relay for a peer by id; `/dikast/relayed/1` tells that peer the id of the caller.
  */
 import type { Connection, Stream } from "@libp2p/interface";
+import { logRoutine } from "../../../system/errors/index.ts";
 import { type NodeId, parseNodeId } from "../../../protocol/model/index.ts";
 import { CIRCUITS_MAX } from "../../../sessions/peering/index.ts";
 import type { DialOptions } from "./dialer.ts";
@@ -131,8 +132,9 @@ export class Relays {
       await frames.write(ACCEPTED);
       frames.unwrap();
       await Promise.race([this.#forward(stream, onward, peer), this.#forward(onward, stream, from)]);
-    } catch {
+    } catch (error) {
       // Either end has gone, or the request was refused. Both ends learn it from the reset below.
+      logRoutine("relay a connection")(error);
     } finally {
       if (circuit !== undefined && this.#circuits.delete(circuit)) this.#count(circuit, -1);
       for (const each of [stream, onward]) each?.abort(new Error("the circuit is closed"));

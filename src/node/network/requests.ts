@@ -1,5 +1,6 @@
 /** Protocols with one request and at most one reply per stream. Noise authenticates the client. */
 import type { Connection, Stream } from "@libp2p/interface";
+import { logRoutine } from "../../../system/errors/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { writeInTurn } from "./direct-messages.ts";
 import { framePrefix, framesOf } from "./frames.ts";
@@ -59,7 +60,8 @@ export async function sendRequest<Request, Reply>(
     const frames = framesOf(stream, { maxDataLength: reply.bytesMax });
     await frames.write(codec.encode(protocol.request, request), { signal });
     return codec.decode(reply.shape, (await frames.read({ signal })).subarray(), reply.bytesMax);
-  } catch {
+  } catch (error) {
+    logRoutine("get a peer's reply")(error);
     return undefined;
   } finally {
     stream?.abort(new Error("done"));

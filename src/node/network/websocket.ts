@@ -7,6 +7,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Connection, Upgrader } from "@libp2p/interface";
 import { WebSocket, WebSocketServer } from "ws";
+import { logRoutine } from "../../../system/errors/index.ts";
 import { DIAL_TIMEOUT_MS } from "../../../sessions/peering/index.ts";
 import { type Endpoint, hostAddress, websocketUrl } from "./addresses.ts";
 import type { Host } from "./host.ts";
@@ -61,7 +62,10 @@ export async function listenWebSocket(
   const accept = ({ socket, remoteAddress }: Accepted, first: Buffer): void => {
     const connection = wrap(socket, { remoteAddress, direction: "inbound", log });
     connection.onData(first);
-    upgrader.upgradeInbound(connection, { signal: stopped.signal }).catch(() => socket.terminate());
+    upgrader.upgradeInbound(connection, { signal: stopped.signal }).catch((error: unknown) => {
+      logRoutine("accept a WebSocket connection")(error);
+      socket.terminate();
+    });
   };
   const open = await ports.listen({ ...at, transport: "websocket" }, { ...user, accept }, serverAt(at));
   return {

@@ -1,6 +1,7 @@
 /** Turns the problems of a contest that this machine has hosted back into packages. */
 import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { logFailure, logRoutine } from "../../../system/errors/index.ts";
 import {
   codec,
   type Hash,
@@ -21,7 +22,7 @@ import { loadOrganized } from "./organizer.ts";
 export async function hostedProblems(
   directory: string,
 ): Promise<readonly (ProblemEntry & { readonly key: Uint8Array })[]> {
-  const organized = await loadOrganized(directory).catch(() => undefined);
+  const organized = await loadOrganized(directory).catch(logFailure("read the hosted contest"));
   const signed = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
   return (signed?.problems ?? []).flatMap((entry) => {
     const key = organized?.problemKeys.find(({ problem }) => problem === entry.id)?.key;
@@ -40,7 +41,10 @@ export async function unpackHostedProblem(
   to: string,
 ): Promise<void> {
   const work = await mkdtemp(path.join(path.dirname(to), ".hosted-"));
-  const original = source === null ? undefined : await packageInZip(source, id, work).catch(() => undefined);
+  const original =
+    source === null
+      ? undefined
+      : await packageInZip(source, id, work).catch(logRoutine("find a problem in its original zip"));
   if (original !== undefined) return await cp(original, to, { recursive: true, dereference: true });
   const entry = (await hostedProblems(directory)).find((each) => each.id === id);
   if (entry?.sealedBundle == null) throw new OrganizerError("DIKAST_NOT_FOUND", `this machine lacks the problem ${id}`);

@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { realpath } from "node:fs/promises";
 import path from "node:path";
+import { logFailure } from "../../../system/errors/index.ts";
 import { ifUnreadable, isFolder } from "../../../system/files/index.ts";
 import { codec, fromHex, type Hash, manifest, MANIFEST_BYTES_MAX, toHex } from "../../../protocol/model/index.ts";
 import { type Contest, type ContestProblem, readContest, withFeedback } from "../../../problems/packages/index.ts";
@@ -146,7 +147,9 @@ async function originalOf(
   const root = organized?.problemKeys.find(({ problem }) => problem === entry?.id)?.key;
   if (entry?.sealedBundle == null || root === undefined) return undefined;
   const chunks = new BundleFiles(path.join(dataDirectory, "bundles")).chunks(entry.sealedBundle);
-  return await readSealedProblem(chunks, statementKeyOf(root, entry), dataDirectory).catch(() => undefined);
+  return await readSealedProblem(chunks, statementKeyOf(root, entry), dataDirectory).catch(
+    logFailure("read the problem that is being replaced"),
+  );
 }
 
 /** A slip of one digit would otherwise publish a problem of next week's round. */

@@ -3,6 +3,7 @@
  * only while an organizer is watching, over protocols that every version speaks (`/dikast/time/1`, `/dikast/bundle/2`).
  * A machine reports the rest itself (`/dikast/sage/1`).
  */
+import { logFailure } from "../../../system/errors/index.ts";
 import type { ContestId, Hash, NodeId } from "../../../protocol/model/index.ts";
 import { askForHolding } from "../bundles/index.ts";
 import type { Host } from "../network/host.ts";
@@ -53,7 +54,7 @@ export class OtherMachines {
   }
 
   async #askAround(): Promise<void> {
-    const bundles = await this.#options.bundles().catch(() => []);
+    const bundles = await this.#options.bundles().catch(logFailure("list the contest's bundles", []));
     const peers = this.#options.peers();
     for (const id of this.#known.keys()) if (!peers.includes(id)) this.#known.delete(id);
     const due = peers.filter((id) => (this.#known.get(id)?.untilMs ?? 0) <= performance.now());

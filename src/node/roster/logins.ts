@@ -4,6 +4,7 @@
  */
 import { timingSafeEqual } from "node:crypto";
 import type { Connection, Stream } from "@libp2p/interface";
+import { logRoutine } from "../../../system/errors/index.ts";
 import {
   codec,
   type ContestId,
@@ -139,8 +140,9 @@ export class Logins {
         const frames = framesOf(stream, { maxDataLength: FRAME_BYTES_MAX });
         await frames.write(codec.encode(question, { contest, box }), { signal });
         return codec.decode(answerShape, (await frames.read({ signal })).subarray(), FRAME_BYTES_MAX);
-      } catch {
+      } catch (error) {
         // The next organizer's machine has the same roster.
+        logRoutine("ask an organizer's machine for a login")(error);
       } finally {
         stream?.abort(new Error("done"));
       }

@@ -1,4 +1,5 @@
 /** Stops judging while a contestant's laptop is low on battery. The contestant needs the rest of the charge. */
+import { logRoutine } from "../../../system/errors/index.ts";
 import { type Battery, readBattery } from "../../../system/platform/index.ts";
 
 /** On Windows, each reading starts PowerShell. */
@@ -38,7 +39,7 @@ export class BatteryWatch {
     if (lowPercent === 0 || this.#hasNoBattery || Math.abs(nowMs - this.#readAtMs) < READ_INTERVAL_MS) return;
     this.#readAtMs = nowMs;
     // A system that does not say may only be busy, so it is asked again.
-    const battery = await read().catch(() => null);
+    const battery = await read().catch(logRoutine("read the battery's charge", null));
     if (battery === null) return;
     this.#hasNoBattery = battery === undefined;
     const isLow = battery?.isDischarging === true && battery.percent <= lowPercent;

@@ -1,5 +1,6 @@
 /** What a guest's browser needs in order to run programs itself. */
 import Mutex from "p-mutex";
+import { ifError, whenRejected } from "../../../system/errors/index.ts";
 import { type JudgeProfile, type ToolchainFiles, toolchainFiles } from "../../../sandbox/index.ts";
 import { readPackageFile } from "../../../sandbox/judging/index.ts";
 import type { EarlierPrices } from "../../../protocol/model/earlier-prices.ts";
@@ -38,7 +39,7 @@ export async function runKitOf({ problem: whole, directory }: ProblemOnDisk): Pr
   let sizeBytes = 0;
   for (const name of names) {
     // If the judge needs a missing file, it says so, as it does on this node.
-    const bytes = await readPackageFile(directory, name).catch(() => undefined);
+    const bytes = await readPackageFile(directory, name).catch(ifError(["JudgeError"]));
     if (bytes !== undefined) files.set(name, bytes);
     sizeBytes += bytes?.length ?? 0;
     if (sizeBytes > KIT_BYTES_MAX) return undefined;
@@ -71,7 +72,7 @@ export async function toolchainFor(
   if (files === undefined) {
     files = buildLock.withLock(async () => await toolchainFiles(language, { pack, ...prices }));
     toolchains.set(key, files);
-    files.catch(() => setTimeout(() => toolchains.delete(key), RETRY_MS).unref());
+    whenRejected(files, () => setTimeout(() => toolchains.delete(key), RETRY_MS).unref());
   }
   return await files;
 }

@@ -1,5 +1,6 @@
 /** The contest's language packs at one node. They arrive from peers as bundles, and the sandbox reads them in place. */
 import { createReadStream } from "node:fs";
+import { logFailure } from "../../../system/errors/index.ts";
 import { earlierPricesOf } from "../../../protocol/model/earlier-prices.ts";
 import type { JudgeOptions, JudgeProfile, PackReference, Sandbox } from "../../../sandbox/index.ts";
 import { withPrices } from "../../../sandbox/judging/index.ts";
@@ -144,7 +145,9 @@ export class ContestPacks {
     const installed = profile.packs?.find((pack) => pack.hash === hash);
     if (installed !== undefined && !(await files.isComplete(bundle))) {
       // Another compressor makes other bytes of the same pack.
-      const copy = await files.add(createReadStream(installed.path)).catch(() => bundle);
+      const copy = await files
+        .add(createReadStream(installed.path))
+        .catch(logFailure("copy an installed language pack", bundle));
       if (copy !== bundle) await files.remove(copy);
     }
     await library.keep([bundle], FETCH_AFTER_MS, (chunksDone, chunksTotal) =>

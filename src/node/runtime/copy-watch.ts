@@ -5,6 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Connection } from "@libp2p/interface";
+import { logFailure } from "../../../system/errors/index.ts";
 import { codec, type NodeId, toHex } from "../../../protocol/model/index.ts";
 import type { Host } from "../network/host.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
@@ -41,7 +42,7 @@ export class CopyWatch {
       return codec.encode(REPLY.shape, this.#instance);
     });
     // It ends only when it is aborted.
-    this.#run().catch(() => undefined);
+    this.#run().catch(logFailure("watch for copies of this node"));
   }
 
   stop(): void {
@@ -65,7 +66,9 @@ export class CopyWatch {
       await delay(INTERVAL_MS, undefined, { signal: this.#stopping.signal, ref: false });
       const byPeer = Map.groupBy(this.#host.getConnections(), ({ remotePeer }) => remotePeer.toString());
       const due = [...byPeer.values()].filter((all) => all.length > 1 && all.some((each) => !this.#compared.has(each)));
-      await Promise.all(due.slice(0, PEERS_MAX).map(async (connections) => await this.#compare(connections)));
+      await Promise.all(due.slice(0, PEERS_MAX).map(async (connections) => await this.#compare(connections))).catch(
+        logFailure("compare a peer's connections"),
+      );
     }
   }
 

@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
+import { logRoutine } from "../../../system/errors/index.ts";
 import { ifMissing } from "../../../system/files/index.ts";
 import type { JudgeProfile } from "../../../sandbox/index.ts";
 import { codec, STORED } from "../../../protocol/model/index.ts";
@@ -54,8 +55,9 @@ async function checkedOutCommit(): Promise<string | undefined> {
   try {
     const options = { cwd: ROOT, timeout: GIT_TIMEOUT_MS, windowsHide: true };
     return (await promisify(execFile)("git", ["rev-parse", "HEAD"], options)).stdout.trim();
-  } catch {
+  } catch (error) {
     // Without git the version alone names the build.
+    logRoutine("ask Git for the commit")(error);
     return undefined;
   }
 }

@@ -1,4 +1,5 @@
 /** Fetches the bundles that a node stores without opening them as problems. */
+import { logRoutine } from "../../../system/errors/index.ts";
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import { type BundleFiles, fetchBundle, type FetchOptions } from "../bundles/index.ts";
 import type { Host } from "../network/host.ts";
@@ -39,7 +40,7 @@ export class KeptBundles {
         this.#keeping.set(
           bundle,
           this.#fetchToKeep(bundle, onProgress)
-            .catch(() => undefined)
+            .catch(logRoutine("keep a copy of a bundle"))
             // If it is damaged later, it has to be fetched again.
             .finally(() => this.#keepFromMs.delete(bundle)),
         );
@@ -57,7 +58,11 @@ export class KeptBundles {
         await this.#pauses.wait(leftMs());
         continue;
       }
-      if (await fetchBundle(bundle, { files, host, sources: peers, swarm, signal, onProgress }).catch(() => false))
+      if (
+        await fetchBundle(bundle, { files, host, sources: peers, swarm, signal, onProgress }).catch(
+          logRoutine("download a bundle", false),
+        )
+      )
         return;
       find?.(bundle);
       await this.#pauses.wait(backOff(failures));

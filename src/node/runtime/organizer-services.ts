@@ -1,4 +1,5 @@
 /** Connects the services for organizers to a node. Any node may become a sage, so all nodes have them. */
+import { logFailure } from "../../../system/errors/index.ts";
 import type { SageConfig } from "../../../sage/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import type { Signer } from "../../../protocol/model/index.ts";
@@ -78,7 +79,7 @@ export function organizerServices(
         reach: reachOf(network.reach(), machine.sage()?.holdsSeat === true),
       }),
       onAttached: () => {
-        void network.serveOthers().catch(() => undefined);
+        void network.serveOthers().catch(logFailure("start relaying for other nodes"));
         problems.keepOpenBundles(0);
         problems.unlock();
         emit({ type: "sage-attached" });

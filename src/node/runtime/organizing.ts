@@ -1,5 +1,6 @@
 /** A node's services for organizers: the shared dashboard data, and the status of every machine. */
 import { hostname } from "node:os";
+import { logFailure, logRoutine } from "../../../system/errors/index.ts";
 import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { LwwMap, LwwMapSync } from "../desk/index.ts";
@@ -209,7 +210,10 @@ export class Organizing {
       this.#askedNames.set(sage, "");
       askForName(network.host, contest, sage)
         .then((name = "") => this.#askedNames.set(sage, name))
-        .catch(() => this.#askedNames.delete(sage));
+        .catch((error: unknown) => {
+          logRoutine("ask a sage for its name")(error);
+          this.#askedNames.delete(sage);
+        });
     }
   }
 
@@ -233,6 +237,6 @@ export class Organizing {
     const { name, network } = this.#options;
     const key = nameKeyOf(network.id);
     if (name === "" || !this.isOrganizer || this.desk.get(key) !== undefined) return;
-    await this.desk.write(key, name.slice(0, 60).toWellFormed(), name).catch(() => undefined);
+    await this.desk.write(key, name.slice(0, 60).toWellFormed(), name).catch(logFailure("save this machine's name"));
   }
 }

@@ -6,6 +6,7 @@
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import path from "node:path";
+import { handledElsewhere, logFailure, logRoutine } from "../../../system/errors/index.ts";
 import type { Checksums } from "../../../sandbox/index.ts";
 import type { ProblemState } from "../../api/views/index.ts";
 import type { Hash } from "../../../protocol/model/index.ts";
@@ -128,7 +129,7 @@ export class ProblemLibrary {
         damage: null,
       };
       this.#entries.set(given.problem, entry);
-      this.#open(entry).catch(() => undefined); // Told to the callers that wait for it.
+      this.#open(entry).catch(handledElsewhere); // Told to the callers that wait for it.
     }
   }
 
@@ -223,7 +224,7 @@ export class ProblemLibrary {
       if (entry.unpacked === null || (await this.#verify(entry, entry.unpacked))) continue;
       // A full disk must not block the report. The repair continues in the background.
       const deadline = AbortSignal.timeout(hasBundle ? REPAIR_WAIT_MS : 0);
-      await withSignal(this.#open(entry), deadline).catch(() => undefined);
+      await withSignal(this.#open(entry), deadline).catch(logRoutine("repair a problem in time"));
     }
   }
 
@@ -316,7 +317,7 @@ export class ProblemLibrary {
     const { files, onDamage } = this.#options;
     const hasArrived = state === "open" || state === "sealed" || (await files.isComplete(bundle));
     if (!hasArrived) return false;
-    if (await files.verify(bundle).catch(() => false)) return true;
+    if (await files.verify(bundle).catch(logFailure("verify a bundle", false))) return true;
     await files.markIncomplete(bundle);
     onDamage?.({ type: "bundle", bundle });
     return false;

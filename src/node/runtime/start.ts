@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
+import { logFailure, logRoutine } from "../../../system/errors/index.ts";
 import type { SageConfig } from "../../../sage/index.ts";
 import { packLanguagesOf } from "../../../sandbox/packs/using/index.ts";
 import type { ParticipantConfig, ParticipantState } from "../../../sessions/index.ts";
@@ -57,10 +58,11 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     relay: settings.relay,
     relayLimit: settings.relayLimit ?? undefined,
     stun: settings.stun,
-    onPeerLearned: (id, addresses) => void rememberPeer(store, id, addresses).catch(() => undefined),
+    onPeerLearned: (id, addresses) =>
+      void rememberPeer(store, id, addresses).catch(logFailure("save a peer's address")),
     departed: (): readonly NodeId[] => departedJudges(machine.participant),
     role: (): Role => roleOf(machine.participant),
-    onPeerForgotten: (id) => void forgetPeer(store, id).catch(() => undefined),
+    onPeerForgotten: (id) => void forgetPeer(store, id).catch(logFailure("forget a peer's address")),
   });
   const signer = fastSigner(secretKey);
   // A machine with the judges' invite does not register: an order of a sage makes it a trusted judge.
@@ -130,7 +132,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     host: network.host,
     peers: () => network.connectedPeers(),
     swarm: network,
-    find: (bundle) => void network.findBundle(bundle).catch(() => undefined),
+    find: (bundle) => void network.findBundle(bundle).catch(logRoutine("look up a bundle")),
     directory: path.join(settings.dataDirectory, "problems"),
     cacheBytesMax: settings.cacheMib * 2 ** 20,
     logger: options.logger,
@@ -148,7 +150,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   try {
     await node.start(options.sages);
   } catch (error) {
-    await node.stop().catch(() => undefined);
+    await node.stop().catch(logFailure("stop the node after a failed start"));
     throw error;
   }
   return node;

@@ -3,6 +3,7 @@
  * reaches no sage connects to any node at the sages' addresses, or at an address that its owner gives it.
  */
 import { setTimeout as delay } from "node:timers/promises";
+import { logFailure } from "../../../system/errors/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { directSteps, race } from "../network/dialer.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
@@ -30,7 +31,7 @@ export class SuccessorSearch {
 
   start(): void {
     // It ends only when it is aborted.
-    this.#run().catch(() => undefined);
+    this.#run().catch(logFailure("search for the sage's successor"));
   }
 
   stop(): void {

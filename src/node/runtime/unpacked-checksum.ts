@@ -44,7 +44,7 @@ export async function inspectUnpacked(folder: string): Promise<Inspection> {
 /** Additional files, such as the `.DS_Store` of macOS, are never read and do no harm. */
 export async function isUnchanged(folder: string, checksums: Checksums): Promise<boolean> {
   for (const [name, expected] of Object.entries(checksums)) {
-    const actual = await hashOfFile(path.join(folder, name)).catch(() => undefined);
+    const actual = await hashOfFile(path.join(folder, name)).catch(ifUnreadable(undefined));
     if (actual !== expected) return false;
   }
   return true;

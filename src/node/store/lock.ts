@@ -9,6 +9,7 @@ import { connect, createServer, type Server } from "node:net";
 import { uptime } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
+import { logRoutine } from "../../../system/errors/index.ts";
 import { ifMissing, statOf } from "../../../system/files/index.ts";
 import { isPipe, socketIn } from "../../../system/platform/index.ts";
 
@@ -90,7 +91,7 @@ export async function lockDirectory(directory: string, system: LockSystem = SYST
     throw new Error(`cannot lock ${directory}: others keep taking the lock`);
   } finally {
     if (!isHeld) server?.close();
-    await unlink(own).catch(() => undefined);
+    await unlink(own).catch(logRoutine("remove a temporary lock file"));
   }
 }
 
@@ -163,10 +164,11 @@ async function removeDead(file: string, deadText: string): Promise<void> {
   const guard = `${file}.healing`;
   try {
     await (await open(guard, "wx")).close();
-  } catch {
+  } catch (error) {
+    logRoutine("take over a stale lock")(error);
     const since = await statOf(guard);
     if (since !== undefined && Date.now() - since.mtimeMs > STALE_REMOVAL_TIMEOUT_MS)
-      await unlink(guard).catch(() => undefined);
+      await unlink(guard).catch(logRoutine("remove a stale lock"));
     await setTimeout(20);
     return;
   }
@@ -174,9 +176,9 @@ async function removeDead(file: string, deadText: string): Promise<void> {
     if ((await readFile(file, "utf8").catch(ifMissing(undefined))) === deadText) await unlink(file);
     const { answers } = parseHolder(deadText) ?? {};
     const socket = answers === undefined ? undefined : socketOf(path.dirname(file), answers);
-    if (socket !== undefined && !isPipe(socket)) await unlink(socket).catch(() => undefined);
+    if (socket !== undefined && !isPipe(socket)) await unlink(socket).catch(logRoutine("remove a stale socket"));
   } finally {
-    await unlink(guard).catch(() => undefined);
+    await unlink(guard).catch(logRoutine("remove a temporary lock file"));
   }
 }
 

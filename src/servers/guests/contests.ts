@@ -1,4 +1,5 @@
 /** The contests that one guests' server carries, and which of them a request means. */
+import { logFailure } from "../../../system/errors/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import type { GuestService } from "../../api/service/index.ts";
 import { contestPath } from "../../../protocol/model/contest-path.ts";
@@ -52,7 +53,7 @@ export class ServedContests {
     const find = (): ServedContest | undefined => [...this.all].find(({ desk }) => contestPath(desk.contest) === path);
     if (find() !== undefined) return find();
     const closed = (await this.#closed?.list())?.find(({ contest }) => contestPath(contest) === path);
-    if (closed !== undefined) await this.#closed?.open(closed.contest).catch(() => undefined);
+    if (closed !== undefined) await this.#closed?.open(closed.contest).catch(logFailure("open a contest for a guest"));
     return find();
   }
 

@@ -12,6 +12,7 @@
  */
 import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { logFailure } from "../../../system/errors/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { isLargeOperation } from "../../api/service/index.ts";
 import { proxyAddress } from "../../api/views/index.ts";
@@ -148,7 +149,7 @@ export class GuestServer {
   async listen(): Promise<void> {
     await this.#http.listen();
     // Sixty guests should not have to wait for the build.
-    await this.#assets.files().catch(() => undefined);
+    await this.#assets.files().catch(logFailure("build the guests' page"));
   }
 
   async close(): Promise<void> {

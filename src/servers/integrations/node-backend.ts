@@ -1,5 +1,6 @@
 /** A running node as the integrations server sees it. */
 import { statfs } from "node:fs/promises";
+import { logRoutine } from "../../../system/errors/index.ts";
 import { isCollected, logOf, plannedContestOf, testsOf } from "../../../sessions/index.ts";
 import type { NodeService } from "../../api/service/index.ts";
 import type { Appearance } from "../../../protocol/contest/index.ts";
@@ -126,7 +127,7 @@ export class NodeBackend implements ToolsBackend {
     const peers = node.peers();
     const problems: Record<string, number> = {};
     for (const { state } of node.problems()) problems[state] = (problems[state] ?? 0) + 1;
-    const disk = await statfs(node.settings.dataDirectory).catch(() => null);
+    const disk = await statfs(node.settings.dataDirectory).catch(logRoutine("read the free disk space", null));
     return {
       status: node.status(),
       receipts: now?.ledger.receipts ?? 0,
@@ -181,10 +182,9 @@ export class NodeBackend implements ToolsBackend {
     if (this.#asked.has(problem)) return;
     this.#asked.add(problem);
     const ledger = this.#node.state.live?.ledger;
-    this.#node.testCount(problem, ledger && testsAt(ledger, problem).secretTests?.bundle).then(
-      (count) => void this.#testCounts.set(problem, count),
-      () => undefined,
-    );
+    this.#node
+      .testCount(problem, ledger && testsAt(ledger, problem).secretTests?.bundle)
+      .then((count) => void this.#testCounts.set(problem, count), logRoutine("count a problem's tests"));
     this.#node.statement(problem).then(
       ({ limits }) => void this.#limits.set(problem, limits),
       // The next request retries.

@@ -4,6 +4,7 @@ import type { ServerResponse } from "node:http";
 import path from "node:path";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
+import { whenRejected } from "../../../system/errors/index.ts";
 import { notFound, send } from "../http/responses.ts";
 import type { Client, ClientFiles } from "./client-build.ts";
 import { pageHeaders } from "../http/headers.ts";
@@ -63,7 +64,7 @@ export class Assets {
     if (compressed === undefined) {
       compressed = readFile(path.join(directory, name)).then(async (bytes) => await promisify(gzip)(bytes));
       this.#compressed.set(name, compressed);
-      compressed.catch(() => this.#compressed.delete(name));
+      whenRejected(compressed, () => this.#compressed.delete(name));
     }
     return await compressed;
   }

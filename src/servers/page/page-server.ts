@@ -12,6 +12,7 @@
  */
 import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { logFailure } from "../../../system/errors/index.ts";
 import { ApiError, errorBody } from "../../api/client/index.ts";
 import { HOME_PATH, splitPath } from "../../../protocol/model/contest-path.ts";
 import { PublicUrl } from "../guests/public-url.ts";
@@ -125,7 +126,7 @@ export class PageServer {
 
   /** Builds the client ahead of the first request. The page itself reports a failed build. */
   async prepare(): Promise<void> {
-    await this.#options.client.files().catch(() => undefined);
+    await this.#options.client.files().catch(logFailure("build the page"));
   }
 
   /** Open pages then read everything again. */

@@ -1,5 +1,6 @@
 /** Lists judging errors, and replaces a problem's tests. */
 import { useEffect, useState } from "preact/hooks";
+import { logFailure } from "../../../system/errors/index.ts";
 import type { AdministrationView } from "../../../sessions/index.ts";
 import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
@@ -91,10 +92,7 @@ function Replace() {
   const [problem, setProblem] = useState("");
   const [reason, setReason] = useState("");
   useEffect(() => {
-    call("contest-folder", {}).then(
-      (reply) => setFolder(reply.folder ?? ""),
-      () => undefined,
-    );
+    call("contest-folder", {}).then((reply) => setFolder(reply.folder ?? ""), logFailure("find the contest's folder"));
   }, []);
   const replacements = ordersReply.value?.orders.filter((each) => each.order === "replace") ?? [];
   const replace = async (): Promise<void> => {

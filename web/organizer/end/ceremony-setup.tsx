@@ -1,5 +1,6 @@
 /** The ceremony's setup: medals, photos and keyboard help. */
 import { useEffect, useState } from "preact/hooks";
+import { logFailure } from "../../../system/errors/index.ts";
 import type { Medals } from "../../../protocol/contest/index.ts";
 import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
@@ -21,10 +22,7 @@ export function CeremonySetup() {
   const [withFirst, setFirst] = useState(before?.withFirst ?? true);
   useEffect(() => {
     if (before !== null) return;
-    call("medals", {}).then(
-      (reply) => setMedals(reply.medals ?? DEFAULT_MEDALS),
-      () => undefined,
-    );
+    call("medals", {}).then((reply) => setMedals(reply.medals ?? DEFAULT_MEDALS), logFailure("read the medals"));
   }, []);
   const known = standings.value;
   const total = before === null || known === null ? 0 : new Stages(known, before).ceremony.steps;

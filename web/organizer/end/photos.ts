@@ -1,4 +1,6 @@
 /** Stores team photos in IndexedDB. They never leave the browser. */
+import { logFailure, logRoutine } from "../../../system/errors/index.ts";
+
 const DATABASE = "dikast-photos";
 const STORE = "photos";
 /** Larger than any projector needs. */
@@ -29,7 +31,8 @@ async function canBeDrawn(file: Blob): Promise<boolean> {
   try {
     (await createImageBitmap(file)).close();
     return true;
-  } catch {
+  } catch (error) {
+    logRoutine("read a photo")(error);
     return false;
   }
 }
@@ -59,7 +62,8 @@ async function inStore<T>(
     } finally {
       database.close();
     }
-  } catch {
+  } catch (error) {
+    logFailure("use the stored photos")(error);
     return undefined;
   }
 }

@@ -2,6 +2,7 @@
 import { MergeView } from "@codemirror/merge";
 import { EditorState, type Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
+import { logFailure } from "../../../system/errors/index.ts";
 import type { Language } from "../../../protocol/model/language.ts";
 import { codeLook } from "../../editor/code-editor.ts";
 import { grammarOf } from "../../editor/languages.ts";
@@ -28,7 +29,11 @@ export function compareCode(parent: HTMLElement, { left, right, language }: Comp
     });
   };
   if (language === undefined) show([]);
-  else void grammarOf(language).then(show, () => show([]));
+  else
+    void grammarOf(language).then(show, (error: unknown) => {
+      logFailure("load syntax highlighting")(error);
+      show([]);
+    });
   return () => {
     isGone = true;
     view?.destroy();

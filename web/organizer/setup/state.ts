@@ -1,5 +1,6 @@
 /** The draft contest. The node reloads its folder before it answers a change. */
 import { computed, signal } from "@preact/signals";
+import { logFailure } from "../../../system/errors/index.ts";
 import type { Setup } from "../../../src/api/operations/index.ts";
 import { call, type RequestOf } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
@@ -65,8 +66,9 @@ export async function reloadFromDisk(): Promise<void> {
   try {
     const fresh = await call("making", { fresh: true });
     reply.update(() => fresh);
-  } catch {
+  } catch (error) {
     // The next request reports the error.
+    logFailure("refresh the draft contest")(error);
   }
 }
 

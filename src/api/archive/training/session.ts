@@ -1,4 +1,5 @@
 /** One person's training on an archived contest: upsolving, or a virtual participation beside the real teams. */
+import { logFailure } from "../../../../system/errors/index.ts";
 import { withPrices } from "../../../../sandbox/judging/index.ts";
 import type { StandingsView, SubmissionView } from "../../../../sessions/index.ts";
 import {
@@ -57,7 +58,7 @@ export class TrainingSession {
   /** Reads a text of the store again, because another tab has changed it. */
   async refresh(name: string): Promise<void> {
     if (name !== VIRTUAL) return await this.submissions.refresh(name);
-    const stored = await this.#texts.read(VIRTUAL).catch(() => undefined);
+    const stored = await this.#texts.read(VIRTUAL).catch(logFailure("read the virtual participation"));
     if (stored !== undefined) this.#use(JSON.parse(stored) as VirtualParticipation);
   }
 

@@ -1,6 +1,7 @@
 /** What NAT-PMP and UPnP have in common. */
 import { createSocket, type RemoteInfo } from "node:dgram";
 import { once } from "node:events";
+import { handledElsewhere } from "../../../../system/errors/index.ts";
 
 export type Protocol = "TCP" | "UDP";
 
@@ -39,7 +40,7 @@ export async function askOverUdp<T>(
   const socket = createSocket("udp4");
   const { promise, resolve, reject } = Promise.withResolvers<T>();
   // It may be rejected while the socket is still being bound.
-  promise.catch(() => undefined);
+  promise.catch(handledElsewhere);
   const onAbort = (): void => reject(new Error("the router does not answer"));
   signal.addEventListener("abort", onAbort);
   socket.on("error", reject).on("message", (answer, from) => {

@@ -1,5 +1,6 @@
 /** Asks the home router to forward ports, by NAT-PMP or UPnP, and renews the mappings while the node runs. */
 import Mutex from "p-mutex";
+import { logRoutine } from "../../../../system/errors/index.ts";
 import { scopeOf } from "../addresses.ts";
 import type { Gateway, Ports, Protocol } from "./gateway.ts";
 import { findNatPmp } from "./nat-pmp.ts";
@@ -103,10 +104,15 @@ export class PortMapper {
       const port = await this.#forward(gateway, "TCP", this.#port);
       this.#gateway = gateway;
       // For STUN, which peers expect under the same number. The contest works without it.
-      await this.#forward(gateway, "UDP", this.#port, port).catch(() => undefined);
+      await this.#forward(gateway, "UDP", this.#port, port).catch(logRoutine("forward the UDP port"));
       const open = { state: "open", by: gateway.name, host, port } as const;
       if (this.#websocketPort === undefined) return open;
-      return { ...open, websocketPort: await this.#forward(gateway, "TCP", this.#websocketPort).catch(() => null) };
+      return {
+        ...open,
+        websocketPort: await this.#forward(gateway, "TCP", this.#websocketPort).catch(
+          logRoutine("forward the WebSocket port", null),
+        ),
+      };
     } catch (error) {
       return { state: "refused", reason: (error as Error).message };
     }
@@ -126,7 +132,7 @@ export class PortMapper {
 }
 
 async function close({ gateway, protocol, ...ports }: Forwarded, signal: AbortSignal): Promise<void> {
-  await gateway.unmap(protocol, ports, signal).catch(() => undefined);
+  await gateway.unmap(protocol, ports, signal).catch(logRoutine("close a forwarded port"));
 }
 
 /** A router's unused connection has no address either, so that says less than any other answer. */

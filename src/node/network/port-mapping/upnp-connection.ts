@@ -1,5 +1,6 @@
 /** Forwards ports through one `WANIPConnection` or `WANPPPConnection` of a router, despite its known faults. */
 import { isIP } from "node:net";
+import { logRoutine } from "../../../../system/errors/index.ts";
 import { request } from "../../../../system/http-client/index.ts";
 import type { Gateway, Ports, Protocol } from "./gateway.ts";
 
@@ -101,7 +102,9 @@ export class UpnpConnection implements Gateway {
 
   /** Whether the port is forwarded to this node. Undefined if the router does not say. */
   async #isOwn(protocol: Protocol, ports: Ports, signal: AbortSignal): Promise<boolean | undefined> {
-    const entry = await this.#call("GetSpecificPortMappingEntry", keyOf(protocol, ports), signal).catch(() => "");
+    const entry = await this.#call("GetSpecificPortMappingEntry", keyOf(protocol, ports), signal).catch(
+      logRoutine("read a port mapping", ""),
+    );
     const client = element(entry, "NewInternalClient");
     if (client === "") return undefined;
     return client === this.#client && Number(element(entry, "NewInternalPort")) === ports.internal;

@@ -1,5 +1,6 @@
 /** Submissions that this machine judges alone, one at a time. Each is stored as JSON, so they survive a restart. */
 import Mutex from "p-mutex";
+import { logFailure } from "../../../../system/errors/index.ts";
 import type { Sandbox } from "../../../../sandbox/index.ts";
 import type { SubmissionView } from "../../../../sessions/index.ts";
 import { fromBase64, toBase64 } from "../../../../protocol/model/base64.ts";
@@ -82,7 +83,9 @@ export class SubmissionQueue {
     const stored: LocalSubmission[] = [];
     for (const name of names.slice(0, STORED_MAX)) {
       // A damaged file stays where it is, and does not hide the others.
-      const read = await this.#read(name.slice(0, -".json".length) as Hash).catch(() => undefined);
+      const read = await this.#read(name.slice(0, -".json".length) as Hash).catch(
+        logFailure("read a saved submission"),
+      );
       if (read !== undefined) stored.push(withoutFiles(read));
     }
     for (const submission of stored.toSorted((a, b) => a.at - b.at)) {
