@@ -8,7 +8,7 @@ import {
   PACKET_OVERHEAD_BYTES,
   PIECE_BYTES_MAX,
 } from "./frames.ts";
-import type { Pace } from "./pace.ts";
+import type { Pacer } from "./pace.ts";
 import { REMEMBERED_MS } from "./part-cache.ts";
 import { Recent } from "./recent.ts";
 import { Window } from "./window.ts";
@@ -33,16 +33,16 @@ export class Connection {
   peerBytesPerSecond = 0;
   readonly #peer: NodeId;
   readonly #wire: Wire;
-  readonly #pace: Pace;
+  readonly #pacer: Pacer;
   #packet: Frame[] = [];
   #packetBytes = 0;
 
-  constructor(peer: NodeId, path: Path, wire: Wire, pace: Pace) {
+  constructor(peer: NodeId, path: Path, wire: Wire, pacer: Pacer) {
     this.path = path;
     this.window = new Window(path.isLocal);
     this.#peer = peer;
     this.#wire = wire;
-    this.#pace = pace;
+    this.#pacer = pacer;
   }
 
   /** Adds a frame to the next packet, and returns what that costs. */
@@ -58,12 +58,12 @@ export class Connection {
   signal(frame: Frame): void {
     if (this.path.plain !== undefined) return;
     const bytes = this.write(frame);
-    if (!this.path.isLocal) this.#pace.spend(bytes, true);
+    if (!this.path.isLocal) this.#pacer.spend(bytes, true);
   }
 
   count(bytes: number, isUrgent: boolean): void {
     this.window.add(bytes);
-    if (!this.path.isLocal) this.#pace.spend(bytes, isUrgent);
+    if (!this.path.isLocal) this.#pacer.spend(bytes, isUrgent);
   }
 
   isProbeDue(nowMs: number, isLineBusy: boolean): boolean {
@@ -75,7 +75,7 @@ export class Connection {
     this.wantsProbe = false;
     if (this.path.plain === undefined) this.signal({ type: "probe", serial });
     else this.path.plain.ping(serial);
-    this.window.probe(serial, this.#pace.lineBytes, nowMs);
+    this.window.probe(serial, this.#pacer.lineBytes, nowMs);
   }
 
   flush(): void {

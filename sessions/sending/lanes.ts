@@ -1,7 +1,11 @@
 /**
- * Whose turn it is. Lanes share the line by weight, so that none starves. The flows of a lane take turns piece by
- * piece, and each flow is first in, first out.
+ * Weighted fair queueing. Lanes share the uplink by weight, so that none starves. The flows of a lane are served round
+ * robin, one piece at a time, and each flow is first in, first out.
+ *
+ * A sender takes the `next` item, sends one piece of it, and calls `charge`. The item stays queued until `remove`, and
+ * must not be added again before that.
  */
+import { invariant } from "../../protocol/model/index.ts";
 
 const WEIGHTS = { normal: 12, sources: 4, bulk: 1 };
 export type Lane = keyof typeof WEIGHTS;
@@ -34,7 +38,9 @@ export class Lanes<Item extends Queued> {
     const { flows } = this.#lanes[item.lane];
     const flow = flows.get(item.flow) ?? new Map<Item["link"], Item[]>();
     const items = flow.get(item.link) ?? [];
-    items.splice(items.findLastIndex(({ rank }) => rank < item.rank) + 1, 0, item);
+    const index = items.findLastIndex(({ rank }) => rank < item.rank) + 1;
+    invariant(items[index] !== item, "an item is queued only once");
+    items.splice(index, 0, item);
     flows.set(item.flow, flow.set(item.link, items));
     this.size += 1;
   }

@@ -1,6 +1,11 @@
-/** What waits for one peer, and what that peer has not confirmed yet. It outlasts a connection. */
+/**
+ * The send queue for one peer, which outlasts a connection. An item is first waiting, and a long message is then
+ * unconfirmed until a later probe is acknowledged. It is never both. Waiting items are in the lanes exactly while a
+ * connection is open, and only then may `advance` be called.
+ */
 import {
   encodeMessage,
+  invariant,
   MESSAGE_BYTES_MAX,
   type NodeId,
   priorityOf,
@@ -10,7 +15,7 @@ import { identityOf, isLarge, isUrgent, keyOf, type Place, placeOf } from "./cla
 import { Connection } from "./connection.ts";
 import { type Frame, type FrameOf, type Name, PACKET_OVERHEAD_BYTES } from "./frames.ts";
 import type { Lanes } from "./lanes.ts";
-import { type Pace, PIECE_BYTES_MIN } from "./pace.ts";
+import { type Pacer, PIECE_BYTES_MIN } from "./pace.ts";
 import type { PartCache } from "./part-cache.ts";
 import { split } from "./parts.ts";
 import { FramedTransfer, PassageTransfer, plainGossip, PlainTransfer, type Transfer } from "./transfers.ts";
@@ -28,14 +33,14 @@ const SIGNALS_MAX = 256;
 const ATTEMPTS_MAX = 3;
 /**
  * A connection loses nothing, so a repetition only helps a receiver that could not use the first copy. It is left out
- * for this many times as long as that copy took, and on a full line for at least `fullMs`.
+ * for this many times as long as that copy took, and on a saturated uplink for at least `fullMs`.
  */
 const REPETITION_PAUSE = { factor: 4, fullMs: 2000, maxMs: 10_000 };
 
 /** What the links of a node share. */
 export interface Line {
   readonly wire: Wire;
-  readonly pace: Pace;
+  readonly pacer: Pacer;
   readonly cache: PartCache;
   readonly paced: Lanes<Item>;
   readonly local: Lanes<Item>;
@@ -66,7 +71,7 @@ export class Link {
   readonly #line: Line;
   /** The newest waiting item with each key. */
   readonly #byKey = new Map<string, Item>();
-  /** The long messages that are under way, by the serial numbers of their last turns. */
+  /** The long messages that are in flight, by the serial numbers of their last turns. */
   readonly #unconfirmed = new Map<number, Item>();
   /** The size of the waiting and the unconfirmed items. */
   #bytes = 0;
@@ -94,7 +99,7 @@ export class Link {
   open(path: Path): void {
     this.close();
     this.#closedMs = undefined;
-    this.connection = new Connection(this.peer, path, this.#line.wire, this.#line.pace);
+    this.connection = new Connection(this.peer, path, this.#line.wire, this.#line.pacer);
     for (const frame of this.#signals.splice(0)) this.signal(frame);
     for (const item of this.waiting) {
       if (item.cargo.type === "direct" && this.#sendAtOnce(item.cargo.message)) this.#remove(item);
@@ -177,7 +182,9 @@ export class Link {
 
   /** Gives one of its items a turn, and returns what that has cost. */
   advance(item: Item, pieceBytes: number, nowMs: number): number {
-    const connection = this.connection as Connection;
+    const { connection } = this;
+    invariant(connection !== undefined, "only a connected link gets a turn");
+    invariant(this.waiting.has(item), "only a waiting item gets a turn");
     const serial = ++this.#line.serial;
     const bytesMax = Math.min(pieceBytes, Math.max(PIECE_BYTES_MIN, connection.window.roomBytes));
     item.transfer ??= this.#transferOf(item, connection);
@@ -199,7 +206,7 @@ export class Link {
     const { cargo } = item;
     this.#remove(item);
     if (cargo.type === "passage") return;
-    if (this.#line.pace.isFull(nowMs) && priorityOf(cargo.message.kind) !== "urgent")
+    if (this.#line.pacer.isSaturated(nowMs) && priorityOf(cargo.message.kind) !== "urgent")
       this.#pauseRepetitions(cargo.message, item.sinceMs, nowMs);
     if (split(cargo.message) === null) return;
     item.transfer = undefined;
@@ -213,7 +220,10 @@ export class Link {
 
   #pauseRepetitions(message: SignedMessage, sinceMs: number, nowMs: number): void {
     const { factor, fullMs, maxMs } = REPETITION_PAUSE;
-    const pauseMs = Math.max(this.#line.pace.isFull(nowMs) ? fullMs : 0, Math.min(maxMs, factor * (nowMs - sinceMs)));
+    const pauseMs = Math.max(
+      this.#line.pacer.isSaturated(nowMs) ? fullMs : 0,
+      Math.min(maxMs, factor * (nowMs - sinceMs)),
+    );
     this.connection?.repeatableMs.set(identityOf(message), nowMs + pauseMs, nowMs);
   }
 

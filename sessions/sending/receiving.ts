@@ -1,4 +1,4 @@
-/** Puts one peer's pieces and outlines together again. */
+/** Reassembles one peer's messages. Its input is untrusted, so a fault is a return value, and nothing is asserted. */
 import { MESSAGE_BYTES_MAX, type SignedMessage } from "../../protocol/model/index.ts";
 import { type FrameOf, type Name, nameOf, type Outline } from "./frames.ts";
 import { WAITING_BYTES_MAX } from "./link.ts";
@@ -59,7 +59,8 @@ export class Receiver {
     const part = this.#unfinished.get(name);
     if (part === undefined || part.bytes < part.of) return "incomplete";
     const { packed } = part;
-    if (packed && !this.#mayExpand(nowMs)) return "incomplete";
+    this.#refillAllowance(nowMs);
+    if (packed && !this.#mayExpand) return "incomplete";
     const received = join(part.pieces);
     const content = packed ? this.#compression?.decompress(received, MESSAGE_BYTES_MAX) : received;
     this.#allowance.bytes -= content?.length ?? MESSAGE_BYTES_MAX;
@@ -79,27 +80,31 @@ export class Receiver {
   }
 
   assemble(outline: Outline, nowMs: number): Assembled {
+    this.#refillAllowance(nowMs);
     const parts: Uint8Array[] = [];
     const names: Name[] = [];
     for (const name of namesIn(outline)) {
-      if (this.#cache.get(name) === undefined && this.#mayExpand(nowMs)) this.#unpack(name, nowMs);
+      if (this.#cache.get(name) === undefined && this.#mayExpand) this.#unpack(name, nowMs);
       const cached = this.#cache.get(name);
       if (cached === undefined) names.push(name);
       else parts.push(this.#cache.keep(name, cached, nowMs).bytes);
     }
     if (names.length > 0) return { type: "lacking", names };
     for (const name of namesIn(outline)) this.#unfinished.delete(name);
-    if (!this.#mayExpand(nowMs)) return { type: "too-much" };
+    if (!this.#mayExpand) return { type: "too-much" };
     const message = assemble(outline, parts);
     if (message === undefined) return { type: "invalid" };
     this.#allowance.bytes -= lengthOf(parts);
     return { type: "complete", message };
   }
 
-  #mayExpand(nowMs: number): boolean {
+  #refillAllowance(nowMs: number): void {
     const { bytes, atMs } = this.#allowance;
     const earned = (nowMs - atMs) * EXPANSION.bytesPerMs;
     this.#allowance = { bytes: Math.min(EXPANSION.bytesMax, bytes + earned), atMs: nowMs };
+  }
+
+  get #mayExpand(): boolean {
     return this.#allowance.bytes > 0;
   }
 

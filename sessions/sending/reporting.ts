@@ -4,7 +4,7 @@ import type { LineReport } from "../../protocol/model/machine.ts";
 import { sourcesIn } from "../../protocol/model/messages/table.ts";
 import { isLarge, LARGE_BYTES } from "./classifying.ts";
 import type { Link } from "./link.ts";
-import type { Pace } from "./pace.ts";
+import type { Pacer } from "./pace.ts";
 
 /** Arrivals are reported well within the shortest timeout. The figures change slowly. */
 const ARRIVALS_EVERY_MS = 100;
@@ -45,7 +45,7 @@ export class Reporter {
     this.dueMs = Math.min(this.dueMs, this.#reportedMs + intervalMs);
   }
 
-  take(links: Iterable<Link>, pace: Pace, nowMs: number): LineReport {
+  take(links: Iterable<Link>, pacer: Pacer, nowMs: number): LineReport {
     const roundTrips: number[] = [];
     const rates: number[] = [];
     let backlogMs = 0;
@@ -62,14 +62,14 @@ export class Reporter {
         if (bytes < LARGE_BYTES) delayMs = Math.max(delayMs, nowMs - sinceMs);
       }
     }
-    if (pace.isFull(nowMs) && backlogMs >= SLOW_MS) this.#slowAtMs = nowMs;
+    if (pacer.isSaturated(nowMs) && backlogMs >= SLOW_MS) this.#slowAtMs = nowMs;
     const report = {
-      bytesPerSecond: pace.bytesPerSecond,
+      bytesPerSecond: pacer.bytesPerSecond,
       peersBytesPerSecond: medianOf(rates),
       roundTripMs: Math.round(medianOf(roundTrips)),
       backlogMs: Math.round(backlogMs),
       delayMs: Math.round(delayMs),
-      isFull: pace.isFull(nowMs),
+      isFull: pacer.isSaturated(nowMs),
       isSlow: nowMs - this.#slowAtMs < STAYS_SLOW_MS,
       arriving: [...this.#arriving],
       delivered: this.#delivered,

@@ -1,5 +1,5 @@
 /** The ways in which something crosses a connection, one piece in each turn. */
-import { encodeMessage, type SignedMessage, SUBMISSION_KIND } from "../../protocol/model/index.ts";
+import { encodeMessage, invariant, type SignedMessage, SUBMISSION_KIND } from "../../protocol/model/index.ts";
 import { LARGE_BYTES } from "./classifying.ts";
 import type { Connection } from "./connection.ts";
 import { type Name, PACKET_OVERHEAD_BYTES } from "./frames.ts";
@@ -16,7 +16,7 @@ export interface Turn {
 
 export interface Transfer {
   readonly isDone: boolean;
-  /** Sends the next piece, and returns what it has cost. */
+  /** Sends the next piece, and returns its size on the wire. The caller stops once `isDone` holds. */
   advance(turn: Turn): number;
 }
 
@@ -51,9 +51,12 @@ export class FramedTransfer implements Transfer {
   }
 
   advance(turn: Turn): number {
-    const part = this.#nextPart();
+    invariant(!this.isDone, "a message has only one outline");
+    this.#skipKnownParts();
+    const part = this.#parts.at(-1);
     const bytes = part === undefined ? 0 : this.#sendPiece(part, turn);
-    if (this.#nextPart() !== undefined) return bytes;
+    this.#skipKnownParts();
+    if (this.#parts.length > 0) return bytes;
     this.isDone = true;
     const outline = split(this.#message)?.outline;
     if (outline === undefined) return this.#connection.write({ type: this.#via, message: this.#message });
@@ -61,14 +64,13 @@ export class FramedTransfer implements Transfer {
     return bytes + this.#connection.write({ type: "outline", serial: turn.serial, gossip, outline });
   }
 
-  #nextPart(): Part | undefined {
+  #skipKnownParts(): void {
     const { known, unfinished } = this.#connection;
     for (let part = this.#parts.at(-1); part !== undefined; part = this.#parts.at(-1)) {
-      if (known.get(part.name) === undefined) return part;
+      if (known.get(part.name) === undefined) return;
       unfinished.delete(part.name);
       this.#parts.pop();
     }
-    return undefined;
   }
 
   #sendPiece(part: Part, { bytesMax, serial, nowMs }: Turn): number {

@@ -9,7 +9,7 @@ import { type Frame, type FrameOf, type Name, PIECE_BYTES_MAX } from "./frames.t
 import { Lanes } from "./lanes.ts";
 import { type Item, type Line, Link } from "./link.ts";
 import { Offers } from "./offers.ts";
-import { Pace } from "./pace.ts";
+import { Pacer } from "./pace.ts";
 import { PartCache, REMEMBERED_MS } from "./part-cache.ts";
 import { Receiver } from "./receiving.ts";
 import { medianOf, Reporter } from "./reporting.ts";
@@ -19,8 +19,8 @@ import type { Passage, Path, Via, Wire } from "./wire.ts";
 const LINKS_MAX = 3 * SAGE_CONNECTIONS_MAX;
 const EXPIRE_EVERY_MS = 1000;
 /** How many other peers are probed when one is late, and how often. */
-const WITNESSES = 2;
-const WITNESS_EVERY_MS = 100;
+const EXTRA_PROBES = 2;
+const EXTRA_PROBES_EVERY_MS = 100;
 /** A queue that this node has caused can outlast its own backlog by this long. */
 const BUSY_MS = 250;
 /** A peer counts as behind the same router if its round trip is this short, and most are that many times longer. */
@@ -44,12 +44,12 @@ export class Uplink {
   /** When something last had to wait just after a turn. */
   #busyMs = Number.NEGATIVE_INFINITY;
   #usualRoundTripMs = 0;
-  #witnessMs = Number.NEGATIVE_INFINITY;
+  #extraProbesMs = Number.NEGATIVE_INFINITY;
   #expiredMs = Number.NEGATIVE_INFINITY;
 
   constructor(wire: Wire) {
     const cache = new PartCache(wire.compression);
-    this.#line = { wire, cache, pace: new Pace(), paced: new Lanes(), local: new Lanes(), serial: 0 };
+    this.#line = { wire, cache, pacer: new Pacer(), paced: new Lanes(), local: new Lanes(), serial: 0 };
   }
 
   send(to: NodeId, message: SignedMessage, via: Via, nowMs: number): void {
@@ -66,9 +66,9 @@ export class Uplink {
     const { holders } = this.#offers.note(message, nowMs);
     const isBlock = message.kind === "committed";
     if (isBlock && holders.size >= BLOCK_COPIES_MAX) return this.offer(to, message, nowMs, true);
-    // Verdicts wait for blocks, so those are rationed further only on a full line.
+    // Verdicts wait for blocks, so those are rationed further only on a saturated uplink.
     const isBulky = isLarge(message) && !isBlock;
-    const isCostly = isBulky || (this.#line.pace.isFull(nowMs) && message.body.length >= CHEAP_BYTES);
+    const isCostly = isBulky || (this.#line.pacer.isSaturated(nowMs) && message.body.length >= CHEAP_BYTES);
     const isBehind = this.#links.get(to)?.hasRoom === false;
     if (isCostly && (holders.size >= COSTLY_COPIES || isBehind)) return this.offer(to, message, nowMs, true);
     holders.add(to);
@@ -80,7 +80,7 @@ export class Uplink {
     const connection = this.#linkTo(to)?.connection;
     if (connection === undefined || connection.path.plain !== undefined) return this.send(to, message, "gossip", nowMs);
     const name = connection.window.hasUrgentRoom ? this.#offers.offer(to, message, nowMs) : undefined;
-    const busy = isLastResort || this.#line.pace.isFull(nowMs);
+    const busy = isLastResort || this.#line.pacer.isSaturated(nowMs);
     if (name !== undefined) connection.count(connection.write({ type: "offer", name, busy }), true);
   }
 
@@ -163,7 +163,7 @@ export class Uplink {
           type: "confirm",
           serial: frame.serial,
           at: Math.round(nowMs),
-          rate: this.#line.pace.claimedBytesPerSecond,
+          rate: this.#line.pacer.claimedBytesPerSecond,
         };
         return this.#linkTo(from)?.signal(receiver.confirmation);
       case "confirm":
@@ -206,13 +206,13 @@ export class Uplink {
 
   #onConfirm(from: NodeId, { serial, at, rate }: FrameOf<"confirm">, nowMs: number): void {
     const link = this.#linkTo(from);
-    const sample = link?.connection?.window.confirm(serial, at, this.#line.pace.burstMs, nowMs);
+    const sample = link?.connection?.window.confirm(serial, at, this.#line.pacer.burstMs, nowMs);
     if (link === undefined || sample === undefined) return;
     if (link.connection?.path.isLocal === false) {
-      const { pace } = this.#line;
+      const { pacer } = this.#line;
       link.connection.peerBytesPerSecond = rate;
-      if (!this.#isNeighbour(link)) pace.measure(from, sample, sample.sentMs - this.#busyMs < BUSY_MS, nowMs);
-      if (pace.needsWitness) this.#askWitnesses(link, nowMs);
+      if (!this.#isNeighbour(link)) pacer.measure(from, sample, sample.sentMs - this.#busyMs < BUSY_MS, nowMs);
+      if (pacer.needsSecondSample) this.#probeOtherPeers(link, nowMs);
       this.#reporter.noteMeasurement();
     }
     for (const message of link.confirm(serial, nowMs)) this.#reporter.noteDelivered(from, message);
@@ -225,9 +225,9 @@ export class Uplink {
     return fastestMs < roundTripMs && this.#usualRoundTripMs > Math.max(roundTripMs, factor * fastestMs);
   }
 
-  #askWitnesses(late: Link, nowMs: number): void {
-    if (nowMs - this.#witnessMs < WITNESS_EVERY_MS) return;
-    this.#witnessMs = nowMs;
+  #probeOtherPeers(late: Link, nowMs: number): void {
+    if (nowMs - this.#extraProbesMs < EXTRA_PROBES_EVERY_MS) return;
+    this.#extraProbesMs = nowMs;
     let asked = 0;
     for (const link of this.#links.values()) {
       const { connection } = link;
@@ -235,7 +235,7 @@ export class Uplink {
       if (this.#isNeighbour(link)) continue;
       connection.wantsProbe = true;
       this.#touched.add(link);
-      if (++asked === WITNESSES) return;
+      if (++asked === EXTRA_PROBES) return;
     }
   }
 
@@ -247,12 +247,12 @@ export class Uplink {
   }
 
   #takeTurns(nowMs: number): void {
-    const { local, paced, pace } = this.#line;
+    const { local, paced, pacer } = this.#line;
     while (this.#takeTurn(local, PIECE_BYTES_MAX, nowMs));
-    pace.refill(nowMs);
-    const bytesBefore = pace.lineBytes;
-    while (pace.hasCredit && this.#takeTurn(paced, pace.pieceBytes, nowMs));
-    if (pace.lineBytes > bytesBefore && (paced.size > 0 || !pace.hasCredit)) this.#busyMs = nowMs;
+    pacer.refill(nowMs);
+    const bytesBefore = pacer.lineBytes;
+    while (pacer.hasTokens && this.#takeTurn(paced, pacer.pieceBytes, nowMs));
+    if (pacer.lineBytes > bytesBefore && (paced.size > 0 || !pacer.hasTokens)) this.#busyMs = nowMs;
   }
 
   #takeTurn(lanes: Lanes<Item>, pieceBytes: number, nowMs: number): boolean {
@@ -265,20 +265,20 @@ export class Uplink {
 
   /** Writes what may be sent now. Returns when there may be more to do, or infinity. */
   flush(nowMs: number): number {
-    const { wire, pace, paced } = this.#line;
+    const { wire, pacer, paced } = this.#line;
     if (nowMs - this.#expiredMs >= EXPIRE_EVERY_MS) this.#expire(nowMs);
     const retryMs = this.#offers.retry(nowMs);
     this.#takeTurns(nowMs);
     for (const link of this.#touched) {
       this.#touched.delete(link);
       const { connection } = link;
-      if (connection?.isProbeDue(nowMs, nowMs - this.#busyMs < pace.pieceBytes / pace.bytesPerMs) === true)
+      if (connection?.isProbeDue(nowMs, nowMs - this.#busyMs < pacer.pieceBytes / pacer.bytesPerMs) === true)
         connection.probe(++this.#line.serial, nowMs);
       connection?.flush();
       if (link.needsConnection) wire.connect(link.peer, link.waiting.size > 0);
     }
-    if (this.#reporter.dueMs <= nowMs) wire.report(this.#reporter.take(this.#links.values(), pace, nowMs));
-    const turnMs = paced.size > 0 && !pace.hasCredit ? nowMs + pace.waitMs : Number.POSITIVE_INFINITY;
+    if (this.#reporter.dueMs <= nowMs) wire.report(this.#reporter.take(this.#links.values(), pacer, nowMs));
+    const turnMs = paced.size > 0 && !pacer.hasTokens ? nowMs + pacer.waitMs : Number.POSITIVE_INFINITY;
     return Math.min(retryMs, turnMs, this.#reporter.dueMs);
   }
 

@@ -1,10 +1,20 @@
 /**
- * How much may be under way to one peer. A successful write says nothing about the line, so the peer confirms probes.
- * As in LEDBAT (RFC 6817), a probe that took longer than the fastest recent one has waited in a queue.
+ * The congestion window limits the bytes in flight to one peer. A successful write says nothing about the link, so the
+ * peer acknowledges probes. As in LEDBAT (RFC 6817), a probe that took longer than the fastest recent one has waited
+ * in a queue.
+ *
+ * A sender calls, in this order:
+ *
+ * 1. `add` for each write. It writes only while `roomBytes` is positive, or an urgent message while `hasUrgentRoom`.
+ * 2. `probe`, at the latest when `isProbeDue`. Serial numbers must increase.
+ * 3. `confirm` for each acknowledgement. These are cumulative, and since a peer sends them, any value is tolerated.
+ *
+ * No other member changes the window. At all times, confirmed bytes ≤ probed bytes ≤ written bytes.
  */
+import { invariant } from "../../protocol/model/index.ts";
 
 /** The time in queues that still counts as a free line. Long paths jitter more, so part of the round trip is added. */
-const QUEUE_MS = 50;
+const TARGET_DELAY_MS = 50;
 const JITTER_SHARE = 1 / 4;
 const WINDOW_BYTES = { min: 4 * 1024, first: 16 * 1024, max: 4 * 1024 * 1024 };
 /** Urgent messages may exceed the window by this much. Beyond that the peer is not reading, and they wait too. */
@@ -85,6 +95,7 @@ export class Window {
   }
 
   add(bytes: number): void {
+    invariant(bytes >= 0, "a write cannot shrink the bytes in flight");
     this.#writtenBytes += bytes;
   }
 
@@ -95,10 +106,11 @@ export class Window {
     if (unprobedBytes >= this.#bytesMax / PROBES_PER_WINDOW) return true;
     // Within one machine there is no line to measure.
     if (this.#isFixed) return false;
-    return nowMs - this.#probedMs >= (isEager ? QUEUE_MS : PROBE_EVERY_MS);
+    return nowMs - this.#probedMs >= (isEager ? TARGET_DELAY_MS : PROBE_EVERY_MS);
   }
 
   probe(serial: number, lineBytes: number, nowMs: number): void {
+    invariant(serial > (this.#probes.at(-1)?.serial ?? -1), "probes are numbered in increasing order");
     this.#probes.push({ serial, sentMs: nowMs, peerBytes: this.#writtenBytes, lineBytes });
     if (this.#probes.length > 2 * PROBES_MAX) this.#probes.splice(PROBES_MAX, 1);
     this.#probedBytes = this.#writtenBytes;
@@ -106,7 +118,7 @@ export class Window {
     if (this.roomBytes <= this.#bytesMax / 2) this.#usedMs = nowMs;
   }
 
-  /** `arrivedMs` is on the peer's clock. Returns undefined if no such probe is under way. */
+  /** `arrivedMs` is on the peer's clock. Returns undefined if no such probe is in flight. */
   confirm(serial: number, arrivedMs: number, burstMs: number, nowMs: number): Sample | undefined {
     const probe = this.#probes.splice(0, this.#probes.findIndex((each) => each.serial === serial) + 1).at(-1);
     if (probe === undefined) return undefined;
@@ -116,10 +128,11 @@ export class Window {
     const oneWayMs = arrivedMs - probe.sentMs;
     // The round trip includes the peer's own queue, and the one-way time includes jumps of its clock.
     const queueMs = Math.min(this.roundTripMs - fastestMs, oneWayMs - this.#oneWay.add(oneWayMs, nowMs));
-    const allowedMs = QUEUE_MS + burstMs + JITTER_SHARE * fastestMs;
+    const allowedMs = TARGET_DELAY_MS + burstMs + JITTER_SHARE * fastestMs;
     const bytes = probe.peerBytes - this.#confirmedBytes;
+    invariant(bytes >= 0, "acknowledgements are cumulative");
     this.#confirmedBytes = probe.peerBytes;
-    // The pace reacts first. A queue that grows all the same is on the peer's side.
+    // The pacer reacts first. A queue that grows all the same is on the peer's side.
     if (queueMs > 2 * allowedMs) this.#resize(-bytes / 2);
     else if (queueMs <= allowedMs && this.#usedMs >= probe.sentMs) this.#resize(bytes);
     return { ...probe, queueMs, isLate: queueMs > allowedMs };

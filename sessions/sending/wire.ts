@@ -33,7 +33,7 @@ export interface PlainStreams {
   /** Writes a range of a message to the other stream. */
   writeSlice(encoded: Uint8Array, from: number, to: number): void;
   publish(encoded: Uint8Array): void;
-  /** The driver passes the answer on as a `confirm` frame. Only one ping is under way at a time. */
+  /** The driver passes the answer on as a `confirm` frame. Only one ping is in flight at a time. */
   ping(serial: number): void;
 }
 

@@ -20,7 +20,7 @@ import type { Live, Machine } from "../state.ts";
 import type { OutboxItem, Upload } from "./state.ts";
 
 /** A smaller source takes about a tenth of a second on the slowest line. */
-const LARGE_BYTES = 8 * 1024;
+const HEADER_FIRST_BYTES_MIN = 8 * 1024;
 /** An upload may take this long, and the time that the largest source needs on a sixteenth of such a line. */
 const UPLOAD_MS_MIN = 15_000;
 const BYTES_PER_MS_MIN = 4;
@@ -30,7 +30,7 @@ const UPLOADS_MAX = 4;
 const slotOf = ({ team, problem }: SubmissionFact): string => `${team}/${problem}`;
 
 function isSlowToSend({ line }: Machine, { message }: OutboxItem): boolean {
-  return line.isFull || message.body.length >= LARGE_BYTES;
+  return line.isFull || message.body.length >= HEADER_FIRST_BYTES_MIN;
 }
 
 /** Call this before the submission itself is sent. `isLate`: it should have had its receipt by now. */

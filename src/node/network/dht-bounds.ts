@@ -29,7 +29,7 @@ export class RequestFilter {
   #hour = 0;
   #records = 0;
 
-  admits({ type, key }: DhtRequest, nowMs: number): boolean {
+  tryAdmit({ type, key }: DhtRequest, nowMs: number): boolean {
     if ((key?.length ?? 0) > KEY_BYTES_MAX) return false;
     if (type !== "ADD_PROVIDER") return QUESTIONS.has(type);
     const hour = Math.floor(nowMs / HOUR_MS);

@@ -152,7 +152,7 @@ export class Dht {
     const filter = new RequestFilter();
     const handle = table.rpc.handleMessage.bind(table.rpc);
     table.rpc.handleMessage = async (peer, request) => {
-      if (!filter.admits(request, Date.now())) throw new Error("the request is refused");
+      if (!filter.tryAdmit(request, Date.now())) throw new Error("the request is refused");
       return await handle(peer, request);
     };
     table.network.addEventListener("peer", (event) => this.#learn((event as CustomEvent<PeerInfo>).detail));

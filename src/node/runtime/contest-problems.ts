@@ -13,7 +13,7 @@ import type { ProblemView } from "./problem-text.ts";
 import { bundlesOfProblem, isSecretLevel, revisedKeyOf, statementKeyOf } from "../../../protocol/model/secrecy.ts";
 import { openTitle } from "../../../protocol/model/hidden-titles.ts";
 import { problemNamed } from "../../../protocol/model/swapped-problems.ts";
-import { LogWatch } from "./log-watch.ts";
+import { CatchUpDetector } from "./log-watch.ts";
 
 export type ReplacedNotice = Extract<Notice, { readonly type: "problem-replaced" }>;
 
@@ -49,7 +49,7 @@ export class ContestProblems {
   /** The statements' keys, once this node knows which revisions they are for. */
   #keys: ReadonlyMap<string, Uint8Array> | undefined;
   #awaitedStart = false;
-  readonly #logWatch = new LogWatch();
+  readonly #catchUp = new CatchUpDetector();
   #catchUpTimer: NodeJS.Timeout | undefined;
 
   constructor(options: ContestProblemsOptions) {
@@ -208,7 +208,7 @@ export class ContestProblems {
   #mayLackRevisions(): boolean {
     const { machine } = this.#options;
     if (this.#awaitedStart || machine.sage() !== null) return false;
-    return !this.#logWatch.isCurrent(machine.participant);
+    return !this.#catchUp.poll(machine.participant);
   }
 
   release(released: readonly ReleasedKey[]): void {

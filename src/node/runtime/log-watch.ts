@@ -1,17 +1,20 @@
-/** Tells when a returning node has what its peers have. Waiting proves nothing, however slow its line is. */
+/**
+ * Detects that a restarted node has caught up with the log. A timeout cannot show that, because a slow link may still
+ * be delivering blocks.
+ */
 import type { ParticipantState } from "../../../sessions/index.ts";
 
 /** Peers that have kept in touch for this long, without a word of further blocks or a leader, have none. */
-const NO_NEWS_MS = 10_000;
+const QUIET_PERIOD_MS = 10_000;
 
-export class LogWatch {
+export class CatchUpDetector {
   #beganAt: number | undefined;
   /** The last block that any peer has spoken of. The state forgets it if no one supplies it. */
   #claimed = -1;
   #inTouchSince: number | undefined;
 
-  /** Call it repeatedly. */
-  isCurrent({ live, peers, now }: ParticipantState): boolean {
+  /** Records what the node knows now, and returns whether it has caught up. Call it repeatedly. */
+  poll({ live, peers, now }: ParticipantState): boolean {
     if (live === null) return false;
     const { head, at } = live.chain.committed;
     this.#beganAt ??= now;
@@ -25,6 +28,6 @@ export class LogWatch {
       return false;
     }
     const since = (this.#inTouchSince ??= now);
-    return connected.some(({ heardAt }) => heardAt >= since + NO_NEWS_MS);
+    return connected.some(({ heardAt }) => heardAt >= since + QUIET_PERIOD_MS);
   }
 }

@@ -104,7 +104,7 @@ test("DHT: a long key, a long message and a request for a value are refused", as
 test("DHT: only 256 records are stored in an hour", () => {
   const filter = new RequestFilter();
   const storedAt = (nowMs) =>
-    Array.from({ length: 300 }).filter(() => filter.admits({ type: "ADD_PROVIDER" }, nowMs)).length;
+    Array.from({ length: 300 }).filter(() => filter.tryAdmit({ type: "ADD_PROVIDER" }, nowMs)).length;
   assert.deepEqual([0, 1000, 3_600_000].map(storedAt), [256, 0, 256]);
 });
 
