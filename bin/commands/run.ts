@@ -75,7 +75,7 @@ Examples:
       const hasDefaultLimits = ["sandbox", "timeLimit", "memory", "output"].every(
         (name) => command.getOptionValueSource(name) === "default",
       );
-      const program = await readProgramOf(files, options.language);
+      const program = await readProgramOf(files, options.language, { macros: options });
       checkInstruments(program.language, options);
       await noteNewerSolution("run", files);
       noteUnusedMacros(program.language, options);

@@ -70,8 +70,14 @@ Examples:
       const options = withFolderOptions(flags, files[0] ?? "");
       const problem =
         options.problem ?? command.error("error: required option '-p, --problem <problem>' not specified");
+      const sourceLimit = async (): Promise<number | undefined> => {
+        const { problems, sourceLimits } = await withApi(options, async (api) => await api.call("outline", {}));
+        return sourceLimits?.[problemNamed(problems, problem)?.id ?? ""];
+      };
       const read = async (): Promise<Submitted> => {
-        const solution = await readProgramFiles(files, options.language, SOURCE_BYTES_MAX).catch(asUsage);
+        const solution = await readProgramFiles(files, options.language, SOURCE_BYTES_MAX, DISK, { sourceLimit }).catch(
+          asUsage,
+        );
         const { paths } = solution;
         if (paths.length > named.length && options.json !== true)
           printNote(`submitting ${printable(paths.join(", "))}\n`);

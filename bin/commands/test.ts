@@ -118,7 +118,7 @@ Examples:
         );
       const mayUseNode = command.getOptionValueSource("sandbox") === "default";
       const run = async (signal: AbortSignal): Promise<void> => {
-        const program = await readProgramOf(files, options.language);
+        const program = await readProgramOf(files, options.language, { macros: options });
         await noteNewerSolution("test", files);
         noteUnusedMacros(program.language, options);
         if (jury !== undefined) await playInteractor(withMacros(program, options), options, signal);

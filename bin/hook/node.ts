@@ -17,8 +17,8 @@ export const RUNNING_NODES: HookNode = {
       const signal = AbortSignal.timeout(ANSWER_MS_MAX);
       try {
         const { startsAt, clock } = (await api.call("status", {}, { signal })).status;
-        const { problems } = await api.call("outline", {}, { signal });
-        return { problems, startsAt: startsAt === null ? null : startsAt - clock.offsetMs };
+        const { problems, sourceLimits } = await api.call("outline", {}, { signal });
+        return { problems, sourceLimits, startsAt: startsAt === null ? null : startsAt - clock.offsetMs };
       } catch (error) {
         throw signal.aborted ? new CommandError("DIKAST_API_BUSY", "your node has not answered yet") : error;
       }

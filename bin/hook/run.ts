@@ -24,7 +24,11 @@ export interface HookNode {
   /** `startsAt` is by this machine's clock, and null until the node knows it. */
   outline(
     contest: KnownContest,
-  ): Promise<{ readonly problems: readonly HookProblem[]; readonly startsAt: number | null }>;
+  ): Promise<{
+    readonly problems: readonly HookProblem[];
+    readonly sourceLimits?: Readonly<Record<string, number>> | undefined;
+    readonly startsAt: number | null;
+  }>;
   /** Returns the submission's id. */
   submit(contest: KnownContest, solution: Solution, files: ProgramFiles["files"]): Promise<string>;
   /** Whether the node holds submissions that it cannot deliver at present. */
@@ -308,7 +312,9 @@ async function sendSolution(
   const { repository, state, report } = run;
   const { path: file, problem, language } = solution;
   const committed = committedFiles(repository, commit);
-  const { files } = await readProgramFiles([path.join(repository.top, file)], language, SOURCE_BYTES_MAX, committed);
+  const { files } = await readProgramFiles([path.join(repository.top, file)], language, SOURCE_BYTES_MAX, committed, {
+    sourceLimit: async () => (await node.outline(known)).sourceLimits?.[problem],
+  });
   const source = Buffer.concat(files.map((each) => each.source));
   const keyIn = (contest: string): string =>
     createHash("sha256").update(`${contest}${problem}\0${language}\0`).update(source).digest("hex");

@@ -39,10 +39,11 @@ function withNewPaths({ content, imports }: Part, names: ReadonlyMap<string, str
   for (const { file, place } of imports) {
     const name = names.get(file);
     if (place === undefined || name === undefined) continue;
+    const quote = String.fromCodePoint(content[place.end] ?? 0).replace(">", '"');
     const written = Buffer.from(content.subarray(place.start, place.end)).toString();
     if (name === path.basename(file) && /^(?:\.\/)?[^/\\]+$/.test(written)) continue;
-    pieces.push(content.subarray(from, place.start), Buffer.from(prefix + name));
-    from = place.end;
+    pieces.push(content.subarray(from, place.start - 1), Buffer.from(quote + prefix + name + quote));
+    from = place.end + 1;
   }
   return from === 0 ? content : new Uint8Array(Buffer.concat([...pieces, content.subarray(from)]));
 }

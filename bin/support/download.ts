@@ -1,12 +1,13 @@
 /** Makes a problem's folder: the statement, the samples and the contestant's template. */
 import { existsSync } from "node:fs";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { type Language, languageOfFile } from "../../protocol/model/index.ts";
 import { SOURCE_BYTES_MAX } from "../../protocol/model/limits.ts";
 import { starterLanguageOf } from "../../protocol/model/starter-code.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { ProblemPage, ProblemView } from "../../src/api/views/index.ts";
+import { writeAtomic } from "../../system/files/index.ts";
 import { DISK } from "../solution/files.ts";
 import { partsOf } from "../solution/imports.ts";
 import { checked } from "./api.ts";
@@ -43,10 +44,12 @@ export async function templateOf(
     throw new CommandError("DIKAST_USAGE", `the template "${file}" needs a language's file extension`, EXIT_USAGE);
   const name = `${language === "java" ? "Main" : "main"}${path.extname(file)}`;
   const [main, ...imported] = await partsOf([file], DISK, SOURCE_BYTES_MAX);
-  const companions = imported.map((part) => ({
-    name: path.relative(path.dirname(file), part.file),
-    content: part.content,
-  }));
+  const companions = imported
+    .filter(({ fault }) => fault === undefined)
+    .map((part) => ({
+      name: path.relative(path.dirname(file), part.file),
+      content: part.content,
+    }));
   return { language, name, content: main?.content ?? new Uint8Array(), companions };
 }
 
@@ -122,13 +125,14 @@ export async function addTemplate(
   const content = startOf(page, template);
   const needed = content === template.content ? (template.companions ?? []) : [];
   const missing = needed.filter((each) => each.name !== name && !existsSync(path.join(folder, each.name)));
-  const created = [{ name, content }, ...missing.filter((each) => !each.name.startsWith(".."))];
+  // The solution comes last, so that the next attempt completes a folder that a full disk left unfinished.
+  const created = [...missing.filter((each) => !each.name.startsWith("..")), { name, content }];
   const prints = Object.fromEntries(created.map((each) => [each.name, fingerprintOf(each.content)]));
   // The marker comes first, so that a template is never taken for a solution.
   await markProblemFolder(folder, { ...marker, downloaded: { ...marker.downloaded, ...prints } });
   for (const each of created) {
     await mkdir(path.dirname(path.join(folder, each.name)), { recursive: true });
-    await writeFile(path.join(folder, each.name), each.content, { flag: "wx" });
+    await writeAtomic(path.join(folder, each.name), each.content, { isNew: true });
   }
   const outside = missing.find((each) => !created.includes(each));
   const note = outside && `your template imports ${outside.name}, which cannot be found from ${folder}`;

@@ -43,7 +43,11 @@ export interface RunSetting {
 export async function carryOut(run: LocalRun, setting: RunSetting): Promise<void> {
   const { api, problem, folder, macros, signal, onProgress } = setting;
   await untilOpen(setting);
-  const program = (run.program = await readProgramOf([run.file], undefined));
+  const notes = new Set<string>();
+  const onNote = (note: string): void => void notes.add(note);
+  run.program = await readProgramOf([run.file], undefined, { onNote });
+  const hasMacros = macrosText(run.program.language, macros) !== "";
+  const program = hasMacros ? await readProgramOf([run.file], undefined, { macros, onNote }) : run.program;
   const tester = nodeTester(api, withMacros(program, macros), problem, signal);
   const own = await ownTestsIn(folder);
   const result = await runSamples(tester, { problem, input: null, own: own.tests, signal, onProgress });
@@ -53,7 +57,7 @@ export async function carryOut(run: LocalRun, setting: RunSetting): Promise<void
     paragraphs([
       failed === undefined ? "" : runText(failed, { name: idOfRun(failed), sources: program.sources, found }),
       tableText(result),
-      printable([...(result.skipped ?? []), ...own.notes].join("\n")),
+      printable([...(result.skipped ?? []), ...own.notes, ...notes].join("\n")),
       failed === undefined ? passedText(result) : "",
       printable(result.compileLog),
     ]);

@@ -241,18 +241,24 @@ export class Screen {
   }
 
   async #offerToSubmit(): Promise<void> {
-    const outline = (await this.#api().call("outline", {})).problems.find(({ id }) => id === this.#problem?.id);
+    const { problems, sourceLimits } = await this.#api().call("outline", {});
+    const outline = problems.find(({ id }) => id === this.#problem?.id);
     if (outline?.isOutputOnly === true) throw refusal("This problem takes answer files. Use `dikast submit FILE…`.");
     const { problem, file } = await this.#solution();
     if (await isTemplate(file, DISK)) throw refusal(`${file} is still your template. Save your solution first.`);
-    const program = await readProgramOf([file], undefined);
-    const { run, files = [] } = this.#workspace.works.get(problem.id) ?? {};
+    let notes = "";
+    const program = await readProgramOf([file], undefined, {
+      sourceLimit: async () => sourceLimits?.[problem.id],
+      onNote: (note) => void (notes += `Note: ${note}. `),
+    });
+    const { run } = this.#workspace.works.get(problem.id) ?? {};
     const tested = (isDeepStrictEqual(run?.program, program) && run?.outcome?.text) || "not tested";
-    const imported = files.slice(1).map((each) => path.relative(path.dirname(file), each));
+    const imported = program.sources.slice(1).map(({ name }) => name);
     const names = [path.basename(file), ...(imported.length > 3 ? [`${imported.length} more files`] : imported)];
     const newer = await newerSolutionThan(file);
     const warning = newer === undefined ? "" : `${path.basename(newer)} is newer. `;
-    const question = `${warning}Submit ${names.join(", ")} (${LANGUAGE_NAMES[program.language]}, ${tested}) to ${problemTitle(problem)}?`;
+    const question =
+      `${warning}Submit ${names.join(", ")} (${LANGUAGE_NAMES[program.language]}, ${tested}) to ${problemTitle(problem)}? ${notes}`.trimEnd();
     this.#dialog ??= { type: "confirm", question, onYes: () => this.#submit(problem, program) };
   }
 

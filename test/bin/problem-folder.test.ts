@@ -182,7 +182,9 @@ test("solution: a newer program is pointed out, unless it is a module, a helper 
 
 async function programOf(t, files) {
   const folder = await folderWith(t, files);
-  const program = await readProgramFiles([path.join(folder, Object.keys(files)[0])], undefined, 2 ** 20);
+  const program = await readProgramFiles([path.join(folder, Object.keys(files)[0])], undefined, 2 ** 20, DISK, {
+    compiles: async () => true,
+  });
   return Object.fromEntries(program.files.map(({ filename, source }) => [filename, textOf(source)]));
 }
 

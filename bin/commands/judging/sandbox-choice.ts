@@ -8,7 +8,8 @@ import type { Sandbox, SourceFile } from "../../../sandbox/index.ts";
 import { packLanguagesOf, withInstalledPacks } from "../../../sandbox/packs/using/index.ts";
 import { CommandError, EXIT_INTERRUPTED } from "../../support/output.ts";
 import { ensureOwnNode } from "../../support/own-node.ts";
-import { readProgramFiles } from "../../support/program-files.ts";
+import { DISK } from "../../solution/files.ts";
+import { type ReadOptions, readProgramFiles } from "../../support/program-files.ts";
 
 export { readInput } from "../../support/program-files.ts";
 
@@ -104,8 +105,9 @@ const SOURCE_BYTES_MAX = 16 * 1024 * 1024;
 export async function readProgramOf(
   files: readonly string[],
   named: string | undefined,
+  options: ReadOptions = {},
 ): Promise<{ readonly language: Language; readonly sources: readonly SourceFile[] }> {
-  const program = await readProgramFiles(files, named, SOURCE_BYTES_MAX);
+  const program = await readProgramFiles(files, named, SOURCE_BYTES_MAX, DISK, options);
   return {
     language: program.language,
     sources: program.files.map(({ filename, source }) => ({ name: filename, bytes: source })),

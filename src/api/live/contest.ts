@@ -62,7 +62,10 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
       ...(shortName !== undefined && { shortName }),
       ...(outputOnly.has(id) && { isOutputOnly: true }),
     }));
-    return { type: "outline", contest: node.contest, name: node.manifest()?.name ?? null, problems };
+    const sourceLimits = Object.fromEntries(
+      node.manifest()?.problems.map((each) => [each.id, each.sourceBytesMax] as const) ?? [],
+    );
+    return { type: "outline", contest: node.contest, name: node.manifest()?.name ?? null, problems, sourceLimits };
   },
   rules: async ({ node }) => await rulesOf(node),
   "problem-page": async ({ node, guest }, request) => {

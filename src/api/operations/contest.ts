@@ -77,7 +77,14 @@ export const CONTEST_OPERATIONS = {
   },
   /** The names of the contest and its problems, as this machine knows them even while a team's host is away. */
   outline: {
-    reply: typed<{ type: "outline"; contest: Hash; name: string | null; problems: readonly Outlined[] }>(),
+    reply: typed<{
+      type: "outline";
+      contest: Hash;
+      name: string | null;
+      problems: readonly Outlined[];
+      /** In bytes, by problem. Nodes of 0.8.0 and earlier omit it. */
+      sourceLimits?: Readonly<Record<string, number>>;
+    }>(),
     allow: ["owner"],
   },
   /** Scoring, limits and compilers. */
