@@ -106,7 +106,7 @@ test("contest: check, import, verify: a file that is not an archive, or half of 
   assert.deepEqual((await readdir(directory)).toSorted(), ["cut.zip", "empty.zip", "link.zip", "page.zip"]);
 });
 
-test("contest: import asks for a change to contest.yaml only if that lists other problems", async (t) => {
+test("contest: import changes contest.yaml only if that lists other problems", async (t) => {
   const directory = await temporaryDirectory(t);
   await writeTree(directory, {
     "sum/1.in": "1 2\n",
@@ -116,7 +116,7 @@ test("contest: import asks for a change to contest.yaml only if that lists other
   });
   const importInto = async (contest: string) =>
     (await dikast(["contest", "import", "sum", contest], { cwd: directory })).stdout;
-  assert.match(await importInto("listed"), /^Next: add "sum" to the problems in contest\.yaml/m);
+  assert.match(await importInto("listed"), /^Added to the problems in contest\.yaml/m);
   assert.match(await importInto("unlisted"), /^Next: dikast contest check unlisted --verify$/m);
 });
 

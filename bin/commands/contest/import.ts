@@ -6,7 +6,8 @@ import { summaryRows } from "../../../protocol/model/problem-summary.ts";
 import { commandLine } from "../../../system/platform/index.ts";
 import { withGeneration } from "../judging/generation.ts";
 import { jobsOption } from "../judging/workers.ts";
-import { counted, print, printJson, printable, styled } from "../../support/output.ts";
+import { counted, print, printJson, printNote, printable, styled } from "../../support/output.ts";
+import { addToProblemList, ContestError } from "../../../problems/packages/index.ts";
 
 interface Options {
   readonly json?: true;
@@ -20,7 +21,7 @@ export function registerImport(contest: Command): void {
     .command("import")
     .summary("add problems from a folder of tests or from another judge")
     .description(
-      `Convert problems into packages in the contest's folder. The source can be a plain folder of tests (1.in and 1.out,
+      `Convert problems into packages in the contest's folder, and add them to its list of problems. The source can be a plain folder of tests (1.in and 1.out,
 with an optional statement and solution), a package from Polygon, CMS, TPS, DMOJ or Hydro, an FPS file, or a folder or
 zip with several of these. A summary shows each problem's tests, points, limits and checker, and whatever was not carried
 over. A problem with a setting or program that could change verdicts is left out, and the exit code is then 1.
@@ -44,6 +45,8 @@ Tests that the source lacks are made by its generators and its model solution, w
         async (generation) =>
           await importProblems(source, directory, { isDryRun, ignore: options.ignore ?? [], generation }),
       );
+      const isSaved = !isDryRun && imported.length > 0;
+      const list = isSaved ? await addToContest(directory, imported) : undefined;
       const broken = imported.filter(({ errors }) => errors.length > 0).length;
       if (leftOut.length + broken > 0) process.exitCode = 1;
       if (options.json === true) {
@@ -71,22 +74,22 @@ Tests that the source lacks are made by its generators and its model solution, w
       if (broken > 0)
         print(styled("red", `${counted(broken, "problem")} cannot be judged until the errors above are fixed.`));
       if (isDryRun) print("Nothing was saved.");
-      else if (imported.length > 0)
-        print(
-          await nextStep(
-            directory,
-            imported.map(({ id }) => id),
-          ),
-        );
+      if (list !== undefined) print(`Added to the problems in ${list}.`);
+      if (isSaved) print(`Next: ${commandLine(["dikast", "contest", "check", directory, "--verify"])}`);
     });
 }
 
-async function nextStep(directory: string, ids: readonly string[]): Promise<string> {
-  const { listedProblems } = await import("../../../problems/packages/index.ts");
-  // The check explains what is wrong with the settings, and the import has succeeded regardless.
-  const listed = await listedProblems(directory).catch(ifError(["ContestError", "PackageError"]));
-  const missing = ids.filter((id) => listed?.includes(id) === false);
-  const check = commandLine(["dikast", "contest", "check", directory, "--verify"]);
-  if (missing.length === 0) return `Next: ${check}`;
-  return `Next: add ${missing.map((id) => `"${id}"`).join(", ")} to the problems in contest.yaml, then run: ${check}`;
+/** The import has succeeded even if the list is broken, so that is only a warning. */
+async function addToContest(
+  directory: string,
+  problems: readonly { readonly id: string }[],
+): Promise<string | undefined> {
+  try {
+    return await addToProblemList(directory, problems);
+  } catch (error) {
+    if (!(error instanceof ContestError)) throw error;
+    const ids = problems.map(({ id }) => `"${id}"`).join(", ");
+    printNote(printable(`warning: ${error.message}; add ${ids} to the problems yourself\n`));
+    return undefined;
+  }
 }

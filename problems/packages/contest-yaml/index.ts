@@ -12,7 +12,7 @@ import { readTimeFactors, unknownLanguage } from "../judging-settings.ts";
 import { parseYaml, parseYamlValue, type YamlMap, type YamlValue } from "../yaml.ts";
 import { CONTEST_KEYS, DROPPED, FOREIGN } from "./keys.ts";
 import { readNetwork } from "./network.ts";
-import { FOREIGN_KEYS, type ProblemEntry, readProblemEntry } from "./problem-entries.ts";
+import { FOREIGN_KEYS, type ProblemEntry, readProblemEntries } from "./problem-entries.ts";
 import { readGroups, readOrganizations } from "./teams.ts";
 import { readEnd, readFreeze, readStart } from "./times.ts";
 import { readSettings, textsOf } from "./values.ts";
@@ -124,7 +124,7 @@ export function readProblemset(
 /** Sorts by ordinal if every entry has one. An empty list counts as no list. */
 function readEntries(value: YamlValue | undefined, warn: Warn): readonly ProblemEntry[] | undefined {
   const items = value?.list() ?? [];
-  const entries = items.map((item) => readProblemEntry(item, warn));
+  const entries = readProblemEntries(items, warn);
   const maps = items.filter((item) => item.isMap).map((item) => item.map());
   nameIgnoredKeys(maps, FOREIGN_KEYS, "these keys of other tools are ignored in the problems", warn);
   if (entries.length === 0) return undefined;

@@ -69,6 +69,31 @@ const NO_EXTRAS = {
   judging: {},
 } as const;
 
+/** The keys that importing a problem writes. */
+const PLACING_KEYS = ["id", "label", "ordinal"];
+
+/**
+ * Importing lists a problem, and a script may then list it again. The entry that says more counts, or else the later
+ * one. Two entries that both have settings are kept, so that the contest is refused.
+ */
+export function readProblemEntries(items: readonly YamlValue[], warn: Warn): readonly ProblemEntry[] {
+  const all = items.map((item) => ({
+    entry: readProblemEntry(item, warn),
+    keys: item.isMap
+      ? item
+          .map()
+          .entries()
+          .map(({ name }) => name)
+      : ["id"],
+  }));
+  const fullest = new Map(all.toSorted((a, b) => a.keys.length - b.keys.length).map(({ entry }) => [entry.id, entry]));
+  return all.flatMap(({ entry, keys }) => {
+    if (fullest.get(entry.id) === entry || keys.some((key) => !PLACING_KEYS.includes(key))) return [entry];
+    warn({ ...entry.position, message: `"${entry.id}" is listed twice; this entry is ignored` });
+    return [];
+  });
+}
+
 /** A folder's name, or a map with `id` (or `short-name`) and the rest. */
 export function readProblemEntry(item: YamlValue, warn: Warn): ProblemEntry {
   if (!item.isMap) return { ...NO_EXTRAS, id: folderName(item), position: item.position };

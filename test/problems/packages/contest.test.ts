@@ -181,7 +181,12 @@ const FAULTS: readonly { id: string; yaml: string; line: number; says: RegExp; c
     line: 3,
     says: /two problems have the label "A"/,
   },
-  { id: "problem twice", yaml: "problems: [alpha, alpha]\n", line: 1, says: /"alpha" is named twice/ },
+  {
+    id: "problem twice",
+    yaml: "problems: [{id: alpha, points: 1}, {id: alpha, points: 2}]\n",
+    line: 1,
+    says: /"alpha" is named twice/,
+  },
   {
     id: "key of a problem",
     yaml: "problems:\n  - { id: alpha, labell: A }\n",
