@@ -2,12 +2,13 @@
 import process from "node:process";
 import { CommanderError } from "commander";
 import { unblockTerminal } from "../system/platform/index.ts";
-import { createProgram, loadCommands } from "./commands/index.ts";
+import { createProgram, loadCommands, wholeProgram } from "./commands/index.ts";
 import { keepBackupAfter } from "./support/keep-backup.ts";
 import { withCommandFirst } from "./support/leading-options.ts";
 import { EXIT_FAILURE, EXIT_USAGE, noteContest, printJson, reportError } from "./support/output.ts";
 import { keepReplacedFiles } from "./support/replacing.ts";
 import { commandScope, enterCommand } from "./support/command-scope.ts";
+import { suggestedCommands } from "./support/suggestions.ts";
 
 /** The commands that other machines or a browser wait for. */
 const SERVERS: ReadonlySet<string | undefined> = new Set(["sage", "host", "join", "web", "demo", "directory"]);
@@ -37,6 +38,11 @@ function usageMessage({ code, message }: CommanderError): string {
   return code === "commander.help" ? "a command is missing" : message.replace(/^error: /, "");
 }
 
+async function suggest(args: readonly string[]): Promise<void> {
+  const commands = suggestedCommands(await wholeProgram(), args).map((words) => `\`dikast ${words}\``);
+  if (commands.length > 0) process.stderr.write(`Did you mean ${commands.join(" or ")}?\n`);
+}
+
 /** Prints the command's error, if there is one, and sets the exit code. */
 export async function runCommand(typed: readonly string[]): Promise<void> {
   await commandScope.run({}, parseAndRun, typed);
@@ -56,6 +62,7 @@ async function parseAndRun(typed: readonly string[]): Promise<void> {
     if (error instanceof CommanderError) {
       // Commander has already printed its message. Help and version are not failures.
       process.exitCode = error.exitCode === 0 ? 0 : EXIT_USAGE;
+      if (error.code === "commander.unknownCommand") await suggest(args);
       if (error.exitCode !== 0 && typed.includes("--json"))
         printJson({ type: "error", code: "DIKAST_USAGE", message: usageMessage(error) });
     } else {

@@ -6,7 +6,7 @@ import { decodePrintRequest } from "../../protocol/contest/index.ts";
 import { checked, withApi, withContestOf } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver, textFrom } from "../support/admin-commands.ts";
-import { forTerminal, print, printable, printJson, styled } from "../support/output.ts";
+import { forTerminal, print, printable, printJson, quoted, styled } from "../support/output.ts";
 import { type NamedProblem, titleAmong } from "../support/problem-names.ts";
 import { noteIfSlow } from "../support/slow.ts";
 import { orderOf } from "../../protocol/model/order-request.ts";
@@ -122,7 +122,7 @@ function show(
       `${formatTimeOfDay(question.at)}  ${question.id.slice(0, 8)}  ${printable(question.displayName)} asks${about(question.problem)}${state}`,
     );
     const asked = question.text ?? question.answers.find((answer) => answer.asked !== null)?.asked ?? null;
-    if (asked !== null) print(indented(asked));
+    if (asked !== null) print(quoted(asked, 4));
     for (const answer of question.answers) {
       if (answer.text === null) continue;
       print(`  ${formatTimeOfDay(answer.at)}  answer${answer.toAll ? " to all" : ""}:`);

@@ -12,6 +12,7 @@ import { defineStart } from "./open.ts";
 import { registerKeys } from "./contest/secrecy.ts";
 import { registerWeights } from "./contest/weights.ts";
 import { registerRescue } from "./contest/rescue.ts";
+import { preferredNameOf } from "../support/preferred-names.ts";
 
 /** `dikast decide` does what these did. They keep working, and have their own help. */
 const OLDER = ["state", "settle", "held", "times", "outage", "clock", "accept-time"];
@@ -35,7 +36,10 @@ export function registerContest(program: Command): void {
   registerKeys(contest);
   contest.configureHelp({
     ...contest.configureHelp(),
-    visibleCommands: (command) => new Help().visibleCommands(command).filter((each) => !OLDER.includes(each.name())),
+    visibleCommands: (command) =>
+      new Help()
+        .visibleCommands(command)
+        .filter((each) => !OLDER.includes(each.name()) && preferredNameOf(each) === undefined),
   });
   contest.addHelpText(
     "after",
@@ -49,7 +53,6 @@ Examples:
   dikast contest import divisor.zip spring
   dikast contest check spring --verify
   dikast contest start
-  dikast contest extend 10m
-  dikast contest finalize`,
+  dikast contest extend 10m`,
   );
 }

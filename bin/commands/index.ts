@@ -4,6 +4,10 @@ import { Command } from "commander";
 import { fitParagraphs } from "../support/paragraphs.ts";
 import { version } from "../../src/host/version.ts";
 import { AFTER_HELP, HELP_TOPICS } from "./help-topics.ts";
+import { groupOptions } from "../support/option-groups.ts";
+import { preferredNameOf } from "../support/preferred-names.ts";
+
+export { PREFERRED_NAMES, preferredNameOf } from "../support/preferred-names.ts";
 
 type Register = (program: Command, allCommands: () => Promise<Command>) => void;
 /** The line in `dikast --help`, and the module that defines the command. */
@@ -90,17 +94,6 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
   },
 };
 
-/** Released commands that are also available under a name that is easier to guess. The help describes only that one. */
-export const PREFERRED_NAMES: ReadonlyMap<string, string> = new Map([
-  ["open", "contest start"],
-  ["roster", "team"],
-  ["class create", "class new"],
-  ["registration ban", "team ban"],
-  ["contest disqualify", "team disqualify"],
-  ["contest extra-time", "team extra-time"],
-  ["contest restart-window", "team restart-window"],
-]);
-
 /** Commander's own width if there is no terminal. */
 const HELP_COLUMNS = 80;
 
@@ -124,11 +117,9 @@ export function createProgram(): Command {
     })
     .configureOutput({
       writeOut: (text) => void process.stdout.write(fitParagraphs(text, helpColumns())),
+      // Commander suggests only a command's siblings, so `runCommand` reports an unknown command itself.
+      outputError: (text, write) => write(text.replace(/^(error: unknown command .*\n)\(Did you mean .*\n/, "$1")),
     });
-}
-
-export function preferredNameOf(command: Command): string | undefined {
-  return PREFERRED_NAMES.get(`${command.parent?.name()} ${command.name()}`.replace(/^dikast /, ""));
 }
 
 function summaryOf(command: Command): string {
@@ -180,7 +171,7 @@ export async function loadAllCommands(program: Command): Promise<void> {
   await addCommands(program, () => "load");
 }
 
-async function wholeProgram(): Promise<Command> {
+export async function wholeProgram(): Promise<Command> {
   const program = createProgram();
   await loadAllCommands(program);
   return program;
@@ -201,4 +192,5 @@ async function addCommands(program: Command, modeOf: (name: string) => "load" | 
         .showHelpAfterError(`(run dikast ${name} --help for usage)`);
     }
   }
+  groupOptions(program);
 }

@@ -15,6 +15,9 @@ import {
   print,
   printable,
   printJson,
+  isTerminal,
+  oneLine,
+  quoted,
   styled,
   table,
   verdictText,
@@ -253,8 +256,10 @@ function differenceOf(output: string, expected: string): string {
 }
 
 function section(title: string, text: string): void {
-  if (text !== "")
-    print(`\n${styled("bold", printable(title))}\n${printable(text.replaceAll("\r\n", "\n").trimEnd())}`);
+  if (text === "") return;
+  // A script gets the text as it is, but a reader must not take a line of it for a result.
+  const plain = text.replaceAll("\r\n", "\n").trimEnd();
+  print(`\n${styled("bold", oneLine(title))}\n${isTerminal() ? quoted(plain) : printable(plain)}`);
 }
 
 function resultOf({ verdict, scoreMicros }: Listed): string {

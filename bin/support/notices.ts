@@ -91,7 +91,7 @@ export function noticeLine(
     case "name-refused":
       return styled("yellow", `your name remains ${printable(notice.stays)}: ${printable(notice.reason)}`);
     case "registration-closed":
-      return `registration closed: ${counted(notice.registered, "node")}`;
+      return `the contest is starting with ${counted(notice.registered, "node")}`;
     case "roster": {
       // A restart or a recovery repeats this, perhaps days later. Guests are not on the member list.
       const members = notice.members === 0 ? "" : `, with ${counted(notice.members, "node")} on the member list`;

@@ -153,6 +153,27 @@ export function printable(text: string): string {
   return text.replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/g, "�");
 }
 
+/** Someone else's text inside a line of ours. With a line break, it could imitate our next line. */
+export function oneLine(text: string): string {
+  return printable(text.replaceAll(/[\r\n\t\u2028\u2029]+/g, " "));
+}
+
+/** Someone else's text as a block. Every line is marked, including those that a terminal's width would begin. */
+export function quoted(text: string, indent = 0): string {
+  const mark = `${" ".repeat(indent)}> `;
+  const plain = printable(text.replaceAll(/\r\n|[\u2028\u2029]/g, "\n").replaceAll("\t", "    "));
+  const width = isTerminal() ? Math.max(20, (columns() || 80) - mark.length) : Infinity;
+  return wrapText(plain, width, { splitsWords: true })
+    .map((line) => mark + line)
+    .join("\n");
+}
+
+/** Our `lead`, and someone else's text: on the same line if it fits there, and otherwise quoted below. */
+export function withQuote(lead: string, text: string): string {
+  const line = `${lead} ${text}`;
+  return quoted(line).includes("\n") ? `${lead}\n${quoted(text, 2)}` : printable(line);
+}
+
 const VERDICT_STYLES: Readonly<Record<string, Style>> = { AC: ["green", "bold"], JE: "magenta" };
 
 export function verdictText(verdict: string): string {

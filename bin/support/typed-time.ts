@@ -1,4 +1,5 @@
 /** Times on the command line. */
+import { existsSync, realpathSync } from "node:fs";
 import { CommandError, EXIT_USAGE, printable } from "./output.ts";
 
 export const TIME_EXAMPLES = "18:30, tomorrow 6pm or 2027-03-14 18:00";
@@ -6,8 +7,15 @@ export const TIME_EXAMPLES = "18:30, tomorrow 6pm or 2027-03-14 18:00";
 /** A time without a zone is in this machine's. @throws CommandError with the cause */
 export async function typedTime(text: string, { looksBack = false } = {}): Promise<number> {
   const { parseTypedInstant } = await import("../../problems/packages/index.ts");
-  const parsed = parseTypedInstant(text, Date.now(), new Intl.DateTimeFormat().resolvedOptions().timeZone, looksBack);
+  const parsed = parseTypedInstant(text, Date.now(), ownTimeZone(), looksBack);
   if (parsed.type === "instant") return parsed.epochMs;
   const reason = parsed.reason === undefined ? ` is not a time such as ${TIME_EXAMPLES}` : `: ${parsed.reason}`;
   throw new CommandError("DIKAST_USAGE", printable(`"${text}"${reason}`), EXIT_USAGE);
+}
+
+/** Node does not know the zone's name if TZ names a file, as in `TZ=:/etc/localtime`. */
+function ownTimeZone(): string {
+  const file = /^:?(\/.+)/.exec(process.env["TZ"] ?? "")?.[1];
+  const target = file !== undefined && existsSync(file) ? realpathSync(file) : "";
+  return /\/zoneinfo\/(?:posix\/)?(.+)/.exec(target)?.[1] ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;
 }

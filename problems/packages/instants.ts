@@ -27,6 +27,12 @@ const ABBREVIATIONS = new Map(
   Object.entries({ z: 0, utc: 0, gmt: 0, cest: 120, eest: 180, msk: 180, jst: 540, kst: 540, edt: -240, pdt: -420 }),
 );
 
+/** Places have the whole hours from -12 to +14, and these. */
+const FRACTIONAL_OFFSET_HOURS = [-9.5, -3.5, -2.5, 3.5, 4.5, 5.5, 5.75, 6.5, 8.75, 9.5, 10.5, 12.75, 13.75];
+const SECOND_TIME = /^(?:[-–—]|to|until) ?(\d{1,2})(?::\d\d)?(?: ?[ap]\.?m\.?)?(?: [a-z].*)?$/i;
+/** `22:00-03:00` may be one night, but `18:00-05:00` is 6 pm in New York. */
+const NIGHT_HOURS_MAX = 8;
+
 /** Returns milliseconds since 1970, or undefined. See `parseInstant`. */
 export function parseInstantMs(text: string): number | undefined {
   const parsed = parseInstant(text);
@@ -48,8 +54,38 @@ export function parseInstant(text: string, ownZone?: string): ParsedInstant {
   const seconds = hour * 3600 + Number(minute) * 60 + Number(second);
   if (!(seconds <= 86_400) || Number(minute) > 59 || Number(second) > 59)
     return refused("there is no such time of day");
+  if (mayBeRange(plain.slice(0, plain.length - zone.length), hour, zone))
+    return refused("that may be a range; give one time, and write an offset as in UTC-5");
   const wallMs = dayMs + seconds * 1000 + Number(fraction.padEnd(3, "0").slice(0, 3));
   return zone === "" && ownZone !== undefined ? inNamedZone(wallMs, ownZone, true) : inZone(wallMs, zone);
+}
+
+/** Whether `rest`, which follows the time of day in `before`, can be read as the time of the end. */
+function mayBeRange(before: string, hour: number, rest: string): boolean {
+  const end = SECOND_TIME.exec(rest)?.[1];
+  if (end === undefined) return false;
+  if (!/^-[\d:]+$/.test(rest)) return true;
+  // No one writes a range with ISO's "T", with seconds, or with a space on one side of the dash.
+  if (/\dT\d|:\d\d:\d\d| $/i.test(before)) return false;
+  if (end.length === 1 || Number(end) >= hour) return true;
+  return Number(end) + 24 - hour <= NIGHT_HOURS_MAX;
+}
+
+function isOffsetOfPlace(eastHours: number): boolean {
+  return Number.isInteger(eastHours)
+    ? eastHours >= -12 && eastHours <= 14
+    : FRACTIONAL_OFFSET_HOURS.includes(eastHours);
+}
+
+/** The day that it is in the zone which `time` names, or else in `ownZone`. */
+function todayFor(time: string, nowMs: number, ownZone: string): number {
+  const localMs = Date.parse(new Intl.DateTimeFormat("sv-SE", { timeZone: ownZone }).format(nowMs));
+  const zone = DATE_TIME_ZONE.exec(`2000-01-01 ${time}`)?.at(-1) ?? "";
+  const hasBegun = (dayMs: number): boolean => {
+    const start = inZone(dayMs, zone);
+    return start.type === "instant" && start.epochMs <= nowMs;
+  };
+  return [2, 1, 0, -1, -2].map((days) => localMs + days * DAY_MS).find(hasBegun) ?? localMs;
 }
 
 function normalized(text: string): string {
@@ -91,8 +127,8 @@ export function parseTypedInstant(text: string, nowMs: number, timeZone: string,
   const complete = parseInstant(plain);
   if (complete.type === "instant" && !WEEKDAY.test(plain)) return complete;
   const [, day = plain, time = ""] = DAY_AND_TIME.exec(plain) ?? [];
-  const todayMs = Date.parse(new Intl.DateTimeFormat("sv-SE", { timeZone }).format(nowMs));
-  const dayMs = parseDay(day.toLowerCase(), todayMs, looksBack);
+  // "Tomorrow" is the typist's own, but a time alone is on the day of its zone.
+  const dayMs = parseDay(day.toLowerCase(), todayFor(day === "" ? time : "", nowMs, timeZone), looksBack);
   if (typeof dayMs !== "number") return refused(dayMs);
   const dated = `${new Date(dayMs).toISOString().slice(0, 10)} ${time}`;
   const [, bare = "", zone = ""] = /^(.*) ([a-z]{3,4})$/i.exec(dated) ?? [];
@@ -175,7 +211,7 @@ function inZone(wallMs: number, written: string): ParsedInstant {
       ? ABBREVIATIONS.get(zone.toLowerCase())
       : (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes));
   if (east !== undefined)
-    return Math.abs(east) < 24 * 60
+    return isOffsetOfPlace(east / 60)
       ? { type: "instant", epochMs: wallMs - east * MINUTE_MS }
       : refused(`there is no time zone "${zone}"`);
   if (zone.toLowerCase() === "cet") {

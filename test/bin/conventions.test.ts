@@ -23,7 +23,7 @@ test("help: the first page has at most 45 lines, and leads to every command and 
 });
 
 test("help: a misspelled command that the first page leaves out is still suggested", async () => {
-  assert.match((await run("gradebok")).stderr, /Did you mean gradebook/);
+  assert.match((await run("gradebok")).stderr, /Did you mean `dikast gradebook`/);
 });
 
 test("commands: an option has the same short flag everywhere, and whatever follows also watches", () => {

@@ -7,6 +7,7 @@ import { listed } from "../../../src/host/listing.ts";
 import { deleteContest, lossesOf } from "../../../src/host/removal.ts";
 import {
   contestsIn,
+  contestsNamed,
   keptBackupIn,
   keptBackupText,
   type KnownContest,
@@ -113,10 +114,13 @@ async function saveLastCopy(root: string): Promise<void> {
 }
 
 function chosen(named: string | undefined, options: Options): KnownContest | undefined {
-  if (named !== undefined && options.contest !== undefined)
-    throw new CommandError("DIKAST_USAGE", "name the contest only once", EXIT_USAGE);
-  const text = named ?? options.contest;
-  return text === undefined ? undefined : contestNamed(rootDirectory(options), text);
+  const root = rootDirectory(options);
+  const text = options.contest ?? named;
+  if (text === undefined) return undefined;
+  // If several contests have the name, we advise adding --contest.
+  const known = contestNamed(root, text);
+  if (named === undefined || contestsNamed(root, named).some(({ contest }) => contest === known.contest)) return known;
+  throw new CommandError("DIKAST_USAGE", "these are two different contests; name only one", EXIT_USAGE);
 }
 
 function lossLines(known: KnownContest, { organizes, submissions, hasDrafts, keptSource }: ContestLosses): string[] {

@@ -6,7 +6,7 @@ import type { AdministrationReply, Notice, QuestionView, SubmissionView } from "
 import type { Hash } from "../../../protocol/model/index.ts";
 import type { NodeNotice } from "../../../src/node/runtime/index.ts";
 import { noticeLine } from "../notices.ts";
-import { printable, styled, verdictText } from "../output.ts";
+import { printable, styled, verdictText, withQuote } from "../output.ts";
 import { changeText } from "../result-check.ts";
 import { askNode, type NodeNames, type ConsoleNode } from "./names.ts";
 import { hinted } from "../command-scope.ts";
@@ -181,5 +181,5 @@ function questionText(question: QuestionView, names: NodeNames, reader: string):
   const about = question.problem === null ? "" : ` about ${names.problem(question.problem)}`;
   const who = question.asker === reader ? "you asked" : `${printable(question.displayName)} asks`;
   // A public answer need not reveal the question or its author.
-  return text === null ? `a question${about}` : `${who}${about}: ${printable(text)}`;
+  return text === null ? `a question${about}` : withQuote(`${who}${about}:`, text);
 }
