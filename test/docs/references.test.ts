@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { FORWARDERS, LAYERS } from "../../scripts/sources.ts";
+import { FORWARDERS, LAYERS, sourceFiles } from "../../scripts/sources.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
 const PAGES = [
@@ -84,4 +84,12 @@ test("docs: every section of the internals that a comment cites is there", () =>
     }),
   );
   assert.deepEqual(broken, []);
+});
+
+test("docs: each layer's README has a line for each of its folders, and for no other", () => {
+  for (const layer of LAYERS) {
+    const folders = sourceFiles(`${layer}/*/**/*.{ts,tsx,cjs,css,pml,yaml}`).map((file) => file.split("/")[1]);
+    const lines = readFileSync(path.join(ROOT, layer, "README.md"), "utf8").matchAll(/^\| `([\w-]+)\/` \|/gm);
+    assert.deepEqual(new Set(Array.from(lines, ([, folder]) => folder)), new Set(folders), layer);
+  }
 });
