@@ -22,7 +22,7 @@ const args = process.argv.slice(2);
 const wanted = args.filter((arg) => !arg.startsWith("--"));
 const read = (file: string): string => readFileSync(path.join(ROOT, file), "utf8");
 const texts = new Map(sourceFiles(...CHECKED).map((file) => [file, read(file)]));
-const sources = new Map([...texts].filter(([file]) => !file.endsWith(".md") && file !== "scripts/arrow-rules.ts"));
+const sources = new Map([...texts].filter(([file]) => !file.endsWith(".md") && file !== "scripts/folder-rules.ts"));
 
 const isWanted = (text: string): boolean => wanted.length === 0 || wanted.some((prefix) => text.startsWith(prefix));
 const inText = [...texts]

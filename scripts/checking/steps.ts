@@ -15,7 +15,8 @@ interface Step {
 
 const CODE = /\.(tsx?|[cm]?js)$/;
 /** A change in one of these can make any file fail. */
-const SETTINGS = /^(package-lock\.json|biome\.json|\.oxlintrc\.json|(\w+\/)?tsconfig.*\.json|scripts\/tidy\/.*)$/;
+const SETTINGS =
+  /^(package-lock\.json|biome\.json|oxlint\.config\.ts|(\w+\/)?tsconfig.*\.json|scripts\/(tidy\/|lint\/|folder-rules).*)$/;
 /** Windows allows 32,767 characters in a command line. */
 const ARGUMENTS_LENGTH_MAX = 30_000;
 

@@ -89,7 +89,10 @@ async function enterAny(
   const enter = async (address: string): Promise<HostConnection> =>
     await HostConnection.enter(address, newKey, contest, device);
   return await enter(first)
-    .catch(async () => await Promise.any(others.filter((each) => each !== first).map(enter)))
+    .catch(async (error: unknown) => {
+      logRoutine("reach the first host")(error);
+      return await Promise.any(others.filter((each) => each !== first).map(enter));
+    })
     .catch(ifError(["AggregateError"]));
 }
 

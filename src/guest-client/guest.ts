@@ -511,7 +511,10 @@ class BrowserGuest implements Guest {
     // A page that is closing has lost its stream already, and has no time to open another session.
     const current = await this.#hosts.known();
     if (current.invitation.keepsDrafts === true)
-      return await work(current).catch(async () => await this.#hosts.ask(work));
+      return await work(current).catch(async (error: unknown) => {
+        logRoutine("reach the host that keeps the drafts")(error);
+        return await this.#hosts.ask(work);
+      });
     const host =
       this.#draftHosts.get(current) ??
       (await keeperFor(current, this.#store.hosts, this.#store.key(), this.#store.memory.device()));

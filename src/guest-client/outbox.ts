@@ -207,7 +207,10 @@ export class GuestOutbox {
             host,
             this.#waiting().filter(({ id, view }) => view === null && !this.#acceptedBy(host).has(id)),
           ),
-        () => this.#reconnectLater(),
+        (error: unknown) => {
+          logRoutine("connect to a host")(error);
+          this.#reconnectLater();
+        },
       );
     });
   }

@@ -220,9 +220,10 @@ export class Opener {
     try {
       const plan = await storedPlan(known, { ...settings, api: isKept ? given.api : "off" }, false);
       // Its port may belong to another program by now. Guests can do without it, but not with a read-only contest.
-      return await this.start({ ...plan, isForGuests }).catch(
-        async () => await this.start({ ...onFreePorts(plan), isForGuests }),
-      );
+      return await this.start({ ...plan, isForGuests }).catch(async (error: unknown) => {
+        logRoutine("open a contest on its earlier port")(error);
+        return await this.start({ ...onFreePorts(plan), isForGuests });
+      });
     } catch (error) {
       // Its address may belong to another network.
       logFailure("open a contest at its stored address")(error);

@@ -1,13 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  aliasLayerProblems,
-  arrowProblems,
-  forwarderProblems,
-  importGraph,
-  layerProblems,
-} from "../../scripts/arrow-rules.ts";
-import { importCircles } from "../../scripts/import-circles.ts";
+import { aliasLayerProblems, arrowProblems, forwarderProblems, layerProblems } from "../../scripts/arrow-rules.ts";
 import { legacyProblems, versionChecks } from "../../scripts/legacy-boundary.ts";
 
 const table: readonly { id: string; file: string; text: string; problem: RegExp | undefined }[] = [
@@ -35,7 +28,7 @@ const table: readonly { id: string; file: string; text: string; problem: RegExp 
     id: "inside another folder",
     file: "sim/a.ts",
     text: `import { x } from "../sessions/log.ts";`,
-    problem: /import its face/,
+    problem: /import its index/,
   },
   { id: "types only", file: "web/a.ts", text: `import type { X } from "../src/servers/index.ts";`, problem: undefined },
   {
@@ -56,41 +49,12 @@ const table: readonly { id: string; file: string; text: string; problem: RegExp 
     text: `import {\n  x,\n  y,\n} from "../sage/index.ts";`,
     problem: /may not import sage/,
   },
-  { id: "forbidden package", file: "sage/a.ts", text: `export { x } from "level";`, problem: /may not import level/ },
-  {
-    id: "node builtin in the core",
-    file: "protocol/model/a.ts",
-    text: `import "node:fs";`,
-    problem: /may not import node:fs/,
-  },
-  {
-    id: "dynamic import",
-    file: "protocol/contest/a.ts",
-    text: `const x = import("pino");`,
-    problem: /may not import pino/,
-  },
-  {
-    id: "scope wildcard",
-    file: "protocol/model/a.ts",
-    text: `import { sha256 } from "@noble/hashes/sha2.js";`,
-    problem: undefined,
-  },
   {
     id: "the simulator takes the fake sandbox only",
     file: "sim/a.ts",
     text: `import { x } from "../sandbox/index.ts";`,
     problem: /may not import sandbox/,
   },
-  { id: "clock in the core", file: "sessions/a.ts", text: `const now = Date.now();`, problem: /is pure/ },
-  { id: "formatting a given instant", file: "sage/a.ts", text: `new Date(at).toISOString();`, problem: undefined },
-  { id: "timer in the core", file: "sage/a.ts", text: `setTimeout(() => 1, 5);`, problem: /is pure/ },
-  {
-    id: "clock in a comment",
-    file: "sessions/a.ts",
-    text: `// not Date.now()\n/* nor setTimeout */`,
-    problem: undefined,
-  },
-  { id: "clock in the node", file: "src/node/a.ts", text: `const now = Date.now();`, problem: undefined },
   { id: "unknown folder", file: "src/other/a.ts", text: ``, problem: /no rule/ },
 ];
 
@@ -125,19 +89,7 @@ test("arrows: an import of a generated forwarder is reported", () => {
   assert.deepEqual(forwarderProblems("test/a.ts", `import { x } from "../src/new/index.ts";`, forwarders), []);
 });
 
-test("arrows: files that import each other form a cycle, also through types, and each is reported once", () => {
-  const texts = new Map([
-    ["a/one.ts", `import { two } from "./two.ts";`],
-    ["a/two.ts", `export type { Three } from "../b/three.ts";\nimport "./free.ts";`],
-    ["b/three.ts", `import type { One } from "../a/one.ts";`],
-    ["a/free.ts", `// import { one } from "./one.ts";\nimport "node:fs";`],
-  ]);
-  assert.deepEqual(importCircles(importGraph(texts)), [["a/one.ts", "a/two.ts", "b/three.ts"]]);
-  texts.set("b/three.ts", "");
-  assert.deepEqual(importCircles(importGraph(texts)), []);
-});
-
-test("arrows: an alias that points at a higher layer is reported, and so is a cycle through it", () => {
+test("arrows: an alias that points at a higher layer is reported", () => {
   const texts = new Map([
     ["protocol/model/index.ts", 'export const a = 1;\nexport * from "../../compat/model.ts";'],
     ["compat/model.ts", 'export { b as old } from "../src/node/b.ts";'],
@@ -146,7 +98,6 @@ test("arrows: an alias that points at a higher layer is reported, and so is a cy
   assert.deepEqual(aliasLayerProblems(texts), [
     "compat/model.ts: protocol/model uses it, and may not import src/node/b.ts",
   ]);
-  assert.equal(importCircles(importGraph(texts))[0]?.length, 3);
 });
 
 for (const [what, code, count] of [

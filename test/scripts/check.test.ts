@@ -21,5 +21,5 @@ test("check: a change runs the steps that it can break", () => {
 test("check: the linter gets the changed files, or the whole tree after a change of its settings", () => {
   const [lint] = chooseSteps(["lint"]);
   assert.equal(lint.invocations(["scripts/check.ts", "README.md"])[0].at(-1), "scripts/check.ts");
-  assert.deepEqual(lint.invocations(["scripts/check.ts", ".oxlintrc.json"]), lint.invocations(undefined));
+  assert.deepEqual(lint.invocations(["scripts/check.ts", "oxlint.config.ts"]), lint.invocations(undefined));
 });

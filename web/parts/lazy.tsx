@@ -1,6 +1,7 @@
 /** A view whose script is loaded when it is first shown. */
 import type { ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { logFailure } from "../../system/errors/index.ts";
 import { loadTexts, t } from "../texts/index.ts";
 import { waitingFor } from "../state/waiting.ts";
 
@@ -29,7 +30,10 @@ export function lazy<Props extends object>(
           loaded = component;
           setState("ready");
         },
-        () => setState("failed"),
+        (error: unknown) => {
+          logFailure("load a part of the page")(error);
+          setState("failed");
+        },
       );
     }, [state]);
     if (loaded !== undefined) {

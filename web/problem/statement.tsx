@@ -1,6 +1,7 @@
 /** A problem as contestants read it. */
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { logFailure } from "../../system/errors/index.ts";
 import type { ProblemPage } from "../../src/api/operations/index.ts";
 import { withBase } from "../base.ts";
 import { bytes, milliseconds } from "../parts/quantity.ts";
@@ -172,7 +173,10 @@ function Pdf({ address }: { readonly address: string }) {
     };
     draw().then(
       () => setState("drawn"),
-      () => setState("failed"),
+      (error: unknown) => {
+        logFailure("draw the PDF")(error);
+        setState("failed");
+      },
     );
     return () => leaving.abort();
   }, [address]);

@@ -1,5 +1,6 @@
 /** Explanations, whose view is loaded when the first run fails. */
 import { useEffect, useState } from "preact/hooks";
+import { logFailure } from "../../system/errors/index.ts";
 import { call, type ReplyOf, type RequestOf } from "../node.ts";
 import { lazy } from "../parts/lazy.tsx";
 import type { ExplanationProps } from "./explanation.tsx";
@@ -22,7 +23,10 @@ export function ExplainedTest({ operation, submission, detail }: TestProps) {
     const closed = new AbortController();
     call(operation, { submission, test, explain: true }, closed.signal).then(
       (reply) => setFound({ explanation: reply.detail.explanation }),
-      () => closed.signal.aborted || setFound({ explanation: detail.explanation, search: "failed" }),
+      (error: unknown) => {
+        logFailure("explain a failed test")(error);
+        if (!closed.signal.aborted) setFound({ explanation: detail.explanation, search: "failed" });
+      },
     );
     return () => closed.abort();
   }, [operation, submission, test, verdict]);

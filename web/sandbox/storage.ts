@@ -1,5 +1,5 @@
 /** Keeps large values in IndexedDB, which plain HTTP has too. Where that fails, they last as long as the page. */
-import { logFailure } from "../../system/errors/index.ts";
+import { logFailure, logRoutine } from "../../system/errors/index.ts";
 
 const STORE = "entries";
 
@@ -29,10 +29,14 @@ export class LargeStorage {
     this.#unsaved.set(key, value);
     try {
       // WebKit's private windows store bytes, but no blobs.
-      await save(value).catch(async () => await save(value instanceof Blob ? await value.arrayBuffer() : value));
+      await save(value).catch(async (error: unknown) => {
+        logRoutine("store a blob")(error);
+        return await save(value instanceof Blob ? await value.arrayBuffer() : value);
+      });
       if (this.#unsaved.get(key) === value) this.#unsaved.delete(key);
-    } catch {
+    } catch (error) {
       // It stays in memory.
+      logFailure("cache a file")(error);
     }
   }
 

@@ -67,6 +67,3 @@ async function fetchAndKeep(request: Request | string, address: string): Promise
   await (await caches.open(CACHE)).put(address, response.clone()).catch(logFailure("cache a file"));
   return response;
 }
-
-// oxlint-disable-next-line unicorn/require-module-specifiers -- this makes the file a module
-export type {};

@@ -1,5 +1,5 @@
 /** Installs the site's transport and components before any view makes a request. */
-import { handledElsewhere } from "../../system/errors/index.ts";
+import { handledElsewhere, logFailure } from "../../system/errors/index.ts";
 import { type Name, NodeError, type ProgressOf, type ReplyOf, useTransport } from "../node.ts";
 import { lazy } from "../parts/lazy.tsx";
 import { siteKind } from "./addresses.ts";
@@ -41,7 +41,10 @@ useTransport({
     const listening = opened?.then(
       ({ service }) => service.listen(onEvent),
       // The page then asks for the status, and shows the error.
-      () => onEvent({ type: "hello", state: "contest", node: null, version: "", at: Date.now(), archived: true }),
+      (error: unknown) => {
+        logFailure("open the contest")(error);
+        onEvent({ type: "hello", state: "contest", node: null, version: "", at: Date.now(), archived: true });
+      },
     );
     return () => void listening?.then((stop) => stop?.());
   },

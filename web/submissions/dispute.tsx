@@ -1,5 +1,6 @@
 /** Disputes a verdict, so that a panel of other machines judges the submission again. */
 import { useEffect, useState } from "preact/hooks";
+import { logFailure } from "../../system/errors/index.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { call } from "../node.ts";
 import { toast } from "../parts/announce.tsx";
@@ -19,7 +20,10 @@ export function Dispute({ submission }: { readonly submission: SubmissionView })
     call("disputable", { submission: submission.submission }).then(
       (reply) => setPossible(reply.isPossible),
       // The node explains a refusal when the dispute is sent.
-      () => setPossible(true),
+      (error: unknown) => {
+        logFailure("ask whether a verdict can be disputed")(error);
+        setPossible(true);
+      },
     );
   }, [submission.submission, submission.verdict]);
   const known = disputes.value;

@@ -174,7 +174,10 @@ export class Gossip {
     this.#forget(data);
     this.#host.services.gossip.publish(this.#topic, data).then(
       () => this.#publishBeyondMesh(message, served),
-      () => onDropped(1),
+      (error: unknown) => {
+        logRoutine("publish a message")(error);
+        onDropped(1);
+      },
     );
   }
 

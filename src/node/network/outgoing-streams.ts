@@ -1,5 +1,6 @@
 /** The streams on which this node writes to its peers. Each is opened for the first message, and then reused. */
 import type { Connection, Stream } from "@libp2p/interface";
+import { logRoutine } from "../../../system/errors/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { Host } from "./host.ts";
 import { bestConnection } from "./paths.ts";
@@ -42,7 +43,11 @@ export class OutgoingStreams {
     this.#opening.add(peer);
     openStreams(connection).then(
       (streams) => this.#onOpen(peer, { connection, streams }),
-      () => setTimeout(() => this.#onFailed(peer), REOPEN_MS).unref(),
+      () =>
+        setTimeout((error: unknown) => {
+          logRoutine("open streams to a peer")(error);
+          this.#onFailed(peer);
+        }, REOPEN_MS).unref(),
     );
     return true;
   }

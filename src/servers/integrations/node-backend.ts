@@ -188,7 +188,10 @@ export class NodeBackend implements ToolsBackend {
     this.#node.statement(problem).then(
       ({ limits }) => void this.#limits.set(problem, limits),
       // The next request retries.
-      () => void this.#asked.delete(problem),
+      (error: unknown) => {
+        logRoutine("read a problem's limits")(error);
+        this.#asked.delete(problem);
+      },
     );
   }
 }

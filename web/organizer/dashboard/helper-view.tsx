@@ -1,5 +1,6 @@
 /** The page behind a helper's link. */
 import { useEffect, useState } from "preact/hooks";
+import { logRoutine } from "../../../system/errors/index.ts";
 import type { HelperScope } from "../../../src/api/operations/index.ts";
 import { connection } from "../../events.ts";
 import { call } from "../../node.ts";
@@ -32,7 +33,10 @@ export function HelperView() {
           setSilent(false);
           setProbed(elsewhere);
         },
-        () => setSilent(true),
+        (error: unknown) => {
+          logRoutine("reach the organizer's machine")(error);
+          setSilent(true);
+        },
       );
     }, PROBE_MS);
     return () => clearInterval(timer);

@@ -1,0 +1,62 @@
+/** The lint rules that hold for the product alone, and those that follow from `folder-rules.ts`. */
+import type { OxlintOverride } from "oxlint";
+import { type FolderRule, RULES } from "../folder-rules.ts";
+
+type Rules = NonNullable<OxlintOverride["rules"]>;
+
+const IMPURE_GLOBALS = [
+  "Promise",
+  "console",
+  "crypto",
+  "fetch",
+  "globalThis",
+  "performance",
+  "process",
+  "queueMicrotask",
+  "setImmediate",
+  "setInterval",
+  "setTimeout",
+];
+const IMPURE = "Pure code receives this as an event, or requests it as an effect.";
+const UNBOUNDED_STREAM = { name: "@libp2p/utils", importNames: ["lpStream"], message: "Use framesOf: it is bounded." };
+const RANDOM_BYTES = { name: "@noble/hashes/utils.js", importNames: ["randomBytes"], message: IMPURE };
+
+function purityRules({ pure }: FolderRule): Rules {
+  const level = pure ? "error" : "off";
+  return {
+    "no-restricted-globals": [level, ...IMPURE_GLOBALS.map((name) => ({ name, message: IMPURE }))],
+    "no-restricted-properties": [
+      level,
+      { object: "Date", property: "now", message: IMPURE },
+      { object: "Math", property: "random", message: IMPURE },
+    ],
+    "oxc/no-async-await": level,
+    "dikast/no-current-date": level,
+  };
+}
+
+function packageRules(folder: string, { packages, pure }: FolderRule): Rules {
+  if (packages === "any") return { "no-restricted-imports": ["error", { paths: [UNBOUNDED_STREAM] }] };
+  // All code that may have promises uses the same lock.
+  const allowed = [".", "..", ...packages, ...(pure ? [] : ["p-mutex"])];
+  const others = {
+    group: ["**", ...allowed.flatMap((name) => [`!${name}`, `!${name}/**`])],
+    message: `scripts/folder-rules.ts does not allow this package in ${folder}.`,
+  };
+  return { "no-restricted-imports": ["error", { patterns: [others], paths: pure ? [RANDOM_BYTES] : [] }] };
+}
+
+/** A later override wins, so a folder comes before the folders inside it. */
+const FOLDERS = Object.entries(RULES).sort(([a], [b]) => a.length - b.length);
+
+export const PRODUCT_RULES: OxlintOverride[] = [
+  {
+    files: [...Object.keys(RULES), "compat"].map((folder) => `${folder}/**`),
+    rules: { "dikast/no-swallowed-error": "error", "import/no-cycle": ["error", { ignoreTypes: false }] },
+  },
+  ...FOLDERS.map(([folder, rule]) => ({
+    files: [`${folder}/**`],
+    rules: { ...purityRules(rule), ...packageRules(folder, rule) },
+  })),
+  { files: ["src/node/network/frames.ts"], rules: { "no-restricted-imports": "off" } },
+];

@@ -1,0 +1,41 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { InvariantError } from "../../../protocol/model/errors.ts";
+import { ifError, logFailure, logRoutine, logToConsole, setFailureLog } from "../../../system/errors/index.ts";
+
+const withCode = (code) => Object.assign(new Error(code), { code });
+
+test("errors: an expected code or name gives the fallback, and anything else is passed on", () => {
+  const handle = ifError(["ENOENT", "RangeError"], 7);
+  assert.deepEqual([handle(withCode("ENOENT")), handle(new RangeError("too far"))], [7, 7]);
+  assert.throws(() => handle(withCode("EIO")), /EIO/);
+});
+
+for (const [what, handler, error, level] of [
+  ["a failed background task", logFailure, withCode("ENOSPC"), "warn"],
+  ["a task that was stopped", logFailure, AbortSignal.abort().reason, "debug"],
+  ["a routine failure", logRoutine, withCode("ECONNREFUSED"), "debug"],
+  ["a bug in routine work", logRoutine, new TypeError("x is not a function"), "warn"],
+])
+  test(`errors: ${what}: is logged at level ${level}`, (t) => {
+    const logged = [];
+    setFailureLog((failure) => logged.push(failure));
+    t.after(() => setFailureLog(logToConsole));
+    assert.equal(handler("save", "fallback")(error), "fallback");
+    assert.deepEqual(logged, [{ level, message: "could not save", error }]);
+  });
+
+test("errors: a broken invariant: gets past the logging handlers", () => {
+  for (const handler of [logFailure, logRoutine])
+    assert.throws(() => handler("save")(new InvariantError("the term fell")), InvariantError);
+});
+
+test("errors: without a log file: a warning is one line without control characters", (t) => {
+  const warn = t.mock.method(console, "warn", () => {});
+  logToConsole({ level: "debug", message: "could not dial", error: new Error("refused") });
+  logToConsole({ level: "warn", message: "could not save", error: new Error("a\nb\u001b[2J") });
+  assert.deepEqual(
+    warn.mock.calls.map((call) => call.arguments),
+    [["warning: could not save: a b [2J"]],
+  );
+});
