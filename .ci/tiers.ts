@@ -1,5 +1,6 @@
 /** When each test file runs. Every long file that these rules leave over is in one of CI's rotating shares. */
 import { existsSync } from "node:fs";
+import { PUBLIC_DATA } from "../test/support/public-data.ts";
 
 /** A plain `npm test` leaves out the quick files that cost this much processor time. Every CI run has them. */
 export const HEAVY_SECONDS = 1;
@@ -57,8 +58,6 @@ export const BEFORE_RELEASE: readonly string[] = [
 /** The time for the core and one share on two cores. The checks, builds and quick tests need about ten minutes more. */
 export const INTEGRATION_SECONDS = 25 * 60;
 
-const hasOutsideData = existsSync(new URL("../../shared", import.meta.url));
-
 /** A test may be skipped if the reason that it gives matches one of these. */
 export const EXPECTED_SKIPS: readonly RegExp[] = [
   // No registry has DOMjudge's client.
@@ -71,5 +70,5 @@ export const EXPECTED_SKIPS: readonly RegExp[] = [
   /^needs a Docker engine/,
   /^needs a private cluster/,
   // Other people's problems and schemas are not part of the repository.
-  ...(hasOutsideData ? [] : [/\.\.\/shared\b/]),
+  ...(existsSync(PUBLIC_DATA) ? [] : [/^needs the public data /]),
 ];

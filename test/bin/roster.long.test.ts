@@ -1,9 +1,9 @@
 /** The roster's commands and REST routes, and a login from a contestant's own node, with real processes. */
 import assert from "node:assert/strict";
 import { readFile, stat } from "node:fs/promises";
-import { createServer } from "node:net";
 import path from "node:path";
 import { test } from "node:test";
+import { freePort } from "../support/ports.ts";
 import { lineOf, start } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
 import { writeFolder } from "../support/folders.ts";
@@ -22,14 +22,6 @@ const FILES = {
   "accounts.tsv": "accounts\t1\nteam\t<Bit> Flippers\tteam001\tpear-lamp-7\n",
   "a.py": "# @FAKE@ sum\n",
 };
-
-async function freePort() {
-  const server = createServer();
-  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const { port } = server.address();
-  await new Promise((resolve) => server.close(resolve));
-  return port;
-}
 
 test("dikast roster, dikast login and /rest/jury/roster", async (t) => {
   const folder = await writeFolder(FILES);

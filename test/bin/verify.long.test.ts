@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
+import { publicData } from "../support/public-data.ts";
 import { temporaryDirectory } from "../support/directories.ts";
-import { assembleContest, PASS_FAIL_PACKAGES, realPackages } from "../support/real-packages.ts";
+import { assembleContest, PASS_FAIL_PACKAGES } from "../support/real-packages.ts";
 import { writeTree } from "../support/trees.ts";
 import { PUBLIC_PACKAGES } from "./public-packages.ts";
 
@@ -42,7 +43,7 @@ test("verify: packages with the features of public judges: every submission as i
 });
 
 test("verify: the real packages with our solutions: every one as expected, scores and interaction included", {
-  skip: realPackages === undefined && "../shared/packages is not here",
+  skip: publicData("packages").skip,
 }, async () => {
   await using contest = await assembleContest([...PASS_FAIL_PACKAGES, "hello", "oddecho", "guess"]);
   const lines = verify(contest.directory);

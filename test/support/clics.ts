@@ -4,10 +4,11 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { Ajv2020 } from "ajv/dist/2020.js";
+import { publicData } from "./public-data.ts";
 import type { ApiVersion } from "../../src/clics/index.ts";
 
-const OFFICIAL = path.resolve(import.meta.dirname, "..", "..", "..", "shared", "schemas", "clics");
-if (!existsSync(OFFICIAL)) test("contest api: the official schemas", { skip: "../shared/schemas is not here" });
+const { folder: OFFICIAL, skip } = publicData("schemas/clics");
+if (skip) test("contest api: the official schemas", { skip });
 
 const id = { type: "string", pattern: "^\\w(?:[\\w.-]{0,34}[\\w-])?$" };
 const time = {

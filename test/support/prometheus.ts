@@ -2,10 +2,10 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { readFile, writeFile } from "node:fs/promises";
-import { createServer } from "node:net";
 import path from "node:path";
 import type { TestContext } from "node:test";
 import { parse, stringify } from "yaml";
+import { freePort } from "./ports.ts";
 import { temporaryDirectory } from "./directories.ts";
 import { eventually } from "./eventually.ts";
 
@@ -61,13 +61,4 @@ export async function startPrometheus(t: TestContext, targets: readonly string[]
       return answer.data.result.map(({ metric, value }) => ({ labels: metric, value: Number(value[1]) }));
     },
   };
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const address = server.address();
-  server.close();
-  await once(server, "close");
-  return typeof address === "object" && address !== null ? address.port : 0;
 }

@@ -1,5 +1,5 @@
 /**
- * The real packages of `../shared/packages` (statements and data only) with our own solutions of
+ * The public packages (statements and data only) with our own solutions of
  * `test/fixtures/solutions`, laid together in a temporary folder. Tests that need them are skipped where the packages
  * are not there.
  */
@@ -7,10 +7,11 @@ import { existsSync } from "node:fs";
 import { copyFile, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { publicData } from "./public-data.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const SOLUTIONS = join(ROOT, "test/fixtures/solutions");
-const PACKAGES = join(ROOT, "../shared/packages");
+const PACKAGES = publicData("packages").folder;
 /** Folders of ours that belong to the package itself; all others are folders of `submissions/`. */
 const PACKAGE_FOLDERS = new Set(["output_validator", "output_validators"]);
 

@@ -1,12 +1,10 @@
 /** Real statements in the terminal. `bench/statements.ts` does the same for any folder of packages. */
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
-import path from "node:path";
 import { test } from "node:test";
+import { publicData } from "../../support/public-data.ts";
 import { faultsOf, statementsBelow } from "./compare.ts";
 
-const FOLDER = path.resolve(import.meta.dirname, "../../../../shared/statements");
-const skip = !existsSync(FOLDER) && "../shared/statements is not here";
+const { folder: FOLDER, skip } = publicData("statements");
 
 test("real statements: the terminal has the page's words and numbers, and no raw TeX", { skip }, () => {
   const statements = statementsBelow(FOLDER);

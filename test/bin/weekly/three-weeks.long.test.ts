@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { cp, mkdir, readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
+import { publicData } from "../../support/public-data.ts";
 import { formatTime } from "../../../system/platform/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
-import { assembleContest, realPackages } from "../../support/real-packages.ts";
+import { assembleContest } from "../../support/real-packages.ts";
 import { writeTree } from "../../support/trees.ts";
 import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
 import { enter, submit } from "../../web/guests/actions.ts";
@@ -19,7 +20,7 @@ const SWAPS = {
   2: { id: "hello", title: "Hello World!", solution: "hello.py" },
   3: { id: "different", title: "A Different Problem", solution: "different.py" },
 };
-const skip = NO_BROWSER || (realPackages === undefined && "there is no ../shared/packages");
+const skip = NO_BROWSER || publicData("packages").skip;
 
 const settingsOf = (round, ...problems) => `name: Round ${round}
 start_time: ${formatTime(FIRST_START + round * WEEK_MS)}

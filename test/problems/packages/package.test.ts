@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import { publicData } from "../../support/public-data.ts";
 import { fc } from "../../support/properties.ts";
 import { inputValidatorArgs } from "../../../problems/packages/check/index.ts";
 import { formatWarning, PackageError, readPackage } from "../../../problems/packages/index.ts";
@@ -354,7 +355,7 @@ test("packages: a legacy validator in a folder: all its files, the source first"
 });
 
 test("packages: the real packages: all read, nothing but known warnings", {
-  skip: realPackages === undefined && "../shared/packages is not here",
+  skip: publicData("packages").skip,
 }, async () => {
   const expected: Record<string, { timeMs: number; tests: number; warnings: number }> = {
     different: { timeMs: 5000, tests: 3, warnings: 1 },

@@ -1,14 +1,15 @@
 /**
- * Disguised copies of real solutions (model-labelled, `../shared/similarity`): each ranks above every independent pair.
+ * Disguised copies of real solutions (model-labelled): each ranks above every independent pair.
  */
 import assert from "node:assert/strict";
-import { existsSync, globSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
+import { publicData } from "../../support/public-data.ts";
 import { languageOfFile } from "../../../protocol/model/index.ts";
 import { compareSolutions, similarityReport, type Solution } from "../../../problems/similarity/index.ts";
 
-const DATA = path.resolve(import.meta.dirname, "../../../../shared/similarity");
+const { folder: DATA, skip } = publicData("similarity");
 
 function solutionOf(name: string, text: string): Solution {
   const language = languageOfFile(name);
@@ -17,7 +18,7 @@ function solutionOf(name: string, text: string): Solution {
 }
 
 test("similar: disguised copies: above every independent pair", {
-  skip: !existsSync(DATA) && "../shared/similarity is not here",
+  skip,
 }, async () => {
   const files = globSync("*/{originals,copies}/*", { cwd: DATA });
   const { pairs } = await compareSolutions(

@@ -1,12 +1,11 @@
 /** Statements of real packages, as they stand beside the project. */
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
+import { publicData, PUBLIC_DATA } from "../../support/public-data.ts";
 import { type RenderedProblem, renderProblem } from "../../../problems/statements/index.ts";
 import { render } from "./render.ts";
-
-const SHARED = path.resolve(import.meta.dirname, "../../../../shared");
 
 function renderFolder(folder: string): RenderedProblem {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -21,15 +20,15 @@ function renderFolder(folder: string): RenderedProblem {
 }
 
 for (const group of ["statements", "packages"])
-  test(`statements of ../shared/${group}: all render without a warning`, {
-    skip: existsSync(path.join(SHARED, group)) ? false : `../shared/${group} is not here`,
+  test(`statements in the public ${group}: all render without a warning`, {
+    skip: publicData(group).skip,
   }, () => {
-    const folders = readdirSync(path.join(SHARED, group), { withFileTypes: true }).filter((entry) =>
+    const folders = readdirSync(path.join(PUBLIC_DATA, group), { withFileTypes: true }).filter((entry) =>
       entry.isDirectory(),
     );
     assert.ok(folders.length > 5);
     for (const { name } of folders) {
-      const { statements } = renderFolder(path.join(SHARED, group, name));
+      const { statements } = renderFolder(path.join(PUBLIC_DATA, group, name));
       assert.notEqual(statements.length, 0, name);
       for (const statement of statements) {
         assert.ok(statement.format === "html", name);

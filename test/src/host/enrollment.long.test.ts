@@ -1,9 +1,8 @@
 /** The commands of examples/fleet/ as plain processes. */
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { createServer } from "node:net";
 import path from "node:path";
 import { test } from "node:test";
+import { freePort } from "../../support/ports.ts";
 import { lineOf, run, start } from "../../support/command.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
@@ -17,14 +16,6 @@ const ENVIRONMENT = {
   DIKAST_WARM_UP: "on",
   DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0",
 };
-
-async function freePort() {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address();
-  await once(server.close(), "close");
-  return port;
-}
 
 const stop = async (running) => {
   running.process.kill("SIGTERM");

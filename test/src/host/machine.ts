@@ -1,8 +1,8 @@
 /** A person's machine: one data directory, and real `dikast` processes with the fake sandbox on loopback. */
 import assert from "node:assert/strict";
-import { createServer } from "node:net";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { freePort } from "../../support/ports.ts";
 import { createProgram, loadCommands } from "../../../bin/commands/index.ts";
 import { otherTerminal } from "../../../bin/support/output.ts";
 import { connectApi } from "../../../src/api/client/index.ts";
@@ -31,13 +31,7 @@ export async function contestFolder(folder, name, settings = "", files = {}) {
   });
 }
 
-export async function freePort() {
-  const server = createServer();
-  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const { port } = server.address();
-  await new Promise((resolve) => server.close(resolve));
-  return port;
-}
+export { freePort };
 
 export function programOf(verdict, salt = "") {
   return { problem: "sum", language: "python3", filename: "a.py", source: btoa(`${SOURCES[verdict]}# ${salt}\n`) };

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
+import { publicData } from "../../support/public-data.ts";
 import { isClutter } from "../../../protocol/model/clutter.ts";
 import { testsOf } from "../../../protocol/model/problem.ts";
 import { readContest, readPackage } from "../../../problems/packages/index.ts";
@@ -35,7 +36,7 @@ test("upload: the demo's packages are the same through the page as on disk", asy
 });
 
 test("upload: every real package is the same through the page as on disk", {
-  skip: realPackages === undefined && "../shared/packages is not here",
+  skip: publicData("packages").skip,
 }, async (t) => {
   const names = (await readdir(realPackages)).filter((name) => name !== "README.md");
   await using contest = await assembleContest(names);

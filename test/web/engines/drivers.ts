@@ -6,9 +6,9 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
-import { type AddressInfo, createServer } from "node:net";
 import path from "node:path";
 import type { TestContext } from "node:test";
+import { freePort } from "../../support/ports.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
 
@@ -133,12 +133,4 @@ async function stopAll(started: ChildProcess[]) {
     process.kill(-child.pid, child.spawnfile === XVFB ? "SIGTERM" : "SIGKILL");
     await once(child, "exit");
   }
-}
-
-async function freePort() {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
 }

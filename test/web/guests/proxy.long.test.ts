@@ -1,11 +1,10 @@
 /** Runs the nginx example of docs/guides/networking.md on loopback, with a wildcard certificate and a real browser. */
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
-import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { type AddressInfo, createServer } from "node:net";
 import path from "node:path";
 import { test, type TestContext } from "node:test";
+import { freePort } from "../../support/ports.ts";
 import { certificateWarning } from "../../../src/servers/guests/addresses.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
@@ -100,12 +99,4 @@ async function startNginx(t: TestContext, port: number, [one, two]: readonly [nu
   t.after(() => void nginx.kill("SIGKILL"));
   await eventually("nginx listens", () => existsSync(at("pid")));
   return readFileSync(at("contest.pem"), "utf8");
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
 }
