@@ -88,6 +88,8 @@ class DockerSandbox implements Sandbox {
   readonly #workersMax: number;
   readonly #sessions = new Set<Session>();
   readonly #queue: (() => void)[] = [];
+  /** These start only while no submission waits. */
+  readonly #testRuns: (() => void)[] = [];
   /** An LRU cache of compiled programs by content, because validators are needed for every submission. */
   readonly #compiled = new Map<string, CompileOutcome>();
   #working = 0;
@@ -156,7 +158,7 @@ class DockerSandbox implements Sandbox {
   }
 
   /** @throws the signal's reason, at once; nothing of the session is left. */
-  async #withSession<T>({ signal }: JudgeOptions, use: (session: Session) => Promise<T>): Promise<T> {
+  async #withSession<T>({ signal, isTestRun }: JudgeOptions, use: (session: Session) => Promise<T>): Promise<T> {
     signal?.throwIfAborted();
     if (this.#closed) throw new SandboxError("DIKAST_SANDBOX_CLOSED", "the sandbox is closed");
     const session = new Session(this.#pool);
@@ -166,13 +168,13 @@ class DockerSandbox implements Sandbox {
       onAbort = () => reject(signal?.reason as Error);
       signal?.addEventListener("abort", onAbort, { once: true });
     });
-    const carriedOut = this.#turn().then(async () => {
+    const carriedOut = this.#turn(isTestRun === true ? this.#testRuns : this.#queue).then(async () => {
       try {
         signal?.throwIfAborted();
         return await use(session);
       } finally {
         this.#working--;
-        this.#queue.shift()?.();
+        (this.#queue.shift() ?? this.#testRuns.shift())?.();
       }
     });
     carriedOut.catch(handledElsewhere);
@@ -185,8 +187,8 @@ class DockerSandbox implements Sandbox {
     }
   }
 
-  async #turn(): Promise<void> {
-    while (this.#working >= this.#workersMax) await new Promise<void>((resolve) => this.#queue.push(resolve));
+  async #turn(queue: (() => void)[]): Promise<void> {
+    while (this.#working >= this.#workersMax) await new Promise<void>((resolve) => queue.push(resolve));
     this.#working++;
   }
 }

@@ -21,7 +21,8 @@ import { COMPILE_PROCESS_FLAGS, RUN_PROCESS_FLAGS, SHORT_LIVED_COMPILE_PROCESS_F
 
 /** The maximum number of one client's waiting jobs. A node's scheduler queues far fewer. */
 const QUEUE_MAX = 256;
-const TEST_RUNS_WAITING_MAX = 4;
+/** A host has one for each guest who has pressed Run. */
+const TEST_RUNS_WAITING_MAX = 512;
 /** Test runs yield to evaluations for this long. After that, one of them runs alongside the evaluations. */
 const TEST_RUN_WAIT_MS_MAX = 1_500;
 /** A run process that holds more after a job is replaced before the next one. */
@@ -121,6 +122,7 @@ export class Evaluator {
     this.#scheduleRelease();
   }
 
+  /** How many test runs may run in addition to the workers. */
   get #testRunsMax(): number {
     return Math.max(1, Math.floor(this.#workers / 2));
   }
@@ -258,7 +260,8 @@ export class Evaluator {
   /** Most of a short life can go into waiting for clang's header, so that gets a core of its own. */
   get #workingMax(): number {
     // One job starts at once beside the helpers, and one of them leaves after its test.
-    const workers = this.#workers - Math.max(0, this.#helpers.count - 1);
+    const lent = Math.max(0, this.#helpers.count - 1) + Math.max(0, this.#trying - this.#testRunsMax);
+    const workers = this.#workers - lent;
     if (!this.#options.shortLived || this.#compilersWarming === 0) return workers;
     return Math.max(1, Math.min(workers, availableParallelism() - 1));
   }
@@ -306,7 +309,7 @@ export class Evaluator {
         this.#next();
       });
     }
-    while (this.#trying < this.#testRunsMax && this.#mayTry()) {
+    while (this.#mayTry()) {
       const waiting = this.#testRuns.shift();
       if (waiting === undefined) break;
       this.#testRunWaitsFromMs = undefined;
@@ -349,9 +352,11 @@ export class Evaluator {
     if (kept !== "nothing") this.#scheduleRelease();
   }
 
-  /** True if a core is free, or if a test run has waited long enough to share one with the evaluations. */
+  /** True if a worker or a core is free, or if a test run has waited long enough to share one with the evaluations. */
   #mayTry(): boolean {
     if (this.#testRuns.isEmpty) return false;
+    if (this.#queue.isEmpty && this.#working + this.#trying < this.#workers) return true;
+    if (this.#trying >= this.#testRunsMax) return false;
     if (this.#working + this.#trying < Math.max(this.#workers, availableParallelism())) return true;
     const nowMs = performance.now();
     this.#testRunWaitsFromMs ??= nowMs;

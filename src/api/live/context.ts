@@ -31,7 +31,7 @@ export interface Hosting {
   };
   /** @throws ApiError unless the limits on logins let this guest work from the calling device */
   readonly admit: (guest: NodeId) => void;
-  /** Runs a guest's program when its turn comes. */
+  /** Runs a guest's program, unless that guest has another run under way. */
   readonly queueRun: <T>(run: () => Promise<T>) => Promise<T>;
   /** Runs one log read at a time, so that a whole class reading at once does not starve the node's own reads. */
   readonly queueRead: <T>(read: () => Promise<T>) => Promise<T>;

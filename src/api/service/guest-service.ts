@@ -74,7 +74,7 @@ export class GuestService {
   readonly #sessions: GuestSessions;
   readonly #gate: LoginGate;
   readonly #events: EventHub;
-  readonly #runs: GuestRuns;
+  readonly #runs = new GuestRuns();
   readonly #paged = new PagedStreams();
   /** A statement is rendered once for a whole class that opens it at the same moment. */
   readonly #pages = new Map<string, Promise<unknown>>();
@@ -89,10 +89,6 @@ export class GuestService {
     this.#sessions = new GuestSessions(node.contest, node.id, fastVerifier);
     this.#gate = new LoginGate(options);
     this.#events = new EventHub(node, guestAudience(options));
-    this.#runs = new GuestRuns(() => {
-      const { evaluating, queued } = node.status();
-      return evaluating + queued > 0;
-    });
   }
 
   open(addresses: readonly string[]): void {

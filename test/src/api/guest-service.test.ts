@@ -144,7 +144,7 @@ test("guest service: a running contest", async (outer) => {
   });
 
   await outer.test(
-    "a guest's own run waits while the node has something to judge, and the log is served",
+    "a guest's own run goes to the sandbox while the node is judging, and the log is served",
     async (t) => {
       const browser = await browserOf(ann);
       assert.equal((await browser.call("log", { from: 0 })).type, "log");
@@ -153,11 +153,8 @@ test("guest service: a running contest", async (outer) => {
       t.mock.method(node, "testRun", async () => ({ load: node.status().evaluating + node.status().queued }));
       const submission = await browser.submit("// @FAKE@ delay 1000");
       await host.until("it is being judged", () => node.status().evaluating > 0);
-      assert.deepEqual(await browser.call("sealed-try", { sealed }), { load: 0 });
+      assert.deepEqual(await browser.call("sealed-try", { sealed }), { load: 1 });
       await host.judged(submission);
-      const [idle, freeAt] = [node.status(), Date.now() + 200];
-      t.mock.method(node, "status", () => ({ ...idle, queued: Date.now() < freeAt ? 1 : 0 }));
-      assert.deepEqual(await browser.call("sealed-try", { sealed }), { load: 0 }, "queued work comes first, too");
     },
   );
 

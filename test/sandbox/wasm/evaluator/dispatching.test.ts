@@ -88,15 +88,15 @@ test("evaluator: each worker has one job at a time, and clients take turns", asy
 
 const busy = (count) => ({ error: `DIKAST_SANDBOX_BUSY: more than ${count} submissions are already waiting` });
 
-test("evaluator: a client may have 256 jobs and 4 test runs waiting, and closing rejects them", async (t) => {
+test("evaluator: a client may have 256 jobs and 512 test runs waiting, and closing rejects them", async (t) => {
   const { evaluator, give, work } = await evaluatorWith(t, {}, { cores: 1 });
   const giveMany = (count, options) =>
     Array.from({ length: count }, () => watch(evaluator.carryOut("node", running("a"), options)));
-  const [jobs, testRuns] = [giveMany(258), giveMany(5, { isTrial: true })];
+  const [jobs, testRuns] = [giveMany(258), giveMany(513, { isTrial: true })];
   await settle();
   await evaluator.close();
   const late = await give(running("b"));
-  assert.deepEqual([...jobs.slice(-2), ...testRuns.slice(-2), late], [CLOSED, busy(256), CLOSED, busy(4), CLOSED]);
+  assert.deepEqual([...jobs.slice(-2), ...testRuns.slice(-2), late], [CLOSED, busy(256), CLOSED, busy(512), CLOSED]);
   assert.deepEqual(work(), ["(a)"]);
 });
 
@@ -224,12 +224,14 @@ test("evaluator: with the full stack, a judge error is final", async (t) => {
   assert.deepEqual([job, work()], [{ value: verdict("JE") }, ["a"]]);
 });
 
-test("evaluator: test runs use free cores, and at most half as many as there are workers", async (t) => {
-  const { all, give, work } = await evaluatorWith(t, { workers: 4 }, { cores: 1 });
+test("evaluator: test runs use every free worker, and evaluations overtake those that wait", async (t) => {
+  const { all, give, work } = await evaluatorWith(t, { workers: 2 }, { cores: 1 });
   for (const name of ["t1", "t2", "t3"]) await give(judging(name), TEST_RUN);
-  assert.deepEqual([work(), lastOf(all[3]).job], [["", "", "t2", "t1"], judging("t1")]);
-  await finish(all[2]);
-  assert.deepEqual(work(), ["", "", "t2 t3", "t1"]);
+  assert.deepEqual([work(), lastOf(all[1]).job], [["t2", "t1"], judging("t1")]);
+  for (const name of ["a", "b"]) await give(running(name));
+  assert.deepEqual(work(), ["t2", "t1", "a"]);
+  await finish(all[0]);
+  assert.deepEqual(work(), ["t2 b", "t1", "a"]);
 });
 
 test("evaluator: a test run starts beside an evaluation if a core is free, and otherwise after 1.5 s", async (t) => {
