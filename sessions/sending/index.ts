@@ -8,6 +8,7 @@ export {
   PACKET_BYTES_MAX,
   PACKET_OVERHEAD_BYTES,
 } from "./frames.ts";
+export { Pacer } from "./pace.ts";
 export type { Compression } from "./part-cache.ts";
 export { Uplink } from "./uplink.ts";
 export type { PlainStreams, Via } from "./wire.ts";

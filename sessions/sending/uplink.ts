@@ -52,6 +52,16 @@ export class Uplink {
     this.#line = { wire, cache, pacer: new Pacer(), paced: new Lanes(), local: new Lanes(), serial: 0 };
   }
 
+  /** What a host sends to browsers uses the same line, and is paid for from the same bucket. */
+  get pacer(): Pacer {
+    return this.#line.pacer;
+  }
+
+  /** Whether the next piece for a peer is more urgent than a download. */
+  get hasBacklog(): boolean {
+    return (this.#line.paced.next()?.lane ?? "bulk") !== "bulk";
+  }
+
   send(to: NodeId, message: SignedMessage, via: Via, nowMs: number): void {
     const link = this.#linkTo(to);
     if (link === undefined) return this.#line.wire.onDropped?.();

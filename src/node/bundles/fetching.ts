@@ -48,6 +48,8 @@ export interface FetchOptions {
   readonly sources: () => readonly NodeId[];
   /** Without it, sages are asked like any other peer. */
   readonly swarm?: Swarm | undefined;
+  /** While it holds, the bundle is not needed yet, and peers send it only if they have capacity to spare. */
+  readonly isSpare?: () => boolean;
   readonly signal: AbortSignal;
   readonly onProgress?: (chunksDone: number, chunksTotal: number) => void;
 }
@@ -196,6 +198,7 @@ class Fetch {
   }
 
   #isOver(): boolean {
+    if (this.#options.isSpare?.() === true && Date.now() - this.#progressMs > INSIST_MS) return true;
     return (
       this.#partial.missing.size === 0 ||
       this.#options.signal.aborted ||
@@ -216,6 +219,7 @@ class Fetch {
   }
 
   #insistsAt(peer: NodeId): boolean {
+    if (this.#options.isSpare?.() === true) return false;
     if (this.#isSage(peer)) return this.#sparingLeftMs() <= 0;
     return Date.now() - this.#progressMs > INSIST_MS || this.#sources().length === 1;
   }

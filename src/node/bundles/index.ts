@@ -14,3 +14,4 @@ export { BundleFiles, chunkLength, openIndex } from "./bundle-files.ts";
 export { type FetchOptions, fetchBundle } from "./fetching.ts";
 export { askForHolding, isHeldAmong } from "./holding.ts";
 export { type BundleCounters, serveBundles } from "./serving.ts";
+export { spareRetryMs } from "./spare-copies.ts";

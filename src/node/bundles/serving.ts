@@ -5,7 +5,7 @@
  */
 import type { Connection, Stream } from "@libp2p/interface";
 import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
-import { writeInTurn } from "../network/direct-messages.ts";
+import { uplinkOf, writeInTurn } from "../network/direct-messages.ts";
 import { framePrefix, type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
@@ -13,6 +13,7 @@ import { isLocal } from "../network/paths.ts";
 import type { BundleFiles, Holding } from "./bundle-files.ts";
 import { Turns } from "./turns.ts";
 import { answer, bitsOf, BUNDLE_PROTOCOL, CHUNKS_PER_ANSWER, question, QUESTION_BYTES_MAX } from "./wire.ts";
+import { SpareCopies } from "./spare-copies.ts";
 
 /** The number of concurrent uploads, which keeps memory to a few MiB and waits short. */
 const UPLOADS_MAX = 6;
@@ -39,8 +40,9 @@ export async function serveBundles(
   host: Host,
   files: BundleFiles,
   isSage = (): boolean => false,
+  isLocked: (bundle: Hash) => boolean = () => false,
 ): Promise<BundleCounters> {
-  const serving = new Serving(host, files, isSage);
+  const serving = new Serving(host, files, isSage, isLocked);
   await host.handle(BUNDLE_PROTOCOL, (stream, connection) => serving.serve(stream, connection), {
     maxInboundStreams: BUNDLE_STREAMS_PER_PEER_MAX,
     maxOutboundStreams: BUNDLE_STREAMS_PER_PEER_MAX,
@@ -61,10 +63,13 @@ class Serving {
   readonly #host: Host;
   readonly #files: BundleFiles;
   readonly #isSage: () => boolean;
+  readonly #isLocked: (bundle: Hash) => boolean;
+  readonly #spareCopies = new SpareCopies();
   readonly #given = new Map<Hash, Given>();
   readonly #turns = new Turns(UPLOADS_MAX);
 
-  constructor(host: Host, files: BundleFiles, isSage: () => boolean) {
+  constructor(host: Host, files: BundleFiles, isSage: () => boolean, isLocked: (bundle: Hash) => boolean) {
+    this.#isLocked = isLocked;
     this.#isSage = isSage;
     this.#host = host;
     this.#files = files;
@@ -83,12 +88,31 @@ class Serving {
         const asked = codec.decode(question, frame.subarray(), QUESTION_BYTES_MAX);
         if (asked === undefined) throw new Error("malformed question");
         const holding = await this.#files.holding(asked.bundle);
-        await this.#answer(frames, upload, asked, holding);
+        await this.#answer(frames, upload, this.#rationed(asked, holding, connection), holding);
       }
     } catch (error) {
       // The end of the stream is expected.
       stream.abort(error as Error);
     }
+  }
+
+  /** Turns a request for a spare copy of secret tests into one that gets nothing, or one that is served. */
+  #rationed(
+    asked: codec.ShapeOf<typeof question>,
+    holding: Holding | undefined,
+    connection: Connection,
+  ): codec.ShapeOf<typeof question> {
+    const { bundle, insist, wanted } = asked;
+    if (insist || wanted.length === 0) return asked;
+    if (holding === undefined || !this.#isLocked(bundle)) return asked;
+    const pacer = uplinkOf(this.#host)?.pacer;
+    if (pacer === undefined || isLocal(connection)) return { ...asked, insist: true };
+    const nowMs = performance.now();
+    const refused = { ...asked, wanted: [] };
+    if (!this.#isSage()) return pacer.isSaturated(nowMs) ? refused : asked;
+    const bytes = Math.min(holding.index.length, Math.min(wanted.length, CHUNKS_PER_ANSWER) * BUNDLE_CHUNK_BYTES);
+    const peer = connection.remotePeer.toString() as NodeId;
+    return this.#spareCopies.take(bundle, peer, bytes, pacer, nowMs) ? { ...asked, insist: true } : refused;
   }
 
   async #answer(

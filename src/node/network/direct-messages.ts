@@ -56,6 +56,12 @@ export async function writeInTurn(
   else await messages.pass(peer, stream, bytes, { lane, flow: `${peer}/${stream.id}` });
 }
 
+export type SharedUplink = Pick<Uplink, "pacer" | "hasBacklog">;
+
+export function uplinkOf(host: Host): SharedUplink | undefined {
+  return byHost.get(host)?.uplink;
+}
+
 export class DirectMessages {
   readonly #host: Host;
   readonly #events: DirectMessageEvents;
@@ -85,6 +91,10 @@ export class DirectMessages {
       compression: DEFLATE,
     });
     byHost.set(host, this);
+  }
+
+  get uplink(): SharedUplink {
+    return this.#uplink;
   }
 
   async start(): Promise<void> {

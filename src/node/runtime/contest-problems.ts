@@ -144,9 +144,19 @@ export class ContestProblems {
   unlock(): void {
     const { library, machine } = this.#options;
     for (const { bundle, content, key } of lockedBundlesOf(machine.participant)) {
-      library.expect([{ problem: lockedName(bundle), bundle, content, isLocked: true }]);
+      library.expect([
+        { problem: lockedName(bundle), bundle, content, isLocked: true, canWait: () => this.#canTestsWait() },
+      ]);
       if (key !== undefined) library.release(lockedName(bundle), key);
     }
+  }
+
+  /** The organizer's machines need all tests. So does everyone after the end, to upsolve when the sage has gone. */
+  #canTestsWait(): boolean {
+    const { machine } = this.#options;
+    if (machine.sage() !== null) return false;
+    const { role, phase, secrecy } = machine.status();
+    return role !== "sage" && secrecy?.judge !== "trusted" && phase !== "ended";
   }
 
   /** Called when a problem becomes readable, so that its validator can be compiled. */

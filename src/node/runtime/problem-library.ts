@@ -10,7 +10,7 @@ import { handledElsewhere, logFailure, logRoutine } from "../../../system/errors
 import type { Checksums } from "../../../sandbox/index.ts";
 import type { ProblemState } from "../../api/views/index.ts";
 import type { Hash } from "../../../protocol/model/index.ts";
-import { fetchBundle, type FetchOptions } from "../bundles/index.ts";
+import { fetchBundle, type FetchOptions, spareRetryMs } from "../bundles/index.ts";
 import { openSealed } from "../packing/index.ts";
 import { type BundleSources, KeptBundles } from "./kept-bundles.ts";
 import type { Logger } from "./logging.ts";
@@ -24,6 +24,8 @@ export { type ProblemOnDisk, withSignal };
 /** A node's first seconds are reserved for registration and the first elections. */
 const FIRST_FETCH_MS = 6_000;
 const SETTLED_MS = 1_000;
+/** A contest ends by the clock, and nothing wakes a download that could wait until then. */
+const SPARE_CHECK_MS = 5_000;
 const REPAIR_WAIT_MS = 20_000;
 /** The minimum interval between progress reports. */
 const PROGRESS_EVERY_MS = 250;
@@ -33,8 +35,10 @@ export interface LibraryEntry {
   readonly bundle: Hash;
   /** The hash of the plain content. Null disables the check. */
   readonly content: Hash | null;
-  /** Secret tests. They are fetched like any bundle, but do not count as a problem of their own. */
+  /** Secret tests. They do not count as a problem of their own. */
   readonly isLocked?: boolean;
+  /** While it holds and the key is missing, the bundle is fetched only from spare capacity. */
+  readonly canWait?: () => boolean;
 }
 
 /** A problem whose files stay where they are until it is released. */
@@ -329,10 +333,16 @@ export class ProblemLibrary {
     const { signal } = this.#abort;
     const onProgress = (done: number, total: number): void =>
       this.#change(entry, { state: "fetching", chunksDone: done, chunksTotal: total, fault: null });
+    const isSpare = (): boolean => entry.users === 0 && !this.#keys.has(problem) && entry.canWait?.() === true;
     await this.#untilFirstFetch(entry);
     for (let failures = 0; ; failures += 1) {
-      if (await fetchBundle(bundle, { files, host, sources: peers, swarm, signal, onProgress })) break;
+      if (await fetchBundle(bundle, { files, host, sources: peers, swarm, signal, onProgress, isSpare })) break;
       signal.throwIfAborted();
+      if (isSpare()) {
+        await this.#restWhile(isSpare);
+        failures = 0;
+        continue;
+      }
       find?.(bundle);
       await this.#pauses.wait(backOff(failures));
     }
@@ -341,6 +351,14 @@ export class ProblemLibrary {
     if (entry.state !== "open")
       this.#change(entry, { state: "sealed", chunksDone: total, chunksTotal: total, fault: null });
     onFetched?.(problem, bundle);
+  }
+
+  async #restWhile(isSpare: () => boolean): Promise<void> {
+    const untilMs = performance.now() + spareRetryMs(this.#options.swarm?.knownContestants ?? 0, Math.random());
+    while (isSpare() && performance.now() < untilMs) {
+      await this.#pauses.wait(Math.min(SPARE_CHECK_MS, untilMs - performance.now()));
+      this.#abort.signal.throwIfAborted();
+    }
   }
 
   /** A judge that needs it now does not wait. */

@@ -5,7 +5,7 @@ import path from "node:path";
 import { logFailure, logRoutine } from "../../../system/errors/index.ts";
 import type { SageConfig } from "../../../sage/index.ts";
 import { packLanguagesOf } from "../../../sandbox/packs/using/index.ts";
-import type { ParticipantConfig, ParticipantState } from "../../../sessions/index.ts";
+import { lockedBundlesOf, type ParticipantConfig, type ParticipantState } from "../../../sessions/index.ts";
 import {
   type Capabilities,
   type Hash,
@@ -124,7 +124,8 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   );
   const files = new BundleFiles(path.join(settings.dataDirectory, "bundles"));
   await mkdir(path.join(settings.dataDirectory, "problems"), { recursive: true });
-  await serveBundles(network.host, files, () => network.isSage(network.id));
+  const isLocked = (id: string): boolean => lockedBundlesOf(machine.participant).some(({ bundle }) => bundle === id);
+  await serveBundles(network.host, files, () => network.isSage(network.id), isLocked);
   const contestants = (): readonly NodeId[] => network.connectedPeers().filter((id) => !network.isSage(id));
   const onProblem: ((status: ProblemStatus) => void)[] = [];
   const library = new ProblemLibrary({
