@@ -155,6 +155,7 @@ test("rolling upgrade: from 0.5.0: an older and an upgraded member sign the same
 for (const [version, commit] of [
   ["0.6.0", "55a38c26"],
   ["0.7.0", "29719460"],
+  ["0.8.0", "23a96d00"],
 ])
   test(`rolling upgrade: from ${version}: the members judge after each machine's upgrade`, {
     skip: skipWithout(commit),

@@ -13,7 +13,16 @@ import { tarEntries } from "../../sandbox/wasm/clang/tar.ts";
 export const RELEASES = path.resolve(import.meta.dirname, "..", "fixtures", "released");
 
 /** The commits of all releases, oldest first. */
-export const RELEASED_COMMITS = ["85cd43f", "f2bfc31", "23db08c", "7d256bc", "780ddfc", "55a38c2", "2971946"];
+export const RELEASED_COMMITS = [
+  "85cd43f",
+  "f2bfc31",
+  "23db08c",
+  "7d256bc",
+  "780ddfc",
+  "55a38c2",
+  "2971946",
+  "23a96d0",
+];
 
 /** The lines of every release's record of this kind, which `scripts/record-release.ts` wrote. */
 export function recordedLines(kind: "endpoints.jsonl" | "modules.txt"): string[] {
