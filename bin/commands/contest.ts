@@ -3,16 +3,13 @@ import { type Command, Help } from "commander";
 import { registerCheck } from "./contest/check.ts";
 import { registerCopy } from "./contest/copy.ts";
 import { registerImport } from "./contest/import.ts";
-import { registerAdministration } from "./contest/administration.ts";
 import { registerNew } from "./contest/new.ts";
 import { registerPack } from "./contest/pack.ts";
 import { registerReplace } from "./contest/replace.ts";
 import { registerStored } from "./contest/stored.ts";
-import { defineStart } from "./open.ts";
 import { registerKeys } from "./contest/secrecy.ts";
-import { registerWeights } from "./contest/weights.ts";
-import { registerRescue } from "./contest/rescue.ts";
 import { preferredNameOf } from "../support/preferred-names.ts";
+import { registerRunning } from "./contest/running.ts";
 
 /** `dikast decide` does what these did. They keep working, and have their own help. */
 const OLDER = ["state", "settle", "held", "times", "outage", "clock", "accept-time"];
@@ -28,11 +25,8 @@ export function registerContest(program: Command): void {
   registerPack(contest);
   registerImport(contest);
   contest.commandsGroup("Running a contest:");
-  defineStart(contest.command("start"));
-  registerAdministration(contest);
+  registerRunning(contest);
   registerReplace(contest);
-  registerWeights(contest);
-  registerRescue(contest);
   registerKeys(contest);
   contest.configureHelp({
     ...contest.configureHelp(),

@@ -12,39 +12,65 @@ const { cacheDirectory } = require("./runtime.cjs");
 /** The commands that have a bundle, each with its module in bin/commands. The others run long enough not to need one. */
 const BUNDLED = {
   help: "index",
+  begin: "homework",
   board: "board",
   clarify: "clarify",
+  contest: "contest/running",
   "dead-letters": "dead-letters",
+  decide: "decide",
   dispute: "dispute",
   evaluator: "evaluator",
+  grades: "grades",
+  helpers: "helpers",
+  invite: "invite",
+  judges: "judges",
+  jury: "jury",
+  limit: "limit",
+  login: "login",
+  logout: "login",
+  mark: "mark",
   notice: "notice",
   open: "open",
   peers: "peers",
   problems: "problems",
   registration: "registration",
   rejudge: "rejudge",
+  roster: "roster",
   run: "run",
+  standby: "standby",
   statement: "problems",
   status: "status",
   stop: "stop",
   submissions: "submissions",
   submit: "submit",
+  team: "team",
   test: "test",
+  token: "token",
   trace: "trace",
 };
+
+/** What the bundle of `contest` has. The other subcommands read problem packages or delete data. */
+const CONTEST_SUBCOMMANDS = new Set(
+  `accept-time clock disqualify end extend extra-time finalize freeze held import-work outage pause postpone
+   restart-window resume schedule settle start state times unfreeze weight withdraw`.split(/\s+/),
+);
 
 /** The bundle that can run these arguments, or undefined. */
 function bundleFor(args) {
   const [first, second] = args.filter((arg, index) => !arg.startsWith("-") && args[index - 1] !== "--data-dir");
   const name = (first === "help" ? second : first) ?? "help";
+  if (name === "contest" && !CONTEST_SUBCOMMANDS.has(args[args.indexOf(name) + 1])) return undefined;
+  if (name === "contest" && first === "help") return undefined;
   return Object.hasOwn(BUNDLED, name) ? name : undefined;
 }
 
+/** These also work on files or processes of their own. */
+const NEEDS_OWN_NODE = ["evaluator", "grades", "problems", "statement", "test", "token"];
 /**
- * These commands only talk to a running node or evaluator, and a second Node process would double their time. Their
+ * The others only talk to a running node or evaluator, and a second Node process would double their time. Their
  * bundles may use nothing newer than Node 20.12 and `Promise.withResolvers`; test/bin/bundles.long.test.ts checks that.
  */
-const PORTABLE = new Set(["help", "board", "run", "status", "submit"]);
+const PORTABLE = new Set(Object.keys(BUNDLED).filter((name) => !NEEDS_OWN_NODE.includes(name)));
 
 /** True if the bundle for these arguments runs on a Node of this version, although the rest of dikast does not. */
 function isPortable(args, version = process.versions.node) {
@@ -54,7 +80,7 @@ function isPortable(args, version = process.versions.node) {
   if (args.some((arg) => /[*?]/.test(arg))) return false;
   // These options of `run` load modules from outside its bundle.
   if (args.some((arg) => /^--(library|sandbox)/.test(arg))) return false;
-  return args[0] === "help" || args[0]?.startsWith("-") ? args.length === 1 : PORTABLE.has(args[0] ?? "help");
+  return args[0] === "help" || args[0]?.startsWith("-") ? args.length === 1 : PORTABLE.has(bundleFor(args));
 }
 
 function withResolvers() {
@@ -126,4 +152,4 @@ function writeCodeCache(file, id, script) {
   }
 }
 
-module.exports = { BUNDLED, bundleFor, isPortable, PORTABLE, runBundle };
+module.exports = { BUNDLED, bundleFor, CONTEST_SUBCOMMANDS, isPortable, PORTABLE, runBundle };

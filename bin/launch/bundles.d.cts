@@ -2,5 +2,6 @@
 export const BUNDLED: Readonly<Record<string, string>>;
 export function bundleFor(args: readonly string[]): string | undefined;
 export function runBundle(root: string, directory: string | undefined, name: string): boolean;
+export const CONTEST_SUBCOMMANDS: ReadonlySet<string>;
 export const PORTABLE: ReadonlySet<string>;
 export function isPortable(args: readonly string[], version?: string): boolean;

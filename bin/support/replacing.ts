@@ -3,6 +3,7 @@ import { statSync } from "node:fs";
 import type { Command } from "commander";
 import { rootDirectory } from "./options.ts";
 import { printable, printNote } from "./output.ts";
+import { ensureOwnNode } from "./own-node.ts";
 
 /** The other commands with these options refuse an existing file, or add to it. */
 export const EXPORTERS: ReadonlySet<string> = new Set([
@@ -28,6 +29,7 @@ export async function keepReplacedFiles(_program: Command, command: Command): Pr
   const isJson = options["json"] === true;
   for (const file of FILE_OPTIONS.map((name) => options[name])) {
     if (typeof file !== "string" || statSync(file, { throwIfNoEntry: false })?.isFile() !== true) continue;
+    await ensureOwnNode();
     try {
       const { keepCopy } = await import("../../system/files/replaced/index.ts");
       const copy = await keepCopy(rootDirectory(command.optsWithGlobals()), file);

@@ -3,7 +3,9 @@ import { readFileSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { test } from "node:test";
-import { BUNDLED, bundleFor, isPortable, PORTABLE, runBundle } from "../../bin/launch/bundles.cjs";
+import { Command } from "commander";
+import { registerRunning } from "../../bin/commands/contest/running.ts";
+import { BUNDLED, bundleFor, CONTEST_SUBCOMMANDS, isPortable, PORTABLE, runBundle } from "../../bin/launch/bundles.cjs";
 import { cachedBundle, makeBundle } from "../../bin/launch/checkout/make-bundle.ts";
 import { start } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -17,10 +19,20 @@ test("bundles: arguments choose the bundle, and long-running commands have none"
   assert.deepEqual(chosen, ["help", "help", "run", "status", undefined, undefined]);
 });
 
+test("bundles: that of `contest` runs exactly the subcommands that it has, also on an older Node", () => {
+  const contest = new Command();
+  registerRunning(contest);
+  assert.deepEqual(new Set(contest.commands.map((command) => command.name())), CONTEST_SUBCOMMANDS);
+  for (const line of ["contest start --in 5", "decide", "invite"])
+    assert.ok(isPortable(line.split(" "), "20.12.0"), line);
+  for (const line of ["contest", "contest new start", "contest --help start", "help contest start"])
+    assert.deepEqual([bundleFor(line.split(" ")), isPortable(line.split(" "), "20.12.0")], [undefined, false], line);
+});
+
 /**
  * What Node 20.12 lacks. `Promise.withResolvers` is supplied by the launcher. The modules that read a stopped contest,
  * read a library or open a sandbox are loaded only after the command has restarted on dikast's own Node.
- * No portable command updates the backup or replaces an export.
+ * So is the one that keeps a replaced export, and no command updates the backup while a node runs.
  */
 const NEWER_THAN_NODE_20 =
   /\.(groupBy|fromAsync|toArray|union|intersection|difference|isSubsetOf|getBuiltinModule)\(|\b(Promise\.try|RegExp\.escape|Iterator\.|DisposableStack)|\.(keys|values|entries)\(\)\.(map|filter|flatMap|some|every|find|take|reduce)\(|require\("\.\.\/(?!commands\/|\.\.\/src\/host\/(reading|backup\/keeper)\.|\.\.\/(system\/(yaml|files\/replaced)|problems\/packages)\/index\.|\.\.\/sandbox\/(docker|fake|wasm\/evaluator)\/index\.)/;
@@ -87,8 +99,8 @@ test("bundles: every short command can be bundled, and pulls in nothing heavy", 
     const reached = code.replace(/if\(broker>0\)\{[^}]*\}/, "");
     if (PORTABLE.has(name)) assert.equal(NEWER_THAN_NODE_20.exec(reached)?.[0], undefined, name);
     const kilobytes = code.length / 1000;
-    // `test` reads problem packages.
-    const limit = name === "test" ? 700 : 260;
+    // `test` reads problem packages, and the others have many subcommands.
+    const limit = { test: 700, contest: 350, team: 300 }[name] ?? 260;
     assert.ok(kilobytes < limit, `${name} has ${kilobytes} kB: load its large imports with await import()`);
   }
 });

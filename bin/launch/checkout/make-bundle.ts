@@ -83,6 +83,9 @@ function ownModules(root: string, command: string, reexporting: Set<string>): Pl
       bundler.onResolve({ filter: /./ }, ({ path: wanted, importer, resolveDir, kind }) => {
         if (!isOwn(resolveDir) || wanted.startsWith("node:")) return undefined;
         const file = wanted.startsWith(".") ? path.resolve(resolveDir, wanted) : undefined;
+        // A module in a command's folder, such as contest/running.ts, stands in for the whole command.
+        const whole = path.dirname(command) + path.extname(command);
+        if (importer === table && file === whole) return { path: command, sideEffects: false };
         // Other commands, and whatever is loaded on demand from outside bin/, stay where they are.
         const isLazy = kind === "dynamic-import" && (importer === table ? file !== command : !file?.startsWith(bin));
         // The bundle's `require` is that of bin/launch.
