@@ -23,6 +23,8 @@ jobs:
           # The upgrade tests run earlier releases from the history.
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # The installation tests take their versions of Node from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
       - run: bash .ci/run --all
         env:
           # This adds the installation from a Git URL.

@@ -1,9 +1,7 @@
 /** Types for the parts of `runtime.cjs` that TypeScript code uses. */
 type Environment = Readonly<Record<string, string | undefined>>;
 
-export const NODE_PACKAGES: Readonly<Record<string, string>>;
 export function isNewEnough(version: string, platform?: string): boolean;
 export function unsupported(platform?: string, arch?: string): string | undefined;
 export function cacheDirectory(environment?: Environment): string;
 export function sharedNodeDirectory(environment?: Environment): string;
-export function npm(args: readonly string[], cwd: string): Promise<void>;

@@ -11,10 +11,11 @@ function start(args) {
     writeSync(1, `${JSON.parse(readFileSync(path.join(ROOT, "package.json"), "utf8")).version}\n`);
     return;
   }
-  const { fail, findNode, nodeBinary, runUnder } = require("./runtime.cjs");
+  const { fail, findNode, runUnder } = require("./runtime.cjs");
   const isCheckout = existsSync(path.join(__dirname, "checkout"));
   const binary = findNode(isCheckout ? path.join(ROOT, ".tools", "node") : undefined);
   if (binary === undefined && !isCheckout) {
+    const { nodeBinary } = require("./install/node.cjs");
     const { withProgress } = require("./progress.cjs");
     void withProgress("installing", nodeBinary()).then((installed) => runUnder(installed, __filename, args), fail);
     return;

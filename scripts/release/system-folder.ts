@@ -6,14 +6,13 @@
  *     app/                     the built package, with the language packs in app/languages/
  *     licenses/
  */
-import { createHash } from "node:crypto";
 import { chmodSync, cpSync, globSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { NODE_PACKAGES } from "../../bin/launch/runtime.cjs";
 import { readLock, writeLicenses } from "../../src/licenses/index.ts";
 import { copyDependencies } from "../bundle-dependencies.ts";
 import type { DebianArchitecture } from "./debian.ts";
-import { cachedFolder, ROOT, tool } from "./tools.ts";
+import { nodeFolder, type NodeSource } from "./node.ts";
+import { npmPackage, ROOT, tool } from "./tools.ts";
 
 export const FILES: string = path.join(import.meta.dirname, "files");
 
@@ -35,25 +34,11 @@ export function debianArchitecture({ arch }: System): DebianArchitecture {
   return arch === "x64" ? "amd64" : "arm64";
 }
 
-/** Downloads an npm package for any system, and returns its folder. */
-export function npmPackage(name: string, integrity?: string): Promise<string> {
-  return cachedFolder(name.replace("/", "+"), async (folder) => {
-    const file = path.join(folder, (await tool("npm", ["pack", "--silent", name], { cwd: folder })).trim());
-    const found = `sha512-${createHash("sha512").update(readFileSync(file)).digest("base64")}`;
-    if (integrity !== undefined && found !== integrity) throw new Error(`${name} is not the package in the lock file`);
-    await tool("tar", ["--extract", "--file", file, "--strip-components=1", "--no-same-owner"], { cwd: folder });
-    rmSync(file);
-  });
-}
-
-export function nodePackage({ platform, arch }: System): Promise<string> {
-  return npmPackage(NODE_PACKAGES[`${platform}-${arch}`] ?? "");
-}
-
 /** A package of the lock file that npm installs only on its own system. */
 export function lockedPackage(name: string): Promise<string> {
   const entry = readLock(ROOT)[`node_modules/${name}`];
-  if (entry === undefined) throw new Error(`the lock file has no ${name}; run scripts/lock-platforms.ts`);
+  if (entry?.integrity === undefined)
+    throw new Error(`the lock file has no hash for ${name}; run scripts/lock-platforms.ts`);
   return npmPackage(`${name}@${entry.version}`, entry.integrity);
 }
 
@@ -83,15 +68,20 @@ export async function buildShared(work: string, isQuick: boolean, builtPackage?:
   return shared;
 }
 
-export async function systemFolder(shared: string, system: System, folder: string): Promise<string> {
+export async function systemFolder(
+  shared: string,
+  system: System,
+  folder: string,
+  source: NodeSource,
+): Promise<string> {
   const { platform, arch } = system;
   await tool("cp", ["--archive", "--link", shared, folder]);
   const node = platform === "win32" ? "node.exe" : "node";
   mkdirSync(path.join(folder, "runtime"));
-  cpSync(path.join(await nodePackage(system), "bin", node), path.join(folder, "runtime", node));
+  cpSync(path.join(await nodeFolder(`${platform}-${arch}`, source), "bin", node), path.join(folder, "runtime", node));
   chmodSync(path.join(folder, "runtime", node), 0o755);
-  // The package for Windows has no licence file.
-  const licensed = await nodePackage(platform === "win32" ? SYSTEMS.linuxIntel : system);
+  // Node for Windows comes without a licence file.
+  const licensed = await nodeFolder(platform === "win32" ? "linux-x64" : `${platform}-${arch}`, source);
   cpSync(path.join(licensed, "LICENSE"), path.join(folder, "licenses", "node.txt"));
 
   const addOn = `@node-datachannel/${platform}-${arch}${{ win32: "-msvc", linux: "-gnu", darwin: "" }[platform]}`;

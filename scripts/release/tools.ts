@@ -1,6 +1,7 @@
 /** Runs the programs that a release is built with. */
 import { spawn } from "node:child_process";
-import { existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
+import { hash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import { cacheDirectory } from "../../bin/launch/runtime.cjs";
 
@@ -40,4 +41,15 @@ export async function cachedFolder(name: string, fill: (folder: string) => Promi
     rmSync(partial, { recursive: true, force: true });
   }
   return folder;
+}
+
+/** Downloads an npm package for any system, and returns its folder. @throws Error unless it has this hash. */
+export function npmPackage(name: string, integrity: string): Promise<string> {
+  return cachedFolder(`${name.replace("/", "+")}-${hash("sha256", integrity).slice(0, 8)}`, async (folder) => {
+    const file = path.join(folder, (await tool("npm", ["pack", "--silent", name], { cwd: folder })).trim());
+    if (`sha512-${hash("sha512", readFileSync(file), "base64")}` !== integrity)
+      throw new Error(`${name} does not have its pinned hash`);
+    await tool("tar", ["--extract", "--file", file, "--strip-components=1", "--no-same-owner"], { cwd: folder });
+    rmSync(file);
+  });
 }

@@ -4,24 +4,24 @@ import { rm } from "node:fs/promises";
 import { test } from "node:test";
 import { NPM_SETTINGS } from "../install/npm-settings.ts";
 import { lacking, succeeds, workFolder } from "./machines.ts";
-import { userWithClone } from "./user-with-clone.ts";
+import { cleanDebian, userWithClone } from "./user-with-clone.ts";
 
 const VERSIONS = [
-  // The first Node 18, with the npm that it came with.
-  { node: "18.0.0", npm: "8.6.0" },
-  { node: "26.15.1", npm: "12.2.3" },
+  // An early Node 18, with the npm that Node 18 first came with.
+  { node: 18, npm: 8 },
+  { node: 26, npm: 12 },
 ];
 
 for (const versions of VERSIONS) {
   test(`a fresh clone: Node ${versions.node}, npm ${versions.npm}`, {
-    skip: lacking("mmdebstrap", "git"),
+    skip: lacking("mmdebstrap", "micromamba", "git"),
   }, async (t) => {
     const work = workFolder();
     // Deleting both clones can take longer than the test runner gives a process to exit.
     t.after(async () => await rm(work, { recursive: true, force: true }));
-    const { online, offline } = await userWithClone(versions, work);
+    const { online, offline } = await userWithClone(versions, work, await cleanDebian());
     const machine = await succeeds(offline("id -u && node -v && npm -v && ! command -v cc && ! test -e ../shared"));
-    assert.equal(machine.stdout, `1000\nv${versions.node}\n${versions.npm}\n`);
+    assert.equal(machine.stdout.replaceAll(/\..*/g, ""), `1000\nv${versions.node}\n${versions.npm}\n`);
     await succeeds(offline('bin/dikast --version && ln -s "$PWD/bin/dikast" ~/link && ~/link --version'));
     // This installation also fills npm's cache, so that the two commands can repeat it without a network.
     await succeeds(

@@ -31,7 +31,7 @@ export function workFolder(): string {
 export async function downloads(...names: string[]): Promise<(ending: string) => string> {
   const built = process.env.DIKAST_TEST_DOWNLOADS;
   const folder = path.resolve(built ?? workFolder());
-  const options = ["--quick", "--out", folder];
+  const options = ["--quick", "--node-from-npm", "--out", folder];
   if (process.env.DIKAST_TEST_BUILT === "1") options.push("--package", path.join(ROOT, "dist"));
   if (built === undefined)
     await tool(process.execPath, [path.join(ROOT, "scripts", "release.ts"), ...options, ...names]);

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { globSync, mkdirSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { lockedPackage, nodePackage, SYSTEMS } from "../../scripts/release/system-folder.ts";
+import { nodeFolder } from "../../scripts/release/node.ts";
+import { lockedPackage } from "../../scripts/release/system-folder.ts";
 import { ROOT } from "../../scripts/release/tools.ts";
 import { isLong } from "../../scripts/testing/schedule.ts";
 import { lacking, workFolder } from "./machines.ts";
@@ -45,7 +46,7 @@ test("Windows: each pattern of integration tests matches a file", () => {
 
 test("Windows: the quick tests", { skip: lacking(), concurrency: 3 }, async (t) => {
   const mounts = [
-    ["--ro-bind", path.join(await nodePackage(SYSTEMS.windows), "bin"), "/node"],
+    ["--ro-bind", path.join(await nodeFolder("win32-x64", "npm"), "bin"), "/node"],
     ["--ro-bind", ROOT, "/project/dikast", "--chdir", "/project/dikast"],
     ["--ro-bind-try", path.join(ROOT, "..", "shared"), "/project/shared"],
   ];

@@ -5,13 +5,14 @@
  */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { before, test } from "node:test";
 import { temporaryDirectory } from "../support/directories.ts";
 import { checkPage } from "./installed-page.ts";
 import { checkLibraryExamples } from "./library-examples.ts";
+import { lacksPinnedNodes, pinnedNode, pinnedNpm } from "./versions.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
 const STEP_MS_MAX = 12 * 60 * 1000;
@@ -53,19 +54,13 @@ function plainEnvironment(): NodeJS.ProcessEnv {
 }
 
 /** An empty place with a Node of that major version and an npm that supports it. */
-function placeWithNode(directory: string, major: string): Installation {
+async function placeWithNode(directory: string, major: string): Promise<Installation> {
   const environment = plainEnvironment();
-  const node = path.join(directory, "node");
-  mkdirSync(node);
-  writeFileSync(path.join(node, "package.json"), '{"private":true}');
-  const npm = Number(major) < 24 ? "npm@10" : "npm@12";
-  run("npm", ["install", ...NPM_FLAGS, `node@${major}`, npm], node, environment);
-  environment["PATH"] = [
-    path.join(directory, "global", "bin"),
-    path.join(node, "node_modules", "node", "bin"),
-    path.join(node, "node_modules", ".bin"),
-    environment["PATH"],
-  ].join(path.delimiter);
+  const bin = path.join(directory, "bin");
+  mkdirSync(bin);
+  symlinkSync(path.join(await pinnedNode(major), "bin", "node"), path.join(bin, "node"));
+  symlinkSync(path.join(await pinnedNpm(Number(major) < 24 ? 10 : 12), "bin", "npm-cli.js"), path.join(bin, "npm"));
+  environment["PATH"] = [path.join(directory, "global", "bin"), bin, environment["PATH"]].join(path.delimiter);
   environment["XDG_CACHE_HOME"] = path.join(directory, "cache");
   const version = run("node", ["--version"], directory, environment);
   assert.match(version, new RegExp(`^v${major}\\.`));
@@ -111,8 +106,10 @@ before(() => {
 
 for (const kind of ["package", "git"] as const) {
   for (const major of CASES[kind]) {
-    test(`npm install --global, ${kind}, Node ${major}: a contest runs`, async (context) => {
-      const place = placeWithNode(await temporaryDirectory(context), major);
+    test(`npm install --global, ${kind}, Node ${major}: a contest runs`, {
+      skip: lacksPinnedNodes(),
+    }, async (context) => {
+      const place = await placeWithNode(await temporaryDirectory(context), major);
       const { directory, environment } = place;
       const source = SOURCES[kind](directory);
       const work = path.join(directory, "work");

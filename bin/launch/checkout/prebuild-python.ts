@@ -1,6 +1,6 @@
 /**
  * Builds the metered Python interpreter and its snapshot into the sandbox's cache. It runs while the dependencies are
- * still being installed, so it may import none of them. NODE_PATH leads to Pyodide's files.
+ * still being installed, so it may import none of them. Only Pyodide's files are there.
  */
 import path from "node:path";
 import { isMainThread, Worker } from "node:worker_threads";

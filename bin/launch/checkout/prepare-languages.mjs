@@ -29,7 +29,7 @@ export async function prepareCompiler(binary, { inBackground, environment }) {
   else await withProgress("preparing the C++ compiler", ended);
 }
 
-/** `environment` has the NODE_PATH that leads to Pyodide. */
+/** Needs no dependency but Pyodide. */
 export async function preparePython(binary, environment) {
   const script = fileURLToPath(new URL("prebuild-python.ts", import.meta.url));
   // The interpreter only starts once, so little of it is worth optimizing.

@@ -2,14 +2,15 @@ import assert from "node:assert/strict";
 import { existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { isNewEnough, NODE_PACKAGES, sharedNodeDirectory, unsupported } from "../../../bin/launch/runtime.cjs";
+import { NODE_PACKAGES } from "../../../bin/launch/install/node.cjs";
+import { isNewEnough, sharedNodeDirectory, unsupported } from "../../../bin/launch/runtime.cjs";
 
 const ROOT = path.resolve(import.meta.dirname, "../../..");
 const PLATFORMS = ["linux-x64", "linux-arm64", "darwin-x64", "darwin-arm64", "win32-x64"] as const;
 
 test("launcher: every system has a Node package that is new enough", () => {
   assert.deepEqual(Object.keys(NODE_PACKAGES).sort(), [...PLATFORMS].sort());
-  for (const name of Object.values(NODE_PACKAGES)) assert.ok(isNewEnough(name.split("@").at(-1) ?? ""), name);
+  for (const { name, version } of Object.values(NODE_PACKAGES)) assert.ok(isNewEnough(version), name);
 });
 
 test("the database's binary is there for every system, and Windows on ARM is told what to do", () => {

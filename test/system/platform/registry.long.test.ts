@@ -3,7 +3,8 @@ import { execFile } from "node:child_process";
 import path from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { isNewEnough, NODE_PACKAGES } from "../../../bin/launch/runtime.cjs";
+import { NODE_PACKAGES } from "../../../bin/launch/install/node.cjs";
+import { isNewEnough } from "../../../bin/launch/runtime.cjs";
 
 const ROOT = path.resolve(import.meta.dirname, "../../..");
 const PLATFORMS = Object.keys(NODE_PACKAGES);
@@ -12,7 +13,7 @@ const PLATFORMS = Object.keys(NODE_PACKAGES);
 async function registryEntry(wanted: string): Promise<Readonly<Record<string, unknown>> | "offline"> {
   const npm = process.env["npm_execpath"] ?? "";
   const [command, first] = /\.c?js$/.test(npm) ? [process.execPath, [npm]] : ["npm", []];
-  const asked = [...first, "view", wanted, "version", "os", "cpu", "--json", "--fetch-retries=0"];
+  const asked = [...first, "view", wanted, "version", "os", "cpu", "dist.integrity", "--json", "--fetch-retries=0"];
   try {
     const { stdout } = await promisify(execFile)(command, asked, { cwd: ROOT, timeout: 120_000 });
     return JSON.parse(stdout === "" ? "{}" : stdout) as Readonly<Record<string, unknown>>;
@@ -24,14 +25,17 @@ async function registryEntry(wanted: string): Promise<Readonly<Record<string, un
 }
 
 test("launcher: the npm registry has the Node package of every system", async (context) => {
-  const entries = await Promise.all(PLATFORMS.map((platform) => registryEntry(NODE_PACKAGES[platform] ?? "")));
+  const entries = await Promise.all(
+    Object.values(NODE_PACKAGES).map(({ name, version }) => registryEntry(`${name}@${version}`)),
+  );
   for (const [index, platform] of PLATFORMS.entries()) {
-    const wanted = NODE_PACKAGES[platform] ?? "";
-    const version = wanted.split("@").at(-1) ?? "";
+    const { name, version, integrity } = NODE_PACKAGES[platform];
+    const wanted = `${name}@${version}`;
     assert.ok(isNewEnough(version), wanted);
     const entry = entries[index] ?? {};
     if (entry === "offline") return context.skip("the npm registry cannot be reached from here");
     assert.equal(entry["version"], version, `${wanted} is not in the registry`);
+    assert.equal(entry["dist.integrity"], integrity, wanted);
     const [os, cpu] = platform.split("-");
     assert.ok([entry["os"]].flat().includes(os) && [entry["cpu"]].flat().includes(cpu), `${wanted}: ${platform}`);
   }
