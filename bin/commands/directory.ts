@@ -16,6 +16,7 @@ import { withApi } from "../support/api.ts";
 import { listedText } from "../support/listed-contest.ts";
 import { dataDirectory, rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, EXIT_FAILURE, print, printable, printJson, styled } from "../support/output.ts";
+import { ifUnavailable } from "../../src/api/client/index.ts";
 
 const ADD_HELP = `
 The contest must be running on this machine (\`dikast sage\`). The entry contains the invite, so anyone who can read the
@@ -59,7 +60,7 @@ export function registerDirectory(program: Command): void {
 
 async function add(file: string, options: SharedOptions): Promise<void> {
   const { invite, startsAt, current } = await withApi(options, async (api) => ({
-    current: await api.call("directory-entry", {}).catch(() => undefined),
+    current: await api.call("directory-entry", {}).catch(ifUnavailable(undefined)),
     invite: (await api.call("node", {})).invite,
     startsAt: (await api.call("status", {})).status.startsAt,
   }));

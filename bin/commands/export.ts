@@ -38,6 +38,7 @@ import { REPLACE_OPTION } from "../support/replacing.ts";
 import { ageLines, noteLines, notesAt } from "../support/results-age.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
 import { warnOfOpenItems } from "../support/open-items.ts";
+import { warnUnknown } from "../support/unknown.ts";
 
 const FORMATS = {
   tsv: standingsTsv,
@@ -396,7 +397,9 @@ async function standings(options: ExportOptions): Promise<ExportedStandings> {
     const shown = formatOf(options) === "html" ? board : await withExternalIds(api, board);
     const standings = { contestName: status.name ?? "Contest", board: shown, medals, age: ageIn(status), notes };
     // A node of an earlier release does not know the operation.
-    const counts = board.frozen ? undefined : await api.call("confirmations", {}).catch(() => undefined);
+    const counts = board.frozen
+      ? undefined
+      : await api.call("confirmations", {}).catch(warnUnknown("how many verdicts are confirmed"));
     if (counts === undefined) return standings;
     const { verdicts, confirmed, corrected } = counts;
     return { ...standings, confirmations: { verdicts, confirmed, corrected } };

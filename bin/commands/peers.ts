@@ -10,6 +10,7 @@ import { dependentsWarning, pathText } from "../support/network.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { print, printable, printJson, shortId, styled, table } from "../support/output.ts";
 import { hinted } from "../support/command-scope.ts";
+import { warnUnknown } from "../support/unknown.ts";
 
 export function registerPeers(program: Command): void {
   withSharedOptions(program.command("peers"))
@@ -36,8 +37,8 @@ export function registerPeers(program: Command): void {
 /** A sage also knows the other organizers' names, and those who have registered before there is a member list. */
 async function peersAt(api: ApiClient): Promise<readonly PeerView[]> {
   const { peers } = await api.call("peers", {});
-  const { machines = [] } = (await api.call("in-charge", {}).catch(() => undefined)) ?? {};
-  const reply = await api.request({ type: "registrations" }).catch(() => undefined);
+  const { machines = [] } = (await api.call("in-charge", {}).catch(warnUnknown("the organizers' names"))) ?? {};
+  const reply = await api.request({ type: "registrations" }).catch(warnUnknown("who has registered"));
   const registrations = reply?.type === "registrations" ? reply.registrations : [];
   const registered = new Map(registrations.map((each) => [each.node, each]));
   return peers.map((peer) => {

@@ -46,6 +46,7 @@ import {
 } from "../support/output.ts";
 import { LATE_FACTS_TEXT } from "../../protocol/model/results-age.ts";
 import { withTimeLimits } from "./contest/pack.ts";
+import { warnUnknown } from "../support/unknown.ts";
 
 interface SiteOptions {
   readonly out: string;
@@ -202,7 +203,9 @@ async function countOpenItems(root: string, id: string): Promise<number> {
   const known = contestsIn(root).find(({ contest }) => contest === id);
   if (known === undefined) return 0;
   // A contestant's node refuses, and one of an earlier release does not know the operation.
-  const items = known.isRunning ? await withApiAt(known.directory, openItemsAt).catch(() => undefined) : undefined;
+  const items = known.isRunning
+    ? await withApiAt(known.directory, openItemsAt).catch(warnUnknown("what is still open"))
+    : undefined;
   return (items ?? GRADES_FILE.read(known.directory)?.grades.warnings ?? []).length;
 }
 

@@ -10,6 +10,7 @@ import { dependentsWarning } from "../support/network.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, forTerminal, print, printable, printJson, printNote } from "../support/output.ts";
 import { confirm } from "../support/confirm.ts";
+import { warnUnknown } from "../support/unknown.ts";
 
 export function registerStop(program: Command): void {
   withSharedOptions(program.command("stop"))
@@ -56,7 +57,9 @@ async function untilRunning(root: string, countMax: number): Promise<void> {
 
 /** This is no reason to ask: nothing is lost, and released scripts stop a sage during registration. */
 async function noteLastSage(options: SharedOptions): Promise<void> {
-  const successors = await withApi(options, async (api) => await api.call("successors", {})).catch(() => undefined);
+  const successors = await withApi(options, async (api) => await api.call("successors", {})).catch(
+    warnUnknown("whether this is the last sage", "DIKAST_NOT_RUNNING"),
+  );
   const note = stoppedSageNote(successors);
   if (note !== null) printNote(`${forTerminal(note, undefined, "stderr")}\n`);
 }
@@ -65,7 +68,7 @@ async function noteUndelivered(options: SharedOptions): Promise<void> {
   await withApi(options, async (api) => {
     const { count } = await api.request({ type: "undelivered" });
     if (count > 0) printNote(`warning: ${undeliveredWarning(count)}\n`);
-  }).catch(() => undefined);
+  }).catch(warnUnknown("whether everything is delivered", "DIKAST_NOT_RUNNING"));
 }
 
 /** Released scripts stop a finalized contest without a question, so this is only a note too. */
@@ -76,7 +79,7 @@ async function noteLateWork(options: SharedOptions): Promise<void> {
     const name = printable((await api.call("status", {})).status.name ?? "this contest");
     const waiting = counted(lateUnjudged, "late submission");
     printNote(`this is the last trusted judge of ${name}; ${waiting} will have no verdict until one is online again\n`);
-  }).catch(() => undefined);
+  }).catch(warnUnknown("whether late work is waiting", "DIKAST_NOT_RUNNING"));
 }
 
 /** A node that cannot answer, such as one that is still starting, must not be impossible to stop. */
@@ -88,6 +91,6 @@ export async function warningsAbout(options: SharedOptions): Promise<readonly st
     if (!(await api.call("is-last-judge", {})).isLast) return;
     const name = printable((await api.call("status", {})).status.name ?? "this contest");
     warnings.push(`this is the last trusted judge of ${name}; its submissions will wait until one is online again`);
-  }).catch(() => undefined);
+  }).catch(warnUnknown("who depends on this node", "DIKAST_NOT_RUNNING"));
   return warnings.filter((warning) => warning !== null);
 }

@@ -29,6 +29,7 @@ import { phaseText, verdictLines, withDetail } from "../support/submissions.ts";
 import { SOURCE_BYTES_MAX } from "../../protocol/model/limits.ts";
 import { mayBeAnswers, packAnswers } from "../support/answer-files.ts";
 import { problemNamed } from "../../protocol/model/swapped-problems.ts";
+import { warnUnknown } from "../support/unknown.ts";
 
 interface SubmitOptions extends SharedOptions {
   readonly problem?: string;
@@ -94,8 +95,8 @@ Examples:
         const note = "no answer yet; still trying, so do not submit it again";
         const { submission } = checked(await noteIfSlow(note, api.request(submit)));
         // A node of an earlier release does not know this operation.
-        const waiting = await api.request({ type: "undelivered" }).catch(() => ({ count: 1, reason: null }));
-        const delivered = waiting.count === 0;
+        const waiting = await api.request({ type: "undelivered" }).catch(warnUnknown("whether it was delivered"));
+        const delivered = waiting?.count === 0;
         if (options.json === true)
           printJson({ type: "submitted", submission, contest, contestName, problem: to?.id, delivered });
         else
@@ -103,7 +104,7 @@ Examples:
             `submitted ${submission}\nto ${printable(`${contestName}`)}, problem ${titleAmong(problems, to?.id ?? problem)}`,
           );
         if (options.watch === true) await watch(api, submission, options.json === true);
-        else if (!delivered && options.json !== true) printNote(undeliveredNote(waiting.reason));
+        else if (!delivered && options.json !== true) printNote(undeliveredNote(waiting?.reason ?? null));
       });
     });
 }
@@ -184,7 +185,10 @@ async function watch(api: ApiClient, submission: Hash, json: boolean): Promise<v
     const view = checked(await api.request({ type: "submission", submission })).submission;
     if (last === before && view.phase === "queued" && view.waits !== before.waits) show(view);
   };
-  const timer = setInterval(() => void checkWait().catch(() => undefined), SLOW_MS);
+  const timer = setInterval(
+    () => void checkWait().catch(warnUnknown("why it is waiting", "DIKAST_API_CLOSED")),
+    SLOW_MS,
+  );
   try {
     for await (const body of api.stream({ type: "watch", submission })) show(checked(body).submission);
   } finally {

@@ -7,6 +7,7 @@ import type { SharedOptions } from "../support/options.ts";
 import { CommandError } from "../support/output.ts";
 import { encodedFiles } from "../support/program-files.ts";
 import type { HookNode } from "./run.ts";
+import { warnUnknown } from "../support/unknown.ts";
 
 /** Git waits for the hook. A node that is slower than this sends the commit itself when it can. */
 const ANSWER_MS_MAX = 5_000;
@@ -27,7 +28,7 @@ export const RUNNING_NODES: HookNode = {
     const command = { type: "submit", problem, language, ...encodedFiles(files) } as const;
     return await withApi(optionsFor(known), async (api) => {
       // If the earlier source cannot be read in time, a repeated attempt is better than a missing one.
-      if (await repeatsLatest(api, command, files).catch(() => false))
+      if (await repeatsLatest(api, command, files).catch(warnUnknown("whether this was already submitted")))
         throw new CommandError("DIKAST_EXISTS", "the same content was already submitted");
       return checked(await api.request(command)).submission;
     });

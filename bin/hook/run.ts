@@ -18,6 +18,7 @@ import { contestAt, obviousContest, placeOf, type Target } from "./contests.ts";
 import type { GitRepository } from "./git.ts";
 import { type HookProblem, isProgram, isStarter, type Solution, solutionOf } from "./mapping.ts";
 import { type HookState, type Queued, setWaiting, STATE_FILE, stateIn } from "./state.ts";
+import { warnUnknown } from "../support/unknown.ts";
 
 /** What the hook needs of the contests' nodes. Its methods throw errors with a `DIKAST_*` code. */
 export interface HookNode {
@@ -328,7 +329,7 @@ async function sendSolution(
   const submission = await node.submit(known, solution, files);
   state.submitted = [...state.submitted, keyIn(known.contest)].slice(-SUBMITTED_MAX);
   // A node of an earlier release cannot tell.
-  const isWaiting = await node.isCutOff(known).catch(() => false);
+  const isWaiting = (await node.isCutOff(known).catch(warnUnknown("whether it was delivered"))) === true;
   report.submitted.push({
     path: file,
     problem,

@@ -5,6 +5,7 @@ import {
   type ApiCommand,
   connectApi,
   type Failed,
+  isUnknownRequest,
   otherRelease,
 } from "../../src/api/client/index.ts";
 import { askProcess } from "../../src/host/control-client.ts";
@@ -14,6 +15,7 @@ import { notRunningText } from "./contests.ts";
 import { dataDirectory, rootDirectory, runningDirectory, settingsOf, type SharedOptions } from "./options.ts";
 import { CommandError, printNote } from "./output.ts";
 import { ensureOwnNode } from "./own-node.ts";
+import { warnUnknown } from "./unknown.ts";
 
 /** More submissions than one team makes. */
 const SEARCHED_MAX = 10_000;
@@ -82,7 +84,11 @@ export async function withContestOf(
   const running = contestsIn(rootDirectory(options)).filter(({ isRunning }) => isRunning);
   if (running.length < 2) return options;
   const hasIt: Use<boolean> = async (api) => (await idsAt(api)).some((id) => id.startsWith(prefix.toLowerCase()));
-  const found = await Promise.all(running.map(({ directory }) => withApiAt(directory, hasIt).catch(() => false)));
+  const found = await Promise.all(
+    running.map(({ directory }) =>
+      withApiAt(directory, hasIt).catch(warnUnknown("whether another contest has that id", "DIKAST_NOT_RUNNING")),
+    ),
+  );
   const [only, other] = running.filter((_, index) => found[index]);
   return only === undefined || other !== undefined ? options : { ...options, contest: only.contest };
 }
@@ -92,8 +98,7 @@ export async function withApiAt<T>(directory: string, use: Use<T>): Promise<T> {
   try {
     return await use(api);
   } catch (error) {
-    // Every release words it in one of these ways when it does not know a request.
-    if (!/there is no (operation|command) "|not a valid admin command/.test(String(error))) throw error;
+    if (!isUnknownRequest(error)) throw error;
     const running = (await api.request({ type: "node" })).version;
     throw running === version() ? error : otherRelease(running, "dikast stop");
   } finally {

@@ -22,6 +22,7 @@ import { queuedCommandLines } from "../../support/queued-commands.ts";
 import { openItemLines, openItemsText } from "../../support/open-items.ts";
 import { formatTime } from "../../../system/platform/index.ts";
 import { titlesAt } from "../../support/problem-names.ts";
+import { warnUnknown } from "../../support/unknown.ts";
 
 /** The end cannot be moved into the past, so the command needs some time to reach the log. */
 const END_DELAY_MS = 5_000;
@@ -35,7 +36,7 @@ export function registerAdministration(contest: Command): void {
         return await withApi(options, async (api) => await printEarlyState(api, status, options));
       const { life } = await ask(options, { type: "life" });
       // A node of an earlier release does not know the operation.
-      const reviewed = life.mayOrder ? await reviewAt(options).catch(() => undefined) : undefined;
+      const reviewed = life.mayOrder ? await reviewAt(options).catch(warnUnknown("what has arrived late")) : undefined;
       if (options.json === true)
         printJson({ type: "life", life, ...(reviewed && { review: reviewed.review, claims: reviewed.claims }) });
       else
@@ -132,7 +133,7 @@ async function openLines(options: SharedOptions, life: AdministrationView): Prom
   return await withApi(options, async (api) => {
     if (life.over) return ["", ...(await openItemLines(api, life.finalized !== null))];
     // A node of an earlier release does not know the operation.
-    const reply = await api.call("open-items", { previews: true }).catch(() => undefined);
+    const reply = await api.call("open-items", { previews: true }).catch(warnUnknown("what is still open"));
     const items = reply?.items.filter(({ kind }) => kind !== "running") ?? [];
     return items.length > 0 ? ["", openItemsText(items)] : [];
   });

@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
 import { formatDuration } from "../../../protocol/model/format.ts";
 import type { Status } from "../../../sessions/index.ts";
-import type { ApiClient } from "../../../src/api/client/index.ts";
+import { type ApiClient, ifUnavailable } from "../../../src/api/client/index.ts";
 import type { MachineView } from "../../../src/api/operations/index.ts";
 import { sendAdminCommand } from "../../support/admin-commands.ts";
 import { ask } from "../../support/api.ts";
@@ -12,6 +12,7 @@ import { type SharedOptions, withSharedOptions } from "../../support/options.ts"
 import { CommandError, EXIT_USAGE, print, printable, printJson, styled, table } from "../../support/output.ts";
 import { formatTime } from "../../../system/platform/index.ts";
 import { TIME_EXAMPLES, typedTime } from "../../support/typed-time.ts";
+import { warnUnknown } from "../../support/unknown.ts";
 
 /** The sage asks the machines only when someone looks, and they answer within moments. */
 const REPORTS_MS_MAX = 3_000;
@@ -60,7 +61,7 @@ export async function printEarlyState(api: ApiClient, status: Status, { json }: 
   const machines = (await reportedMachines(api))?.filter(({ removed }) => removed === null);
   if (json === true) return printJson({ type: "waiting", status, machines });
   const { startsAt, durationMs } = status;
-  const { notices = [], questions = [] } = (await api.call("clarifications", {}).catch(() => undefined)) ?? {};
+  const { notices = [], questions = [] } = (await api.call("clarifications", {}).catch(ifUnavailable(undefined))) ?? {};
   const rows = [
     ["contest", "not started"],
     ["start", startsAt === null ? "when the organizer starts it" : formatTime(startsAt)],
@@ -89,7 +90,7 @@ export async function printEarlyState(api: ApiClient, status: Status, { json }: 
 /** Undefined unless this is an organizer's machine. */
 async function reportedMachines(api: ApiClient): Promise<readonly MachineView[] | undefined> {
   for (const endMs = Date.now() + REPORTS_MS_MAX; ; await delay(POLL_MS)) {
-    const { machines } = (await api.call("machines", {}).catch(() => undefined)) ?? {};
+    const { machines } = (await api.call("machines", {}).catch(warnUnknown("who is ready"))) ?? {};
     if (Date.now() > endMs || !machines?.some(({ connected, problems }) => connected && problems === null))
       return machines;
   }

@@ -11,6 +11,7 @@ import { type SharedOptions, withSharedOptions } from "../../support/options.ts"
 import { columns, CommandError, counted, fitted, print, printable } from "../../support/output.ts";
 import { formatTime } from "../../../system/platform/index.ts";
 import { hinted } from "../../support/command-scope.ts";
+import { warnUnknown } from "../../support/unknown.ts";
 
 interface FinalizeOptions extends SharedOptions {
   readonly withholdKeys?: true;
@@ -80,7 +81,9 @@ async function acceptTimes(options: SharedOptions): Promise<void> {
 
 /** Undefined if the node does not answer, for instance because an earlier release is still running. */
 async function progressAt(options: SharedOptions): Promise<ConfirmationProgress | undefined> {
-  return await withApi(options, async (api) => await api.call("confirmations", {})).catch(() => undefined);
+  return await withApi(options, async (api) => await api.call("confirmations", {})).catch(
+    warnUnknown("how many verdicts are confirmed"),
+  );
 }
 
 /** Returns the function that stops it. */

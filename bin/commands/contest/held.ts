@@ -7,6 +7,7 @@ import { type SharedOptions, withSharedOptions } from "../../support/options.ts"
 import { CommandError, counted, EXIT_USAGE, print, printJson, table } from "../../support/output.ts";
 import { commandRow, conflictLines, type Reviewed, reviewAt } from "./review.ts";
 import { hinted } from "../../support/command-scope.ts";
+import { ifUnavailable } from "../../../src/api/client/index.ts";
 
 interface HeldOptions extends SharedOptions {
   readonly confirm?: string;
@@ -28,7 +29,7 @@ async function run(options: HeldOptions): Promise<void> {
     const { commands } = await api.call("held-commands", {});
     const named = options.confirm ?? options.discard;
     // A node of an earlier release does not know the operation.
-    const reviewed = await reviewAt(options).catch(() => undefined);
+    const reviewed = await reviewAt(options).catch(ifUnavailable(undefined));
     if (named === undefined) return list(commands, reviewed, options);
     const decision = options.confirm === undefined ? "discard" : "confirm";
     const overruled = reviewed?.review.conflicts.flatMap((each) => each.overruled) ?? [];

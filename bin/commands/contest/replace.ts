@@ -5,6 +5,7 @@ import { dataDirectory, rootDirectory, type SharedOptions, withSharedOptions } f
 import { ask } from "../../support/api.ts";
 import { sendAdminCommand } from "../../support/admin-commands.ts";
 import { CommandError, EXIT_USAGE, printable } from "../../support/output.ts";
+import { warnUnknown } from "../../support/unknown.ts";
 
 export function registerReplace(contest: Command): void {
   withSharedOptions(contest.command("replace"))
@@ -30,7 +31,12 @@ Example:
       // The folder that a contest was created from says which one is meant.
       const [owner, other] = given.contest === undefined ? await contestsFrom(rootDirectory(given), directory) : [];
       const options = owner === undefined || other !== undefined ? given : { ...given, contest: owner.contest };
-      const isBeforeStart = (await ask(options, { type: "status" }).catch(() => undefined))?.status.phase === "waiting";
+      const isBeforeStart =
+        (
+          await ask(options, { type: "status" }).catch(
+            warnUnknown("whether the contest has started", "DIKAST_NOT_RUNNING"),
+          )
+        )?.status.phase === "waiting";
       const files = new BundleFiles(path.join(dataDirectory(options), "bundles"));
       const {
         wish: command,

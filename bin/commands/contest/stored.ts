@@ -29,6 +29,7 @@ import {
 } from "../../support/output.ts";
 import { warningsAbout } from "../stop.ts";
 import { formatTime } from "../../../system/platform/index.ts";
+import { warnUnknown } from "../../support/unknown.ts";
 
 type Options = SharedOptions & { readonly yes?: true };
 
@@ -164,7 +165,7 @@ async function askFirst(lines: readonly string[], question: string, { yes, json 
 }
 
 async function stop({ directory }: KnownContest): Promise<void> {
-  const api = await connectApi(directory).catch(() => undefined);
+  const api = await connectApi(directory).catch(warnUnknown("whether the contest is running", "DIKAST_NOT_RUNNING"));
   await api?.request({ type: "stop" });
   await api?.closed;
 }

@@ -1,6 +1,7 @@
 /** Warns when a sage serves a contest that an earlier release packed with files that contestants should not have. */
 import type { NodeService } from "../../../src/api/service/index.ts";
 import { printable, printJson, printNote, styled } from "../../support/output.ts";
+import { warnUnknown } from "../../support/unknown.ts";
 
 const FILES_NAMED_MAX = 30;
 const WARNING = "warning: dikast 0.7.0 or earlier packed this contest, so its bundles hold more than contestants need:";
@@ -10,7 +11,7 @@ If it has started, treat them as known. Replacing a problem does not take them b
 
 export async function reportExposures(service: Pick<NodeService, "ask">, json: boolean): Promise<void> {
   // A machine that is no longer a sage is refused, and a damaged bundle has a warning of its own.
-  const reply = await service.ask("exposures", {}).catch(() => undefined);
+  const reply = await service.ask("exposures", {}).catch(warnUnknown("what the bundles give away"));
   if (reply === undefined || reply.problems.length === 0) return;
   if (json) return printJson(reply);
   const lines = reply.problems.flatMap(({ label, unused, unredacted }) => [

@@ -6,6 +6,7 @@ import { withApi } from "../../support/api.ts";
 import { oneNamed } from "../../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { printable } from "../../support/output.ts";
+import { ifUnavailable } from "../../../src/api/client/index.ts";
 
 export function registerDisqualify(parent: Command): void {
   withSharedOptions(parent.command("disqualify"))
@@ -25,12 +26,12 @@ async function participant(options: SharedOptions, named: string): Promise<{ id:
   return await withApi(options, async (api) => {
     const { peers } = await api.request({ type: "peers" });
     // Guests are not peers, but organizers' nodes know their names.
-    const { machines } = await api.call("machines", {}).catch(() => ({ machines: [] }));
+    const { machines } = await api.call("machines", {}).catch(ifUnavailable({ machines: [] }));
     // A team's node has the team's name, but it is the team that is meant.
     const nodes = peers.filter(({ role, team }) => (role === "participant" || role === "juror") && team === undefined);
     const teams = new Set(peers.map(({ team }) => team));
     // Only a sage has the logins.
-    const roster = await api.call("roster", {}).catch(() => ({ teams: [] }));
+    const roster = await api.call("roster", {}).catch(ifUnavailable({ teams: [] }));
     const usernames = new Map(roster.teams.map(({ id, username }) => [id, username]));
     const guests = machines.filter(({ node, role }) => role === "guest" || teams.has(node));
     const members = [

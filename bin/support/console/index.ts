@@ -14,6 +14,7 @@ import { personalLine } from "./people.ts";
 import { TeamConsole, type TeamSource } from "./team.ts";
 import { commandScope, hinted } from "../command-scope.ts";
 import { labelOf } from "../contests.ts";
+import { warnUnknown } from "../unknown.ts";
 
 export type { ConsoleNode } from "./names.ts";
 
@@ -160,8 +161,8 @@ export class NodeConsole {
     const version = [asOf, frozen, hasLateFacts, undelivered, this.#checked.isPartial && !frozen && blocks].join();
     if (version === this.#checked.version) return;
     this.#checked.version = version;
-    // The node may be stopping.
-    const check = (await served?.service.ask("result-check", {}).catch(() => undefined))?.check;
+    const check = (await served?.service.ask("result-check", {}).catch(warnUnknown("whether the results are right")))
+      ?.check;
     if (check == null) return;
     const line = checkLine(check);
     if (line !== this.#checked.line) this.say(line);

@@ -51,6 +51,32 @@ export function refused(failed: Failed): ApiError {
   return new ApiError(code, failed.reason, { cause: failed, details: failed.details });
 }
 
+/** Whether the node does not know a request. Every release words that in one of these ways. */
+export function isUnknownRequest(error: unknown): boolean {
+  return /there is no (operation|command) "|not a valid admin command/.test(String(error));
+}
+
+/** The codes with which a node says that it has no such answer in its role, before the start, or while it is closed. */
+const UNAVAILABLE: ReadonlySet<string> = new Set([
+  "DIKAST_NOT_AN_ORGANIZER",
+  "DIKAST_NOT_A_SAGE",
+  "DIKAST_NOT_JOINED",
+  "DIKAST_READ_ONLY",
+]);
+
+/** Whether the node has no answer to give, as opposed to having failed to give it. */
+export function isUnavailable(error: unknown): boolean {
+  return isUnknownRequest(error) || UNAVAILABLE.has(errorBody(error).code);
+}
+
+/** A rejection handler that returns `fallback` if the node has no such answer, and throws any other error again. */
+export function ifUnavailable<T>(fallback: T): (error: unknown) => T {
+  return (error) => {
+    if (isUnavailable(error)) return fallback;
+    throw error;
+  };
+}
+
 /** What a client is told about any error. */
 export function errorBody(thrown: unknown): {
   readonly code: string;
