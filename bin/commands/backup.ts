@@ -153,7 +153,7 @@ Examples:
         print("a read-only contest can be read, exported and copied; to run it here, use `dikast restore --continue`");
       if (options.continue === true && restored.some(({ role }) => role === "sage"))
         print(
-          "if the contestants' nodes do not find this machine, one of them runs `dikast peers --connect` with the address that `dikast status` shows here",
+          "if the contestants' nodes do not find this machine, one of them runs `dikast peers --connect` with the address that `dikast status --verbose` shows here",
         );
     });
 }

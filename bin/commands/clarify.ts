@@ -11,6 +11,7 @@ import { type NamedProblem, titleAmong } from "../support/problem-names.ts";
 import { noteIfSlow } from "../support/slow.ts";
 import { orderOf } from "../../protocol/model/order-request.ts";
 import { formatTimeOfDay } from "../../system/platform/index.ts";
+import { noteOpenElsewhere } from "../support/other-contests.ts";
 
 type Clarifications = Extract<AdministrationReply, { readonly type: "clarifications" }>;
 
@@ -92,6 +93,7 @@ function registerList(clarify: Command): void {
         if (options.json === true) printJson({ type: "clarifications", notices, questions });
         else show(notices, questions, (await api.request({ type: "problems" })).problems);
       });
+      await noteOpenElsewhere(options, ["questions"]);
     });
 }
 

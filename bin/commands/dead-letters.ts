@@ -8,6 +8,7 @@ import { CommandError, counted, EXIT_USAGE, print, printable, printJson, table }
 import { orderOf } from "../../protocol/model/order-request.ts";
 import { formatTimeOfDay } from "../../system/platform/index.ts";
 import { titlesAt } from "../support/problem-names.ts";
+import { noteOpenElsewhere } from "../support/other-contests.ts";
 
 export function registerDeadLetters(program: Command): void {
   const letters = program.command("dead-letters").description("manage submissions that could not be judged (JE)");
@@ -23,6 +24,7 @@ export function registerDeadLetters(program: Command): void {
             ? "no submissions are waiting for a decision"
             : table(life.deadLetters.map((each) => rowOf({ ...each, problem: titleOf(each.problem) }))),
         );
+      await noteOpenElsewhere(options, ["judge-errors"]);
     });
   withSharedOptions(letters.command("replay"))
     .description("try to judge a submission again (organizers)")

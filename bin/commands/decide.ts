@@ -10,6 +10,10 @@ import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
 import { printEarlyState } from "./contest/before-start.ts";
 import { oneNamed } from "../support/nodes.ts";
+import { commandScope } from "../support/command-scope.ts";
+import { titleOf } from "../support/contests.ts";
+import { noteOpenElsewhere, openItemsOf, savedItemCount, unnamedContests } from "../support/other-contests.ts";
+import { warnUnknown } from "../support/unknown.ts";
 
 interface DecideOptions extends SharedOptions {
   readonly accept?: readonly string[];
@@ -43,7 +47,32 @@ export function registerDecide(program: Command): void {
     .option("-y, --yes", "do not ask first")
     .option("--force", FORCE_HELP)
     .addHelpText("after", EXAMPLES)
-    .action(async (options: DecideOptions) => await withReading(options, async (api) => await decide(api, options)));
+    .action(async (given: DecideOptions) => {
+      const options = await withContestOfItem(given);
+      await withReading(options, async (api) => await decide(api, options));
+      await noteOpenElsewhere(options);
+    });
+}
+
+/** An item's id also says which contest is meant, even one that is closed. */
+async function withContestOfItem(options: DecideOptions): Promise<DecideOptions> {
+  const prefix = (options.accept ?? options.decline)?.find((name) => !isKind(name))?.toLowerCase();
+  const all = unnamedContests(options);
+  if (!prefix || all.length < 2) return options;
+  const owners = [];
+  for (const known of all.filter((each) => each.isRunning || savedItemCount(each) > 0)) {
+    const named = { ...options, contest: known.contest };
+    // In a scope of its own, because looking into a contest must not make it the command's.
+    const reading = commandScope.run({}, async () => await withReading(named, openItemsOf));
+    const items = await reading.catch(warnUnknown(`what is open in ${titleOf(known)}`));
+    if (items?.some(({ id }) => id.startsWith(prefix))) owners.push(named);
+  }
+  const [only = options, other] = owners;
+  return other === undefined ? only : options;
+}
+
+function isKind(name: string): boolean {
+  return OPEN_KINDS.some((kind) => kind === name);
 }
 
 async function decide(api: ApiClient, options: DecideOptions): Promise<void> {
@@ -92,7 +121,7 @@ async function giveAnswer(api: ApiClient, options: DecideOptions, answer: Answer
 
 function itemsNamed(items: readonly OpenItem[], name: string, answer: Answer, input?: string): readonly OpenItem[] {
   if (name === "") throw new CommandError("DIKAST_USAGE", `--${answer} needs an id or a kind`, EXIT_USAGE);
-  if (!OPEN_KINDS.some((kind) => kind === name)) return [byPrefix(items, ({ id }) => id, name, "open item or kind")];
+  if (!isKind(name)) return [byPrefix(items, ({ id }) => id, name, "open item or kind")];
   const ofKind = items.filter(({ kind }) => kind === name);
   const answerable = ofKind.filter(
     ({ [answer]: choice }) => choice !== undefined && (choice.needs === undefined) === (input === undefined),

@@ -55,7 +55,7 @@ login and hidden result. If the laptop is lost, run this on another machine:
 
   dikast recover --from ADDRESS
 
-ADDRESS is that of any node in the contest; ${hinted("`dikast status`")} shows it there.
+ADDRESS is that of any node in the contest; ${hinted("`dikast status --verbose`")} shows it there.
 Browsers are not nodes, so a class with one laptop needs a backup instead.`);
     });
 }

@@ -32,6 +32,7 @@ import { formatTimeOfDay } from "../../system/platform/index.ts";
 import { type TitleOf, titlesAt } from "../support/problem-names.ts";
 import { hinted } from "../support/command-scope.ts";
 import { problemNamed } from "../../protocol/model/swapped-problems.ts";
+import { noteOpenElsewhere } from "../support/other-contests.ts";
 
 interface RejudgeOptions extends SharedOptions {
   readonly submission?: string;
@@ -84,6 +85,7 @@ Examples:
         if (options.json === true) printJson({ type: "rejudgings", rejudgings });
         else print(rejudgings.length === 0 ? "there are no rejudgings" : table(rejudgings.map(rowOf)));
       });
+      await noteOpenElsewhere(options, ["rejudgings", "new-verdicts"]);
     });
   withSharedOptions(rejudge.command("show"))
     .description("show what a rejudging changes")

@@ -62,7 +62,7 @@ export function titleOf({ name, contest }: KnownContest): string {
   return name == null ? `contest ${(contest as string).slice(0, 8)}` : `"${printable(name)}"`;
 }
 
-function resumeCommand({ role, name, contest, directory }: KnownContest): string {
+export function resumeCommand({ role, name, contest, directory }: KnownContest): string {
   const isPlain = name != null && /^\w[\w ]*$/.test(name) && contestsNamed(rootOf(directory), name).length === 1;
   return commandLine([
     "dikast",
@@ -82,7 +82,7 @@ export function labelOf(directory: string): ContestLabel | undefined {
   return { name: printable(known.name ?? handle), handle };
 }
 
-function handleOf({ name, contest, directory }: KnownContest): string {
+export function handleOf({ name, contest, directory }: KnownContest): string {
   const short = shortNameOf(name ?? "");
   const [only, other] = contestsNamed(rootOf(directory), short);
   return only?.contest === contest && other === undefined ? short : (contest as string).slice(0, 8);

@@ -8,8 +8,6 @@ interface Doubts {
   readonly withholdsFinalTests: boolean;
 }
 
-export const NO_DOUBTS: Doubts = { doubts: [], withholdsFinalTests: false };
-
 export function doubtLines({ doubts, withholdsFinalTests }: Doubts): readonly string[] {
   const lines = doubts.map(doubtText);
   if (withholdsFinalTests)

@@ -1,7 +1,7 @@
 /** The list of open items as text. */
 import { type ApiClient, ifUnavailable } from "../../src/api/client/index.ts";
 import { answersOf, type OpenItem, previewLines, sentenceOf } from "../../src/api/views/index.ts";
-import { printable, printNote, printVerbatimNote, styled } from "./output.ts";
+import { printable, printNote, printVerbatimNote, quoted, styled } from "./output.ts";
 import { formatTimeOfDay } from "../../system/platform/index.ts";
 import { hinted } from "./command-scope.ts";
 import { warnUnknown } from "./unknown.ts";
@@ -13,7 +13,9 @@ const WARNINGS_MAX = 20;
 
 export function openItemsText(items: readonly OpenItem[]): string {
   if (items.length === 0) return "Nothing is open that could change these results.";
-  const [example] = items.flatMap((item) =>
+  // An example must not end anyone's time.
+  const harmless = items.filter(({ kind }) => kind !== "running" && kind !== "extra-time");
+  const [example] = harmless.flatMap((item) =>
     answersOf(item).flatMap((answer) => (item[answer]?.needs === undefined ? [`--${answer} ${item.kind}`] : [])),
   );
   const hint = `Answer one by its id, or all of a kind. To see the effect first: dikast decide ${example} --dry-run`;
@@ -22,7 +24,9 @@ export function openItemsText(items: readonly OpenItem[]): string {
 
 function itemText(item: OpenItem): string {
   const { id, kind, isWaiting, advice, holdsTestsUntil } = item;
-  const lines = [sentenceOf(item), ...(advice === undefined ? [] : [advice])];
+  const lines = [sentenceOf(item)];
+  // The advice of a question is its author's text.
+  if (advice !== undefined) lines.push(...(kind === "questions" ? quoted(advice) : hinted(advice)).split("\n"));
   if (holdsTestsUntil !== undefined)
     lines.push(`The hidden tests wait for this until ${formatTimeOfDay(holdsTestsUntil)}.`);
   for (const answer of answersOf(item)) {

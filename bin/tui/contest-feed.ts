@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { ifAborted } from "../../system/errors/index.ts";
 import type { Board, ResultCheck } from "../../protocol/contest/index.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
-import type { ApiClient } from "../../src/api/client/index.ts";
+import { type ApiClient, errorBody, isUnavailable } from "../../src/api/client/index.ts";
 import type { NodeInfo, PageEvent, ProblemView, ReplyOf } from "../../src/api/operations/index.ts";
 
 export interface ContestData {
@@ -24,6 +24,7 @@ export function undeliveredIn({ submissions }: ContestData): number {
 
 export interface FeedListener {
   onChange(): void;
+  onFailed(text: string): void;
   /** The problems may have opened. `areReplaced` means that a statement or its samples may be new. */
   onProblems(areReplaced: boolean): void;
 }
@@ -127,6 +128,10 @@ export class ContestFeed {
       // Some parts do not exist before the start. An event says when they do.
       const read = await READERS[part](this.api).catch((error: unknown) => {
         if (!isFromNode(error)) throw error;
+        const { code, message } = errorBody(error);
+        // The screen already shows a lost connection.
+        if (!isUnavailable(error) && code !== "DIKAST_API_CLOSED")
+          this.#listener.onFailed(`could not update the ${part}: ${message}`);
         return {};
       });
       const tookMs = performance.now() - fromMs;

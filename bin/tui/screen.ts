@@ -61,6 +61,7 @@ export class Screen {
     this.#directory = target.directory;
     this.#feed = new ContestFeed(connect, first, {
       onChange,
+      onFailed: (text) => this.#say(text),
       onProblems: (areReplaced) => this.#workspace.open(this.#feed.data.problems, areReplaced),
     });
     this.#workspace = new Workspace(

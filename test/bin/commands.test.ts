@@ -19,7 +19,7 @@ for (const args of [
 
 const USAGE: readonly (readonly [string, readonly string[], RegExp])[] = [
   ["an unknown command", ["judge"], /unknown command 'judge'/],
-  ["an unknown option", ["status", "--verbose"], /unknown option '--verbose'/],
+  ["an unknown option", ["status", "--wordy"], /unknown option '--wordy'/],
   ["a submission without problem", ["submit", "a.cpp"], /required option '-p, --problem <problem>' not specified/],
   ["a file that is not there", ["submit", "/nowhere/a.cpp", "-p", "A"], /the file "\/nowhere\/a\.cpp" does not exist/],
 ];

@@ -336,7 +336,7 @@ test("status: the judge profile, whole, and whether it is the contest's; the clo
   const directory = await temporaryDirectory(t);
   await nodeIn(t, directory, BOARD);
   const { profile } = new FakeSandbox();
-  const outcome = await dikast(["status", "--data-dir", directory]);
+  const outcome = await dikast(["status", "--verbose", "--data-dir", directory]);
   assert.match(
     outcome.stdout,
     new RegExp(`^judge profile +fake ${profile.hash}, not the contest's \\(${CONTEST}\\)`, "m"),

@@ -155,6 +155,6 @@ test("rounds: two on one port, with a forum, a postponement and a transfer", { s
   await eventually("Carl has the replaced problem", showsReplacement, WAIT_MS);
   assert.match(await on("Bob", 2, "clarify", "list"), /ten minutes late[^]*Yes, you may/);
   assert.equal(outputOf(bob).split("ten minutes late").length, 2);
-  assert.match(await on("Ada", 1, "status"), /results final[^]*network +1 direct/);
+  assert.match(await on("Ada", 1, "status", "--verbose"), /results final[^]*network +1 direct/);
   for (const each of all) assert.doesNotMatch(outputOf(each), FALSE_WARNINGS);
 });

@@ -70,5 +70,8 @@ test("teams that sign in on their own nodes judge each other while the organizer
   for (const name of ["ada", "laptop"]) await command(name, ["submit", at("a.py"), "--problem", "A", "--watch"]);
   const board = (await command("bo", ["board"])).stdout;
   assert.deepEqual(board.match(/Team \w+/g), ["Team ada", "Team bo", "Team cy"], board);
-  assert.match((await command("cy", ["status"])).stdout, /2 judged.*team +this node judges and votes for your team/s);
+  assert.match(
+    (await command("cy", ["status", "--verbose"])).stdout,
+    /2 judged.*team +this node judges and votes for your team/s,
+  );
 });

@@ -95,7 +95,7 @@ async function solves(team) {
   assert.match(await team.run("submissions", id), /^AC/m);
   assert.match(await team.run("trace", id, "--json"), /"verdict":"AC".*"name":"evaluate"/);
   assert.match(await team.run("board"), new RegExp(`${team.name} +1`));
-  assert.match(await team.run("status"), /^registered .*you[^]*^clock .*±/m);
+  assert.match(await team.run("status", "--verbose"), /^registered .*you[^]*^clock .*±/m);
   assert.match(await team.run("dispute"), /3 disputes left/);
 }
 

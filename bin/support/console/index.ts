@@ -111,7 +111,7 @@ export class NodeConsole {
     const own = line?.(notice);
     if (own !== undefined) return this.say(own);
     void this.#printLock.withLock(async () => {
-      const personal = await personalLine(node, this.#names, notice).catch(() => undefined);
+      const personal = await personalLine(node, this.#names, notice).catch(warnUnknown("the details of an event"));
       const text =
         personal ?? (verbose ? noticeLine(notice as Parameters<typeof noticeLine>[0], this.#names) : undefined);
       if (text !== undefined) this.say(text);

@@ -11,6 +11,7 @@
 export { ApiClient, connectApi } from "./client.ts";
 export { ApiError, errorBody, type Failed, malformed, otherRelease, refused } from "./errors.ts";
 export { ifUnavailable, isUnavailable, isUnknownRequest } from "./errors.ts";
+export { collectOverview, type Overview } from "./overview.ts";
 export { RemoteService, type RemoteServiceOptions } from "./remote-service.ts";
 export { socketPathOf } from "./socket-path.ts";
 export * from "./wire.ts";

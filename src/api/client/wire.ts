@@ -8,6 +8,7 @@ import type { Notice } from "../../../sessions/index.ts";
 import type { NodeNotice } from "../../node/runtime/index.ts";
 import type { ProgressOf, OperationName, PageEvent, ReplyOf, RequestOf } from "../operations/types.ts";
 import type { errorBody, Failed } from "./errors.ts";
+import type { Overview } from "./overview.ts";
 
 /** Commands that concern the connection or the process. Every other command is an operation. */
 interface SocketCommands {
@@ -19,6 +20,8 @@ interface SocketCommands {
   readonly events: PageEvent;
   /** Returns the page's URL with its token, or null if the node serves no page. */
   readonly page: { readonly type: "page"; readonly address: string | null };
+  /** Returns the replies of several operations at once. */
+  readonly overview: Overview;
   readonly stop: { readonly type: "stopping" };
 }
 
@@ -32,6 +35,7 @@ type OperationOf<Name> = Name extends keyof typeof COMMAND_ALIASES
 
 export type ApiCommand =
   | { [Name in keyof SocketCommands]: { readonly type: Name } }[keyof SocketCommands]
+  | { readonly type: "overview"; readonly isBrief: boolean }
   /** `{ type: OPERATION, ...request }`. If a machine refuses it, the reply is {@link Failed}. */
   | { [Name in CommandName]: { readonly type: Name } & RequestOf<OperationOf<Name>> }[CommandName]
   /** Calls an operation with the rights of the node's page. Every refusal is an error. */

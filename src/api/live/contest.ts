@@ -9,7 +9,6 @@ import {
   peersOf,
   questionsOf,
   standingsView,
-  type Status,
   statusOf,
 } from "../../../sessions/index.ts";
 import { filterChoicesOf, packed, partOf } from "../../../protocol/contest/index.ts";
@@ -22,14 +21,7 @@ import type { CONTEST_OPERATIONS } from "../operations/contest.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 import { namedPeersOf } from "../handlers/machines.ts";
-
-/** A guest sees the contest's status without the host's own duties. */
-export function guestStatus(state: Context["state"]): Status {
-  const duties = { evaluating: 0, queued: 0, isClusterLeader: false, isCentralLeader: false, cluster: null };
-  // These warnings are for the host's owner.
-  const { clockWarning: _clock, upgrade: _upgrade, isConnectionSlow: _line, ...status } = statusOf(state);
-  return { ...status, ...duties };
-}
+import { guestStatus } from "../views/index.ts";
 
 /** A guest's host may have opened a problem that is still closed to the guest. */
 function asSealed<View extends { readonly state: string }>(view: View): View {
@@ -45,7 +37,7 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
   status: ({ node, state, guest, explain }) => {
     // Before the start, a sage counts its registrations only on request.
     const { registered } = node.status();
-    const status = guest === null ? statusOf(state) : guestStatus(state);
+    const status = guest === null ? statusOf(state) : guestStatus(statusOf(state));
     return explain({ type: "status", status: { ...status, registered } });
   },
   life: ({ state }) => ({ type: "life", life: administrationView(state, startedContest(state)) }),

@@ -1,8 +1,8 @@
 /** How the events of the node's owner differ from those of guests. */
 import { later } from "../../../protocol/model/index.ts";
-import { clarificationLedger, type Notice, seenBy, type Status } from "../../../sessions/index.ts";
+import { clarificationLedger, type Notice, seenBy, type Status, statusOf } from "../../../sessions/index.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
-import { guestStatus } from "../live/contest.ts";
+import { guestStatus } from "../views/index.ts";
 import type { Role, Trigger } from "../operations/operation.ts";
 import { ANYONE, type Audience } from "./events.ts";
 
@@ -75,7 +75,7 @@ export function guestAudience({ node, version }: ServiceOptions): Audience {
     hello: (guest) => ({ node: guest, version, at: node.stateNow().now }),
     // Later updates are usually shared by all guests, whose browsers fill in their own id.
     status: (guest) => ({
-      ...toTheMinute(guestStatus(seenBy(node.state, guest))),
+      ...toTheMinute(guestStatus(statusOf(seenBy(node.state, guest)))),
       node: guest === ANYONE ? node.id : guest,
     }),
     volatile: { clock: 0, blocks: 0, head: 0, pending: 0, judged: 0 },

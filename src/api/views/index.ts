@@ -11,3 +11,4 @@ export * from "./devices.ts";
 export type * from "./resources.ts";
 export * from "./open-items.ts";
 export * from "./open-words.ts";
+export * from "./status.ts";

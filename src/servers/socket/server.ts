@@ -1,5 +1,6 @@
 import {
   type ApiResponse,
+  collectOverview,
   COMMAND_ALIASES,
   CONNECTIONS_MAX,
   errorBody,
@@ -68,6 +69,10 @@ function serve(
     const reply = Object.hasOwn(HELPER_OPERATIONS, operation)
       ? (options.helpers?.()?.call(operation, request, { signal }) ?? Promise.reject(malformed(NO_PAGE)))
       : service.call(operation, request, { signal, onProgress }, role);
+    await respond(id, signal, reply, role);
+  };
+
+  const respond = async (id: number, signal: AbortSignal, reply: Promise<unknown>, role?: "socket"): Promise<void> => {
     const result = await reply.then(
       (body) => ({ body }),
       (error: unknown) => {
@@ -94,6 +99,11 @@ function serve(
         return begin(id).addEventListener("abort", service.listen(update));
       case "page":
         return send({ id, final: true, body: { type: "page", address: options.pageAddress?.() ?? null } });
+      case "overview": {
+        const signal = begin(id);
+        const ask = async (name: string): Promise<unknown> => await service.call(name, {}, { signal }, "socket");
+        return void respond(id, signal, collectOverview(ask, command["isBrief"] === true));
+      }
       case "stop":
         send({ id, final: true, body: { type: "stopping" } });
         return void setImmediate(options.onStop);

@@ -108,7 +108,7 @@ describe("a lost laptop", { concurrency: true }, () => {
     await node.start(["join"]);
     await node.call(contest, "submit", { ...SUM, source: btoa("print(3)\n") });
 
-    const [, from] = /^address +(\S+)/m.exec((await node.ok("status")).stdout);
+    const [, from] = /^address +(\S+)/m.exec((await node.ok("status", "--verbose")).stdout);
     const otherKey = await spare.command(["recover", "--from", from], formatRecoveryKey(new Uint8Array(16)));
     assert.match(otherKey.stderr, /holds nothing that this key opens/);
     const guests = `127.0.0.1:${await freePort()}`;

@@ -108,7 +108,10 @@ test("a term on one laptop", async (t) => {
     const { teams } = await teacher.call(homework.contest, "team-times");
     const { team } = teams.find(({ displayName }) => displayName === "Bo");
     assert.equal(await teamIn(student.known(homework.contest).directory, homework.contest), team);
-    assert.doesNotMatch((await student.command(["status", "--contest", "Homework"])).stdout, /trusted judge/);
+    assert.doesNotMatch(
+      (await student.command(["status", "--verbose", "--contest", "Homework"])).stdout,
+      /trusted judge/,
+    );
   });
 
   await t.test("restart-window lets a team begin again", async () => {

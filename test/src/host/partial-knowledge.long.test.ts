@@ -262,7 +262,7 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     await command(laptop, "contest", "held", "--discard", "all");
     assert.partialDeepStrictEqual((await w.read(laptop, "life")).life, { notices: 2, over: false, finalized: null });
 
-    const [, from] = /^address +(\S+)/m.exec((await laptop.ok("status")).stdout);
+    const [, from] = /^address +(\S+)/m.exec((await laptop.ok("status", "--verbose")).stdout);
     await assert.rejects(command(node, "recover", old, "--from", from), { code: "DIKAST_RECOVERY_KEY" });
     assert.equal((await command(node, "recover", key, "--from", from, "--dry-run"))[0].isSageAlive, true);
     assert.equal(node.known(w.contest), undefined);

@@ -15,7 +15,7 @@ import { answerOutages } from "../outages.ts";
 import { writeOffVisits } from "../presence.ts";
 import { rejudgeAndApply } from "../rejudging.ts";
 import { close } from "./closed.ts";
-import { type Item, idOf, type Plan, type Situation, type Step } from "./item.ts";
+import { type Item, idOf, type Plan, publicIdOf, type Situation, type Step } from "./item.ts";
 import { itemsIn, situationAt } from "./list.ts";
 import { previewOf } from "./preview.ts";
 import { blockersOf } from "../../../../protocol/ledger/administration/blockers.ts";
@@ -53,7 +53,7 @@ function stepsFor(
   answer: Answer,
   { teams, input = "" }: Particulars,
 ): readonly Step[] {
-  const items = new Map(itemsIn(node, situation).map((item) => [idOf(item), item]));
+  const items = new Map(itemsIn(node, situation).map((item) => [publicIdOf(node, item), item]));
   const steps = [...new Set(ids)].flatMap((id): readonly Step[] => {
     const item = items.get(id);
     if (item === undefined)
@@ -64,7 +64,7 @@ function stepsFor(
       return [...plan.steps, ...plan.input.stepsOf(input.trim())];
     }
     if (input !== "") throw malformed(`this takes no text or points: ${phraseText(item.text)}`);
-    return plan.steps.length === 0 ? [{ type: "close", subjects: [id] }] : plan.steps;
+    return plan.steps.length === 0 ? [{ type: "close", subjects: [idOf(item)] }] : plan.steps;
   });
   // A draft and late work may both raise one cell, and the higher mark has to be the one that stays.
   return steps.toSorted((a, b) => pointsOf(a) - pointsOf(b));

@@ -66,6 +66,11 @@ export function idOf({ kind, subject }: Item): string {
   return hashOfText(`${kind}/${subject}`).slice(0, ID_CHARACTERS);
 }
 
+/** The id that people see. It selects its contest, so it differs even if the same team is unheard in two rounds. */
+export function publicIdOf({ contest }: ServiceNode, item: Item): string {
+  return hashOfText(`${contest}/${idOf(item)}`).slice(0, ID_CHARACTERS);
+}
+
 export function order(command: AdminCommand): Step {
   return { type: "order", command };
 }

@@ -14,7 +14,7 @@ import {
   splitItems,
   timeItems,
 } from "./conflicts.ts";
-import { type Item, idOf, type Plan, type Situation } from "./item.ts";
+import { type Item, idOf, type Plan, publicIdOf, type Situation } from "./item.ts";
 import { judgingItems } from "./judging.ts";
 import { missingItems } from "./missing.ts";
 import { previewOf } from "./preview.ts";
@@ -84,7 +84,7 @@ export async function openItemsAt(
       ...(decline && { decline: choiceOf(decline, workMax) }),
     };
     return {
-      id: idOf(item),
+      id: publicIdOf(node, item),
       ...shown,
       text: phraseText(text),
       ...(advice && { advice: phraseText(advice) }),

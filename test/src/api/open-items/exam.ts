@@ -41,7 +41,7 @@ export async function openExam(t, { pupils: count = 3, ...scenario } = {}) {
   const now = () => Math.floor(s.world.now / 1000 + clockOffsetMs);
   const signers = Array.from({ length: count }, (_, index) => s.contest.keys.signer(GUEST_KEYS_FROM + index));
   const teams = signers.map(({ id }) => ({ id, name: s.ledger().maps.guests.get(id).displayName, login: null }));
-  let { node, call, restart } = await simulatedNode(t, s.contest);
+  let { node, call, restart, settle } = await simulatedNode(t, s.contest);
   const { signal } = new AbortController();
   const [device, firstLedger] = [deviceIdOf(node.contest, "laptop"), s.ledger()];
   let serial = 0;
@@ -72,6 +72,7 @@ export async function openExam(t, { pupils: count = 3, ...scenario } = {}) {
       return node;
     },
     signal,
+    settle,
     pupils,
     now,
     isUp,
@@ -95,7 +96,7 @@ export async function openExam(t, { pupils: count = 3, ...scenario } = {}) {
     },
     async restart() {
       s.world.start(0);
-      ({ node, call, restart } = await restart());
+      ({ node, call, restart, settle } = await restart());
     },
     /** As another of the organizer's machines would note a draft that it has tested. */
     async collectDraft({ id: team }, points) {
