@@ -7,6 +7,7 @@ import type { KadDHT } from "@libp2p/kad-dht";
 import { type Multiaddr, multiaddr } from "@multiformats/multiaddr";
 import { CID } from "multiformats/cid";
 import { create as digestOf } from "multiformats/hashes/digest";
+import { handledElsewhere, logRoutine } from "../../../system/errors/index.ts";
 import { fromHex, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { type AddressBook, positionOfKey } from "./address-book.ts";
 import { bounded, type DhtRequest, RequestFilter } from "./dht-bounds.ts";
@@ -81,7 +82,7 @@ export class Dht {
 
   async stop(): Promise<void> {
     this.#isStopped = true;
-    const table = await this.#table?.catch(() => undefined);
+    const table = await this.#table?.catch(handledElsewhere);
     for (const part of table === undefined ? [] : runningPartsOf(table)) await part.stop();
   }
 
@@ -118,8 +119,9 @@ export class Dht {
   async *#query<Event>(run: (table: Table, signal: AbortSignal) => AsyncIterable<Event>): AsyncGenerator<Event> {
     try {
       yield* run(await this.#open(), AbortSignal.timeout(QUERY_TIMEOUT_MS));
-    } catch {
+    } catch (error) {
       // Nothing more was found in time.
+      logRoutine("finish a DHT query")(error);
     }
   }
 

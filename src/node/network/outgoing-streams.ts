@@ -43,11 +43,10 @@ export class OutgoingStreams {
     this.#opening.add(peer);
     openStreams(connection).then(
       (streams) => this.#onOpen(peer, { connection, streams }),
-      () =>
-        setTimeout((error: unknown) => {
-          logRoutine("open streams to a peer")(error);
-          this.#onFailed(peer);
-        }, REOPEN_MS).unref(),
+      (error: unknown) => {
+        logRoutine("open streams to a peer")(error);
+        setTimeout(() => this.#onFailed(peer), REOPEN_MS).unref();
+      },
     );
     return true;
   }
