@@ -2,8 +2,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import type { Command } from "commander";
-import { processFolder } from "../../src/host/control-client.ts";
-import { holderOf } from "../../src/node/store/index.ts";
+import { contestsIn } from "../../src/node/config/index.ts";
 import { rootDirectory } from "./options.ts";
 import { printable, printNote } from "./output.ts";
 
@@ -27,7 +26,7 @@ export async function keepBackupAfter(program: Command, command: Command): Promi
     const root = rootDirectory(command.optsWithGlobals());
     if (!existsSync(path.join(root, "backup-folder.json"))) return;
     // A running process keeps the backup itself, and the module below takes longer to load than a short command.
-    if ((await holderOf(processFolder(root))) !== undefined) return;
+    if (contestsIn(root).some(({ isRunning }) => isRunning)) return;
     const fault = await (await import("../../src/host/backup/keeper.ts")).refreshIfStopped(root);
     if (fault !== null) throw new Error(fault.message);
   } catch (error) {

@@ -1,12 +1,12 @@
 /** Times on the command line. */
 import { existsSync, realpathSync } from "node:fs";
+import { parseTypedInstant } from "../../problems/packages/index.ts";
 import { CommandError, EXIT_USAGE, printable } from "./output.ts";
 
 export const TIME_EXAMPLES = "18:30, tomorrow 6pm or 2027-03-14 18:00";
 
 /** A time without a zone is in this machine's. @throws CommandError with the cause */
-export async function typedTime(text: string, { looksBack = false } = {}): Promise<number> {
-  const { parseTypedInstant } = await import("../../problems/packages/index.ts");
+export function typedTime(text: string, { looksBack = false } = {}): number {
   const parsed = parseTypedInstant(text, Date.now(), ownTimeZone(), looksBack);
   if (parsed.type === "instant") return parsed.epochMs;
   const reason = parsed.reason === undefined ? ` is not a time such as ${TIME_EXAMPLES}` : `: ${parsed.reason}`;

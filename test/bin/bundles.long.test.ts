@@ -98,6 +98,8 @@ test("bundles: every short command can be bundled, and pulls in nothing heavy", 
     // Only a confined process of the sandbox has a broker.
     const reached = code.replace(/if\(broker>0\)\{[^}]*\}/, "");
     if (PORTABLE.has(name)) assert.equal(NEWER_THAN_NODE_20.exec(reached)?.[0], undefined, name);
+    // The launcher knows only the options with which `run` loads these.
+    if (PORTABLE.has(name) && name !== "run") assert.ok(!/require\("[./]*(problems|sandbox)\//.test(code), name);
     const kilobytes = code.length / 1000;
     // `test` reads problem packages, and the others have many subcommands.
     const limit = { test: 700, contest: 350, team: 300 }[name] ?? 260;

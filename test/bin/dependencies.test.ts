@@ -40,7 +40,7 @@ for (const [situation, recorded, wanted, missing] of [
   ["an outdated binary", { b: { version: "0" } }, { b: optional }, ["b"]],
   ["another hash", { "@s/a": { ...one, integrity: "y" } }, { "@s/a": one }, ["@s/a"]],
   ["a nested package that moved up", { a: one, "a/node_modules/b": one, b: one }, { a: one, b: one }, ["a"]],
-]) {
+] as const) {
   test(`missing packages: ${situation}`, async (t) => {
     const directory = await temporaryDirectory(t);
     await writeTree(directory, {

@@ -64,14 +64,14 @@ test("typed times: an ambiguous one is refused with its cause", () => {
     assert.match(read(text).reason, cause, text);
 });
 
-test("typed times: what dikast prints is read back, in any zone", async (t) => {
+test("typed times: what dikast prints is read back, in any zone", (t) => {
   const { TZ } = process.env;
   t.after(() => (TZ === undefined ? delete process.env.TZ : (process.env.TZ = TZ)));
   for (const zone of ["UTC", "Europe/Berlin", "Asia/Kathmandu", "America/St_Johns"]) {
     process.env.TZ = zone;
     for (const at of ["2027-10-31T00:30Z", "2027-10-31T01:30Z", "2027-01-02T23:59:07Z"].map(Date.parse))
-      assert.equal(await typedTime(formatTime(at)), at, formatTime(at));
-    assert.equal(await typedTime(formatTimeOfDay(1e12)), 1e12);
+      assert.equal(typedTime(formatTime(at)), at, formatTime(at));
+    assert.equal(typedTime(formatTimeOfDay(1e12)), 1e12);
   }
   assert.equal(formatTime(Date.parse("2027-01-02T12:00Z")), "2027-01-02 08:30 UTC-3:30");
   for (const text of ["8 d", "47 h 5 min", "6 d 23 h", "2 d 10 min"])

@@ -53,6 +53,8 @@ export async function userWithClone({ node, npm }, work, system = "/") {
     ["--ro-bind", await pinnedNpm(npm), "/usr/local/lib/npm"],
     ["--symlink", "../lib/npm/bin/npm-cli.js", "/usr/local/bin/npm"],
     ["--bind", path.dirname(home), "/home", "--chdir", `${HOME}/${CLONE}`],
+    // bwrap covers parts of /proc, and dikast could then not confine programs as it does on a real machine.
+    ["unshare", "--mount-proc"],
   ].flat();
   const shell = ["setpriv", "--reuid=1000", "--regid=1000", "--clear-groups", "--inh-caps=-all", "sh", "-c"];
   const plain = { HOME, PATH: "/usr/local/bin:/usr/bin", LANG: "C.UTF-8" };

@@ -63,7 +63,7 @@ test("launcher: an update that fails or is killed keeps the old packages, and th
   registry.gate = Promise.withResolvers().promise;
   const killed = clone.run(["setsid", process.execPath, `${clone.root}/bin/launch/start.cjs`, "demo"]);
   await eventually("npm downloads", () => registry.requests.some((url) => url.includes("2.0.0")));
-  process.kill(-killed.process.pid, "SIGKILL");
+  process.kill(-Number(killed.process.pid), "SIGKILL");
   await killed.ended;
   assert.match(libraryOf(clone), /library 1.0.0/);
 

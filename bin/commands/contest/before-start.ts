@@ -39,7 +39,7 @@ export function registerSchedule(contest: Command): void {
     .description("set the start to a date and time")
     .argument("<time...>", `${TIME_EXAMPLES}; in this machine's time zone, unless you add one`)
     .action(async (words: readonly string[], options: SharedOptions) => {
-      await schedule(options, await typedTime(words.join(" ")));
+      await schedule(options, typedTime(words.join(" ")));
     });
 }
 

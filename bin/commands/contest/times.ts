@@ -48,10 +48,8 @@ export function registerTimes(contest: Command): void {
 }
 
 async function run(options: TimesOptions): Promise<void> {
-  const span = await Promise.all(
-    [options.from, options.until].map(async (text) =>
-      text === undefined ? text : await typedTime(text, { looksBack: true }),
-    ),
+  const span = [options.from, options.until].map((text) =>
+    text === undefined ? text : typedTime(text, { looksBack: true }),
   );
   if (options.correct === undefined && (options.by ?? options.from ?? options.until) !== undefined)
     throw new CommandError("DIKAST_USAGE", "--by, --from and --until need --correct", EXIT_USAGE);

@@ -14,8 +14,9 @@ const UNUSED = /^@napi-rs\/canvas/;
 const BUNDLER = `node_modules/@esbuild/${process.platform}-${process.arch}`;
 const PYTHON = "pyodide";
 
+const isTool = (name) => DEVELOPMENT_TOOL.test(name) || TEST_LIBRARY.test(name);
+
 export function wantedPackages(lock, withTools) {
-  const isTool = (name) => DEVELOPMENT_TOOL.test(name) || TEST_LIBRARY.test(name);
   const wanted = selectPackages(lock, (name) => !UNUSED.test(name) && (withTools || !isTool(name)));
   // npm silently skips an optional package whose download fails, and a checkout has no page without this one.
   if (BUNDLER in wanted) wanted[BUNDLER] = { ...wanted[BUNDLER], optional: false };
