@@ -43,7 +43,11 @@ export function registerDeadLetters(program: Command): void {
   withSharedOptions(letters.command("dismiss"))
     .description("discard a submission that cannot be judged (organizers)")
     .argument("<submission>", "the submission's id, or a prefix of it")
-    .option("--reason <text>", "the reason, for the audit log", "")
+    .option(
+      "--reason <text>",
+      "only the team sees it in the page, but the signed log shows everyone the team and the reason",
+      "",
+    )
     .action(async (prefix: string, options: SharedOptions & { readonly reason: string }) => {
       await withApi(options, async (api) => {
         const { life } = checked(await api.request({ type: "life" }));

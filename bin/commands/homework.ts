@@ -35,7 +35,11 @@ export function registerExtraTime(parent: Command): void {
     .argument("[team]", "its name, or a part of it")
     .argument("[duration]", "its total extra time, such as 30m; 0 takes it back")
     .option("--from-now", "count the duration from now, for a team whose time is already over")
-    .option("--reason <text>", "for the audit log, which every machine has", "")
+    .option(
+      "--reason <text>",
+      "only the team sees it in the page, but the signed log shows everyone the team and the reason",
+      "",
+    )
     .action(async (named: string | undefined, text: string | undefined, options: ExtraTimeOptions) => {
       if (named !== undefined && text === undefined)
         throw new CommandError("DIKAST_USAGE", "give the extra time after the team, such as 30m", EXIT_USAGE);
@@ -60,7 +64,11 @@ export function registerRestartWindow(parent: Command): void {
   withSharedOptions(parent.command("restart-window"))
     .description("let a team press Start again, for a whole new window; its submissions keep counting")
     .argument("<team>", "its name, or a part of it")
-    .option("--reason <text>", "for the audit log, which every machine has", "")
+    .option(
+      "--reason <text>",
+      "only the team sees it in the page, but the signed log shows everyone the team and the reason",
+      "",
+    )
     .action(async (named: string, options: ExtraTimeOptions) => {
       await withApi(options, async (api) => {
         const { team: node, displayName, extraMs } = await api.call("jury-team", { team: named });

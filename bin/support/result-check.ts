@@ -1,5 +1,11 @@
 /** What the terminal says about a node's check of the final results, and about the jury's changes to a submission. */
-import { checkText, differenceText, needsAttention, type ResultCheck } from "../../protocol/contest/index.ts";
+import {
+  checkText,
+  differenceText,
+  needsAttention,
+  receiptText,
+  type ResultCheck,
+} from "../../protocol/contest/index.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
@@ -17,13 +23,17 @@ export async function checkAt(api: ApiClient, { final }: Status): Promise<Result
 }
 
 export function checkLine(check: ResultCheck, hasHint = true): string {
-  const text = checkText(check);
+  const text = printable(checkText(check));
   const hint = hasHint && check.differences.length > 0 ? hinted(" See `dikast board --differences`.") : "";
   return (needsAttention(check) ? styled(check.unexplained > 0 ? "red" : "yellow", text) : text) + hint;
 }
 
-export function listedDifferences({ differences, more }: ResultCheck): readonly string[] {
-  const lines = differences.map((each) => printable(differenceText(each)).replaceAll(/\s+/g, " "));
+export function listedDifferences({ receipts, differences, more }: ResultCheck): readonly string[] {
+  const own = receipts.flatMap((each) => {
+    const text = receiptText(each);
+    return text === undefined ? [] : [`your submission ${each.submission.slice(0, 8)}: ${text}`];
+  });
+  const lines = [...own, ...differences.map(differenceText)].map((each) => printable(each).replaceAll(/\s+/g, " "));
   return more === 0 ? lines : [...lines, `and ${more} more; \`dikast audit --json\` lists all of them`];
 }
 

@@ -1,5 +1,6 @@
 /** How the official results differ from the independent scoreboard, as plain data and as English text. */
-import { counted, type Hash, type NodeId } from "../model/index.ts";
+import type { Hash, NodeId } from "../model/index.ts";
+import type { BoardRow } from "./board.ts";
 
 export const DIFFERENCE_TEXTS = {
   duration: "the contest's length was changed",
@@ -21,6 +22,20 @@ export const DIFFERENCE_TEXTS = {
   moved: "counts at another time",
   verdict: "has another verdict",
   unjudged: "was not fully judged",
+  late: "sent in time, but arrived too late",
+  delayed: "counts later than it was sent",
+  resumed: "the contest was resumed after a pause",
+  restored: "the problem counts again",
+  reinstated: "reinstated",
+  login: "the login was reset",
+  "time-accepted": "an earlier time was accepted",
+  ruling: "an override was set or removed",
+  rejudging: "a rejudging was ordered",
+  "outage-rejected": "the times from an outage were rejected",
+  "outage-accepted": "the times from an outage were accepted again",
+  clock: "the organizer's clock was corrected",
+  disputes: "the open disputes were closed",
+  finalized: "another version of the results was signed",
 } as const;
 
 /** What a difference rests on. */
@@ -33,10 +48,18 @@ export const BASIS_TEXTS = {
   unseen: "the results were signed without this part of the log",
   none: "no signed decision explains it",
   refuted: "running the program again disproves it",
+  claim: "only the team's own clock says so",
+  declined: "the jury declined the team's own time",
 } as const;
 
+export const NOTE_TEXTS = {
+  oneTeam: "One team",
+  notInForce: "not in force",
+  changesRank: "it changes the ranking",
+};
+
 export type Basis = keyof typeof BASIS_TEXTS;
-export type DifferenceStatus = "proved" | "decided" | "unexplained" | "false";
+export type DifferenceStatus = "proved" | "decided" | "claimed" | "unexplained" | "false";
 
 const STATUSES: Readonly<Record<Basis, DifferenceStatus>> = {
   rerun: "proved",
@@ -47,6 +70,8 @@ const STATUSES: Readonly<Record<Basis, DifferenceStatus>> = {
   unseen: "decided",
   none: "unexplained",
   refuted: "false",
+  claim: "claimed",
+  declined: "claimed",
 };
 
 /** Null if the team has no rank. */
@@ -72,33 +97,71 @@ export interface Difference {
   readonly change?: string;
   /** The team's rank on the independent scoreboard, and its official one. */
   readonly rank?: RankChange;
+  /** False if the decision was undone or replaced, or the results do not include it. */
+  readonly isInForce?: false;
+  /** Another finalization would change a rank, or the rank of a team that the reader may not know has changed. */
+  readonly changesRank?: true;
+  /** The row that the results leave out without a decision. */
+  readonly row?: BoardRow;
+  /** It is a part of the reader's loss, or may have kept the reader from scoring. */
+  readonly harm?: "loss" | "possible";
 }
 
 export interface DifferenceCounts {
   readonly decisions: number;
-  /** The differences that are explained by something else than a decision. */
+  /** The differences that are explained by something else than a decision or a team's claim. */
   readonly others: number;
   /** This includes the false ones. */
   readonly unexplained: number;
 }
 
-/** A submission that counts, or that the council received in time. */
+/** A submission that counts, or that its team signed before its end. */
 export interface CheckedReceipt {
   readonly submission: Hash;
   readonly counts: boolean;
   /** Its official time. Absent if the log does not have it. */
   readonly at?: number;
+  /** The problem's label. */
+  readonly problem?: string;
+  /** Why it does not count at the time at which it was signed. Only a `delayed` one counts at all. */
+  readonly cause?:
+    | "delayed"
+    | "late"
+    | "undelivered"
+    | "refused"
+    | "omitted"
+    | "dismissed"
+    | "disqualified"
+    | "too-many"
+    | "old-login"
+    | "not-started";
+  /** How long after the end a `late` one arrived, or by how much a `delayed` one was delayed. */
+  readonly lateMs?: number;
+  /** The jury has declined the team's own time. */
+  readonly isDeclined?: true;
+  /** The delay has not changed the team's result. */
+  readonly isHarmless?: true;
+}
+
+/** The figure in which a team is worse off than without the differences. `place` means that it is no longer ranked. */
+export interface Loss {
+  readonly of: "solved" | "points" | "penalty" | "rank" | "place";
+  readonly before: string;
+  readonly after: string;
 }
 
 /** What a node or a website tells one reader about the final results. */
 export interface ResultCheck extends DifferenceCounts {
-  /** The unexplained ones come first, and then the reader's own. */
+  /** Those that have harmed the reader come first, and then the unexplained ones. */
   readonly differences: readonly Difference[];
   /** How many differences did not fit into the list. */
   readonly more: number;
   /** True while verdicts are frozen or encrypted. During a freeze, the list has no ranks and names no other team. */
   readonly isPartial: boolean;
   readonly receipts: readonly CheckedReceipt[];
+  readonly loss?: Loss;
+  /** When the reader's time ended. */
+  readonly endsAt?: number;
 }
 
 export function statusOfDifference({ basis }: Pick<Difference, "basis">): DifferenceStatus {
@@ -109,12 +172,25 @@ export function isUnexplained({ basis }: Pick<Difference, "basis">): boolean {
   return basis === "none" || basis === "refuted";
 }
 
+/** An honest organizer may have missed it, but the results are not valid until they are finalized again. */
+export function isIncomplete({ basis, changesRank }: Difference): boolean {
+  return basis === "unseen" && changesRank === true;
+}
+
+export function isFault(difference: Difference): boolean {
+  return isUnexplained(difference) || isIncomplete(difference);
+}
+
+export function isClaim(difference: Pick<Difference, "basis">): boolean {
+  return statusOfDifference(difference) === "claimed";
+}
+
 export function countDifferences(differences: readonly Difference[]): DifferenceCounts {
   const decided = differences.filter(({ basis }) => basis === "decision");
   const unexplained = differences.filter(isUnexplained).length;
   return {
     decisions: new Set(decided.map(({ decision }) => decision)).size,
-    others: differences.length - decided.length - unexplained,
+    others: differences.length - decided.length - unexplained - differences.filter(isClaim).length,
     unexplained,
   };
 }
@@ -123,8 +199,22 @@ export function rankChangeText({ before, after }: RankChange): string {
   return before === after ? `${before ?? "–"}` : `${before ?? "–"} → ${after ?? "–"}`;
 }
 
+const ABOUT_A_TEAM: ReadonlySet<Difference["type"]> = new Set([
+  "disqualified",
+  "extra-time",
+  "reinstated",
+  "team-omitted",
+  "window",
+]);
+
+export function notesOf({ isInForce, changesRank, rank }: Difference, notes = NOTE_TEXTS): readonly string[] {
+  if (isInForce === false) return [notes.notInForce];
+  return changesRank === true && rank === undefined ? [notes.changesRank] : [];
+}
+
 /** For example "Ada, B, 3fa2c1d0". Empty if it concerns the whole contest. */
-export function subjectText({ displayName, problem, submission }: Difference): string {
+export function subjectText({ type, displayName, problem, submission }: Difference, notes = NOTE_TEXTS): string {
+  if (ABOUT_A_TEAM.has(type)) return displayName ?? notes.oneTeam;
   return [displayName, problem, submission?.slice(0, 8)].filter(Boolean).join(", ");
 }
 
@@ -135,43 +225,11 @@ export function differenceText(difference: Difference): string {
   const parts = [
     change === undefined ? what : `${what} (${change})`,
     reason ? `${BASIS_TEXTS[basis]}: "${reason}"` : BASIS_TEXTS[basis],
+    ...notesOf(difference),
   ];
   if (rank !== undefined)
     parts.push(
       rank.before === rank.after ? "same rank after all changes" : `rank ${rankChangeText(rank)} after all changes`,
     );
   return parts.join("; ");
-}
-
-/** The page has these sentences in each of its languages. */
-export const CHECK_TEXTS = {
-  checked: "Your machine checked the final results.",
-  partial: "This leaves out frozen verdicts and decisions about other teams until they are revealed.",
-  allCount: (total: number): string =>
-    total === 1 ? "Your submission counts." : `All ${total} of your submissions count.`,
-  uncounted: (missing: number): string => `${missing} of your submissions ${missing === 1 ? "does" : "do"} not count.`,
-  decisions: (count: number): string => `The jury made ${counted(count, "decision")}.`,
-  others: (count: number): string => `${counted(count, "change comes", "changes come")} from the organizer's machines.`,
-  unexplained: (count: number): string => `${counted(count, "change has", "changes have")} no explanation.`,
-};
-
-export function checkText(check: ResultCheck, words = CHECK_TEXTS): string {
-  const { receipts, decisions, others, unexplained, isPartial } = check;
-  const missing = receipts.filter(({ counts }) => !counts).length;
-  const sentences = [
-    words.checked,
-    unexplained > 0 && words.unexplained(unexplained),
-    receipts.length > 0 && (missing > 0 ? words.uncounted(missing) : words.allCount(receipts.length)),
-    decisions > 0 && words.decisions(decisions),
-    others > 0 && words.others(others),
-    isPartial && words.partial,
-  ];
-  return sentences.filter(Boolean).join(" ");
-}
-
-/** Whether the reader has a reason to look at the list. */
-export function needsAttention({ unexplained, receipts, differences }: ResultCheck): boolean {
-  return (
-    unexplained > 0 || receipts.some(({ counts }) => !counts) || differences.some(({ basis }) => basis === "unseen")
-  );
 }

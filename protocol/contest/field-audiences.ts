@@ -64,7 +64,7 @@ export const FIELD_AUDIENCES = {
     vault: "public",
     erased: "public",
   },
-  /** The jury's adjustment of a team's score. The scoreboard shows the reason, but the ceremony does not. */
+  /** The jury's adjustment of a team's score. The log has the reason, but pages show it only to that team. */
   adjustment: { pointsMicros: "anonymized", penaltyMinutes: "anonymized", reason: "public" },
   /** What a machine says when it registers, and what the organizers learn about it. */
   machine: {

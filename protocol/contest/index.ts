@@ -103,5 +103,7 @@ export {
   type ResultNotes,
   resultNotes,
 } from "./result-notes.ts";
+export * from "./check-text.ts";
 export * from "./differences.ts";
+export * from "./own-work.ts";
 export { FIELD_AUDIENCES, maySee, visibleTo } from "./field-audiences.ts";

@@ -23,6 +23,7 @@ import { letterFor, submitRequest, signAdminCommand, signQuestion, openLetter } 
 import {
   boardHashOf,
   hasEncryptedVerdicts,
+  validateAction,
   validateAdminCommand,
   verdictsHashOf,
 } from "../../protocol/ledger/administration/orders.ts";
@@ -46,6 +47,7 @@ import { holdForReports, releaseCommands } from "../guard/waiting.ts";
 import { objectionToFinalizing } from "../confirmation/progress.ts";
 import { QUOTAS, unloggedOf } from "../unlogged/set.ts";
 import { markOverruled } from "../guard/queued.ts";
+import { compareResults, outdatedIn } from "../../protocol/ledger/comparison/compare.ts";
 import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
 import { signFindings } from "./finalizing.ts";
 import { signDecision } from "./held.ts";
@@ -199,12 +201,14 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
     reply(text, true);
     return;
   }
-  const mayFinalize = live.ledger.administration.finalized === null || hasLateFacts(live.ledger);
+  const correctsRanks = command.type === "finalize" && hasOutdatedRanks(live);
+  const mayFinalize = live.ledger.administration.finalized === null || hasLateFacts(live.ledger) || correctsRanks;
   if (command.type === "finalize" && mayFinalize && isDelivering(m, live))
     return reply(failed("unjudged", cannotFinalizeText(blockersAt(m, live))), true);
   const action = actionOf(m, live, command);
   if (typeof action === "string") return reply(faulty(live.ledger, action, m.now), true);
-  const fault = validateClock(m, live, action) ?? validateAdminCommand(live.ledger, action, m.now);
+  const validate = correctsRanks ? validateAction : validateAdminCommand;
+  const fault = validateClock(m, live, action) ?? validate(live.ledger, action, m.now);
   const awaitsConfirmations = command.type === "finalize" && command.skipConfirmations !== true;
   // A confirmation also decides the verdict's dispute, so disputes alone are a reason to wait rather than to fail.
   if (awaitsConfirmations && fault === "unjudged" && blockersAt(m, live).every(({ type }) => type === "disputes")) {
@@ -222,6 +226,12 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
     markOverruled(m, id, stage);
     reply({ type: "sent", id }, false);
   }
+}
+
+/** No fact is late if a verdict is corrected while the final results are on their way, but a rank can still change. */
+function hasOutdatedRanks({ ledger }: Live): boolean {
+  if (ledger.facts.final === null || hasLateFacts(ledger)) return false;
+  return outdatedIn(compareResults(ledger)).length > 0;
 }
 
 /** The last step before signing. A finalization names its facts, which are signed in parts of their own. */

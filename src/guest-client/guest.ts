@@ -214,7 +214,8 @@ class BrowserGuest implements Guest {
       },
       "result-check": async (request, _onProgress, stop) => {
         const reply = (await this.#read("result-check", request, stop)) as ReplyOf<"result-check">;
-        return (await import("./receipts.ts")).withOwnReceipts(reply, this.#store.copies.own());
+        const { problems } = (await this.#hosts.known()).contest.manifest;
+        return (await import("./receipts.ts")).withOwnReceipts(reply, this.#store, problems);
       },
       clarifications: async (request, _onProgress, stop) =>
         this.#opened((await this.#read("clarifications", request, stop)) as GuestClarifications),

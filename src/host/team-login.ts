@@ -186,6 +186,9 @@ class StoredLogin implements TeamLogin {
       get name() {
         return guest.name.peek() ?? saved.name;
       },
+      get unsent() {
+        return guest.unsent.peek();
+      },
       get undelivered() {
         return guest.unsent.peek().length;
       },

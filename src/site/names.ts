@@ -112,10 +112,6 @@ export class Pseudonyms {
       id: team.id,
       displayName: this.#others.get(team.id)?.name ?? "",
     }));
-    const adjustments = Object.entries(record.rules.adjustments ?? {}).map(
-      ([team, adjustment]) =>
-        [team, { ...adjustment, reason: visibleTo("anonymized", "adjustment", adjustment).reason ?? "" }] as const,
-    );
     const { check } = record;
     const differences = (check?.differences ?? []).map(({ team, displayName: _name, reason, ...rest }) => {
       const other = team && this.#others.get(team);
@@ -124,7 +120,6 @@ export class Pseudonyms {
     const renamed: ContestRecord = {
       ...record,
       ...(check && { check: { ...check, differences } }),
-      ...(adjustments.length > 0 && { rules: { ...record.rules, adjustments: Object.fromEntries(adjustments) } }),
       teams: teams.toSorted((a, b) => a.displayName.localeCompare(b.displayName, "en", { numeric: true })),
       notices: record.notices.map((notice) => ({ ...notice, text: without(notice.text) })),
       questions: record.questions.map((question) => ({

@@ -89,8 +89,12 @@ test("demo: every control acts on the real nodes", { skip: NO_BROWSER }, async (
 
   await page.locator(".top-teams").getByText("caught lying", { exact: true }).first().waitFor();
   const fraud = await press("Make the organizer cheat", "cheat", /left out the winner, (.+)\. \d+ machines/);
+  await page.locator(".origin.lying").waitFor();
+  await checkView(page, "organizer-caught");
   await page.locator("[data-control=cheat]").getByRole("link", { name: "Scoreboard" }).click();
-  await page.locator(".result-check").getByText("1 change has no explanation.").waitFor();
+  await page.locator(".result-check").getByText(`The results leave out ${fraud.names[0]}, who solved`).waitFor();
+  await page.locator(".board-row.left-out").getByText(fraud.names[0]).waitFor();
+  await checkView(page, "left-out");
   await page.getByRole("button", { name: "See the list" }).click();
   await page.getByText(`${fraud.names[0]}: left off the scoreboard`).waitFor();
   await checkView(page, "differences");

@@ -5,7 +5,7 @@ import { boardTexts } from "../texts/en/board.ts";
 /** For example `Unofficial · Northfield University · Year 9`. Empty if the team has no details. */
 export function affiliationOf(team: TeamDetails & Pick<BoardRow, "adjustment">): string {
   const { unofficial, division, organization, category, adjustment } = team;
-  const adjusted = adjustment && formatAdjustment(adjustment) + (adjustment.reason && ` (${adjustment.reason})`);
+  const adjusted = adjustment && formatAdjustment(adjustment);
   return [
     unofficial && boardTexts().teams.unofficial,
     division,
@@ -17,7 +17,7 @@ export function affiliationOf(team: TeamDetails & Pick<BoardRow, "adjustment">):
     .join(" · ");
 }
 
-/** The ceremony honours a team, so it does not say what the team was penalized for. */
+/** The ceremony honours a team, so it does not say that the team was penalized. */
 export function ceremonyAffiliationOf({
   adjustment: _adjustment,
   ...team

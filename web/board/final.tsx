@@ -1,8 +1,14 @@
 /** Says that the results are final. The code that checks them is not loaded until then. */
+import type { Board } from "../../protocol/contest/index.ts";
 import { lazy } from "../parts/lazy.tsx";
 import { hello, status } from "../state/contest.ts";
 
 const ResultCheck = lazy(async () => (await import("./result-check.tsx")).ResultCheck, { isQuiet: true });
+const LeftOutRows = lazy(async () => (await import("./result-check.tsx")).LeftOutRows, { isQuiet: true });
+
+export function LeftOut({ board }: { readonly board: Board }) {
+  return status.value?.final === true ? <LeftOutRows board={board} /> : null;
+}
 
 export function FinalResults({ isFrozen }: { readonly isFrozen: boolean }) {
   const isFinal = status.value?.final === true;

@@ -1,10 +1,14 @@
 /** The outcome of checking the final results, and the list of what the organizers changed. */
 import { useEffect, useState } from "preact/hooks";
 import {
+  type Board,
+  type Checker,
   checkText,
   type Difference,
   isUnexplained,
   needsAttention,
+  notesOf,
+  receiptText,
   rankChangeText,
   type ResultCheck as Check,
   subjectText,
@@ -14,20 +18,24 @@ import { Dialog } from "../parts/dialog.tsx";
 import { saveFile } from "../parts/save-file.ts";
 import type { Tone } from "../parts/verdict.tsx";
 import { resource } from "../resource.ts";
-import { hello, status } from "../state/contest.ts";
+import { status } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
 import { boardTexts } from "../texts/en/board.ts";
 import { checkTexts } from "../texts/en/check.ts";
 import { loadTexts } from "../texts/index.ts";
+import { Row } from "./row.tsx";
 
 const RECEIPTS_FILE = "receipts.txt";
 
 const reply = resource("result-check", {});
 
+function checker(): Checker {
+  if (import.meta.site) return "publisher";
+  return guest.value === null ? "own" : "host";
+}
+
 function outcomeOf(check: Check): { readonly title: string; readonly tone: Tone } {
-  const words = checkTexts();
-  const live = guest.value === null ? words.checked : words.byBrowser;
-  const title = checkText(check, { ...words, checked: hello.value?.archived === true ? words.byArchive : live });
+  const title = checkText(check, checkTexts(), checker());
   if (check.unexplained > 0) return { title, tone: "bad" };
   return { title, tone: needsAttention(check) ? "slow" : "good" };
 }
@@ -41,7 +49,7 @@ export async function currentOutcome(): Promise<ReturnType<typeof outcomeOf> | u
 /** With `isFinal`, the page shows the whole final scoreboard below it. */
 export function ResultCheck({ isFinal }: { readonly isFinal: boolean }) {
   const [isOpen, setOpen] = useState(false);
-  useEffect(() => void (reply.isKnown && reply.reload()), [status.value?.hasLateFacts]);
+  useEffect(() => void (reply.isKnown && reply.reload()), [status.value?.hasLateFacts, status.value?.undelivered]);
   const { check = null, evidence = [] } = reply.value ?? {};
   const outcome = check && outcomeOf(check);
   const words = boardTexts();
@@ -49,7 +57,7 @@ export function ResultCheck({ isFinal }: { readonly isFinal: boolean }) {
   return (
     <>
       <div class={`message frozen result-check tone-${outcome?.tone ?? "good"}`}>
-        {isFinal && outcome?.tone !== "bad" && (
+        {isFinal && (outcome?.tone ?? "good") === "good" && (
           <p>
             {words.final} <a href="/thanks">{words.check}</a>
           </p>
@@ -68,6 +76,39 @@ export function ResultCheck({ isFinal }: { readonly isFinal: boolean }) {
   );
 }
 
+/** The list has all of them. */
+const LEFT_OUT_ROWS_MAX = 5;
+
+/** The rows that the log gives, and that the final results leave out without a decision. */
+export function LeftOutRows({ board }: { readonly board: Board }) {
+  const [isOpen, setOpen] = useState(false);
+  const { check = null, evidence = [] } = reply.value ?? {};
+  if (check === null) return null;
+  const rows = check.differences.flatMap(({ row }) => row ?? []).slice(0, LEFT_OUT_ROWS_MAX);
+  const isShown = ({ problem }: { readonly problem: string }): boolean =>
+    board.problems.some(({ id }) => id === problem);
+  return (
+    <>
+      {rows.map((row) => (
+        <div key={row.team} role="row" class="board-row left-out">
+          <Row
+            row={{ ...row, cells: row.cells.filter(isShown) }}
+            note={checkTexts().types["team-omitted"]}
+            type={board.rules}
+            problems={board.problems}
+            precision={board.scorePrecision}
+            measure={board.measure?.of}
+            isOwn={false}
+            isFavourite={false}
+            onOpen={() => setOpen(true)}
+          />
+        </div>
+      ))}
+      {isOpen && <Differences check={check} evidence={evidence} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
 interface DifferencesProps {
   readonly check: Check;
   readonly evidence: readonly string[];
@@ -80,9 +121,16 @@ function Differences({ check, evidence, onClose }: DifferencesProps) {
   return (
     <Dialog title={words.title} onClose={onClose} isWide>
       <p>
-        {words.lead} {isPartial ? words.partial : differences.length === 0 && words.none}
+        {words.leads[checker()]} {isPartial ? words.partial : differences.length === 0 && words.none}
       </p>
       <ul class="differences">
+        {check.receipts
+          .filter(({ cause }) => cause !== undefined)
+          .map((each) => (
+            <li key={each.submission} class="message tone-slow">
+              {receiptText(each, words)}
+            </li>
+          ))}
         {differences.map((each, index) => (
           <Entry key={index} difference={each} />
         ))}
@@ -106,7 +154,7 @@ function Differences({ check, evidence, onClose }: DifferencesProps) {
 function Entry({ difference }: { readonly difference: Difference }) {
   const words = checkTexts();
   const { type, basis, change, reason, rank, signer } = difference;
-  const subject = subjectText(difference);
+  const subject = subjectText(difference, words.notes);
   return (
     <li class={`message tone-${isUnexplained(difference) ? "bad" : "quiet"}`}>
       <p class={subject === "" ? "sentence" : undefined}>
@@ -115,6 +163,7 @@ function Entry({ difference }: { readonly difference: Difference }) {
       </p>
       <p class="small sentence">
         {words.bases[basis]} {reason && <q>{reason}</q>}
+        {notesOf(difference, words.notes).map((note) => ` · ${note}`)}
         {rank !== undefined && ` · ${words.rank} ${rankChangeText(rank)}`}
         {` · ${words.signer} …${signer.slice(-6)}`}
       </p>

@@ -13,6 +13,8 @@ type Measure = NonNullable<Board["measure"]>["of"] | undefined;
 
 interface RowProps {
   readonly row: BoardRow;
+  /** Shown below the name, instead of the team's details. */
+  readonly note?: string;
   readonly type: Board["rules"];
   readonly problems: Board["problems"];
   readonly precision: number | undefined;
@@ -22,9 +24,9 @@ interface RowProps {
   readonly onOpen: (row: BoardRow) => void;
 }
 
-export const Row = memo(({ row, type, problems, precision, measure, isOwn, isFavourite, onOpen }: RowProps) => {
+export const Row = memo(({ row, note, type, problems, precision, measure, isOwn, isFavourite, onOpen }: RowProps) => {
   const words = boardTexts();
-  const affiliation = affiliationOf(row);
+  const affiliation = note ?? affiliationOf(row);
   return (
     <>
       <span role="cell" class="rank">

@@ -11,7 +11,9 @@ export function LivePicture({ network }: { readonly network: NetworkOverview }) 
   const { clusters, omittedClusters, events, machines } = network;
   const flights = useFlights(events, network.board?.frozen === true);
   const controlled = demo.value;
+  const isOrganizerCaught = controlled?.presses.some(({ outcome }) => outcome?.type === "caught") === true;
   const conditionOf = (node: string): Condition | undefined => {
+    if (isOrganizerCaught && network.sages.some((sage) => sage === node)) return "lying";
     const standing = machines[node]?.standing;
     const caused = (["killed", "cutOff", "lying"] as const).find((kind) =>
       controlled?.[kind].some((id) => id === node),

@@ -127,13 +127,14 @@ function TopRow({ layout, origin, leader, election, flights, verdicts, condition
   const [first, ...others] = origin.nodes;
   const vote = flights.flatMap(({ frame }) => frame.votes).find(({ node }) => origin.nodes.includes(node));
   const condition = leader === null ? undefined : conditionOf?.(leader);
+  const isLying = origin.role === "organizer" && origin.nodes.some((node) => conditionOf?.(node) === "lying");
   const isVacant = leader === null || condition === "killed" || condition === "cutOff";
   const slots = Math.min(5, Math.floor((room - 16) / CHIP_STEP));
   const logWidth = slots * CHIP_STEP + 10;
   return (
     <>
       <path class="wire" d={`M${layout.origin.x} ${layout.origin.y}H${layout.log.x}`} />
-      <g class="origin" style={at(layout.origin)}>
+      <g class={isLying ? "origin lying" : "origin"} style={at(layout.origin)}>
         <Caption
           kind={words[origin.role]}
           name={
@@ -147,6 +148,11 @@ function TopRow({ layout, origin, leader, election, flights, verdicts, condition
         ) : (
           <text class="initial" y={5}>
             {initialOf(first ?? "")}
+          </text>
+        )}
+        {isLying && (
+          <text class="accusation" y={38}>
+            {words.caught}
           </text>
         )}
         {vote !== undefined && <Ballot vote={vote} />}

@@ -4,7 +4,7 @@ import type { Board, BoardPart, BoardRow } from "../../protocol/contest/index.ts
 import { Freeze } from "../board/freeze.tsx";
 import { HiddenBoard, isHiddenFromViewer } from "../board/hidden.tsx";
 import { List } from "../board/list.tsx";
-import { FinalResults } from "../board/final.tsx";
+import { FinalResults, LeftOut } from "../board/final.tsx";
 import { ResultNotes } from "../board/result-notes.tsx";
 import { ResultsAge } from "../board/results-age.tsx";
 import { TimeSlider } from "../board/time-slider.tsx";
@@ -153,6 +153,7 @@ function Standing({ part, onOpen, isOnWall }: StandingProps) {
           ))}
         </span>
       </div>
+      {moment.value === null && <LeftOut board={shown} />}
       {part.total === 0 ? (
         <p class="empty">{words.nobody}</p>
       ) : (

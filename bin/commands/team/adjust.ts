@@ -24,7 +24,10 @@ export function registerAdjust(parent: Command): void {
         .argParser(parseMinutes)
         .conflicts("points"),
     )
-    .requiredOption("--reason <text>", "shown on the scoreboard")
+    .requiredOption(
+      "--reason <text>",
+      "only the team sees it in the page, but the signed log shows everyone the team and the reason",
+    )
     .addHelpText(
       "after",
       `

@@ -12,7 +12,11 @@ export function registerDisqualify(parent: Command): void {
   withSharedOptions(parent.command("disqualify"))
     .description("remove a participant or judge-only machine from the scoreboard, from judging and from leading")
     .argument("<participant>", "their name, their username, or the end of their id")
-    .option("--reason <text>", "the reason, for the audit log", "")
+    .option(
+      "--reason <text>",
+      "only the team sees it in the page, but the signed log shows everyone the team and the reason",
+      "",
+    )
     .option("--undo", "undo the disqualification")
     .action(async (named: string, options: SharedOptions & { readonly reason: string; readonly undo?: true }) => {
       const { id: node, name } = await participant(options, named);

@@ -3,7 +3,7 @@ import { formatExactPoints, formatMeasured } from "../../model/format.ts";
 import { counted, escapeHtml } from "../../model/index.ts";
 import type { BoardCell, BoardRow } from "../board.ts";
 import { type ExportedStandings, oneLine, triesOf } from "./model.ts";
-import { teamColumns } from "./team-columns.ts";
+import { pageColumns } from "./team-columns.ts";
 import { rankText } from "../team-details.ts";
 import { confirmationsText } from "../../model/confirmation-counts.ts";
 import { LATE_FACTS_TEXT, resultsAgeText } from "../../model/results-age.ts";
@@ -38,7 +38,7 @@ export function standingsHtml({ contestName, board, confirmations, age, notes }:
   const { measure } = board;
   const measureHead =
     measure === undefined ? "" : `<th scope="col">${measure.of === "time" ? "Run time" : "Memory"}</th>`;
-  const extra = teamColumns(board.rows);
+  const extra = pageColumns(board.rows);
   const headings = extra.map(
     ({ heading }) => `<th scope="col" class="name">${heading.charAt(0).toUpperCase()}${heading.slice(1)}</th>`,
   );

@@ -9,6 +9,7 @@ import {
   type CheckedReceipt,
   type Difference,
   type JudgedSubmission,
+  type Loss,
   newStandings,
   type RankChange,
   recordTeam,
@@ -19,11 +20,14 @@ import { decide, type Decided } from "../../result/decisions.ts";
 import { withWindows } from "../../result/outcomes.ts";
 import { displayNameOf, rankedOf } from "../clusters/history.ts";
 import { type Ledger, scoringRules } from "../state.ts";
-import { judged, type LedgerSubmission } from "../submission.ts";
+import { judged, type LedgerSubmission, type LedgerVerdict } from "../submission.ts";
 import { type Context, contextOf, unexplainedUnless } from "./context.ts";
+import { withRankChanges } from "./incomplete.ts";
+import { lostRank, lostScore } from "./losses.ts";
+import { signedWorkOf } from "./signed-work.ts";
 import { ruleDifferences } from "./rules.ts";
 import { compareTeam, type Registrations, registrationsOf } from "./teams.ts";
-import { councilTimesOf, timeDifferences, windowDifferences } from "./times.ts";
+import { type CouncilTimes, councilTimesOf, timeDifferences, windowDifferences } from "./times.ts";
 import { compareVerdict, type VerdictHistory, verdictHistoryOf } from "./verdicts.ts";
 
 export interface ResultComparison {
@@ -31,6 +35,7 @@ export interface ResultComparison {
   /** The teams whose rank differs, whatever the cause. */
   readonly ranks: readonly (RankChange & { readonly team: NodeId; readonly displayName: string })[];
   readonly receipts: ReadonlyMap<NodeId, readonly CheckedReceipt[]>;
+  readonly losses: ReadonlyMap<NodeId, Loss>;
 }
 
 interface Inputs extends Context {
@@ -40,10 +45,18 @@ interface Inputs extends Context {
   readonly history: VerdictHistory;
 }
 
-interface TeamResult {
-  readonly team: Team;
+/** What counts for a team by the council's times and the judges' verdicts. */
+interface Counted {
   readonly windows: readonly Instant[];
   readonly submissions: readonly JudgedSubmission[];
+}
+
+interface TeamResult {
+  readonly team: Team;
+  /** Under the manifest's schedule, and under the one that was decided. */
+  readonly planned: Counted;
+  readonly decided: Counted;
+  readonly delays: readonly Difference[];
   readonly differences: readonly Difference[];
   readonly receipts: readonly CheckedReceipt[];
 }
@@ -60,7 +73,12 @@ export function compareResults(ledger: Ledger): ResultComparison {
   }
 }
 
-/** The same in short steps. The outcome is void if the results change in between. */
+/** The differences that only the final results make, if finalizing again would change a rank. */
+export function outdatedIn({ differences }: ResultComparison): readonly Difference[] {
+  return differences.filter(({ changesRank }) => changesRank === true);
+}
+
+/** `compareResults` in short steps. The outcome is void if the results change in between. */
 export function* comparisonSteps(ledger: Ledger): Generator<void, ResultComparison> {
   const context = contextOf(ledger);
   yield;
@@ -71,10 +89,17 @@ export function* comparisonSteps(ledger: Ledger): Generator<void, ResultComparis
     yield;
     results.push(resultOfTeam(inputs, team));
   }
-  const independent = rowsOf(yield* independentBoard(inputs, results));
+  const independent = rowsOf(yield* independentBoard(inputs, results, "planned"));
+  const isAsPlanned = JSON.stringify(context.decided.timeline) === JSON.stringify(planned.timeline);
+  const rescheduled = isAsPlanned ? independent : rowsOf(yield* independentBoard(inputs, results, "decided"));
   const official = rowsOf(boardOf(ledger.standings, null));
-  const found = [...ruleDifferences(context), ...results.flatMap(({ differences }) => differences)];
-  const differences = [...found, ...remainingDifferences(context, found, independent, official)];
+  const found = withDecisions(
+    context,
+    results.flatMap(({ differences }) => differences),
+  );
+  const changes = [...found, ...remainingDifferences(context, found, independent, official)];
+  yield;
+  const differences = [...withRankChanges(ledger, changes, official), ...results.flatMap(({ delays }) => delays)];
 
   const nameOf = (team: NodeId): string => displayNameOf(ledger.maps, team) ?? official.get(team)?.displayName ?? "";
   const rankOf = (team: NodeId): RankChange => ({
@@ -82,13 +107,51 @@ export function* comparisonSteps(ledger: Ledger): Generator<void, ResultComparis
     after: official.get(team)?.rank || null,
   });
   const ranks = [...independent.keys()].map((team) => ({ team, displayName: nameOf(team), ...rankOf(team) }));
-  return {
-    differences: differences.map((each) =>
-      each.team === undefined ? each : { ...each, displayName: nameOf(each.team), rank: rankOf(each.team) },
-    ),
-    ranks: differences.length === 0 ? [] : ranks.filter(({ before, after }) => before !== after),
-    receipts: new Map(results.map(({ team, receipts }) => [team.id, receipts])),
+  const described = (difference: Difference): Difference => {
+    const { team, type, basis } = difference;
+    if (team === undefined) return difference;
+    const row = type === "team-omitted" && basis !== "decision" ? rescheduled.get(team) : undefined;
+    return { ...difference, displayName: nameOf(team), rank: rankOf(team), ...(row && { row }) };
   };
+  return {
+    differences: differences.map(described),
+    ranks: changes.length === 0 ? [] : ranks.filter(({ before, after }) => before !== after),
+    receipts: new Map(results.map(({ team, receipts }) => [team.id, receipts])),
+    losses: lossesOf(ledger, changes, { independent, rescheduled, official }),
+  };
+}
+
+/** Adds the decisions, apart from those that already explain a difference of their team. */
+function withDecisions(context: Context, effects: readonly Difference[]): readonly Difference[] {
+  const keyOf = ({ decision, team }: Difference): string => `${decision}/${team}`;
+  const listed = new Set(effects.map(keyOf));
+  // A reset can come in one command with a new name, but it has effects that no scoreboard shows.
+  const decisions = ruleDifferences(context).filter((each) => each.type === "login" || !listed.has(keyOf(each)));
+  return [...decisions, ...effects];
+}
+
+/**
+ * Ranks are compared under the official schedule, because no one has lost by a fire alarm or by a classmate's extra
+ * time. The manifest's schedule shows whether that schedule has cut off the team's own work.
+ */
+function lossesOf(
+  ledger: Ledger,
+  changes: readonly Difference[],
+  boards: Readonly<Record<"independent" | "rescheduled" | "official", ReadonlyMap<NodeId, BoardRow>>>,
+): ReadonlyMap<NodeId, Loss> {
+  const losses = new Map<NodeId, Loss>();
+  if (changes.length === 0) return losses;
+  const named = new Set(changes.map(({ team }) => team));
+  for (const [team, before] of boards.rescheduled) {
+    const after = boards.official.get(team);
+    // It has joined only to practise.
+    if (after === undefined && !named.has(team)) continue;
+    const asPlanned = boards.independent.get(team) ?? before;
+    const score = after && (lostScore(ledger, before, after) ?? lostScore(ledger, asPlanned, after));
+    const loss = score ?? lostRank(before, after);
+    if (loss !== undefined) losses.set(team, loss);
+  }
+  return losses;
 }
 
 function resultOfTeam(inputs: Inputs, listed: ListedGuest): TeamResult {
@@ -100,13 +163,10 @@ function resultOfTeam(inputs: Inputs, listed: ListedGuest): TeamResult {
   const wasCutOff = (id: Hash): boolean =>
     !official.has(id) && ledger.facts.result.councilStamps.get(id)?.some(({ isOpen }) => isOpen) === true;
   const scheduled = councilTimesOf(inputs, decided, team, wasCutOff);
-  const { windows, outcomes } = councilTimesOf(inputs, planned, team);
-  const times = new Map(outcomes.flatMap(({ fact, status, at }) => (status === "counts" ? [[fact.id, at]] : [])));
 
   const differences = [...timeDifferences(inputs, scheduled, official)];
   const changed = new Set(differences.map(({ submission }) => submission));
-  const submissions: JudgedSubmission[] = [];
-  const receipts: CheckedReceipt[] = [];
+  const verdicts = new Map<Hash, LedgerVerdict | null>();
   let firstBlock = Number.POSITIVE_INFINITY;
   for (const { fact, status } of scheduled.outcomes) {
     const logged = ledger.submissions.get(fact.id) as LedgerSubmission;
@@ -115,31 +175,41 @@ function resultOfTeam(inputs: Inputs, listed: ListedGuest): TeamResult {
     if (!isPractice || logged.block <= inputs.horizon) firstBlock = Math.min(firstBlock, logged.block);
     if (isPractice) continue;
     const { independent: verdict, differences: steps } = compareVerdict(inputs, history, logged);
-    const at = times.get(fact.id);
-    if (at !== undefined)
-      submissions.push(
-        judged({ ...logged, at, verdict, afterEnd: true, finalFigures: undefined, override: undefined }),
-      );
+    verdicts.set(fact.id, verdict);
     if (official.has(fact.id)) differences.push(...steps);
-    const counts = official.has(fact.id) && ledger.standings.teams.has(team);
-    receipts.push({ submission: fact.id, counts, at: logged.at });
   }
+  const countedBy = ({ windows, outcomes }: CouncilTimes): Counted => {
+    const submissions = outcomes.flatMap(({ fact, status, at }) => {
+      if (status !== "counts") return [];
+      const logged = ledger.submissions.get(fact.id) as LedgerSubmission;
+      // After an early end, practice shows what a team was still working on, but only until the results are final.
+      if (!verdicts.has(fact.id) && logged.block > (ledger.facts.final?.block ?? Infinity)) return [];
+      const verdict = verdicts.has(fact.id) ? (verdicts.get(fact.id) ?? null) : logged.verdict;
+      return [judged({ ...logged, at, verdict, afterEnd: true, finalFigures: undefined, override: undefined })];
+    });
+    return { windows, submissions: submissions.sort((a, b) => a.index - b.index) };
+  };
   const compared = compareTeam(inputs, registrations, listed, firstBlock);
   const starts = scheduled.outcomes.length === 0 ? [] : windowDifferences(inputs, team, scheduled);
   return {
     team: compared.team,
-    windows,
-    submissions: submissions.sort((a, b) => a.index - b.index),
+    planned: countedBy(councilTimesOf(inputs, planned, team)),
+    decided: countedBy(scheduled),
     differences: [...compared.differences, ...starts, ...differences].map((each) => ({ ...each, team })),
-    receipts,
+    ...signedWorkOf(inputs, team, official, differences),
   };
 }
 
-function* independentBoard({ ledger, planned }: Inputs, results: readonly TeamResult[]): Generator<void, Board> {
+function* independentBoard(
+  inputs: Inputs,
+  teams: readonly TeamResult[],
+  schedule: "planned" | "decided",
+): Generator<void, Board> {
+  const results = teams.map((each) => ({ team: each.team, ...each[schedule] }));
   const windows = results
     .filter((each) => each.windows.length > 0)
     .map((each) => [each.team.id, each.windows] as const);
-  const rules = { ...scoringRules(ledger.basis), ...withWindows(planned.timeline, new Map(windows)) };
+  const rules = { ...scoringRules(inputs.ledger.basis), ...withWindows(inputs[schedule].timeline, new Map(windows)) };
   const standings = newStandings(
     rules,
     results.map(({ team }) => team),
@@ -165,6 +235,16 @@ function totalsOf(row: BoardRow): string {
   return [row.solved, row.penaltyMinutes, row.penaltySeconds, row.pointsMicros, row.measured].join();
 }
 
+/** These decisions change a total only through a submission, which is then listed too. */
+const INDIRECT: ReadonlySet<Difference["type"]> = new Set([
+  "clock",
+  "disputes",
+  "finalized",
+  "outage-accepted",
+  "outage-rejected",
+  "rejudging",
+]);
+
 /** Compares the rows themselves, so that a trick which the other checks do not know of still shows. */
 function remainingDifferences(
   context: Context,
@@ -172,7 +252,7 @@ function remainingDifferences(
   independent: ReadonlyMap<NodeId, BoardRow>,
   official: ReadonlyMap<NodeId, BoardRow>,
 ): readonly Difference[] {
-  const concerned = new Set(found.map(({ team }) => team));
+  const concerned = new Set(found.filter(({ type }) => !INDIRECT.has(type)).map(({ team }) => team));
   // In an optimization problem, one team's result changes everyone's points.
   const isRelative = context.ledger.standings.rules.problems.some(({ optimization }) => optimization !== undefined);
   const concernsAll = concerned.has(undefined) || (isRelative && found.length > 0);

@@ -1,7 +1,7 @@
 /** Where the official list of teams differs from those who took part. */
 import type { Difference, Team } from "../../contest/index.ts";
 import { groupedBy } from "../../model/grouping.ts";
-import type { ListedGuest, NodeId, TeamEntry } from "../../model/index.ts";
+import type { Hash, ListedGuest, NodeId, TeamEntry } from "../../model/index.ts";
 import { hasAuthority } from "../../result/authority.ts";
 import type { Decision } from "../../result/facts.ts";
 import { type Context, decidedBy, unexplainedUnless } from "./context.ts";
@@ -28,6 +28,55 @@ export function registrationsOf({ ledger, decisions }: Context): Registrations {
   };
 }
 
+/** The sage logs the teams' details as soon as there is a log, which takes some seconds for a long roster. */
+const SETUP_MS = 60_000;
+
+function lastSetupBlock({ ledger }: Context): number {
+  const { times } = ledger.history;
+  const next = times.findIndex((at) => at > (times[0] ?? 0) + SETUP_MS);
+  return (next < 0 ? times.length : next) - 1;
+}
+
+/** What each `teams` command has changed, by its id. */
+export type EntryChanges = ReadonlyMap<Hash, readonly Pick<Difference, "type" | "team">[]>;
+
+/** Leaves out the setup, and details that cannot affect a ranking, such as a seat. `decisions` must be in order. */
+export function entryChangesOf(context: Context, decisions: readonly Decision[]): EntryChanges {
+  const { ledger, blocks } = context;
+  const { final } = ledger.facts;
+  const { listed } = registrationsOf(context);
+  const setupBlock = lastSetupBlock(context);
+  const latest = new Map<NodeId, TeamEntry>();
+  const changes = new Map<Hash, Pick<Difference, "type" | "team">[]>();
+  for (const { id, action } of decisions) {
+    if (action.type !== "teams") continue;
+    const block = blocks.get(id) ?? 0;
+    // Logins are still reset for practice.
+    if (final !== null && block > final.block) continue;
+    const found: Pick<Difference, "type" | "team">[] = [];
+    for (const entry of action.teams) {
+      const before = latest.get(entry.id);
+      // An outdated entry must not make the next one look like no change.
+      if (before === undefined || entry.revision > before.revision) latest.set(entry.id, entry);
+      if (before === undefined && block <= setupBlock) continue;
+      for (const type of entryChanges(before ?? listed.get(entry.id), entry)) found.push({ type, team: entry.id });
+    }
+    changes.set(id, found);
+  }
+  return changes;
+}
+
+function entryChanges(before: Partial<TeamEntry> | undefined, entry: TeamEntry): readonly Difference["type"][] {
+  if (before === undefined && entry.enrolled === true) return ["team-added"];
+  const known: Partial<TeamEntry> = before ?? { displayName: entry.displayName };
+  const differs = (...fields: readonly (keyof TeamEntry)[]): boolean =>
+    fields.some((field) => known[field] !== entry[field]);
+  const types: Difference["type"][] = differs("login") ? ["login"] : [];
+  if (differs("hidden")) types.push(entry.hidden === true ? "team-omitted" : "team-added");
+  else if (differs("displayName", "division", "unofficial")) types.push("team-changed");
+  return types;
+}
+
 /** An entry can be in the log without being in force, and then no one has seen it. */
 function entryShownAt(
   { ledger }: Context,
@@ -44,9 +93,9 @@ function entryShownAt(
 }
 
 /**
- * A team competes under the name and in the division that it had at its first submission. What the organizer says
- * before that is the contest's setup, which the scoreboard shows to everyone.
- * @param firstBlock the block with that submission, or infinity
+ * A team competes under the name and in the division that it had when the contest was set up. A late joiner has
+ * those of its first submission.
+ * @param firstBlock the block with the team's first submission, or infinity
  */
 export function compareTeam(
   context: Context,
@@ -56,7 +105,8 @@ export function compareTeam(
 ): { readonly team: Team; readonly differences: readonly Difference[] } {
   const { ledger, decided, horizon, isForked } = context;
   const described = descriptions.get(id) ?? [];
-  const first = entryShownAt(context, id, described, firstBlock);
+  const until = listed.has(id) ? Math.min(firstBlock, lastSetupBlock(context)) : firstBlock;
+  const first = entryShownAt(context, id, described, until);
   const last = described.find(({ entry }) => entry === decided.teams.get(id));
   const team: Team = {
     id,
@@ -73,7 +123,7 @@ export function compareTeam(
     const wasKnown = firstBlock <= horizon || (listed.has(id) && !isForked);
     if (ruling?.action.type === "disqualify" && ruling.action.out)
       differences.push({ type: "disqualified", ...decidedBy(ruling) });
-    else if (wasKnown || hasSubmitted)
+    else if (listed.has(id) || hasSubmitted)
       differences.push({ type: "team-omitted", ...unexplainedUnless(context, !wasKnown) });
     return { team, differences };
   }

@@ -8,6 +8,7 @@ import { compareTimed, type Outcome, outcomeOf, type Timed, windowsOf, withWindo
 import { type BelievedTime, believedTime, COUNCIL_LEAD_MS, notBeforeOwnTime } from "../../result/times.ts";
 import type { Ledger } from "../state.ts";
 import { clockText, type Context, decidedBy, type Explanation, labelOf, unexplainedUnless } from "./context.ts";
+import { mayHaveHadTime, mayHaveMissed } from "./excuses.ts";
 
 /** An honest machine stamps a fact two or three times at most. */
 const MARKS_MAX = 32;
@@ -108,12 +109,12 @@ function explainTime(
   councilAt: number,
   official: ReadonlyMap<Hash, JudgedSubmission>,
 ): Explanation {
-  const { ledger, decided, horizon, isForked } = context;
+  const { ledger, decided } = context;
   const { result } = ledger.facts;
   const current = result.outcomes.get(id) as Outcome;
   const { fact } = current;
   const entry = official.get(id);
-  const isUnseen = (ledger.submissions.get(id)?.block ?? 0) > horizon;
+  const isUnseen = mayHaveMissed(context, id);
   if (entry === undefined) {
     const dismissal = decided.inForce.get(`dismiss/${id}`) ?? result.decided.inForce.get(`dismiss/${id}`);
     if (dismissal !== undefined) return decidedBy(dismissal);
@@ -124,7 +125,8 @@ function explainTime(
   const fits = ({ status, at }: Outcome): boolean =>
     entry === undefined ? status !== "counts" : status === "counts" && Math.abs(entry.at - at) <= slackMs;
   const outcome = fits(current) ? current : formerOutcomes(context, fact, official).find(fits);
-  if (outcome === undefined) return unexplainedUnless(context, isUnseen || (isForked && entry !== undefined));
+  if (outcome === undefined)
+    return unexplainedUnless(context, entry === undefined ? isUnseen : mayHaveHadTime(context, current, entry.at));
 
   const decision = decisionBehind(context, outcome);
   if (decision !== undefined) return decidedBy(decision);

@@ -1,5 +1,5 @@
 /** Describes a node, and defines what handlers need from it. */
-import { mandateStatus } from "../../../sessions/index.ts";
+import { mandateStatus, type SubmissionView } from "../../../sessions/index.ts";
 import { expiringToken } from "../../../sage/index.ts";
 import { hasFallback } from "../../../protocol/ledger/clusters/attendance.ts";
 import { type Manifest, type NodeId, protocolOf } from "../../../protocol/model/index.ts";
@@ -73,6 +73,7 @@ export interface TeamClient {
   readonly name: string;
   /** The number of the team's submissions that have no receipt yet. */
   readonly undelivered?: number;
+  readonly unsent?: readonly SubmissionView[];
   ask(name: string, request: unknown, onProgress: (progress: unknown) => void, signal?: AbortSignal): Promise<unknown>;
   listen(onEvent: (event: never) => void, onLost: () => void): () => void;
 }

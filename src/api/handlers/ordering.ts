@@ -39,7 +39,7 @@ export async function giveOrder(
   const { node } = context;
   if (command.type === "rejudge") await waitForOldTests(node, command.selection);
   if (command.type === "finalize") {
-    assertRevisable(node);
+    await assertRevisable(node);
     await awaitImminentEnd(node, context.signal, withOvertime);
   }
   await releaseFinalTests(context, command);

@@ -1,13 +1,20 @@
 /** A node's own check of the final results. It is made once for all readers, in short slices. */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { boardOf, isOverFor, type ResultCheck } from "../../../protocol/contest/index.ts";
+import {
+  boardOf,
+  type Difference,
+  ownSubmissionOf,
+  type ResultCheck,
+  withOwnWork,
+} from "../../../protocol/contest/index.ts";
 import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
-import { comparisonSteps, type ResultComparison } from "../../../protocol/ledger/comparison/compare.ts";
+import { comparisonSteps, outdatedIn, type ResultComparison } from "../../../protocol/ledger/comparison/compare.ts";
 import { checkFor, hasEncryptedResults } from "../../../protocol/ledger/comparison/reader.ts";
+import { hasLateFacts, mayCount } from "../../../protocol/ledger/facts/finalizing.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
 import { toBase64 } from "../../../protocol/model/base64.ts";
 import { encodeMessage, type NodeId, requestIdOf } from "../../../protocol/model/index.ts";
-import { isClosed, type ParticipantState } from "../../../sessions/index.ts";
+import { isClosed, type ParticipantState, type SubmissionView } from "../../../sessions/index.ts";
 
 const SLICE_MS = 10;
 /** The keys of frozen verdicts normally follow an unfreeze within seconds. */
@@ -22,9 +29,19 @@ interface Attempt {
 const attempts = new WeakMap<Ledger, Attempt>();
 
 /** What the comparison depends on. Practice after the end changes none of it. */
-function inputsOf({ standings, facts, secrecy }: Ledger): readonly unknown[] {
+function inputsOf({ standings, facts, secrecy, administration: { claims }, pending }: Ledger): readonly unknown[] {
   const { decisions, outages } = facts.result;
-  return [facts.final, boardOf(standings, null), facts.late.size, decisions.size, outages.size, secrecy.rootKeys.size];
+  const unjudged = [...pending.values()].filter((each) => mayCount(each) || claims.has(each.id));
+  return [
+    claims.size,
+    unjudged.length,
+    facts.final,
+    boardOf(standings, null),
+    facts.late.size,
+    decisions.size,
+    outages.size,
+    secrecy.rootKeys.size,
+  ];
 }
 
 function isCurrent(ledger: Ledger, inputs: readonly unknown[]): boolean {
@@ -56,14 +73,25 @@ export async function comparisonOf(ledger: Ledger): Promise<ResultComparison> {
   }
 }
 
+/** Empty unless the results are final, and finalizing again would change a rank. */
+export async function outdatedResults(ledger: Ledger): Promise<readonly Difference[]> {
+  return ledger.facts.final === null ? [] : outdatedIn(await comparisonOf(ledger));
+}
+
+export async function mayFinalizeAgain(ledger: Ledger): Promise<boolean> {
+  return hasLateFacts(ledger) || (await outdatedResults(ledger)).length > 0;
+}
+
 function isUnfreezing(ledger: Ledger, now: number): boolean {
   const { freeze } = ledger.administration;
   return freeze.type === "off" && Math.abs(now - freeze.at) < UNFREEZING_MS && hasEncryptedResults(ledger);
 }
 
+/** @param unsent what a node that has signed in as the team still holds */
 export async function resultCheckFor(
   state: ParticipantState,
   reader: NodeId,
+  unsent: readonly SubmissionView[] = [],
 ): Promise<{ readonly check: ResultCheck | null; readonly evidence: readonly string[] }> {
   const ledger = state.live?.ledger;
   if (ledger?.facts.final == null) return { check: null, evidence: [] };
@@ -71,11 +99,13 @@ export async function resultCheckFor(
   const comparison = await comparisonOf(ledger);
   const isFrozen = hiddenFrom(ledger, state.now) !== null || isUnfreezing(ledger, state.now) || isClosed(state);
   const check = checkFor(ledger, comparison, reader, isFrozen);
-  const unlogged = [...state.outbox.of(reader)].flatMap(([id, { submission }]) =>
-    ledger.submissions.has(id) || isOverFor(ledger.administration.timeline, reader, submission.at)
-      ? []
-      : [{ submission: id, counts: false }],
-  );
+  const waiting = [...state.outbox.of(reader)].map(([submission, item]) => {
+    const { problem, at: sentAt } = item.submission;
+    return { submission, problem, sentAt, refusal: item.refusal };
+  });
+  const unlogged = [...waiting, ...unsent]
+    .filter(({ submission }) => !ledger.submissions.has(submission))
+    .map((each) => ownSubmissionOf(each, ledger.basis.manifest.problems));
   // It has the hash of the unfrozen scoreboard, from which a few frozen verdicts could be guessed.
   const signed = isFrozen
     ? undefined
@@ -83,7 +113,7 @@ export async function resultCheckFor(
         ({ index, message }) => index <= block && requestIdOf(message) === finalization.id,
       );
   return {
-    check: { ...check, receipts: [...check.receipts, ...unlogged] },
+    check: withOwnWork(check, unlogged),
     evidence: signed === undefined ? [] : [toBase64(encodeMessage(signed.message))],
   };
 }

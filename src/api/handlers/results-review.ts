@@ -13,7 +13,7 @@ import { claimsSinceFinalizing } from "../../../protocol/ledger/administration/c
 import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
 import { timeToAccept } from "../../../protocol/ledger/attestation.ts";
 import { displayNameOf, teamOf } from "../../../protocol/ledger/clusters/history.ts";
-import { hasLateFacts } from "../../../protocol/ledger/facts/finalizing.ts";
+import { mayFinalizeAgain } from "./result-check.ts";
 import { resultNotesOf } from "../../../protocol/ledger/facts/notes.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
 import { isHiddenFreeze } from "../../../protocol/model/hidden-scoreboard.ts";
@@ -63,10 +63,10 @@ export function claimsAt({ state: { live } }: ServiceNode): readonly ReviewedSub
 }
 
 /** The state machine would say that the results cannot change, which is no longer true. @throws ApiError */
-export function assertRevisable({ state: { live } }: ServiceNode): void {
+export async function assertRevisable({ state: { live } }: ServiceNode): Promise<void> {
   if (live === null || !supports(live.basis.manifest, "facts")) return;
   const { ledger } = live;
-  if (ledger.administration.finalized === null || hasLateFacts(ledger)) return;
+  if (ledger.administration.finalized === null || (await mayFinalizeAgain(ledger))) return;
   const { length } = claimsSinceFinalizing(ledger);
   const detail =
     length === 0

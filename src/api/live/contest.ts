@@ -90,7 +90,11 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
   }),
   "result-check": async ({ state, guest, teamLogin }) => ({
     type: "result-check",
-    ...(await resultCheckFor(state, guest ?? teamLogin?.team?.id ?? state.self)),
+    ...(await resultCheckFor(
+      state,
+      guest ?? teamLogin?.team?.id ?? state.self,
+      guest === null ? teamLogin?.team?.unsent : [],
+    )),
   }),
   standings: ({ state }, request) => {
     const standings = standingsView(state, request.of);

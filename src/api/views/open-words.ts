@@ -33,6 +33,7 @@ export const OPEN_WORDS = {
     `the decision ${inForce} is in force, but was made without knowing of ${others.join(" and ")}`,
   lateFreeze: (machine: string) => `${machine} froze the scoreboard after the results were finalized elsewhere`,
   held: (command: string) => `a removed machine's decision has no effect unless you confirm it: ${command}`,
+  outdatedRanks: "the log gives other ranks than the final results, which are incomplete until you finalize again",
   lateFacts: (...parts: string[]) => `${LATE_FACTS_TEXT}: ${parts.join("; ")}`,
   vouched: (machine: string, count: number, names: string) =>
     `${machine} was out of touch, so contestants' machines timed ${counted(count, "submission")}: ${names}`,

@@ -1,7 +1,15 @@
 /** The comparison of the official results with the independent scoreboard, and what each reader is told. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkText, differenceText, recordTeam, setRules } from "../../../protocol/contest/index.ts";
+import {
+  checkText,
+  differenceText,
+  isIncomplete,
+  needsAttention,
+  recordTeam,
+  setRules,
+} from "../../../protocol/contest/index.ts";
+import { declineMessageId } from "../../../protocol/ledger/administration/announced.ts";
 import { compareResults } from "../../../protocol/ledger/comparison/compare.ts";
 import { submissionOf } from "../../../sessions/index.ts";
 import { resultCheckFor } from "../../../src/api/handlers/result-check.ts";
@@ -63,6 +71,7 @@ test("comparison: the log grows while the results are on their way: that is list
   log.order(override(bob, "WA"));
   deliver();
   assert.deepEqual(listed(), [
+    "ruling decision",
     "ignored unseen",
     "verdict correction",
     "verdict unseen",
@@ -101,7 +110,7 @@ test("comparison: the results leave out a ruling that everyone has seen: that is
   const { log, ann, listed } = contest();
   log.order(override(ann, "WA"));
   finalize(log, (findings) => findings.decisions.pop());
-  assert.deepEqual(listed(), ["ignored none"]);
+  assert.deepEqual(listed(), ["ruling decision", "ignored none"]);
 });
 
 test("comparison: a total differs for a reason that no check knows: that is unexplained", () => {
@@ -122,8 +131,8 @@ test("result check: a dismissal has its team, signer, reason and ranks, and each
     [differenceText(own.differences[0]), checkText(own), checkText(other)],
     [
       `team 0, A, ${ann.id.slice(0, 8)}: dismissed (0:10:00); the jury's decision: "copied"; rank 1 → 2 after all changes`,
-      "Your machine checked the final results. 1 of your submissions does not count. The jury made 1 decision.",
-      "Your machine checked the final results. Your submission counts. The jury made 1 decision.",
+      "Your submission does not count. A was dismissed by the jury. The organizers' changes lower your solved problems from 1 to 0. Your machine checked the final results.",
+      "Your machine checked the final results, and your submission counts.",
     ],
   );
 });
@@ -134,7 +143,7 @@ test("result check: only the organizer's stamp makes a solution count, and the r
   stamp(log, { fact: id, at: minute(59.9), open: true });
   finalize(log, (findings) => findings.submissions.pop());
   assert.deepEqual(listed(), ["omitted unseen"]);
-  assert.match(checkText(await checkOf(CAT)), /1 of your submissions does not count/);
+  assert.match(checkText(await checkOf(CAT)), /^Your submission does not count.* The results are incomplete/);
 });
 
 test("result check: a moved submission says by how much", () => {
@@ -224,3 +233,77 @@ test("comparison: a stamp explains an official time to within a millisecond for 
     assert.deepEqual(listed(), [expected]);
   }
 });
+
+test("result check: a solution arrives after the end: its team reads why it does not count, and no one is accused", async () => {
+  const { log, listed, checkOf } = contest();
+  log.judged(ANN, "WA", { problem: "b" });
+  finalize(log);
+  assert.equal(
+    checkText(await checkOf(ANN)),
+    "Your machine checked the final results, and all 2 of your submissions count.",
+  );
+  const { id } = log.judged(ANN, "AC", { problem: "b", at: minute(59) });
+  assert.match(checkText(await checkOf(ANN)), /^2 of your 3 submissions count\. B arrived 10 min after the end\. /);
+  const content = { type: "open", text: "No." };
+  log.order({ type: "message", message: declineMessageId(id), to: [ANN.id], audience: "", problem: "b", content });
+  assert.match(checkText(await checkOf(ANN)), /after the end, and the jury declined it\./);
+  assert.deepEqual([listed(), needsAttention(await checkOf(BOB))], [["late declined"], false]);
+});
+
+test("result check: a disqualification is undone: all see it, and only the team and the jury read the reason", async () => {
+  const { log, checkOf } = contest();
+  for (const out of [true, false]) log.order({ type: "disqualify", node: ANN.id, out, reason: "copied" });
+  log.order({ type: "extra-time", node: ANN.id, extraMs: MINUTE, reason: "" });
+  finalize(log);
+  assert.match(checkText(await checkOf(ANN)), /^You were disqualified for a while/);
+  const listOf = async (reader) => (await checkOf(reader)).differences.map(differenceText).sort();
+  for (const reader of [ANN, SAGE]) assert.match((await listOf(reader)).join(), /"copied".*team 0: extra time/);
+  assert.deepEqual(await listOf(BOB), [
+    "One team: extra time (0:01:00); the jury's decision",
+    "team 0: disqualified; the jury's decision; not in force; same rank after all changes",
+    "team 0: reinstated; the jury's decision; same rank after all changes",
+  ]);
+});
+
+test("result check: a team is hidden after the start, but before it submits: it reads what it has lost", async () => {
+  const { log, checkOf } = contest();
+  log.order({ type: "teams", teams: [{ id: CAT.id, revision: 1, displayName: "team 2", hidden: true }] });
+  log.at(55).judged(CAT, "AC");
+  finalize(log);
+  assert.match(checkText(await checkOf(CAT)), /^You are not ranked, but would have had rank 3\./);
+});
+
+test("result check: the results leave out the winner: the others read that first", async () => {
+  const { log, checkOf } = contest();
+  finalize(log, ({ teams }) =>
+    teams.splice(
+      teams.findIndex(({ id }) => id === ANN.id),
+      1,
+    ),
+  );
+  assert.match(checkText(await checkOf(BOB)), /^The results leave out team 0, who solved one problem\. Your machine/);
+});
+
+for (const [expected, edit] of Object.entries({
+  "moved none": ({ submissions }) => (submissions.at(-1).at = minute(1)),
+  "omitted none": ({ submissions }) => submissions.pop(),
+}))
+  test(`comparison: an early nap excuses nothing that the signer has stamped since: ${expected}`, () => {
+    const { log, listed } = contest();
+    stamp(log, { fact: blockHash(1) }, { from: minute(2), until: minute(3) });
+    stamp(log, { fact: log.judged(CAT, "AC", { at: minute(1) }).id });
+    finalize(log, edit, OTHER_BRANCH);
+    assert.deepEqual(listed(), [expected]);
+  });
+
+for (const [verdict, expected] of [
+  ["AC", true],
+  ["WA", false],
+])
+  test(`comparison: the results lack a late ${verdict}: they are ${expected ? "incomplete" : "valid"}`, () => {
+    const { log } = contest();
+    const deliver = signResults(log);
+    log.judged(CAT, verdict);
+    deliver();
+    assert.deepEqual(compareResults(log.ledger).differences.map(isIncomplete), [expected]);
+  });

@@ -65,12 +65,12 @@ for (const [name, prepare] of Object.entries(DORMANT))
     const activate = prepare(log);
     log.at(10).judged(ANN, "AC");
     assert.equal(log.row(ANN).rank, 1);
-    assert.deepEqual([finalized(log, activate()), log.row(ANN).rank], [["team-changed decision"], 0]);
+    assert.deepEqual([new Set(finalized(log, activate())), log.row(ANN).rank], [new Set(["team-changed decision"]), 0]);
   });
 
 test("comparison: a team that was unofficial from the start is no difference", () => {
   const log = contest();
-  for (const action of [aboutAnn(1), aboutAnn(2, { unofficial: true })]) log.order(action);
+  log.order(aboutAnn(1, { unofficial: true }));
   log.at(10).judged(ANN, "AC");
   assert.deepEqual(finalized(log), []);
 });
@@ -108,14 +108,14 @@ test("comparison: the results drop a standby's disqualification: that is listed"
   const log = contest();
   log.addStandby();
   log.order(disqualification, STANDBY);
-  assert.deepEqual(finalized(log, withoutDecisions), ["ignored unseen"]);
+  assert.deepEqual(finalized(log, withoutDecisions), ["disqualified decision", "ignored unseen"]);
 });
 
 test("comparison: the results name the block before a disqualification, and drop it: that is listed", () => {
   const log = contest();
   const { head } = log;
   log.order(disqualification);
-  assert.deepEqual(finalized(log, withoutDecisions, head), ["ignored unseen"]);
+  assert.deepEqual(finalized(log, withoutDecisions, head), ["disqualified decision", "ignored unseen"]);
 });
 
 test("comparison: the results name an older block: the decisions that they list show what their signer knew", () => {

@@ -58,7 +58,7 @@ test("final results: every view says what was checked", { skip: NO_BROWSER || WI
   await checkView(page, "dismissed");
   await order({ type: "finalize" });
 
-  await prints(/Your machine checked the final results\. Your submission counts\. The jury made 3 decisions\./);
+  await prints(/Your machine checked the final results, and your submission counts\./);
   assert.match(await round.run("Ada", "board", "--differences"), /Ada, A, \w{8}: has another verdict \(WA → AC\)/);
   await tmux.enter(round.tuiCommand("Ada"));
   await tmux.sees(/Results: Your machine checked the final results/);
@@ -68,7 +68,7 @@ test("final results: every view says what was checked", { skip: NO_BROWSER || WI
   await page.getByRole("link", { name: "Scoreboard" }).first().click();
   await page
     .locator(".result-check")
-    .getByText(/Your browser checked.* 1 of your submissions does not count/)
+    .getByText(/^Your submission does not count\. A was dismissed by the jury\..* The host checked/)
     .waitFor();
   await checkView(page, "checked-results");
   await page.getByRole("button", { name: "See the list" }).click();

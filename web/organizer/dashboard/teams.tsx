@@ -9,6 +9,7 @@ import { Table } from "../../parts/table.tsx";
 import { milliseconds } from "../../parts/quantity.ts";
 import type { Tone } from "../../parts/verdict.tsx";
 import { life, status } from "../../state/contest.ts";
+import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
@@ -236,6 +237,7 @@ export function Removal({ machine }: { readonly machine: MachineView }) {
               onInput={(event) => setReason(event.currentTarget.value)}
             />
           </label>
+          {!isBefore && <p class="muted small">{juryTexts().logReveals}</p>}
           <div class="dialog-actions">
             <ActionButton class="primary" onAction={remove}>
               {verb}

@@ -58,6 +58,7 @@ export function AdjustButton({ of: { team, displayName, row, rules } }: { readon
               defaultValue={reason}
             />
           </label>
+          <p class="muted small">{juryTexts().logReveals}</p>
         </FormDialog>
       )}
     </>

@@ -112,9 +112,12 @@ function Minutes({ label, initialMs }: { readonly label: string; readonly initia
 
 function Reason() {
   return (
-    <label class="field">
-      {juryTexts().publicReason}
-      <input class="input" name="reason" maxLength={200} autocomplete="off" />
-    </label>
+    <>
+      <label class="field">
+        {juryTexts().publicReason}
+        <input class="input" name="reason" maxLength={200} autocomplete="off" />
+      </label>
+      <p class="muted small">{juryTexts().logReveals}</p>
+    </>
   );
 }

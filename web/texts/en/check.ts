@@ -1,19 +1,21 @@
 /** The check of the final results. The terminal prints the same sentences. */
-import { BASIS_TEXTS, CHECK_TEXTS, DIFFERENCE_TEXTS } from "../../../protocol/contest/index.ts";
+import { CHECK_TEXTS, NOTE_TEXTS } from "../../../protocol/contest/index.ts";
 import { translated } from "../translated.ts";
 
 export const checkTexts = translated("check", {
   ...CHECK_TEXTS,
-  byBrowser: "Your browser checked its receipts against the final results.",
-  byArchive: "These results were compared with the signed log.",
   open: "See the list",
   title: "What the organizers changed",
-  lead: "The scoreboard was worked out again from the signed submissions and verdicts, without the organizers.",
+  leads: {
+    own: "Your machine worked out the scoreboard again from the signed submissions and verdicts.",
+    host: "The machine that serves this page made this list, and it may be the organizers' own. Your browser only compared it with what you sent. To check without trusting the host, save your receipts, ask for the contest's archive, and run dikast audit on your own computer.",
+    publisher:
+      "This website's publisher made this list from the contest's archive. To check it yourself, run dikast audit on that archive.",
+  },
   none: "The official results are the same.",
   rank: "Rank after all changes:",
   signer: "Signed by",
   save: "Save my receipts",
   saveMore: "Anyone can check a published archive against this file:",
-  types: DIFFERENCE_TEXTS,
-  bases: BASIS_TEXTS,
+  notes: NOTE_TEXTS,
 });

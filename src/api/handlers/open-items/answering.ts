@@ -1,6 +1,6 @@
 /** Carries out the organizer's answer to open items. */
 import Mutex from "p-mutex";
-import { failureOf, hasLateFacts } from "../../../../sessions/index.ts";
+import { failureOf } from "../../../../sessions/index.ts";
 import { validateAdminCommand } from "../../../../protocol/ledger/administration/orders.ts";
 import type { Overruling } from "../../../../protocol/model/doubts.ts";
 import { orderOf } from "../../../../protocol/model/order-request.ts";
@@ -16,6 +16,7 @@ import { writeOffVisits } from "../presence.ts";
 import { rejudgeAndApply } from "../rejudging.ts";
 import { close } from "./closed.ts";
 import { type Item, idOf, type Plan, publicIdOf, type Situation, type Step } from "./item.ts";
+import { mayFinalizeAgain } from "../result-check.ts";
 import { itemsIn, situationAt } from "./list.ts";
 import { previewOf } from "./preview.ts";
 import { blockersOf } from "../../../../protocol/ledger/administration/blockers.ts";
@@ -110,7 +111,8 @@ export async function answerItems(
   const live = startedContest(state);
   // An accepted submission may lack its verdict. The list then says so, and offers to finalize afterwards.
   const canWait = steps.length > 1 && blockersOf(live.ledger, state.now).length > 0;
-  if (hasLateFacts(live.ledger) && !canWait) await giveOrder({ node, signal }, { type: "finalize" }, overruling);
+  if (!canWait && (await mayFinalizeAgain(live.ledger)))
+    await giveOrder({ node, signal }, { type: "finalize" }, overruling);
 }
 
 async function take(caller: Caller, step: Step, overruling: Overruling): Promise<unknown> {

@@ -118,10 +118,11 @@ function lateFreezeItems(node: ServiceNode, { facts }: Situation["ledger"]): rea
   ];
 }
 
-export function lateFactItems({ node, ledger }: Situation, review: ResultsReview | null): readonly Item[] {
+export function lateFactItems(situation: Situation, review: ResultsReview | null): readonly Item[] {
+  const { node, ledger } = situation;
   const decisions = review?.late.decisions ?? [];
   const submissions = [...ledger.facts.late];
-  if (decisions.length + submissions.length === 0) return [];
+  if (decisions.length + submissions.length === 0) return outdatedRankItems(situation);
   const teams = [...new Set(submissions.flatMap((id) => ledger.submissions.get(id)?.submitter ?? []))];
   const parts = [
     ...(teams.length > 0 ? [say("submissionsOf", submissions.length, namesOf(node, teams))] : []),
@@ -135,6 +136,22 @@ export function lateFactItems({ node, ledger }: Situation, review: ResultsReview
       teams,
       text: say("lateFacts", ...parts),
       accept: { label: say("include"), text, steps: [FINALIZE_AGAIN] },
+      decline: leaving(say("leaveOut"), say("finalResultsStay")),
+    },
+  ];
+}
+
+/** Nothing new counts, but a verdict or a time has changed since the results were signed. */
+function outdatedRankItems({ ledger, outdated }: Situation): readonly Item[] {
+  if (outdated.length === 0) return [];
+  const changes = outdated.map(({ type, team, submission }) => `${type}/${submission ?? team}`);
+  return [
+    {
+      kind: "late-facts",
+      subject: [ledger.facts.final?.finalization.id, ...changes].join(),
+      teams: [...new Set(outdated.flatMap(({ team }) => team ?? []))],
+      text: say("outdatedRanks"),
+      accept: { label: say("include"), text: say("isRevised"), steps: [FINALIZE_AGAIN] },
       decline: leaving(say("leaveOut"), say("finalResultsStay")),
     },
   ];

@@ -1,5 +1,6 @@
 /** An open item as the host knows it. Its answers are lists of steps, which both the preview and the answer follow. */
 import type { AdminCommand, ParticipantState } from "../../../../sessions/index.ts";
+import type { Difference } from "../../../../protocol/contest/index.ts";
 import type { Ledger } from "../../../../protocol/ledger/state.ts";
 import type { SettledType } from "../../../../protocol/model/blocker-types.ts";
 import { type Hash, hashOfText, type NodeId } from "../../../../protocol/model/index.ts";
@@ -54,6 +55,8 @@ export interface Situation {
   /** With the verdicts decrypted. */
   readonly ledger: Ledger;
   readonly marks: Marks;
+  /** Where the final results differ from the log, if that changes a rank. */
+  readonly outdated: readonly Difference[];
   /** Work after the end is late work in a class, and only practice elsewhere. */
   readonly isClass: boolean;
 }

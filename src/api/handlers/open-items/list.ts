@@ -4,6 +4,7 @@ import { type Choice, type OpenItem, type OpenKind, phraseText, UNFOLDED_ITEMS_M
 import { classroomOf } from "../classroom.ts";
 import { marksAt } from "../marks.ts";
 import type { ServiceNode } from "../node-info.ts";
+import { outdatedResults } from "../result-check.ts";
 import { isClosed } from "./closed.ts";
 import {
   clockItems,
@@ -30,9 +31,10 @@ const FOLDED_WORK_MAX = 2_000;
 export async function situationAt(node: ServiceNode): Promise<Situation | null> {
   if (node.state.live === null) return null;
   const { isClass } = await classroomOf({ node, dataDirectory: node.settings.dataDirectory });
+  const outdated = await outdatedResults(node.state.live.ledger);
   const state = node.stateNow();
   const [{ live }, log] = [state, logOf(state)];
-  return live && log && { node, state, live, ledger: log.ledger, marks: marksAt(node), isClass };
+  return live && log && { node, state, live, ledger: log.ledger, marks: marksAt(node), outdated, isClass };
 }
 
 /** In the order in which they are best answered. Before the start, only the clock can be in doubt. */

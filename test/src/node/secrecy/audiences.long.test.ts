@@ -221,7 +221,17 @@ for (const level of ["organizers", "solvers", "all"]) {
       });
       const people = isAnonymous ? ["anonymized"] : PEOPLE;
       const { text } = await written(publication, folder);
-      compare(`the website for the audience "${people.at(-1)}"`, text, ["readers", ...tests, "upsolvers", ...people]);
+      // The log has the reason for an adjustment, but no website does.
+      assert.deepEqual(
+        markersIn(text).filter((each) => markersIn(REASON).includes(each)),
+        [],
+      );
+      compare(`the website for the audience "${people.at(-1)}"`, isAnonymous ? text : `${text} ${REASON}`, [
+        "readers",
+        ...tests,
+        "upsolvers",
+        ...people,
+      ]);
     }
     const organizers = JSON.stringify([
       teams,

@@ -41,8 +41,7 @@ for (const level of ["organizers", "solvers"])
     await contest.until("the keys are published", () => contest.ledger(friend).secrecy.rootKeys.size > 0);
 
     const [atNode, inBrowser] = [await contest.api(friend).ask("result-check", {}), await ask("result-check")];
-    for (const { check } of [atNode, inBrowser])
-      assert.match(checkText(check), /Your submission counts\. The jury made 1 decision\.$/);
+    for (const { check } of [atNode, inBrowser]) assert.match(checkText(check), /, and your submission counts\.$/);
     const receipts = path.join(contest.root, "receipts.txt");
     await writeFile(receipts, inBrowser.evidence.join("\n"));
     const { file } = await contest.audit();

@@ -32,6 +32,8 @@ const items: OpenWords = {
     `la decisión ${inForce} está en vigor, pero se tomó sin conocer ${others.join(" ni ")}`,
   lateFreeze: (machine) => `${machine} congeló la clasificación cuando otra ya había finalizado los resultados`,
   held: (command) => `la decisión de una máquina retirada no tiene efecto si no la confirmas: ${command}`,
+  outdatedRanks:
+    "el registro da otros puestos que los resultados definitivos, que están incompletos hasta que vuelvas a finalizar",
   lateFacts: (...parts) => `ha llegado trabajo que los resultados definitivos no incluyen: ${parts.join("; ")}`,
   vouched: (machine, count, names) =>
     `${machine} estuvo sin conexión, así que las máquinas de los concursantes fecharon ${counted(count, "envío")}: ${names}`,

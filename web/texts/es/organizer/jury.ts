@@ -41,8 +41,10 @@ export const jury: Translation<typeof juryTexts> = {
   adjustment: "Ajuste",
   adjustMore: "Se suma al total del equipo y sustituye al ajuste anterior. Un número negativo resta.",
   penaltyMinutes: "Penalización en minutos",
-  adjustmentReason: "Motivo (los participantes pueden leerlo)",
-  publicReason: "Motivo (opcional; el registro es público)",
+  adjustmentReason: "Motivo",
+  publicReason: "Motivo (opcional)",
+  logReveals:
+    "Las páginas muestran los detalles solo a este equipo y al jurado. Pero cualquier participante puede leer su nombre y tus palabras en el registro firmado, así que no escribas nada privado.",
   similar: "Soluciones parecidas",
   findSimilar: "Buscar soluciones parecidas",
   comparing: "Comparando las soluciones…",

@@ -1,0 +1,64 @@
+/** What a team has lost by the differences. */
+import { type BoardRow, type Difference, formatPenalty, isClaim, type Loss } from "../../contest/index.ts";
+import { formatPoints } from "../../model/format.ts";
+import type { NodeId } from "../../model/index.ts";
+import { judgedRevision } from "../secrecy/tests.ts";
+import type { Ledger } from "../state.ts";
+import { judged } from "../submission.ts";
+import { submissionsBy } from "../submission-index.ts";
+
+/** A command normally reaches the log within seconds. */
+const BACKDATED_MS = 60_000;
+
+/** The first total that differs, if the official one is worse. */
+export function lostScore({ standings }: Ledger, before: BoardRow, after: BoardRow): Loss | undefined {
+  const loss = (of: Loss["of"], textOf: (row: BoardRow) => string): Loss => ({
+    of,
+    before: textOf(before),
+    after: textOf(after),
+  });
+  if (standings.rules.type === "ioi") {
+    if (after.pointsMicros >= before.pointsMicros) return undefined;
+    return loss("points", (row) => formatPoints(row.pointsMicros, undefined, standings.rules.scorePrecision));
+  }
+  if (after.solved > before.solved) return undefined;
+  if (after.solved < before.solved) return loss("solved", (row) => `${row.solved}`);
+  const penaltyOf = (row: BoardRow): number => row.penaltySeconds ?? 60 * row.penaltyMinutes;
+  return penaltyOf(after) > penaltyOf(before) ? loss("penalty", formatPenalty) : undefined;
+}
+
+export function lostRank(before: BoardRow, after: BoardRow | undefined): Loss | undefined {
+  if (before.rank === 0) return undefined;
+  if (after === undefined || after.rank === 0) return { of: "place", before: `${before.rank}`, after: "" };
+  return after.rank > before.rank ? { of: "rank", before: `${before.rank}`, after: `${after.rank}` } : undefined;
+}
+
+/**
+ * Whether a decision may have cost the team something that no scoreboard can show. Suppose that Ann is disqualified at
+ * 10:00 and reinstated after the end. The solution that was refused at 10:30 is in no log.
+ */
+export function mayHaveHindered(ledger: Ledger, difference: Difference, team: NodeId): boolean {
+  const { type, decision: id } = difference;
+  const decision = id && ledger.facts.result.decisions.get(id);
+  if (decision === undefined || type === "ignored") return false;
+  const { action, at } = decision;
+  if (action.type === "replace")
+    return submissionsBy(ledger, team).some((each) => {
+      if (each.problem !== action.problem || each.practice) return false;
+      // Tests that were corrected before the start are the only ones that the contest has had.
+      return action.isEarly !== true && judgedRevision(each) > 0 && judged(each).verdict !== "AC";
+    });
+  // Submissions were refused until this was logged, but the clock is said to have run since earlier.
+  if (action.type === "resume")
+    return (ledger.facts.loggedAt.get(decision.id) ?? at) - (action.until ?? at) > BACKDATED_MS;
+  if (type === "withdrawn") return difference.isInForce === false;
+  if (difference.team !== team) return false;
+  return type === "login" || (type === "disqualified" && difference.isInForce === false);
+}
+
+/** Whether it is one of the changes to the team's own result. */
+export function concernsResultOf(difference: Difference, team: NodeId): boolean {
+  if (difference.isInForce === false || isClaim(difference)) return false;
+  if (difference.team === undefined) return difference.type === "withdrawn";
+  return difference.team === team && difference.type !== "extra-time";
+}
