@@ -3,6 +3,7 @@ import { handledElsewhere } from "../../system/errors/index.ts";
 import {
   type Difference,
   differenceText,
+  isIncomplete,
   isUnexplained,
   rankChangeText,
   statusOfDifference,
@@ -83,7 +84,7 @@ export function differenceLines(
 }
 
 function lineOf(difference: Difference): string {
-  const status = statusOfDifference(difference);
+  const status = isIncomplete(difference) ? "incomplete" : statusOfDifference(difference);
   // A reason must not be able to imitate further lines of the report.
   const text = printable(differenceText(difference)).replaceAll(/\s+/g, " ");
   return `${isUnexplained(difference) ? styled("red", status) : status}: ${text}; signed by ${shortId(difference.signer)}`;

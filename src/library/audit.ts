@@ -1,7 +1,13 @@
 /** The audit of an archive, with a result that hides the ledger. */
 import { createReadStream } from "node:fs";
 import { ageOfArchive, auditArchive, auditDirectory, noteLinesOf } from "../archive/index.ts";
-import { type Board, type Difference, differenceText, isUnexplained } from "../../protocol/contest/index.ts";
+import {
+  type Board,
+  type Difference,
+  differenceText,
+  isIncomplete,
+  isUnexplained,
+} from "../../protocol/contest/index.ts";
 import { parseHash } from "../../protocol/model/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
 
@@ -18,6 +24,8 @@ export type AuditReport =
       readonly final: boolean;
       /** When the organizer did so, or else the time of the last change, in milliseconds since 1970. */
       readonly asOf: number;
+      /** Whether the results lack a part of the log that changes a rank, and should be finalized again. */
+      readonly incomplete: boolean;
       /** Observations that do not make the archive invalid. */
       readonly remarks: readonly string[];
       /** What the organizer has changed. One without an explanation makes the archive invalid. */
@@ -48,6 +56,7 @@ export async function audit(file: string, options: { readonly contest?: string }
       submissions: log.submissions.length,
       board: log.board,
       ...ageOfArchive(result.audited),
+      incomplete: differences.some(isIncomplete),
       remarks: [...remarks, ...notes],
       differences,
     };

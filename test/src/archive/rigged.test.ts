@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { after, test } from "node:test";
 import { readPackage } from "../../../problems/packages/index.ts";
-import { signedBoardOf } from "../../../protocol/contest/index.ts";
+import { checkText, signedBoardOf } from "../../../protocol/contest/index.ts";
 import { boardHashOf } from "../../../protocol/ledger/administration/orders.ts";
 import { nextFindings } from "../../../protocol/ledger/facts/finalizing.ts";
 import { receiptOf } from "../../../protocol/ledger/receipts.ts";
@@ -14,9 +14,11 @@ import { FakeSandbox } from "../../../sandbox/fake/index.ts";
 import { plainProblem } from "../../../sim/contest/plain-manifest.ts";
 import { auditDirectory } from "../../../src/archive/index.ts";
 import { withOwnReceipts } from "../../../src/guest-client/receipts.ts";
+import { GuestStore } from "../../../src/guest-client/store.ts";
 import { audit as auditInLibrary } from "../../../src/library/audit.ts";
 import { BundleFiles } from "../../../src/node/bundles/index.ts";
 import { packProblem, PROBLEM_FILE } from "../../../src/node/packing/index.ts";
+import { publishArchive } from "../../../src/site/index.ts";
 import { ContestLogBuilder } from "../../support/contest-maker.ts";
 import { run } from "../../support/in-process.ts";
 import { secretKeyFor } from "../../support/keys.ts";
@@ -99,6 +101,34 @@ test("audit: a signed decision is listed on one line, and passes", async () => {
   assert.match(stdout, /decided: team 0, A, \w{8}: dismissed .*"a.copy"/);
 });
 
+test("audit: the results lack a late decision that changes a rank: they are incomplete, but nothing fails", async () => {
+  const made = contestWith("AC", { submissions: 2 });
+  const { ledger } = made.audit;
+  made.finalize();
+  const [first] = ledger.submissions.keys();
+  made.order({ type: "dismiss", submission: first, reason: "" });
+  const file = await exported(made);
+  const { code, stdout } = await audit(file);
+  assert.deepEqual([code, /the results are incomplete/.test(stdout), /is valid/.test(stdout)], [0, true, false]);
+  assert.partialDeepStrictEqual(await auditInLibrary(file), { ok: true, incomplete: true });
+  assert.partialDeepStrictEqual((await audit(file, "--json")).lines, [{ ok: true, incomplete: true }]);
+});
+
+test("website: a team has solved a problem in extra time, and was sanctioned: that counts, without a name or reason", async () => {
+  const made = contestWith("AC");
+  const [{ submitter: node }] = made.audit.ledger.submissions.values();
+  made.order({ type: "extra-time", node, extraMs: 600_000, reason: "dyslexia" });
+  made.order({ type: "extend", byMs: -1, durationMs: 1 });
+  made.order({ type: "adjust", node, pointsMicros: 0, penaltyMinutes: 5, reason: "a phone" });
+  made.finalize();
+  const choices = { isAnonymous: false, sources: "none", now: 2e12 };
+  const { record } = await publishArchive(await exported(made), path.join(directory, "site"), choices);
+  assert.doesNotMatch(JSON.stringify(record), /dyslexia|a phone/);
+  const extraTime = record.check.differences.find(({ type }) => type === "extra-time");
+  assert.doesNotMatch(JSON.stringify([extraTime, record.rules.extraMs]), new RegExp(`${node}|team 0`));
+  assert.partialDeepStrictEqual(record.submissions, [{ submitter: node, afterEnd: true }]);
+});
+
 const TRUE = contestWith("AC", { submissions: 2, finalize: true });
 const REWRITTEN = contestWith("AC", { finalize: true });
 const DROPPED = [...TRUE.audit.ledger.submissions.values()][1];
@@ -144,11 +174,32 @@ test("audit: a browser's receipts expose it too, however they were saved, and fo
 });
 
 test("guest: the host's results lack or delay a submission that the browser has a receipt for: it says so", () => {
-  const copies = [{ receipt: voucherBy("made sage") }];
-  const checked = (...receipts) =>
-    withOwnReceipts({ check: { receipts, differences: [], others: 0 }, evidence: [] }, copies).check;
+  const kept = new Map();
+  const storage = {
+    getItem: (name) => kept.get(name) ?? null,
+    setItem: (name, text) => kept.set(name, text),
+    removeItem: (name) => kept.delete(name),
+    names: () => [...kept.keys()],
+  };
+  const store = new GuestStore(storage, TRUE.contest);
+  const checked = (...receipts) => {
+    const check = { receipts, differences: [], unexplained: 0, endsAt: DROPPED.at + 1000 };
+    const reply = withOwnReceipts({ check, evidence: [] }, store, [{ id: "hello", label: "A" }]);
+    return checkText(reply.check, undefined, "host");
+  };
+  const keep = (id, sentAt) =>
+    store.keep({ id, message: "", view: { submission: id, problem: "hello", sentAt, refusal: null } });
+  keep(DROPPED.id, DROPPED.at);
+  keep("practice", DROPPED.at + 2000);
+  assert.match(checked(), /^Your submission does not count\. A has not been delivered\./);
+  store.received(DROPPED.id);
   const counted = { submission: DROPPED.id, counts: true, at: DROPPED.at };
-  assert.deepEqual(checked(counted), { receipts: [counted], differences: [], others: 0 });
-  assert.deepEqual(checked().receipts, [{ submission: DROPPED.id, counts: false }]);
-  assert.equal(checked({ ...counted, at: DROPPED.at + 60_000 }).differences[0].type, "moved");
+  assert.equal(checked(counted), "The host checked the final results, and your submission counts.");
+  assert.match(checked({ ...counted, at: DROPPED.at + 60_000 }), /^A counts 1 min later than you sent it\./);
+  assert.match(checked(), /A is missing from the results/);
+
+  // A signed receipt holds even if the host names an earlier end.
+  store.copies.addVoucher({ submission: DROPPED.id, receipt: voucherBy("made sage") });
+  const { check } = withOwnReceipts({ check: { receipts: [], endsAt: 0 }, evidence: [] }, store, []);
+  assert.partialDeepStrictEqual(check.receipts, [{ submission: DROPPED.id, counts: false }]);
 });
