@@ -8,7 +8,7 @@ import { cleanDebian, userWithClone } from "./user-with-clone.ts";
 
 const VERSIONS = [
   // An early Node 18, with the npm that Node 18 first came with.
-  { node: 18, npm: 8 },
+  { node: "18.3", npm: 8 },
   { node: 26, npm: 12 },
 ];
 
@@ -21,7 +21,7 @@ for (const versions of VERSIONS) {
     t.after(async () => await rm(work, { recursive: true, force: true }));
     const { online, offline } = await userWithClone(versions, work, await cleanDebian());
     const machine = await succeeds(offline("id -u && node -v && npm -v && ! command -v cc && ! test -e ../shared"));
-    assert.equal(machine.stdout.replaceAll(/\..*/g, ""), `1000\nv${versions.node}\n${versions.npm}\n`);
+    assert.match(machine.stdout, new RegExp(`^1000\nv${versions.node}\\..*\n${versions.npm}\\.`));
     await succeeds(offline('bin/dikast --version && ln -s "$PWD/bin/dikast" ~/link && ~/link --version'));
     // This installation also fills npm's cache, so that the two commands can repeat it without a network.
     await succeeds(
