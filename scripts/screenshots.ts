@@ -58,7 +58,7 @@ const DASHBOARD_SHOTS: readonly Shot[] = [
 
 /** A contest that is over. */
 const END_SHOTS: readonly Shot[] = [
-  ["results", "/results", waitFor(".end-files")],
+  ["results", "/results", waitFor(".end-exports")],
   ["ceremony", "/ceremony", holdCeremony],
   ["thanks", "/thanks", waitFor(".thanks-numbers")],
 ];

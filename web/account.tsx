@@ -6,7 +6,7 @@ import { clearStorage } from "./sign-out.ts";
 import { guest } from "./state/guest.ts";
 import { t } from "./texts/index.ts";
 import { draftState, memory } from "./guest-views/contests.ts";
-import { GuestKey } from "./guest-views/key.tsx";
+import { GuestPassword } from "./guest-views/key.tsx";
 import { signOutGuest } from "./guest-views/leaving.tsx";
 import { hasLogin } from "./guest-views/login.tsx";
 import { loginTexts } from "./texts/en/login.ts";
@@ -32,7 +32,7 @@ export function Account({ name, onClose }: { readonly name: string; readonly onC
   };
   return (
     <Dialog title={t().guest.you(name)} onClose={onClose}>
-      {self !== null && !isSafe && <GuestKey />}
+      {self !== null && (!isSafe || self.password.value !== null) && <GuestPassword guest={self} />}
       {self !== null && <p role="status">{loginTexts().drafts[draftState.value]}</p>}
       {isWaiting && <p class="message tone-slow">{loginTexts().undelivered}</p>}
       <Unsubmitted class="message" onFollow={onClose} />

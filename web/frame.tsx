@@ -3,9 +3,9 @@ import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { GUEST_CONTEST, urlAt } from "./base.ts";
-import { connection } from "./events.ts";
+import { statusLineOf } from "../protocol/model/status-line.ts";
 import { ORGANIZER_NAVIGATION, TEACHER_NAVIGATION } from "./organizer/navigation.ts";
-import { Announcements, toast } from "./parts/announce.tsx";
+import { Announcements } from "./parts/announce.tsx";
 import { Icon, type IconName, Mark } from "./parts/icon.tsx";
 import { lazy } from "./parts/lazy.tsx";
 import { duration } from "./parts/time.tsx";
@@ -14,26 +14,14 @@ import { siteKind } from "./site/addresses.ts";
 import { siteParts } from "./site/parts.ts";
 import { unseen } from "./state/alerts.ts";
 import { isClass } from "./state/classroom.ts";
-import {
-  clarifications,
-  ended,
-  hasDamage,
-  hello,
-  home,
-  isArchived,
-  isJudge,
-  isRestarting,
-  nodeInfo,
-  status,
-} from "./state/contest.ts";
+import { clarifications, hello, home, isArchived, isJudge, nodeInfo, status } from "./state/contest.ts";
 import { guest } from "./state/guest.ts";
-import { isHanging } from "./state/outbox.ts";
 import { isHiddenBoard, rules } from "./state/rules.ts";
 import { stored } from "./state/settings.ts";
 import { clock } from "./state/time.ts";
 import { t } from "./texts/index.ts";
 import { Views } from "./views.tsx";
-import { waitingFor } from "./state/waiting.ts";
+import { NodeStatusLine } from "./status-line.tsx";
 
 const Settings = lazy(async () => (await import("./contestant-parts.ts")).Settings);
 
@@ -43,8 +31,6 @@ const HostBanner = lazy(async () => (await import("./views/guest.tsx")).HostBann
 const WaitingCount = lazy(async () => (await import("./organizer/dashboard/waiting-count.tsx")).WaitingCount, {
   isQuiet: true,
 });
-const Reminder = lazy(async () => (await import("./contestant-parts.ts")).Reminder, { isQuiet: true });
-const Banners = lazy(async () => (await import("./banners.tsx")).Banners, { isQuiet: true });
 
 const NAVIGATION = ["problems", "submissions", "board", "questions", "network"] as const satisfies readonly IconName[];
 
@@ -179,12 +165,15 @@ function ContestClock() {
   const words = t().clock;
   const hasBegun = state.type !== "unknown" && state.type !== "before";
   const isFrozen = status.value?.frozen === true && hasBegun && rules.value !== null && !isHiddenBoard.value;
+  const { stage } = statusLineOf(status.value);
+  // The status arrives before the contest's times.
+  if (state.type === "unknown" && stage !== "waiting") return null;
   const label = {
     unknown: words.unknown,
     before: words.startsIn,
     running: words.left,
     paused: words.paused,
-    over: status.value?.final === true ? words.final : words.over,
+    over: stage === "final" ? words.final : words.over,
   }[state.type];
   return (
     <div class="clock" role="timer" aria-label={label}>
@@ -193,7 +182,7 @@ function ContestClock() {
           {words.frozen}
         </span>
       )}
-      <span class={"leftMs" in state && state.type !== "paused" ? "clock-label" : ""}>{label}</span>
+      <span class={"leftMs" in state && state.type !== "paused" ? "clock-label" : state.type}>{label}</span>
       {"leftMs" in state && <strong>{duration(state.leftMs)}</strong>}
       {"durationMs" in state && (
         <span class="elapsed" style={{ transform: `scaleX(${1 - state.leftMs / state.durationMs})` }} />
@@ -256,43 +245,5 @@ function QuitButton({ hasLabel }: { readonly hasLabel: boolean }) {
 }
 
 function Connection() {
-  const isLost = connection.value === "lost" || isRestarting.value || ended.value !== null || isHanging.value;
-  const wasLost = useRef(false);
-  const { paused, forks, role, clockWarning } = status.value ?? {};
-  const hasBanners = hasDamage.value || paused || forks || clockWarning || (role === "sage" && !hello.value?.organizes);
-  useEffect(() => {
-    if (wasLost.current && !isLost && guest.peek() === null) toast(t().frame.back, { tone: "good" });
-    wasLost.current = isLost;
-  }, [isLost]);
-  return (
-    <div role="status">
-      {guest.value !== null && <HostBanner guest={guest.value} />}
-      {guest.value === null && ended.value !== null && (
-        <div class="banner tone-bad">
-          <strong>
-            {t().frame.ended} {ended.value}
-          </strong>{" "}
-          <span>
-            {t().frame.endedMore} <code>dikast web</code>
-          </span>
-        </div>
-      )}
-      {guest.value === null && isLost && ended.value === null && hello.value?.state !== "helper" && (
-        <div class="banner tone-slow">
-          <strong>{t().frame.lost}</strong> <span>{t().frame.lostMore}</span>
-        </div>
-      )}
-      {waitingFor.value !== null && !isLost && (
-        <div class="banner tone-slow">{t().frame.waitingFor[waitingFor.value]}</div>
-      )}
-      {!isLost && status.value?.isConnectionSlow && (
-        <div class="banner tone-slow">
-          <strong>{t().frame.slowLine}</strong> <span>{t().frame.slowLineMore}</span>
-        </div>
-      )}
-      {hello.value?.isReadOnly === true && <div class="banner tone-slow">{t().frame.readOnly}</div>}
-      {hasBanners && <Banners />}
-      {isClass.value && <Reminder />}
-    </div>
-  );
+  return <div role="status">{guest.value === null ? <NodeStatusLine /> : <HostBanner guest={guest.value} />}</div>;
 }

@@ -9,7 +9,7 @@ import { boardText } from "../support/board.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, jsonText, print, printNote } from "../support/output.ts";
 import { checkAt, checkLine, listedDifferences } from "../support/result-check.ts";
-import { ageLines, noteLines, notesAt } from "../support/results-age.ts";
+import { boardStatusText, noteLines, notesAt } from "../support/results-age.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
 
 interface BoardOptions extends SharedOptions {
@@ -117,8 +117,12 @@ async function render(api: ApiClient, { json, full, differences }: BoardOptions)
   const age =
     board === null
       ? ""
-      : [...checked, ...noteLines(await notesAt(api, status)), ...ageLines(status, board.frozen)].join("\n");
+      : [
+          ...checked,
+          ...noteLines(await notesAt(api, status)),
+          boardStatusText(status, board.frozen, await concealmentAt(api, board.frozen)),
+        ].join("\n");
   if (json === true) return { text: jsonText({ type: "board", board }), age };
   if (board === null) return { text: "the scoreboard is not available yet", age };
-  return { text: boardText(board, undefined, await concealmentAt(api, board.frozen)), age };
+  return { text: boardText({ ...board, frozen: false }), age };
 }

@@ -218,7 +218,7 @@ function cellsOf(
   team: Omit<RosterTeam, "id" | "lookAlike" | "listed" | "unofficial"> & { readonly unofficial: boolean | null },
 ) {
   const { name, username, password, members, category, organization, country } = team;
-  const login = { username: username ?? "(no login)", password: password ?? "" };
+  const login = { username: username ?? (password ? name : "(no login)"), password: password ?? "" };
   return {
     name,
     ...login,
@@ -239,7 +239,10 @@ function cellsOf(
 
 async function list(options: SharedOptions & { readonly passwords?: boolean }): Promise<void> {
   const reply = await withApi(options, async (api) => await api.call("roster", {}));
-  const teams = reply.teams.map((team) => (options.passwords === true ? team : { ...team, password: null }));
+  const teams = reply.teams.map(({ guestPassword, ...team }) => ({
+    ...team,
+    password: options.passwords === true ? (team.password ?? guestPassword ?? null) : null,
+  }));
   if (options.json === true) return printJson({ type: "roster", teams });
   if (teams.length === 0) return print(hinted("There are no teams yet. Import a list with: dikast team import FILE"));
   printTable(teams.map((team) => ({ ...cellsOf(team), "looks like": team.lookAlike ?? "" })));

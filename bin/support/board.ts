@@ -9,7 +9,6 @@ import {
   formatAdjustment,
   formatPenalty,
 } from "../../protocol/contest/index.ts";
-import type { Concealment } from "./hidden-board.ts";
 import { columns, fitted, printable, styled, table, widthOf } from "./output.ts";
 
 /** Levels of detail in a cell: `+2 143` (two wrong attempts, solved in minute 143), `+2`, or `+`. */
@@ -20,8 +19,8 @@ type Detail = (typeof DETAILS)[number];
 const NAME_COLUMNS_MIN = 14;
 const NAME_COLUMNS_LAST = 6;
 
-export function boardText(board: Board, width: number = columns(), concealment: Concealment = "frozen"): string {
-  const frozen = board.frozen ? `\n${styled("cyan", `the scoreboard is ${concealment}`)}` : "";
+export function boardText(board: Board, width: number = columns()): string {
+  const frozen = board.frozen ? `\n${styled("cyan", "the scoreboard is frozen")}` : "";
   const divisions = [...groupedBy(board.rows, ({ division }) => division)];
   const tables = divisions.map(([division, rows]) => {
     const heading = division === undefined ? [] : [styled("bold", fitted(printable(division), width))];

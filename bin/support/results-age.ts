@@ -4,6 +4,9 @@ import { formatDuration } from "../../protocol/model/format.ts";
 import { LATE_FACTS_TEXT, resultsAgeText } from "../../protocol/model/results-age.ts";
 import { type ResultNotes, resultNoteLines } from "../../protocol/contest/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
+import { statusLineOf } from "../../protocol/model/status-line.ts";
+import { secondText } from "../../protocol/model/time.ts";
+import type { Concealment } from "./hidden-board.ts";
 import { printable } from "./output.ts";
 
 /** Results that are younger than this are current for all practical purposes. */
@@ -20,6 +23,20 @@ export function ageLine({ final, asOf }: Pick<Status, "final" | "asOf">, isFroze
 /** The age, after a warning if the final results are out of date. */
 export function ageLines(status: Pick<Status, "final" | "asOf" | "hasLateFacts">, isFrozen = false): readonly string[] {
   return [...(status.hasLateFacts === true ? [`warning: ${LATE_FACTS_TEXT}`] : []), ageLine(status, isFrozen)];
+}
+
+/** The one line under a scoreboard. */
+export function boardStatusText(status: Status, isFrozen: boolean, concealment: Concealment = "frozen"): string {
+  const { stage, results } = statusLineOf({ ...status, frozen: isFrozen });
+  const asOf = status.asOf === undefined ? "" : `, as of ${secondText(status.asOf)}`;
+  const text = {
+    frozen: `the scoreboard is ${concealment} until the organizers reveal it${asOf}`,
+    "may-change": `warning: ${LATE_FACTS_TEXT}${asOf}`,
+    provisional: `these results are not final until the final tests have run${asOf}`,
+    final: ageLine(status),
+    "not-final": ageLine(status),
+  }[results];
+  return stage === "paused" || stage === "over" ? `the contest is ${stage}; ${text}` : text;
 }
 
 /** A node of an earlier release never says that it may have notes. */

@@ -2,6 +2,7 @@
 import { SLOW_LINE_TEXT } from "../support/slow-line.ts";
 import { rankText } from "../../protocol/contest/index.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
+import { statusLineOf } from "../../protocol/model/status-line.ts";
 import type { Status } from "../../sessions/index.ts";
 import { counted, printable, styled } from "../support/output.ts";
 import { problemTitle } from "../support/problem-names.ts";
@@ -83,12 +84,15 @@ function remaining(ms: number): string {
   return `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, "0")}`;
 }
 
-function clockText({ phase, paused, final, startsAt, endsAt, window, clock }: Status, machineNowMs: number): string {
+function clockText(status: Status, machineNowMs: number): string {
+  const { startsAt, endsAt, window, clock } = status;
+  const { stage } = statusLineOf(status);
   const nowMs = machineNowMs + clock.offsetMs;
-  if (phase === "ended") return final ? "results final" : "contest over";
-  if (paused) return "paused";
+  if (stage === "final") return "results final";
+  if (stage === "over") return "contest over";
+  if (stage === "paused") return "paused";
   if (window?.mayStart === true) return "not begun";
-  if (phase === "running") return endsAt === null ? "running" : `${remaining(endsAt - nowMs)} left`;
+  if (stage === "running") return endsAt === null ? "running" : `${remaining(endsAt - nowMs)} left`;
   return startsAt === null ? "not started" : `starts in ${remaining(startsAt - nowMs)}`;
 }
 
@@ -120,15 +124,17 @@ function nodeText(data: ContestData): string {
   const { isConnected, status, info } = data;
   const count = undeliveredIn(data);
   const undelivered = count === 0 ? "" : `${counted(count, "submission is", "submissions are")} not delivered yet. `;
-  if (!isConnected)
-    return styled(
-      "red",
+  const slow = status.isConnectionSlow && SLOW_LINE_TEXT;
+  const { alert } = statusLineOf<string>(status, {
+    offline:
+      !isConnected &&
       `${undelivered}Your node is not running. Start it with \`dikast join\`, and this screen continues.`,
-    );
-  const slowLine = status.isConnectionSlow && SLOW_LINE_TEXT;
-  if (count > 0) return styled("yellow", `${undelivered}Keep your node running. ${slowLine ?? ""}`.trimEnd());
-  const warning = info.batteryWarning ?? info.diskWarning ?? slowLine ?? status.waits;
-  if (warning != null) return styled("yellow", oneLine(warning));
+    undelivered: count > 0 && `${undelivered}Keep your node running. ${slow ?? ""}`.trimEnd(),
+    machine: info.batteryWarning ?? info.diskWarning,
+    slow,
+    waiting: status.waits,
+  });
+  if (alert !== null) return styled(isConnected ? "yellow" : "red", oneLine(alert));
   if (status.evaluating + status.queued === 0) return "Your node is idle.";
   const waiting = status.queued === 0 ? "" : `, and has ${status.queued} more waiting`;
   return `Your node is judging ${counted(status.evaluating, "submission")}${waiting}.`;

@@ -6,7 +6,7 @@ import { boardText } from "../support/board.ts";
 import { fitted, printable, styled } from "../support/output.ts";
 import { problemText, stateText } from "../support/print-statement.ts";
 import { problemTitle } from "../support/problem-names.ts";
-import { ageLines } from "../support/results-age.ts";
+import { boardStatusText } from "../support/results-age.ts";
 import { styledWords } from "../support/statement/inline.ts";
 import { phaseText, verdictLines } from "../support/submissions.ts";
 import { downloadedPath } from "../support/sample-files.ts";
@@ -145,8 +145,8 @@ function messagesText(view: View): string {
 function boardPane({ data, scroll }: View, board: Board, columns: number, rows: number): Pane {
   const divisions = divisionStarts(board.rows);
   const own = lineOfPlace(divisions, ownRowIndex(data));
-  const age = ageLines(data.status, board.frozen).map((line) => styled("dim", fitted(`  ${line}`, columns)));
-  const count = Math.max(1, rows - 1 - age.length - Number(board.frozen));
+  const age = styled("dim", fitted(`  ${boardStatusText(data.status, board.frozen)}`, columns));
+  const count = Math.max(1, rows - 2);
   const total = board.rows.length + divisions.length;
   const first = scroll === undefined ? startAround(own, count, total) : Math.max(0, Math.min(scroll, total - count));
   const placeAt = (line: number): number => line - divisions.filter(({ place }, index) => place + index < line).length;
@@ -157,7 +157,7 @@ function boardPane({ data, scroll }: View, board: Board, columns: number, rows: 
       ...row,
       displayName: oneLine(row.displayName),
     }));
-  const lines = boardText({ ...board, rows: shown }, columns - 2).split("\n");
+  const lines = boardText({ ...board, rows: shown, frozen: false }, columns - 2).split("\n");
   for (const [index, { place, division }] of divisions.entries()) {
     const line = place + index - first;
     const heading = styled("bold", fitted(oneLine(division ?? "No division"), columns - 2));
@@ -166,5 +166,5 @@ function boardPane({ data, scroll }: View, board: Board, columns: number, rows: 
   const marked = lines.map(
     (line, index) => `${own >= first && index === own - first + 1 && index <= count ? ">" : " "} ${line}`,
   );
-  return { lines: [...marked, ...age].slice(0, rows), first, total: total + rows - count };
+  return { lines: [...marked, age].slice(0, rows), first, total: total + rows - count };
 }

@@ -9,9 +9,10 @@
 import { pbkdf2 } from "@noble/hashes/pbkdf2.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { toHex } from "./bytes.ts";
-import { bytes, nullable, struct, text } from "./codec.ts";
+import { bytes, literal, nullable, struct, text } from "./codec.ts";
 import type { ContestId, Hash } from "./ids.ts";
 import type { SecretBytes } from "./sealed-box.ts";
+import { deriveKey } from "./secrecy.ts";
 
 /** Without the characters that are easily confused on paper. */
 const ALPHABET = "abcdefghjkmnpqrstuvwxyz23456789";
@@ -27,6 +28,12 @@ export function generatePassword(secretBytes: SecretBytes): string {
     for (const byte of secretBytes(16)) password += ALPHABET[byte % 32] ?? "";
   }
   return `${password.slice(0, 4)}-${password.slice(4, 8)}-${password.slice(8, 12)}`;
+}
+
+/** The password of a guest who joined by name. It follows from the key, so each of the team's browsers can show it. */
+export function passwordOfKey(contest: ContestId, key: Uint8Array): string {
+  let draw = 0;
+  return generatePassword(() => deriveKey(key, "password", `${contest}/${draw++}`));
 }
 
 /** A generated password may be typed in capitals and without its dashes. Undefined if the text cannot be one. */
@@ -61,6 +68,9 @@ export function vaultKeysOf(
 
 /** browser → organizers, sealed so that the host cannot read it. The reply is encrypted with `replyKey`. */
 export const loginRequest = struct({ username: text(200), password: text(200), replyKey: bytes(32, 32) });
+
+/** browser → organizers, in place of a login: a guest who joined by name leaves the key that the password unlocks. */
+export const keyDeposit = struct({ type: literal("deposit"), key: bytes(32, 32), replyKey: bytes(32, 32) });
 
 /** What a login unlocks. In a vault, these are the key and then the login key, without any framing. */
 export const teamSecrets = struct({ name: text(200), key: bytes(32, 32), loginKey: nullable(bytes(32, 32)) });

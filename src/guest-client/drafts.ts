@@ -132,14 +132,18 @@ export class Drafts {
       const rivals = [...(own === undefined || isContinued ? [] : [own]), ...unseen].toSorted((a, b) => b.at - a.at);
       const [latest] = rivals;
       if (unseen.length === 0 || latest === undefined) return [];
-      const kept = own !== undefined && isInUse(name) ? own : latest;
-      const others = rivals.map(({ text }) => text).filter((text) => text !== kept.text);
+      const kept = isInUse(name) ? own : latest;
+      const others = rivals.map(({ text }) => text).filter((text) => text !== kept?.text);
       const isConflict = others.length > 0;
-      if (own !== undefined && isInUse(name)) return { name, others, isConflict };
+      if (isInUse(name)) {
+        // The host has dropped this version for its continuation, and must have it again.
+        if (isContinued && isConflict) this.#writeOver([own], own);
+        return { name, others, isConflict };
+      }
       if (rivals.length === 1) this.#store(latest, "saved");
       else this.#writeOver(rivals, latest);
       // Teammates share a login, so what was typed here may have been replaced by someone else.
-      const wasTypedHere = isContinued && own.edits.at(-1)?.writer === this.#writerOf(name) && own.text !== kept.text;
+      const wasTypedHere = isContinued && own.edits.at(-1)?.writer === this.#writerOf(name) && own.text !== latest.text;
       return { name, others: wasTypedHere ? [...others, own.text] : others, isConflict };
     });
   }

@@ -5,7 +5,7 @@ import type { GuestHost, OwnGrade } from "../api/operations/guests.ts";
 import type { LoginRefusal, PageEvent } from "../api/operations/index.ts";
 import { encodePrintRequest, packed, PRINTED_CHARACTERS_MAX, unpacked } from "../../protocol/contest/index.ts";
 import { fromHex } from "../../protocol/model/bytes.ts";
-import type { Hash, NodeId } from "../../protocol/model/ids.ts";
+import type { ContestId, Hash, NodeId } from "../../protocol/model/ids.ts";
 import { openPayload } from "../../protocol/model/sealed-box.ts";
 import { encodeMessage } from "../../protocol/model/signing.ts";
 import type { GuestClarifications, SubmissionView } from "../../sessions/index.ts";
@@ -32,11 +32,12 @@ import { type GuestStorage, GuestStore } from "./store.ts";
 import { CheckedVerdicts } from "./verdicts.ts";
 import { openedFiles, openedView, type SecretContext, withOwnVerdicts } from "./secrets.ts";
 import { isSecretLevel } from "../../protocol/model/secrecy.ts";
-import { unlockKey } from "./login.ts";
+import { depositKey, unlockKey } from "./login.ts";
 import { Drafts } from "./drafts.ts";
-import type { Login } from "./memory.ts";
+import { passwordOfKey } from "../../protocol/model/login.ts";
+import { type Login, passwordKey } from "./memory.ts";
 import { draftsIn, keeperFor, sendDrafts } from "./sending-drafts.ts";
-import { switchTo } from "./sign-out.ts";
+import { signOut, switchTo } from "./sign-out.ts";
 import { undeliveredWork } from "./undelivered.ts";
 import { retrying } from "./retrying.ts";
 
@@ -67,6 +68,8 @@ export interface Guest extends Transport {
   readonly contest: ReadonlySignal<string | null>;
   /** The registered name. Null until {@link register} succeeds. */
   readonly name: ReadonlySignal<string | null>;
+  /** With the name, it signs in a guest who joined by name. Null until {@link makeLogin} has succeeded. */
+  readonly password: ReadonlySignal<string | null>;
   readonly needsToken: ReadonlySignal<boolean>;
   /** Whether the contest has a roster with logins. */
   readonly hasLogins: ReadonlySignal<boolean>;
@@ -89,6 +92,8 @@ export interface Guest extends Transport {
   connect(): void;
   /** @throws NodeError with the sage's reason (`DIKAST_REJECTED_NAME_TAKEN`, …) */
   register(name: string, token: string | null, isUnofficial?: boolean): Promise<void>;
+  /** Gives a guest who joined by name a password. The organizers then hold the key. @throws NodeError */
+  makeLogin(): Promise<void>;
   /** Replaces the key with the team's. Returns the team's name. Reload all data afterwards. @throws NodeError */
   signIn(username: string, password: string): Promise<string>;
   /** Tries the login from another contest of this address, once. True if it works. Reload all data afterwards. */
@@ -134,6 +139,7 @@ type Answer<N extends Name> = (request: RequestOf<N>, onProgress: OnProgress, st
 class BrowserGuest implements Guest {
   readonly contest = signal<string | null>(null);
   readonly name = signal<string | null>(null);
+  readonly password = signal<string | null>(null);
   readonly needsToken = signal(false);
   readonly hasLogins = signal(false);
   readonly isExam = signal(false);
@@ -260,6 +266,7 @@ class BrowserGuest implements Guest {
 
   #learnContest(connection: HostConnection): void {
     const { id, manifest } = connection.contest;
+    this.#showPassword();
     this.contest.value = manifest.name;
     this.#secrets = { contest: id, manifest };
     this.isExam.value = manifest.registration.exam === true;
@@ -306,6 +313,22 @@ class BrowserGuest implements Guest {
     this.#keeper.compare();
   }
 
+  async makeLogin(): Promise<void> {
+    if (!this.#store.hasJoinedByName()) return;
+    const key = this.#store.key();
+    await depositKey(await this.#hosts.connect(), key);
+    this.#store.noteDeposit(key);
+    this.#showPassword();
+  }
+
+  #passwordOf({ secret }: GuestKey): string {
+    return passwordOfKey(this.#store.contest as ContestId, secret);
+  }
+
+  #showPassword(): void {
+    this.password.value = this.#store.isDeposited() ? this.#passwordOf(this.#store.key()) : null;
+  }
+
   async signIn(username: string, password: string): Promise<string> {
     return await this.#signIn({ username, password }, false);
   }
@@ -318,8 +341,16 @@ class BrowserGuest implements Guest {
     );
     if (isRemembered && !memory.isSignedInWith(login))
       throw new NodeError("DIKAST_WRONG_LOGIN", "this login has signed out in the meantime");
-    switchTo(memory, login, this.#store.contest ?? "", key);
-    await this.#useKey(key, username);
+    if (key.login === undefined && passwordKey(password) === passwordKey(this.#passwordOf(key))) {
+      if (memory.login() !== null) signOut(memory);
+      this.#store.saveKeyForContest(key);
+      this.#store.noteDeposit(key);
+    } else {
+      switchTo(memory, login, this.#store.contest ?? "", key);
+      this.#store.saveKey(key, username);
+      this.#store.noteDeposit(null);
+    }
+    await this.#enterAgain();
     if (this.isReset.peek())
       throw new NodeError("DIKAST_LOGIN_RESET", "this login is being reset; try again in a moment");
     // Before the start, a host learns the team's name from the sage.
@@ -531,11 +562,11 @@ class BrowserGuest implements Guest {
   }
 
   async importKey(text: string): Promise<void> {
-    await this.#useKey(knownKey(text), null);
+    this.#store.saveKey(knownKey(text));
+    await this.#enterAgain();
   }
 
-  async #useKey(key: GuestKey, user: string | null): Promise<void> {
-    this.#store.saveKey(key, user);
+  async #enterAgain(): Promise<void> {
     this.#verdicts.forget();
     this.#hosts.disconnect();
     await retrying(async () => await this.#hosts.connect());

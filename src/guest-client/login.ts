@@ -3,6 +3,7 @@ import { toHex } from "../../protocol/model/bytes.ts";
 import { decode, encode } from "../../protocol/model/codec.ts";
 import {
   asGeneratedPassword,
+  keyDeposit,
   LOGIN_BYTES_MAX,
   loginRequest,
   teamSecrets,
@@ -35,4 +36,16 @@ export async function unlockKey(
   if (secrets === undefined) throw new NodeError("DIKAST_GUEST_KEY", "the host's reply could not be decrypted");
   const { name, key, loginKey } = secrets;
   return { key: knownKey(toHex(key) + (loginKey === null ? "" : `.${toHex(loginKey)}`)), name };
+}
+
+/** Leaves the key with the organizers, so that its name and password work as a login. @throws NodeError */
+export async function depositKey(host: HostConnection, key: GuestKey): Promise<void> {
+  const replyKey = secretBytes(32);
+  const box = toBase64(
+    key.box.seal(host.readers(), encode(keyDeposit, { type: "deposit", key: key.secret, replyKey })),
+  );
+  const sealed = host.sealed(new TextEncoder().encode(JSON.stringify({ locator: null, box })));
+  const reply = await host.ask("login", { sealed });
+  if (decryptDeterministic(replyKey, fromBase64(reply.box)) === undefined)
+    throw new NodeError("DIKAST_GUEST_KEY", "the host's reply could not be decrypted");
 }

@@ -48,6 +48,7 @@ export type Field =
   | "key"
   | "user"
   | "tried"
+  | "deposited"
   | "hosts"
   | "transfers"
   | "history"

@@ -50,6 +50,26 @@ export class GuestStore {
     this.memory.write(this.#name("user"), null);
   }
 
+  /** A teammate's key must not become this browser's identity in the next contest. */
+  saveKeyForContest(key: GuestKey): void {
+    this.memory.saveKeyIn(this.contest ?? "", key.text);
+    this.memory.write(this.#name("user"), null);
+  }
+
+  /** Whether the key here did not come from a login of the roster. */
+  hasJoinedByName(): boolean {
+    return this.memory.read(this.#name("user")) === null;
+  }
+
+  /** Whether the organizers have confirmed that they hold the current key. */
+  isDeposited(): boolean {
+    return this.memory.read(this.#name("deposited")) === this.key().signer.id;
+  }
+
+  noteDeposit(key: GuestKey | null): void {
+    this.memory.write(this.#name("deposited"), key?.signer.id ?? null);
+  }
+
   /** True the first time for each login, and again after a while, because its owner may have been added since. */
   isFirstTry(username: string): boolean {
     const attempt = `${username} ${Math.floor(Date.now() / TRY_AGAIN_MS)}`;

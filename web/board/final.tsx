@@ -1,4 +1,4 @@
-/** Says that the results are final. The code that checks them is not loaded until then. */
+/** The check of the final results. Its code is not loaded until there are some. */
 import type { Board } from "../../protocol/contest/index.ts";
 import { lazy } from "../parts/lazy.tsx";
 import { hello, status } from "../state/contest.ts";
@@ -10,7 +10,7 @@ export function LeftOut({ board }: { readonly board: Board }) {
   return status.value?.final === true ? <LeftOutRows board={board} /> : null;
 }
 
-export function FinalResults({ isFrozen }: { readonly isFrozen: boolean }) {
+export function FinalResults() {
   const isFinal = status.value?.final === true;
-  return isFinal || hello.value?.archived === true ? <ResultCheck isFinal={isFinal && !isFrozen} /> : null;
+  return isFinal || hello.value?.archived === true ? <ResultCheck isFinal={false} /> : null;
 }

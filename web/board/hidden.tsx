@@ -27,7 +27,7 @@ export function HiddenBoard() {
       <a class="button" href="/submissions">
         {boardTexts().ownResults}
       </a>
-      <FinalResults isFrozen />
+      <FinalResults />
     </div>
   );
 }

@@ -24,7 +24,7 @@ export function TimeSlider() {
   }, [isPlaying]);
   const at = moment.value ?? span.value;
   const end = Math.max(STEP_MS, Math.ceil(span.value / STEP_MS) * STEP_MS);
-  const text = moment.value === null ? words.now : words.at(duration(at));
+  const text = words.at(duration(at));
   return (
     <div class="moments">
       <button
@@ -50,7 +50,7 @@ export function TimeSlider() {
           moment.value = wanted >= span.peek() ? null : wanted;
         }}
       />
-      <output>{text}</output>
+      {moment.value !== null && <output>{text}</output>}
       {moment.value !== null && (
         <button
           type="button"

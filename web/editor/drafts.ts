@@ -1,5 +1,5 @@
 /** Drafts are stored in the browser for each contest, problem and language. */
-import type { Signal } from "@preact/signals";
+import { type Signal, signal } from "@preact/signals";
 import { isLanguage, type Language } from "../../protocol/model/language.ts";
 import { personalTemplates } from "../state/editor-settings.ts";
 import { read, requestPersistence, stored, write } from "../state/settings.ts";
@@ -14,6 +14,8 @@ interface StoredDraft {
   readonly at: number;
   readonly files: readonly SourceFile[];
   readonly progress?: Progress | undefined;
+  /** It is empty or a template. Drafts of 0.8.0 and earlier do not say. */
+  readonly isUntouched?: boolean | undefined;
 }
 
 export interface DraftId {
@@ -43,7 +45,11 @@ export function lastLanguage(): Language | undefined {
 
 /** Returns `initial` if there is no draft. */
 export function draftOf(id: DraftId, initial = templateOf(id.language)): readonly SourceFile[] {
-  return parse(read(keyOf(id)))?.files ?? initial;
+  const draft = parse(read(keyOf(id)));
+  // The template may have changed since, and the old one would then pass for work.
+  const isTemplate = draft?.isUntouched === true && draft.files.length === 1 && draft.files[0]?.text.trim() !== "";
+  if (isTemplate) return initial.map((file) => ({ ...file, name: draft.files[0]?.name ?? file.name }));
+  return draft?.files ?? initial;
 }
 
 /** The draft's files, if they have been submitted as they are. */
@@ -52,21 +58,32 @@ export function submittedDraft(id: DraftId): readonly SourceFile[] | undefined {
   return draft?.progress === "submitted" ? draft.files : undefined;
 }
 
+let savedAt = 0;
+
 /** Returns false if the storage is full. Another contest's drafts are never deleted to make room. */
-export function saveDraft(id: DraftId, files: readonly SourceFile[], progress?: Progress): boolean {
+export function saveDraft(id: DraftId, draft: Omit<StoredDraft, "at">): boolean {
   requestPersistence();
-  return write(keyOf(id), JSON.stringify({ at: Date.now(), files, progress } satisfies StoredDraft));
+  // A change of language saves several drafts at once, and their times must tell which is the current one.
+  savedAt = Math.max(Date.now(), savedAt + 1);
+  return write(keyOf(id), JSON.stringify({ at: savedAt, ...draft } satisfies StoredDraft));
 }
 
-export function onDraftOfOtherTab(id: () => DraftId, listener: (files: readonly SourceFile[]) => void): () => void {
-  const onStorage = (event: StorageEvent): void => {
-    if (event.key !== keyOf(id())) return;
-    const draft = parse(event.newValue);
-    if (draft !== undefined) listener(draft.files);
-  };
-  addEventListener("storage", onStorage);
-  return () => removeEventListener("storage", onStorage);
+/** `CONTEST/PROBLEM` if the key is that of a draft or of a problem's language. */
+export function problemOfKey(key: string): string | undefined {
+  return /^dikast\/(?:draft|language)\/([^/]+\/[^/]+)/.exec(key)?.[1];
 }
+
+/** Those of this tab, in case the storage is full. */
+export const touchedProblems = new Set<string>();
+
+/** Notes that someone used this problem's editor in this browser. The note stays here until they sign out. */
+export function markTouched({ contest, problem }: DraftId): void {
+  touchedProblems.add(`${contest}/${problem}`);
+  write(`dikast/touched/${contest}/${problem}`, "true");
+}
+
+/** Other devices' drafts that wait to be offered, with their storage keys. Each synchronization brings them all. */
+export const heldBack = signal<readonly (readonly [key: string, text: string])[]>([]);
 
 export interface Version extends StoredDraft {
   readonly language: Language;
@@ -88,13 +105,18 @@ export function keepVersion({ contest, problem, language }: DraftId, files: read
   versions.value = [{ at: Date.now(), language, files }, ...others].slice(0, VERSIONS_MAX);
 }
 
-/** Does nothing unless `key` and `text` are those of a draft. */
-export function keepStoredVersion(key: string, text: string): void {
+/** Undefined unless `key` and `text` are those of a draft. */
+export function storedDraftOf(key: string, text: string): (StoredDraft & { readonly id: DraftId }) | undefined {
   const [contest = "", problem = "", language = ""] = key.slice(PREFIX.length).split("/");
-  const files = parse(text)?.files;
-  if (!key.startsWith(PREFIX) || files === undefined || !isLanguage(language)) return;
-  const id = { contest, problem, language };
-  if (!isSame(files, draftOf(id))) keepVersion(id, files);
+  const draft = key.startsWith(PREFIX) ? parse(text) : undefined;
+  return draft !== undefined && isLanguage(language) ? { ...draft, id: { contest, problem, language } } : undefined;
+}
+
+/** Does nothing unless `key` and `text` are those of a draft with work in it. */
+export function keepStoredVersion(key: string, text: string): void {
+  const draft = storedDraftOf(key, text);
+  if (draft === undefined || draft.isUntouched === true) return;
+  if (!isSame(draft.files, draftOf(draft.id))) keepVersion(draft.id, draft.files);
 }
 
 function isFile(file: unknown): file is SourceFile {
@@ -105,9 +127,9 @@ function isFile(file: unknown): file is SourceFile {
 function parse(text: string | null): StoredDraft | undefined {
   if (text === null) return undefined;
   try {
-    const { at, files, progress } = JSON.parse(text) as Partial<StoredDraft>;
+    const { at, files, progress, isUntouched } = JSON.parse(text) as Partial<StoredDraft>;
     if (typeof at !== "number" || !Array.isArray(files) || files.length === 0) return undefined;
-    return files.every(isFile) ? { at, files, progress } : undefined;
+    return files.every(isFile) ? { at, files, progress, isUntouched } : undefined;
   } catch {
     return undefined;
   }

@@ -20,7 +20,7 @@ export async function openSourceNext(submission: SubmissionView): Promise<void> 
 export function takeSource(bench: Workbench): void {
   if (next === undefined || next.submission.problem !== bench.problem) return;
   const { submission, files } = next;
-  if (submission.language !== bench.language.peek()) return bench.choose(submission.language);
+  if (submission.language !== bench.language.peek()) return bench.openDraft(submission.language);
   next = undefined;
   if (bench.replace(files)) toast(t().editor.versionKept);
 }

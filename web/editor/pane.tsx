@@ -11,11 +11,13 @@ import { t } from "../texts/index.ts";
 import type { CodeEditor } from "./code-editor.ts";
 import { otherLanguageOfFile } from "../../protocol/model/other-languages.ts";
 import { FILES_MAX, languageOf, plainName, SOURCE_BYTES_MAX, type SourceFile, decodeDroppedFile } from "./files.ts";
+import { heldBack } from "./drafts.ts";
 import { takeSource } from "./open-source.ts";
 import type { Workbench } from "./workbench.ts";
 import { afterEnd } from "../state/classroom.ts";
 
 const FileDialog = lazy(async () => (await import("../contestant-parts.ts")).FileDialog);
+const OfferBar = lazy(async () => (await import("../contestant-parts.ts")).OfferBar, { isQuiet: true });
 const Versions = lazy(async () => (await import("../contestant-parts.ts")).Versions);
 
 interface PaneProps {
@@ -69,8 +71,12 @@ export function EditorPane(props: PaneProps) {
         void take(event.dataTransfer?.files ?? []);
       }}
       onPasteCapture={(event) => {
-        const { files } = event.clipboardData ?? {};
-        if (files === undefined || files.length === 0) return;
+        // Word and OneNote put a picture of the text beside it.
+        const hasText = event.clipboardData?.types.includes("text/plain") === true;
+        const files = [...(event.clipboardData?.files ?? [])].filter(
+          ({ type }) => !hasText || !type.startsWith("image/"),
+        );
+        if (files.length === 0) return;
         event.preventDefault();
         event.stopPropagation();
         void take(files);
@@ -78,6 +84,7 @@ export function EditorPane(props: PaneProps) {
     >
       <Toolbar {...props} onFiles={take} />
       <Code {...props} />
+      {(bench.carried.value !== null || heldBack.value.length > 0) && <OfferBar bench={bench} />}
       {!bench.isSaved.value && (
         <p class="message tone-bad" role="alert">
           {t().editor.notSaved}
@@ -103,6 +110,13 @@ function Toolbar({
   const [dialog, setDialog] = useState<string | null>(null);
   const [showsVersions, setShowsVersions] = useState(false);
   const open = bench.open.name;
+  const picker = useRef<HTMLInputElement>();
+  const upload = (): void => {
+    // Safari forgets an input that nothing refers to while its dialog is open.
+    const input = (picker.current = Object.assign(document.createElement("input"), { type: "file", multiple: true }));
+    input.addEventListener("change", () => void (input.files && onFiles(input.files)));
+    input.click();
+  };
   return (
     <div class="editor-bar">
       <select
@@ -140,6 +154,10 @@ function Toolbar({
           <Icon name="plus" />
         </button>
       </div>
+      <button type="button" class="button plain compact upload" title={words.upload} onClick={upload}>
+        <Icon name="upload" />
+        <span>{words.upload}</span>
+      </button>
       {bench.versions.value.length > 0 && (
         <button
           type="button"

@@ -8,25 +8,24 @@ export function Versions({ bench, onClose }: { readonly bench: Workbench; readon
   const words = t().editor;
   return (
     <Dialog title={words.versions} isWide onClose={onClose}>
-      {bench.versions.value.map(({ at, language, files }, index) => (
+      {bench.versions.value.map((version, index) => (
         <section key={index} class="output">
           <div class="output-head">
             <h3>
-              {wallTime(at)} · {words.languages[language]}
+              {wallTime(version.at)} · {words.languages[version.language]}
             </h3>
             <button
               type="button"
               class="button compact"
               onClick={() => {
-                bench.choose(language);
-                bench.replace(files);
+                bench.restore(version);
                 onClose();
               }}
             >
               {words.restore}
             </button>
           </div>
-          <pre tabIndex={0}>{files.map(({ text }) => text).join("\n")}</pre>
+          <pre tabIndex={0}>{version.files.map(({ text }) => text).join("\n")}</pre>
         </section>
       ))}
     </Dialog>

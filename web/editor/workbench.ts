@@ -9,12 +9,14 @@ import {
   LAST_LANGUAGE,
   saveDraft,
   submittedDraft,
-  onDraftOfOtherTab,
+  markTouched,
+  problemOfKey,
   templateOf,
   type Version,
   versionsOf,
 } from "./drafts.ts";
 import { isSame, languageOf, type SourceFile } from "./files.ts";
+import { TEMPLATES } from "./templates.ts";
 import type { Progress } from "./unsubmitted.ts";
 
 /** A browser crash loses at most this much typing. */
@@ -27,6 +29,15 @@ interface Beginning {
   readonly isClass?: boolean | undefined;
   /** The program only makes the answer files, and is not submitted itself. */
   readonly isOutputOnly?: boolean;
+}
+
+/** Code that a change of language took along. */
+interface Carried {
+  readonly from: Language;
+  /** What the new language had before. */
+  readonly displaced: readonly SourceFile[];
+  readonly hadDraft: boolean;
+  readonly wasSubmitted: boolean;
 }
 
 export class Workbench {
@@ -47,6 +58,10 @@ export class Workbench {
   /** The files that were last submitted, as far as this editor knows. */
   readonly #submitted = signal<readonly SourceFile[] | undefined>(undefined);
   readonly isSubmitted = computed(() => isSame(this.files.value, this.#submitted.value ?? []));
+  /** Null once the code has changed again. */
+  readonly carried = signal<Carried | null>(null);
+  /** A personal template can change while the editor still shows it. */
+  readonly #seenTemplates = new Set([""]);
   readonly #beginning: Beginning;
   readonly #unsubscribe: () => void;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -60,15 +75,15 @@ export class Workbench {
     this.language = signal(this.#firstLanguage());
     this.files = signal(draftOf(this.#draftId(), this.#template()));
     this.#submitted.value = submittedDraft(this.#draftId());
-    const endStorage = onDraftOfOtherTab(
-      () => this.#draftId(),
-      (files) => this.#load(files),
-    );
+    const onStorage = ({ key }: StorageEvent): void => {
+      if (problemOfKey(key ?? "") === `${contest}/${problem}`) this.#followStorage();
+    };
+    addEventListener("storage", onStorage);
     const save = (): void => this.save();
     addEventListener("pagehide", save);
     document.addEventListener("visibilitychange", save);
     this.#unsubscribe = () => {
-      endStorage();
+      removeEventListener("storage", onStorage);
       removeEventListener("pagehide", save);
       document.removeEventListener("visibilitychange", save);
     };
@@ -85,14 +100,71 @@ export class Workbench {
     return files[Math.min(this.current.value, files.length - 1)] as SourceFile;
   }
 
+  /** Whether the editor is empty or has only a template. That is never submitted. */
+  isUntouched(): boolean {
+    return this.files.peek().every(({ text }) => this.#seenTemplates.has(text.trim()));
+  }
+
+  /** Changes the language, and keeps the code in the editor. A draft that was there becomes an earlier version. */
   choose(language: Language): void {
     if (language === this.language.peek()) return;
+    if (this.isUntouched()) return this.openDraft(language);
+    const files = this.files.peek();
+    const from = this.carried.peek()?.from ?? this.language.peek();
+    // The arrow keys choose every language on the way, and those must keep their drafts.
+    this.putBack();
+    this.openDraft(language);
+    if (language === from) return;
+    const [displaced, wasSubmitted] = [this.files.peek(), this.isSubmitted.peek()];
+    const { name } = TEMPLATES[language];
+    const isNameFree = files.every((file) => file.name !== name);
+    const hadDraft = this.replace(files.map((file, index) => (index === 0 && isNameFree ? { ...file, name } : file)));
     this.save();
-    this.language.value = language;
+    if (!isSame(displaced, this.files.peek())) this.carried.value = { from, displaced, hadDraft, wasSubmitted };
+  }
+
+  /** Shows what this language had before `choose` brought code along. That code is still its own language's draft. */
+  putBack(): void {
+    const carried = this.carried.peek();
+    if (carried === null) return;
+    // A teacher collects the draft that was saved last, and it must not be the copy.
+    const origin = { ...this.#draftId(), language: carried.from };
+    saveDraft(origin, { files: draftOf(origin), progress: submittedDraft(origin) ? "submitted" : this.#progress() });
+    if (carried.wasSubmitted) this.#submitted.value = carried.displaced;
+    this.#change(carried.displaced);
+    this.save();
+  }
+
+  /** Shows another language's draft or template. */
+  openDraft(language: Language): void {
+    if (language === this.language.peek()) return;
+    this.save();
+    markTouched(this.#draftId());
     write(LAST_LANGUAGE, language);
     write(this.#languageKey(), language);
-    this.current.value = 0;
-    this.#load(draftOf(this.#draftId(), this.#template()));
+    this.#show(language);
+  }
+
+  /** What the editor had becomes an earlier version in turn. */
+  restore({ language, files }: Version): void {
+    this.#keepVersion(files);
+    this.openDraft(language);
+    this.replace(files);
+  }
+
+  #show(language: Language): void {
+    if (language !== this.language.peek()) this.current.value = 0;
+    this.language.value = language;
+    this.carried.value = null;
+    this.#submitted.value = submittedDraft(this.#draftId());
+    this.#replace(draftOf(this.#draftId(), this.#template()));
+  }
+
+  /** Another tab has changed the draft, or another device's has arrived for an editor that no one has used. */
+  #followStorage(): void {
+    const hasUnsavedEdits = this.#timer !== undefined || !this.isSaved.peek();
+    if (hasUnsavedEdits) keepVersion(this.#draftId(), draftOf(this.#draftId(), []));
+    else this.#show(this.allowed.find((each) => each === read(this.#languageKey())) ?? this.language.peek());
   }
 
   /** Updates the text of the open file. */
@@ -109,13 +181,13 @@ export class Workbench {
   take(taken: readonly SourceFile[]): string | null {
     const names = taken.map(({ name }) => name);
     const language = languageOf(names, this.allowed);
-    if (language !== undefined && this.allowed.includes(language)) this.choose(language);
+    if (language !== undefined && this.allowed.includes(language)) this.openDraft(language);
     const before = this.files.peek();
     const [only, ...others] = before;
     const [first, ...more] = taken;
     if (only === undefined || first === undefined) return null;
     this.#keepVersion(taken);
-    if (others.length === 0 && (more.length === 0 || isSame(before, this.#template()))) {
+    if (others.length === 0 && (more.length === 0 || this.isUntouched())) {
       this.#change(taken);
       this.current.value = 0;
       return only.text === this.#template()[0]?.text ? null : only.name;
@@ -166,17 +238,19 @@ export class Workbench {
 
   #keepVersion(next: readonly SourceFile[]): boolean {
     const now = this.files.peek();
-    if (isSame(now, next) || isSame(now, this.#template())) return false;
+    if (isSame(now, next) || this.isUntouched()) return false;
     keepVersion(this.#draftId(), now);
     return true;
   }
 
   #template(): readonly SourceFile[] {
     const language = this.language.peek();
-    return templateOf(language, this.#beginning.isClass).map(({ name, text }) => ({
+    const files = templateOf(language, this.#beginning.isClass).map(({ name, text }) => ({
       name,
       text: this.#beginning.starters?.[language] ?? text,
     }));
+    for (const { text } of files) this.#seenTemplates.add(text.trim());
+    return files;
   }
 
   save(): void {
@@ -185,7 +259,11 @@ export class Workbench {
     this.#timer = undefined;
     // The draft must open again even if the suggested language changes.
     write(this.#languageKey(), this.language.peek());
-    this.isSaved.value = saveDraft(this.#draftId(), this.files.peek(), this.#progress());
+    this.isSaved.value = saveDraft(this.#draftId(), {
+      files: this.files.peek(),
+      progress: this.#progress(),
+      isUntouched: this.isUntouched(),
+    });
   }
 
   /** The reply can take long, so the draft may have changed, or this editor may be closed. */
@@ -193,19 +271,13 @@ export class Workbench {
     if (language === this.language.peek()) this.#submitted.value = files;
     this.save();
     const id = { ...this.#draftId(), language };
-    if (isSame(files, draftOf(id, []))) saveDraft(id, files, "submitted");
+    markTouched(id);
+    if (isSame(files, draftOf(id, []))) saveDraft(id, { files, progress: "submitted" });
   }
 
   #progress(): Progress | undefined {
     if (this.isSubmitted.peek()) return "submitted";
-    const files = this.files.peek();
-    const isUntouched = isSame(files, this.#template()) || files.every(({ text }) => text.trim() === "");
-    return isUntouched || this.#beginning.isOutputOnly === true ? undefined : "unsubmitted";
-  }
-
-  #load(files: readonly SourceFile[]): void {
-    this.#submitted.value = submittedDraft(this.#draftId());
-    this.#replace(files);
+    return this.isUntouched() || this.#beginning.isOutputOnly === true ? undefined : "unsubmitted";
   }
 
   #change(files: readonly SourceFile[]): void {
@@ -220,6 +292,8 @@ export class Workbench {
   }
 
   #saveSoon(): void {
+    this.carried.value = null;
+    if (this.#timer === undefined) markTouched(this.#draftId());
     this.#timer ??= setTimeout(() => this.save(), SAVE_DELAY_MS);
   }
 

@@ -1,4 +1,5 @@
-/** The banner that tells a guest about a lost or changed host, or about a key that could be lost. */
+/** What the status line tells only a guest: about a lost or changed host, and how to get back in. */
+import { useState } from "preact/hooks";
 import type { Guest } from "../../src/guest-client/index.ts";
 import { ended, life } from "../state/contest.ts";
 import { nameOfHost } from "../state/guest.ts";
@@ -13,7 +14,10 @@ import { hasLogin } from "./login.tsx";
 import { NewAddress } from "./new-address.tsx";
 import { deliveryTexts } from "../texts/en/delivery.ts";
 import { survivesReload } from "./offline.ts";
-import { isHostLost, UndeliveredBanner } from "./undelivered.tsx";
+import { Account } from "../account.tsx";
+import { isAtProblemList } from "../state/unsubmitted.ts";
+import { StatusLine } from "../status-line.tsx";
+import { isHostLost, isWorkAtRisk, SaveWork } from "./undelivered.tsx";
 
 const OFFERED_HOSTS_MAX = 3;
 /** Safari deletes a site's storage after seven days without a visit. A shorter contest may still be extended. */
@@ -22,45 +26,74 @@ const LONG_CONTEST_MS = 5 * 24 * 3_600_000;
 const isReminded = stored(`key-reminder/${GUEST_CONTEST}`, false, (value) => value === true);
 
 export function HostBanner({ guest }: { readonly guest: Guest }) {
-  return (
-    <>
-      <HostState guest={guest} />
-      <UndeliveredBanner guest={guest} />
-    </>
-  );
-}
-
-function HostState({ guest }: { readonly guest: Guest }) {
   const words = loginTexts().host;
-  const { host, others, hasSwitchedHost } = guest.status.value;
+  const { host, hasSwitchedHost } = guest.status.value;
   // The sign-in form explains a reset and a refusal.
-  if (guest.isReset.value || guest.refusal.value !== null) return null;
-  if (ended.value !== null)
-    return (
+  const isAdmitted = !guest.isReset.value && guest.refusal.value === null;
+  const isAtRisk = isWorkAtRisk(guest);
+  const alerts = {
+    ended: isAdmitted && ended.value !== null && (
       <div class="banner tone-bad">
         <strong>{words.ended}</strong> {ended.value}
+        {isAtRisk && <SaveWork guest={guest} />}
       </div>
-    );
-  if (host !== null && hasSwitchedHost)
-    return (
+    ),
+    offline: isAdmitted && isHostLost(guest) && <Outage guest={guest} isAtRisk={isAtRisk} />,
+    undelivered: isAtRisk && (
+      <div class="banner tone-bad">
+        {deliveryTexts().onlyHere}
+        <SaveWork guest={guest} />
+      </div>
+    ),
+    "switched-host": isAdmitted && host !== null && hasSwitchedHost && (
       <div class="banner tone-pending">
         <strong>{words.switched(nameOfHost(host))}</strong> {words.switchedMore}
         <button type="button" class="button compact" onClick={() => void move()}>
           {words.move}
         </button>
       </div>
-    );
-  if (!isHostLost(guest)) return <KeyReminder guest={guest} />;
-  const blocked = others.filter(({ addresses }) => mayBeBlocked(addresses));
+    ),
+    password:
+      isAdmitted &&
+      (guest.password.value === null ? <KeyReminder guest={guest} /> : <PasswordReminder guest={guest} />),
+  };
+  return <StatusLine alerts={alerts} />;
+}
+
+function Outage({ guest, isAtRisk }: { readonly guest: Guest; readonly isAtRisk: boolean }) {
+  const blocked = guest.status.value.others.filter(({ addresses }) => mayBeBlocked(addresses));
+  const mustStay = !survivesReload.value && guest.name.value !== null;
   return (
-    <div class="banner tone-slow">
-      <strong>{t().guest.noHost}</strong> <span>{words.noHostMore}</span>
-      {!survivesReload.value && guest.name.value !== null && <strong>{deliveryTexts().noReload}</strong>}
+    <div class={isAtRisk ? "banner tone-bad" : "banner tone-slow"}>
+      <p>
+        <strong>{t().guest.noHost}</strong> {isAtRisk ? deliveryTexts().onlyHere : loginTexts().host.noHostMore}{" "}
+        {mustStay && deliveryTexts().noReload}
+      </p>
+      {isAtRisk && <SaveWork guest={guest} />}
       {blocked.slice(0, OFFERED_HOSTS_MAX).map((other) => (
         <ContinueAt key={other.node} host={other} />
       ))}
       <NewAddress guest={guest} />
     </div>
+  );
+}
+
+/** The password itself is a press away, because rivals sit nearby. */
+function PasswordReminder({ guest }: { readonly guest: Guest }) {
+  const words = loginTexts().byName;
+  const [isOpen, setOpen] = useState(false);
+  const name = guest.name.value;
+  if (name === null || isReminded.value || !isAtProblemList.value) return null;
+  return (
+    <>
+      <div class="banner tone-pending">
+        {words.writeDown}
+        <button type="button" class="button compact" onClick={() => setOpen(true)}>
+          {words.show}
+        </button>
+      </div>
+      {isOpen && <Account name={name} onClose={() => (isReminded.value = true)} />}
+    </>
   );
 }
 

@@ -3,10 +3,12 @@ import { logFailure } from "../../system/errors/index.ts";
 import type { DraftChange, Drafts, Guest } from "../../src/guest-client/index.ts";
 import { contestOfKey } from "../../protocol/model/page-storage.ts";
 import { GUEST_CONTEST } from "../base.ts";
+import { heldBack } from "../editor/drafts.ts";
+import { isInUse, noteLoaded } from "../editor/offers.ts";
 import { keepReplaced } from "../editor/replaced.ts";
 import { isListeningTab, onEvent } from "../events.ts";
 import { toast } from "../parts/announce.tsx";
-import { contestNow, labelOf } from "../state/contest.ts";
+import { contestNow, labelOf, problems } from "../state/contest.ts";
 import { isRestored } from "../state/restored.ts";
 import { read, useWorkStorage } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
@@ -22,8 +24,6 @@ const RESTORE_MS_MAX = 4_000;
 /** A host that is asleep is noticed only after a long silence, but its drafts are overdue much earlier. */
 const OVERDUE_MS = 2 * SEND_DELAY_MS;
 const FETCH_EVERY_MS_MIN = 2_000;
-/** A program that was edited in this tab so recently is not replaced, because teammates may work on one problem. */
-const IN_USE_MS = 10 * 60_000;
 /** These apply to all contests until the person signs out, and are saved with this contest's drafts as well. */
 const PERSONAL: ReadonlySet<string> = new Set(["dikast/templates", "dikast/question"]);
 
@@ -35,7 +35,6 @@ let isClosing = false;
 let isFetchDue = true;
 /** When the oldest edit that the host has not confirmed was made. */
 let waitingSinceMs: number | undefined;
-const editedAt = new Map<string, number>();
 
 /** The guest's work in this contest, as plain text by storage key. */
 export function ownWork(): readonly (readonly [name: string, text: string])[] {
@@ -54,10 +53,7 @@ export function keepDrafts(guest: Guest): void {
     read: (name) => (PERSONAL.has(name) ? memory.read(name) : null) ?? own.read(name),
     write: (name, text) => {
       if (PERSONAL.has(name) && !hasLeft.peek()) memory.write(name, text);
-      if (name.startsWith("dikast/draft/")) {
-        editedAt.set(name, Date.now());
-        collect(own, name, text);
-      }
+      if (name.startsWith("dikast/draft/")) collect(own, name, text);
       waitingSinceMs ??= performance.now();
       if (draftState.peek() === "saved") draftState.value = "waiting";
       // A hidden tab may be closing, and its timers would never fire.
@@ -105,7 +101,12 @@ async function synchronize(guest: Guest, own: Drafts): Promise<void> {
   fetchedMs = performance.now();
   const held = await guest.fetchDrafts().catch(logFailure("fetch the drafts"));
   isFetchDue = held === undefined;
-  if (held !== undefined) apply(own.merge(held, isInUse));
+  if (held !== undefined) {
+    const changes = own.merge(held, isInUse);
+    const offered = changes.filter(({ name }) => isInUse(name));
+    heldBack.value = offered.flatMap(({ name, others }) => others.map((text) => [name, text] as const));
+    apply(changes.filter((change) => !offered.includes(change)));
+  }
   isRestored.value = true;
   if (isFetchDue) retry(guest, own);
   else await send(guest, own);
@@ -139,20 +140,19 @@ function sendSoon(guest: Guest, own: Drafts): void {
   }, delayMs);
 }
 
-function isInUse(name: string): boolean {
-  return Date.now() - (editedAt.get(name) ?? 0) < IN_USE_MS;
-}
-
 function versionIn(record: string | null): string | undefined {
   return /"at":\d+/.exec(record ?? "")?.[0];
 }
 
 function apply(changes: readonly DraftChange[]): void {
-  for (const { name } of changes) if (!isInUse(name)) announceChange(name);
+  for (const { name } of changes) announceChange(name);
   for (const { name, others, isConflict } of changes) {
+    noteLoaded(name);
     const kept = others.filter((text) => keepReplaced(name, text, isConflict));
     if (!isConflict || kept.length === 0) continue;
-    toast(`${t().questions.problem(labelOf(name.split("/")[3] ?? ""))}: ${loginTexts().conflict}`, { tone: "slow" });
+    // Until the problems have loaded, only the problem's id is known.
+    const problem = problems.peek() === null ? "" : `${t().questions.problem(labelOf(name.split("/")[3] ?? ""))}: `;
+    toast(`${problem}${loginTexts().conflict}`, { tone: "slow" });
   }
 }
 

@@ -1,17 +1,20 @@
-/** Saves, loads and transfers a guest's key. */
-import { useRef, useState } from "preact/hooks";
+/** How a guest who joined by name gets back in: with a password or, if the organizers cannot give one, a key file. */
+import { useEffect, useState } from "preact/hooks";
+import { logRoutine } from "../../system/errors/index.ts";
 import type { Guest } from "../../src/guest-client/index.ts";
+import type { NodeError } from "../../src/guest-client/transport.ts";
 import { GUEST_CONTEST } from "../base.ts";
-import { memory } from "./contests.ts";
-import { toast } from "../parts/announce.tsx";
+import { hasLeft, memory } from "./contests.ts";
+import { CopyButton } from "../parts/copy-button.tsx";
 import { Icon } from "../parts/icon.tsx";
 import { QrCode } from "../parts/qr-code.tsx";
-import { guest } from "../state/guest.ts";
 import { read, stored } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { loadTexts } from "../texts/index.ts";
 
 const FILE_BYTES_MAX = 16 * 1024;
+const RETRY_MS = 5_000;
+const RETRY_MS_MAX = 120_000;
 
 /**
  * The key and contest last registered here. Before the start other hosts do not know the guest, so it registers again.
@@ -40,48 +43,52 @@ export async function askForKey(): Promise<void> {
   if (!confirm(loginTexts().byName.otherKey)) history.replaceState(null, "", location.pathname);
 }
 
+/** Keeps trying in the background, because the organizer's machine may be away. */
+export function requestPassword(guest: Guest, retryMs = RETRY_MS): void {
+  if (guest.password.peek() !== null || hasLeft.peek()) return;
+  guest.makeLogin().catch((error: NodeError) => {
+    logRoutine("get a password")(error);
+    // The organizers have another login for this team, or run an earlier release.
+    if (error.code === "DIKAST_WRONG_LOGIN") return;
+    setTimeout(() => requestPassword(guest, Math.min(2 * retryMs, RETRY_MS_MAX)), retryMs);
+  });
+}
+
 /** A section of the account dialog. */
-export function GuestKey() {
+export function GuestPassword({ guest }: { readonly guest: Guest }) {
   const words = loginTexts().byName;
   const [isShown, setShown] = useState(false);
-  const file = useRef<HTMLInputElement>(null);
-  const self = guest.value;
-  if (self === null) return null;
-  const { host } = self.status.value;
+  // The organizers may have gone back to a backup that lacks it.
+  useEffect(() => void guest.makeLogin().catch(logRoutine("confirm the password")), []);
+  const password = guest.password.value;
+  if (password === null)
+    return (
+      <div class="setting">
+        <p class="muted small">{words.keyMore}</p>
+        <SaveKey of={guest} class="button" />
+      </div>
+    );
+  const { host } = guest.status.value;
+  const login = `#login=${encodeURIComponent(guest.name.value ?? "")}:${password}`;
+  const link = host && `${host.addresses[0]}/?contest=${GUEST_CONTEST ?? ""}${login}`;
   return (
     <div class="setting">
-      <p class="muted small">{words.keyMore}</p>
-      {isShown && host !== null && (
+      <p>{words.passwordMore}</p>
+      <p class="guest-password">
+        <code>{password}</code>
+        <CopyButton text={password} label={loginTexts().password} />
+      </p>
+      {isShown && link !== null ? (
         <div class="guest-code">
-          <QrCode text={self.addressAt(host)} label={words.code} />
+          <QrCode text={link} label={words.code} />
           <p class="small">{words.scan}</p>
+          <CopyButton text={link} label={words.code} />
         </div>
-      )}
-      <div class="guest-buttons">
-        {!isShown && (
-          <button type="button" class="button" disabled={host === null} onClick={() => setShown(true)}>
-            {words.toDevice}
-          </button>
-        )}
-        <SaveKey of={self} class="button" />
-        <button type="button" class="button" onClick={() => file.current?.click()}>
-          {words.openKey}
+      ) : (
+        <button type="button" class="button" disabled={link === null} onClick={() => setShown(true)}>
+          {words.toDevice}
         </button>
-        <input
-          ref={file}
-          type="file"
-          hidden
-          aria-label={words.openKey}
-          onChange={(event) => {
-            const [chosen] = event.currentTarget.files ?? [];
-            event.currentTarget.value = "";
-            if (chosen === undefined) return;
-            takeKeyFile(self, chosen).catch((error: unknown) =>
-              toast(error instanceof Error ? error.message : String(error), { tone: "bad" }),
-            );
-          }}
-        />
-      </div>
+      )}
     </div>
   );
 }

@@ -16,7 +16,7 @@ import { registered } from "./key.tsx";
 export const guestName = stored("name", "", (value) => typeof value === "string");
 const username = stored("guest-username", "", (value) => typeof value === "string");
 export const isSigningIn = signal(false);
-const fault = signal("");
+export const fault = signal("");
 
 /** Without a login, signing out loses the guest's key. */
 export function hasLogin(): boolean {
@@ -29,7 +29,7 @@ async function signIn(guest: Guest, typed: string, password: string): Promise<vo
     const name = await guest.signIn(typed, password);
     // A namesake's values have just been erased, and only a change is stored.
     [guestName.value, username.value] = ["", ""];
-    [guestName.value, username.value] = [name, typed];
+    [guestName.value, username.value] = [name, guest.password.peek() === null ? typed : ""];
     registered.value = `${guest.id}/${guest.contest.peek()}`;
     // All loaded data belongs to the previous key.
     location.reload();
@@ -82,21 +82,23 @@ export function signInByLink(guest: Guest): void {
   if (!isOther || confirm(loginTexts().other(guestName.peek() || current, typed))) void signIn(guest, typed, password);
 }
 
-export function LoginForm({ guest }: { readonly guest: Guest }) {
+/** `name` is given for a guest who joined by name, and has no other username. */
+export function LoginForm({ guest, name }: { readonly guest: Guest; readonly name?: string | undefined }) {
   const words = loginTexts();
-  const typed = useSignal(username.peek());
+  const edited = useSignal<string | null>(null);
+  const typed = edited.value ?? name ?? username.peek();
   const password = useSignal("");
   return (
     <form
       class="card padded"
       onSubmit={(event) => {
         event.preventDefault();
-        void signIn(guest, typed.value.trim(), password.value);
+        void signIn(guest, typed.trim(), password.value);
       }}
     >
       {guest.isReset.value && <p class="message tone-slow">{words.reset}</p>}
       <label class="field">
-        {words.username}
+        {name === undefined ? words.username : words.byName.joinedAs}
         <input
           class="input"
           required
@@ -104,8 +106,8 @@ export function LoginForm({ guest }: { readonly guest: Guest }) {
           autocapitalize="none"
           spellcheck={false}
           maxLength={100}
-          value={typed.value}
-          onInput={(event) => (typed.value = event.currentTarget.value)}
+          value={typed}
+          onInput={(event) => (edited.value = event.currentTarget.value)}
         />
       </label>
       <label class="field">

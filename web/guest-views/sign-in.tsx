@@ -10,7 +10,7 @@ import { requestPersistence, stored } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { Install } from "./install.tsx";
 import { registered, takeKeyFile } from "./key.tsx";
-import { guestName as name, LoginForm } from "./login.tsx";
+import { fault as loginFault, guestName as name, LoginForm } from "./login.tsx";
 import { Refused } from "./refused.tsx";
 
 const NAME_CHARACTERS_MAX = 60;
@@ -39,6 +39,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
   const words = loginTexts().byName;
   const isBusy = useSignal(false);
   const fault = useSignal("");
+  const isTaken = useSignal(false);
   const file = useRef<HTMLInputElement>(null);
   const contest = guest.contest.value;
   const closed = guest.closed.value;
@@ -51,6 +52,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
     try {
       await work();
     } catch (error) {
+      isTaken.value = (error as { readonly code?: string }).code === "DIKAST_REJECTED_NAME_TAKEN";
       fault.value = errorText(error);
     }
     isBusy.value = false;
@@ -82,6 +84,8 @@ function Entrance({ guest }: { readonly guest: Guest }) {
         <span class="spinner" /> {words.looking}
       </div>
     );
+  const asksForLogin = hasLogins || guest.isReset.value;
+  const mayBeReturning = isTaken.value || closed !== null || loginFault.value !== "";
   const byName = (
     <>
       {closed !== null && <p class="message tone-slow">{words.closed}</p>}
@@ -133,10 +137,11 @@ function Entrance({ guest }: { readonly guest: Guest }) {
           {isBusy.value ? words.entering : words.enter}
         </button>
       </form>
-      <details class="card padded">
+      <details class="card padded returning" open={mayBeReturning || undefined}>
         <summary>{words.elsewhere}</summary>
         <p>{words.elsewhereMore}</p>
-        <button type="button" class="button" onClick={() => file.current?.click()}>
+        {!asksForLogin && <LoginForm guest={guest} name={name.value} />}
+        <button type="button" class="button plain" onClick={() => file.current?.click()}>
           {words.openKey}
         </button>
         <input
@@ -158,10 +163,11 @@ function Entrance({ guest }: { readonly guest: Guest }) {
       <header>
         <Mark />
         <h1>{contest}</h1>
-        <p>{hasLogins ? loginTexts().lead : words.lead}</p>
+        {hasLogins && <p>{loginTexts().lead}</p>}
+        {!asksForLogin && <p>{words.lead}</p>}
       </header>
-      {hasLogins && <LoginForm guest={guest} />}
-      {!hasLogins && byName}
+      {asksForLogin && <LoginForm guest={guest} name={hasLogins ? undefined : name.value} />}
+      {!asksForLogin && byName}
       {hasLogins && !guest.isReset.value && !guest.isExam.value && (
         <details class="without-login" open={fault.value !== "" || undefined}>
           <summary>{loginTexts().without}</summary>

@@ -29,9 +29,11 @@ export function guardUndelivered(guest: Guest): void {
   });
 }
 
-export function UndeliveredBanner({ guest }: { readonly guest: Guest }) {
-  const words = deliveryTexts();
-  const work = () => undeliveredWork(memory, GUEST_CONTEST ?? "", guest.id);
+function workOf({ id }: Guest): ReturnType<typeof undeliveredWork> {
+  return undeliveredWork(memory, GUEST_CONTEST ?? "", id);
+}
+
+export function isWorkAtRisk(guest: Guest): boolean {
   // Drafts are not signals, so they are read again at each tick of the clock.
   const dueAt = now.value - DELIVERY_MS;
   const isLost = isHostLost(guest);
@@ -39,18 +41,19 @@ export function UndeliveredBanner({ guest }: { readonly guest: Guest }) {
     ({ refusal, sentAt }) => refusal === null && (isLost || (sentAt ?? 0) < dueAt),
   );
   const areDraftsAtRisk = isLost || (!CAN_ASK_BEFORE_CLOSING && areDraftsOverdue());
-  if (!hasSubmission && !(areDraftsAtRisk && work().drafts.length > 0)) return null;
+  return hasSubmission || (areDraftsAtRisk && workOf(guest).drafts.length > 0);
+}
+
+export function SaveWork({ guest }: { readonly guest: Guest }) {
+  const words = deliveryTexts();
   const save = (): void => {
     const name = (guest.name.peek() ?? "").replaceAll(/[^\p{L}\p{N}]+/gu, "-");
-    saveFile(`dikast-work-${name}.json`, JSON.stringify(work()));
+    saveFile(`dikast-work-${name}.json`, JSON.stringify(workOf(guest)));
     toast(words.saved, { tone: "slow" });
   };
   return (
-    <div class="banner tone-bad undelivered">
-      <strong>{words.onlyHere}</strong>
-      <button type="button" class="button compact" onClick={save}>
-        {words.save}
-      </button>
-    </div>
+    <button type="button" class="button compact" onClick={save}>
+      {words.save}
+    </button>
   );
 }

@@ -30,6 +30,7 @@ const SHAPES = {
   search: "M11 17a6 6 0 1 0 0-12 6 6 0 0 0 0 12zM15.5 15.5L20 20",
   clock: "M12 20a8 8 0 1 0 0-16 8 8 0 0 0 0 16zM12 8v4.5l3 2",
   warning: "M12 4l9 16H3zM12 10v4.5M12 17v.5",
+  upload: "M12 15V4M7 9l5-5 5 5M5 20h14",
   download: "M12 4v11M7 11l5 5 5-5M5 20h14",
 } as const;
 

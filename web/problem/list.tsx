@@ -180,7 +180,7 @@ function Countdown({ all }: { readonly all: readonly ProblemView[] }) {
   const here = all.filter(({ state: each }) => each === "sealed" || each === "open").length;
   return (
     <div class="countdown">
-      <h1>{status.value?.name ?? words.clock.unknown}</h1>
+      <h1>{status.value?.name ?? words.problems.title}</h1>
       {state.type === "before" && (
         <p>
           <span class="muted">{words.clock.startsIn}</span>

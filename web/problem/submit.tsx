@@ -3,7 +3,6 @@ import type { ComponentChildren } from "preact";
 import { useRef, useState } from "preact/hooks";
 import type { Language } from "../../protocol/model/language.ts";
 import { mistakenLanguage } from "../editor/files.ts";
-import { TEMPLATES } from "../editor/templates.ts";
 import type { Workbench } from "../editor/workbench.ts";
 import { announce, toast } from "../parts/announce.tsx";
 import { Dialog } from "../parts/dialog.tsx";
@@ -36,13 +35,6 @@ function meantLanguage(bench: Workbench): Language | undefined {
   return mistakenLanguage(bench.files.peek()[0] ?? { name: "", text: "" }, bench.language.peek());
 }
 
-/** Moves the code to another language. A draft that was there becomes an earlier version. */
-function moveTo(bench: Workbench, language: Language): void {
-  const files = bench.files.peek();
-  bench.choose(language);
-  bench.replace(files.map((file, index) => (index === 0 ? { ...file, name: TEMPLATES[language].name } : file)));
-}
-
 export function languageWarning(bench: Workbench): string | null {
   const words = t().editor;
   const [[main = { name: "", text: "" }], chosen] = [bench.files.peek(), bench.language.peek()];
@@ -59,6 +51,7 @@ function warningOf(bench: Workbench): string | null {
 export function useSubmit(bench: Workbench, onSending: () => void): readonly [() => void, ComponentChildren] {
   const words = t().editor;
   const [warning, setWarning] = useState<string | null>(null);
+  const asked = useRef("");
   const last = useRef({ fingerprint: "", untilMs: 0 });
 
   const send = async (): Promise<void> => {
@@ -84,11 +77,14 @@ export function useSubmit(bench: Workbench, onSending: () => void): readonly [()
     last.current.fingerprint === fingerprintOf(bench) && performance.now() < last.current.untilMs;
   const request = (): void => {
     if (isRepeatedClick()) return;
-    if (bench.files.peek().every(({ text }) => text.trim() === "")) return toast(words.empty, { tone: "slow" });
+    if (bench.isUntouched()) return toast(words.empty, { tone: "slow" });
+    asked.current = fingerprintOf(bench);
     const found = warningOf(bench);
     if (found === null) void send();
     else setWarning(found);
   };
+  // Another tab may have changed the code behind the dialog.
+  const confirm = (): void => (asked.current === fingerprintOf(bench) ? void send() : setWarning(null));
 
   const meant = warning === null ? undefined : meantLanguage(bench);
   const dialog = warning !== null && (
@@ -103,14 +99,14 @@ export function useSubmit(bench: Workbench, onSending: () => void): readonly [()
             type="button"
             class="button"
             onClick={() => {
-              moveTo(bench, meant);
+              bench.choose(meant);
               setWarning(null);
             }}
           >
             {words.switchTo(words.languages[meant])}
           </button>
         )}
-        <button type="button" class="button primary" onClick={() => void (isRepeatedClick() || send())}>
+        <button type="button" class="button primary" onClick={() => void (isRepeatedClick() || confirm())}>
           {words.submitAnyway}
         </button>
       </div>

@@ -43,7 +43,8 @@ export function stored<T>(key: string, initial: T, isAllowed: (value: unknown) =
     if (text !== JSON.stringify(parse(read(name)))) write(name, text);
   });
   addEventListener("storage", (event) => {
-    if (event.key === scoped(name)) setting.value = parse(event.newValue);
+    // The event's own value may be outdated. Two tabs would then keep writing old values back at each other.
+    if (event.key === scoped(name)) setting.value = parse(read(name));
   });
   settings.set(key, setting);
   return setting;

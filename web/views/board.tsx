@@ -1,12 +1,11 @@
 /** `/board`: the scoreboard, live or at a past time, with layouts for phones and projectors. */
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Board, BoardPart, BoardRow } from "../../protocol/contest/index.ts";
-import { Freeze } from "../board/freeze.tsx";
 import { HiddenBoard, isHiddenFromViewer } from "../board/hidden.tsx";
 import { List } from "../board/list.tsx";
 import { FinalResults, LeftOut } from "../board/final.tsx";
 import { ResultNotes } from "../board/result-notes.tsx";
-import { ResultsAge } from "../board/results-age.tsx";
+import { BoardStatus } from "../board/status.tsx";
 import { TimeSlider } from "../board/time-slider.tsx";
 import { hasPainted, isOnlyFavourites, isWhole, moment, search, useRows } from "../board/state.ts";
 import { Team } from "../board/team.tsx";
@@ -75,7 +74,7 @@ export function BoardView() {
               onClick={() => (isOnlyFavourites.value = !isOnlyFavourites.value)}
             >
               <Icon name="star" />
-              {words.favourites}
+              <span class="unless-narrow">{words.favourites}</span>
             </button>
             <button type="button" class="button to-wall" onClick={() => void hall.current?.requestFullscreen()}>
               {words.wall}
@@ -85,13 +84,11 @@ export function BoardView() {
       </div>
       {!isOnWall && <Filters />}
       {(!isOnWall || moment.value !== null) && <TimeSlider />}
-      {moment.value === null && <Freeze isFrozen={shown.frozen} isOnWall={isOnWall} />}
-      {(status.value?.secrecy?.pretests.length ?? 0) > 0 && <p class="message frozen">{words.provisional}</p>}
-      <FinalResults isFrozen={shown.frozen} />
-      {moment.value === null && <ResultsAge isFrozen={shown.frozen} />}
-      {moment.value === null && <ResultNotes />}
+      <FinalResults />
+      {moment.value === null && <BoardStatus isFrozen={shown.frozen} isOnWall={isOnWall} />}
       <Standing part={part} onOpen={setOpened} isOnWall={isOnWall} />
       <Legend board={shown} />
+      {moment.value === null && <ResultNotes />}
       {opened !== null && <Team row={opened} board={shown} onClose={() => setOpened(null)} />}
     </div>
   );

@@ -2,7 +2,7 @@
 import { effect, untracked } from "@preact/signals";
 import { logRoutine } from "../../system/errors/index.ts";
 import { takeToken } from "../guest-views/sign-in.tsx";
-import { askForKey } from "../guest-views/key.tsx";
+import { askForKey, requestPassword } from "../guest-views/key.tsx";
 import { followHost, movedFrom, importMigratedStorage } from "../guest-views/failover.ts";
 import { guestIn, keepDelivering } from "../guest-views/contests.ts";
 import { GUEST_CONTEST } from "../base.ts";
@@ -55,6 +55,7 @@ export async function becomeGuest(): Promise<void> {
       guardUndelivered(self);
       prepareForReload(self, saved !== undefined);
       startEvents();
+      requestPassword(self);
     });
   });
   if (movedFrom.peek() !== null)

@@ -12,7 +12,11 @@ export interface Unlocked {
 }
 
 export async function hasLoginsAt(node: ServiceNode): Promise<boolean> {
-  for (const { enrolled } of node.state.live?.ledger.administration.teams.values() ?? []) if (enrolled) return true;
+  // A reset also enrolls a team that joined by name. Only the organizers' machines can always tell the two apart.
+  for (const { id, enrolled, login } of node.state.live?.ledger.administration.teams.values() ?? []) {
+    if (enrolled !== true || login !== undefined) continue;
+    if (node.organizing.roster.recordOf(id)?.login?.isSelfMade !== true) return true;
+  }
   return await node.organizing.logins.areOffered();
 }
 

@@ -80,8 +80,16 @@ function officialView(team: OfficialDetails): ReturnType<typeof officialOf> {
   return officialOf({ ...team, externalId: team.externalId || team.icpcId });
 }
 
+export async function rosterView(node: ServiceNode): Promise<readonly RosterTeam[]> {
+  const roster = rosterOf(node);
+  return teamViews(await roster.teams()).map((team) => {
+    const login = roster.selfMadeLoginOf(team.id);
+    return login === null ? team : { ...team, guestPassword: login.password };
+  });
+}
+
 export async function teamView(node: ServiceNode, id: string): Promise<RosterTeam> {
-  const team = teamViews(await rosterOf(node).teams()).find((each) => each.id === id);
+  const team = (await rosterView(node)).find((each) => each.id === id);
   if (team === undefined) throw new ApiError("DIKAST_UNKNOWN_TEAM", "the team was removed meanwhile");
   return team;
 }

@@ -1,7 +1,7 @@
 /** Handlers for the roster of teams. */
 import { mandateStatus } from "../../../sessions/index.ts";
 import { ApiError } from "../client/errors.ts";
-import { editorOf, previewOf, readUpload, rosterOf, rowsToImport, teamView, teamViews } from "../handlers/roster.ts";
+import { editorOf, previewOf, readUpload, rosterOf, rosterView, rowsToImport, teamView } from "../handlers/roster.ts";
 import type { ROSTER_OPERATIONS } from "../operations/roster.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
@@ -9,7 +9,7 @@ import type { Context } from "./context.ts";
 export const ROSTER_HANDLERS: Handlers<typeof ROSTER_OPERATIONS, Context> = {
   roster: async ({ node }) => ({
     type: "roster",
-    teams: teamViews(await rosterOf(node).teams()),
+    teams: await rosterView(node),
     addresses: node.state.guests.pages,
   }),
   "roster-file": async ({ node }) => ({ type: "roster-file", text: await rosterOf(node).file() }),

@@ -16,13 +16,19 @@ export interface Served {
 /** Every contest is listed, because a standby learns only later whether its own is an exam. */
 export const servedContests = new Set<Served>();
 
-export function isInAnotherExam({ node, root }: Served, team: NodeId): boolean {
+export function isInAnotherExam(served: Served, team: NodeId): boolean {
+  return otherExamOf(served, team) !== undefined;
+}
+
+/** The id of the exam that closes this contest to the team. */
+export function otherExamOf({ node, root }: Served, team: NodeId): string | undefined {
   const exams = [...servedContests].filter((each) => each.root === root && each.node !== node && isUnderWay(each.node));
   // Two exams at the same time must not lock each other.
-  if (exams.length === 0 || isTaking(node, team)) return false;
+  if (exams.length === 0 || isTaking(node, team)) return undefined;
   const record = node.organizing.roster.recordOf(team);
-  if (record === null) return false;
-  return exams.some(({ node: exam }) => exam.organizing.roster.teamsLike(record).some((id) => isTaking(exam, id)));
+  if (record === null) return undefined;
+  return exams.find(({ node: exam }) => exam.organizing.roster.teamsLike(record).some((id) => isTaking(exam, id)))?.node
+    .contest;
 }
 
 /** A contest that has started cannot drop the people whom a wrong class list added, even once that is corrected. */

@@ -8,7 +8,7 @@ import { Devices, isExam, type Origin } from "../handlers/devices.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
 import { deviceLabel, type LoginRefusal } from "../views/index.ts";
 import { rootOf } from "../../node/config/index.ts";
-import { isInAnotherExam, type Served, servedContests, wasAddedByMistake } from "./exams.ts";
+import { isInAnotherExam, otherExamOf, type Served, servedContests, wasAddedByMistake } from "./exams.ts";
 
 /**
  * What a request does with the contest.
@@ -62,7 +62,8 @@ export class LoginGate {
     const reason = this.#reasonAgainst(guest, origin, "work");
     if (reason === undefined || reason === "login") return undefined;
     if (reason !== "host" && !this.#devices.isTeam(guest)) return undefined;
-    return { reason, device: deviceLabel(origin.device), address: origin.address };
+    const exam = otherExamOf(this.#served, guest);
+    return { reason, device: deviceLabel(origin.device), address: origin.address, ...(exam !== undefined && { exam }) };
   }
 
   /** @throws ApiError */

@@ -44,6 +44,8 @@ export function isProxyAddress(address: string): boolean {
 
 /** What a refused contestant is told. `device` is its label. */
 export interface LoginRefusal extends Omit<Visit, "at"> {
+  /** The contest id of the exam that the pupil is taking. */
+  readonly exam?: string;
   /** `exam`: the login is taking an exam in another contest. `absent`: it has missed this one. */
   readonly reason: Refusal["reason"] | "host" | "exam" | "absent";
 }

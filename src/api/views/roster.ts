@@ -14,6 +14,8 @@ export interface RosterTeam extends OfficialDetails {
   /** Null for a team that registered itself. */
   readonly username: string | null;
   readonly password: string | null;
+  /** A team that joined by name in a browser signs in with its name and this password. */
+  readonly guestPassword?: string;
   readonly members: readonly string[];
   /** Empty strings mean "none". */
   readonly category: string;

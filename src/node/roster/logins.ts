@@ -13,11 +13,14 @@ import {
   type NodeId,
   type SealingBox,
   type TeamEntry,
+  toHex,
 } from "../../../protocol/model/index.ts";
 import {
   asGeneratedPassword,
+  keyDeposit,
   LOGIN_BYTES_MAX,
   loginRequest,
+  passwordOfKey,
   teamSecrets,
   usernameKey,
 } from "../../../protocol/model/login.ts";
@@ -40,6 +43,8 @@ const GUESS_INTERVAL_MS = 30_000;
 const NO_LOGINS_MS = 2_000;
 /** Opening the page must not wait long for an organizer's machine that is off. */
 const OFFER_TIMEOUT_MS = 500;
+/** A secret key of secp256k1 is below this. */
+const CURVE_ORDER = "fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141";
 
 /** A null box asks only whether the contest has logins. */
 const question = codec.struct({ contest: codec.hash, box: codec.nullable(codec.bytes(LOGIN_BYTES_MAX)) });
@@ -49,6 +54,7 @@ const answerShape = codec.union(
   codec.struct({ type: codec.literal("wrong") }),
   codec.struct({ type: codec.literal("locked"), seconds: codec.integer(1, 3_600) }),
 );
+type LoginRequest = codec.ShapeOf<typeof loginRequest>;
 export type LoginAnswer = codec.ShapeOf<typeof answerShape>;
 
 export interface LoginsOptions {
@@ -58,6 +64,8 @@ export interface LoginsOptions {
   readonly store: TeamStore;
   readonly open: SealingBox["open"];
   readonly organizers: () => readonly NodeId[];
+  /** Undefined unless this key has registered as a guest. */
+  readonly guestName?: (guest: NodeId) => Promise<string | undefined>;
   readonly now?: () => number;
 }
 
@@ -79,7 +87,7 @@ export class Logins {
         const frames = framesOf(stream, { maxDataLength: FRAME_BYTES_MAX });
         const asked = codec.decode(question, (await frames.read({ signal })).subarray(), FRAME_BYTES_MAX);
         if (asked?.contest !== this.#options.contest || !this.#isOrganizer) throw new Error("not for this node");
-        await frames.write(codec.encode(answerShape, this.#answer(asked.box)), { signal });
+        await frames.write(codec.encode(answerShape, await this.#answer(asked.box)), { signal });
         await stream.close({ signal });
       } catch (error) {
         stream.abort(error as Error);
@@ -128,7 +136,7 @@ export class Logins {
   }
 
   async #ask(box: Uint8Array | null, timeoutMs: number): Promise<LoginAnswer | undefined> {
-    if (this.#isOrganizer) return this.#answer(box);
+    if (this.#isOrganizer) return await this.#answer(box);
     const { host, contest, organizers } = this.#options;
     const isConnected = (id: NodeId): number => Math.min(1, host.getConnections(peerIdOf(id)).length);
     for (const organizer of organizers().toSorted((a, b) => isConnected(b) - isConnected(a))) {
@@ -150,12 +158,43 @@ export class Logins {
     return undefined;
   }
 
-  #answer(box: Uint8Array | null): LoginAnswer {
-    const { store, open, now = () => performance.now() } = this.#options;
-    if (box === null) return { type: "offer", hasLogins: store.records().some(({ login }) => login !== null) };
+  async #answer(box: Uint8Array | null): Promise<LoginAnswer> {
+    const { store, open } = this.#options;
+    if (box === null)
+      return { type: "offer", hasLogins: store.records().some(({ login }) => login !== null && !login.isSelfMade) };
     const plain = open(box);
     const request = plain && codec.decode(loginRequest, plain, LOGIN_BYTES_MAX);
-    if (request === undefined) return { type: "wrong" };
+    if (request !== undefined) return (await this.#signInByName(request)) ?? this.#signInFromRoster(request);
+    const deposit = plain && codec.decode(keyDeposit, plain, LOGIN_BYTES_MAX);
+    return deposit === undefined ? { type: "wrong" } : await this.#makeLogin(deposit.key, deposit.replyKey);
+  }
+
+  /** The key itself proves who asks, and each registered guest has one entry at most. */
+  async #makeLogin(secret: Uint8Array, replyKey: Uint8Array): Promise<LoginAnswer> {
+    const { store, contest, guestName } = this.#options;
+    const key = toHex(secret);
+    if (BigInt(`0x${key}`) === 0n || key >= CURVE_ORDER) return { type: "wrong" };
+    const id = idOfKey(key);
+    const username = await guestName?.(id);
+    if (username === undefined || !store.mayMakeLogin(id)) return { type: "wrong" };
+    const password = passwordOfKey(contest, secret);
+    const login: Login = { username, password, isGenerated: true, key, loginKey: null, isSelfMade: true };
+    if (store.selfMadeLoginOf(id) === null) await store.writeSelfMadeLogin(id, login);
+    return accepted(username, login, replyKey);
+  }
+
+  /** The password cannot be guessed, so no guesses are counted. After a renaming, both names work. */
+  async #signInByName({ username, password, replyKey }: LoginRequest): Promise<LoginAnswer | undefined> {
+    const { store, guestName } = this.#options;
+    const team = store.selfMadeLogins().find(({ login }) => isPasswordOf(login, password));
+    const name = team && (await guestName?.(team.id));
+    if (team === undefined || name === undefined) return undefined;
+    const names = [name, team.login.username, store.recordOf(team.id)?.name ?? name];
+    return names.map(usernameKey).includes(usernameKey(username)) ? accepted(name, team.login, replyKey) : undefined;
+  }
+
+  #signInFromRoster(request: LoginRequest): LoginAnswer {
+    const { store, now = () => performance.now() } = this.#options;
     const username = usernameKey(request.username);
     // Someone who has come from another class may have a namesake's username.
     const named = store
@@ -174,14 +213,14 @@ export class Logins {
       this.#forgivenAt.set(id, { password: login.password, atMs: now() + debtMs + GUESS_INTERVAL_MS });
       return { type: "wrong" };
     }
-    const secrets = {
-      // The browser registers with this name, which is then signed.
-      name: team.pseudonym ?? team.name,
-      key: fromHex(login.key),
-      loginKey: login.loginKey === null ? null : fromHex(login.loginKey),
-    };
-    return { type: "accepted", box: encryptDeterministic(request.replyKey, codec.encode(teamSecrets, secrets)) };
+    return accepted(team.pseudonym ?? team.name, login, request.replyKey);
   }
+}
+
+/** The browser registers with `name`, which is then signed. */
+function accepted(name: string, { key, loginKey }: Login, replyKey: Uint8Array): LoginAnswer {
+  const secrets = { name, key: fromHex(key), loginKey: loginKey === null ? null : fromHex(loginKey) };
+  return { type: "accepted", box: encryptDeterministic(replyKey, codec.encode(teamSecrets, secrets)) };
 }
 
 /** A password in the generated form may come from an earlier contest's roster, and is just as tolerant there. */

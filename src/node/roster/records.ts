@@ -32,6 +32,8 @@ export interface Login {
   readonly loginKey: string | null;
   /** In a class: changes with each reset of the person's login, or is {@link RETIRED}. */
   readonly issue?: string;
+  /** The team joined by name, so this login does not mean that the contest has a roster. */
+  readonly isSelfMade?: true;
 }
 
 /** The login of someone who was merged or erased. No password opens it. */

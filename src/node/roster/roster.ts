@@ -125,6 +125,19 @@ export class Roster {
     return this.#options.store.recordOf(id);
   }
 
+  /** The name under which a guest has registered. */
+  async guestNameOf(id: NodeId): Promise<string | undefined> {
+    const logged = this.#options.machine.participant.live?.ledger.maps.guests.get(id);
+    if (logged !== undefined) return logged.displayName;
+    const registration = (await registrationsAt(this.#options)).find(({ node }) => node === id);
+    return registration?.role === "guest" && !registration.removed ? registration.displayName : undefined;
+  }
+
+  /** Null unless the team joined by name in a browser, and has not been reset. */
+  selfMadeLoginOf(id: NodeId): Login | null {
+    return this.#options.store.selfMadeLoginOf(id);
+  }
+
   /** The teams of this contest that belong to the same person, or have the same login, as a team of another. */
   teamsLike({ person, login }: TeamRecord): readonly NodeId[] {
     const isSame = (own: TeamRecord): boolean => {
@@ -234,7 +247,8 @@ export class Roster {
   /** An empty password is generated. Returns the team's id, which changes before the start. @throws TeamError */
   async reset(id: NodeId, password: string): Promise<NodeId> {
     return await this.#edit(async (teams) => {
-      const record = this.#afterReset(found(teams.find((team) => team.id === id)), password);
+      const team = found(teams.find((each) => each.id === id));
+      const record = this.#afterReset({ ...team, login: team.login ?? this.selfMadeLoginOf(id) }, password);
       await this.#options.store.write([record], record.id === id ? [] : [id]);
       return record.id;
     });

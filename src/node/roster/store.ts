@@ -6,6 +6,7 @@ import { section, type Store } from "../store/index.ts";
 import { type Login, RETIRED, type TeamRecord } from "./records.ts";
 
 const PREFIX = "team/";
+const JOINED_PREFIX = "joined/";
 const RESET_PREFIX = "reset/";
 /** Far more resets of one team than a partition will see, and few enough to fit into one entry. */
 const REPLACED_KEYS_MAX = 16;
@@ -62,9 +63,39 @@ export class TeamStore {
     return [...this.all().values()].flatMap(({ record }) => record ?? []);
   }
 
+  /** The login of a guest who joined by name. It stays out of the record, and so out of the log, until a reset. */
+  selfMadeLoginOf(id: NodeId): Login | null {
+    const login = JSON.parse(this.#desk.get(JOINED_PREFIX + id)?.value ?? "null") as Login | null;
+    return login !== null && this.mayMakeLogin(id) ? login : null;
+  }
+
+  mayMakeLogin(id: NodeId): boolean {
+    const record = this.recordOf(id);
+    return record === null ? !this.hasDropped(id) : record.login === null && record.isErased !== true;
+  }
+
+  selfMadeLogins(): readonly { readonly id: NodeId; readonly login: Login }[] {
+    return [...this.#desk.entries()].flatMap(({ key }) => {
+      const id = key.slice(JOINED_PREFIX.length) as NodeId;
+      const login = key.startsWith(JOINED_PREFIX) ? this.selfMadeLoginOf(id) : null;
+      return login === null ? [] : [{ id, login }];
+    });
+  }
+
+  async writeSelfMadeLogin(id: NodeId, login: Login): Promise<void> {
+    await this.#desk.writeAll(new Map([[JOINED_PREFIX + id, JSON.stringify(login)]]), "");
+  }
+
   /** Records that are unchanged keep their revision. Returns whether anything changed. */
   async write(records: readonly TeamRecord[], removed: readonly NodeId[] = []): Promise<boolean> {
+    const superseded = [
+      ...removed,
+      ...records.filter(({ login, isErased }) => login !== null || isErased).map(({ id }) => id),
+    ];
     const values = [
+      ...superseded
+        .filter((id) => this.#desk.get(JOINED_PREFIX + id) !== undefined)
+        .map((id) => [JOINED_PREFIX + id, "null"] as const),
       ...removed.map((id) => [PREFIX + id, "null"] as const),
       ...records.map((record) => [PREFIX + record.id, JSON.stringify(record)] as const),
       ...removed.filter((id) => this.#resetOf(id) !== null).map((id) => [RESET_PREFIX + id, "null"] as const),

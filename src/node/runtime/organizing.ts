@@ -78,6 +78,7 @@ export class Organizing {
       store,
       open: (box) => machine.participant.config.letterBox?.open(box),
       organizers: () => this.organizers(),
+      guestName: async (guest) => await roster.guestNameOf(guest),
     });
     const connected = (): readonly NodeId[] =>
       network.peers().flatMap((peer) => (peer.connected && peer.id !== network.id ? [peer.id] : []));

@@ -62,14 +62,15 @@ test("screen: in a large contest, it shows the selected problem, the progress, a
     assert.match(text, part);
   assert.match(text, /Your node is judging 1 submission, and has 2 more waiting/);
   const board = textOf(layOut({ ...VIEW, tab: "Scoreboard" }, size).frame);
-  assert.match(board, /^> 300 +Ada.*these results are not final/ms);
+  assert.match(board, /^> 300 +Ada.*the scoreboard is frozen/ms);
 });
 
 test("screen: a full scoreboard leaves room to say that the final results lack some work", () => {
   const status = { ...VIEW.data.status, final: true, hasLateFacts: true };
-  const view = { ...VIEW, tab: "Scoreboard", data: { ...VIEW.data, status } };
+  const view = { ...VIEW, tab: "Scoreboard", data: { ...VIEW.data, status, board: { ...VIEW.data.board, frozen: false } } };
   const text = textOf(layOut(view, { columns: 80, rows: 24 }).frame);
-  assert.match(text, /^> 300 +Ada.*final results do not include *\n +these results are /ms);
+  assert.match(text, /^> 300 +Ada.*final results do not include/ms);
+  assert.doesNotMatch(text, /these results are/);
 });
 
 test("wrapping: it breaks at spaces, keeps the indentation, and splits a word only if asked to", () => {

@@ -129,6 +129,7 @@ test("work belongs to the login", { skip: NO_BROWSER }, async (t) => {
     await editorOf(home).getByText("continued at home").waitFor();
     await inspect(home, "conflict");
     assert.doesNotMatch(await home.locator("body").innerText(), /team|jury|Stress test|GiB/i);
+    await home.getByRole("button", { name: "Keep this one" }).click();
     await home.getByRole("button", { name: "Earlier versions" }).click();
     await home.getByRole("dialog").getByText("finished at school").waitFor();
     await home.goto(`http://${guests}/home/`);

@@ -57,12 +57,14 @@ export class Room {
     sessionMs = 600_000,
     sandbox = new FakeSandbox(),
     languages = "python3",
+    problems = ["sum"],
     protocol = PROTOCOL,
   } = {}): Promise<Room> {
     const folder = await writeFolder({
       ...FILES,
       ...files,
-      "contest/contest.yaml": FILES["contest/contest.yaml"].replace("python3", languages) + yaml,
+      "contest/contest.yaml":
+        FILES["contest/contest.yaml"].replace("python3", languages).replace("sum", problems.join()) + yaml,
     });
     const { directory } = folder;
     const network = await LiveNetwork.start({

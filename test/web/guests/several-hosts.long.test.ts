@@ -84,11 +84,9 @@ test("a guest keeps competing when her host dies", { skip: NO_BROWSER }, async (
   assert.doesNotMatch(tablet.url(), /#/, "the key does not stay in the address");
   await tablet.context().close();
 
-  // Saves the key as a file for another device.
-  const saving = ada.waitForEvent("download");
-  await ada.getByRole("link", { name: "Save key" }).click();
+  // Up to 0.8.0, the page saved the key as a file.
   const key = at("ada.key");
-  await (await saving).saveAs(key);
+  await writeFile(key, `dikast-guest:${await ada.evaluate("localStorage.getItem('dikast/guest-key')")}\n`);
   await ada.getByRole("button", { name: "Close" }).click();
 
   // Her host dies. Two of the three machines can still judge.
@@ -113,7 +111,7 @@ test("a guest keeps competing when her host dies", { skip: NO_BROWSER }, async (
   laptop.setDefaultTimeout(LONG_MS);
   const page = await laptop.newPage();
   await page.goto(guestsOf(sage));
-  await page.getByText("I already joined on another device").click();
+  await page.getByText("I or my team already joined").click();
   await writeFile(at("no.key"), "hello");
   await page.getByLabel("Load key…").setInputFiles(at("no.key"));
   await page.getByRole("alert").waitFor();

@@ -151,6 +151,7 @@ test("jury: the guide, from a failed test to an audited override", { skip: NO_BR
   assert.match(await dikast("export", "--format", "csv", "--full"), /Ada.*,40\b/);
   assert.match((await run("export", "--full", "--data-dir", at("Ada"))).stderr, /only organizers/);
   await page.getByRole("link", { name: "Results" }).click();
+  await page.getByText("Choose a download").click();
   await page.getByLabel("Include hidden results").check();
   await checkView(page, "export");
   assert.match(await readFile(await savedPath(await save(user, "Scoreboard (CSV)")), "utf8"), /Ada.*,40\b/);

@@ -86,11 +86,13 @@ async function drop(files: Readonly<Record<string, string>>): Promise<void> {
 test("page: editor: each language has its own draft; reloading keeps them", { skip: NO_BROWSER }, async () => {
   await append(page, "// first");
   await page.getByLabel("Language", { exact: true }).selectOption("python3");
+  await page.getByRole("button", { name: "Start from the Python template" }).click();
   await page.locator(".cm-content").getByText("def main").waitFor();
   await append(page, "# second");
   await page.reload();
   await page.locator(".cm-content").getByText("# second").waitFor();
   await page.getByLabel("Language", { exact: true }).selectOption("cpp");
+  await page.getByRole("button", { name: "Open your C++ draft" }).click();
   await page.locator(".cm-content").getByText("// first").waitFor();
   assert.doesNotMatch(await text(page), /second/);
 });
@@ -132,4 +134,15 @@ test("page: editor: binary and oversized files are refused by name", { skip: NO_
   await drop({ "a.out": "\u007fELF\0\0", "long.cpp": "x".repeat(2000) });
   await page.getByText("a.out is not a text file.").first().waitFor();
   await page.getByText("long.cpp is larger than 1 KiB.").first().waitFor();
+});
+
+test("page: editor: text is pasted although a picture comes with it", { skip: NO_BROWSER }, async () => {
+  await page.locator(".cm-content").click();
+  await page.evaluate(`(() => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", "# from a slide");
+    clipboardData.items.add(new File(["\\0"], "image.png", { type: "image/png" }));
+    document.activeElement.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  })()`);
+  await page.locator(".cm-content").getByText("# from a slide").waitFor();
 });

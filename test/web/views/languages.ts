@@ -176,6 +176,7 @@ for (const [locale, statement, explanation, refusal] of [
     await visit("problems/A");
     await page.getByText(statement).waitFor();
     await checkView(page, `problem-${locale}`);
+    await page.locator(".cm-content").pressSequentially("x");
     await page.locator(".editor-bar .button.primary").click();
     await page.locator(".toasts").getByText(refusal).waitFor();
     await visit(`submissions/${failed.submission}`);
@@ -232,6 +233,7 @@ test("page: a hanging node: the submission has a row at once, and a banner follo
 }, async (t) => {
   const { promise, resolve } = Promise.withResolvers();
   const { page, count } = await openProblem(t, { submit: async () => await promise });
+  await page.locator(".cm-content").pressSequentially("x");
   await page.getByRole("button", { name: "Submit", exact: true }).click();
   await page.locator(".mine li").waitFor();
   await page.getByText("dikast is not responding on this machine.").waitFor();

@@ -21,6 +21,7 @@ test(
       },
     });
     const submit = page.getByRole("button", { name: "Submit", exact: true });
+    await page.locator(".cm-content").pressSequentially("x");
     await submit.dblclick();
     await page.locator(".mine").getByText("Not delivered yet").waitFor();
     const delay = page.locator(".mine .delay");
@@ -58,6 +59,7 @@ test("page: a request is dropped while the event stream stays up: it is repeated
     await page.route(`**/node/${name}`, async (route) => await route.abort("connectionreset"), { times: 1 });
   await t.test("a submission", async () => {
     await dropOnce("submit");
+    await page.locator(".cm-content").pressSequentially("x");
     await page.getByRole("button", { name: "Submit", exact: true }).click();
     await eventually("the node has the submission", () => count("submit") === 1, 30_000);
   });

@@ -1,8 +1,8 @@
 /** The exports. The node writes each file on request. */
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import type { DownloadKind } from "../../../src/api/operations/index.ts";
 import { withBase } from "../../base.ts";
-import { ResultsAge } from "../../board/results-age.tsx";
 import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { Icon } from "../../parts/icon.tsx";
@@ -13,7 +13,8 @@ import { juryTexts } from "../../texts/en/organizer/jury.ts";
 
 const KINDS: readonly DownloadKind[] = ["archive", "submissions", "html", "csv", "tsv", "json", "feed"];
 
-export function Files() {
+/** `children` are further exports. */
+export function Files({ isNext, children }: { readonly isNext: boolean; readonly children: ComponentChildren }) {
   const words = endTexts().files;
   const uncollected = life.value?.uncollected ?? 0;
   const [isFull, setFull] = useState(false);
@@ -21,7 +22,11 @@ export function Files() {
   const level = status.value?.secrecy?.level;
   const isEncrypted = isFrozen && (level === "organizers" || level === "solvers");
   return (
-    <>
+    <details class="end-exports">
+      <summary class={isNext ? "button primary" : "button"}>
+        {words.menu}
+        <Icon name="down" />
+      </summary>
       <p class={isEncrypted ? "message tone-slow" : "muted"}>{isEncrypted ? words.noBackup : words.more}</p>
       {isFrozen && (
         <label class="ceremony-check">
@@ -29,14 +34,14 @@ export function Files() {
           {juryTexts().exportUnfrozen}
         </label>
       )}
-      <ResultsAge />
       {uncollected > 0 && <p class="message tone-slow">{words.uncollected(uncollected)}</p>}
       <ul class="end-files">
         {KINDS.map((kind) => (
           <File key={kind} kind={kind} full={isFrozen && isFull} />
         ))}
       </ul>
-    </>
+      {children}
+    </details>
   );
 }
 

@@ -20,6 +20,7 @@ import { OpenItems, openItems, openReply, Sentences } from "./open-items.tsx";
 import { openTexts } from "../../texts/en/organizer/decisions.ts";
 import { usePolled } from "../../parts/polled.ts";
 import { resource } from "../../resource.ts";
+import { Standings } from "./standings.tsx";
 import { Files } from "./files.tsx";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
 import { doubtsText } from "../doubts.ts";
@@ -37,15 +38,23 @@ export function ResultsView() {
   return (
     <div class="sheet">
       <h1>{isClass.value ? t().frame.grades : endTexts().title}</h1>
-      <OpenItems />
-      <div class="setup setup-after">{life.value !== null && <Grades />}</div>
       {isClass.value ? (
-        <details class="class-folded">
-          <summary>{gradeTexts().other}</summary>
-          <Steps />
-        </details>
+        <>
+          <OpenItems />
+          <div class="setup setup-after">{life.value !== null && <Grades />}</div>
+          <details class="class-folded">
+            <summary>{gradeTexts().other}</summary>
+            <Steps />
+          </details>
+        </>
       ) : (
-        <Steps />
+        <div class="end-columns">
+          <Standings />
+          <div>
+            <OpenItems />
+            <Steps />
+          </div>
+        </div>
       )}
       <div class="setup setup-after">
         <NextContest />
@@ -69,7 +78,7 @@ function Steps() {
         <Reveal />
       </Step>
       <Step title={words.steps.files}>
-        <Files />
+        <Files isNext={isShown}>{!isClass.value && life.value !== null && <Grades />}</Files>
       </Step>
       <Step title={websiteTexts().step}>
         <Website />
@@ -212,7 +221,7 @@ function Reveal() {
         {isFrozen ? (isHiddenBoard.value ? words.hidden : words.frozen) : status.value?.final === true && words.lifted}
       </p>
       <div class="end-choices">
-        <a class="button" href="/ceremony">
+        <a class={isFrozen && status.value?.final === true ? "button primary" : "button"} href="/ceremony">
           {words.open}
         </a>
         {isFrozen && life.value?.unfinished.isRunning === false && <Unfreeze />}

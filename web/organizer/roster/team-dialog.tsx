@@ -205,16 +205,17 @@ function Login({ team, onReset, onClose }: LoginProps) {
   const confirm = (title: string, more: string) => ({ title: `${title}: ${team.name}`, text: more, yes: title });
   const reset = async (): Promise<void> => onReset((await call("roster-reset", { team: team.id })).team);
   const remove = async (): Promise<void> => await call("roster-remove", { team: team.id }).then(onClose);
+  const password = team.password ?? team.guestPassword ?? null;
   return (
     <div class="roster-login">
-      {team.password === null ? (
+      {password === null ? (
         <p class="muted">{text.selfRegisteredMore}</p>
       ) : (
         <>
           <p role="status">
-            {text.password}: <code>{team.password}</code>
+            {text.password}: <code>{password}</code>
           </p>
-          <PrintCards only={[team]} class="compact" />
+          <PrintCards only={[{ ...team, username: team.username ?? team.name, password }]} class="compact" />
           <ActionButton class="compact" confirm={confirm(text.reset, text.resetMore)} onAction={reset}>
             {text.reset}
           </ActionButton>

@@ -171,7 +171,11 @@ function Teams({ all, editing }: { readonly all: readonly RosterTeam[]; readonly
               {team.lookAlike !== null && <span class="verdict tone-slow">{text.looksLike(team.lookAlike)}</span>}
               {team.members.length > 0 && <div class="muted small">{team.members.join(", ")}</div>}
             </td>
-            <td>{team.username ?? <span class="muted">{text.selfRegistered}</span>}</td>
+            <td>
+              {team.username ?? (
+                <span class="muted">{team.guestPassword === undefined ? text.selfRegistered : text.joinedByName}</span>
+              )}
+            </td>
             <td>{team.category}</td>
             <td>{team.organization}</td>
             <td class="number">

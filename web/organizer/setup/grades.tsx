@@ -20,7 +20,7 @@ export function Grades() {
       <h2>{text.grades}</h2>
       <p class="muted">{text.gradesMore}</p>
       <div class="setup-buttons">
-        <ActionButton class="primary" onAction={async () => await saveGrades("xlsx")}>
+        <ActionButton class={isClass.value ? "primary" : ""} onAction={async () => await saveGrades("xlsx")}>
           <Icon name="download" />
           {text.download}
         </ActionButton>

@@ -46,7 +46,6 @@ export const board: Translation<typeof boardTexts> = {
   final: "Diese Ergebnisse sind endgültig. Danke für die Teilnahme!",
   check: "So lassen sie sich prüfen",
   moment: "Wettbewerbszeit",
-  now: "Live",
   at: (time) => `Bei ${time}`,
   backToNow: "Zurück zu live",
   play: "Wettbewerb abspielen",

@@ -12,6 +12,7 @@ export const login: Translation<typeof loginTexts> = {
     "Die Leitung hat deinen Zugang zurückgesetzt. Melde dich mit dem neuen Passwort an. Deine Einsendungen bleiben erhalten.",
   refused: {
     exam: "Das ist gesperrt, solange du eine Prüfung schreibst.",
+    toExam: "Zur Prüfung",
     absent: "Du hast diese Prüfung nicht mitgeschrieben. Frage deine Lehrkraft nach einem Nachtermin.",
     device: "Dieser Zugang ist an ein anderes Gerät gebunden.",
     address: "Aus diesem Netz ist keine Anmeldung möglich.",
@@ -30,14 +31,19 @@ export const login: Translation<typeof loginTexts> = {
     closed:
       "Die Registrierung ist geschlossen. Falls du schon beigetreten bist, nimm dasselbe Gerät, deinen Schlüssel oder deine Zugangsdaten.",
     entering: "Beitritt läuft…",
-    elsewhere: "Ich bin schon auf einem anderen Gerät beigetreten",
+    elsewhere: "Ich bin oder mein Team ist schon dabei",
     elsewhereMore:
-      "Drücke dort oben auf deinen Namen oder das Personensymbol, wähle „Anderes Gerät verwenden“ und scanne den QR-Code mit diesem Gerät. Du kannst auch eine gespeicherte Schlüsseldatei laden.",
+      "Melde dich mit diesem Namen und seinem Passwort an. Du siehst es, wenn du auf einem angemeldeten Gerät oben auf den Namen drückst. Du kannst auch die Veranstalter fragen.",
+    joinedAs: "Bisheriger Name",
+    passwordMore:
+      "Schreib dir dieses Passwort auf. Mit ihm und deinem Namen kannst du oder dein Team sich auf jedem Gerät anmelden. Auch die Veranstalter können es nachsehen.",
+    writeDown: "Schreib dir dein Passwort auf, damit du zurückkommen kannst.",
+    show: "Anzeigen",
     keyMore:
       "Ein Schlüssel in diesem Browser weist dich aus. Wer ihn hat, kann in deinem Namen handeln. Speichere eine Kopie, wenn das Gerät geteilt oder unzuverlässig ist.",
     toDevice: "Anderes Gerät verwenden",
-    scan: "Scanne diesen Code mit deinem anderen Gerät. Zeige ihn niemandem.",
-    code: "QR-Code deines Schlüssels",
+    scan: "Scanne diesen Code mit dem anderen Gerät oder kopiere den Link. Teile ihn nur mit deinem Team.",
+    code: "Anmeldelink",
     saveKey: "Schlüssel speichern",
     openKey: "Schlüssel laden…",
     otherKey:
@@ -64,7 +70,7 @@ export const login: Translation<typeof loginTexts> = {
     nodeWarning:
       "Das löscht deine Entwürfe und Einstellungen aus diesem Browser. dikast läuft weiter und behält eine eigene Kopie. Führe dikast web aus, um dich wieder anzumelden.",
     guestWarning:
-      "Das löscht deinen Schlüssel und deine Entwürfe aus diesem Browser. Speichere zuerst den Schlüssel, sonst kannst du dich unter diesem Namen nicht mehr anmelden.",
+      "Das löscht deinen Schlüssel und deine Entwürfe aus diesem Browser. Um dich wieder mit diesem Namen anzumelden, brauchst du das Passwort oder einen gespeicherten Schlüssel.",
   },
   drafts: {
     saved: "Deine Entwürfe sind gespeichert und auf jedem Gerät da, auf dem du dich anmeldest.",

@@ -192,6 +192,7 @@ export const main: Translation<typeof t> = {
     code: (file) => `Quelltext, ${file}`,
     leave: "Drücke Escape und dann Tab, um den Editor zu verlassen.",
     files: "Dateien",
+    upload: "Hochladen",
     addFile: "Dateien hinzufügen",
     fileName: "Dateiname",
     newFile: "Neue Datei",
@@ -221,7 +222,7 @@ export const main: Translation<typeof t> = {
     savedOffline:
       "Noch nicht eingesendet: dikast antwortet nicht. Deine Lösung ist gespeichert und wird automatisch eingesendet.",
     sentLater: (problem) => `Deine gespeicherte Lösung zu Aufgabe ${problem} wurde jetzt eingesendet.`,
-    empty: "Der Editor ist leer.",
+    empty: "Es gibt noch nichts einzusenden. Schreibe zuerst deine Lösung oder füge sie ein.",
     practice: "Der Wettbewerb ist vorbei. Diese Einsendung ist eine Übung und zählt nicht für die Rangliste.",
     late: "Diese Einsendung ist verspätet. Die Lehrkraft entscheidet, ob sie zählt.",
     notAllowed: (file, language) => `${file} wurde nicht geöffnet: ${language} ist für diese Aufgabe nicht erlaubt.`,

@@ -2,6 +2,12 @@ import type { workTexts } from "../en/work.ts";
 import type { Translation } from "../translated.ts";
 
 export const work: Translation<typeof workTexts> = {
+  codeKept: "Dein Code wurde beibehalten.",
+  openDraft: (language) => `Deinen ${language}-Entwurf öffnen`,
+  useTemplate: (language) => `Mit der ${language}-Vorlage beginnen`,
+  otherDevice: "Dieses Programm wurde auch auf einem anderen Gerät geändert.",
+  loadOther: "Diese Version laden",
+  keepMine: "Meine behalten",
   passed: "Bestanden",
   notSubmitted: "Dieses Programm ist noch nicht eingesendet.",
   submitNow: "Jetzt einsenden",

@@ -44,7 +44,6 @@ export const boardTexts = translated("board", {
   behind: "Show hidden results",
   behindMore: "You are viewing the hidden results. Don't let contestants see this screen.",
   moment: "Contest time",
-  now: "Live",
   at: (time: string) => `At ${time}`,
   backToNow: "Back to live",
   play: "Replay the contest",

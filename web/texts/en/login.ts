@@ -11,6 +11,7 @@ export const loginTexts = translated("login", {
   reset: "The organizers have reset your login. Sign in with the new password. Your submissions are kept.",
   refused: {
     exam: "This is closed while you take an exam.",
+    toExam: "Go to the exam",
     absent: "You have not taken this exam. Ask your teacher for a later sitting.",
     device: "This login is tied to another device.",
     address: "Logins do not work from this network.",
@@ -28,14 +29,19 @@ export const loginTexts = translated("login", {
     enter: "Join",
     closed: "Registration is closed. If you have joined before, use the same device, your key or your login.",
     entering: "Joining…",
-    elsewhere: "I already joined on another device",
+    elsewhere: "I or my team already joined",
     elsewhereMore:
-      "On that device, press your name or the person icon at the top and choose “Use another device”, then scan the QR code with this device. You can also load a key file that you saved.",
+      "Sign in with that name and its password. To see the password, press the name at the top of a device that is signed in, or ask the organizers.",
+    joinedAs: "Name you joined with",
+    passwordMore:
+      "Write this password down. With your name, it signs you or a teammate in on any device. The organizers can also look it up.",
+    writeDown: "Write down your password, so that you can come back.",
+    show: "Show it",
     keyMore:
       "A key stored in this browser identifies you. Anyone with this key can act as you. Save a copy if this device is shared or unreliable.",
     toDevice: "Use another device",
-    scan: "Scan this code with your other device. Don't show it to anyone else.",
-    code: "QR code of your key",
+    scan: "Scan this code on the other device, or copy its link. Share it only with your team.",
+    code: "Sign-in link",
     saveKey: "Save key",
     openKey: "Load key…",
     otherKey:
@@ -63,7 +69,7 @@ export const loginTexts = translated("login", {
     nodeWarning:
       "This erases your drafts and settings from this browser. dikast keeps running, and keeps its own copy of them. To sign in again, run dikast web.",
     guestWarning:
-      "This erases your key and drafts from this browser. Save your key first, or you cannot sign in under this name again.",
+      "This erases your key and drafts from this browser. To sign in under this name again, you need its password or a saved key.",
   },
   drafts: {
     saved: "Your drafts are saved, and will be there on any device where you sign in.",

@@ -181,6 +181,7 @@ export const t = translated("main", {
     code: (file: string) => `Source code, ${file}`,
     leave: "Press Escape, then Tab, to leave the editor.",
     files: "Files",
+    upload: "Upload",
     addFile: "Add files",
     fileName: "File name",
     newFile: "New file",
@@ -209,7 +210,7 @@ export const t = translated("main", {
     savedOffline:
       "Not submitted yet: dikast is not responding. Your solution is saved and will be submitted automatically.",
     sentLater: (problem: string) => `Your saved solution to problem ${problem} has now been submitted.`,
-    empty: "The editor is empty.",
+    empty: "There is nothing to submit yet. Write or paste your solution first.",
     practice: "The contest is over. This is a practice submission and does not affect the scoreboard.",
     late: "This submission is late. Your teacher decides whether it counts.",
     notAllowed: (file: string, language: string) =>

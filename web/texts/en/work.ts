@@ -2,6 +2,12 @@
 import { translated } from "../translated.ts";
 
 export const workTexts = translated("work", {
+  codeKept: "Your code was kept.",
+  openDraft: (language: string) => `Open your ${language} draft`,
+  useTemplate: (language: string) => `Start from the ${language} template`,
+  otherDevice: "This program was also changed on another device.",
+  loadOther: "Load that version",
+  keepMine: "Keep this one",
   passed: "Passed",
   notSubmitted: "This program is not submitted yet.",
   submitNow: "Submit it now",

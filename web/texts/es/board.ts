@@ -45,7 +45,6 @@ export const board: Translation<typeof boardTexts> = {
   behind: "Mostrar sin congelar",
   behindMore: "Estás viendo la clasificación sin congelar. No dejes que los participantes vean esta pantalla.",
   moment: "Tiempo de concurso",
-  now: "En directo",
   at: (time) => `En ${time}`,
   backToNow: "Volver al directo",
   play: "Reproducir el concurso",

@@ -11,6 +11,7 @@ export const login: Translation<typeof loginTexts> = {
   reset: "La organización ha restablecido tu acceso. Inicia sesión con la contraseña nueva. Tus envíos se conservan.",
   refused: {
     exam: "Esto está cerrado mientras haces un examen.",
+    toExam: "Ir al examen",
     absent: "No has hecho este examen. Pide a tu docente hacerlo otro día.",
     device: "Este acceso está vinculado a otro dispositivo.",
     address: "No se puede acceder desde esta red.",
@@ -28,14 +29,19 @@ export const login: Translation<typeof loginTexts> = {
     tokenMore: "Pídeselo a la organización o escanea su código QR.",
     enter: "Entrar",
     entering: "Entrando…",
-    elsewhere: "Ya entré desde otro dispositivo",
+    elsewhere: "Mi equipo o yo ya hemos entrado",
     elsewhereMore:
-      "En ese dispositivo, pulsa tu nombre o el icono de persona de arriba, elige «Usar otro dispositivo» y escanea el código QR con este. También puedes cargar un archivo de clave que hayas guardado.",
+      "Inicia sesión con ese nombre y su contraseña. Para verla, pulsa el nombre en la parte superior de un dispositivo con la sesión iniciada, o pídesela a la organización.",
+    joinedAs: "Nombre con el que entraste",
+    passwordMore:
+      "Apunta esta contraseña. Con ella y tu nombre, tú o tu equipo podéis entrar desde cualquier dispositivo. La organización también puede consultarla.",
+    writeDown: "Apunta tu contraseña para poder volver.",
+    show: "Mostrarla",
     keyMore:
       "Una clave guardada en este navegador te identifica. Cualquiera que la tenga puede actuar en tu nombre. Guarda una copia si el dispositivo es compartido o poco fiable.",
     toDevice: "Usar otro dispositivo",
-    scan: "Escanea este código con tu otro dispositivo. No se lo muestres a nadie.",
-    code: "Código QR de tu clave",
+    scan: "Escanea este código con el otro dispositivo, o copia su enlace. Compártelo solo con tu equipo.",
+    code: "Enlace de acceso",
     saveKey: "Guardar clave",
     openKey: "Cargar clave…",
     otherKey:
@@ -63,7 +69,7 @@ export const login: Translation<typeof loginTexts> = {
     nodeWarning:
       "Esto borra tus borradores y ajustes de este navegador. Tu nodo sigue en marcha. Para volver a entrar, ejecuta dikast web.",
     guestWarning:
-      "Esto borra tu clave y tus borradores de este navegador. Guarda antes tu clave o no podrás volver a entrar con este nombre.",
+      "Esto borra tu clave y tus borradores de este navegador. Para volver a entrar con este nombre necesitas su contraseña o una clave guardada.",
   },
   drafts: {
     saved: "Tus borradores están guardados y aparecerán en cualquier dispositivo donde inicies sesión.",

@@ -2,6 +2,12 @@ import type { workTexts } from "../en/work.ts";
 import type { Translation } from "../translated.ts";
 
 export const work: Translation<typeof workTexts> = {
+  codeKept: "Tu código se ha conservado.",
+  openDraft: (language) => `Abrir tu borrador de ${language}`,
+  useTemplate: (language) => `Empezar con la plantilla de ${language}`,
+  otherDevice: "Este programa también se ha modificado en otro dispositivo.",
+  loadOther: "Cargar esa versión",
+  keepMine: "Conservar esta",
   passed: "Superado",
   notSubmitted: "Este programa aún no se ha enviado.",
   submitNow: "Enviarlo ahora",

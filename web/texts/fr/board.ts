@@ -45,7 +45,6 @@ export const board: Translation<typeof boardTexts> = {
   final: "Ces résultats sont définitifs. Merci d’avoir participé !",
   check: "Comment les vérifier",
   moment: "Temps du concours",
-  now: "En direct",
   at: (time) => `À ${time}`,
   backToNow: "Revenir au direct",
   play: "Rejouer le concours",

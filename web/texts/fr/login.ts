@@ -12,6 +12,7 @@ export const login: Translation<typeof loginTexts> = {
     "Les organisateurs ont réinitialisé vos identifiants. Connectez-vous avec le nouveau mot de passe. Vos soumissions sont conservées.",
   refused: {
     exam: "Cette page est fermée pendant votre examen.",
+    toExam: "Aller à l’examen",
     absent: "Vous n’avez pas passé cet examen. Demandez un rattrapage à votre enseignant.",
     device: "Ces identifiants sont liés à un autre appareil.",
     address: "La connexion est impossible depuis ce réseau.",
@@ -30,14 +31,19 @@ export const login: Translation<typeof loginTexts> = {
     closed:
       "Les inscriptions sont closes. Si vous êtes déjà inscrit, utilisez le même appareil, votre clé ou vos identifiants.",
     entering: "Inscription…",
-    elsewhere: "Je suis déjà inscrit sur un autre appareil",
+    elsewhere: "Mon équipe ou moi participons déjà",
     elsewhereMore:
-      "Sur cet appareil-là, appuyez en haut sur votre nom ou sur l’icône de profil, choisissez « Utiliser un autre appareil », puis scannez le code QR avec celui-ci. Vous pouvez aussi charger un fichier de clé enregistré.",
+      "Connectez-vous avec ce nom et son mot de passe. Pour le voir, appuyez sur le nom en haut d’un appareil connecté, ou demandez-le aux organisateurs.",
+    joinedAs: "Nom déjà utilisé",
+    passwordMore:
+      "Notez ce mot de passe. Avec votre nom, il vous connecte, vous ou un coéquipier, sur tout appareil. Les organisateurs peuvent aussi le retrouver.",
+    writeDown: "Notez votre mot de passe pour pouvoir revenir.",
+    show: "L’afficher",
     keyMore:
       "Une clé enregistrée dans ce navigateur vous identifie. Quiconque la possède peut agir en votre nom. Gardez-en une copie si cet appareil est partagé ou peu fiable.",
     toDevice: "Utiliser un autre appareil",
-    scan: "Scannez ce code avec votre autre appareil. Ne le montrez à personne.",
-    code: "Code QR de votre clé",
+    scan: "Scannez ce code avec l’autre appareil, ou copiez son lien. Ne le partagez qu’avec votre équipe.",
+    code: "Lien de connexion",
     saveKey: "Enregistrer la clé",
     openKey: "Charger une clé…",
     otherKey:
@@ -64,7 +70,7 @@ export const login: Translation<typeof loginTexts> = {
     nodeWarning:
       "Vos brouillons et paramètres seront effacés de ce navigateur. dikast continue et en garde une copie. Pour vous reconnecter, lancez dikast web.",
     guestWarning:
-      "Votre clé et vos brouillons seront effacés de ce navigateur. Enregistrez d’abord votre clé, sinon vous ne pourrez plus vous connecter sous ce nom.",
+      "Cela efface votre clé et vos brouillons de ce navigateur. Pour vous reconnecter sous ce nom, il vous faut son mot de passe ou une clé enregistrée.",
   },
   drafts: {
     saved: "Vos brouillons sont enregistrés et vous suivront sur tout appareil où vous vous connectez.",

@@ -190,6 +190,7 @@ export const main: Translation<typeof t> = {
     code: (file) => `Code source, ${file}`,
     leave: "Appuyez sur Échap puis sur Tab pour quitter l’éditeur.",
     files: "Fichiers",
+    upload: "Importer",
     addFile: "Ajouter des fichiers",
     fileName: "Nom du fichier",
     newFile: "Nouveau fichier",
@@ -218,7 +219,7 @@ export const main: Translation<typeof t> = {
     savedOffline:
       "Pas encore soumise : dikast ne répond pas. Votre solution est enregistrée et sera soumise automatiquement.",
     sentLater: (problem) => `Votre solution enregistrée au problème ${problem} vient d’être soumise.`,
-    empty: "L’éditeur est vide.",
+    empty: "Il n’y a encore rien à soumettre. Écrivez ou collez d’abord votre solution.",
     practice: "Le concours est terminé. Cette soumission d’entraînement ne compte pas pour le classement.",
     late: "Cette soumission est en retard. L’enseignant décide si elle compte.",
     notAllowed: (file, language) => `${file} n’a pas été ouvert : ${language} n’est pas autorisé pour ce problème.`,

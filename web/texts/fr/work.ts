@@ -2,6 +2,12 @@ import type { workTexts } from "../en/work.ts";
 import type { Translation } from "../translated.ts";
 
 export const work: Translation<typeof workTexts> = {
+  codeKept: "Votre code a été conservé.",
+  openDraft: (language) => `Ouvrir votre brouillon ${language}`,
+  useTemplate: (language) => `Partir du modèle ${language}`,
+  otherDevice: "Ce programme a aussi été modifié sur un autre appareil.",
+  loadOther: "Charger cette version",
+  keepMine: "Garder celle-ci",
   passed: "Réussi",
   notSubmitted: "Ce programme n’a pas encore été soumis.",
   submitNow: "Le soumettre maintenant",

@@ -40,7 +40,6 @@ export const board: Translation<typeof boardTexts> = {
   final: "最終結果です。ご参加ありがとうございました！",
   check: "検証する方法",
   moment: "経過時間",
-  now: "ライブ",
   at: (time) => `${time} 時点`,
   backToNow: "ライブに戻る",
   play: "コンテストを再生",

@@ -2,6 +2,12 @@ import type { workTexts } from "../en/work.ts";
 import type { Translation } from "../translated.ts";
 
 export const work: Translation<typeof workTexts> = {
+  codeKept: "コードはそのまま残っています。",
+  openDraft: (language) => `${language} の下書きを開く`,
+  useTemplate: (language) => `${language} のテンプレートから始める`,
+  otherDevice: "このプログラムは別の端末でも変更されています。",
+  loadOther: "そのバージョンを読み込む",
+  keepMine: "このままにする",
   passed: "合格",
   notSubmitted: "このプログラムはまだ提出されていません。",
   submitNow: "今すぐ提出",

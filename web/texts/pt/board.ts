@@ -44,7 +44,6 @@ export const board: Translation<typeof boardTexts> = {
   final: "Estes resultados são finais. Obrigado por participar!",
   check: "Como verificá-los",
   moment: "Tempo de prova",
-  now: "Ao vivo",
   at: (time) => `Em ${time}`,
   backToNow: "Voltar ao vivo",
   play: "Rever a competição",

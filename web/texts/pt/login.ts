@@ -11,6 +11,7 @@ export const login: Translation<typeof loginTexts> = {
   reset: "A organização redefiniu seu acesso. Entre com a nova senha. Suas submissões foram mantidas.",
   refused: {
     exam: "Isto fica fechado enquanto você faz uma prova.",
+    toExam: "Ir para a prova",
     absent: "Você não fez esta prova. Peça uma segunda chamada ao professor.",
     device: "Este acesso está vinculado a outro dispositivo.",
     address: "Não é possível entrar a partir desta rede.",
@@ -29,14 +30,19 @@ export const login: Translation<typeof loginTexts> = {
     closed:
       "As inscrições estão encerradas. Se você já entrou antes, use o mesmo dispositivo, sua chave ou seu usuário.",
     entering: "Entrando…",
-    elsewhere: "Já entrei em outro dispositivo",
+    elsewhere: "Eu ou minha equipe já entramos",
     elsewhereMore:
-      "Naquele dispositivo, toque no seu nome ou no ícone de pessoa no topo, escolha “Usar outro dispositivo” e leia o código QR com este. Você também pode carregar um arquivo de chave salvo.",
+      "Entre com esse nome e a senha dele. Para vê-la, toque no nome no topo de um dispositivo conectado ou peça à organização.",
+    joinedAs: "Nome com que você entrou",
+    passwordMore:
+      "Anote esta senha. Com ela e seu nome, você ou um colega de equipe entra em qualquer dispositivo. A organização também pode consultá-la.",
+    writeDown: "Anote sua senha para poder voltar.",
+    show: "Mostrar",
     keyMore:
       "Uma chave guardada neste navegador identifica você. Quem a tiver pode agir em seu nome. Salve uma cópia se o dispositivo for compartilhado ou pouco confiável.",
     toDevice: "Usar outro dispositivo",
-    scan: "Leia este código com seu outro dispositivo. Não o mostre a ninguém.",
-    code: "Código QR da sua chave",
+    scan: "Leia este código no outro dispositivo ou copie o link. Compartilhe apenas com sua equipe.",
+    code: "Link de acesso",
     saveKey: "Salvar chave",
     openKey: "Carregar chave…",
     otherKey: "Este link conecta você como outro competidor. Se não salvou sua chave atual, você a perderá. Continuar?",
@@ -62,7 +68,7 @@ export const login: Translation<typeof loginTexts> = {
     nodeWarning:
       "Isso apaga seus rascunhos e configurações deste navegador. O dikast continua em execução e mantém uma cópia. Para entrar de novo, execute dikast web.",
     guestWarning:
-      "Isso apaga sua chave e seus rascunhos deste navegador. Salve a chave antes, ou você não poderá mais entrar com este nome.",
+      "Isso apaga sua chave e seus rascunhos deste navegador. Para entrar de novo com este nome, você precisa da senha ou de uma chave salva.",
   },
   drafts: {
     saved: "Seus rascunhos estão salvos e aparecerão em qualquer dispositivo em que você entrar.",

@@ -189,6 +189,7 @@ export const main: Translation<typeof t> = {
     code: (file) => `Código-fonte, ${file}`,
     leave: "Pressione Esc e depois Tab para sair do editor.",
     files: "Arquivos",
+    upload: "Carregar",
     addFile: "Adicionar arquivos",
     fileName: "Nome do arquivo",
     newFile: "Novo arquivo",
@@ -217,7 +218,7 @@ export const main: Translation<typeof t> = {
     savedOffline:
       "Ainda não submetida: o dikast não responde. Sua solução está salva e será submetida automaticamente.",
     sentLater: (problem) => `Sua solução salva do problema ${problem} acaba de ser submetida.`,
-    empty: "O editor está vazio.",
+    empty: "Ainda não há nada para enviar. Escreva ou cole sua solução primeiro.",
     practice: "A competição terminou. Esta é uma submissão de treino e não afeta o placar.",
     late: "Esta submissão está atrasada. O professor decide se ela conta.",
     notAllowed: (file, language) => `${file} não foi aberto: ${language} não é permitida neste problema.`,

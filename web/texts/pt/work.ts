@@ -2,6 +2,12 @@ import type { workTexts } from "../en/work.ts";
 import type { Translation } from "../translated.ts";
 
 export const work: Translation<typeof workTexts> = {
+  codeKept: "Seu código foi mantido.",
+  openDraft: (language) => `Abrir seu rascunho de ${language}`,
+  useTemplate: (language) => `Começar com o modelo de ${language}`,
+  otherDevice: "Este programa também foi alterado em outro dispositivo.",
+  loadOther: "Carregar essa versão",
+  keepMine: "Manter esta",
   passed: "Passou",
   notSubmitted: "Este programa ainda não foi submetido.",
   submitNow: "Submeter agora",

@@ -44,7 +44,6 @@ export const board: Translation<typeof boardTexts> = {
   final: "Результаты окончательные. Спасибо за участие!",
   check: "Как их проверить",
   moment: "Время соревнования",
-  now: "Сейчас",
   at: (time) => `На ${time}`,
   backToNow: "К текущему моменту",
   play: "Воспроизвести соревнование",

@@ -40,7 +40,6 @@ export const board: Translation<typeof boardTexts> = {
   final: "这是最终结果。感谢参赛！",
   check: "如何验证",
   moment: "比赛时间",
-  now: "实时",
   at: (time) => `${time} 时`,
   backToNow: "返回实时",
   play: "回放比赛",

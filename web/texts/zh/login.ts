@@ -11,6 +11,7 @@ export const login: Translation<typeof loginTexts> = {
   reset: "主办方已重置你的账号，请用新密码登录。你的提交记录仍然保留。",
   refused: {
     exam: "考试期间，此页面暂时关闭。",
+    toExam: "前往考试",
     absent: "你没有参加这场考试，请向老师申请补考。",
     device: "该账号已绑定到另一台设备。",
     address: "无法从当前网络登录。",
@@ -28,14 +29,17 @@ export const login: Translation<typeof loginTexts> = {
     enter: "加入",
     closed: "报名已截止。如果你之前加入过，请使用同一设备、你的密钥或账号。",
     entering: "正在加入…",
-    elsewhere: "我已在其他设备上加入",
-    elsewhereMore:
-      "在那台设备上点击顶部的名字或人像图标，选择“使用其他设备”，再用本设备扫描二维码。也可以加载已保存的密钥文件。",
+    elsewhere: "我或我的队伍已经加入",
+    elsewhereMore: "请用该名字及其密码登录。在已登录的设备上点击顶部的名字即可查看密码，也可以询问主办方。",
+    joinedAs: "加入时使用的名字",
+    passwordMore: "请记下此密码。你或队友可以用名字和此密码在任何设备上登录。主办方也能查到它。",
+    writeDown: "请记下密码，以便再次登录。",
+    show: "显示",
     keyMore:
       "此浏览器中的密钥代表你的身份，任何持有它的人都能以你的身份操作。如果设备是公用的或不可靠，请保存一份副本。",
     toDevice: "使用其他设备",
-    scan: "请用另一台设备扫描此码，不要给他人看。",
-    code: "密钥的二维码",
+    scan: "用另一台设备扫描此码，或复制其链接。请只与队友分享。",
+    code: "登录链接",
     saveKey: "保存密钥",
     openKey: "加载密钥…",
     otherKey: "此链接会让你以另一位选手的身份登录。当前密钥如未保存将会丢失。是否继续？",
@@ -59,7 +63,7 @@ export const login: Translation<typeof loginTexts> = {
   erase: {
     confirm: "退出并清除",
     nodeWarning: "这将清除此浏览器中的草稿和设置。dikast 会继续运行并保留自己的副本。运行 dikast web 可再次登录。",
-    guestWarning: "这将清除此浏览器中的密钥和草稿。请先保存密钥，否则无法再用这个名字登录。",
+    guestWarning: "这会从此浏览器中清除你的密钥和草稿。要再次以此名字登录，需要密码或已保存的密钥。",
   },
   drafts: {
     saved: "草稿已保存，在任何设备上登录后都能看到。",

@@ -2,6 +2,12 @@ import type { workTexts } from "../en/work.ts";
 import type { Translation } from "../translated.ts";
 
 export const work: Translation<typeof workTexts> = {
+  codeKept: "你的代码已保留。",
+  openDraft: (language) => `打开你的 ${language} 草稿`,
+  useTemplate: (language) => `从 ${language} 模板开始`,
+  otherDevice: "此程序也在另一台设备上修改过。",
+  loadOther: "载入该版本",
+  keepMine: "保留当前版本",
   passed: "通过",
   notSubmitted: "此程序尚未提交。",
   submitNow: "立即提交",

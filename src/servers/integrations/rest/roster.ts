@@ -53,7 +53,7 @@ const Upload = v.object({
 });
 
 function teamObject(whole: RosterTeam): v.InferOutput<typeof Team> {
-  const { lookAlike, members, listed: _listed, ...team } = whole;
+  const { lookAlike, members, listed: _listed, guestPassword: _guestPassword, ...team } = whole;
   return { ...team, members: [...members], looks_like: lookAlike };
 }
 

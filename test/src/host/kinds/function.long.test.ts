@@ -75,11 +75,13 @@ test("a function problem is solved by nodes and a guest, and audited", { skip: N
   await t.test("the browser finds a JavaScript method beside its trial code", async () => {
     const language = page.getByLabel("Language", { exact: true });
     await language.selectOption("javascript");
+    await page.getByRole("button", { name: "Start from the JavaScript template" }).click();
     await page.locator(".cm-content").getByText("function twoSum(nums, target)").waitFor();
     await page.getByText("Your code runs in this browser.").waitFor({ timeout: 180_000 });
     await write(page, "while (true) console.log(1);\nclass Solution { twoSum() { return new Set([7, 8]); } }");
     await runInPage("twoSum([3, 2, 4], 6) returned [7, 8]");
     await language.selectOption("python3");
+    await page.getByRole("button", { name: "Open your Python draft" }).click();
     await page.locator(".cm-content").getByText("looking for").waitFor();
   });
 

@@ -54,6 +54,8 @@ export async function endCeremony(user: User): Promise<void> {
 /** `name` is the button's label, such as `Archive`. */
 export async function save(user: User, name: string): Promise<Download> {
   await go(user, "Results");
+  const menu = user.page.locator(".end-exports");
+  if ((await menu.getAttribute("open")) === null) await user.click(menu.getByText("Choose a download"));
   const [download] = await Promise.all([user.page.waitForEvent("download"), user.press(`Download: ${name}`)]);
   return download;
 }

@@ -30,6 +30,7 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
     await page.getByRole("banner").getByText("Contest over").waitFor();
     await open("Grades");
     await page.getByText("Scoreboard, exports and finalizing").click();
+    await page.getByText("Choose a download").click();
     await page.getByText("only this machine can read its grades").waitFor();
     const [download] = await Promise.all([page.waitForEvent("download"), user.press("Download: Archive")]);
     await download.saveAs(at(archive));

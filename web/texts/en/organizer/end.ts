@@ -3,6 +3,12 @@ import { translated } from "../../translated.ts";
 
 export const endTexts = translated("organizer/end", {
   title: "Results",
+  standings: {
+    title: "Standings",
+    all: "See everyone",
+    solved: (count: number) => `${count} solved`,
+    frozen: "Hidden results are left out until you reveal them.",
+  },
   steps: { finalize: "Finalize", reveal: "Reveal", files: "Export", thanks: "Closing page" },
   finalize: {
     button: "Finalize results",
@@ -19,6 +25,7 @@ export const endTexts = translated("organizer/end", {
   },
   files: {
     more: "Keep at least the archive: it contains the whole contest.",
+    menu: "Choose a download",
     noBackup:
       "Until you show the scoreboard, the archive's verdicts are encrypted, and only this machine can read its grades. To keep them elsewhere, download the grades, or a backup from the home page.",
     kinds: {

@@ -39,6 +39,7 @@ export const rosterTexts = translated("organizer/roster", {
   label: "Label",
   room: "Room",
   seat: "Seat",
+  joinedByName: "joined by name",
   selfRegistered: "no login",
   selfRegisteredMore: "This team registered itself, so it has no login.",
   looksLike: (name: string) => `looks like ${name}`,

@@ -3,6 +3,12 @@ import type { Translation } from "../../translated.ts";
 
 export const end: Translation<typeof endTexts> = {
   title: "Resultados",
+  standings: {
+    title: "Primeros puestos",
+    all: "Ver a todos",
+    solved: (count) => (count === 1 ? "1 resuelto" : `${count} resueltos`),
+    frozen: "Los resultados ocultos no aparecen hasta que los reveles.",
+  },
   steps: { finalize: "Finalizar", reveal: "Revelar", files: "Exportar", thanks: "Página de cierre" },
   finalize: {
     button: "Finalizar los resultados",
@@ -19,6 +25,7 @@ export const end: Translation<typeof endTexts> = {
   },
   files: {
     more: "Conserva al menos el archivo del concurso: lo contiene todo.",
+    menu: "Elegir una descarga",
     noBackup:
       "Hasta que muestres la clasificación, los veredictos del archivo están cifrados y solo este ordenador puede leer sus notas. Para guardarlas en otro sitio, descarga las notas o una copia de seguridad desde la página de inicio.",
     kinds: {

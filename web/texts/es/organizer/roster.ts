@@ -38,6 +38,7 @@ export const roster: Translation<typeof rosterTexts> = {
   label: "Número",
   room: "Sala",
   seat: "Asiento",
+  joinedByName: "entró con su nombre",
   selfRegistered: "sin usuario",
   selfRegisteredMore: "Este equipo se registró por su cuenta, así que no tiene usuario.",
   looksLike: (name) => `se parece a ${name}`,
