@@ -1,4 +1,6 @@
 /** Work that has not arrived and time that was lost. Only these hold the final tests, which rule out an extension. */
+import { isMereStall } from "../../../classroom/rules/outages/index.ts";
+import { startedContest } from "../machine.ts";
 import { unheardMembers } from "../../../../sessions/index.ts";
 import { endOf, withOvertime } from "../../../../protocol/contest/index.ts";
 import { teamOf } from "../../../../protocol/ledger/clusters/history.ts";
@@ -79,6 +81,7 @@ function lostTimeItems(attendance: Attendance): readonly Item[] {
   const lost = formatDuration(losers.reduce((most, { lostMs }) => Math.max(most, lostMs), 0));
   const teams = losers.map(({ team }) => team);
   const claims = claimsOfOutages(node, report);
+  if (claims.length === 0 && isMereStall(report, startedContest(node.state).ledger.administration.timeline)) return [];
   const accept = {
     label: say("giveTimeBack"),
     text: say("timeIsGivenBack"),

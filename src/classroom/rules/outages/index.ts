@@ -94,6 +94,21 @@ export function outageReport(facts: OutageFacts): OutageReport | null {
   return teams.length === 0 ? null : { outages: open.filter((outage) => relevant.has(outage)), teams };
 }
 
+/** A busy host can stall this long, while everyone keeps typing. */
+const STALL_MS_MAX = 30_000;
+/** Close to the end, even seconds can decide whether a correction is still in time. */
+const CLOSE_TO_END_MS = 5 * 60_000;
+
+/** Whether so little time was lost, and so early, that the organizer need not be asked about it. */
+export function isMereStall({ outages, teams }: OutageReport, timeline: Timeline): boolean {
+  const until = Math.max(...outages.map((outage) => outage.until));
+  return teams.every(({ team, lostMs }) => {
+    if (lostMs > STALL_MS_MAX) return false;
+    const own = ownTimeline(timeline, team);
+    return lostMs === 0 || own.durationMs - elapsedMs(own, until) > CLOSE_TO_END_MS;
+  });
+}
+
 function effectOf(
   outage: Outage,
   { team, visits, hasSubmitted }: Attendee,

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { elapsedMs, ownTimeline } from "../../../../protocol/contest/index.ts";
-import { compensationFor, outageReport } from "../../../../src/classroom/rules/outages/index.ts";
+import { compensationFor, isMereStall, outageReport } from "../../../../src/classroom/rules/outages/index.ts";
 
 const MINUTE = 60_000;
 const EXAM = { startsAt: 10 * MINUTE, durationMs: 60 * MINUTE };
@@ -71,3 +71,9 @@ for (const [situation, timeline, outage, now, mayExtend, expectedLeft] of COMPEN
     const own = ownTimeline({ ...timeline, durationMs: timeline.durationMs + extensionMs, extraMs }, "ada");
     assert.equal((own.durationMs - elapsedMs(own, now * MINUTE)) / MINUTE, expectedLeft);
   });
+
+test("outages: a stall needs no decision, unless it is long or close to the end", () => {
+  const timeline = { startsAt: 0, durationMs: 3_600_000 };
+  const isStall = (until, lostMs) => isMereStall({ outages: [{ until }], teams: [{ team: "a", lostMs }] }, timeline);
+  assert.deepEqual([isStall(60_000, 16_000), isStall(60_000, 31_000), isStall(3_590_000, 8_000)], [true, false, false]);
+});
