@@ -4,6 +4,8 @@ import path from "node:path";
 import { ifError } from "../../system/errors/index.ts";
 import { previewOf, readFolderRoster, readUpload, type RosterUpload, rowsToImport } from "../api/service/index.ts";
 import {
+  type Disclosed,
+  disclosedBy,
   disclosureOf,
   loginKeysOf,
   matchPeople,
@@ -26,9 +28,19 @@ export async function folderOf(setup: ContestSetup): Promise<string> {
 /** @throws RosterError */
 export async function draftRosterOf(
   folder: string,
-): Promise<{ count: number; notes: readonly string[]; disclosure: readonly string[] }> {
+): Promise<{
+  count: number;
+  notes: readonly string[];
+  disclosure: readonly string[];
+  disclosed?: Disclosed | undefined;
+}> {
   const read = await readFolderRoster(folder);
-  return { count: read?.rows.length ?? 0, notes: read?.notes ?? [], disclosure: disclosureOf(read?.rows ?? []) };
+  return {
+    count: read?.rows.length ?? 0,
+    notes: read?.notes ?? [],
+    disclosure: disclosureOf(read?.rows ?? []),
+    ...(read && { disclosed: disclosedBy(read.rows) }),
+  };
 }
 
 /** @throws RosterError */

@@ -1,5 +1,11 @@
 /** Reads uploaded rosters, and describes teams. */
-import { disclosureOf, type OfficialDetails, officialOf, type RosterRow } from "../../classroom/rules/roster/index.ts";
+import {
+  disclosedBy,
+  disclosureOf,
+  type OfficialDetails,
+  officialOf,
+  type RosterRow,
+} from "../../classroom/rules/roster/index.ts";
 import type { ReadRoster, RosterFile, RosterOptions } from "../../classroom/lists/index.ts";
 import {
   type ImportPlan,
@@ -50,6 +56,7 @@ export function previewOf(read: ReadRoster, plan: ImportPlan = planImport([], re
     rows: plan.rows.slice(0, PREVIEW_ROWS).map(({ row }) => ({ ...row, ...officialView(row), listed: undefined })),
     notes: [...read.notes, ...plan.notes],
     disclosure: disclosureOf(plan.rows.map(({ row }) => row)),
+    disclosed: disclosedBy(plan.rows.map(({ row }) => row)),
     questions: plan.questions ?? [],
     table: read.table,
     encoding: read.encoding,

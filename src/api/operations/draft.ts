@@ -83,7 +83,12 @@ export const DRAFT_OPERATIONS = {
   },
   /** Counts the teams in the folder's roster.csv, and says what was guessed or skipped in it. */
   "draft-roster": {
-    reply: typed<{ type: "draft-roster"; count: number; notes: readonly string[]; disclosure: readonly string[] }>(),
+    reply: typed<
+      { type: "draft-roster"; count: number; notes: readonly string[]; disclosure: readonly string[] } & Pick<
+        RosterPreview,
+        "disclosed"
+      >
+    >(),
     allow: ["owner"],
   },
   "draft-roster-preview": {

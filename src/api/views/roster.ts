@@ -1,5 +1,6 @@
 /** The organizer's roster. */
 import type {
+  Disclosed,
   ImportQuestion,
   ListedRows,
   OfficialDetails,
@@ -38,6 +39,8 @@ export interface RosterPreview {
   readonly notes: readonly string[];
   /** What the import makes public and what it ranks separately, in full sentences. Absent before 0.8.0. */
   readonly disclosure?: readonly string[];
+  /** The same as data, for the page to translate. */
+  readonly disclosed?: Disclosed | undefined;
   /** The rows that need an answer before anything is saved. */
   readonly questions: readonly ImportQuestion[];
   /** How a class list was read. Null for DOMjudge's files. */

@@ -2,10 +2,11 @@
 import type { ClassImport } from "../../../src/api/operations/index.ts";
 import { Table } from "../../parts/table.tsx";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
+import { disclosureText } from "../roster/disclosure.ts";
 import { Notes } from "./parts.tsx";
 
 export function Differences({
-  preview: { class: target, changes, notes, disclosure, updated },
+  preview: { class: target, changes, notes, disclosed, updated },
 }: {
   readonly preview: ClassImport;
 }) {
@@ -14,7 +15,7 @@ export function Differences({
   return (
     <section class="roster-result">
       <Notes notes={notes} />
-      <p>{disclosure?.join(" ")}</p>
+      <p>{disclosureText(disclosed)}</p>
       <h3>{title}</h3>
       {updated > 0 && <p>{changes.length === 0 ? words.noChanges : words.keepsPasswords}</p>}
       {changes.length > 0 && (

@@ -22,6 +22,7 @@ import { messageOf } from "./state.ts";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { Differences } from "../classes/differences.tsx";
+import { disclosureText } from "./disclosure.ts";
 
 export type Upload = RequestOf<"roster-preview">;
 type Corrections = Omit<Upload, "files">;
@@ -279,7 +280,7 @@ function Result({ preview }: { readonly preview: RosterPreview }) {
           ))}
         </ul>
       )}
-      <p>{preview.disclosure?.join(" ")}</p>
+      <p>{disclosureText(preview.disclosed)}</p>
       <h3>
         {text.result}: {text.teams(added + updated)}
       </h3>

@@ -13,6 +13,7 @@ import { toast } from "../../parts/announce.tsx";
 import { NewClassButton } from "../classes/card.tsx";
 import { classesReply, classNamed } from "../classes/state.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
+import { disclosureText } from "./disclosure.ts";
 
 const saved = resource("draft-roster", {});
 const files = signal<readonly File[]>([]);
@@ -130,12 +131,12 @@ export function RosterCard({ making, isShort = false }: { readonly making: Setup
 
 function OwnList() {
   const text = rosterTexts();
-  const { count = 0, notes = [], disclosure = [] } = saved.value ?? {};
+  const { count = 0, notes = [], disclosed } = saved.value ?? {};
   if (saved.fault !== null) return <p class="message tone-bad">{saved.fault}</p>;
   return (
     <>
       <p class={count === 0 ? "muted" : ""}>{count === 0 ? text.setupLead : text.setupCount(count)}</p>
-      {disclosure.length > 0 && <p class="muted small">{disclosure.join(" ")}</p>}
+      {disclosed !== undefined && <p class="muted small">{disclosureText(disclosed)}</p>}
       {notes.length > 0 && (
         <ul class="message tone-slow roster-notes">
           {notes.map((note) => (

@@ -21,23 +21,47 @@ const DIVISIONS_NAMED_MAX = 10;
 type Field = keyof typeof FIELD_NAMES;
 type Row = OfficialDetails & { readonly [Name in Field]?: string | readonly string[] | undefined };
 
-/** In full sentences. */
-export function disclosureOf(rows: readonly Row[]): string[] {
-  if (rows.length === 0) return [];
+export interface Disclosed {
+  readonly shown: readonly Field[];
+  readonly kept: readonly Field[];
+  /** The empty name stands for the teams without a division. */
+  readonly divisions: readonly string[];
+}
+
+/** The page has translations of these. */
+export const DISCLOSURE_WORDS = {
+  fields: FIELD_NAMES as Readonly<Record<Field, string>>,
+  logins: "logins",
+  shown: (fields: string): string => `Public in the contest: ${fields}.`,
+  kept: (fields: string): string => `Only organizers see ${fields} and any other columns.`,
+  noDivision: "the teams without a division",
+  ranked: (names: string, more: number): string => `Ranked separately: ${names}${more > 0 ? ` and ${more} more` : ""}.`,
+};
+
+/** Undefined for an empty list. */
+export function disclosedBy(rows: readonly Row[]): Disclosed | undefined {
+  if (rows.length === 0) return undefined;
   const given = (Object.keys(FIELD_NAMES) as Field[]).filter((field) => rows.some((row) => row[field]?.length));
-  const shown = given.filter((field) => maySee("public", "roster", field)).map((field) => FIELD_NAMES[field]);
-  const kept = given.filter((field) => !maySee("public", "roster", field)).map((field) => FIELD_NAMES[field]);
+  const divisions = new Map(rows.map(({ division = "" }) => [nameKey(division), division]));
+  return {
+    shown: given.filter((field) => maySee("public", "roster", field)),
+    kept: given.filter((field) => !maySee("public", "roster", field)),
+    divisions: given.includes("division") ? [...divisions.values()] : [],
+  };
+}
+
+export function disclosureSentences(disclosed: Disclosed | undefined, words = DISCLOSURE_WORDS): string[] {
+  if (disclosed === undefined) return [];
+  const { shown, kept, divisions } = disclosed;
+  const names = divisions.slice(0, DIVISIONS_NAMED_MAX).map((name) => (name === "" ? words.noDivision : `"${name}"`));
   return [
-    `Public in the contest: ${shown.join(", ")}.`,
-    `Only organizers see ${[...kept, "logins"].join(", ")} and any other columns.`,
-    ...rankingOf(rows),
+    words.shown(shown.map((field) => words.fields[field]).join(", ")),
+    words.kept([...kept.map((field) => words.fields[field]), words.logins].join(", ")),
+    ...(names.length === 0 ? [] : [words.ranked(names.join(", "), divisions.length - names.length)]),
   ];
 }
 
-function rankingOf(rows: readonly Row[]): string[] {
-  if (rows.every(({ division }) => !division)) return [];
-  const divisions = new Map(rows.map(({ division = "" }) => [nameKey(division), division]));
-  const names = [...divisions.values()].map((name) => (name === "" ? "the teams without a division" : `"${name}"`));
-  const more = names.length > DIVISIONS_NAMED_MAX ? ` and ${names.length - DIVISIONS_NAMED_MAX} more` : "";
-  return [`Ranked separately: ${names.slice(0, DIVISIONS_NAMED_MAX).join(", ")}${more}.`];
+/** In English sentences. */
+export function disclosureOf(rows: readonly Row[]): string[] {
+  return disclosureSentences(disclosedBy(rows));
 }

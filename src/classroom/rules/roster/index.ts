@@ -32,7 +32,7 @@ export {
   namesakeLabeler,
   plainNameOf,
 } from "./identity.ts";
-export { disclosureOf } from "./disclosure.ts";
+export { type Disclosed, disclosedBy, DISCLOSURE_WORDS, disclosureOf, disclosureSentences } from "./disclosure.ts";
 export { boundedLists, type ListedRows, ownListOf } from "./listed.ts";
 
 export {

@@ -2,7 +2,7 @@
 import { counted } from "../../plural.ts";
 import { translated } from "../../translated.ts";
 
-export const confirmationTexts = translated("confirmations", {
+export const confirmationTexts = translated("organizer/confirmations", {
   progress: "Confirmed verdicts",
   count: (confirmed: number, verdicts: number) =>
     `Your machines have confirmed ${confirmed} of ${counted(verdicts, "verdict")}.`,

@@ -1,8 +1,9 @@
 /** The questions of an import, undoing it, and grades for a learning platform. */
-import { QUESTION_REASONS } from "../../../../src/classroom/rules/roster/index.ts";
+import { DISCLOSURE_WORDS, QUESTION_REASONS } from "../../../../src/classroom/rules/roster/index.ts";
 import { translated } from "../../translated.ts";
 
-export const listTexts = translated("lists", {
+export const listTexts = translated("organizer/lists", {
+  disclosure: DISCLOSURE_WORDS,
   questions: "Who is who?",
   questionsMore:
     "Nothing is saved until you have decided these rows. Results and passwords stay with the person that you choose.",

@@ -239,7 +239,13 @@ export const dashboard: Translation<typeof dashboardTexts> = {
     judgeRemoved: "Juez de confianza retirado",
     withdrawBack: "Problema restablecido",
     disqualifyBack: "Readmitido",
+    correctionUndone: "Corrección del reloj deshecha",
+    rejectionUndone: "Horas de una interrupción restablecidas",
     orders: {
+      schedule: "Inicio cambiado",
+      "reject-outage": "Horas de una interrupción rechazadas",
+      "correct-clock": "Reloj corregido",
+      discard: "Decisión descartada",
       notice: "Anuncio",
       answer: "Respuesta",
       extend: "Hora final cambiada",

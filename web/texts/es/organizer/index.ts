@@ -20,3 +20,7 @@ export { people } from "./people.ts";
 export { teaching } from "./teaching.ts";
 export { decisions } from "./decisions.ts";
 export { rescue } from "./rescue.ts";
+export { confirmations } from "./confirmations.ts";
+export { importing } from "./importing.ts";
+export { review } from "./review.ts";
+export { round } from "./round.ts";

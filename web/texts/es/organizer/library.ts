@@ -13,4 +13,5 @@ export const library: Translation<typeof libraryTexts> = {
     exercises: "Ejercicios para principiantes (en inglés)",
     examples: "Problemas de concurso (en inglés)",
   },
+  read: "Leer",
 };

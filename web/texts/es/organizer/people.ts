@@ -77,6 +77,10 @@ export const people: Translation<typeof peopleTexts> = {
   penalty: "Penalización",
   outOf: (points) => `sobre ${points}`,
   flags: {
+    "in-progress": "en curso",
+    undecided: "espera tu decisión",
+    "missing-work": "puede faltar trabajo",
+    "lost-time": "perdió tiempo",
     late: "con retraso",
     excused: "exento",
     missing: "sin entregar",

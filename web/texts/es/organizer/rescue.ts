@@ -15,4 +15,5 @@ export const rescue: Translation<typeof rescueTexts> = {
   judgingDraft: "Ejecutando las pruebas con este borrador…",
   draftPoints: (points) => `Este borrador obtendría ${points} puntos.`,
   countDraft: "Contar este borrador",
+  notImported: (file, reason) => `${file}: ${reason}`,
 };

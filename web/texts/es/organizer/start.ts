@@ -16,4 +16,5 @@ export const start: Translation<typeof startTexts> = {
   staysOpen: "La inscripción sigue abierta para quienes lleguen tarde.",
   closes: "La inscripción se cierra al empezar, porque la inscripción tardía está desactivada.",
   isFinal: "El inicio no se puede deshacer.",
+  examStaysOpen: "Quienes lleguen tarde aún pueden iniciar sesión.",
 };
