@@ -270,9 +270,9 @@ function resultsOf({ contest, log, ledger }: AuditedArchive, home: string): Cont
   const saved = savedGradesOf(contest, home);
   const registry = readRegistry(home);
   const entrants = new Map(
-    saved?.teams.map(({ team, name, person, isErased, outage }) => [
+    saved?.teams.map(({ team, name, person, isErased, isAbsent, outage }) => [
       team,
-      { name, isErased, outage, person: personBehind(registry, team, person)?.id ?? person },
+      { name, isErased, isAbsent, outage, person: personBehind(registry, team, person)?.id ?? person },
     ]),
   );
   const results = resultsIn(ledger, entrants);

@@ -22,7 +22,7 @@ import { takeKeyFromAddress } from "./address.ts";
 import { fromBase64 } from "../../protocol/model/base64.ts";
 import type { Checked } from "./log-checker.ts";
 import { HostConnection, type SavedConnection } from "./host.ts";
-import { type HostStatus, Hosts } from "./hosts.ts";
+import { type HostStatus, Hosts, type WorkReport } from "./hosts.ts";
 import { type GuestKey, knownKey } from "./key.ts";
 import { CopyKeeper } from "./giving-back.ts";
 import { GuestOutbox } from "./outbox.ts";
@@ -161,6 +161,8 @@ class BrowserGuest implements Guest {
   /** The guest's frozen verdicts, which only this browser can decrypt. */
   readonly #frozen = new Map<string, SubmissionView>();
   #secrets: Omit<SecretContext, "key"> | undefined;
+  /** Adds what only the page knows to each report. */
+  pageReport = (): WorkReport => ({});
   /** The machines that may read collected drafts. */
   #collectors: readonly NodeId[] = [];
   /** Whether the drafts that waited for the current connection have been sent. */
@@ -275,7 +277,15 @@ class BrowserGuest implements Guest {
   }
 
   leave(): void {
-    this.#hosts.leave(this.#hasUndelivered());
+    this.#hosts.report({ ...this.#workReport(), isLeaving: true });
+  }
+
+  report(): void {
+    this.#hosts.report(this.#workReport());
+  }
+
+  #workReport(): WorkReport {
+    return { ...this.pageReport(), hasUndelivered: this.#hasUndelivered() };
   }
 
   #hasUndelivered(): boolean {
@@ -462,7 +472,7 @@ class BrowserGuest implements Guest {
       const watch = this.#hosts.watch(
         host,
         (closed) => (this.closed.value = closed),
-        () => this.#hasUndelivered(),
+        () => this.#workReport(),
       );
       let wasRunning = false;
       const handle = (event: PageEvent): void => {

@@ -8,6 +8,13 @@ import type { GuestKey } from "./key.ts";
 import type { GuestStore } from "./store.ts";
 import { withKnownTransfers } from "./transfers.ts";
 
+/** What the host needs to know in order not to wait for this browser. */
+export interface WorkReport {
+  readonly hasUndelivered?: boolean;
+  readonly isLeaving?: boolean;
+  readonly hasEdits?: boolean;
+}
+
 /** The current host and the alternatives. */
 export interface HostStatus {
   /** Null while no host answers. */
@@ -96,18 +103,16 @@ export class Hosts {
     }
   }
 
-  /** Tells the host that this page is being closed, so that no one waits for its work. */
-  leave(hasUndelivered: boolean): void {
-    void this.#known
-      ?.ask("hosts", { hasUndelivered, isLeaving: true })
-      .catch(logRoutine("tell the host that the page is closing"));
+  /** Reports without waiting for the next poll, because the page may be about to close or sleep. */
+  report(work: WorkReport): void {
+    void this.#known?.ask("hosts", work).catch(logRoutine("report to the host"));
   }
 
   /** Polls the list of hosts. `report` tells the host soon that this browser is still there. */
   watch(
     connection: HostConnection,
     onClosed: (closed: string | null) => void,
-    hasUndelivered = () => false,
+    work = (): WorkReport => ({}),
   ): { readonly stop: () => void; readonly report: () => void } {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isLeft = false;
@@ -117,7 +122,7 @@ export class Hosts {
     let heardAt: number = connection.invitation.at;
     const poll = async (): Promise<void> => {
       const askedAt = Date.now();
-      const request = { clock: askedAt, hasUndelivered: hasUndelivered(), heardAt: Math.floor(heardAt) };
+      const request = { clock: askedAt, ...work(), heardAt: Math.floor(heardAt) };
       const { host, others, closed, at, transfers = 0, waitMs = 0 } = await connection.ask("hosts", request);
       aloneMs = Math.min(Math.max(ALONE_WATCH_MS, waitMs), WATCH_MS);
       crowdMs = Math.min(waitMs, WATCH_MS);

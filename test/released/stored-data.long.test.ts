@@ -17,7 +17,7 @@ function onceDue(row: Record<string, string>): Record<string, string> {
   return { ...row, "A. Sum": "0", Solved: "0", Percent: "0", Note: "No submissions" };
 }
 
-const OUTAGE_NOTE = /^(?:Lost time in an outage|Work may be missing)/;
+const OUTAGE_NOTE = /^(?:Lost time in an outage|Work may be missing|Absent)/;
 
 /** The samples were stopped during their contests. From 0.7.0 on, the time since then is noted as an outage. */
 function rowsIn(release: string, text: string): Record<string, string>[] {

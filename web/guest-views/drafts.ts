@@ -16,6 +16,7 @@ import { t } from "../texts/index.ts";
 import { draftState, hasLeft, memory } from "./contests.ts";
 import type { Progress } from "../editor/unsubmitted.ts";
 import { clock } from "../state/time.ts";
+import { reportLid } from "./lid.ts";
 
 const SEND_DELAY_MS = 1_500;
 const SEND_DELAY_MS_MAX = 30_000;
@@ -79,7 +80,8 @@ export function keepDrafts(guest: Guest): void {
     void send(guest, own);
     if (isListeningTab()) guest.leave();
   });
-  document.addEventListener("visibilitychange", () => (document.hidden ? void send(guest, own) : onReturn()));
+  document.addEventListener("visibilitychange", () => void (document.hidden || onReturn()));
+  reportLid(guest, own, async () => await send(guest, own));
   onEvent(({ type }) => {
     if (type !== "hello") return;
     setTimeout(() => (isRestored.value = true), RESTORE_MS_MAX);

@@ -33,6 +33,7 @@ import type { OpenItem, OpenKind, OwnGrade } from "../views/index.ts";
 import { assertComplete } from "./machine.ts";
 import { marksAt } from "./marks.ts";
 import { openItemsAt } from "./open-items/list.ts";
+import { absentPupils } from "./pupils.ts";
 
 /** The note beside a name for each kind of open item. Of several, the last one is shown. */
 const NOTES = [
@@ -43,7 +44,7 @@ const NOTES = [
 ] as const;
 
 /** An archive's log does not show these. */
-const DESK_KINDS: ReadonlySet<OpenKind> = new Set(["unheard", "lost-time", "drafts", "late-work", "marks"]);
+const DESK_KINDS: ReadonlySet<OpenKind> = new Set(["unheard", "absent", "lost-time", "drafts", "late-work", "marks"]);
 
 /** In the order of the class list. */
 function entrantsOf(
@@ -56,6 +57,7 @@ function entrantsOf(
       open.filter((item) => item.kind === kind).flatMap((item) => item.teams.map((team) => [team, note] as const)),
     ),
   );
+  const absent = absentPupils(node);
   return new Map(
     teams
       .toSorted((a, b) => position(a) - position(b) || isFurther(a) - isFurther(b))
@@ -63,7 +65,18 @@ function entrantsOf(
         const isNameless = (pseudonym !== undefined && login !== null) || undefined;
         const departure = person === undefined ? undefined : node.organizing.classLink.departureOf(person);
         const outage = notes.get(id);
-        return [id, { name, person, isNameless, isErased, ...(departure && { departure }), ...(outage && { outage }) }];
+        return [
+          id,
+          {
+            name,
+            person,
+            isNameless,
+            isErased,
+            ...(departure && { departure }),
+            ...(outage && { outage }),
+            ...(absent.has(id) && { isAbsent: true as const }),
+          },
+        ];
       }),
   );
 }

@@ -49,12 +49,14 @@ export function visitsOf({ organizing: { desk } }: ServiceNode, team: NodeId): r
   return JSON.parse(desk.get(VISITS_PREFIX + team)?.value || "[]") as readonly Visit[];
 }
 
-/** Records a browser when it first connects, and again after the start. It never rejects. */
+/** Records a browser when it first connects, and again when its time has begun. It never rejects. */
 export async function noteVisit(node: ServiceNode, team: NodeId, device: string): Promise<void> {
   const visit = visitsOf(node, team).find((each) => each.device === device);
   const { live, now } = node.state;
   const startsAt = live?.basis.startsAt ?? Number.POSITIVE_INFINITY;
-  if (visit === undefined || (visit.at < startsAt && startsAt <= now)) await recordGuest(node, team, device);
+  const isFirst = visit === undefined || (visit.at < startsAt && startsAt <= now);
+  const hasNewTime = visit?.missedTime === true && !isTimeOver(node, team);
+  if (isFirst || hasNewTime) await recordGuest(node, team, device);
 }
 
 /**
@@ -74,7 +76,16 @@ export async function noteDelivered(
   if (visit !== undefined && (visit.host !== node.id || visit.at < since)) await recordGuest(node, team, device);
 }
 
-function wasJustWritten({ organizing: { desk } }: ServiceNode, team: NodeId): boolean {
+export function isAttendance({ at, missedTime }: Visit, startsAt: number): boolean {
+  return at >= startsAt && missedTime !== true;
+}
+
+function isTimeOver(node: ServiceNode, team: NodeId): boolean {
+  const { live, now } = node.stateNow();
+  return live !== null && isOverFor(live.ledger.administration.timeline, team, now);
+}
+
+export function wasJustWritten({ organizing: { desk } }: ServiceNode, team: NodeId): boolean {
   return Math.abs(Date.now() - (desk.get(VISITS_PREFIX + team)?.at ?? 0)) < WRITE_INTERVAL_MS;
 }
 
@@ -122,9 +133,9 @@ export async function recordVisit(node: ServiceNode, team: NodeId, device: strin
           .filter((host) => host !== node.id)
           .slice(-FORMER_HOSTS_MAX);
   const at = node.stateNow().now;
-  const timeline = node.state.live?.ledger.administration.timeline;
-  const isFirstAfterEnd = earlier === undefined && timeline !== undefined && isOverFor(timeline, team, at);
-  const doneAt = isFirstAfterEnd ? at : earlier?.doneAt;
+  const wasAtWork = earlier !== undefined && isAttendance(earlier, node.state.live?.basis.startsAt ?? at);
+  const missedTime = !wasAtWork && isTimeOver(node, team);
+  const doneAt = earlier === undefined && missedTime ? at : earlier?.doneAt;
   const visit: Visit = {
     device,
     host: node.id,
@@ -133,6 +144,7 @@ export async function recordVisit(node: ServiceNode, team: NodeId, device: strin
     // A browser that first comes after its end, to read the results, holds nothing from before it.
     ...(doneAt !== undefined && { doneAt }),
     ...(hasLeft && { hasLeft }),
+    ...(missedTime && { missedTime }),
   };
   const visits = [...visitsOf(node, team).filter((each) => each.device !== device), visit].slice(-DEVICES_MAX);
   await node.organizing.desk.write(VISITS_PREFIX + team, JSON.stringify(visits), "");

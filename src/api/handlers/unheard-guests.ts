@@ -1,6 +1,6 @@
 /**
  * Which guests' browsers may still hold work from before the end. A page reports right after its end that it has
- * delivered everything, or earlier when it is closed. The organizers' desk keeps that with the browser's visit.
+ * delivered everything, or earlier when it is closed or hidden. The organizers' desk keeps that with its visit.
  */
 import { endOf, ownTimeline } from "../../../protocol/contest/index.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
@@ -8,13 +8,33 @@ import type { NodeId } from "../../../protocol/model/index.ts";
 import type { Visit } from "../../classroom/rules/outages/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { outagesAt } from "./outages.ts";
-import { amendVisit, visitsOf } from "./presence.ts";
+import { amendVisit, visitsOf, wasJustWritten } from "./presence.ts";
+import type { LastContact } from "../views/index.ts";
 
 interface Report {
   readonly hasUndelivered: boolean;
   /** When the browser had last heard from this host. */
   readonly heardAt: number;
   readonly isLeaving: boolean;
+  /** Only a pupil's page says whether it has a program that is not submitted. */
+  readonly hasEdits?: boolean | undefined;
+}
+
+type Contact = NonNullable<Visit["contact"]>;
+
+/** A class reports every few seconds, which is too often for the disk. */
+const CONTACT_WRITE_MS = 5 * 60_000;
+
+/** The latest report of each browser that has a visit, by team and device. */
+const contacts = new WeakMap<ServiceNode, Map<NodeId, ReadonlyMap<string, Contact | undefined>>>();
+
+function contactOf(node: ServiceNode, team: NodeId, { device, contact: stored }: Visit): Contact | undefined {
+  const latest = contacts.get(node)?.get(team)?.get(device);
+  return (latest?.heardAt ?? 0) >= (stored?.heardAt ?? 0) ? latest : stored;
+}
+
+function isWorthStoring({ heardAt, hadEdits }: Contact, stored: Contact | undefined): boolean {
+  return hadEdits !== stored?.hadEdits || heardAt - (stored?.heardAt ?? 0) >= CONTACT_WRITE_MS;
 }
 
 /** Infinite during a pause. */
@@ -25,32 +45,48 @@ function ownEndOf({ administration: { timeline } }: Ledger, team: NodeId): numbe
 /** It never rejects, because the browser's next request tries again. */
 export async function noteReport(node: ServiceNode, team: NodeId, device: string, report: Report): Promise<void> {
   const ledger = node.state.live?.ledger;
-  const visit = visitsOf(node, team).find((each) => each.device === device);
+  const visits = visitsOf(node, team);
+  const visit = visits.find((each) => each.device === device);
   if (ledger === undefined || visit === undefined) return;
   const endsAt = ownEndOf(ledger, team);
-  const { hasUndelivered, heardAt, isLeaving } = report;
+  const { hasUndelivered, heardAt, isLeaving, hasEdits } = report;
+  const hadEdits = hasUndelivered || hasEdits;
+  const contact = { heardAt: node.stateNow().now, ...(hadEdits !== undefined && { hadEdits }) };
+  const own = new Map(visits.map((each) => [each.device, contactOf(node, team, each)]));
+  contacts.set(node, (contacts.get(node) ?? new Map()).set(team, own.set(device, contact)));
+  const isPupilAtWork = hasEdits !== undefined && contact.heardAt < endsAt;
   const hasLeft = isLeaving && !hasUndelivered;
   // A host that wakes up finds old requests in its sockets, so the time of arrival would prove nothing.
   const isDone = !hasUndelivered && heardAt >= endsAt;
   // Whether it has left matters even after it was done, because the contest may be reopened.
   if (isDone && (visit.doneAt ?? 0) < endsAt) await amendVisit(node, team, { ...visit, doneAt: heardAt, hasLeft });
   else if (hasLeft !== (visit.hasLeft === true)) await amendVisit(node, team, { ...visit, hasLeft });
+  else if (isPupilAtWork && isWorthStoring(contact, visit.contact) && !wasJustWritten(node, team))
+    await amendVisit(node, team, { ...visit, contact });
 }
 
 /** Only those whose time is over. A guest who has only used contestants' hosts is never listed. */
-export function unheardGuests(node: ServiceNode): readonly NodeId[] {
+export function silentGuests(node: ServiceNode): ReadonlyMap<NodeId, LastContact> {
   const { live, now } = node.stateNow();
-  if (live === null) return [];
+  const silent = new Map<NodeId, LastContact>();
+  if (live === null) return silent;
   const { ledger, basis } = live;
   const writtenOff = outagesAt(node).filter(({ answer }) => answer === "accept");
   const mayHoldWork = ({ at, host, doneAt = 0, hasLeft }: Visit, endsAt: number): boolean => {
     if (at < basis.startsAt || doneAt >= endsAt || hasLeft === true) return false;
     return !writtenOff.some(({ by, until }) => by === host && at < until);
   };
-  return [...ledger.maps.guests.keys()].filter((team) => {
+  for (const team of ledger.maps.guests.keys()) {
     const endsAt = ownEndOf(ledger, team);
-    if (endsAt > now || ledger.administration.disqualified.has(team)) return false;
+    if (endsAt > now || ledger.administration.disqualified.has(team)) continue;
     // A pupil whose laptop lost the network may finish on another one, and leave a submission on the first.
-    return visitsOf(node, team).some((visit) => mayHoldWork(visit, endsAt));
-  });
+    const visits = visitsOf(node, team).filter((visit) => mayHoldWork(visit, endsAt));
+    const reports = visits.flatMap((visit) => contactOf(node, team, visit) ?? []).sort((a, b) => b.heardAt - a.heardAt);
+    if (visits.length > 0) silent.set(team, reports.find(({ hadEdits }) => hadEdits) ?? reports[0] ?? {});
+  }
+  return silent;
+}
+
+export function unheardGuests(node: ServiceNode): readonly NodeId[] {
+  return [...silentGuests(node).keys()];
 }

@@ -21,10 +21,15 @@ import type { Context } from "./context.ts";
 import { withMachineNames } from "../handlers/guarded.ts";
 import { openItemsAt } from "../handlers/open-items/list.ts";
 import { settle } from "../handlers/ordering.ts";
+import { pupilsAt } from "../handlers/pupils.ts";
 
 export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> = {
   classroom: async (context) => ({ type: "classroom", ...(await classroomOf(context)) }),
-  presence: ({ node }) => ({ type: "presence", ...presenceAt(node) }),
+  presence: async (context) => ({
+    type: "presence",
+    ...presenceAt(context.node),
+    pupils: (await classroomOf(context)).isClass ? pupilsAt(context.node) : [],
+  }),
   "show-failed-tests": async ({ node, dataDirectory }, { when }) => {
     if (when === "at-once" && node.manifest()?.rules.feedback !== undefined)
       throw new ApiError("DIKAST_TESTS_HIDDEN", "this contest's feedback level hides the tests until the end");

@@ -7,7 +7,7 @@ import { DURATION_MS_MAX } from "../../../protocol/model/messages/manifest.ts";
 import type { Classroom, FailedTest } from "../handlers/classroom.ts";
 import type { TeamTime } from "../handlers/jury-summaries.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
-import { FAILED_TESTS } from "../views/index.ts";
+import { FAILED_TESTS, type Pupil } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { integer, nodeId, ofSubmission, overruling, problem, text } from "./schemas.ts";
 import type { Blocker } from "../../../protocol/ledger/administration/blockers.ts";
@@ -23,9 +23,9 @@ export const CLASSROOM_OPERATIONS = {
     allow: ["owner", "guest"],
     invalidatedBy: ["phase-changed"],
   },
-  /** The guests who have signed in at any time, and those who are at this machine now. */
+  /** The guests who have signed in at any time, and those who are at this machine now. Only a class has `pupils`. */
   presence: {
-    reply: typed<{ type: "presence"; seen: readonly NodeId[]; online: readonly NodeId[] }>(),
+    reply: typed<{ type: "presence"; seen: readonly NodeId[]; online: readonly NodeId[]; pupils: readonly Pupil[] }>(),
     allow: ["organizer"],
   },
   /** Applies to the contestants who use this machine's address. */

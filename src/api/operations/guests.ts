@@ -57,13 +57,15 @@ export const GUEST_OPERATIONS = {
   /**
    * Lists the hosts that a guest can fail over to. `clock` is the time on the browser's own clock. After an outage, a
    * browser counts as back once it asks without `hasUndelivered`. `heardAt` is the `at` of the host's previous reply.
-   * A page that is being closed asks once more, with `isLeaving`.
+   * A page that is being closed asks once more, with `isLeaving`. A pupil's page also does so when it is hidden, and
+   * says with `hasEdits` whether it has a program that is not submitted.
    */
   hosts: {
     request: v.object({
       clock: v.optional(integer(0)),
       hasUndelivered: v.optional(v.boolean(), false),
       heardAt: v.optional(integer(0), 0),
+      hasEdits: v.optional(v.boolean()),
       isLeaving: v.optional(v.boolean(), false),
     }),
     /** `transfers` is the length of the invitation's `authorities` now. `waitMs` is the least time between polls. */

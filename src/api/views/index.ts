@@ -12,3 +12,4 @@ export type * from "./resources.ts";
 export * from "./open-items.ts";
 export * from "./open-words.ts";
 export * from "./status.ts";
+export * from "./pupils.ts";

@@ -7,6 +7,7 @@ export const OPEN_KINDS = [
   ...SETTLED_TYPES,
   "delivering",
   "unheard",
+  "absent",
   "lost-time",
   "claimed-times",
   "drafts",

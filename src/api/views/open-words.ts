@@ -8,6 +8,16 @@ export const OPEN_WORDS = {
   more: (count: number) => `and ${count} more`,
   names: (names: string, count: number) => `${names}${count > 0 ? ` and ${count} more` : ""}`,
   unheard: (names: string) => `work may be missing from those not heard since before the end: ${names}`,
+  lines: (...lines: string[]) => lines.join("\n"),
+  lastHeard: (name: string, time: string, hadEdits: boolean | null) =>
+    `${name} was last heard at ${time}${hadEdits === null ? "" : `, with ${hadEdits ? "" : "no "}unsent edits`}.`,
+  absent: (name: string) => `a pupil was absent from the exam: ${name}`,
+  laterSitting:
+    "You can also give a later sitting, on the pupil's page or with `dikast team extra-time NAME 90m --from-now`.",
+  excuseAbsence: "Excuse",
+  isExcused: "The exam is left out of the pupil's total.",
+  countAsZero: "Count as zero",
+  getsZero: "The pupil gets no points, and the grades still say “Absent”.",
   lostTime: (length: string, lost: string, names: string) =>
     `an outage of ${length} cost these contestants up to ${lost}: ${names}`,
   pausedLonger: (length: string) => `teams that were out of reach stayed paused ${length} longer`,

@@ -20,7 +20,7 @@ import { Warnings } from "../dashboard/overview.tsx";
 import { Exposures } from "../dashboard/exposures.tsx";
 import { OpenQuestions } from "../dashboard/question-card.tsx";
 import { machines, openQuestions, submissions } from "../dashboard/state.ts";
-import { OpenItems, openItems } from "../end/open-items.tsx";
+import { OpenItems } from "../end/open-items.tsx";
 import { ExtraTimeButton } from "../jury/extra-time.tsx";
 import { juryPath, problemPath, teamPath } from "../jury/paths.ts";
 import { teams } from "../roster/state.ts";
@@ -34,6 +34,7 @@ import { rescueTexts } from "../../texts/en/organizer/rescue.ts";
 
 const times = resource("team-times", {});
 const marks = resource("marks", {});
+const states = computed(() => new Map(presence.value?.pupils.map(({ team, state }) => [team, state])));
 const isHidden = signal(false);
 /** The grid is computed again once a minute, and not with every tick of the clock. */
 const minute = computed(() => Math.floor(now.value / 60_000) * 60_000);
@@ -179,7 +180,7 @@ function Grid({ all }: { readonly all: readonly Pupil[] }) {
             <tr key={id}>
               <th scope="row">
                 {problems.length === 0 ? name : <a href={teamPath(id)}>{name}</a>}
-                <small class={isOnline ? "class-online" : ""}>{isOnline ? words.online : absence(id, cells)}</small>
+                <small class={isOnline ? "class-online" : ""}>{stateText(id, isOnline)}</small>
               </th>
               {cells.map((cell) => (
                 <td key={cell.problem}>
@@ -203,13 +204,15 @@ function Grid({ all }: { readonly all: readonly Pupil[] }) {
   );
 }
 
-function absence(pupil: NodeId, cells: readonly Cell[]): string {
-  if (openItems.value?.some(({ kind, teams: named }) => kind === "unheard" && named.includes(pupil)))
-    return rescueTexts().unheard;
-  const hasStarted =
-    times.value?.windowMs != null && times.value.teams.some((each) => each.team === pupil && each.startedAt);
-  const wasHere = hasStarted || presence.value?.seen.includes(pupil) || cells.some(({ made }) => made.length > 0);
-  return wasHere ? classTexts().offline : classTexts().neverSeen;
+/** Until the end, it matters more to the teacher who is connected. */
+function stateText(pupil: NodeId, isOnline: boolean): string {
+  const words = classTexts();
+  const state = states.value.get(pupil);
+  if (state === "unheard") return rescueTexts().unheard;
+  if (state === "finished") return words.finished;
+  if (state === "absent" && life.value?.over === true) return words.absent;
+  if (isOnline) return words.online;
+  return state === "working" || presence.value?.seen.includes(pupil) ? words.offline : words.neverSeen;
 }
 
 function Result({ cell: { made, solved, pending, pointsMicros: onBoard, isStuck, grade } }: { readonly cell: Cell }) {

@@ -9,6 +9,7 @@ import {
   percentOf,
   type ProblemGrade,
   isGraded,
+  wasAbsent,
   weightedTotal,
 } from "../../../src/classroom/rules/grades/index.ts";
 import { namesakeLabeler } from "../../../src/classroom/rules/roster/index.ts";
@@ -163,6 +164,7 @@ function Row({
         {grade.name}
         {label && <small>{label}</small>}
         {grade.isDisqualified && <small>{peopleTexts().flags.disqualified}</small>}
+        {wasAbsent(grade, contestNow()) && <small>{peopleTexts().flags.absent}</small>}
         {grade.outage && <small>{peopleTexts().flags[grade.outage]}</small>}
       </th>
       {problems.map((problem, index) => {

@@ -23,7 +23,7 @@ import { openTexts } from "../../texts/en/organizer/decisions.ts";
 import { useResource } from "../../use-resource.ts";
 import { ActionButton } from "../action-button.tsx";
 import { ImportWork } from "../class/import-work.tsx";
-import { juryPath, mainFilter } from "../jury/paths.ts";
+import { juryPath, mainFilter, teamPath } from "../jury/paths.ts";
 import { saveGrades } from "./save-grades.ts";
 
 export const openReply = resource("open-items", { previews: true, phrases: true });
@@ -144,7 +144,7 @@ function Row({ item }: { readonly item: OpenItem }) {
         <p>
           {sentenceOf(item)} <ReviewLink item={item} />
         </p>
-        {notes.length > 0 && <p class="muted small">{notes.join(" ")}</p>}
+        {notes.length > 0 && <p class="muted small open-notes">{notes.join(" ")}</p>}
         {ANSWERS.map((answer) => {
           const preview = item[answer]?.preview;
           if (preview === undefined || preview.changes.length === 0) return null;
@@ -176,8 +176,9 @@ const VIEWS: Partial<Record<OpenKind, string>> = {
 };
 const VERDICTS: Partial<Record<OpenKind, string>> = { unjudged: "pending", disputes: "disputed" };
 
-function ReviewLink({ item: { kind, submission, rejudging } }: { readonly item: OpenItem }) {
+function ReviewLink({ item: { kind, submission, rejudging, teams } }: { readonly item: OpenItem }) {
   const { review } = openTexts();
+  if (kind === "absent" && teams[0] !== undefined) return <a href={teamPath(teams[0])}>{review}</a>;
   const verdict = VERDICTS[kind];
   if (verdict !== undefined)
     return (

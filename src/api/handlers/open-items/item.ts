@@ -63,7 +63,7 @@ export interface Situation {
 
 const ID_CHARACTERS = 16;
 /** A warning is one line. */
-const NAMES_MAX = 40;
+export const NAMES_MAX = 40;
 
 export function idOf({ kind, subject }: Item): string {
   return hashOfText(`${kind}/${subject}`).slice(0, ID_CHARACTERS);

@@ -21,6 +21,7 @@ import { missingItems } from "./missing.ts";
 import { previewOf } from "./preview.ts";
 import { workItems } from "./work.ts";
 import { nameOf } from "../jury.ts";
+import { absenceItems } from "./absences.ts";
 
 /** Each preview ranks everyone again. A list goes through no more submissions and teams than this for all of them. */
 const PREVIEW_WORK_MAX = 20_000;
@@ -49,6 +50,7 @@ export function itemsIn(node: ServiceNode, situation: Situation | null): readonl
     ...splitItems(situation),
     ...timeItems(situation, review),
     ...workItems(situation),
+    ...absenceItems(situation),
     ...markItems(situation),
     ...judgingItems(situation),
     ...lateFactItems(situation, review),

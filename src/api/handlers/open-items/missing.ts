@@ -1,20 +1,17 @@
 /** Work that has not arrived and time that was lost. Only these hold the final tests, which rule out an extension. */
 import { isMereStall } from "../../../classroom/rules/outages/index.ts";
 import { startedContest } from "../machine.ts";
-import { unheardMembers } from "../../../../sessions/index.ts";
 import { endOf, withOvertime } from "../../../../protocol/contest/index.ts";
-import { teamOf } from "../../../../protocol/ledger/clusters/history.ts";
-import { submissionsBy } from "../../../../protocol/ledger/submission-index.ts";
 import { formatDuration } from "../../../../protocol/model/format.ts";
-import { isHiddenFreeze } from "../../../../protocol/model/hidden-scoreboard.ts";
-import { type NodeId, supports } from "../../../../protocol/model/index.ts";
+import type { NodeId } from "../../../../protocol/model/index.ts";
 import type { ServiceNode } from "../node-info.ts";
 import { canGiveBack, claimsOfOutages, lastOutageEnd, outageReportAt } from "../outages.ts";
-import { unheardGuests } from "../unheard-guests.ts";
-import { closedAt } from "./closed.ts";
-import { eitherAnswer, type Item, isErased, namesOf, order, type Plan, type Situation } from "./item.ts";
+import { eitherAnswer, type Item, NAMES_MAX, namesOf, order, type Plan, type Situation } from "./item.ts";
 import { problemsWithPretests } from "../../../../protocol/ledger/secrecy/final-tests.ts";
 import { say } from "../../views/index.ts";
+import { formatTime } from "../../../../system/platform/index.ts";
+import { nameOf } from "../jury.ts";
+import { givesGrades, pupilsAt } from "../pupils.ts";
 
 type Attendance = Pick<Situation, "node" | "state" | "live">;
 
@@ -30,35 +27,25 @@ export function missingItems(node: ServiceNode): readonly Item[] {
   return [...unheardItems({ node, state, live }), ...lostTimeItems({ node, state, live })];
 }
 
-function unheardTeams({ node, state, live }: Attendance): readonly NodeId[] {
-  const { ledger, basis } = live;
-  // In older contests, browsers do not report after the end. Only an outage shows that one is missing.
-  if (!supports(basis.manifest, "facts")) {
-    const affected = outageReportAt(node)?.teams ?? [];
-    return affected.flatMap(({ team, absence }) => (absence === undefined || absence === "never-seen" ? [] : [team]));
-  }
-  const isAwaited = (team: NodeId): boolean => {
-    const givenUpAt = closedAt(node, team);
-    return givenUpAt === undefined || submissionsBy(ledger, team).some(({ at }) => at > givenUpAt);
-  };
-  const members = unheardMembers(state, live).map((member) => teamOf(ledger.maps, member));
-  return [...new Set([...members.filter(isAwaited), ...unheardGuests(node)])].filter((team) => !isErased(node, team));
-}
-
 function unheardItems(attendance: Attendance): readonly Item[] {
   const { node, live } = attendance;
-  const teams = unheardTeams(attendance);
+  const unheard = pupilsAt(node, "silent").filter((pupil) => pupil.state === "unheard");
+  const teams = unheard.map(({ team }) => team);
   if (teams.length === 0) return [];
-  const { registration, rules } = live.basis.manifest;
+  const contacts = unheard
+    .slice(0, NAMES_MAX)
+    .flatMap(({ team, heardAt, hadEdits = null }) =>
+      heardAt === undefined ? [] : [say("lastHeard", nameOf(node, team), formatTime(heardAt), hadEdits)],
+    );
   // Anyone can leave a public round, and that must not delay the results of the others.
-  const mayHold = registration.exam === true || isHiddenFreeze(rules.freezeMs);
+  const mayHold = givesGrades(live.basis.manifest);
   return [
     {
       kind: "unheard",
       subject: teams.join(),
       teams,
       text: say("unheard", namesOf(node, teams)),
-      advice: say("askToReturn"),
+      advice: say("lines", ...contacts, say("askToReturn")),
       isWaiting: true,
       ...(mayHold && holdSince(attendance, Math.max(lastEndOf(attendance), lastOutageEnd(node)))),
       ...eitherAnswer(stopWaitingFor(teams)),

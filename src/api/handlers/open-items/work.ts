@@ -7,6 +7,7 @@ import {
   type ContestResults,
   contestGradesOf,
   decisionKey,
+  isMarked,
   lateWorkDoubts,
   MICROS,
   pointsFrom,
@@ -110,11 +111,6 @@ function openCells({ node }: Situation, results: ContestResults): ReadonlyMap<st
     }
   }
   return cells;
-}
-
-function isMarked({ source, decision }: ProblemGrade): boolean {
-  if (decision?.type === "mark") return decision.isMinimum !== true;
-  return source === "mark" || source === "excused";
 }
 
 /** The cell gets at least these points, so the order of the teacher's answers makes no difference. */

@@ -4,7 +4,7 @@ import { withListColumns } from "./grades.ts";
 import { mergedBy, percentOf, sumOfMaxima } from "./marks.ts";
 import { type ListedTeam, OUTAGE_NOTES, pointsFrom, type Sheet } from "./sheet.ts";
 import type { ContestGrades, EntrantGrade } from "./summary.ts";
-import { isDue, weightedMaximum, type WeightedTotal, weightedTotal } from "./total.ts";
+import { isDue, wasAbsent, weightedMaximum, type WeightedTotal, weightedTotal } from "./total.ts";
 
 export interface BookPerson {
   readonly id: string;
@@ -25,6 +25,7 @@ export interface BookCell {
     | "late"
     | "excused"
     | "missing"
+    | "absent"
     | "disqualified"
     | "dropped"
     | "not-due"
@@ -145,7 +146,8 @@ function flagsOf(grade: EntrantGrade, total: WeightedTotal, now: number | undefi
   // A teacher can give points for work on paper.
   const hasWork = grade.submissions > 0 || total.micros !== 0;
   const wasExpected = total.possibleMicros !== 0 && isDue(grade, now);
-  return wasExpected && !hasWork ? ["missing"] : [];
+  if (!wasExpected || hasWork) return [];
+  return wasAbsent(grade, now) ? ["missing", "absent"] : ["missing"];
 }
 
 function pointsOrNull(micros: number | null): number | null {
@@ -161,6 +163,7 @@ function ranked(rows: readonly BookRow[]): readonly BookRow[] {
 const STATUS_NOTES = { member: "", left: "Has left", unlisted: "Not on the list" } as const;
 const FLAG_NOTES = [
   ["late", "Late"],
+  ["absent", "Absent"],
   ["disqualified", "Disqualified"],
   ["dropped", "Not counted"],
   ["not-due", "Not due yet"],

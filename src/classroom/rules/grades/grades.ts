@@ -3,7 +3,7 @@ import { teamColumns } from "../../../../protocol/contest/export/index.ts";
 import { mergedBy, percentOf, type ProblemGrade, type TeamGrade } from "./marks.ts";
 import { compareNames, type ContestResults, type ListedTeam, OUTAGE_NOTES, pointsFrom, type Sheet } from "./sheet.ts";
 import { contestGradesOf, getsGrade } from "./summary.ts";
-import { isGraded, weightedTotal } from "./total.ts";
+import { isGraded, wasAbsent, weightedTotal } from "./total.ts";
 
 interface Line {
   readonly name: string;
@@ -43,6 +43,7 @@ export function gradeSheet(contest: ContestResults): Sheet {
     const isWaiting = contest.awaitingFinalization?.has(grade.team) === true;
     const note = total.open === "not-due" ? "Not due yet" : noteOn(grade, problems, total.isUnfinished);
     const notes = [
+      wasAbsent(grade, now) && "Absent",
       grade.outage && OUTAGE_NOTES[grade.outage],
       isWaiting && "Has work that counts once you finalize again",
       !((isWaiting || grade.outage === "missing-work") && note === NO_SUBMISSIONS) && note,

@@ -12,6 +12,7 @@ export { type CombinedContest, combinedSheet, contestantsIn, SOLVED_POINTS } fro
 export { gradeSheet } from "./grades.ts";
 export {
   decisionKey,
+  isMarked,
   lateWorkDoubts,
   lateWorkWarnings,
   mergedBy,
@@ -38,5 +39,5 @@ export {
   getsGrade,
   hasWorkOrMarks,
 } from "./summary.ts";
-export { isDue, isGraded, weightedTotal } from "./total.ts";
+export { isDue, isGraded, wasAbsent, weightedTotal } from "./total.ts";
 export { bookOfContest, type Platform, PLATFORMS, platformSheet } from "./platforms.ts";

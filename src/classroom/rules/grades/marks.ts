@@ -217,13 +217,14 @@ function awardOf({ awardedMicros, verdict }: JudgedSubmission): number {
 
 function betterOf(first: ProblemGrade, second: ProblemGrade): ProblemGrade {
   // Otherwise a second login would undo a mark that lowers the points.
-  if (isTeachers(first) !== isTeachers(second)) return isTeachers(first) ? first : second;
+  if (isMarked(first) !== isMarked(second)) return isMarked(first) ? first : second;
   if (first.micros !== second.micros) return first.micros > second.micros ? first : second;
   // An attempt without points must not look like missing work.
   return first.awaits === "work" && second.awaits !== "work" ? second : first;
 }
 
-function isTeachers({ source, decision }: ProblemGrade): boolean {
+/** Whether the teacher has fixed these points, so that no work can change them. */
+export function isMarked({ source, decision }: ProblemGrade): boolean {
   if (decision?.type === "mark" && decision.isMinimum === true) return false;
   return source === "mark" || source === "excused";
 }

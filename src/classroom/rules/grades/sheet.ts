@@ -47,6 +47,8 @@ export interface Entrant {
   readonly isErased?: true | undefined;
   /** Why this person is no longer in the class: they have left, or the import that added them was undone. */
   readonly departure?: "left" | "undone";
+  /** Present if this person has not opened the contest. That is shown once their time is over. */
+  readonly isAbsent?: true | undefined;
   /** Present while an open item concerns this person. Saved grades and `--json` have it under this name. */
   readonly outage?: keyof typeof OUTAGE_NOTES | undefined;
 }

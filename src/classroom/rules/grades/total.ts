@@ -1,6 +1,7 @@
 /** One person's total in one contest, with the problems' weights. */
 import { roundedPoints } from "../../../../protocol/contest/index.ts";
 import { type ProblemGrade, sumOfMaxima, type TeamGrade, type Total, totalOf } from "./marks.ts";
+import type { Entrant } from "./sheet.ts";
 
 export interface WeightedProblem {
   readonly maxMicros: number | null;
@@ -18,6 +19,10 @@ export interface WeightedTotal extends Total {
 export function isDue({ dueAt }: Pick<TeamGrade, "dueAt">, now: number | undefined): boolean {
   if (now === undefined || dueAt === undefined) return true;
   return dueAt !== null && dueAt <= now;
+}
+
+export function wasAbsent(grade: TeamGrade & Pick<Entrant, "isAbsent">, now: number | undefined): boolean {
+  return grade.isAbsent === true && grade.submissions === 0 && isDue(grade, now);
 }
 
 /** False if the cell's 0 is not a result. */

@@ -32,6 +32,10 @@ export interface Visit {
   readonly doneAt?: number;
   /** Its page was closed with nothing left to deliver, or the organizer stopped waiting. It has not reported since. */
   readonly hasLeft?: boolean;
+  /** It has been here only outside its time, for example to read the results. */
+  readonly missedTime?: true;
+  /** A recent report of a pupil's page, which is stored for a restart and for standbys. */
+  readonly contact?: { readonly heardAt: number; readonly hadEdits?: boolean };
 }
 
 export function hostsOf({ host, formerHosts = [] }: Visit): readonly NodeId[] {

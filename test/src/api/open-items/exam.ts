@@ -6,7 +6,7 @@ import { signProgram } from "../../../../sim/contest/signed-submission.ts";
 import { areFinalTestsFree, gradesAt, openItemsAt } from "../../../../src/api/classes/index.ts";
 import { pointsIn } from "../../../../src/api/handlers/grades.ts";
 import { lastOutageEnd } from "../../../../src/api/handlers/outages.ts";
-import { deviceIdOf, noteDelivered, recordVisit } from "../../../../src/api/handlers/presence.ts";
+import { deviceIdOf, noteDelivered, noteVisit, recordVisit } from "../../../../src/api/handlers/presence.ts";
 import { noteReport } from "../../../../src/api/handlers/unheard-guests.ts";
 import { begin } from "../../../sim/forks/script.ts";
 import { simulatedNode } from "../../../support/simulated-node.ts";
@@ -20,10 +20,11 @@ const REGISTRATION = {
   late: true,
   collectDrafts: true,
 };
+export const STRICT_EXAM = { manifest: { registration: { ...REGISTRATION, exam: true } } };
 export const PUBLIC_ROUND = { freezeMs: undefined, scoring: undefined, manifest: undefined };
 
-/** It returns at second 20 with everyone at work. The exam lasts a minute, and its problem is worth a point. */
-export async function openExam(t, { pupils: count = 3, ...scenario } = {}) {
+/** It returns at second 20 with all but the last `absent` at work. It lasts a minute, and is worth a point. */
+export async function openExam(t, { pupils: count = 3, absent = 0, ...scenario } = {}) {
   const s = begin({
     seed: 1,
     participants: 1,
@@ -56,14 +57,15 @@ export async function openExam(t, { pupils: count = 3, ...scenario } = {}) {
     deliver() {
       for (const message of this.outbox.splice(0)) s.command(0, { type: "present", message });
     },
-    async report({ isLeaving = false, heardAt = now() } = {}) {
+    async report({ isLeaving = false, heardAt = now(), hasEdits } = {}) {
       const hasUndelivered = this.outbox.length > 0;
       if (!hasUndelivered) await noteDelivered(node, team.id, device, { since: lastOutageEnd(node), heardAt });
-      await noteReport(node, team.id, device, { hasUndelivered, heardAt, isLeaving });
+      await noteReport(node, team.id, device, { hasUndelivered, heardAt, isLeaving, hasEdits });
     },
+    visit: async () => await noteVisit(node, team.id, device),
     points: async () => pointsIn(await gradesAt(node), team.id).points,
   }));
-  for (const { id } of pupils) await recordVisit(node, id, device);
+  for (const { id } of pupils.slice(0, count - absent)) await recordVisit(node, id, device);
   const isUp = () => s.world.hosts[0].status === "up" && s.state()?.live != null;
   const list = async () => await openItemsAt(node, { previews: true });
   return {
@@ -73,6 +75,7 @@ export async function openExam(t, { pupils: count = 3, ...scenario } = {}) {
     },
     signal,
     settle,
+    call: async (...request) => await call(...request),
     pupils,
     now,
     isUp,

@@ -9,6 +9,6 @@ test("open items: whenever the list is empty, every grade follows from the work 
     await all.test(`exam ${seed}`, async (t) => {
       for (const answer of await checkExam(t, seed)) answers.add(answer);
     });
-  for (const kind of ["claimed-times", "drafts", "late-work", "lost-time"])
+  for (const kind of ["absent", "claimed-times", "drafts", "late-work", "lost-time"])
     for (const answer of ["accept", "decline"]) assert.ok(answers.has(`${answer} ${kind}`), `${answer} ${kind}`);
 });

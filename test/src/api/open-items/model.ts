@@ -11,17 +11,25 @@ import { importWork } from "../../../../src/api/handlers/delivery.ts";
 import { ownGrade, pointsIn, resultsAt } from "../../../../src/api/handlers/grades.ts";
 import { gradeBookOf, gradeSheet } from "../../../../src/classroom/rules/grades/index.ts";
 import { dice } from "../../../support/dice.ts";
-import { openExam } from "./exam.ts";
+import { openExam, STRICT_EXAM } from "./exam.ts";
+import { pupilsAt } from "../../../../src/api/handlers/pupils.ts";
 
 /** A proxy passes the page's small reports but no submission, or holds both and replays the old reports later. */
-const FAILURES = ["host", "network", "all-networks", "tab", "proxy", "stale-proxy", "leaves"];
+const FAILURES = ["host", "network", "all-networks", "tab", "proxy", "stale-proxy", "leaves", "lid"];
 
 /** Returns the answers that were given, such as "accept drafts". */
 export async function checkExam(t, seed) {
   const { below, pick, shuffled } = dice(seed);
-  const exam = await openExam(t, { seed, ...(below(2) === 0 && { finalTests: true, feedback: "samples" }) });
-  const model = new Model(exam);
-  const { pupils, s } = exam;
+  const absent = below(2);
+  const exam = await openExam(t, {
+    seed,
+    ...STRICT_EXAM,
+    pupils: 3 + absent,
+    absent,
+    ...(below(2) === 0 && { finalTests: true, feedback: "samples" }),
+  });
+  const [{ s }, pupils] = [exam, exam.pupils.slice(0, 3)];
+  const model = new Model(exam, pupils);
   const failures = shuffled(FAILURES)
     .slice(0, 1 + below(3))
     .map((type) => {
@@ -50,6 +58,7 @@ export async function checkExam(t, seed) {
   for (let round = 0, emptyLists = 0; emptyLists < 3; round += 1) {
     const items = await exam.list();
     assert.ok(round < 150, `the list never empties: ${JSON.stringify(items)}`);
+    await model.checkStates(items);
     if (items.length === 0) {
       await model.checkGrades();
       emptyLists += 1;
@@ -75,13 +84,17 @@ class Model {
   works = [];
   answered = new Set();
   givenUp = new Set();
+  /** Those whose lid is closed, and whose page could report before that with nothing left to deliver. */
+  asleep = new Set();
+  /** The teacher's answer to each absence. */
+  absences = new Map();
   outage = { from: 0, until: 0 };
 
-  constructor(exam) {
+  constructor(exam, present) {
     this.exam = exam;
     this.endsAt = endOf(exam.s.ledger().administration.timeline);
     this.periods = [[0, this.endsAt]];
-    this.faults = new Map(exam.pupils.map((pupil) => [pupil, new Map()]));
+    this.faults = new Map(present.map((pupil) => [pupil, new Map()]));
   }
 
   isOpen(at) {
@@ -100,7 +113,7 @@ class Model {
 
   submit(pupil, verdict) {
     const faults = this.faults.get(pupil);
-    if (faults.has("tab") || faults.has("leaves") || this.isNearEnd()) return;
+    if (faults.has("tab") || faults.has("leaves") || faults.has("lid") || this.isNearEnd()) return;
     const id = pupil.sign(verdict);
     this.works.push({ pupil, id, points: verdict === "AC" ? 1 : 0, at: this.exam.now(), state: "unsent" });
   }
@@ -112,8 +125,9 @@ class Model {
       return exam.s.world.crash(0);
     }
     for (const pupil of whom) {
-      const isHeard = type === "leaves" && exam.isUp() && this.faults.get(pupil).size === 0;
+      const isHeard = (type === "leaves" || type === "lid") && exam.isUp() && this.faults.get(pupil).size === 0;
       if (isHeard) await pupil.report({ isLeaving: true, heardAt: 0 });
+      if (isHeard && type === "lid" && pupil.outbox.length === 0) this.asleep.add(pupil.id);
       this.faults.get(pupil).set(type, exam.now());
     }
   }
@@ -142,6 +156,7 @@ class Model {
     const { exam } = this;
     for (let passed = 0; passed < seconds; passed += 1) {
       for (const [pupil, faults] of exam.isUp() ? this.faults : []) {
+        if (!faults.has("lid")) this.asleep.delete(pupil.id);
         if (faults.size === 0 && !this.isNearEnd()) {
           this.arrive(pupil);
           pupil.deliver();
@@ -196,6 +211,7 @@ class Model {
     }
 
     const teams = new Set(items.flatMap((item) => item.teams));
+    if (kind === "absent") for (const team of teams) this.absences.set(team, answer);
     if (kind === "unheard") for (const team of teams) this.givenUp.add(team);
     for (const work of this.works.filter(({ pupil, state }) => teams.has(pupil.id) && state === kind))
       work.state = answer === "accept" ? "counts" : "declined";
@@ -217,6 +233,24 @@ class Model {
     }
   }
 
+  /** The class grid, the list and the grades agree with each other, and with what the pupils did. */
+  async checkStates(items) {
+    const { node, pupils } = this.exam;
+    const states = new Map(pupilsAt(node).map(({ team, state }) => [team, state]));
+    const grades = await gradesAt(node);
+    for (const pupil of pupils) {
+      const state = states.get(pupil.id);
+      const { outage, isAbsent = false } = grades.teams.find(({ team }) => team === pupil.id);
+      const isListed = items.some(({ kind, teams }) => kind === "unheard" && teams.includes(pupil.id));
+      assert.deepEqual([isListed, outage === "missing-work"], [state === "unheard", state === "unheard"]);
+      assert.deepEqual([state === "absent", isAbsent], [!this.faults.has(pupil), !this.faults.has(pupil)]);
+      assert.ok(!isListed || !this.asleep.has(pupil.id), "a closed lid is taken for lost work");
+      const { points, isPending } = pointsIn(grades, pupil.id);
+      const isTested = !isPending && !items.some(({ kind }) => kind === "running" || kind.startsWith("final-tests"));
+      assert.ok(!isListed || !isTested || points < 1, "a pupil with full marks is awaited");
+    }
+  }
+
   async checkGrades() {
     const { node, pupils } = this.exam;
     const grades = await gradesAt(node);
@@ -224,7 +258,15 @@ class Model {
     const people = pupils.map(({ id, name }) => ({ id, name, status: "member" }));
     const book = gradeBookOf(people, [grades], { best: null, personOf: ({ team }) => team, now: this.exam.now() });
     assert.deepEqual(grades.warnings, []);
-    for (const pupil of pupils) {
+    for (const { id, name } of pupils.filter((pupil) => !this.faults.has(pupil))) {
+      assert.ok(this.absences.has(id), "the teacher was not asked about an absence");
+      const row = sheet.find(([first]) => first === name);
+      const { flags } = book.rows.find((each) => each.id === id).cells[0];
+      const expected = this.absences.get(id) === "accept" ? ["", ["excused"]] : [0, ["missing", "absent"]];
+      assert.deepEqual([row[headings.indexOf("Total")], flags], expected);
+      assert.match(row.at(-1), /^Absent/);
+    }
+    for (const pupil of this.faults.keys()) {
       const works = this.works.filter((work) => work.pupil === pupil);
       const story = JSON.stringify(works.map(({ points, at, state }) => [points, at - this.endsAt, state]));
       const expected = Math.max(0, ...works.filter(({ state }) => state === "counts").map(({ points }) => points));

@@ -151,5 +151,5 @@ test("the classroom guide leads from a class list and a folder of tests to grade
   assert.equal(rows.length, PUPILS.length);
   assert.deepEqual(rows[0], ["Zoë Müller", "9b", 100, 100, 100, 1]);
   assert.deepEqual(rows[1], ["Ada Lovelace", "9b", 75, 75, 75, 1]);
-  assert.deepEqual(rows[2], ["007", "9b", 0, 0, 0, 0, "No submissions"]);
+  assert.deepEqual(rows[2], ["007", "9b", 0, 0, 0, 0, "Absent; No submissions"]);
 });

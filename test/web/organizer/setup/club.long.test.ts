@@ -113,7 +113,7 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   await finish("week1.dikast-archive");
   const grades = await run("grades", "--json", ...data);
   assert.deepEqual(grades.lines[0].rows, [
-    ["Bob", "Bob", 0, 0, 0, 0, "No submissions"],
+    ["Bob", "Bob", 0, 0, 0, 0, "Absent; No submissions"],
     ["", "Ada", 100, 100, 100, 2, ""],
   ]);
   const roster = await rosterIn(contestsIn(at("data"))[0].directory);

@@ -13,6 +13,8 @@ export const classTexts = translated("organizer/classroom", {
   signedIn: (count: number, pupils: number) => `${count} of ${pupils} online`,
   online: "online",
   offline: "offline",
+  absent: "absent",
+  finished: "finished",
   neverSeen: "not signed in",
   nobody: "Nobody has joined yet.",
   stuck: "Stuck?",

@@ -5,6 +5,7 @@ import { translated } from "../../translated.ts";
 
 const kinds: Partial<Record<OpenKind, string>> = {
   "claimed-times": "Claimed times",
+  absent: "Absences",
   drafts: "Drafts",
   "late-work": "Late work",
   marks: "Marks",

@@ -79,6 +79,7 @@ export const peopleTexts = translated("organizer/people", {
     late: "late",
     excused: "excused",
     missing: "missing",
+    absent: "absent",
     disqualified: "disqualified",
     "not-due": "not due yet",
     pending: "submitted",

@@ -15,6 +15,8 @@ export const classroom: Translation<typeof classTexts> = {
   signedIn: (count, pupils) => `${count} de ${pupils} en línea`,
   online: "en línea",
   offline: "sin conexión",
+  absent: "ausente",
+  finished: "ha terminado",
   neverSeen: "no ha entrado",
   nobody: "Todavía no ha entrado nadie.",
   stuck: "¿Atascado?",

@@ -9,6 +9,16 @@ const items: OpenWords = {
   more: (count) => `y ${count} más`,
   names: (names, count) => `${names}${count > 0 ? ` y ${count} más` : ""}`,
   unheard: (names) => `puede faltar trabajo de quienes no dan señales desde antes del final: ${names}`,
+  lines: (...lines) => lines.join("\n"),
+  lastHeard: (name, time, hadEdits) =>
+    `Última señal de ${name}: ${time}${hadEdits === null ? "" : `, ${hadEdits ? "con" : "sin"} cambios por enviar`}.`,
+  absent: (name) => `no se presentó al examen: ${name}`,
+  laterSitting:
+    "También puedes darle otra convocatoria, en su página o con `dikast team extra-time NOMBRE 90m --from-now`.",
+  excuseAbsence: "Eximir",
+  isExcused: "El examen no cuenta para su total.",
+  countAsZero: "Contar como cero",
+  getsZero: "No recibe puntos, y las notas siguen indicando su ausencia.",
   lostTime: (length, lost, names) => `un corte de ${length} hizo perder hasta ${lost} a estos concursantes: ${names}`,
   pausedLonger: (length) => `los equipos sin conexión siguieron en pausa ${length} más`,
   submissionsOf: (count, names) => `${counted(count, "envío")} de ${names}`,
@@ -179,6 +189,7 @@ export const decisions: Translation<typeof openTexts> = {
   holds: (time) => `Las pruebas ocultas esperan hasta las ${time}.`,
   kinds: {
     "claimed-times": "Horas declaradas",
+    absent: "Ausencias",
     drafts: "Borradores",
     "late-work": "Trabajo tardío",
     marks: "Notas",

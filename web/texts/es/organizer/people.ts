@@ -84,6 +84,7 @@ export const people: Translation<typeof peopleTexts> = {
     late: "con retraso",
     excused: "exento",
     missing: "sin entregar",
+    absent: "ausente",
     disqualified: "descalificado",
     "not-due": "aún en plazo",
     pending: "entregado",

@@ -1,0 +1,46 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { openExam, STRICT_EXAM } from "./exam.ts";
+
+async function statesIn(exam) {
+  const { pupils } = await exam.call("presence", {});
+  return exam.pupils.map(({ id }) => pupils.find(({ team }) => team === id).state);
+}
+
+test("pupils: all go silent: only those who can still gain are unheard, each with their last contact", async (t) => {
+  const exam = await openExam(t);
+  const [ada, ben, cleo] = exam.pupils;
+  ada.sign();
+  ada.deliver();
+  exam.wait(5);
+  await ben.report({ hasEdits: true });
+  await cleo.report({ hasEdits: false });
+  assert.deepEqual(await statesIn(exam), ["working", "working", "working"]);
+  exam.wait(60);
+  assert.deepEqual(await statesIn(exam), ["finished", "unheard", "unheard"]);
+  const [{ advice }] = await exam.list();
+  assert.match(advice, /^guest 1 was last heard at .*:2\d.*, with unsent edits\.$/m);
+  assert.match(advice, /^guest 2 was last heard at .*, with no unsent edits\.$/m);
+  exam.s.world.crash(0);
+  await exam.restart();
+  exam.wait(15);
+  assert.equal((await exam.list())[0].advice, advice);
+});
+
+test("pupils: an absence: a look after the end changes nothing, and a later sitting answers it", async (t) => {
+  const exam = await openExam(t, { ...STRICT_EXAM, pupils: 1, absent: 1 });
+  const [ada] = exam.pupils;
+  assert.deepEqual(await exam.kinds(), ["running"]);
+  exam.wait(60);
+  await ada.visit();
+  assert.deepEqual([await exam.kinds(), await statesIn(exam)], [["absent"], ["absent"]]);
+  await exam.call("reopen-time", { team: ada.id, fromNowMs: 60_000, reason: "" });
+  await ada.visit();
+  assert.deepEqual([await exam.kinds(), await statesIn(exam)], [["extra-time"], ["working"]]);
+});
+
+test("pupils: an absence: a script still finalizes, with a warning", async (t) => {
+  const exam = await openExam(t, { ...STRICT_EXAM, pupils: 1, absent: 1 });
+  exam.wait(60);
+  assert.match((await exam.finalize()).warning, /absent from the exam: guest 0/);
+});
