@@ -127,12 +127,6 @@ export async function readContestSettings(root: string): Promise<ReturnType<type
   return settings === undefined ? NO_SETTINGS : readContestYaml(settings.text, settings.file, badValue, ignore);
 }
 
-/** The ids that the folder's settings list. Undefined if they list none, and so include every package. */
-export async function listedProblems(root: string): Promise<readonly string[] | undefined> {
-  const yaml = await readContestSettings(root);
-  return (await readEntries(root, yaml.problems, ignore))?.map(({ id }) => id);
-}
-
 /** Problems of contest.yaml, else of the first file beside it that names any. */
 async function readEntries(
   root: string,

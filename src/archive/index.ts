@@ -35,7 +35,7 @@ export { MATERIAL_FILE_BYTES_MAX, setMaterials, type StoredMaterial } from "./ma
 export { packageMaterials, storePackageMaterials } from "./package-materials.ts";
 export { pastIn, type PastContest } from "./past.ts";
 export { type Comparison, reexecute, type Reexecuted, type ReexecutionOutcome, reproduces } from "./reexecution.ts";
-export { combineArchives, gradesInArchive, gradesOf, gradeSpreadsheet, platformSpreadsheet } from "./results.ts";
+export { combineArchives, gradesInArchive, gradeSpreadsheet, platformSpreadsheet } from "./results.ts";
 export { type Spreadsheet, spreadsheetOf } from "./spreadsheet.ts";
 export type { SourceOpener } from "./secrets.ts";
 export * from "../../compat/archive.ts";

@@ -22,9 +22,8 @@ import {
   mergedBy,
   pointsFrom,
 } from "../classroom/rules/grades/index.ts";
-import { type Caveat, caveatsOf } from "../../protocol/ledger/administration/caveats.ts";
+import { caveatsOf } from "../../protocol/ledger/administration/caveats.ts";
 import { combinedAge } from "../../protocol/model/results-age.ts";
-import { counted } from "../../protocol/model/words.ts";
 import { contestsIn } from "../node/config/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
 import { type AuditedArchive, auditArchive, auditDirectory, type AuditOptions } from "./audit.ts";
@@ -49,17 +48,6 @@ const ARCHIVES_MAX = 200;
 export class ResultsError extends Error {
   override readonly name = "ResultsError";
   readonly code = "DIKAST_RESULTS";
-}
-
-/** Without `caveats`, the warnings cover only what the results themselves show. */
-export async function gradesOf(
-  results: ContestResults,
-  isRunning: boolean,
-  caveats?: readonly Caveat[],
-  platform?: Platform,
-): Promise<Spreadsheet> {
-  const warnings = caveats?.map((each) => caveatText(each, results.board.problems)) ?? warningsOf(results, isRunning);
-  return await gradeSpreadsheet(results, warnings, platform);
 }
 
 export async function gradeSpreadsheet(
@@ -213,14 +201,6 @@ function standingsOf(
     return { keys: person === undefined ? logins : [person, ...logins], listed: row?.listed };
   };
   return { name, board: { ...board, rows }, cluesOf };
-}
-
-function warningsOf({ submissions }: ContestResults, isRunning: boolean): readonly string[] {
-  const waiting = submissions.filter(({ verdict }) => verdict === undefined || verdict === "JE").length;
-  return [
-    ...(isRunning ? ["the contest has not ended yet"] : []),
-    ...(waiting > 0 ? [`${counted(waiting, "submission has", "submissions have")} no verdict yet`] : []),
-  ];
 }
 
 /** The log of an ended contest may stop before the end, so only finalizing shows that an archive is complete. */

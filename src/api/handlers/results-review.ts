@@ -1,18 +1,11 @@
 /** The organizer's review of the results, the warning that follows a finalization, and the scoreboard's notes. */
 import { setTimeout as sleep } from "node:timers/promises";
-import {
-  isCallingRoll,
-  isClosed,
-  type ParticipantState,
-  type ResultsReview,
-  type ReviewedSubmission,
-  reviewOf,
-} from "../../../sessions/index.ts";
+import { isCallingRoll, isClosed, type ParticipantState, type ReviewedSubmission } from "../../../sessions/index.ts";
 import { endOf, type ResultNotes, withOvertime } from "../../../protocol/contest/index.ts";
 import { claimsSinceFinalizing } from "../../../protocol/ledger/administration/caveats.ts";
 import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
 import { timeToAccept } from "../../../protocol/ledger/attestation.ts";
-import { displayNameOf, teamOf } from "../../../protocol/ledger/clusters/history.ts";
+import { displayNameOf } from "../../../protocol/ledger/clusters/history.ts";
 import { mayFinalizeAgain } from "./result-check.ts";
 import { resultNotesOf } from "../../../protocol/ledger/facts/notes.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
@@ -26,26 +19,13 @@ import { openItemsAt } from "./open-items/list.ts";
 /** A script may finalize in the first moment after the end, before anyone could answer the roll call. */
 const ROLL_CALL_MS = 3000;
 const POLL_MS = 100;
-const LISTED_MAX = 200;
+export const LISTED_MAX = 200;
 
 function isCalling(node: ServiceNode): boolean {
   const { live, now } = node.stateNow();
   if (live === null || !supports(live.basis.manifest, "facts")) return false;
   const isJustOver = now - (endOf(withOvertime(live.ledger.administration.timeline)) ?? 0) < ROLL_CALL_MS;
   return isCallingRoll(node.state, live) || (isJustOver && unheardGuests(node).length > 0);
-}
-
-/** The state machine knows which nodes are unheard, and the desk knows that of the guests' browsers. */
-export function reviewAt(node: ServiceNode): ResultsReview | null {
-  const review = reviewOf(node.state);
-  const maps = node.state.live?.ledger.maps;
-  if (review === null || maps === undefined) return null;
-  const { total, items } = review.unheard;
-  const named = new Set(items.map((each) => teamOf(maps, each.node)));
-  const guests = unheardGuests(node)
-    .filter((team) => !named.has(team))
-    .map((team) => ({ node: team, displayName: displayNameOf(maps, team) ?? team }));
-  return { ...review, unheard: { total: total + guests.length, items: [...items, ...guests].slice(0, LISTED_MAX) } };
 }
 
 /** The first of the claims that have arrived since the finalization, each with the time that can be accepted. */

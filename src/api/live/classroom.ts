@@ -1,7 +1,6 @@
 /** Handlers for a class: the teacher's choices, grades, individual windows and extra time. */
-import { blockersAt, blockerText, finalTestsOrder, logOf, confirmationProgress } from "../../../sessions/index.ts";
+import { finalTestsOrder, logOf, confirmationProgress } from "../../../sessions/index.ts";
 import { extraTimeFromNow } from "../../../protocol/contest/index.ts";
-import { caveatsOf } from "../../../protocol/ledger/administration/caveats.ts";
 import { hasFallback } from "../../../protocol/ledger/clusters/attendance.ts";
 import { rankedOf } from "../../../protocol/ledger/clusters/history.ts";
 import { DURATION_MS_MAX } from "../../../protocol/model/messages/manifest.ts";
@@ -23,7 +22,7 @@ import { openItemsAt } from "../handlers/open-items/list.ts";
 import { settle } from "../handlers/ordering.ts";
 import { pupilsAt } from "../handlers/pupils.ts";
 
-export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> = {
+export const CLASSROOM_HANDLERS: Handlers<Omit<typeof CLASSROOM_OPERATIONS, "caveats" | "blockers">, Context> = {
   classroom: async (context) => ({ type: "classroom", ...(await classroomOf(context)) }),
   presence: async (context) => ({
     type: "presence",
@@ -44,16 +43,8 @@ export const CLASSROOM_HANDLERS: Handlers<typeof CLASSROOM_OPERATIONS, Context> 
     allowsLate: manifest?.registration.late === true,
     hasFallback: manifest !== null && hasFallback(manifest),
   }),
-  caveats: ({ state }) => {
-    const log = logOf(state);
-    return { type: "caveats", caveats: log === null ? [] : caveatsOf(log.ledger, state.now) };
-  },
   "kept-backup": ({ dataDirectory }) => ({ type: "kept-backup", kept: keptBackupIn(rootOf(dataDirectory)) }),
   confirmations: ({ state }) => ({ type: "confirmations", ...confirmationProgress(state, startedContest(state)) }),
-  blockers: ({ state }) => {
-    const blockers = state.live === null ? [] : blockersAt(state, state.live);
-    return { type: "blockers", blockers: blockers.map((each) => ({ ...each, text: blockerText(each) })) };
-  },
   settle: async (context, { blocker, force, despite }) =>
     await settle(context, blocker, { force, ...(despite && { despite }) }),
   "rejudge-and-apply": async ({ node }, request) => ({

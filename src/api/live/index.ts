@@ -15,6 +15,7 @@ import { VENUE_HANDLERS } from "./venue.ts";
 import { MARK_HANDLERS } from "./marks.ts";
 import { RESCUE_HANDLERS } from "./rescue.ts";
 import { OPEN_ITEM_HANDLERS } from "./open-items.ts";
+import { OLDER_LIST_HANDLERS } from "../../../compat/open-lists.ts";
 
 export const LIVE_ROUTES: Routes<Context> = implement(OPERATIONS, {
   ...CLASSROOM_HANDLERS,
@@ -23,6 +24,7 @@ export const LIVE_ROUTES: Routes<Context> = implement(OPERATIONS, {
   ...MARK_HANDLERS,
   ...RESCUE_HANDLERS,
   ...OPEN_ITEM_HANDLERS,
+  ...OLDER_LIST_HANDLERS,
   ...NODE_HANDLERS,
   ...ORGANIZER_HANDLERS,
   ...ROSTER_HANDLERS,

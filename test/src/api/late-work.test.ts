@@ -5,7 +5,7 @@ import { unattestedClaim } from "../../../protocol/ledger/attestation.ts";
 import { combinedAge } from "../../../protocol/model/results-age.ts";
 import { recordVisit } from "../../../src/api/handlers/presence.ts";
 import { noteReport, unheardGuests } from "../../../src/api/handlers/unheard-guests.ts";
-import { gradesOf } from "../../../src/archive/index.ts";
+import { gradeSpreadsheet } from "../../../src/archive/index.ts";
 import { resultsIn } from "../../../src/classroom/rules/results/index.ts";
 import { begin } from "../../sim/forks/script.ts";
 import { finalize } from "../../sim/rules/liars.ts";
@@ -17,12 +17,12 @@ const id = s.submit(1);
 s.until(70);
 
 test("grades: they say whether they are final, and work that only missed the finalization is not late", async () => {
-  assert.equal((await gradesOf(resultsIn(s.ledger()), false)).age.final, false);
+  assert.equal((await gradeSpreadsheet(resultsIn(s.ledger()), [])).age.final, false);
   assert.equal(finalize(s), "ordered");
   const logged = s.ledger().submissions.get(id);
   const held = { ...logged, id: "held", practice: true, heldOut: "not-finalized", claimedAt: logged.at - 5 };
   const results = resultsIn({ ...s.ledger(), submissions: new Map([["held", held]]) });
-  const { age, rows } = await gradesOf(results, false);
+  const { age, rows } = await gradeSpreadsheet(results, []);
   assert.deepEqual([age.final, results.late], [true, []]);
   assert.equal(rows[1].at(-1), "Has work that counts once you finalize again");
   assert.equal(unattestedClaim(s.ledger(), held), undefined);

@@ -12,6 +12,7 @@ import {
   combineArchives,
   gradesInArchive,
   gradesOf,
+  gradeSpreadsheet,
   spreadsheetOf,
 } from "../../../src/archive/index.ts";
 import { resultsIn } from "../../../src/classroom/rules/results/index.ts";
@@ -115,7 +116,7 @@ test("grades from an archive: the host adds its list's order and columns, its na
   assert.match(warnings[2], /^left out, because Moodle could not identify them: Zoe; team 2/);
 });
 
-test("grades of a running contest: the warnings come from its caveats, or else from its submissions", async () => {
+test("the released `gradesOf`: the warnings come from its caveats, or else from its submissions", async () => {
   const results = resultsIn(quiz.audit.ledger);
   const [first, second] = results.submissions;
   const warningsOf = async (submissions, ...rest) => (await gradesOf({ ...results, submissions }, ...rest)).warnings;
@@ -148,7 +149,7 @@ for (const [headings, own, expected] of [
       ["team 1", "other"],
       ["team 2", "c"],
     ]);
-    const { rows } = await gradesOf({ ...resultsIn(quiz.audit.ledger), classList, usernames }, false);
+    const { rows } = await gradeSpreadsheet({ ...resultsIn(quiz.audit.ledger), classList, usernames }, []);
     assert.deepEqual(
       rows.slice(1, 4).map((row) => row.slice(0, headings.split(",").length).join()),
       expected,

@@ -44,3 +44,20 @@ test("pupils: an absence: a script still finalizes, with a warning", async (t) =
   exam.wait(60);
   assert.match((await exam.finalize()).warning, /absent from the exam: guest 0/);
 });
+
+test("released lists: they follow the one list, and drop what was answered there", async (t) => {
+  const exam = await openExam(t);
+  const [ada, ben] = exam.pupils;
+  assert.equal((await exam.call("blockers", {})).blockers[0].text, (await exam.list())[0].text);
+  ada.sign();
+  ben.sign();
+  ben.deliver();
+  exam.wait(60);
+  ada.deliver();
+  exam.wait(10);
+  const { unheard } = (await exam.call("results-review", {})).review;
+  assert.deepEqual(unheard.items.map(({ displayName }) => displayName).sort(), ["guest 0", "guest 2"]);
+  assert.deepEqual((await exam.call("caveats", {})).caveats, [{ type: "delayed", count: 1 }]);
+  await exam.answer("claimed-times", "decline");
+  assert.deepEqual((await exam.call("caveats", {})).caveats, []);
+});

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { gradesOf } from "../../../../src/archive/results.ts";
+import { gradeSpreadsheet } from "../../../../src/archive/results.ts";
 import { pastSubmissionOf } from "../../../../protocol/contest/history.ts";
 import { planImport } from "../../../../src/node/roster/index.ts";
 import { readRoster } from "../../../../src/classroom/lists/index.ts";
@@ -183,7 +183,7 @@ test("grades: a class list keeps its order and columns, and someone who is not o
 test("grades: a team that was added by hand has its name and username in the list's columns", async () => {
   const classList = new Map([["Owls", { position: 0, headings: ["Team", "Username"], rows: [["Owls", "t1"]] }]]);
   const results = { ...contest("9b", "ioi", { Owls: [], Larks: [["A", 50]] }), classList };
-  const { rows } = await gradesOf({ ...results, usernames: new Map([["Larks", "larks"]]) }, false, []);
+  const { rows } = await gradeSpreadsheet({ ...results, usernames: new Map([["Larks", "larks"]]) }, []);
   assert.deepEqual(rows.at(-1).slice(0, 3), ["Larks", "larks", 50]);
 });
 
@@ -191,7 +191,7 @@ test("grades for Canvas: a school's list with the columns ID and Section does no
   const classList = new Map([
     ["Ada", { position: 0, headings: ["Name", "ID", "Section"], rows: [["Ada", "1815", "B"]] }],
   ]);
-  const { rows } = await gradesOf({ ...contest("9b", "ioi", { Ada: [] }), classList }, false, [], "canvas");
+  const { rows } = await gradeSpreadsheet({ ...contest("9b", "ioi", { Ada: [] }), classList }, [], "canvas");
   assert.deepEqual(rows.at(-1).slice(0, 3), ["Ada", "", "1815"]);
 });
 
