@@ -1,5 +1,6 @@
 /** Tells a node's terminal when it has become the sage, and what it means that the last sage has stopped. */
 import { logFailure } from "../../../system/errors/index.ts";
+import { ifUnavailable } from "../../../src/api/client/index.ts";
 import { inviteOf } from "../../../src/api/service/index.ts";
 import type { Served } from "../../../src/host/contest-run.ts";
 import type { Follow } from "../../../src/host/follow.ts";
@@ -16,7 +17,7 @@ export function followAuthority(node: RunningNode, { service, stopped }: Served,
   });
   const terminal = otherTerminal.getStore();
   const explain = async (): Promise<void> => {
-    const note = stoppedSageNote(await service.ask("successors", {}));
+    const note = stoppedSageNote(await service.ask("successors", {}).catch(ifUnavailable(undefined)));
     if (note === null) return;
     const say = (): void => printNote(`${forTerminal(note, undefined, "stderr")}\n`);
     if (terminal === undefined) say();
