@@ -12,5 +12,5 @@ export function LeftOut({ board }: { readonly board: Board }) {
 
 export function FinalResults() {
   const isFinal = status.value?.final === true;
-  return isFinal || hello.value?.archived === true ? <ResultCheck isFinal={false} /> : null;
+  return isFinal || hello.value?.archived === true ? <ResultCheck /> : null;
 }

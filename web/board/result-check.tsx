@@ -20,7 +20,6 @@ import type { Tone } from "../parts/verdict.tsx";
 import { resource } from "../resource.ts";
 import { status } from "../state/contest.ts";
 import { guest } from "../state/guest.ts";
-import { boardTexts } from "../texts/en/board.ts";
 import { checkTexts } from "../texts/en/check.ts";
 import { loadTexts } from "../texts/index.ts";
 import { Row } from "./row.tsx";
@@ -46,30 +45,21 @@ export async function currentOutcome(): Promise<ReturnType<typeof outcomeOf> | u
   return check == null ? undefined : outcomeOf(check);
 }
 
-/** With `isFinal`, the page shows the whole final scoreboard below it. */
-export function ResultCheck({ isFinal }: { readonly isFinal: boolean }) {
+export function ResultCheck() {
   const [isOpen, setOpen] = useState(false);
   useEffect(() => void (reply.isKnown && reply.reload()), [status.value?.hasLateFacts, status.value?.undelivered]);
   const { check = null, evidence = [] } = reply.value ?? {};
   const outcome = check && outcomeOf(check);
-  const words = boardTexts();
-  if (outcome === null && !isFinal) return null;
+  if (outcome === null) return null;
   return (
     <>
-      <div class={`message frozen result-check tone-${outcome?.tone ?? "good"}`}>
-        {isFinal && (outcome?.tone ?? "good") === "good" && (
-          <p>
-            {words.final} <a href="/thanks">{words.check}</a>
-          </p>
-        )}
-        {outcome !== null && (
-          <p>
-            {outcome.title}{" "}
-            <button type="button" class="button compact" onClick={() => setOpen(true)}>
-              {checkTexts().open}
-            </button>
-          </p>
-        )}
+      <div class={`message frozen result-check tone-${outcome.tone}`}>
+        <p>
+          {outcome.title}{" "}
+          <button type="button" class="button compact" onClick={() => setOpen(true)}>
+            {checkTexts().open}
+          </button>
+        </p>
       </div>
       {isOpen && check !== null && <Differences check={check} evidence={evidence} onClose={() => setOpen(false)} />}
     </>

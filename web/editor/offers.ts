@@ -42,7 +42,7 @@ export function answerOffers(bench: Workbench, chosen?: Version): void {
   answered.value = [...answered.peek(), ...offers.map((offer) => nameOf(bench, offer))].slice(-ANSWERS_MAX);
   for (const { language, files } of offers.toReversed())
     if (!isSame(files, chosen?.files ?? [])) keepVersion({ contest, problem, language }, files);
-  if (chosen !== undefined) bench.restore(chosen);
+  if (chosen !== undefined) bench.openVersion(chosen);
 }
 
 /** A draft that this browser has loaded is not offered after it was continued here. */

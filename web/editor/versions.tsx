@@ -18,7 +18,7 @@ export function Versions({ bench, onClose }: { readonly bench: Workbench; readon
               type="button"
               class="button compact"
               onClick={() => {
-                bench.restore(version);
+                bench.openVersion(version);
                 onClose();
               }}
             >

@@ -146,7 +146,7 @@ export class Workbench {
   }
 
   /** What the editor had becomes an earlier version in turn. */
-  restore({ language, files }: Version): void {
+  openVersion({ language, files }: Version): void {
     this.#keepVersion(files);
     this.openDraft(language);
     this.replace(files);
