@@ -166,10 +166,9 @@ function ContestClock() {
   const hasBegun = state.type !== "unknown" && state.type !== "before";
   const isFrozen = status.value?.frozen === true && hasBegun && rules.value !== null && !isHiddenBoard.value;
   const { stage } = statusLineOf(status.value);
-  // The status arrives before the contest's times.
-  if (state.type === "unknown" && stage !== "waiting") return null;
   const label = {
-    unknown: words.unknown,
+    // A page that is still loading does not know the times either.
+    unknown: stage === "waiting" ? words.unknown : "…",
     before: words.startsIn,
     running: words.left,
     paused: words.paused,

@@ -58,7 +58,7 @@ export class Workbench {
   /** The files that were last submitted, as far as this editor knows. */
   readonly #submitted = signal<readonly SourceFile[] | undefined>(undefined);
   readonly isSubmitted = computed(() => isSame(this.files.value, this.#submitted.value ?? []));
-  /** Null once the code has changed again. */
+  /** Null once the code has changed again, or was submitted. */
   readonly carried = signal<Carried | null>(null);
   /** A personal template can change while the editor still shows it. */
   readonly #seenTemplates = new Set([""]);
@@ -268,7 +268,10 @@ export class Workbench {
 
   /** The reply can take long, so the draft may have changed, or this editor may be closed. */
   noteSubmitted(language: Language, files: readonly SourceFile[]): void {
-    if (language === this.language.peek()) this.#submitted.value = files;
+    if (language === this.language.peek()) {
+      this.#submitted.value = files;
+      this.carried.value = null;
+    }
     this.save();
     const id = { ...this.#draftId(), language };
     markTouched(id);

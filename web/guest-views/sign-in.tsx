@@ -131,6 +131,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
         {fault.value !== "" && (
           <p class="message tone-bad" role="alert">
             {fault.value}
+            {isTaken.value && <strong>{words.ifYours}</strong>}
           </p>
         )}
         <button type="submit" class="button primary" disabled={isBusy.value || name.value.trim() === ""}>

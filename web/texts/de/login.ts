@@ -39,6 +39,7 @@ export const login: Translation<typeof loginTexts> = {
       "Schreib dir dieses Passwort auf. Mit ihm und deinem Namen kannst du oder dein Team sich auf jedem Gerät anmelden. Auch die Veranstalter können es nachsehen.",
     writeDown: "Schreib dir dein Passwort auf, damit du zurückkommen kannst.",
     show: "Anzeigen",
+    ifYours: "Wenn das dein Name ist, melde dich mit seinem Passwort an.",
     keyMore:
       "Ein Schlüssel in diesem Browser weist dich aus. Wer ihn hat, kann in deinem Namen handeln. Speichere eine Kopie, wenn das Gerät geteilt oder unzuverlässig ist.",
     toDevice: "Anderes Gerät verwenden",

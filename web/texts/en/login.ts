@@ -37,6 +37,7 @@ export const loginTexts = translated("login", {
       "Write this password down. With your name, it signs you or a teammate in on any device. The organizers can also look it up.",
     writeDown: "Write down your password, so that you can come back.",
     show: "Show it",
+    ifYours: "If this name is yours, sign in with its password.",
     keyMore:
       "A key stored in this browser identifies you. Anyone with this key can act as you. Save a copy if this device is shared or unreliable.",
     toDevice: "Use another device",

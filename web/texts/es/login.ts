@@ -37,6 +37,7 @@ export const login: Translation<typeof loginTexts> = {
       "Apunta esta contraseña. Con ella y tu nombre, tú o tu equipo podéis entrar desde cualquier dispositivo. La organización también puede consultarla.",
     writeDown: "Apunta tu contraseña para poder volver.",
     show: "Mostrarla",
+    ifYours: "Si este nombre es tuyo, inicia sesión con su contraseña.",
     keyMore:
       "Una clave guardada en este navegador te identifica. Cualquiera que la tenga puede actuar en tu nombre. Guarda una copia si el dispositivo es compartido o poco fiable.",
     toDevice: "Usar otro dispositivo",

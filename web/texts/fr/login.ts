@@ -39,6 +39,7 @@ export const login: Translation<typeof loginTexts> = {
       "Notez ce mot de passe. Avec votre nom, il vous connecte, vous ou un coéquipier, sur tout appareil. Les organisateurs peuvent aussi le retrouver.",
     writeDown: "Notez votre mot de passe pour pouvoir revenir.",
     show: "L’afficher",
+    ifYours: "Si ce nom est le vôtre, connectez-vous avec son mot de passe.",
     keyMore:
       "Une clé enregistrée dans ce navigateur vous identifie. Quiconque la possède peut agir en votre nom. Gardez-en une copie si cet appareil est partagé ou peu fiable.",
     toDevice: "Utiliser un autre appareil",

@@ -38,6 +38,7 @@ export const login: Translation<typeof loginTexts> = {
       "Anote esta senha. Com ela e seu nome, você ou um colega de equipe entra em qualquer dispositivo. A organização também pode consultá-la.",
     writeDown: "Anote sua senha para poder voltar.",
     show: "Mostrar",
+    ifYours: "Se este nome é seu, entre com a senha dele.",
     keyMore:
       "Uma chave guardada neste navegador identifica você. Quem a tiver pode agir em seu nome. Salve uma cópia se o dispositivo for compartilhado ou pouco confiável.",
     toDevice: "Usar outro dispositivo",

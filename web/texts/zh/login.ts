@@ -35,6 +35,7 @@ export const login: Translation<typeof loginTexts> = {
     passwordMore: "请记下此密码。你或队友可以用名字和此密码在任何设备上登录。主办方也能查到它。",
     writeDown: "请记下密码，以便再次登录。",
     show: "显示",
+    ifYours: "如果这是你的名字，请用它的密码登录。",
     keyMore:
       "此浏览器中的密钥代表你的身份，任何持有它的人都能以你的身份操作。如果设备是公用的或不可靠，请保存一份副本。",
     toDevice: "使用其他设备",
