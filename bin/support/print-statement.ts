@@ -82,7 +82,10 @@ export function problemText(page: ProblemPage, { columns, language, pathOf, isBo
   };
   const body =
     statement?.format === "html"
-      ? statementText(statement.html, { columns, figure: placeOf, sample })
+      ? [
+          ...doubtsOf(statement, placeOf).map(wrapped),
+          statementText(statement.html, { columns, figure: placeOf, sample }),
+        ].join("\n\n")
       : wrapped(statement ? `The statement is a PDF: ${placeOf(statement.file)}` : "The package has no statement.");
   if (isBodyOnly === true) return body;
   const attached = attachments.map(({ file }) => pathOf?.(file));
@@ -93,6 +96,15 @@ export function problemText(page: ProblemPage, { columns, language, pathOf, isBo
     ...[...unplaced.keys()].map(sample),
     ...(attached.length === 0 ? [] : [wrapped(`${counted(attached.length, "attachment")}: ${where}`)]),
   ].join("\n\n");
+}
+
+function doubtsOf(
+  { warnings, pdf }: { readonly warnings: readonly string[]; readonly pdf?: string },
+  placeOf: (file: string) => string,
+): string[] {
+  if (warnings.length === 0) return [];
+  const notice = "Parts of this statement could not be displayed";
+  return [pdf === undefined ? `${notice}: ${warnings.join("; ")}` : `${notice}. Read the jury's PDF: ${placeOf(pdf)}`];
 }
 
 const verbatim = (text: string): string => printable(text.replaceAll("\r\n", "\n")).replace(/\n$/, "");

@@ -56,8 +56,8 @@ export class Budget {
     this.#warnings.add(`the rest of the statement is not shown: ${reason}`);
   }
 
-  read(): void {
-    this.#read += 1;
+  read(characters = 1): void {
+    this.#read += characters;
     if (this.#read > CHARACTERS_READ_MAX) this.stop("its macros produce too much text");
   }
 

@@ -5,7 +5,7 @@
 import { Parser } from "htmlparser2";
 import MarkdownIt from "markdown-it";
 import type { StatementType } from "../../protocol/model/statement-files.ts";
-import { withoutFormulaComments } from "./formula-comments.ts";
+import { withoutFormulaComments, withoutHiddenLatex } from "./formula-comments.ts";
 import { withoutLatexComments } from "./latex/comments.ts";
 import { isLegalNotice } from "./legal-notice.ts";
 
@@ -14,7 +14,7 @@ const MARKDOWN_TOKEN =
   /\\.|(`+)(?!`)(?:(?:[^\n]|\n(?![ \t]*(?:\n|<!--))){0,2000}?(?<!`)\1(?!`))?|<!--|^( {0,3}\[[^\]\n^]{1,100}\]: *(?:#|<>)) *(?:\((?:[^()\n]|\n(?![ \t]*\n)){0,5000}\)|"(?:[^"\n]|\n(?![ \t]*\n)){0,5000}"|["'(]).*/gm;
 
 /** YAML between `---` lines, or TOML between `+++` lines. */
-const FRONT_MATTER =
+export const FRONT_MATTER =
   /^(---|\+\+\+)[ \t]*\r?\n((?:#.*\r?\n){0,99}[\w-][\w -]{0,99}[:=][^]*?)\n(?:\1|\.{3})[ \t]*(?=\r?\n|$)/;
 const SETTING_LINE = /^(?:$|[\s#[\]}-]|[^:=]{1,100}[:=])/;
 
@@ -23,7 +23,8 @@ export function withoutComments(sources: readonly { readonly text: string; reado
   const latex = withoutLatexComments(sources.filter(({ type }) => type === "tex").map(({ text }) => text));
   return sources.map(({ text, type }) => {
     if (type === "tex") return latex.shift() ?? "";
-    if (type === "md") return withoutFormulaComments(withoutMarkdownComments(withoutFrontMatter(text)), type);
+    if (type === "md")
+      return withoutHiddenLatex(withoutFormulaComments(withoutMarkdownComments(withoutFrontMatter(text)), type));
     return type === "html" ? withoutFormulaComments(withoutHtmlComments(text), type) : text;
   });
 }

@@ -26,7 +26,7 @@ export class FormulaFinder {
     if (opening === undefined) return undefined;
     const start = position + opening.length;
     const closing = environment === undefined ? (CLOSING[opening] ?? opening) : `\\end{${environment}}`;
-    const at = this.#find(closing, start);
+    const at = (opening === "$" ? this.#findUneven(start) : undefined) ?? this.#find(closing, start);
     const end = at + closing.length;
     if (end > limit) return undefined;
     if (environment !== undefined) return { tex: this.#text.slice(position, end), display: true, end };
@@ -46,6 +46,15 @@ export class FormulaFinder {
       if (found !== undefined) start = found.end - 1;
       else if (this.#text[start] === "\\") start += 1;
     }
+  }
+
+  /** `$a*b $` has a space on one side only. Unlike "$5 or $x$", it has an operator and no words, or is one letter. */
+  #findUneven(start: number): number | undefined {
+    const tex = /^(?:\\.|[^\\$\n`])+(?=\$(?![\w\\]))/.exec(this.#text.slice(start, start + 300))?.[0];
+    if (tex === undefined || tex.startsWith(" ") === tex.endsWith(" ")) return undefined;
+    if (/\d/.test(this.#text[start - 2] ?? "")) return undefined;
+    const hasWords = /(?<![\\{\p{L}])\p{L}{3}/u.test(tex);
+    return !hasWords && /[\\^_*=<>+]|^ ?[A-Za-z] ?$/.test(tex) ? start + tex.length : undefined;
   }
 
   /** Returns Infinity if the formula is not closed. */

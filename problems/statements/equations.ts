@@ -24,6 +24,8 @@ export class Equations {
   }
 
   formula(source: string, display: boolean): Html {
+    if (/(?<!\\)%/.test(source.slice(source.lastIndexOf("\n") + 1)))
+      this.#budget.warn("a % hides the rest of a formula; a percent sign is written \\%");
     const tex = this.#numbered(source.trim());
     const isDisplay = display || ENVIRONMENT.test(source.trim());
     if (tex.search(REFERENCE) < 0) return formula(tex, isDisplay, this.#budget);

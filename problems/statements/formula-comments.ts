@@ -1,18 +1,15 @@
 /** Removes `%` comments from the formulas of Markdown and HTML. Anywhere else, a percent sign is text. */
 import { Parser } from "htmlparser2";
-import MarkdownIt from "markdown-it";
-import footnote from "markdown-it-footnote";
 import { Budget } from "./budget.ts";
 import { FormulaFinder } from "./delimiters.ts";
 import { isLegalNotice } from "./legal-notice.ts";
-import { formulas } from "./markdown/formulas.ts";
-import { CHARACTERS_MAX, NESTING_MAX } from "./markdown/read.ts";
-import { tags } from "./markdown/tags.ts";
+import { withoutLatexComments } from "./latex/comments.ts";
+import { TOKEN } from "./latex/tokens.ts";
+import { CHARACTERS_MAX, markdownParser } from "./markdown/read.ts";
 import { formula } from "./math.ts";
 
 /** markdown-it reports no positions within a line, so each percent sign carries its own through the parser. */
 const MARK = /\uE000\d+\uE001/g;
-const TOKEN = /\\verb\*?([^A-Za-z\n]).{0,200}?\1|\\.|%\uE000(\d+)\uE001.*/g;
 const CODE_TAG = /^(?:pre|code|tt|kbd|samp|script|style)$/;
 
 export function withoutFormulaComments(text: string, type: "md" | "html"): string {
@@ -31,9 +28,24 @@ export function withoutFormulaComments(text: string, type: "md" | "html"): strin
   return kept + text.slice(from);
 }
 
+/** Removes what the LaTeX inside Markdown hides in other ways, such as the argument of an empty macro. */
+export function withoutHiddenLatex(text: string): string {
+  if (!text.includes("\\")) return text;
+  const tokens = markdownParser()
+    .parse(text.slice(0, CHARACTERS_MAX), {})
+    .flatMap((token) => token.children ?? [token]);
+  const pieces = tokens.filter(({ type }) => type === "latex").map(({ content }) => content);
+  const cleaned = withoutLatexComments(pieces);
+  let kept = text;
+  for (const [index, piece] of pieces.entries())
+    if (cleaned[index] !== piece) kept = kept.replaceAll(piece, () => cleaned[index] ?? "");
+  return kept;
+}
+
 function commentsIn(tex: string, budget: Budget): { readonly at: number; readonly comment: string }[] {
   return [...tex.matchAll(TOKEN)].flatMap((match) => {
-    const [written, , at] = match;
+    const [written] = match;
+    const at = /^%\uE000(\d+)/.exec(written)?.[1];
     if (at === undefined) return [];
     // `$\text{50%}$` cannot be typeset, so contestants read its source and need all of it.
     if (match.index + written.length === tex.length && !isTypeset(tex, budget)) return [];
@@ -48,14 +60,10 @@ function isTypeset(tex: string, budget: Budget): boolean {
 }
 
 function markdownFormulas(text: string): string[] {
-  const markdown = new MarkdownIt({ maxNesting: NESTING_MAX });
-  markdown.use(footnote);
-  formulas(markdown, () => "");
-  tags(markdown);
-  return markdown
+  return markdownParser()
     .parse(text, {})
     .flatMap((token) => token.children ?? [token])
-    .filter(({ type, info }) => type === "formula" || (type === "fence" && info.trim() === "math"))
+    .filter(({ type, info }) => type === "formula" || type === "latex" || (type === "fence" && info.trim() === "math"))
     .map(({ content }) => content);
 }
 

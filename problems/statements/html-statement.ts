@@ -2,6 +2,7 @@
 import { FormulaFinder } from "./delimiters.ts";
 import { Equations } from "./equations.ts";
 import { type Html, plainText } from "./html.ts";
+import { reportRawMarkup } from "./raw-markup.ts";
 import { sanitize, type SanitizeOptions } from "./sanitize.ts";
 
 const TRIPLE_DOLLARS = /\${3}([\w\\][^$\n]{0,500})\${3}/;
@@ -23,7 +24,9 @@ export function readHtml(source: string, title: string, { images, budget }: Sani
       nodes.push(text.slice(from, start), equations.formula(tex, display));
       from = end;
     }
-    return [...nodes, text.slice(from)];
+    nodes.push(text.slice(from));
+    for (const node of nodes) if (typeof node === "string") reportRawMarkup(node, budget);
+    return nodes;
   };
   return withoutTitle(sanitize(source, { images, budget, text: withFormulas }), title);
 }

@@ -23,6 +23,8 @@ export class Images {
     listing: new Set(),
     file: new Set(),
   };
+  /** False if a link to a file does not count as a use. */
+  followsLinks = true;
   readonly #problem: string;
   /** Below the package, with a slash at the end. */
   readonly #folder: string;
@@ -58,6 +60,7 @@ export class Images {
 
   /** Records a file that the statement refers to without showing it. */
   mention(name: string): void {
+    if (!this.followsLinks) return;
     const found = this.#use(this.#find(name), "file") ?? this.file(name, LATEX_SOURCE.test(name) ? "source" : "file");
     if (found === undefined) this.source(name);
   }
@@ -116,7 +119,10 @@ export class Images {
       const stem = candidate.slice(0, -".pdf".length);
       return [".svg", ".png"].map((other) => stem + other).find((other) => this.#files.has(other)) ?? candidate;
     }
-    return undefined;
+    if (!SHOWN.test(path) && !UNDRAWN.test(path)) return undefined;
+    // A repository often keeps only the drawing from which the figure is built. A PDF may be a whole document.
+    const endings = ENDINGS.filter((ending) => SHOWN.test(ending) || (ending === ".pdf" && path.endsWith(".eps")));
+    return endings.map((ending) => path.replace(/\.\w+$/, ending)).find((other) => this.#files.has(other));
   }
 }
 

@@ -11,10 +11,12 @@
  */
 import { plainProblemName, type StatementFile, statementFiles } from "../../protocol/model/statement-files.ts";
 import { Budget, SOURCE_BYTES_MAX } from "./budget.ts";
+import { FRONT_MATTER, withoutComments } from "./comments.ts";
 import { readHtml, withoutTitle } from "./html-statement.ts";
 import { element, type Html, plainText, toHtml } from "./html.ts";
 import { type FileUse, Images } from "./images.ts";
 import { Latex, type Surroundings } from "./latex/latex.ts";
+import { definitionsFor } from "./latex/preamble.ts";
 import { readMarkdown } from "./markdown/index.ts";
 import { mentionedFiles } from "./mentions.ts";
 import type { PackageFile, ProblemFiles, RenderedProblem, RenderedSample, RenderedStatement } from "./model.ts";
@@ -24,12 +26,13 @@ import { samplesOf } from "./samples.ts";
 import { decodeStatementFile } from "./text.ts";
 import { wordsOf } from "./words.ts";
 
-export { withoutComments } from "./comments.ts";
 export { creditOf, requiresCredit } from "./credit.ts";
 export { isLicenceFile } from "./legal-notice.ts";
-export { decodeStatementFile, type FileUse };
+export { decodeStatementFile, type FileUse, withoutComments };
 export type { PackageFile, ProblemFiles, RenderedProblem, RenderedSample, RenderedStatement };
 
+/** problemtools and BAPCtools build the statement for DOMjudge under this name, beside problem.yaml. */
+export const BUILT_PDF = "problem.pdf";
 const STATEMENTS_MAX = 50;
 const TITLE_CHARACTERS_MAX = 300;
 
@@ -38,7 +41,14 @@ export function renderProblem(problem: ProblemFiles): RenderedProblem {
   const names = namesOf(problem.files);
   const all = statementFiles(problem.files.map(({ path }) => path));
   const shown = shownStatements(all);
-  const statements = shown.map((source) => statement(problem, source, samples, names));
+  const statements = shown.map((source) => {
+    const rendered = statement(problem, source, samples, names);
+    if (rendered.format === "pdf" || rendered.warnings.length === 0) return rendered;
+    const own = all.find(({ type, language }) => type === "pdf" && language === source.language);
+    const isMain = shown.length === 1 || source.language === "en";
+    const pdf = own ?? problem.files.find(({ path }) => isMain && path === BUILT_PDF);
+    return pdf === undefined ? rendered : { ...rendered, pdf: pdf.path };
+  });
   // A PDF beside a text statement is offered for download.
   const pdfs = new Set(all.filter((each) => each.type === "pdf" && !shown.includes(each)).map(({ path }) => path));
   const attached = problem.files.filter(({ path }) => path.startsWith("attachments/"));
@@ -63,11 +73,16 @@ export function shownStatements(all: readonly StatementFile[]): StatementFile[] 
 }
 
 /** The documents and the files that they use, by path. The sources among `files` must have no comments. */
-export function filesUsedBy(documents: readonly StatementFile[], files: readonly PackageFile[]): Map<string, FileUse> {
+export function filesUsedBy(
+  documents: readonly StatementFile[],
+  files: readonly PackageFile[],
+  followsLinks = true,
+): Map<string, FileUse> {
   const samples = samplesOf(files);
   const found = documents.map(({ path, folder, language, type }) => {
     const budget = new Budget();
     const images = new Images("", folder, files, budget);
+    images.followsLinks = followsLinks;
     const own = images.file(path.slice(folder.length), type === "pdf" ? "file" : "source");
     if (own === undefined || type === "pdf") return images.used;
     const places = new SamplePlaces(samples, budget);
@@ -81,6 +96,15 @@ export function filesUsedBy(documents: readonly StatementFile[], files: readonly
   for (const use of ["file", "source", "listing"] as const)
     for (const { path } of found.flatMap((used) => [...used[use]])) uses.set(path, use);
   return uses;
+}
+
+/** Puts the macros that a statement needs from its contest's preambles before its text. */
+export function withMacros(text: string, type: "tex" | "md", preambles: readonly string[]): string {
+  const definitions = definitionsFor(withoutComments([{ text, type }]).join(""), preambles);
+  if (definitions.length === 0) return text;
+  if (type === "tex") return [...definitions, text].join("\n");
+  const settings = FRONT_MATTER.exec(text)?.[0] ?? "";
+  return [settings, ...definitions, text.slice(settings.length)].join("\n\n").trimStart();
 }
 
 function textOf({ bytes }: PackageFile): string {

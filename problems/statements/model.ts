@@ -31,6 +31,8 @@ export type RenderedStatement =
        */
       readonly html: string;
       readonly warnings: readonly string[];
+      /** The jury's PDF, if there are warnings and the package has one. It is shown before the text. */
+      readonly pdf?: string;
     }
   | { readonly language: string; readonly title: string; readonly format: "pdf"; readonly file: string };
 

@@ -64,6 +64,9 @@ export function Statement({ page, children }: StatementProps) {
         <Limits page={page} />
         {children}
       </header>
+      {statement?.format === "html" && statement.pdf !== undefined && (
+        <Pdf address={fileAddress(page.folder ?? page.id, statement.pdf)} />
+      )}
       {statement?.format === "html" && <Warnings warnings={statement.warnings} />}
       {statement?.format === "html" && <Prose page={page} html={statement.html} />}
       {statement?.format === "pdf" && <Pdf address={fileAddress(page.folder ?? page.id, statement.file)} />}

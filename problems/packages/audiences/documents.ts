@@ -3,6 +3,7 @@ import { type Constants, constantsInFile } from "../../../protocol/model/constan
 import type { StatementFile } from "../../../protocol/model/statement-files.ts";
 import { toUtf8 } from "../../../protocol/model/text.ts";
 import { decodeStatementFile, type FileUse, filesUsedBy, withoutComments } from "../../statements/index.ts";
+import { withContestMacros } from "../preambles.ts";
 import type { PackageTree, TreeEntry } from "../tree.ts";
 import { type HandedFile, SHOWN_BYTES_MAX, SHOWN_FILE_BYTES_MAX } from "./model.ts";
 
@@ -17,6 +18,7 @@ export async function documentFiles(
   documents: readonly StatementFile[],
   candidates: readonly TreeEntry[],
   constants?: Constants,
+  followsLinks = true,
 ): Promise<HandedFile[]> {
   const texts = new Map<string, Uint8Array>();
   const uses = new Map<string, FileUse>(documents.map(({ path, type }) => [path, type === "pdf" ? "file" : "source"]));
@@ -27,7 +29,8 @@ export async function documentFiles(
       if (texts.has(path) || (uses.get(path) ?? "file") === "file") continue;
       if (sizeBytes > SHOWN_FILE_BYTES_MAX || totalBytes + sizeBytes > SHOWN_BYTES_MAX) continue;
       totalBytes += sizeBytes;
-      const bytes = await tree.read(path, sizeBytes);
+      const type = documents.find((each) => each.path === path)?.type ?? "";
+      const bytes = await withContestMacros(await tree.read(path, sizeBytes), type, tree.directory);
       texts.set(path, STATEMENT_TEXT.test(path) ? constantsInFile(toUtf8(bytes), constants) : bytes);
     }
     if (texts.size === known) break;
@@ -35,7 +38,7 @@ export async function documentFiles(
     const files = candidates.map(({ path }) => ({ path, bytes: cleaned.get(path) ?? new Uint8Array() }));
     // A file that was read in this pass can define a macro that hides a figure, so earlier answers do not count.
     uses.clear();
-    for (const [path, use] of filesUsedBy(documents, files)) uses.set(path, use);
+    for (const [path, use] of filesUsedBy(documents, files, followsLinks)) uses.set(path, use);
   }
   const cleaned = cleanedSources(texts, uses, documents);
   return candidates.flatMap(({ path }): HandedFile[] => {

@@ -11,7 +11,14 @@ import {
   type StatementType,
 } from "../../../protocol/model/statement-files.ts";
 import { toUtf8 } from "../../../protocol/model/text.ts";
-import { decodeStatementFile, isLicenceFile, requiresCredit, shownStatements } from "../../statements/index.ts";
+import {
+  BUILT_PDF,
+  decodeStatementFile,
+  isLicenceFile,
+  renderProblem,
+  requiresCredit,
+  shownStatements,
+} from "../../statements/index.ts";
 import { YAML_BYTES_MAX } from "../bounds.ts";
 import { INI, readIni, unusedKeysIn } from "../domjudge-ini.ts";
 import type { PackageTree, TreeEntry } from "../tree.ts";
@@ -91,10 +98,19 @@ async function readingFiles(tree: PackageTree, { validator, constants }: ReadPro
   const stems = sampleStems(tree);
   const samples = inSamples.filter(({ path }) => stems.has(SAMPLE_FILE.exec(path)?.[1] ?? ""));
   const licences = [...tree.list(""), ...beside].filter(({ path }) => isLicenceFile(path) && tree.has(path));
-  return [
+  const files = [
     ...(await documentFiles(tree, statements, [...beside, ...attachments, ...inSamples], constants)),
     ...[...attachments, ...samples, ...licences].map(({ path }) => unchanged(path)),
   ];
+  const isSpare = tree.has(BUILT_PDF) && !files.some(({ path }) => path === BUILT_PDF);
+  return isSpare && needsBuiltPdf(files) ? [...files, unchanged(BUILT_PDF)] : files;
+}
+
+/** The PDF may be older than its source, so it goes out only if the source cannot be shown in full. */
+function needsBuiltPdf(handed: readonly HandedFile[]): boolean {
+  const files = [...handed, unchanged(BUILT_PDF)].map(({ path, bytes = new Uint8Array() }) => ({ path, bytes }));
+  const { statements } = renderProblem({ id: "", name: "", files });
+  return statements.some((each) => each.format === "html" && each.pdf === BUILT_PDF);
 }
 
 function sampleStems(tree: PackageTree): ReadonlySet<string> {

@@ -4,6 +4,8 @@ import { linkTo } from "../links.ts";
 import { decodeStatementFile } from "../text.ts";
 import type { LatexParser, Terminators } from "./parser.ts";
 import { imageAttributes, share, widthAttributes } from "./sizes.ts";
+import { CONDITION } from "./tokens.ts";
+import { checkListingOptions } from "./verbatim.ts";
 
 type Command = (latex: LatexParser, until: Terminators) => Html[];
 
@@ -14,12 +16,14 @@ export const IGNORED: Readonly<Record<string, number>> = {
     `noindent indent newpage clearpage pagebreak nopagebreak linebreak nolinebreak smallskip medskip bigskip hfill vfill hfil vfil protect
     relax maketitle allowbreak sloppy fussy raggedright raggedleft raggedbottom null strut samepage normalfont rmfamily upshape mdseries
     boldmath unboldmath displaystyle textstyle selectfont frenchspacing nonfrenchspacing leavevmode ignorespaces unskip fi bgroup egroup
-    begingroup endgroup makeatletter makeatother hrulefill dotfill tightlist columnbreak nobreak obeylines arraybackslash`,
+    begingroup endgroup makeatletter makeatother hrulefill dotfill tightlist columnbreak nobreak obeylines arraybackslash
+    endinput cleardoublepage FloatBarrier onehalfspacing singlespacing doublespacing`,
   ),
   ...counted(
     1,
     `vspace usepackage pagestyle thispagestyle needspace enlargethispage pagenumbering stepcounter refstepcounter hyphenation
-    phantom hphantom vphantom linespread usetikzlibrary tikzset pgfplotsset lstset captionsetup author date setlist cellcolor columncolor newlength newcounter`,
+    phantom hphantom vphantom linespread usetikzlibrary tikzset pgfplotsset captionsetup author date setlist columncolor newlength newcounter
+    geometry hypersetup setstretch selectlanguage urlstyle`,
   ),
   ...counted(2, "setlength addtolength fontsize lstdefinestyle"),
   ...counted(3, "definecolor"),
@@ -143,8 +147,42 @@ function colourClass(name: string): Readonly<Record<string, string>> {
   return { class: COLOURS.has(bare) ? `colour-${bare}` : "coloured" };
 }
 
+const LENGTH =
+  /=? ?-?[\d.]{0,20} ?(?:pt|mm|cm|in|em|ex|\\baselineskip)(?: (?:plus|minus) ?[\d.]{1,20}[a-z]{2,5}){0,2}/y;
+
+/** TeX's own spacing commands take a length without braces. */
+function spacing(name: string): Command {
+  return (latex) => {
+    if (latex.reader.match(LENGTH) === undefined) latex.budget.warn(`\\${name} has a length that is not supported`);
+    return name === "hskip" ? [" "] : [];
+  };
+}
+
+/** `\char` and `\symbol` take a decimal number, `"` and a hexadecimal one, `'` and an octal one, or a character. */
+function character(latex: LatexParser, code: string): Html[] {
+  if (/^`\\?.$/.test(code)) return [code.slice(-1)];
+  const number = Number(code.replace('"', "0x").replace("'", "0o"));
+  // Beyond ASCII, the character depends on the font.
+  if (number >= 32 && number < 127) return [String.fromCharCode(number)];
+  latex.budget.warn(`the character with the code "${code}" cannot be shown`);
+  return ["?"];
+}
+
 const structure: Readonly<Record<string, Command>> = {
   par: () => [BREAK],
+  ...Object.fromEntries(
+    ["vskip", "hskip", "kern", "itemsep", "parskip", "parindent"].map((name) => [name, spacing(name)]),
+  ),
+  symbol: (latex) => character(latex, latex.reader.argument().trim()),
+  char: (latex) => character(latex, latex.reader.match(/(?:`\\?.|"[\dA-F]{1,4}|'?\d{1,5}) ?/y)?.trim() ?? ""),
+  xspace: (latex) => (/[\p{L}\d$(\\]/u.test(latex.reader.peek()) ? [" "] : []),
+  lstset: (latex) => (checkListingOptions(latex.reader.argument(), latex.budget), []),
+  cellcolor: (latex) => {
+    latex.reader.option();
+    latex.reader.argument();
+    latex.budget.warn("\\cellcolor is ignored, so the cell is not marked");
+    return [];
+  },
   "\\": (latex) => {
     latex.reader.take("*");
     if (latex.reader.peek() === "[") latex.reader.option();
@@ -275,15 +313,9 @@ const references: Readonly<Record<string, Command>> = {
   Cref: reference,
   autoref: reference,
   eqref: (latex) => [latex.equations.reference(latex.reader.argument(), "eqref")],
-  pageref: reference,
-  verb: (latex) => {
-    latex.reader.take("*");
-    return [element("code", [latex.reader.until(latex.reader.next())])];
-  },
-  lstinline: (latex) => {
-    latex.reader.option();
-    const end = latex.reader.next();
-    return [element("code", [latex.reader.until(end === "{" ? "}" : end)])];
+  pageref: (latex) => {
+    latex.budget.warn("\\pageref shows the number of its label, because there are no pages");
+    return reference(latex);
   },
   ensuremath: (latex) => [latex.formula(latex.reader.argument(), false)],
   "(": (latex) => [latex.formula(latex.reader.until("\\)"), false)],
@@ -311,28 +343,34 @@ function included(latex: LatexParser): Html[] {
 }
 
 function listing(latex: LatexParser): Html[] {
-  latex.reader.option();
+  checkListingOptions(latex.reader.option(), latex.budget);
   const name = latex.reader.argument().trim();
   const file = latex.images.file(name);
   if (file === undefined) latex.budget.warn(`the file ${name}, which the statement shows, is not in the package`);
   return file === undefined ? [] : [element("pre", [decodeStatementFile(file.bytes).trimEnd()])];
 }
 
+/** The other options of an image, such as `page`, `trim` and `angle`, change what it shows. */
+const SIZE_OPTION =
+  /^(?:(?:max |min |nat|total)?(?:width|height)|scale|keepaspectratio|clip|center|left|right|valign|frame|bb|alt|page=1|angle=0|)(?:=|$)/;
+
+const graphics: Command = (latex) => {
+  latex.reader.take("*");
+  const options = latex.reader.option() ?? "";
+  const name = latex.reader.argument();
+  for (const option of options.split(",").map((each) => each.trim()))
+    if (!SIZE_OPTION.test(option.replace(/ ?= ?/, "=")))
+      latex.budget.warn(`the option "${option}" of the image ${name} is ignored`);
+  return [latex.images.image(name, "", imageAttributes(options, latex.macros))];
+};
+
 const images: Readonly<Record<string, Command>> = {
-  includegraphics: (latex) => {
-    latex.reader.take("*");
-    const options = latex.reader.option() ?? "";
-    const name = latex.reader.argument();
-    return [latex.images.image(name, "", imageAttributes(options, latex.macros))];
-  },
+  includegraphics: graphics,
   graphicspath: (latex) => {
     latex.images.searchIn(latex.reader.argument().match(/(?<=\{)[^{}]{1,200}(?=\})/g) ?? []);
     return [];
   },
-  includesvg: (latex) => {
-    const options = latex.reader.option() ?? "";
-    return [latex.images.image(latex.reader.argument(), "", imageAttributes(options, latex.macros))];
-  },
+  includesvg: graphics,
   illustration: (latex) => {
     const width = latex.reader.argument();
     const name = latex.reader.argument();
@@ -353,7 +391,14 @@ const images: Readonly<Record<string, Command>> = {
   resizebox: (latex) => (latex.reader.take("*"), latex.reader.argument(), latex.reader.argument(), latex.argument()),
   raisebox: (latex) => (latex.reader.argument(), latex.reader.option(), latex.reader.option(), latex.argument()),
   parbox: (latex) => (latex.reader.option(), latex.reader.argument(), latex.argument()),
-  rotatebox: (latex) => (latex.reader.option(), latex.reader.argument(), latex.argument()),
+  rotatebox: (latex) => {
+    latex.reader.option();
+    latex.reader.argument();
+    const nodes = latex.argument();
+    // A word means the same at any angle, but an arrow or a picture does not.
+    if (!/\p{L}{2}/u.test(plainText(nodes))) latex.budget.warn("\\rotatebox is ignored, so its content is not rotated");
+    return nodes;
+  },
   subfloat: (latex) => {
     const caption = latex.reader.option() ?? "";
     latex.reader.push(`{${caption}}`);
@@ -397,9 +442,9 @@ function skipBranch(latex: LatexParser): Html[] {
 /** Skips a false branch, up to its `\fi` or to an `\else` that starts a true one. */
 function skipTo(latex: LatexParser, stopAtElse: boolean): void {
   for (let depth = 0; latex.reader.peek() !== ""; ) {
-    if (latex.reader.next() !== "\\") continue;
-    const name = latex.reader.commandName();
-    if (/^if[a-z]+$/.test(name)) depth += 1;
+    const token = latex.reader.token();
+    const name = token.type === "command" ? token.name : "";
+    if (CONDITION.test(name)) depth += 1;
     else if (name === "fi" && (depth -= 1) < 0) return;
     else if (name === "else" && stopAtElse && depth === 0) return;
   }

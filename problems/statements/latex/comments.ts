@@ -2,33 +2,16 @@
 import { isLegalNotice } from "../legal-notice.ts";
 import { commands, IGNORED, SIZES } from "./commands.ts";
 import { SYMBOLS } from "./symbols.ts";
+import { COMMAND, CONDITION, TOKEN } from "./tokens.ts";
 
-/** Here a percent sign or `\iffalse` hides nothing. The title's comment is part of the package format. */
-const LITERAL = [
-  /\\begin\s*\{(?<environment>(?:[vV]erbatim|lstlisting|alltt|minted)\*?)\}.*?(?:\\end\{\k<environment>\}|$)/,
-  /\\(?:url|nolinkurl|href) ?\{[^{}\s]*\}/,
-  /\\lstinline(?:\[[^\]\n]{0,200}\])?\{[^}\n]*\}?/,
-  /\\(?:verb\*?|lstinline(?:\[[^\]\n]{0,200}\])?)(?<delimiter>[^A-Za-z\n])[^\n]*?(?:\k<delimiter>|\n|$)/,
-  /\\let\s*\\[A-Za-z@]+[\s=]*\\[A-Za-z@]+/,
-  /\\newif\s*\\[A-Za-z@]+/,
-  /(?<![^\n])%%[ \t]*plainproblemname:[^\n]*/,
-];
-const HIDING = [
-  /(?<comment>%)[^\n]*/,
-  /(?<block>\\begin\s*\{comment\}).*?(?:\\end\{comment\}|$)/,
-  /(?<![^\n])(?<last>[ \t]*\\(?:end\{document\}|endinput\b))\s*\S.*/,
-];
-const COMMAND = /\\(?<command>[A-Za-z@]+|.)/;
-const TOKEN = new RegExp([...LITERAL, ...HIDING, COMMAND, /[{}]/].map(({ source }) => source).join("|"), "gs");
-
+/** This comment is part of the package format. */
+const TITLE = /^%%[ \t]*plainproblemname:/;
 const DEFINITION =
   /\\(?:(?:re)?newcommand\*?|providecommand|def)[\s{]*\\(?<name>[A-Za-z@]+)[\s}]*(?:(?:\[|(?:#\d){0,8}#)(?<dropped>[1-9])\]?\s*\{(?:[\s%]|\\iffalse\\fi)*\})?/g;
 const ANY_DEFINITION =
   /\\(?:[egx]?def|let|(?:(?:re)?new(?!line|page)|provide|New|Provide|Declare)[A-Za-z]+\b\*?)[\s{]*(?:\\csname\s+|\\)?([A-Za-z@]+)/g;
 const SWITCH = /\\newif\s*\\if([A-Za-z@]+)/g;
 const SWITCHED_ON = /\\([A-Za-z@]+)true\b|\\let\s*\\if([A-Za-z@]+)|\\setboolean\{([A-Za-z@]+)/g;
-/** `\iff` is an arrow, and the others take arguments instead of a `\fi`. */
-const CONDITION = /^if(?!f$|thenelse$|toggle$|bool$)/;
 
 /** These commands of a preamble give credit, or load and define what TeX needs to compile the document. */
 const SETUP =
@@ -60,15 +43,16 @@ export function beginsInPreamble(source: string): boolean {
   return false;
 }
 
-function definedIn(text: string): string[] {
+export function definedIn(text: string): string[] {
   return Array.from(text.matchAll(ANY_DEFINITION), ([, name = ""]) => name);
 }
 
 function withoutMarkedComments(text: string): string {
   return text.replaceAll(TOKEN, (written, ...rest) => {
-    const { comment, block, last } = rest.at(-1) as Record<string, string | undefined>;
-    if (comment !== undefined) return isLegalNotice(written) ? written : comment;
-    return block === undefined ? (last ?? written) : `${block}\n\\end{comment}`;
+    const { comment, block, hidden, last } = rest.at(-1) as Record<string, string | undefined>;
+    const isTitle = TITLE.test(written) && (text[(rest.at(-3) as number) - 1] ?? "\n") === "\n";
+    if (comment !== undefined) return isTitle || isLegalNotice(written) ? written : comment;
+    return block === undefined ? (last ?? written) : `${block}\n\\end{${hidden}}`;
   });
 }
 

@@ -1,5 +1,6 @@
 /** `\begin{…}`: each reads its options, its text and its end. */
 import { element, type Html, type HtmlElement, paragraphs, plainText } from "../html.ts";
+import { SIZES } from "./commands.ts";
 import type { LatexParser, Terminators } from "./parser.ts";
 import { share, widthAttributes } from "./sizes.ts";
 import { columnsOf, tabular } from "./tabular.ts";
@@ -96,19 +97,6 @@ function raw(latex: LatexParser, name: string): string {
   return latex.reader.until(`\\end{${name}}`);
 }
 
-const verbatim: Environment = (latex, name) => {
-  // Options of listings only: verbatim text may begin with a bracket.
-  if (/^(?:lstlisting|Verbatim|minted)$/.test(name) && latex.reader.peek() === "[") latex.reader.option();
-  if (name === "minted") latex.reader.argument();
-  return [
-    element("pre", [
-      raw(latex, name)
-        .replace(/^[ \t]*\n/, "")
-        .trimEnd(),
-    ]),
-  ];
-};
-
 /** Temml reads these environments directly. */
 const formulas: Environment = (latex, name) => {
   const source = raw(latex, name);
@@ -186,6 +174,9 @@ const drawing: Environment = (latex, name) => {
 export const environments: Readonly<Record<string, Environment>> = {
   document: transparent,
   samepage: transparent,
+  sloppypar: transparent,
+  ...Object.fromEntries(SIZES.map((size) => [size, transparent])),
+  spacing: (latex) => (latex.reader.argument(), latex.body()),
   subequations: transparent,
   afterSample: transparent,
   center: block("div", { class: "centered" }),
@@ -208,12 +199,6 @@ export const environments: Readonly<Record<string, Environment>> = {
   Explanation: titled(({ words }) => words.explanation),
   Notes: titled(({ words }) => words.notes),
   Scoring: titled(({ words }) => words.scoring),
-  verbatim,
-  lstlisting: verbatim,
-  Verbatim: verbatim,
-  alltt: verbatim,
-  minted: verbatim,
-  comment: (latex, name) => (raw(latex, name), []),
   tikzpicture: drawing,
   picture: drawing,
   asy: drawing,

@@ -15,6 +15,8 @@ import { Macros } from "./macros.ts";
 import type { LatexParser, Terminators } from "./parser.ts";
 import { Reader } from "./reader.ts";
 import { ACCENTS, accented, SYMBOLS } from "./symbols.ts";
+import type { Token } from "./tokens.ts";
+import { verbatim } from "./verbatim.ts";
 import { beginsInPreamble } from "./comments.ts";
 
 /** A warning names at most this many commands of a preamble. */
@@ -91,9 +93,19 @@ export class Latex implements LatexParser {
   /** The whole statement. */
   document(): Html[] {
     const nodes = paragraphs([...(this.#beginsInPreamble ? this.#preamble({}) : []), ...this.content({})]);
-    if (this.notes.length === 0) return nodes;
+    return [...nodes, ...this.footnotes()];
+  }
+
+  /** A piece of LaTeX inside another language. Its macros and labels stay defined for later pieces. */
+  fragment(source: string): Html[] {
+    this.reader.push(source);
+    return this.content({});
+  }
+
+  footnotes(): Html[] {
+    if (this.notes.length === 0) return [];
     const notes = this.notes.map((note) => element("li", paragraphs(note, true)));
-    return [...nodes, element("section", [element("ol", notes)], { class: "notes" })];
+    return [element("section", [element("ol", notes)], { class: "notes" })];
   }
 
   /** Everything up to the first of these terminators, which stays unread. */
@@ -154,7 +166,17 @@ export class Latex implements LatexParser {
     while (true) {
       const character = this.reader.peek();
       if (this.#held !== undefined || character === "\\") {
-        const name = this.#held ?? (this.reader.next(), this.reader.commandName());
+        const token: Token =
+          this.#held === undefined
+            ? this.reader.token()
+            : { type: "command", name: this.#held, operands: "", written: "" };
+        if (token.type !== "command") {
+          flush();
+          nodes.push(...this.#literal(token));
+          continue;
+        }
+        const { name, operands } = token;
+        this.reader.push(operands);
         this.#held = undefined;
         if (name === "end" && this.#endsOwnEnvironment()) continue;
         if (this.#ends(until, name)) {
@@ -182,6 +204,13 @@ export class Latex implements LatexParser {
     }
     flush();
     return nodes;
+  }
+
+  #literal(token: Token): Html[] {
+    if (token.type === "verbatim") return [verbatim(token.text, token.environment, this.budget)];
+    if (token.type === "hidden" && token.environment !== "comment")
+      this.budget.warn(`\\begin{${token.environment}} is taken to be for the jury, and its text is not shown`);
+    return [];
   }
 
   /** TeX typesets nothing before `\begin{document}`, where `\keywords{dp}` would give the solution away. */
@@ -250,13 +279,13 @@ export class Latex implements LatexParser {
     const display = this.reader.take("$");
     const parts: string[] = [];
     for (let depth = 0, lines = 0; ; ) {
-      const character = this.reader.next();
+      const character = this.reader.token().written;
       if (character === "") break;
       if (character === "$" && depth <= 0) {
         if (display) this.reader.take("$");
         break;
       }
-      lines = character === "\n" ? lines + 1 : /\s/.test(character) ? lines : 0;
+      lines = character === "\n" ? lines + 1 : /^\s/.test(character) ? lines : 0;
       if (lines > 1 && !display) {
         this.budget.warn("a formula is not closed with $ before its paragraph ends");
         this.reader.push("\n\n");
@@ -264,7 +293,7 @@ export class Latex implements LatexParser {
       }
       if (character === "{") depth += 1;
       if (character === "}") depth -= 1;
-      parts.push(character === "\\" ? `\\${this.reader.next()}` : character);
+      parts.push(character);
     }
     return this.formula(parts.join(""), display);
   }
@@ -275,7 +304,7 @@ export class Latex implements LatexParser {
       this.macros.expand(name, this.reader);
       return [];
     }
-    if (/^[A-Za-z@]/.test(name) && name !== "verb") this.reader.spaces();
+    if (/^[A-Za-z@]/.test(name)) this.reader.spaces();
     const symbol = Object.hasOwn(SYMBOLS, name) ? SYMBOLS[name] : undefined;
     if (symbol !== undefined) {
       this.reader.take("{}");

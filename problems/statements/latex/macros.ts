@@ -1,7 +1,4 @@
-/**
- * A statement's macros, in text and in formulas: `
- * ewcommand`, `\def` and similar.
- */
+/** A statement's macros, in text and in formulas: `\newcommand`, `\def` and similar. */
 import type { Budget } from "../budget.ts";
 import { Reader } from "./reader.ts";
 
@@ -52,6 +49,17 @@ export class Macros {
   /** The text of a macro without parameters. */
   text(name: string): string | undefined {
     return this.#macros.get(name)?.body;
+  }
+
+  /** LaTeX that defines a macro again, or the environment `begin NAME`. */
+  definitionOf(name: string): string | undefined {
+    const macro = this.#macros.get(name);
+    if (macro === undefined || name.startsWith("end ")) return undefined;
+    const { parameters, preset, body } = macro;
+    const rest = `${parameters === 0 ? "" : `[${parameters}]`}${preset === undefined ? "" : `[${preset}]`}{${body}}`;
+    if (!name.startsWith("begin ")) return `\\newcommand{\\${name}}${rest}`;
+    const environment = name.slice("begin ".length);
+    return `\\newenvironment{${environment}}${rest}{${this.text(`end ${environment}`) ?? ""}}`;
   }
 
   set(name: string, body: string, parameters = 0, preset?: string): void {
@@ -147,11 +155,15 @@ export class Macros {
     const reader = new Reader(source, this.#budget);
     const parts: string[] = [];
     while (reader.peek() !== "") {
-      const character = reader.next();
-      if (character === "%") reader.comment();
-      else if (character !== "\\") parts.push(character);
+      if (reader.peek() === "%") {
+        reader.comment();
+        continue;
+      }
+      const token = reader.token();
+      if (token.type !== "command") parts.push(token.written);
       else {
-        const name = reader.commandName();
+        const { name, operands } = token;
+        reader.push(operands);
         // The text is already in math mode.
         if (name === "ensuremath") continue;
         if (this.has(name)) {

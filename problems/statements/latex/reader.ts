@@ -1,7 +1,6 @@
 /** Reads a LaTeX statement character by character. Macro expansions are read before the text that follows them. */
 import type { Budget } from "../budget.ts";
-
-const LETTER = /^[A-Za-z@]$/;
+import { type Token, tokenAt } from "./tokens.ts";
 
 interface Frame {
   readonly text: string;
@@ -36,6 +35,26 @@ export class Reader {
     return character;
   }
 
+  /** A token does not continue past the end of an expansion. */
+  token(): Token {
+    const frame = this.peek() === "" ? undefined : this.#frames.at(-1);
+    if (frame === undefined) return { type: "character", written: "" };
+    const token = tokenAt(frame.text, frame.position);
+    frame.position += token.written.length;
+    this.#budget.read(token.written.length);
+    return token;
+  }
+
+  /** Consumes and returns what a sticky pattern matches next, within the current expansion. */
+  match(pattern: RegExp): string | undefined {
+    const frame = this.peek() === "" ? undefined : this.#frames.at(-1);
+    if (frame === undefined) return undefined;
+    pattern.lastIndex = frame.position;
+    const found = pattern.exec(frame.text)?.[0];
+    frame.position += found?.length ?? 0;
+    return found;
+  }
+
   /** Pushes text in front of the input. */
   push(text: string): void {
     if (text !== "") this.#frames.push({ text, position: 0 });
@@ -64,10 +83,10 @@ export class Reader {
     return parts.join("");
   }
 
-  /** The rest of the line, its end and the next line's indentation. */
+  /** The comment that comes next, its line's end and the next line's indentation. */
   comment(): void {
-    while (this.peek() !== "" && this.peek() !== "\n") this.next();
-    this.next();
+    this.token();
+    this.take("\n");
     while (this.peek() === " " || this.peek() === "\t") this.next();
   }
 
@@ -90,16 +109,6 @@ export class Reader {
     }
   }
 
-  /** Reads the name after a backslash. A name of letters does not continue past the end of an expansion. */
-  commandName(): string {
-    const first = this.next();
-    const frame = this.#frames.at(-1);
-    if (frame === undefined || !LETTER.test(first)) return first;
-    const start = frame.position;
-    while (LETTER.test(frame.text[frame.position] ?? "")) frame.position += 1;
-    return first + frame.text.slice(start, frame.position);
-  }
-
   /** `{…}` as it is written, without the braces; or the next character or command. */
   argument(): string {
     this.spaces();
@@ -107,8 +116,10 @@ export class Reader {
       this.next();
       return this.#balanced("}");
     }
-    const character = this.next();
-    return character === "\\" ? `\\${this.commandName()}` : character;
+    const token = this.token();
+    if (token.type !== "command") return token.written;
+    this.push(token.operands);
+    return `\\${token.name}`;
   }
 
   /** `[…]`, if it comes next. */
@@ -122,15 +133,15 @@ export class Reader {
   #balanced(end: string): string {
     const parts: string[] = [];
     for (let depth = 0; this.peek() !== ""; ) {
-      const character = this.next();
-      if (character === end && depth === 0) break;
-      if (character === "%") {
+      if (this.peek() === "%") {
         this.comment();
         continue;
       }
-      if (character === "{") depth += 1;
-      if (character === "}") depth -= 1;
-      parts.push(character === "\\" ? `\\${this.next()}` : character);
+      const { written } = this.token();
+      if (written === end && depth === 0) break;
+      if (written === "{") depth += 1;
+      if (written === "}") depth -= 1;
+      parts.push(written);
     }
     return parts.join("");
   }

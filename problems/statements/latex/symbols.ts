@@ -136,5 +136,7 @@ export function accented(command: string, reader: Reader): string {
     .trim()
     .replace(/^\\([ij])$/, "$1")
     .replace(/^\\/, "");
+  // `\^{}` is the usual way to write the character itself.
+  if (letter === "") return "^~`'\"".includes(command) ? command : `\u00a0${ACCENTS[command] ?? ""}`;
   return `${letter}${ACCENTS[command] ?? ""}`.normalize("NFC");
 }

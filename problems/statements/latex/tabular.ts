@@ -102,6 +102,7 @@ export function tabular(latex: LatexParser, columns: readonly Column[]): Html {
       if (row.cells.length > 0 || row.rule || row.partRules.length > 0) rows.push(row);
       break;
     }
+    if (held === "rowcolor" && rows.length > 0) latex.budget.warn("\\rowcolor is ignored, so the row is not marked");
     rule(latex, held, row);
   }
   latex.cell = outer;
@@ -119,8 +120,10 @@ function rule(latex: LatexParser, name: string, row: Row): void {
     if (latex.reader.take("(")) latex.reader.until(")");
     const [from = 0, to = 0] = latex.reader.argument().split("-").map(Number);
     row.partRules.push([from, to]);
-  } else if (name === "noalign" || name === "rowcolor") latex.reader.argument();
-  else if (name === "addlinespace") latex.reader.option();
+  } else if (name === "noalign" || name === "rowcolor") {
+    latex.reader.option();
+    latex.reader.argument();
+  } else if (name === "addlinespace") latex.reader.option();
 }
 
 function written(rows: readonly Row[]): Html {

@@ -62,6 +62,8 @@ export interface ProblemPage {
         readonly html: string;
         /** What could not be rendered. */
         readonly warnings: readonly string[];
+        /** The jury's PDF, if there are warnings and the package has one. It is shown before the text. */
+        readonly pdf?: string;
       }
     | { readonly language: string; readonly title: string; readonly format: "pdf"; readonly file: string }
   )[];
