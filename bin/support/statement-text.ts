@@ -79,6 +79,8 @@ function blocksOf(element: Element, layout: Layout): readonly Block[] {
       return [indented("    ", layout, (inner) => wrapped(withWholeNumbers(formulaText(element)), inner))];
     case "pre":
       return [verbatimText(element, layout.figure).replaceAll(" ", NO_BREAK).split("\n")];
+    case "figure":
+      return blocksIn(hasClass(element, "illustration") ? withoutRepeatedCaption(children) : children, layout);
     case "hr":
       return [["─".repeat(COLUMNS_MIN)]];
     case "s":
@@ -104,6 +106,12 @@ function blocksOf(element: Element, layout: Layout): readonly Block[] {
     default:
       return blocksIn(children, layout);
   }
+}
+
+/** An illustration's image has the caption as its description. */
+function withoutRepeatedCaption([image, ...caption]: readonly Tree[]): readonly Tree[] {
+  if (typeof image !== "object" || image.tag !== "img") return [image ?? "", ...caption];
+  return [{ ...image, attributes: { ...image.attributes, alt: "" } }, ...caption];
 }
 
 /** `mark` begins the first line, and the others are indented as far. */

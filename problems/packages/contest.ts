@@ -9,9 +9,11 @@ import { CONTEST_PROBLEMS_MAX } from "./bounds.ts";
 import { readContestFile } from "./contest-files.ts";
 import type { Contest, ContestProblem } from "./contest-model.ts";
 import { type ContestYaml, type ProblemEntry, readContestYaml, readProblemset } from "./contest-yaml/index.ts";
-import { ContestError, type Fail, PackageError, type Warning } from "./errors.ts";
+import { ContestError, type Fail, PackageError, type Warn, type Warning } from "./errors.ts";
 import { importAdvice } from "./import/formats.ts";
 import { defaultTimeFactors, mergeJudgingSettings } from "./judging-settings.ts";
+import { freeLabel, labelAt, type Lettering, letteringOf, type ProblemFolder } from "./labels.ts";
+import { limitConflicts } from "./limit-conflicts.ts";
 import { readLibraries } from "./libraries.ts";
 import { isIniPackage } from "./domjudge-ini.ts";
 import { misnamedSettings } from "./misnamed.ts";
@@ -20,6 +22,8 @@ import { readPackage } from "./package.ts";
 import { withPointsPerTest } from "./points-per-test.ts";
 import { compareNames } from "./tree.ts";
 import { withFinalTests, withFeedback } from "./final-tests.ts";
+
+export { labelAt };
 
 const badValue: Fail = (message, position) => {
   throw new ContestError("DIKAST_CONTEST_BAD_VALUE", message, position);
@@ -38,8 +42,8 @@ interface FactorOptions {
 
 /**
  * Reads a folder that holds `contest.yaml` beside problem packages (or below `problems/`), or only packages: then
- * labels are A, B, … by name and everything else has its default. A folder that is itself a package is a contest of
- * that one problem.
+ * labels are those of `packagesIn`, and everything else has its default. A folder that is itself a package is a contest
+ * of that one problem.
  * @throws ContestError or PackageError with a stable code; the message begins with file and line.
  */
 export async function readContest(
@@ -56,7 +60,7 @@ export async function readContest(
   const settings = await readContestFile(root, "contest", warn);
   const yaml = settings === undefined ? NO_SETTINGS : readContestYaml(settings.text, settings.file, badValue, warn);
   const entries = await readEntries(root, yaml.problems, warn);
-  const read = entries === undefined ? await allPackages(root, warnings) : await namedPackages(root, entries);
+  const read = entries === undefined ? await allPackages(root, warnings) : await namedPackages(root, entries, warn);
   const problems = yaml.settings.pointsPerTest
     ? read.map((problem) => ({ ...problem, package: withPointsPerTest(problem.package) }))
     : read;
@@ -128,7 +132,7 @@ export async function readContestSettings(root: string): Promise<ReturnType<type
 }
 
 /** Problems of contest.yaml, else of the first file beside it that names any. */
-async function readEntries(
+export async function readEntries(
   root: string,
   named: readonly ProblemEntry[] | undefined,
   warn: (warning: Warning) => void,
@@ -168,13 +172,30 @@ function withPaddedNumbers(name: string): string {
   return name.replaceAll(/\d+/g, (digits) => digits.padStart(20, "0"));
 }
 
-/** Every folder with a `problem.yaml`, in bytewise order of names, except that `task2` comes before `task10`. */
 async function allPackages(root: string, warnings: Warning[]): Promise<ContestProblem[]> {
   if (await isPackage(root)) return [labelled(await readPackage(root), "A", undefined)];
+  const problems: ContestProblem[] = [];
+  for (const { directory, label } of await packagesIn(root, (warning) => warnings.push(warning)))
+    problems.push(labelled(await packageIn(root, directory), label, undefined));
+  if (problems.length === 0) warnings.push({ file: ".", message: "no problem packages found" });
+  return problems;
+}
+
+interface LabelledFolder extends ProblemFolder {
+  readonly label: string;
+  /** False if the label only follows from the folder's name. */
+  readonly isStated: boolean;
+}
+
+/**
+ * The problems of a folder that lists none. They keep the letters that their jury gave them. Otherwise they are in
+ * bytewise order of names, except that `task2` comes before `task10`.
+ */
+export async function packagesIn(root: string, warn: Warn, skipped: readonly string[] = []): Promise<LabelledFolder[]> {
   for (const parent of ["", "problems"]) {
     const folder = join(root, parent);
     const names = (await readdir(folder).catch(ifMissing([])))
-      .filter((name) => !name.startsWith("."))
+      .filter((name) => !name.startsWith(".") && !skipped.includes(name))
       .sort((a, b) => compareNames(withPaddedNumbers(a), withPaddedNumbers(b)) || compareNames(a, b));
     const packages: string[] = [];
     for (const name of names) if (await isPackage(join(folder, name))) packages.push(name);
@@ -184,13 +205,27 @@ async function allPackages(root: string, warnings: Warning[]): Promise<ContestPr
         file: parent,
       });
     }
-    const problems: ContestProblem[] = [];
-    for (const name of packages)
-      problems.push(labelled(await packageIn(root, join(folder, name)), labelAt(problems.length), undefined));
-    return problems;
+    const byName = packages.map((name) => ({ name, directory: join(folder, name) }));
+    const own = await letteringOf(folder, byName, warn);
+    return withLabels(byName, own ?? (parent === "" ? undefined : await letteringOf(root, byName, warn)), warn);
   }
-  warnings.push({ file: ".", message: "no problem packages found" });
   return [];
+}
+
+function withLabels(byName: readonly ProblemFolder[], stated: Lettering | undefined, warn: Warn): LabelledFolder[] {
+  const labels = new Map(stated?.labels);
+  for (const { name } of byName) if (!labels.has(name)) labels.set(name, freeLabel([...labels.values()]));
+  const changes = byName.flatMap(({ name }, index) =>
+    labels.get(name) === labelAt(index) ? [] : `${name} is ${labels.get(name)}, not ${labelAt(index)}`,
+  );
+  if (changes.length > 0)
+    warn({
+      file: ".",
+      message: `the letters follow ${stated?.file}, not the folders' names (${changes.join("; ")}); a contest that is already hosted keeps its letters, and "problems" in contest.yaml sets others`,
+    });
+  return [...labels].flatMap(([name, label]) =>
+    byName.filter((each) => each.name === name).map((each) => ({ ...each, label, isStated: stated !== undefined })),
+  );
 }
 
 /**
@@ -201,7 +236,7 @@ async function isPackage(folder: string): Promise<boolean> {
   return misnamedSettings(await readdir(folder).catch(ifMissing([]))) !== undefined;
 }
 
-async function namedPackages(root: string, entries: readonly ProblemEntry[]): Promise<ContestProblem[]> {
+async function namedPackages(root: string, entries: readonly ProblemEntry[], warn: Warn): Promise<ContestProblem[]> {
   if (entries.length > CONTEST_PROBLEMS_MAX) {
     throw new ContestError("DIKAST_CONTEST_TOO_LARGE", `more than ${CONTEST_PROBLEMS_MAX} problems`, {
       file: "contest.yaml",
@@ -216,6 +251,11 @@ async function namedPackages(root: string, entries: readonly ProblemEntry[]): Pr
     const read = await packageIn(root, folder);
     if (problems.some((problem) => problem.id === read.problem.id))
       badValue(`"${read.problem.id}" is named twice`, entry.position);
+    // contest.yaml is where an organizer overrides a limit. Other tools only copy the limits into their list.
+    if (!/^contest\./i.test(entry.position.file)) {
+      const { timeMs, memoryMiB } = read.problem.limits;
+      limitConflicts(entry, { timeMs: read.timeLimitSource === "package" ? timeMs : null, memoryMiB }).forEach(warn);
+    }
     problems.push(labelled(read, label, entry));
   }
   return problems;
@@ -286,10 +326,4 @@ function withLimits(read: ProblemPackage, entry: ProblemEntry | undefined): Prob
     timeLimitSource: timeMs === undefined ? read.timeLimitSource : "package",
     problem: { ...read.problem, limits, ...mergeJudgingSettings(read.problem, entry.judging) },
   };
-}
-
-/** A, B, …, Z, AA, AB, … */
-export function labelAt(index: number): string {
-  const last = String.fromCharCode(65 + (index % 26));
-  return index < 26 ? last : labelAt(Math.floor(index / 26) - 1) + last;
 }

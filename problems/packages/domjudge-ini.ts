@@ -8,10 +8,12 @@ export const INI = "domjudge-problem.ini";
 /** These name a checker or an interactor that is installed on the DOMjudge server. */
 export const SPECIAL_KEYS = ["special_compare", "special_run"];
 
-/** Each line is `name = value`, in quotes or not. */
 export async function readIni(tree: PackageTree): Promise<ReadonlyMap<string, string>> {
-  if (!tree.has(INI)) return new Map();
-  const text = await tree.readText(INI, YAML_BYTES_MAX);
+  return parseIni(tree.has(INI) ? await tree.readText(INI, YAML_BYTES_MAX) : "");
+}
+
+/** Each line is `name = value`, in quotes or not. */
+export function parseIni(text: string): ReadonlyMap<string, string> {
   const lines = text.matchAll(/^[ \t]*([a-z_-]+)[ \t]*=[ \t]*(?:'([^'\r\n]*)'|"([^"\r\n]*)"|([^'"\s][^'"\r\n]*)$)/gim);
   const entries = [...lines].map(
     ([, name = "", single, double, bare]) => [name.toLowerCase(), single ?? double ?? bare?.trim() ?? ""] as const,

@@ -13,7 +13,7 @@
 export { dockerRefusal } from "./docker-support.ts";
 export { CONTEST_PROBLEMS_MAX } from "./bounds.ts";
 export { labelAt, readContest, readContestSettings } from "./contest.ts";
-export { addToProblemList } from "./listing.ts";
+export { type AddedProblem, addToProblemList, currentProblems, lostLabels } from "./listing.ts";
 export { readContestFile } from "./contest-files.ts";
 export type { Contest, ContestNetwork, ContestPlan, ContestProblem, ContestStart } from "./contest-model.ts";
 export { packSettings, unpackSettings } from "./packed-settings.ts";
@@ -50,3 +50,5 @@ export { scanPackage } from "./tree.ts";
 export { contestIgnoresPrompts, withContestPrompts } from "./ignored-prompts.ts";
 export { withFeedback } from "./final-tests.ts";
 export { hasPointsPerTest } from "./points-per-test.ts";
+export { freeLabel } from "./labels.ts";
+export { sharedLatexIn } from "./preambles.ts";

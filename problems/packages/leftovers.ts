@@ -38,7 +38,12 @@ export function accountForFiles(
   }
   const leftOut = relevant.filter((path) => !isIrrelevant(path));
   if (leftOut.length > 0) warn(`these files are left out: ${listed(byFolder(leftOut, tree))}`);
-  return { used: all.length - unused.length, irrelevant: unused.length - leftOut.length, leftOut };
+  const reported = new Set(leftOut);
+  const notNeeded = byFolder(
+    unused.filter((path) => !reported.has(path)),
+    tree,
+  );
+  return { notNeeded, used: all.length - unused.length, irrelevant: unused.length - leftOut.length, leftOut };
 }
 
 export function isIrrelevant(path: string): boolean {

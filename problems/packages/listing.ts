@@ -1,17 +1,23 @@
 /** Adds problems to the file that lists a contest's problems, and leaves the rest of its text as it is. */
 import { join } from "node:path";
-import { isMap, isScalar, isSeq, parseDocument, type YAMLSeq } from "yaml";
+import { isDeepStrictEqual } from "node:util";
+import { isMap, isScalar, isSeq, parseDocument, stringify, type YAMLSeq } from "yaml";
 import { bareWord } from "../../protocol/model/index.ts";
+import { ifError } from "../../system/errors/index.ts";
 import { writeAtomic } from "../../system/files/index.ts";
-import { labelAt } from "./contest.ts";
+import { packagesIn, readEntries } from "./contest.ts";
 import { readContestFile } from "./contest-files.ts";
 import { CONTEST_KEYS, type ProblemEntry, readProblemset } from "./contest-yaml/index.ts";
 import { ContestError, type Fail } from "./errors.ts";
+import { CONTEST_PROBLEMS_MAX } from "./bounds.ts";
+import { freeLabel, labelAt } from "./labels.ts";
 
 export interface AddedProblem {
   readonly id: string;
   /** It gets this label if that is free. */
   readonly label?: string | undefined;
+  /** What its own contest's list says about it, such as `name` and `time_limit`. */
+  readonly fields?: Fields | undefined;
 }
 
 type Fields = Readonly<Record<string, string | number>>;
@@ -21,7 +27,7 @@ const badValue: Fail = (message, position) => {
 };
 
 /**
- * Returns the file that has changed. A folder without a list needs no change, because it uses every package.
+ * Returns the file that has changed. A folder without a list gets one only to keep letters or settings.
  * @throws ContestError if the list cannot be read or extended
  */
 export async function addToProblemList(root: string, problems: readonly AddedProblem[]): Promise<string | undefined> {
@@ -33,7 +39,79 @@ export async function addToProblemList(root: string, problems: readonly AddedPro
     await writeAtomic(join(root, found.file), text);
     return found.file;
   }
-  return undefined;
+  return await startList(root, problems);
+}
+
+async function startList(root: string, added: readonly AddedProblem[]): Promise<string | undefined> {
+  // An archive of problems is no contest.
+  if (added.length > CONTEST_PROBLEMS_MAX || added.every(({ label }) => label === undefined)) return undefined;
+  const present = await packagesIn(
+    root,
+    () => {},
+    added.map(({ id }) => id),
+  );
+  const entries = present.map(({ name, label }) => ({ id: name, label }));
+  for (const { id, label, fields } of added)
+    entries.push({
+      id,
+      label: freeLabel(
+        entries.map((each) => each.label),
+        label,
+      ),
+      ...fields,
+    });
+  const byName = (await packagesIn(root, () => {})).flatMap(({ name, label, isStated }) =>
+    isStated ? [] : { id: name, label },
+  );
+  if (isDeepStrictEqual(entries, byName)) return undefined;
+  const file = (await readContestFile(root, "problems", () => {}))?.file ?? "problems.yaml";
+  await writeAtomic(join(root, file), stringify(entries));
+  return file;
+}
+
+/** The settings of an entry that go with its problem into another list. */
+export function listedFields(entry: ProblemEntry): Fields {
+  const { name, color, rgb, timeLimitMs, pointsMicros } = entry;
+  const fields = {
+    name,
+    color,
+    rgb,
+    time_limit: timeLimitMs && timeLimitMs / 1000,
+    memory_limit: entry.memoryMiB,
+    output_limit: entry.outputMiB,
+    code_limit: entry.codeKiB,
+    points: pointsMicros && pointsMicros / 1_000_000,
+    max_submissions: entry.submissionsMax,
+  };
+  return Object.fromEntries(
+    Object.entries(fields).flatMap(([key, value]) => (value === undefined ? [] : [[key, value] as const])),
+  );
+}
+
+/** The problems with the letters that they have now. `isStated` is false for a letter that only follows from a name. */
+export async function currentProblems(root: string): Promise<(AddedProblem & { readonly isStated: boolean })[]> {
+  const settings = await readContestFile(root, "contest", () => {});
+  const entries = await readEntries(root, settings && readProblemset(settings.text, settings.file, badValue), () => {});
+  if (entries === undefined)
+    return (await packagesIn(root, () => {})).map(({ name, label, isStated }) => ({ id: name, label, isStated }));
+  return entries.map((entry, index) => ({
+    id: entry.id,
+    label: entry.label ?? labelAt(index),
+    fields: listedFields(entry),
+    isStated: true,
+  }));
+}
+
+/** A sentence for each added problem that could not keep the letter from its own contest. */
+export async function lostLabels(root: string, added: readonly AddedProblem[]): Promise<string[]> {
+  // The contest's check reports a list that cannot be read.
+  const current = await currentProblems(root).catch(ifError(["ContestError"], []));
+  return added.flatMap(({ id, label }) => {
+    const now = current.find((each) => each.id === id)?.label ?? label;
+    return label === undefined || now === label
+      ? []
+      : `${id} was problem ${label} in its source, but is problem ${now} here`;
+  });
 }
 
 function withProblem(text: string, file: string, problem: AddedProblem): string {
@@ -47,15 +125,17 @@ function withProblem(text: string, file: string, problem: AddedProblem): string 
   return changed;
 }
 
-function fieldsOf({ id, label: wanted }: AddedProblem, entries: readonly ProblemEntry[]): Fields {
-  const taken = new Set(entries.map(({ label }, index) => label ?? labelAt(index)));
-  let label = wanted ?? labelAt(entries.length);
-  for (let index = entries.length; taken.has(label); index += 1) label = labelAt(index);
+function fieldsOf({ id, label: wanted, fields }: AddedProblem, entries: readonly ProblemEntry[]): Fields {
+  const label = freeLabel(
+    entries.map((entry, index) => entry.label ?? labelAt(index)),
+    wanted,
+  );
   // One entry without an ordinal would undo the order of the others.
   const ordinals = entries.flatMap(({ ordinal }) => ordinal ?? []);
   return {
     id,
     ...(label !== labelAt(entries.length) && { label }),
+    ...fields,
     ...(ordinals.length === entries.length && { ordinal: Math.max(...ordinals) + 1 }),
   };
 }
@@ -78,7 +158,8 @@ function withItem(text: string, { items, range: [start], flow }: YAMLSeq.Parsed,
   }
   const indent = text.slice(text.lastIndexOf("\n", start) + 1, start);
   const lines = Object.entries(fields).map(
-    ([key, value], index) => `\n${indent}${index === 0 ? "-" : " "} ${key}: ${value}`,
+    ([key, value], index) =>
+      `\n${indent}${index === 0 ? "-" : " "} ${key}: ${stringify(value, { lineWidth: 0, blockQuote: false }).trim()}`,
   );
   const lineEnd = `${text}\n`.indexOf("\n", end - 1);
   return text.slice(0, lineEnd) + lines.join("") + text.slice(lineEnd);

@@ -73,7 +73,7 @@ export async function readPackage(directory: string, { withoutTests = false } = 
     warn({ file: statementFolders[0] ?? "", message: "the package has no problem statement" });
   const data = withoutTests ? NO_TESTS : await readTestData(tree, yaml, warn);
   await warnOfLineEnds(tree, warn);
-  const stated = yaml.read.timeMs ?? (await readTimeLimitFile(tree, ini, warn));
+  const stated = await readTimeLimit(tree, yaml.read.timeMs, ini, warn);
   const { resolutionMs } = yaml.read.multipliers;
   if (yaml.format === "2025-09" && yaml.read.timeMs !== undefined && yaml.read.timeMs % resolutionMs !== 0)
     warn({
@@ -183,9 +183,10 @@ function hasCustomGrading({ scoring, children }: TestGroup): boolean {
   return children.some((child) => child.type === "group" && hasCustomGrading(child.group));
 }
 
-/** `timelimit` of DOMjudge's `domjudge-problem.ini`, else Kattis' `.timelimit`; both in seconds. */
-async function readTimeLimitFile(
+/** The limit of problem.yaml, else DOMjudge's `timelimit`, else Kattis' `.timelimit`. */
+async function readTimeLimit(
   tree: PackageTree,
+  yamlMs: number | undefined,
   ini: ReadonlyMap<string, string>,
   warn: (warning: Warning) => void,
 ): Promise<number | undefined> {
@@ -199,9 +200,16 @@ async function readTimeLimitFile(
     return undefined;
   };
   const stated = ini.get("timelimit");
-  if (stated !== undefined) return parse(INI, stated);
-  if (!tree.has(".timelimit")) return undefined;
-  return parse(".timelimit", await tree.readText(".timelimit", YAML_BYTES_MAX));
+  const kept = tree.has(".timelimit") ? await tree.readText(".timelimit", YAML_BYTES_MAX) : undefined;
+  const [used, ...others] = [
+    { file: "problem.yaml", ms: yamlMs },
+    { file: INI, ms: stated === undefined ? undefined : parse(INI, stated) },
+    { file: ".timelimit", ms: kept === undefined ? undefined : parse(".timelimit", kept) },
+  ].flatMap(({ file, ms }) => (ms === undefined ? [] : [{ file, ms }]));
+  if (used === undefined) return undefined;
+  for (const { file, ms } of others.filter((other) => other.ms !== used.ms))
+    warn({ file, message: `has a time limit of ${ms / 1000} s, but the ${used.ms / 1000} s of ${used.file} apply` });
+  return used.ms;
 }
 
 function readIncludes(

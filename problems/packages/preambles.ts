@@ -34,7 +34,7 @@ export async function sharedLatexIn(folder: string, below = ""): Promise<SharedL
   return found;
 }
 
-/** A statement of the problem in `directory`, with the macros that it needs. Returns `bytes` itself if it needs none. */
+/** A statement of the problem in `directory`, with the macros that it needs. Without any, it is `bytes` itself. */
 export async function withContestMacros(bytes: Uint8Array, type: string, directory: string): Promise<Uint8Array> {
   if (type !== "tex" && type !== "md") return bytes;
   const decoded = decodeText(bytes);

@@ -18,6 +18,8 @@ export interface FileAccount {
   readonly used: number;
   /** Build products, scripts, generators and the like. */
   readonly irrelevant: number;
+  /** The names of the irrelevant files, or of their folders. */
+  readonly notNeeded?: readonly string[];
   readonly leftOut: readonly string[];
 }
 
@@ -26,6 +28,10 @@ export interface ImportSummary {
   readonly format: keyof typeof FORMAT_NAMES;
   /** Where it is in the source. */
   readonly source: string;
+  /** Its letter, if the source is a contest that gives it one. */
+  readonly label?: string;
+  /** The files of the source that have become statements. */
+  readonly statementSources?: readonly string[];
   /** Null for a package that cannot be read; a warning says why. */
   readonly summary: ProblemSummary | null;
   /** Absent if the source is a single file, or is copied whole. */
@@ -79,20 +85,31 @@ export interface ProblemSummary {
 
 /** A problem can have a group for each test. */
 const GROUPS_SHOWN_MAX = 20;
+/** The JSON names all of them. */
+const FILES_SHOWN_MAX = 8;
 const SCORING = { "pass-fail": "all or nothing", sum: "each test counts", min: "the worst test counts" };
 
 type Row = readonly [label: string, text: string];
 
 /** The summary in words. A row with an empty label continues the one before. */
-export function summaryRows({ source, format, summary, files }: ImportSummary): readonly Row[] {
+export function summaryRows({
+  source,
+  format,
+  summary,
+  files,
+  label,
+  statementSources = [],
+}: ImportSummary): readonly Row[] {
   const from: Row = ["from", `${source}, ${FORMAT_NAMES[format]}`];
   if (summary === null) return [from];
   const { name, tests, samples, shownSamples, groups, timeMs, memoryMiB, inputFile, outputFile } = summary;
   const shown = shownSamples === 0 ? "" : `, ${shownSamples} only shown`;
   const io = [inputFile && `reads ${inputFile}`, outputFile && `writes ${outputFile}`].filter(Boolean);
   const solutions = summary.solutions.map(({ folder, count }) => `${count} ${folder.replaceAll("_", " ")}`);
+  const notNeeded = files?.notNeeded ?? [];
   const rows: readonly (Row | false)[] = [
     from,
+    label !== undefined && ["letter", label],
     ["name", name],
     ["tests", `${tests} hidden, ${counted(samples, "sample")}${shown}`],
     ["points", pointsOf(summary)],
@@ -103,9 +120,14 @@ export function summaryRows({ source, format, summary, files }: ImportSummary): 
     summary.graders.length > 0 && ["graders", summary.graders.join(", ")],
     ["solutions", solutions.join(", ") || "none"],
     ["statements", summary.statements.join(", ") || "none"],
+    statementSources.length > 0 && ["", `from ${statementSources.join(", ")}`],
     files !== undefined && [
       "files",
       `${files.used} used, ${files.irrelevant} not needed, ${files.leftOut.length} left out`,
+    ],
+    notNeeded.length > 0 && [
+      "",
+      `not needed: ${notNeeded.slice(0, FILES_SHOWN_MAX).join(", ")}${notNeeded.length > FILES_SHOWN_MAX ? ", …" : ""}`,
     ],
   ];
   return rows.filter((row) => row !== false);

@@ -2,7 +2,7 @@
 import type { RunResult, RunTask } from "../sandbox.ts";
 import type { JudgeEngine } from "./engine.ts";
 import { explainOutcome } from "./explanation.ts";
-import { explainMissingLibrary, missedFileHint } from "./hints.ts";
+import { explainMissingLibrary, missedFileHint, missingModuleHint, missingModuleIn } from "./hints.ts";
 import { withLibrary } from "./libraries.ts";
 import { FREE_RUN_COMPILE_LIMITS, freeLimits } from "./limits.ts";
 import { statusVerdict, WORKING_DIRECTORIES } from "./validation.ts";
@@ -38,6 +38,8 @@ export async function runFreely(
     ([path, bytes]) => [path.slice(directory.length), bytes] as const,
   );
   const explanation = explainOutcome(outcome, { ...task, lineMaps: compiled.lineMaps }, costPerVirtualMs);
+  const missing = statusVerdict(status) === "RE" ? missingModuleIn(stderr) : undefined;
+  const log = missing === undefined ? compiled.log : `${missingModuleHint(missing)}\n${compiled.log}`;
   return {
     verdict: statusVerdict(status) ?? "AC",
     exitCode: status.type === "exited" ? status.code : undefined,
@@ -49,6 +51,6 @@ export async function runFreely(
     stdout,
     stderr,
     ...(task.writesFiles && { writtenFiles: Object.fromEntries(written) }),
-    compileLog: outcome.missedFile === true ? `${missedFileHint()}\n${compiled.log}` : compiled.log,
+    compileLog: outcome.missedFile === true ? `${missedFileHint()}\n${log}` : log,
   };
 }

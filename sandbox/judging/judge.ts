@@ -21,7 +21,7 @@ import { type JudgeEngine, withChecksums } from "./engine.ts";
 import { explainOutcome } from "./explanation.ts";
 import { addedGroups, firstError, type GradedNode, scoresUnaccepted } from "./grading.ts";
 import { GroupWalk } from "./group-walk.ts";
-import { explainMissingLibrary, missedFileHint } from "./hints.ts";
+import { explainMissingLibrary, missedFileHint, missingModuleHint } from "./hints.ts";
 import { withIncludes } from "./includes.ts";
 import { interrupting } from "./interruption.ts";
 import { withLibrary } from "./libraries.ts";
@@ -143,6 +143,11 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Sched
         : await options.schedule(numbers.get(test) as number, (number) => run(tests[number] as TestCase));
     // Only the first test counts, so that the hint reveals as little as possible about the secret ones.
     if (outcome.missedFile === true && results.length === 0) log = `${missedFileHint(problem.fileIo)}\n${log}`;
+    if (outcome.missingModule !== undefined && results.length === 0) {
+      const isPublic =
+        test.id.startsWith("sample/") && validator.type !== "interactive" && problem.communication === undefined;
+      log = `${missingModuleHint(isPublic ? outcome.missingModule : undefined)}\n${log}`;
+    }
     // A checker may be secret, so what it says stays out of the log.
     const isWrongCall =
       outcome.call !== undefined &&

@@ -83,6 +83,8 @@ export interface TestOutcome {
   readonly score: TestScore;
   /** The program could not open a file, which may explain its result. */
   readonly missedFile?: true;
+  /** The Python module whose import ended the program. */
+  readonly missingModule?: string;
   /** For judges: what was wrong. Never part of a digest. */
   readonly message: string;
   /** For contestants: the validator's message to the team, or how the program ended. */

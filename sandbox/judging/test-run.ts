@@ -8,6 +8,7 @@ import { JudgeError } from "./engine.ts";
 import { causeOfStatus } from "./explanation.ts";
 import type { Callee } from "./functions/call.ts";
 import type { TestScore } from "./grading.ts";
+import { missingModuleIn } from "./hints.ts";
 import type { TestOutcome, TestRecorder } from "./report.ts";
 
 export interface TestRun {
@@ -36,10 +37,17 @@ export interface TestRun {
 export const NO_SCORE: TestScore = { type: "none" };
 export const NOTHING = new Uint8Array(0);
 
-export function measured({ cost, memoryBytes, missedFile }: RunOutcome, judged: Judged): TestOutcome {
+export function measured({ cost, memoryBytes, missedFile, stderr }: RunOutcome, judged: Judged): TestOutcome {
   // A program may probe for a local input file and then use standard input.
   const needsHint = missedFile === true && (judged.verdict !== "AC" || judged === ENDED_WELL);
-  return { ...judged, cost, memoryBytes, ...(needsHint ? { missedFile } : {}) };
+  const missingModule = judged.verdict === "RE" ? missingModuleIn(stderr) : undefined;
+  return {
+    ...judged,
+    cost,
+    memoryBytes,
+    ...(needsHint ? { missedFile } : {}),
+    ...(missingModule && { missingModule }),
+  };
 }
 
 /** The program hit a limit or failed. */

@@ -6,7 +6,7 @@ import type { SavedChange } from "../api/operations/editor.ts";
 import type { ProblemBasics, ProblemChange, ProblemPage, Setup, Taken, TestChanges } from "../api/operations/types.ts";
 import { keepingReplaced, keepOriginal } from "../../system/files/replaced/index.ts";
 import type { Language } from "../../protocol/model/language-table.ts";
-import type { ProblemPackage } from "../../problems/packages/index.ts";
+import type { ProblemPackage, lostLabels } from "../../problems/packages/index.ts";
 import { shownFiles } from "../../problems/packages/shown/index.ts";
 import { editableFiles } from "./editable-files.ts";
 import { renderProblem } from "../../problems/statements/index.ts";
@@ -22,7 +22,7 @@ import { LanguageChoice } from "./languages.ts";
 import { libraryOf, type LibraryProblem, shippedProblems } from "./library.ts";
 import { saveBasics } from "./problem-basics.ts";
 import { ProblemEditor, type SavedProblem } from "./problem-editor.ts";
-import { namedProblems, type ProblemList, withProblems } from "./problem-list.ts";
+import { namedProblems, type ProblemList, statedProblems, withProblems } from "./problem-list.ts";
 import { FolderReader, type Reading } from "./reading.ts";
 import { RehearsalRun } from "./rehearsal.ts";
 import { applyTests, planTests } from "./replace-tests.ts";
@@ -162,9 +162,10 @@ export class ContestSetup implements EditorTarget {
           );
         }
         await placePackages(found, folder);
-        await this.#editList(folder, here, (list) => {
-          for (const name of names) list.add(name);
+        await this.#editList(folder, idsOf(reading), (list) => {
+          for (const problem of found.listed) list.add(problem.id, problem);
         });
+        remarks.push(...(await lostLabels(folder, found.listed)));
         await this.uploads.discard(upload);
         return { added: names, remarks, present: [] };
       } catch (error) {
@@ -398,7 +399,8 @@ export class ContestSetup implements EditorTarget {
   }
 
   async #editList(folder: string, known: readonly string[], edit: (list: ProblemList) => void): Promise<void> {
-    await editSettings(folder, (text) => withProblems(text, known, edit));
+    const stated = await statedProblems(folder);
+    await editSettings(folder, (text) => withProblems(text, known, edit, stated));
   }
 
   /** Makes a change and then reads the folder again, even if the change failed. */

@@ -5,7 +5,7 @@ import path from "node:path";
 import { ROSTER_FILE } from "../classroom/rules/roster/index.ts";
 import { ifMissing, writeAtomic } from "../../system/files/index.ts";
 import { CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
-import { readContest, readContestFile } from "../../problems/packages/index.ts";
+import { readContest, readContestFile, sharedLatexIn } from "../../problems/packages/index.ts";
 import { withProblems } from "./problem-list.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
 
@@ -47,6 +47,9 @@ export async function copyContest(from: string, to: string, options: CopyOptions
     text = withValue(text, CONTEST_KEYS.freezeDuration, `${(contest.freezeDurationMs ?? 0) / 1000}s`);
   if (keepsProblems) {
     for (const { id, package: read } of contest.problems) await cp(read.directory, path.join(to, id), COPY);
+    // The booklet and the preamble give the problems their letters and macros.
+    for (const folder of [from, path.join(from, "problems")])
+      for (const { file } of await sharedLatexIn(folder)) await cp(path.join(folder, file), path.join(to, file));
     for (const list of ["problems", "problemset"] as const) {
       const found = await readContestFile(from, list, () => undefined);
       if (found !== undefined) await writeFile(path.join(to, found.file), found.text);

@@ -8,7 +8,7 @@ import { exists, isFile, isFolder, move, replaceFile, writeAtomic } from "../../
 import { CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
 import { MAY_DIFFER } from "../../problems/packages/generate/index.ts";
 import { findProblems, ImportError } from "../../problems/packages/import/index.ts";
-import { CONTEST_PROBLEMS_MAX } from "../../problems/packages/index.ts";
+import { type AddedProblem, CONTEST_PROBLEMS_MAX } from "../../problems/packages/index.ts";
 import { SetupError } from "./errors.ts";
 import { keepCopyOf } from "./replaced.ts";
 import { editSettings } from "./settings.ts";
@@ -20,6 +20,8 @@ const CONTEST_FILES = ["contest.yaml", "problems.yaml", "problemset.yaml"];
 export interface Found {
   /** The folder of each package, by short name. */
   readonly packages: ReadonlyMap<string, string>;
+  /** In the order of their contest, and with its letters. */
+  readonly listed: readonly AddedProblem[];
   /** A folder with its own contest.yaml, if one was uploaded. */
   readonly contest: string | undefined;
   readonly remarks: readonly string[];
@@ -60,11 +62,11 @@ export async function findPackages(
     unused,
   };
   const packages = new Map(problems.map((problem) => [problem.id, problem.directory]));
-  return { packages, contest, remarks, preview: isPlain ? null : preview };
+  return { packages, listed: problems, contest, remarks, preview: isPlain ? null : preview };
 }
 
 function isAboutImport(warning: string): boolean {
-  return warning.includes(" was renamed") || warning.includes(MAY_DIFFER);
+  return / was renamed|\bletters?\b| applies to /.test(warning) || warning.includes(MAY_DIFFER);
 }
 
 /** Moves the packages into the contest, replacing those of the same name. No package is left half moved. */

@@ -8,7 +8,7 @@ import { toUtf8 } from "../../protocol/model/text.ts";
 import { type ProblemPackage, readContest } from "../../problems/packages/index.ts";
 import { SetupError } from "./errors.ts";
 import { editFiles, setTolerance, toleranceOf, type Undo } from "./package-edits.ts";
-import { namedProblems, withProblems } from "./problem-list.ts";
+import { namedProblems, statedProblems, withProblems } from "./problem-list.ts";
 import { editSettings } from "./settings.ts";
 import { editedYaml } from "./yaml-edit.ts";
 
@@ -74,11 +74,12 @@ export async function saveBasics(
 /** In contest.yaml, where it works for every package format. Null leaves the limit to the package. */
 export async function setTimeLimit(folder: string, id: string, timeMs: number | null): Promise<Undo> {
   const ids = (await readContest(folder)).problems.map((each) => each.id);
+  const stated = await statedProblems(folder);
   let before = "";
   await editSettings(folder, (text) => {
     before = text;
     if (timeMs === null && namedProblems(text)?.find((each) => each.id === id)?.hasTime !== true) return text;
-    return withProblems(text, ids, (list) => list.change(id, { type: "time", timeMs }));
+    return withProblems(text, ids, (list) => list.change(id, { type: "time", timeMs }), stated);
   });
   return async () => await editSettings(folder, () => before);
 }

@@ -1,6 +1,8 @@
 /** Edits the problem list of contest.yaml entry by entry, and keeps everything else that people wrote there. */
 import { type Document, isMap, isScalar, isSeq, type Scalar, type YAMLMap, type YAMLSeq } from "yaml";
 import { CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
+import { type AddedProblem, currentProblems, freeLabel, labelAt } from "../../problems/packages/index.ts";
+import { ifError } from "../../system/errors/index.ts";
 import type { ProblemChange } from "../api/operations/types.ts";
 import { editedYaml, entryIn } from "./yaml-edit.ts";
 import { SetupError } from "./errors.ts";
@@ -58,11 +60,23 @@ export function namedProblems(text: string): readonly NamedProblem[] | undefined
   });
 }
 
-/** `known` is the contest's current packages in order. A file that lists none gets all of them. */
-export function withProblems(text: string, known: readonly string[], edit: (list: ProblemList) => void): string {
+/**
+ * `known` is the contest's current packages in order. A file that lists none gets all of them, with the letters and
+ * settings that other files have `stated`.
+ */
+export function withProblems(
+  text: string,
+  known: readonly string[],
+  edit: (list: ProblemList) => void,
+  stated: readonly AddedProblem[] = [],
+): string {
+  const entries = known.map((id, index) => {
+    const { label = labelAt(index), fields } = stated.find((each) => each.id === id) ?? {};
+    return { id, ...(label !== labelAt(index) && { label }), ...fields };
+  });
   return editedYaml(text, CONTEST_KEYS.problems, (entry, key) => {
     const old = entry.get(key, true);
-    if (!isSeq(old) || old.items.length === 0) entry.set(key, entry.createNode(known.map((id) => ({ id }))));
+    if (!isSeq(old) || old.items.length === 0) entry.set(key, entry.createNode(entries));
     const items = entry.get(key, true) as YAMLSeq;
     items.flow = false;
     edit(new ProblemList(entry, items));
@@ -83,10 +97,20 @@ export class ProblemList {
     return this.#items.items.map(idOf);
   }
 
-  add(id: string): void {
+  add(id: string, { label: wanted, fields = {} }: Omit<AddedProblem, "id"> = {}): void {
     if (this.ids.includes(id)) return;
-    const [color, rgb] = this.#freeBalloon() ?? [];
-    this.#items.items.push(this.#document.createNode({ id, ...(rgb === undefined ? {} : { color, rgb }) }));
+    const taken = this.#items.items.map(
+      (item, index) => (isMap(item) && wordOf(item.get("label") ?? item.get("letter"))) || labelAt(index),
+    );
+    const label = freeLabel(taken, wanted);
+    const [color, rgb] = "color" in fields || "rgb" in fields ? [] : (this.#freeBalloon() ?? []);
+    const entry = {
+      id,
+      ...(label !== labelAt(taken.length) && { label }),
+      ...(rgb !== undefined && { color, rgb }),
+      ...fields,
+    };
+    this.#items.items.push(this.#document.createNode(entry));
   }
 
   /** If two problems have the same colour, the later one gets another. */
@@ -183,4 +207,10 @@ function idOf(item: unknown): string {
 /** Returns an empty string for a list or a map. */
 function wordOf(value: unknown): string {
   return typeof value === "string" || typeof value === "number" || typeof value === "boolean" ? String(value) : "";
+}
+
+/** What files other than contest.yaml say about the problems. The contest's check reports those that are invalid. */
+export async function statedProblems(folder: string): Promise<readonly AddedProblem[]> {
+  const problems = await currentProblems(folder).catch(ifError(["ContestError"], []));
+  return problems.filter(({ isStated }) => isStated);
 }

@@ -7,7 +7,7 @@ import { commandLine } from "../../../system/platform/index.ts";
 import { withGeneration } from "../judging/generation.ts";
 import { jobsOption } from "../judging/workers.ts";
 import { counted, print, printJson, printNote, printable, styled } from "../../support/output.ts";
-import { addToProblemList, ContestError } from "../../../problems/packages/index.ts";
+import { type AddedProblem, addToProblemList, ContestError, lostLabels } from "../../../problems/packages/index.ts";
 
 interface Options {
   readonly json?: true;
@@ -80,12 +80,11 @@ Tests that the source lacks are made by its generators and its model solution, w
 }
 
 /** The import has succeeded even if the list is broken, so that is only a warning. */
-async function addToContest(
-  directory: string,
-  problems: readonly { readonly id: string }[],
-): Promise<string | undefined> {
+async function addToContest(directory: string, problems: readonly AddedProblem[]): Promise<string | undefined> {
   try {
-    return await addToProblemList(directory, problems);
+    const file = await addToProblemList(directory, problems);
+    for (const change of await lostLabels(directory, problems)) printNote(`warning: ${change}\n`);
+    return file;
   } catch (error) {
     if (!(error instanceof ContestError)) throw error;
     const ids = problems.map(({ id }) => `"${id}"`).join(", ");

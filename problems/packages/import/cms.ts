@@ -173,7 +173,12 @@ async function readSubtasks(draft: Draft, tree: PackageTree, map: YamlMap, plann
   const isRead = tree.has(GEN) && (!overrides || !tree.has("input/input0.txt"));
   const generated = isRead ? parseGen(await draft.readText(tree, GEN)) : undefined;
   const present = tree.list("input").filter(({ name }) => /^input\d+\.txt$/.test(name)).length;
-  const count = stated?.integer({ min: 0, max: TESTS_MAX }) ?? generated?.lines.length ?? present;
+  const statedCount = stated?.integer({ min: 0, max: TESTS_MAX });
+  // The tests are made from gen/GEN, so it is right unless the files that are there disagree with it.
+  const followsGen = !overrides && generated !== undefined && [0, generated.lines.length].includes(present);
+  const count = (followsGen ? undefined : statedCount) ?? generated?.lines.length ?? present;
+  if (statedCount !== undefined && statedCount !== count)
+    draft.warn(`n_input is ${statedCount}, but ${GEN} lists ${count} tests, which are used`);
   const tests = Array.from({ length: Math.max(1, Math.min(count, TESTS_MAX + 1)) }, (_, index) =>
     testAt(draft, tree, planned, index, generated?.lines[index]),
   );

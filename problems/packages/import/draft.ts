@@ -4,14 +4,14 @@ import type { Communication, FileIo } from "../../../protocol/model/problem.ts";
 import { type Pair, pairFiles } from "../../../protocol/model/test-file-names.ts";
 import { SOURCE_BYTES_MAX, YAML_BYTES_MAX } from "../bounds.ts";
 import { type Fail, PackageError } from "../errors.ts";
+import type { Content, DocumentTarget } from "../imported-statements.ts";
 import type { PackageTree, TreeEntry } from "../tree.ts";
 import { parseYaml, type YamlMap } from "../yaml.ts";
 import type { CheckerCall, CheckerConvention } from "./checker-adapter.ts";
 import { whyPythonFails } from "./python-adapter.ts";
 import type { StatedResults } from "./subtask-results.ts";
 
-/** A file to copy, or the data itself. */
-export type Content = { readonly tree: PackageTree; readonly path: string } | string | Uint8Array;
+export type { Content };
 
 export interface DraftTest {
   /** A test that several subtasks share has the same name and files in each. */
@@ -51,7 +51,7 @@ export const LINK_BYTES_MAX = 200;
 /** These judges compare tokens exactly, but the package format ignores letter case by default. */
 const EXACT = ["case_sensitive"];
 
-export class Draft {
+export class Draft implements DocumentTarget {
   id: string;
   name: string | undefined;
   keywords: readonly string[] = [];
@@ -93,6 +93,8 @@ export class Draft {
   readonly warnings: string[] = [];
   /** Files of the source that were read but are not copied, such as its settings. */
   readonly read: Content[] = [];
+  readonly statementSources: string[] = [];
+  home: string | undefined;
 
   /** Names of unknown keys and files that the user has declared irrelevant. */
   readonly ignored: readonly string[];

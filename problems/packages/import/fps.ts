@@ -6,6 +6,7 @@ import { lookUp } from "../../../protocol/model/lookup.ts";
 import { decodeText } from "../../../protocol/model/text.ts";
 import { secondsToMs } from "../limits.ts";
 import { words } from "../scoring.ts";
+import { addStatementText } from "../imported-statements.ts";
 import { child, children, parseXml, textInDeclaredPage, type XmlElement } from "../polygon/index.ts";
 import { unknownSetting } from "../leftovers.ts";
 import { badValue, Draft, type DraftTest, unsupported } from "./draft.ts";
@@ -147,5 +148,5 @@ function addStatement(draft: Draft, item: XmlElement): void {
     for (const written of new Set([address, address.replace(/^https?:\/\/[^/]+/, "")]))
       if (written.length > name.length / 2) html = html.replaceAll(written, name);
   }
-  draft.files.set(`statement/problem.${language}.html`, html);
+  addStatementText(draft, language, "html", html);
 }

@@ -15,6 +15,7 @@ import { readHydroTests } from "./hydro-tests.ts";
 import { lineChecker } from "./line-checker.ts";
 import { withoutSamples } from "./samples.ts";
 import { shortName } from "./short-name.ts";
+import { addStatement, type SourceFile } from "../imported-statements.ts";
 import { addStatements } from "./statements.ts";
 import { bytesOf } from "./write.ts";
 
@@ -183,24 +184,25 @@ async function readExtraFiles(
 
 async function addHydroStatements(draft: Draft, tree: PackageTree, content: string | undefined): Promise<void> {
   const texts = new Map(content === undefined ? [] : [["zh", content]]);
-  const named = new Set<string>();
+  const named = new Map<string, SourceFile[]>();
   for (const { name, path } of tree.list("")) {
     const [matched, language = "zh", region] = /^problem(?:_([a-z]{2})(?:_([A-Z]{2}))?)?\.md$/.exec(name) ?? [];
     if (matched === undefined) continue;
     const tag = named.has(language) && region !== undefined ? `${language}-${region}` : language;
     await tree.fileToImport(path);
     texts.set(tag, await draft.readText(tree, path, STATEMENT_BYTES_MAX));
-    named.add(tag);
+    named.set(tag, [{ tree, path }]);
   }
   if (texts.size === 0) await addStatements(draft, tree);
   draft.addFolder(tree, "additional_file", "statement", (path) => IMAGE.test(path));
   draft.addFolder(tree, "additional_file", "attachments", (path) => !IMAGE.test(path));
+  draft.addFolder(tree, "solution", "solution");
   for (const [language, text] of texts) {
     const pdf = /@\[pdf\]\(file:\/\/([^()?]{1,200})/.exec(text)?.[1];
     const rest = withoutSamples(draft, text).replaceAll("file://", "");
     if (pdf !== undefined && draft.files.delete(`attachments/${pdf}`))
-      draft.files.set(`statement/problem.${language}.pdf`, { tree, path: `additional_file/${pdf}` });
-    else draft.files.set(`statement/problem.${language}.md`, rest);
+      await addStatement(draft, { language, type: "pdf", sources: [{ tree, path: `additional_file/${pdf}` }] });
+    else await addStatement(draft, { language, type: "md", sources: named.get(language) ?? [], text: rest });
   }
 }
 

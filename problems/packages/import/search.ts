@@ -1,12 +1,13 @@
 /** Finds the problems in a folder, zip or FPS file, in any mixture, and converts those that are in another format. */
 import { cp, mkdtemp, readdir, readFile, realpath, writeFile } from "node:fs/promises";
-import { basename, dirname, join, parse } from "node:path";
+import { basename, dirname, join, parse, resolve } from "node:path";
 import { exists, ifMissing, statOf } from "../../../system/files/index.ts";
 import type { FileAccount, ImportSummary } from "../../../protocol/model/problem-summary.ts";
 import { isZipFile, unpackPackageZip, ZipError } from "../archive/index.ts";
 import { formatWarning, PackageError } from "../errors.ts";
 import { INI, problemYamlOf, readIni, unusedKeysIn } from "../domjudge-ini.ts";
 import { compileJudgingPrograms, generateTests, Generation, type GenerationOptions } from "../generate/index.ts";
+import type { AddedProblem } from "../listing.ts";
 import type { ProblemPackage } from "../model.ts";
 import { readPackage } from "../package.ts";
 import { importPolygon, PolygonError } from "../polygon/index.ts";
@@ -20,14 +21,17 @@ import { type Format, formatOf, isFps, unsupportedFormat } from "./formats.ts";
 import { readFps } from "./fps.ts";
 import { PlannedTests } from "./generated.ts";
 import { HYDRO_FILES, readHydro } from "./hydro.ts";
+import { asContest } from "./order.ts";
 import { ATTACHMENTS, PLAIN_FILES, readPlain } from "./plain.ts";
 import { checkPlausibility } from "./plausibility.ts";
 import { promoteExamples } from "./samples.ts";
 import { shortName } from "./short-name.ts";
+import { doubtsAbout, withOwnMacros } from "./statements.ts";
 import { summaryOf } from "./summary.ts";
 import { readTps, TPS_FILES } from "./tps.ts";
 import { whyUnsupported } from "./unsupported.ts";
 import { writeDraft } from "./write.ts";
+import { withTestsUnpacked } from "./zipped-tests.ts";
 
 /** Deep enough for an archive of years, rounds and days that each have zips of problems. */
 const DEPTH_MAX = 6;
@@ -43,14 +47,14 @@ const READERS = {
   plain: { read: readPlain, files: PLAIN_FILES },
 };
 
-export interface FoundProblem extends ImportSummary {
+export interface FoundProblem extends ImportSummary, Pick<AddedProblem, "fields"> {
   readonly directory: string;
   /** The warnings that must be fixed before the problem can be judged. */
   readonly errors: readonly string[];
 }
 
 export interface Found {
-  /** A package that needs no conversion is still where it was found; the others are in the work folder. */
+  /** In their contest's order. A package that needs no change is still where it was found; the others are in `work`. */
   readonly problems: readonly FoundProblem[];
   /** A folder with its own contest.yaml. */
   readonly contest: string | undefined;
@@ -123,6 +127,8 @@ class Search implements Found {
   readonly leftOut: ImportError[] = [];
   readonly unused: string[] = [];
   contest: string | undefined;
+  /** The original folder of each problem, by its `source`. */
+  readonly #homes = new Map<string, string>();
   readonly #work: string;
   readonly #ignored: readonly string[];
   readonly #generation: GenerationOptions | undefined;
@@ -135,8 +141,15 @@ class Search implements Found {
 
   async folder(place: Place, name = basename(place.path)): Promise<void> {
     await this.#attempt(place.depth === 0 ? name : place.shown, async () => {
-      const format = await formatOf(place.path);
-      await (format === undefined ? this.#children(place) : this.#problem(place, name, format));
+      const own = await formatOf(place.path);
+      // A zip that is uploaded alone has no folder to belong to.
+      const isAlone =
+        place.depth === 0 && (await readdir(place.path)).filter((each) => !each.startsWith(".")).length === 1;
+      const unpacked = isAlone
+        ? undefined
+        : await withTestsUnpacked(place.path, own, async () => await this.#newFolder());
+      const format = unpacked === undefined ? own : await formatOf(unpacked);
+      await (format === undefined ? this.#children(place) : this.#problem(place, name, format, unpacked));
     });
   }
 
@@ -145,6 +158,7 @@ class Search implements Found {
     const isContest =
       entries.some((entry) => entry.isFile() && entry.name === "contest.yaml") && (await this.#noteContest(path));
     const [found, unused] = [this.problems.length + this.leftOut.length, this.unused.length];
+    const first = this.problems.length;
     entries.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
     for (const entry of entries) {
       const { name } = entry;
@@ -155,9 +169,29 @@ class Search implements Found {
       else if (depth < DEPTH_MAX && entry.isFile()) await this.file(place);
       else this.unused.push(place.shown);
     }
+    await this.#arrange({ path, shown, depth }, first);
     // A folder without any problem is named instead of its files.
     if (shown !== "" && found === this.problems.length + this.leftOut.length && this.unused.splice(unused).length > 0)
       this.unused.push(`${shown}/`);
+  }
+
+  /** Gives the problems of this folder, which begin at index `first`, the order and the letters of their contest. */
+  async #arrange({ path, shown }: Place, first: number): Promise<void> {
+    const prefix = shown === "" ? "" : `${shown}/`;
+    const members = this.problems.slice(first).flatMap((problem) => {
+      const name = /^(?:problems\/)?([^/]+?)(?:\.zip)?$/i.exec(problem.source.slice(prefix.length))?.[1];
+      const directory = this.#homes.get(problem.source);
+      return name === undefined || directory === undefined ? [] : [{ name, directory, problem }];
+    });
+    if (members.length === 0) return;
+    const { problems, file } = await asContest(path, members);
+    const arranged = new Set(members.map(({ problem }) => problem));
+    let next = 0;
+    for (const [index, problem] of this.problems.entries())
+      if (arranged.has(problem)) this.problems[index] = problems[next++] ?? problem;
+    // contest.yaml also has settings, which are not used.
+    const at = file === "contest.yaml" ? -1 : this.unused.indexOf(`${prefix}${file}`);
+    if (at >= 0) this.unused.splice(at, 1);
   }
 
   async file(place: Place): Promise<void> {
@@ -203,14 +237,19 @@ class Search implements Found {
       });
   }
 
-  async #problem({ path, shown }: Place, name: string, format: Format): Promise<void> {
+  /** `path` is a copy of the problem's folder if that has a zip of tests. */
+  async #problem({ path: home, shown }: Place, name: string, format: Format, path = home): Promise<void> {
     if (format.type === "unsupported")
       return void this.leftOut.push(
         new ImportError("DIKAST_IMPORT_UNSUPPORTED", `"${name}" ${unsupportedFormat(format.name)}`),
       );
     const id = shortName(name);
     const origin = { format: format.type, source: shown || name };
-    if (format.type === "package") return await this.#package({ ...origin, directory: path, id }, name);
+    this.#homes.set(origin.source, home);
+    if (format.type === "package") {
+      const directory = await withOwnMacros(path, resolve(home), async () => await this.#newFolder());
+      return await this.#package({ ...origin, directory, id }, name);
+    }
     const parent = await this.#newFolder();
     const differences: string[] = [];
     const generation =
@@ -227,6 +266,7 @@ class Search implements Found {
     const { read, files: rules } = READERS[format.type];
     const tree = await scanPackage(path);
     const draft = new Draft(id, this.#ignored);
+    draft.home = resolve(home);
     const planned = new PlannedTests(tree, parent, generation);
     await read(draft, tree, parent, planned);
     if (id !== name) draft.name ??= name.normalize("NFC");
@@ -304,10 +344,12 @@ class Search implements Found {
   ): Promise<void> {
     const summary = read === undefined ? null : summaryOf(read, checker);
     const [warnings, errors] = [[...problem.warnings], [...problem.errors]];
+    if (read !== undefined) warnings.push(...(await doubtsAbout(read)));
+    const statementSources = problem.statementSources ?? read?.statements.map(({ file }) => file) ?? [];
     if (summary?.tests === 0) errors.push(NO_HIDDEN_TESTS);
     for (const finding of read && this.#generation ? await compileJudgingPrograms(read, this.#generation) : [])
       (finding.severity === "error" ? errors : warnings).push(formatWarning(finding));
-    this.#add({ ...problem, warnings: [...warnings, ...errors], errors, summary });
+    this.#add({ ...problem, warnings: [...warnings, ...errors], errors, summary, statementSources });
   }
 
   #add(problem: FoundProblem): void {

@@ -1,89 +1,95 @@
-/** Finds a problem's statements, in each of their languages. */
+/** The statements and editorials of a problem whose settings do not say where they are. */
+import { cp, realpath, rm, writeFile } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { statementFiles } from "../../../protocol/model/statement-files.ts";
 import { decodeText, plainText } from "../../../protocol/model/text.ts";
+import { ifError } from "../../../system/errors/index.ts";
 import { STATEMENT_BYTES_MAX } from "../bounds.ts";
-import { languageCode } from "../polygon/index.ts";
-import { IMAGE, type Move, strayStatement } from "../strays.ts";
-import type { PackageTree } from "../tree.ts";
+import { checkStatements } from "../check/rules/statements.ts";
+import { formatWarning } from "../errors.ts";
+import { addEditorial, addStatement } from "../imported-statements.ts";
+import type { ProblemPackage } from "../model.ts";
+import { withContestMacros } from "../preambles.ts";
+import { EDITORIAL_NAME, statementsIn } from "../statement-names.ts";
+import { type PackageTree, scanPackage } from "../tree.ts";
 import type { Draft } from "./draft.ts";
 import { withoutSamples } from "./samples.ts";
-import { bytesOf } from "./write.ts";
 
-const FOLDER = /^(?:(?:problem_)?statements?|testo|descriptions?|docs?)$/i;
-/** `italian.tex`, `fa_IR.pdf`, `statement.en.md`, or `index.pdf` without a language. */
-const NAME =
-  /^(statement|problem|task|description|index|testo|enunciado)?[._-]?([a-z]*)(?:[_-]([a-z]{2}))?\.(md|tex|pdf|html)$/i;
-const LANGUAGE_NAMES = new Intl.DisplayNames("en", { type: "language", fallback: "none" });
+const TITLE = /^\s*# (.{1,200})|\\problemname\{([^{}]{1,200})\}/;
 
 /**
- * Adds the statements with the images beside them. `primary` is the language of a file whose name states none. Call it
- * after adding the samples that are files. A heading on a statement's first line names the problem.
+ * `primary` is the language of a file whose name states none. Call it after adding the samples that are files. A
+ * heading on a statement's first line names the problem.
  */
 export async function addStatements(draft: Draft, tree: PackageTree, primary = "en"): Promise<void> {
   const hadSamples = draft.samples.length + draft.examples.length > 0;
-  for (const { from, to } of statementsIn(tree, primary)) {
-    const content = { tree, path: from };
-    draft.files.set(to, content);
-    if (to.endsWith(".pdf")) continue;
-    const folder = from.split("/").slice(0, -1).join("/");
-    const bytes = await bytesOf(content);
-    const isFigure = (path: string): boolean => IMAGE.test(path) || (folder !== "" && isIncluded(path));
-    // The tasks of a repository link to shared logos, which cannot be imported and which no statement needs.
-    const unused = new Set<string>();
-    for (const { name, path } of tree.below(folder).filter((entry) => isFigure(entry.path)))
-      if (!bytes.includes(name.replace(/\.\w+$/, ""))) await tree.fileToImport(path).catch(() => unused.add(path));
-    draft.addFolder(tree, folder, "statement", (path) => isFigure(path) && !unused.has(path));
-    const decoded = bytes.length > STATEMENT_BYTES_MAX ? undefined : decodeText(bytes);
-    // `contest check` explains a statement that cannot be read.
-    if (decoded?.type !== "text") continue;
-    const text = plainText(decoded.text);
-    draft.name ??= /^\s*# (.{1,200})|\\problemname\{([^{}]{1,200})\}/
-      .exec(text.slice(0, 1_000))
+  const { statements, doubts } = statementsIn(tree, [draft.id, draft.name ?? draft.id], primary);
+  for (const doubt of doubts) draft.warn(doubt);
+  for (const { path, language, type } of statements) {
+    const written = type === "pdf" ? undefined : await textOf(tree, path);
+    draft.name ??= TITLE.exec(written?.slice(0, 1_000) ?? "")
       ?.slice(1)
       .join("")
       .trim();
-    if (!to.endsWith(".md") || hadSamples) continue;
-    draft.read.push(content);
-    draft.files.set(to, withoutSamples(draft, text));
+    const text = type === "md" && !hadSamples ? written && withoutSamples(draft, written) : undefined;
+    await addStatement(draft, { language, type, sources: [{ tree, path }], text });
+  }
+  for (const type of ["md", "tex", "html", "pdf"] as const) {
+    const [only, other] = tree.below("").filter(({ path }) => EDITORIAL_NAME.test(path) && path.endsWith(`.${type}`));
+    if (only !== undefined && other === undefined && (await isOwnFile(tree, only.path)))
+      await addEditorial(draft, { language: primary, type, sources: [{ tree, path: only.path }] });
   }
 }
 
-/** Figures and fragments that a LaTeX statement may include. */
-function isIncluded(path: string): boolean {
-  const name = path.slice(path.lastIndexOf("/") + 1);
-  const [, kind, word = ""] = NAME.exec(name) ?? [];
-  const isStatement = kind !== undefined || languageOf(word, true) !== undefined;
-  return /\.(?:tex|pdf)$/i.test(name) && !isStatement && !/solu[tz]ion|editorial|analysis|tutorial/i.test(path);
+async function isOwnFile(tree: PackageTree, path: string): Promise<boolean> {
+  return (await tree.fileToImport(path).catch(ifError(["DIKAST_PACKAGE_LINK_ESCAPES"], undefined))) !== undefined;
 }
 
-function statementsIn(tree: PackageTree, primary: string): readonly Move[] {
-  const folders = tree.list("").filter(({ type, name }) => type === "directory" && FOLDER.test(name));
-  const candidates = ["", ...folders.map(({ path }) => path)].flatMap((folder) =>
-    tree.list(folder).flatMap(({ name, path }) => {
-      const [matched, kind, word = "", region, extension = ""] = NAME.exec(name) ?? [];
-      const language = word === "" && kind !== undefined ? "" : languageOf(word, folder !== "" || kind !== undefined);
-      if (matched === undefined || language === undefined) return [];
-      return [{ from: path, language, region: region?.toUpperCase(), extension: extension.toLowerCase() }];
-    }),
+/** `contest check` explains a statement that cannot be read. */
+async function textOf(tree: PackageTree, path: string): Promise<string | undefined> {
+  if (tree.sizeOf(path) > STATEMENT_BYTES_MAX) return undefined;
+  const decoded = decodeText(await tree.read(path, STATEMENT_BYTES_MAX));
+  return decoded.type === "text" ? plainText(decoded.text) : undefined;
+}
+
+/**
+ * A package leaves its contest's preamble behind, so its statements take their macros with them. Returns the package's
+ * folder, which is a copy if anything has changed.
+ */
+export async function withOwnMacros(
+  directory: string,
+  home: string,
+  newFolder: () => Promise<string>,
+): Promise<string> {
+  // Reading the package reports this error later.
+  const tree = await scanPackage(directory).catch(ifError(["PackageError"], undefined));
+  if (tree === undefined) return directory;
+  let copy: string | undefined;
+  for (const { path, type } of statementFiles(tree.below("").map((entry) => entry.path))) {
+    if (tree.sizeOf(path) > STATEMENT_BYTES_MAX) continue;
+    const bytes = await tree.read(path, STATEMENT_BYTES_MAX);
+    const complete = await withContestMacros(bytes, type, home);
+    // Writing through a link could change the source.
+    if (complete === bytes || (await realpath(join(tree.directory, path))) !== join(tree.directory, path)) continue;
+    if (copy === undefined) {
+      copy = join(await newFolder(), basename(directory));
+      await cp(tree.directory, copy, { recursive: true, verbatimSymlinks: true });
+    }
+    await rm(join(copy, path));
+    await writeFile(join(copy, path), complete);
+  }
+  return copy ?? directory;
+}
+
+/** The places where the page may show a statement differently than its author meant. */
+export async function doubtsAbout(read: ProblemPackage): Promise<string[]> {
+  const doubts: string[] = [];
+  await checkStatements(
+    { package: read, tree: await scanPackage(read.directory) },
+    (_severity, rule, position, message) => {
+      if (["statement-incomplete", "image-missing", "solution-handed-out"].includes(rule))
+        doubts.push(formatWarning({ ...position, message }));
+    },
   );
-  // A file that states its language comes before one that may be a copy of it.
-  const rank = ({ language, extension }: (typeof candidates)[number]): number =>
-    (language === "" ? 10 : 0) + ["md", "tex", "html", "pdf"].indexOf(extension);
-  const moves = new Map<string, Move>();
-  for (const { from, language, region, extension } of candidates.toSorted((a, b) => rank(a) - rank(b))) {
-    // A language can have one text and one PDF.
-    const slotOf = (tag: string): string => `${tag} ${extension === "pdf"}`;
-    const tags = [language || primary, ...(region === undefined ? [] : [`${language}-${region}`])];
-    const tag = tags.find((each) => !moves.has(slotOf(each)));
-    if (tag !== undefined) moves.set(slotOf(tag), { from, to: `statement/problem.${tag}.${extension}` });
-  }
-  if (moves.size > 0) return [...moves.values()];
-  const readme = tree.list("").find(({ name }) => /^readme\.md$/i.test(name));
-  const found = strayStatement(tree, "statement") ?? (readme && { from: readme.path, to: "statement/problem.en.md" });
-  return found === undefined ? [] : [{ from: found.from, to: found.to.replace(".en.", `.${primary}.`) }];
-}
-
-/** Two letters are a language only where a statement is expected, because `pa.pdf` may be problem A. */
-function languageOf(word: string, acceptsCode: boolean): string | undefined {
-  const isCode = acceptsCode && word.length === 2 && LANGUAGE_NAMES.of(word) !== undefined;
-  return isCode ? word.toLowerCase() : languageCode(word);
+  return doubts;
 }

@@ -8,14 +8,14 @@ import { SOURCE } from "./draft.ts";
 
 /** Enough for `data/secret/subtask1/test1/input.txt`. */
 const DEPTH_MAX = 4;
-const TESTS =
+export const TESTS =
   /^(?:tests?|test[-_ ]?(?:data|cases?|sets?|files)|data?|tc|tst|cases|secret|hidden|pretests|testy|testes|casos)$/i;
 /** A folder with such a name is a part of the tests if it has nothing else. */
 const PART =
   /^(?:(?:sub[-_ ]?task|group|batch|st|sub|test|case|test[-_ ]?(?:case|set))[-_ #]?\d+\w?|tiny|small|medium|large|big|huge|easy|hard|random|manual|edge|corner|max|min|extra|public|private)$/i;
 /** Numbered folders with these names are separate problems, and so are those with a judge's number, such as `1001`. */
 const PROBLEM = /^(?:p|q|t?ex|prob|problema?|task|question|exercise|lab|hw|day|round|week|bai|cau|zad)[-_ .]?\d|\d{4}/i;
-const STATEMENT = /\.(?:md|tex|pdf|html?|docx?)$/i;
+export const STATEMENT = /\.(?:md|tex|pdf|html?|docx?)$/i;
 
 export interface TestFiles {
   /** Relative to the problem's folder. They include files that are not tests. */

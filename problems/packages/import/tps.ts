@@ -72,12 +72,12 @@ const KEYS: KeyTable = {
     ...CMS_CONTEST_KEYS.known,
     ...words(`
     name title code type task_type time_limit memory_limit score_type grader_name has_grader has_checker has_manager
-    ignore_checker task_type_params task_type_parameters type_params num_processes user_io`),
+    ignore_checker task_type_params task_type_parameters type_params num_processes user_io problem_label`),
   ],
   dropped: [
     ...CMS_CONTEST_KEYS.dropped,
     ...words(`
-    description tps_web_url protocol_version contest_name problem_label cpp_enabled java_enabled pascal_enabled
+    description tps_web_url protocol_version contest_name cpp_enabled java_enabled pascal_enabled
     python_enabled go_enabled`),
   ],
 };
@@ -86,7 +86,7 @@ const PARAMETER = "task_type_parameters_Batch_";
 
 export const TPS_FILES: FileRules = {
   irrelevant:
-    /^(?:(?:scripts?|gen|logs|sandbox|validator|editorial|statement\/assets)(?:\/|$)|tests\/gen_summary$|checker\/checker$)|DISABLE_AUTO_BUILD$/,
+    /^(?:(?:scripts?|gen|logs|sandbox|validator|statement\/assets)(?:\/|$)|tests\/gen_summary$|checker\/checker$)|DISABLE_AUTO_BUILD$/,
   danger: (path) =>
     path.startsWith("graders/") && (SOURCE.test(path) || isJudgingProgram(path)) && !path.endsWith(".pas")
       ? "is among the graders, but its purpose is not known"

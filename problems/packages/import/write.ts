@@ -41,7 +41,14 @@ export async function writeDraft(draft: Draft, parent: string): Promise<Imported
     await rm(partial, { recursive: true, force: true });
   }
   const submissions = [...draft.files.keys()].filter((path) => path.startsWith("submissions/")).length;
-  return { directory, id: draft.id, tests: writer.tests, submissions, warnings: draft.warnings };
+  return {
+    directory,
+    id: draft.id,
+    tests: writer.tests,
+    submissions,
+    warnings: draft.warnings,
+    statementSources: draft.statementSources,
+  };
 }
 
 export async function bytesOf(content: Content): Promise<Buffer> {

@@ -8,6 +8,8 @@ import { languageNamed, languageOfFile } from "../../../protocol/model/language.
 import { SHORT_NAME } from "../../../protocol/model/messages/manifest.ts";
 import type { FileAccount } from "../../../protocol/model/problem-summary.ts";
 import type { Generation } from "../generate/runs.ts";
+import { type DocumentTarget, isSourceFile } from "../imported-statements.ts";
+import { languageCode } from "../language-names.ts";
 import { accountForFiles } from "../leftovers.ts";
 import { timeLimitKeys } from "../limits.ts";
 import { type PackageTree, scanPackage } from "../tree.ts";
@@ -16,7 +18,7 @@ import { generateAnswers, PolygonGenerators } from "./generators.ts";
 import { testLayout, type TestLayout } from "./groups.ts";
 import { filledPattern, type PolygonProblem, readProblemXml } from "./problem-xml.ts";
 import { TestlibPrograms } from "./programs.ts";
-import { convertStatements, languageCode } from "./statement.ts";
+import { addDocuments } from "./statement.ts";
 import { PackageWriter } from "./writer.ts";
 import { textInDeclaredPage, XML_BYTES_MAX } from "./xml.ts";
 import { exists, replaceFile } from "../../../system/files/index.ts";
@@ -31,6 +33,8 @@ export interface ImportedProblem {
   readonly warnings: readonly string[];
   /** Absent if the source is a single file, or is copied whole. */
   readonly files?: FileAccount;
+  /** The files of the source that have become statements. */
+  readonly statementSources?: readonly string[];
 }
 
 /** Where solutions go, and the tag that their source gets where the folder does not say it. */
@@ -50,9 +54,9 @@ const FULL_PACKAGE =
   'get the full package from Polygon (Packages, "Linux" or "Windows"), in which tests and answers are made';
 /** Typical solutions take two to three times as long here as in PyPy. */
 const PYPY_FACTOR = 3;
-/** Sources of statements and generators, scripts, and copies. problem.xml names every file that a judge uses. */
+/** Generators, scripts, and copies. problem.xml names every file that a judge uses. */
 const IRRELEVANT =
-  /^(?:statements|statement-sections|files|scripts|stresses)\/|^(?:doall|wipe|check|interactor)\.\w+$|^tags$|\.(?:desc|jar)$/;
+  /^statement(?:s|-sections)\/[^/]+\/(?:example\.|(?:name|problem)\.tex$|problem-properties\.json$)|^(?:files|scripts|stresses)\/|^(?:doall|wipe|check|interactor)\.\w+$|^tags$|\.(?:desc|jar)$/;
 /** Both runs' inputs are files of the validator. */
 const BETWEEN_RUNS_MIB = 128;
 
@@ -99,6 +103,7 @@ export async function importPolygon(
     submissions: conversion.submissions,
     files: conversion.account(),
     warnings: conversion.warnings,
+    statementSources: conversion.statementSources,
     checker: (problem.interactor ?? problem.checker)?.path,
   };
 }
@@ -107,6 +112,7 @@ class Conversion {
   readonly #files: PackageWriter;
   readonly #problem: PolygonProblem;
   readonly warnings: string[] = [];
+  readonly statementSources: string[] = [];
   readonly #generation: Generation | undefined;
   /** The main solution's path in the new package. */
   #model: string | undefined;
@@ -125,10 +131,7 @@ class Conversion {
     const layout = testLayout(this.#problem, await programs.traits());
     [...this.#problem.warnings, ...layout.warnings].forEach(this.#warn);
     await this.#files.write("problem.yaml", this.#problemYaml(layout, await this.#graders()));
-    for (const { path, content } of await convertStatements(this.#files.tree, this.#problem, this.#warn)) {
-      if (typeof content === "string") await this.#files.write(path, content);
-      else await this.#files.copy(content.copyOf, path);
-    }
+    await this.#documents();
     const unanswered = await this.#tests(layout);
     await programs.writeOutputValidator();
     await programs.writeInputValidators();
@@ -136,6 +139,19 @@ class Conversion {
     if (this.#generation !== undefined)
       await generateAnswers(this.#generation, this.#files.directory, this.#model, unanswered);
     await this.#shownSamples(layout);
+  }
+
+  async #documents(): Promise<void> {
+    const target: DocumentTarget = {
+      files: new Map(),
+      read: [],
+      statementSources: this.statementSources,
+      warn: this.#warn,
+    };
+    await addDocuments(target, this.#files.tree, this.#problem);
+    for (const { path } of target.read.filter(isSourceFile)) this.#files.used.add(path);
+    for (const [path, content] of target.files)
+      await (isSourceFile(content) ? this.#files.copy(content.path, path) : this.#files.write(path, content));
   }
 
   account(): FileAccount {

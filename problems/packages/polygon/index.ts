@@ -11,6 +11,6 @@
 export { importPolygon, type ImportedProblem } from "./convert.ts";
 export { PolygonError } from "./errors.ts";
 export { withExplicitReturn } from "./implicit-return.ts";
-export { languageCode } from "./statement.ts";
+export { languageCode } from "../language-names.ts";
 export { adapterPrelude, testlibAdapter, type TestlibProgram } from "./testlib-adapter.ts";
 export { child, children, parseXml, textInDeclaredPage, type XmlElement } from "./xml.ts";

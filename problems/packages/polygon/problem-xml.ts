@@ -42,6 +42,7 @@ export interface PolygonProblem {
   readonly tests: readonly PolygonTest[];
   readonly groups: readonly PolygonGroup[];
   readonly statements: readonly { readonly language: string; readonly path: string; readonly type: string }[];
+  readonly tutorials: PolygonProblem["statements"];
   readonly checker: (PolygonSource & { readonly name: string | undefined }) | undefined;
   readonly interactor: PolygonSource | undefined;
   /** A run-twice problem's second run gets what the first one leads to. It may talk to the interactor again. */
@@ -88,11 +89,8 @@ export function readProblemXml(text: string): PolygonProblem {
     answerPattern: child(testset, "answer-path-pattern")?.text ?? fail('has no "answer-path-pattern"', testset),
     tests: readTests(testset),
     groups: children(testset, "groups", "group").map(readGroup),
-    statements: children(root, "statements", "statement").map(({ attributes }) => ({
-      language: attributes["language"] ?? "english",
-      path: attributes["path"] ?? "",
-      type: attributes["type"] ?? "",
-    })),
+    statements: children(root, "statements", "statement").map(readDocument),
+    tutorials: children(root, "tutorials", "tutorial").map(readDocument),
     checker: readChecker(child(root, "assets", "checker")),
     interactor: sourceOf(child(root, "assets", "interactor")),
     secondRun: secondRunOf(root, judging),
@@ -241,4 +239,12 @@ export function filledPattern(pattern: string, value: number): string | undefine
     "\\",
     "/",
   );
+}
+
+function readDocument({ attributes }: XmlElement): PolygonProblem["statements"][number] {
+  return {
+    language: attributes["language"] ?? "english",
+    path: attributes["path"] ?? "",
+    type: attributes["type"] ?? "",
+  };
 }

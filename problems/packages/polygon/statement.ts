@@ -1,65 +1,21 @@
 /** Statements: Polygon keeps them in sections of TeX. */
-import { lookUp } from "../../../protocol/model/lookup.ts";
+import { join } from "node:path";
+import { isFile } from "../../../system/files/index.ts";
+import {
+  addEditorial,
+  addStatement,
+  type DocumentTarget,
+  type ImportedDocument,
+  type SourceFile,
+} from "../imported-statements.ts";
+import { languageCode } from "../language-names.ts";
+import { IMAGE } from "../strays.ts";
 import type { PackageTree } from "../tree.ts";
 import type { PolygonProblem } from "./problem-xml.ts";
 
-export interface ConvertedStatement {
-  /** Below the package. */
-  readonly path: string;
-  readonly content: string | { readonly copyOf: string };
-}
+type Text = Pick<ImportedDocument, "sources" | "text">;
 
 const SECTION_BYTES_MAX = 1024 * 1024;
-
-/** ISO 639 codes of Polygon's languages. */
-const LANGUAGES: Readonly<Record<string, string>> = {
-  english: "en",
-  russian: "ru",
-  ukrainian: "uk",
-  belarusian: "be",
-  kazakh: "kk",
-  polish: "pl",
-  german: "de",
-  french: "fr",
-  spanish: "es",
-  portuguese: "pt",
-  italian: "it",
-  romanian: "ro",
-  hungarian: "hu",
-  czech: "cs",
-  slovak: "sk",
-  slovene: "sl",
-  bulgarian: "bg",
-  serbian: "sr",
-  croatian: "hr",
-  greek: "el",
-  turkish: "tr",
-  azerbaijani: "az",
-  armenian: "hy",
-  georgian: "ka",
-  uzbek: "uz",
-  kyrgyz: "ky",
-  tajik: "tg",
-  mongolian: "mn",
-  chinese: "zh",
-  japanese: "ja",
-  korean: "ko",
-  vietnamese: "vi",
-  thai: "th",
-  indonesian: "id",
-  arabic: "ar",
-  persian: "fa",
-  hebrew: "he",
-  hindi: "hi",
-  lithuanian: "lt",
-  latvian: "lv",
-  estonian: "et",
-  finnish: "fi",
-  swedish: "sv",
-  norwegian: "nb",
-  danish: "da",
-  dutch: "nl",
-}; // prettier-ignore
 
 /** The headings are always English, because the format has no section commands that could be translated. */
 const SECTIONS: readonly (readonly [string, string])[] = [
@@ -70,58 +26,69 @@ const SECTIONS: readonly (readonly [string, string])[] = [
   ["scoring", "Scoring"],
   ["notes", "Notes"],
 ];
-const IMAGE = /\.(?:png|jpe?g|pdf|eps|svg|gif)$/i;
 
-export function languageCode(name: string): string | undefined {
-  return lookUp(LANGUAGES, name.toLowerCase());
-}
-
-export async function convertStatements(
-  tree: PackageTree,
-  problem: PolygonProblem,
-  warn: (message: string) => void,
-): Promise<ConvertedStatement[]> {
-  const converted: ConvertedStatement[] = [];
-  const languages = [...new Set([...problem.names.keys(), ...problem.statements.map((each) => each.language)])];
-  for (const language of languages) {
-    const code = languageCode(language);
-    if (code === undefined) {
-      warn(`statements in "${language}" are left out: the language is not known`);
+export async function addDocuments(target: DocumentTarget, tree: PackageTree, problem: PolygonProblem): Promise<void> {
+  const { names, statements, tutorials } = problem;
+  for (const named of new Set([...names.keys(), ...[...statements, ...tutorials].map((each) => each.language)])) {
+    const language = languageCode(named);
+    if (language === undefined) {
+      target.warn(`statements in "${named}" are left out: the language is not known`);
       continue;
     }
-    const name = problem.names.get(language) ?? problem.shortName;
-    const text = (await fromSections(tree, language, name)) ?? (await fromTex(tree, problem, language, name));
-    if (text === undefined) {
-      const pdf = problem.statements.find((each) => each.language === language && each.path.endsWith(".pdf"));
-      if (pdf !== undefined && tree.has(pdf.path))
-        converted.push({ path: `statement/problem.${code}.pdf`, content: { copyOf: pdf.path } });
-      continue;
+    const name = names.get(named) ?? problem.shortName;
+    const text = (await fromSections(tree, named, name)) ?? (await fromTex(tree, problem, named, name));
+    if (text !== undefined) await addStatement(target, { language, type: "tex", ...text });
+    const tutorial = await tutorialOf(tree, problem, named);
+    if (tutorial !== undefined) await addEditorial(target, { language, type: "tex", ...tutorial });
+    for (const [listed, add] of [
+      [statements, addStatement],
+      [tutorials, addEditorial],
+    ] as const) {
+      const path = listed.find((each) => each.language === named && each.path.endsWith(".pdf"))?.path;
+      if (path === undefined) continue;
+      // Polygon keeps its PDFs in a hidden folder, which the tree does not list.
+      if (await isFile(join(tree.directory, path)))
+        await add(target, { language, type: "pdf", sources: [{ tree, path }] });
+      else target.warn(`${path} is named in problem.xml, but is not in the package`);
     }
-    converted.push({ path: `statement/problem.${code}.tex`, content: text });
-    const taken = new Set(converted.map(({ path }) => path));
-    for (const folder of [`statement-sections/${language}`, `statements/${language}`]) {
-      for (const entry of tree.list(folder)) {
-        const path = `statement/${entry.name}`;
-        if (entry.type !== "file" || !IMAGE.test(entry.name) || taken.has(path) || entry.name.startsWith("problem."))
-          continue;
-        taken.add(path);
-        converted.push({ path, content: { copyOf: entry.path } });
-      }
+    // Polygon copies the figures of the sections here, but older packages have them only here.
+    for (const { name: file, path } of tree.list(`statements/${named}`)) {
+      if (tree.has(`statement-sections/${named}/${file}`)) target.read.push({ tree, path });
+      else if (IMAGE.test(file) && !target.files.has(`statement/${file}`))
+        target.files.set(`statement/${file}`, { tree, path });
     }
   }
-  return converted;
 }
 
-async function fromSections(tree: PackageTree, language: string, name: string): Promise<string | undefined> {
+async function tutorialOf(
+  tree: PackageTree,
+  { tutorials }: PolygonProblem,
+  language: string,
+): Promise<Text | undefined> {
+  const stated = tutorials.filter((each) => each.language === language && each.path.endsWith(".tex"));
+  const path = [`statement-sections/${language}/tutorial.tex`, ...stated.map((each) => each.path)].find((each) =>
+    tree.has(each),
+  );
+  if (path === undefined) return undefined;
+  const text = await tree.readHead(path, SECTION_BYTES_MAX);
+  return {
+    sources: [{ tree, path }],
+    text: text.replaceAll(/\\begin\{tutorial\}(?:\{[^{}]{0,300}\})?|\\end\{tutorial\}/g, ""),
+  };
+}
+
+async function fromSections(tree: PackageTree, language: string, name: string): Promise<Text | undefined> {
   const folder = `statement-sections/${language}`;
   if (!tree.has(`${folder}/legend.tex`)) return undefined;
   const parts = [`\\problemname{${name}}`];
+  const sources: SourceFile[] = [];
   for (const [section, title] of SECTIONS) {
     const file = `${folder}/${section}.tex`;
     const text = tree.has(file) ? (await tree.readText(file, SECTION_BYTES_MAX)).replaceAll("\r\n", "\n").trim() : "";
+    if (tree.has(file)) sources.push({ tree, path: file });
     if (text !== "") parts.push(title === "" ? text : `\\section*{${title}}\n${text}`);
   }
-  return `${parts.join("\n\n")}\n`;
+  return { sources, text: `${parts.join("\n\n")}\n` };
 }
 
 /** Olymp.sty's `\begin{problem}{…}…\InputFile … \OutputFile … \Note … \end{problem}`, as sections. */
@@ -130,7 +97,7 @@ async function fromTex(
   problem: PolygonProblem,
   language: string,
   name: string,
-): Promise<string | undefined> {
+): Promise<Text | undefined> {
   const stated = problem.statements.find((each) => each.language === language && each.path.endsWith(".tex"));
   const file = [stated?.path, `statements/${language}/problem.tex`].find(
     (each) => each !== undefined && tree.has(each),
@@ -145,5 +112,5 @@ async function fromTex(
     .replaceAll(/\\Scoring\b/g, "\\section*{Scoring}")
     .replaceAll(/\\Notes?\b/g, "\\section*{Notes}")
     .replaceAll(/\\Examples?\b[\s\S]*?\\end\{example(?:wide)?\}/g, "");
-  return `\\problemname{${name}}\n\n${sections.trim()}\n`;
+  return { sources: [{ tree, path: file }], text: `\\problemname{${name}}\n\n${sections.trim()}\n` };
 }

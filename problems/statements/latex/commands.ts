@@ -396,7 +396,8 @@ const images: Readonly<Record<string, Command>> = {
     latex.reader.argument();
     const nodes = latex.argument();
     // A word means the same at any angle, but an arrow or a picture does not.
-    if (!/\p{L}{2}/u.test(plainText(nodes))) latex.budget.warn("\\rotatebox is ignored, so its content is not rotated");
+    if (!/[\p{L}\d]/u.test(plainText(nodes)))
+      latex.budget.warn("\\rotatebox is ignored, so its content is not rotated");
     return nodes;
   },
   subfloat: (latex) => {

@@ -26,7 +26,7 @@ for (const [type, text, expected] of [
   ["md", "Ends with \\n, `\\textbf{a}` or \\\\foo, \\$a\\$", /\\n, <code>\\textbf\{a\}<\/code> or \\foo, \$a\$/],
   ["md", "$a*b*c $ and $ n$ and $m$", /^<p>(?:<math>(?:(?!and).)*<\/math>(?: and )?){3}<\/p>/],
 ])
-  test(`statements: shown without a doubt: ${JSON.stringify(text)}`, () => {
+  test(`statements: shown with no warning: ${JSON.stringify(text)}`, () => {
     const { html, warnings } = read(type, text);
     assert.deepEqual(warnings, []);
     assert.match(html, expected);

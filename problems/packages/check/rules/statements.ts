@@ -3,15 +3,17 @@ import { statementFiles } from "../../../../protocol/model/statement-files.ts";
 import { decodeText } from "../../../../protocol/model/text.ts";
 import { SHOWN_FILE_BYTES_MAX } from "../../audiences/model.ts";
 import { SHOWN_LIMITS, shownFiles, WITH_INPUTS_BYTES_MAX } from "../../shown/index.ts";
+import { EDITORIAL_NAME, statementsIn } from "../../statement-names.ts";
 import { strayStatement } from "../../strays.ts";
 import type { Report } from "../finding.ts";
 import type { PackageSubject } from "../subject.ts";
 
 /** A shorter statement is probably a forgotten placeholder. */
 const STATEMENT_LENGTH_MIN = 40;
-const SOLUTION_NAME = /\/(?:solutions?|editorial|analysis|tutorial)(?:\.[\w-]+)?\.(?:tex|md|html|pdf)$/i;
 
-export async function checkStatements(subject: PackageSubject, report: Report): Promise<void> {
+type Subject = Pick<PackageSubject, "package" | "tree">;
+
+export async function checkStatements(subject: Subject, report: Report): Promise<void> {
   const { package: read, tree } = subject;
   if (read.statements.length === 0) reportMissing(subject, report);
   const files = await shownFiles(read.directory, read.problem, (file) => {
@@ -31,7 +33,7 @@ export async function checkStatements(subject: PackageSubject, report: Report): 
   const candidates = statementCandidates(tree).filter(({ sizeBytes }) => sizeBytes <= SHOWN_FILE_BYTES_MAX);
   const sources = statementFiles(candidates.map(({ path }) => path));
   const shown = shownStatements(statementFiles(files.map(({ path }) => path))).map(({ path }) => path);
-  for (const { path: file } of files.filter(({ path }) => SOLUTION_NAME.test(path)))
+  for (const { path: file } of files.filter(({ path }) => EDITORIAL_NAME.test(path)))
     report(
       "warning",
       "solution-handed-out",
@@ -45,7 +47,7 @@ export async function checkStatements(subject: PackageSubject, report: Report): 
     if (source.type === "pdf") {
       if (!new TextDecoder("latin1").decode(bytes.subarray(0, 1024)).includes("%PDF-"))
         report("error", "statement-unreadable", { file }, "is not a PDF file");
-    } else if (rendered?.format === "html") checkText(file, bytes, rendered.warnings, report);
+    } else if (rendered?.format === "html") checkText(file, bytes, rendered, report);
     else
       report(
         "warning",
@@ -56,7 +58,7 @@ export async function checkStatements(subject: PackageSubject, report: Report): 
   }
 }
 
-function reportMissing({ package: read, tree }: PackageSubject, report: Report): void {
+function reportMissing({ package: read, tree }: Subject, report: Report): void {
   const folder = read.format === "legacy" ? "problem_statement" : "statement";
   const stray = strayStatement(tree, folder);
   if (stray === undefined)
@@ -64,7 +66,7 @@ function reportMissing({ package: read, tree }: PackageSubject, report: Report):
       "error",
       "statement-missing",
       { file: folder },
-      "contestants get no statement (problem.en.md, .tex or .pdf)",
+      ["contestants get no statement (problem.en.md, .tex or .pdf)", ...statementsIn(tree).doubts].join(": "),
     );
   else
     report(
@@ -75,7 +77,12 @@ function reportMissing({ package: read, tree }: PackageSubject, report: Report):
     );
 }
 
-function checkText(file: string, bytes: Uint8Array, warnings: readonly string[], report: Report): void {
+function checkText(
+  file: string,
+  bytes: Uint8Array,
+  { warnings, pdf }: { readonly warnings: readonly string[]; readonly pdf?: string },
+  report: Report,
+): void {
   const decoded = decodeText(bytes);
   if (decoded.type === "refused")
     return report("warning", "statement-encoding", { file, line: decoded.line }, decoded.reason);
@@ -91,7 +98,7 @@ function checkText(file: string, bytes: Uint8Array, warnings: readonly string[],
       "warning",
       warning.startsWith("the image") ? "image-missing" : "statement-incomplete",
       { file, line },
-      warning,
+      pdf === undefined ? warning : `${warning} (contestants see ${pdf} first)`,
     );
   }
 }

@@ -132,8 +132,9 @@ test("import: descriptive keys, ignored names and unused files are reported", as
   const { warnings, imported } = await importTree(t, files, { ignore: ["shuffle"] });
   assert.match(warnings, /"author" is not carried over.*"shuffle" is not carried over/s);
   assert.deepEqual(imported[0]?.files, {
-    used: 6,
-    irrelevant: 1,
+    used: 5,
+    irrelevant: 2,
+    notNeeded: ["README.md", "gen/make.py"],
     leftOut: ["input/input2.txt", "notes.docx", "output/output2.txt"],
   });
 });

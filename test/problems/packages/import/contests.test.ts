@@ -1,0 +1,213 @@
+/** Importing whole contests: their statements, letters and limits. */
+import assert from "node:assert/strict";
+import path from "node:path";
+import { test } from "node:test";
+import { addToProblemList, lostLabels, readContest } from "../../../../problems/packages/index.ts";
+import { shownFiles } from "../../../../problems/packages/shown/index.ts";
+import { renderProblem } from "../../../../problems/statements/index.ts";
+import { summaryRows } from "../../../../protocol/model/problem-summary.ts";
+import { packageFor } from "../../../../src/node/organizer/swapping.ts";
+import { namedProblems, statedProblems, withProblems } from "../../../../src/setup/problem-list.ts";
+import { temporaryDirectory } from "../../../support/directories.ts";
+import { BATCH } from "../../../support/polygon.ts";
+import { writeTree } from "../../../support/trees.ts";
+import { zipOf } from "../../../support/zips.ts";
+import { importTree, testsNamed } from "./imported.ts";
+import { CMS, TPS } from "./sources.ts";
+
+const TESTS = testsNamed("1 2");
+const PACKAGE = { "problem.yaml": "name: Sum", ...testsNamed("1", "data/secret/#.in", "data/secret/#.ans") };
+const below = (folder, files) =>
+  Object.fromEntries(Object.entries(files).map(([name, data]) => [`${folder}/${name}`, data]));
+/** The problems zebra and apple, which their jury calls A and C. */
+const both = (filesOf) => ({ ...below("zebra", filesOf("A", "zebra")), ...below("apple", filesOf("C", "apple")) });
+const lettersOf = ({ problems }) => problems.map(({ label, id }) => `${label} ${id}`).join(", ");
+const hosted = async (t, files) =>
+  await readContest(await writeTree(path.join(await temporaryDirectory(t), "round"), files));
+const zipped = (files) => zipOf(Object.entries(files).map(([name, content]) => ({ name, content })));
+
+async function handedOut({ problems: [{ package: read }] }) {
+  const files = await shownFiles(read.directory, read.problem);
+  const [statement] = renderProblem({ id: "p", name: "P", files }).statements;
+  return { statement, all: files.map(({ bytes }) => Buffer.from(bytes).toString()).join() };
+}
+
+for (const [documents, expected] of [
+  ["sum.pdf sol.pdf", "sum.pdf"],
+  ["sum.pdf sum-sol.pdf sum.md", "sum.md sum.pdf"],
+  ["statement.md sum.pdf editorial.pdf", "statement.md"],
+  ["Sum_Statement.PDF problem-analysis.pdf", "Sum_Statement.PDF"],
+  ["README.md explanation.md", ""],
+  ["statement.docx sum.pdf notes.md", ""],
+  ["problem.pdf task.pdf", ""],
+  ["statement/loesung.pdf", ""],
+])
+  test(`import: of ${documents}, the statement is ${expected || "not guessed"}`, async (t) => {
+    const files = Object.fromEntries(documents.split(" ").map((name) => [name, `(${name})`]));
+    const { directory, imported, warnings } = await importTree(t, { ...TESTS, ...files });
+    const { all } = await handedOut(await readContest(directory));
+    assert.equal(
+      Object.keys(files)
+        .filter((name) => all.includes(`(${name})`))
+        .sort()
+        .join(" "),
+      expected,
+    );
+    if (expected === "") assert.match(warnings, /handed out; copy the statement into the package/);
+    else
+      assert.ok(
+        summaryRows(imported[0])
+          .join()
+          .includes(`from ${expected.replace(" ", ", ")}`),
+      );
+  });
+
+test("import: a statement brings what it shows, but not what it links to", async (t) => {
+  const files = { "statement.md": "![](map.pdf) [more](sol.pdf)", "map.pdf": "MAP", "sol.pdf": "SECRET" };
+  const { all } = await handedOut(await readContest((await importTree(t, { ...TESTS, ...files })).directory));
+  assert.deepEqual([all.includes("MAP"), all.includes("SECRET")], [true, false]);
+});
+
+test("import: Polygon's PDF comes before a doubtful text, and its tutorial stays with the jury", async (t) => {
+  const pdf = "statements/.pdf/english/problem.pdf";
+  const { directory, text, warnings } = await importTree(t, {
+    ...BATCH,
+    "problem.xml": BATCH["problem.xml"].replace("</statements>", `<statement language="english" path="${pdf}"/>$&`),
+    [pdf]: "%PDF-",
+    "statement-sections/english/legend.tex": "\\includegraphics{rods.1}",
+    "statement-sections/english/tutorial.tex": "SECRET \\includegraphics{proof}",
+    "statement-sections/english/proof.png": "SECRET",
+  });
+  const { statement, all } = await handedOut(await readContest(directory));
+  assert.equal(statement.pdf, "statement/problem.en.pdf");
+  assert.match(warnings, /rods\.1.*problem\.en\.pdf first/);
+  assert.doesNotMatch(all, /SECRET/);
+  for (const file of ["solution.en.tex", "proof.png"]) assert.match(await text(`solution/${file}`), /SECRET/);
+});
+
+const DOMJUDGE = both((letter) => ({ ...PACKAGE, "domjudge-problem.ini": `probid = "${letter}"` }));
+const BOOKLET = {
+  ...both(() => PACKAGE),
+  "problems.tex":
+    "%\\includeproblem{apple}\n\\input{rules}\\includeproblem{zebra}\\includeproblem{gone}\\includeproblem{apple}",
+};
+
+for (const [tool, files, expected = "A zebra, C apple"] of [
+  ["DOMjudge", DOMJUDGE],
+  ["a booklet", BOOKLET],
+  ["CMS", { ...both(() => CMS), "contest.yaml": "tasks: [zebra, gone, apple]" }],
+  [
+    "TPS",
+    both((letter) => ({ ...TPS, "problem.json": TPS["problem.json"].replace("{", `{"problem_label":"${letter}",`) })),
+  ],
+  [
+    "Polygon",
+    {
+      ...below(
+        "problems",
+        both((_, id) => ({
+          ...BATCH,
+          "problem.xml": BATCH["problem.xml"].replace(/short-name="[^"]*"/, `short-name="${id}"`),
+        })),
+      ),
+      "contest.xml":
+        '<contest><problems><problem index="a" url="p/zebra"/><problem index="c" url="p/apple"/></problems></contest>',
+    },
+  ],
+  ["lettered folders", { ...below("A", TESTS), ...below("C", TESTS) }, "A A, C C"],
+  ["several contests", both(() => ({ ...PACKAGE, "domjudge-problem.ini": "probid=F" })), "A apple, B zebra"],
+])
+  test(`import: the letters of ${tool} are ${expected}`, async (t) => {
+    const { root, imported } = await importTree(t, files);
+    await addToProblemList(path.join(root, "contest"), imported);
+    assert.equal(lettersOf(await readContest(path.join(root, "contest"))), expected);
+  });
+
+test("import: a list's titles and limits are kept, and a lost letter and other limits are named", async (t) => {
+  const { root, imported, warnings } = await importTree(t, {
+    ...both(() => ({ ...PACKAGE, "domjudge-problem.ini": "timelimit=2", ".timelimit": "5" })),
+    "problems.yaml": "- {id: zebra, name: 'Z: #1', time_limit: 3, rgb: '#123456'}",
+  });
+  assert.match(warnings, /\.timelimit: .* 5 s, but the 2 s of domjudge-problem\.ini/);
+  assert.match(warnings, /problems\.yaml:1: .* 3 s .* 2 s/);
+  assert.match(imported[1].warnings.join(), /no letter in problems\.yaml/);
+  const folder = await writeTree(path.join(root, "contest"), {
+    ...below("old", PACKAGE),
+    "contest.yaml": "problems:\n  - old\n",
+  });
+  await addToProblemList(folder, imported);
+  const { name, rgb, package: read } = (await readContest(folder)).problems[1];
+  assert.deepEqual([name, rgb, read.problem.limits.timeMs], ["Z: #1", "#123456", 3000]);
+  assert.deepEqual(await lostLabels(folder, imported), ["zebra was problem A in its source, but is problem B here"]);
+});
+
+test("contest: a folder says that its letters have changed, and a hosted contest keeps its own", async (t) => {
+  for (const files of [DOMJUDGE, BOOKLET]) {
+    const contest = await hosted(t, files);
+    assert.equal(lettersOf(contest), "A zebra, C apple");
+    assert.match(contest.warnings[0].message, /apple is C, not A; zebra is A, not B/);
+    const { id, label } = packageFor("A", contest, [
+      { id: "apple", label: "A" },
+      { id: "zebra", label: "B" },
+    ]);
+    assert.deepEqual([id, label], ["apple", "A"]);
+    const edited = withProblems(
+      "",
+      ["zebra", "apple"],
+      (list) => list.add("new"),
+      await statedProblems(contest.directory),
+    );
+    assert.deepEqual(
+      namedProblems(edited).map((each) => each.label),
+      [undefined, "C", "D"],
+    );
+  }
+});
+
+test("contest: statements get their preamble's macros, whether they are imported or not", async (t) => {
+  const [preamble, text] = [
+    { "preamble.tex": "\\newcommand{\\balloon}[1]{}\\def\\key{SECRET}" },
+    "\\balloon{a8d639}Add.",
+  ];
+  const packaged = { ...preamble, ...below("a", { ...PACKAGE, "statement/problem.tex": text }) };
+  const contests = [await hosted(t, packaged)];
+  for (const files of [packaged, { ...preamble, ...below("a", { "data.zip": zipped(TESTS), "a.tex": text }) }])
+    contests.push(await readContest((await importTree(t, files)).directory));
+  for (const contest of contests) {
+    const { statement, all } = await handedOut(contest);
+    assert.deepEqual([statement.html, statement.warnings, all.includes("SECRET")], ["<p>Add.</p>", [], false]);
+  }
+});
+
+test("contest: the PDF beside problem.yaml goes out only for a doubtful statement", async (t) => {
+  for (const [text, pdf] of [["Add."], ["\\odd", "problem.pdf"]]) {
+    const { statement, all } = await handedOut(
+      await hosted(t, { ...PACKAGE, "statement/problem.tex": text, "problem.pdf": "BUILT" }),
+    );
+    assert.deepEqual([statement.pdf, all.includes("BUILT")], [pdf, pdf !== undefined]);
+  }
+});
+
+test("import: a zip of tests belongs to its folder, and a zip of a problem does not", async (t) => {
+  const zip = zipped(TESTS);
+  for (const [files, expected] of [
+    [both(() => ({ "data.zip": zip, "problem.md": "Add." })), "apple 2 en, zebra 2 en"],
+    [both((_, id) => ({ [`${id}1.zip`]: zip, "std.py": "" })), "apple 2, zebra 2"],
+    [{ "problem.yaml": "", "data.zip": zipped(testsNamed("1", "secret/#.in", "secret/#.ans")) }, "sum 1"],
+    [{ "one.zip": zip, "two.zip": zip, "booklet.pdf": "" }, "one 2, two 2"],
+    [{ "one.zip": zipped(PACKAGE), "booklet.pdf": "" }, "one 1"],
+    [{ "one.zip": zip, ...below("two", { ...TESTS, "problem.md": "" }), "booklet.pdf": "" }, "one 2, two 2 en"],
+  ]) {
+    const { imported } = await importTree(t, files);
+    assert.equal(
+      imported.map(({ id, summary }) => [id, summary.tests, ...summary.statements].join(" ")).join(", "),
+      expected,
+    );
+  }
+});
+
+test("import: CMS: gen/GEN wins over an outdated n_input", async (t) => {
+  const { summary, warnings } = await importTree(t, { ...CMS, "task.yaml": "n_input: 9" });
+  assert.equal(summary.tests, 3);
+  assert.match(warnings, /n_input is 9, but gen\/GEN lists 3/);
+});
