@@ -32,13 +32,18 @@ export interface ImportedDocument {
   readonly type: StatementType;
   /** The files that it is made from. Its figures are beside the first. */
   readonly sources: readonly SourceFile[];
+  /** Where its figures are instead, among those of other problems. It is empty or ends with a slash. */
+  readonly sharedFolder?: string;
+  /** For the summary, if the sources are outside the problem's folder. */
+  readonly origin?: string;
   /** Present if the importer has put the text together or changed it. */
   readonly text?: string | undefined;
 }
 
 export async function addStatement(target: DocumentTarget, document: ImportedDocument): Promise<void> {
   const [first, second] = document.sources;
-  if (first !== undefined)
+  if (document.origin !== undefined) target.statementSources.push(document.origin);
+  else if (first !== undefined)
     target.statementSources.push(second === undefined ? first.path : `${posix.dirname(first.path)}/`);
   await addDocument(target, document, "statement/problem");
 }
@@ -70,11 +75,11 @@ async function addDocument(target: DocumentTarget, document: ImportedDocument, s
 /** A file that the document only links to is not taken, because in a repository that may be the solution. */
 async function addFigures(
   target: DocumentTarget,
-  { sources, language, type }: ImportedDocument,
+  { sources, language, type, sharedFolder }: ImportedDocument,
   { tree, path: own }: SourceFile,
   to: string,
 ): Promise<void> {
-  const folder = own.slice(0, own.lastIndexOf("/") + 1);
+  const folder = sharedFolder ?? own.slice(0, own.lastIndexOf("/") + 1);
   const beside = tree.below(folder.slice(0, -1));
   const { documentFiles } = await import("./audiences/documents.ts");
   const documents = sources.map(({ path }) => ({ path, folder, language, type }));
@@ -83,7 +88,7 @@ async function addFigures(
     if (sources.some((source) => source.path === path)) continue;
     if (!shown.has(path)) {
       // Other images are kept for the jury, who may need them to fix the statement.
-      if (to !== "statement" || !IMAGE.test(path)) continue;
+      if (to !== "statement" || sharedFolder !== undefined || !IMAGE.test(path)) continue;
       // The tasks of a repository link to shared logos, which cannot be imported.
       if ((await tree.fileToImport(path).catch(ifError(["DIKAST_PACKAGE_LINK_ESCAPES"], undefined))) === undefined)
         continue;

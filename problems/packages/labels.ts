@@ -93,7 +93,7 @@ async function fromBooklets(folder: string, names: ReadonlySet<string>): Promise
   for (const { file, text } of await sharedLatexIn(folder)) {
     const { withoutComments } = await import("../statements/index.ts");
     const included = includedBy(withoutComments([{ text, type: "tex" }]).join(""), names);
-    if (2 * new Set(included).intersection(names).size > names.size) found.push(inOrder(file, included));
+    if (2 * new Set(included.filter((name) => names.has(name))).size > names.size) found.push(inOrder(file, included));
   }
   return found;
 }

@@ -71,7 +71,7 @@ export function statementsIn(tree: PackageTree, names: readonly string[] = [], p
   return { statements, doubts };
 }
 
-function howToChoose(documents: readonly { readonly path: string }[]): string {
+export function howToChoose(documents: readonly { readonly path: string }[]): string {
   const paths = listed(documents.map(({ path }) => path));
   const doubt =
     documents.length === 1

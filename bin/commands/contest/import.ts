@@ -69,6 +69,8 @@ Tests that the source lacks are made by its generators and its model solution, w
       }
       if (unused.length > 0) print(styled("yellow", `not part of any problem: ${printable(listed(unused))}`));
       for (const { message } of leftOut) print(styled("red", `left out: ${printable(message)}`));
+      if (imported.length > 1 && imported.every(({ label }) => label === undefined))
+        print(styled("yellow", "warning: no letters were found in the source, so they may differ from its booklet's"));
       const done = isDryRun ? "can be imported" : "imported";
       print(`${counted(imported.length, "problem")} ${done}, ${leftOut.length} left out.`);
       if (broken > 0)

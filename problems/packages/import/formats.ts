@@ -1,6 +1,6 @@
 /** Recognizes a problem's format from the names of its files. */
 import { open, readdir } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { exists, ifMissing } from "../../../system/files/index.ts";
 import { FORMAT_NAMES } from "../../../protocol/model/problem-summary.ts";
 import { pairFiles } from "../../../protocol/model/test-file-names.ts";
@@ -35,11 +35,23 @@ export async function formatOf(folder: string): Promise<Format | undefined> {
   if (marked !== undefined) return marked;
   // A misnamed settings file is reported by name, and a contest's folder is not a problem.
   if (entries.some(({ name }) => /^(?:problem\.(?:ya?ml|xml\.txt)|contest\.ya?ml)/i.test(name))) return undefined;
-  for (const entry of entries)
-    if (entry.isDirectory() && (await markedFormatOf(join(folder, entry.name))) !== undefined) return undefined;
+  if (await hasMarkedProblem(folder)) return undefined;
   if (pairFiles((await testFilesIn(folder)).paths).pairs.length === 0) return undefined;
   const hasConfig = entries.some(({ name }) => /^config\.ya?ml$/.test(name));
   return { type: hasConfig || (await exists(join(folder, "testdata", "config.yaml"))) ? "hydro" : "plain" };
+}
+
+/** Beside packages, `samples/A/1.in` is the contestants' copy of a sample, and not another problem. */
+export async function isFolderOfSamples(folder: string): Promise<boolean> {
+  if (!/^samples?(?:[-_ ]?(?:data|tests))?$/i.test(basename(folder))) return false;
+  if ((await markedFormatOf(folder)) !== undefined || (await hasMarkedProblem(folder))) return false;
+  return await hasMarkedProblem(dirname(folder));
+}
+
+async function hasMarkedProblem(folder: string): Promise<boolean> {
+  for (const entry of await readdir(folder, { withFileTypes: true }).catch(ifMissing([])))
+    if (entry.isDirectory() && (await markedFormatOf(join(folder, entry.name))) !== undefined) return true;
+  return false;
 }
 
 /** The format that the folder's settings files name. */

@@ -3,6 +3,8 @@ import { cp, mkdtemp, readdir, readFile, realpath, writeFile } from "node:fs/pro
 import { basename, dirname, join, parse, resolve } from "node:path";
 import { exists, ifMissing, statOf } from "../../../system/files/index.ts";
 import type { FileAccount, ImportSummary } from "../../../protocol/model/problem-summary.ts";
+import { statementFiles } from "../../../protocol/model/statement-files.ts";
+import { ifError } from "../../../system/errors/index.ts";
 import { isZipFile, unpackPackageZip, ZipError } from "../archive/index.ts";
 import { formatWarning, PackageError } from "../errors.ts";
 import { INI, problemYamlOf, readIni, unusedKeysIn } from "../domjudge-ini.ts";
@@ -14,10 +16,11 @@ import { importPolygon, PolygonError } from "../polygon/index.ts";
 import { scanPackage } from "../tree.ts";
 import { accountForFiles, isIrrelevant } from "../leftovers.ts";
 import { usedBy } from "./accounting.ts";
+import { addBookletStatement } from "./booklet.ts";
 import { CMS_FILES, readCms } from "./cms.ts";
 import { DMOJ_FILES, readDmoj } from "./dmoj.ts";
 import { Draft, pathOf } from "./draft.ts";
-import { type Format, formatOf, isFps, unsupportedFormat } from "./formats.ts";
+import { type Format, formatOf, isFolderOfSamples, isFps, unsupportedFormat } from "./formats.ts";
 import { readFps } from "./fps.ts";
 import { PlannedTests } from "./generated.ts";
 import { HYDRO_FILES, readHydro } from "./hydro.ts";
@@ -25,8 +28,9 @@ import { asContest } from "./order.ts";
 import { ATTACHMENTS, PLAIN_FILES, readPlain } from "./plain.ts";
 import { checkPlausibility } from "./plausibility.ts";
 import { promoteExamples } from "./samples.ts";
+import { selfContained } from "./self-contained.ts";
 import { shortName } from "./short-name.ts";
-import { doubtsAbout, withOwnMacros } from "./statements.ts";
+import { doubtsAbout } from "./statements.ts";
 import { summaryOf } from "./summary.ts";
 import { readTps, TPS_FILES } from "./tps.ts";
 import { whyUnsupported } from "./unsupported.ts";
@@ -164,6 +168,10 @@ class Search implements Found {
       const { name } = entry;
       if (name.startsWith(".") || name === "__MACOSX" || (isContest && name === "contest.yaml")) continue;
       const place = { path: join(path, name), shown: shown === "" ? name : `${shown}/${name}`, depth: depth + 1 };
+      if (entry.isDirectory() && (await isFolderOfSamples(place.path))) {
+        this.unused.push(`${place.shown}/`);
+        continue;
+      }
       // A folder of attachments has samples, but is not a problem.
       if (depth < DEPTH_MAX && entry.isDirectory() && !ATTACHMENTS.includes(name)) await this.folder(place);
       else if (depth < DEPTH_MAX && entry.isFile()) await this.file(place);
@@ -186,9 +194,8 @@ class Search implements Found {
     if (members.length === 0) return;
     const { problems, file } = await asContest(path, members);
     const arranged = new Set(members.map(({ problem }) => problem));
-    let next = 0;
-    for (const [index, problem] of this.problems.entries())
-      if (arranged.has(problem)) this.problems[index] = problems[next++] ?? problem;
+    const deeper = this.problems.splice(first).filter((problem) => !arranged.has(problem));
+    this.problems.push(...problems, ...deeper);
     // contest.yaml also has settings, which are not used.
     const at = file === "contest.yaml" ? -1 : this.unused.indexOf(`${prefix}${file}`);
     if (at >= 0) this.unused.splice(at, 1);
@@ -238,7 +245,7 @@ class Search implements Found {
   }
 
   /** `path` is a copy of the problem's folder if that has a zip of tests. */
-  async #problem({ path: home, shown }: Place, name: string, format: Format, path = home): Promise<void> {
+  async #problem({ path: home, shown, depth }: Place, name: string, format: Format, path = home): Promise<void> {
     if (format.type === "unsupported")
       return void this.leftOut.push(
         new ImportError("DIKAST_IMPORT_UNSUPPORTED", `"${name}" ${unsupportedFormat(format.name)}`),
@@ -246,9 +253,22 @@ class Search implements Found {
     const id = shortName(name);
     const origin = { format: format.type, source: shown || name };
     this.#homes.set(origin.source, home);
+    const draft = new Draft(id, this.#ignored);
+    draft.home = resolve(home);
+    const completeStatement = async (paths: readonly string[]): Promise<void> => {
+      // The folder around the source is no part of it.
+      if (depth > 0 && statementFiles(paths).length === 0) await addBookletStatement(draft, home);
+    };
     if (format.type === "package") {
-      const directory = await withOwnMacros(path, resolve(home), async () => await this.#newFolder());
-      return await this.#package({ ...origin, directory, id }, name);
+      // Reading the package reports this error.
+      const own = await scanPackage(path).catch(ifError(["PackageError"]));
+      if (own !== undefined) await completeStatement(own.below("").map((entry) => entry.path));
+      const directory = own === undefined ? path : await selfContained(own, draft, async () => await this.#newFolder());
+      const { warnings, statementSources } = draft;
+      return await this.#package(
+        { ...origin, directory, id, warnings, ...(statementSources.length > 0 && { statementSources }) },
+        name,
+      );
     }
     const parent = await this.#newFolder();
     const differences: string[] = [];
@@ -265,10 +285,9 @@ class Search implements Found {
     }
     const { read, files: rules } = READERS[format.type];
     const tree = await scanPackage(path);
-    const draft = new Draft(id, this.#ignored);
-    draft.home = resolve(home);
     const planned = new PlannedTests(tree, parent, generation);
     await read(draft, tree, parent, planned);
+    await completeStatement([...draft.files.keys()]);
     if (id !== name) draft.name ??= name.normalize("NFC");
     // Names in other scripts leave nothing for a short name.
     if (draft.id === "problem" && id !== name) draft.id = `problem-${this.problems.length + 1}`;
@@ -281,11 +300,12 @@ class Search implements Found {
   }
 
   /** A package is copied whole, even if it cannot be read, because it can be repaired where it is. */
-  async #package(found: Omit<FoundProblem, "warnings" | "errors" | "summary">, name: string): Promise<void> {
+  async #package(found: Omit<FoundProblem, "errors" | "summary">, name: string): Promise<void> {
     let problem = found;
     const errors: string[] = [];
     const warnings =
       problem.id === name ? [] : [`"${name}" was renamed, because short names contain only letters, digits, - _ and .`];
+    warnings.push(...found.warnings);
     const generates = await exists(join(found.directory, "generators", "generators.yaml"));
     const generation = generates ? this.#generation : undefined;
     const lacksYaml = !(await exists(join(found.directory, "problem.yaml")));

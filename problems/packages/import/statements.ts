@@ -1,7 +1,4 @@
 /** The statements and editorials of a problem whose settings do not say where they are. */
-import { cp, realpath, rm, writeFile } from "node:fs/promises";
-import { basename, join } from "node:path";
-import { statementFiles } from "../../../protocol/model/statement-files.ts";
 import { decodeText, plainText } from "../../../protocol/model/text.ts";
 import { ifError } from "../../../system/errors/index.ts";
 import { STATEMENT_BYTES_MAX } from "../bounds.ts";
@@ -9,7 +6,6 @@ import { checkStatements } from "../check/rules/statements.ts";
 import { formatWarning } from "../errors.ts";
 import { addEditorial, addStatement } from "../imported-statements.ts";
 import type { ProblemPackage } from "../model.ts";
-import { withContestMacros } from "../preambles.ts";
 import { EDITORIAL_NAME, statementsIn } from "../statement-names.ts";
 import { type PackageTree, scanPackage } from "../tree.ts";
 import type { Draft } from "./draft.ts";
@@ -50,35 +46,6 @@ async function textOf(tree: PackageTree, path: string): Promise<string | undefin
   if (tree.sizeOf(path) > STATEMENT_BYTES_MAX) return undefined;
   const decoded = decodeText(await tree.read(path, STATEMENT_BYTES_MAX));
   return decoded.type === "text" ? plainText(decoded.text) : undefined;
-}
-
-/**
- * A package leaves its contest's preamble behind, so its statements take their macros with them. Returns the package's
- * folder, which is a copy if anything has changed.
- */
-export async function withOwnMacros(
-  directory: string,
-  home: string,
-  newFolder: () => Promise<string>,
-): Promise<string> {
-  // Reading the package reports this error later.
-  const tree = await scanPackage(directory).catch(ifError(["PackageError"], undefined));
-  if (tree === undefined) return directory;
-  let copy: string | undefined;
-  for (const { path, type } of statementFiles(tree.below("").map((entry) => entry.path))) {
-    if (tree.sizeOf(path) > STATEMENT_BYTES_MAX) continue;
-    const bytes = await tree.read(path, STATEMENT_BYTES_MAX);
-    const complete = await withContestMacros(bytes, type, home);
-    // Writing through a link could change the source.
-    if (complete === bytes || (await realpath(join(tree.directory, path))) !== join(tree.directory, path)) continue;
-    if (copy === undefined) {
-      copy = join(await newFolder(), basename(directory));
-      await cp(tree.directory, copy, { recursive: true, verbatimSymlinks: true });
-    }
-    await rm(join(copy, path));
-    await writeFile(join(copy, path), complete);
-  }
-  return copy ?? directory;
 }
 
 /** The places where the page may show a statement differently than its author meant. */

@@ -22,6 +22,7 @@ const CASES = [
   ["tex", raw`$f=\begin{cases}1,&x>0\\2&\text{else}\end{cases}$`, "f = {1, x > 0; 2, else}"],
   ["tex", raw`\begin{align}a&=b\\c&=d\end{align}`, "    a = b    (1)\n    c = d    (2)"],
   ["tex", raw`\includegraphics{a b}`, "[figure: see statement/a b.png]"],
+  ["tex", raw`\illustration{0.3}{a b}{A map}`, "[figure: see statement/a b.png]\n\nA map"],
   ["tex", raw`\begin{enumerate}[a)]\item x\item y\end{enumerate}`, "a. x\nb. y"],
   ["tex", raw`\begin{tabular}{ll}\multirow{2}{*}{one}&a\\&b\end{tabular}`, "one | a\n↑   | b"],
   [

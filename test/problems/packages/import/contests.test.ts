@@ -1,8 +1,10 @@
 /** Importing whole contests: their statements, letters and limits. */
 import assert from "node:assert/strict";
+import { readFile, symlink } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { addToProblemList, lostLabels, readContest } from "../../../../problems/packages/index.ts";
+import { importProblems } from "../../../../problems/packages/import/index.ts";
 import { shownFiles } from "../../../../problems/packages/shown/index.ts";
 import { renderProblem } from "../../../../problems/statements/index.ts";
 import { summaryRows } from "../../../../protocol/model/problem-summary.ts";
@@ -94,7 +96,7 @@ const BOOKLET = {
 
 for (const [tool, files, expected = "A zebra, C apple"] of [
   ["DOMjudge", DOMJUDGE],
-  ["a booklet", BOOKLET],
+  ["a booklet", { ...BOOKLET, ...below("sample/A", TESTS), ...below("sample/C", TESTS) }],
   ["CMS", { ...both(() => CMS), "contest.yaml": "tasks: [zebra, gone, apple]" }],
   [
     "TPS",
@@ -210,4 +212,36 @@ test("import: CMS: gen/GEN wins over an outdated n_input", async (t) => {
   const { summary, warnings } = await importTree(t, { ...CMS, "task.yaml": "n_input: 9" });
   assert.equal(summary.tests, 3);
   assert.match(warnings, /n_input is 9, but gen\/GEN lists 3/);
+});
+
+test("import: a statement can be among its contest's, in the sections that the booklet includes", async (t) => {
+  const tex = {
+    "main.tex": "\\input{#1/input} % \\input{#1/hint}",
+    "a/statement.tex": "ADD \\includegraphics{map}",
+    "a/input.tex": "TWO",
+    "a/hint.tex": "SECRET",
+    "map.png": "MAP",
+  };
+  for (const [files, expected] of [
+    [{ ...below("a", PACKAGE), ...below("tex", tex) }, "ADD MAP TWO"],
+    [{ ...below("a", TESTS), "statements/a.pdf": "ADD", "tex/a.pdf": "SECRET" }, "ADD"],
+    [{ ...below("a", TESTS), "statements/a.pdf": "ADD", "tex/problems/a.pdf": "SECRET" }, undefined],
+  ]) {
+    const { all } = await handedOut(await readContest((await importTree(t, files)).directory));
+    assert.equal(
+      all
+        .match(/ADD|MAP|TWO|SECRET/g)
+        ?.sort()
+        .join(" "),
+      expected,
+    );
+  }
+});
+
+test("import: a package takes along the files that it shares through links", async (t) => {
+  const root = await temporaryDirectory(t);
+  const source = await writeTree(path.join(root, "round"), { ...both(() => PACKAGE), "shared/tool.py": "TOOL" });
+  await symlink("../shared", path.join(source, "apple/attachments"));
+  await importProblems(source, path.join(root, "contest"));
+  assert.equal(await readFile(path.join(root, "contest/apple/attachments/tool.py"), "utf8"), "TOOL");
 });
