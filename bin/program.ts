@@ -1,6 +1,6 @@
 /** Parses the command line and runs the command. Both `main.ts` and the commands' bundles start here. */
 import process from "node:process";
-import { CommanderError } from "commander";
+import { type Command, CommanderError } from "commander";
 import { unblockTerminal } from "../system/platform/index.ts";
 import { createProgram, loadCommands, wholeProgram } from "./commands/index.ts";
 import { keepBackupAfter } from "./support/keep-backup.ts";
@@ -9,6 +9,7 @@ import { EXIT_FAILURE, EXIT_USAGE, noteContest, printJson, reportError } from ".
 import { keepReplacedFiles } from "./support/replacing.ts";
 import { commandScope, enterCommand } from "./support/command-scope.ts";
 import { suggestedCommands } from "./support/suggestions.ts";
+import { actAsOwnContestant } from "./support/own-contestant.ts";
 
 /** The commands that other machines or a browser wait for. */
 const SERVERS: ReadonlySet<string | undefined> = new Set(["sage", "host", "join", "web", "demo", "directory"]);
@@ -38,8 +39,10 @@ function usageMessage({ code, message }: CommanderError): string {
   return code === "commander.help" ? "a command is missing" : message.replace(/^error: /, "");
 }
 
-async function suggest(args: readonly string[]): Promise<void> {
-  const commands = suggestedCommands(await wholeProgram(), args).map((words) => `\`dikast ${words}\``);
+async function suggest(loaded: Command, args: readonly string[]): Promise<void> {
+  // The system's older Node can run a bundle, but cannot load the other commands.
+  const tree = process.execPath === process.argv[0] ? await wholeProgram() : loaded;
+  const commands = suggestedCommands(tree, args).map((words) => `\`dikast ${words}\``);
   if (commands.length > 0) process.stderr.write(`Did you mean ${commands.join(" or ")}?\n`);
 }
 
@@ -52,6 +55,7 @@ async function parseAndRun(typed: readonly string[]): Promise<void> {
   const args = withCommandFirst(typed);
   const program = createProgram()
     .hook("preAction", enterCommand)
+    .hook("preAction", actAsOwnContestant)
     .hook("preAction", keepReplacedFiles)
     .hook("postAction", keepBackupAfter);
   await loadCommands(program, args);
@@ -62,7 +66,7 @@ async function parseAndRun(typed: readonly string[]): Promise<void> {
     if (error instanceof CommanderError) {
       // Commander has already printed its message. Help and version are not failures.
       process.exitCode = error.exitCode === 0 ? 0 : EXIT_USAGE;
-      if (error.code === "commander.unknownCommand") await suggest(args);
+      if (error.code === "commander.unknownCommand") await suggest(program, args);
       if (error.exitCode !== 0 && typed.includes("--json"))
         printJson({ type: "error", code: "DIKAST_USAGE", message: usageMessage(error) });
     } else {

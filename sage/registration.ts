@@ -226,7 +226,7 @@ export const nameConflict = rule((s: Sage, name: string, node: NodeId): string |
 });
 
 /** Guests have no region, so that field marks the admissions that an organizer asked for. */
-const ENROLLED = "roster";
+export const ENROLLED = "roster";
 const NO_CAPABILITIES = { languages: [], judgeProfile: "0".repeat(64) as Hash, slots: 0 };
 
 /** The organizer has checked the names. A removed team stays removed. */

@@ -114,6 +114,8 @@ export type SageReply =
 
 export interface RegistrationView {
   readonly node: NodeId;
+  /** The organizer has listed this team, so it may never have connected. */
+  readonly isFromRoster?: true;
   readonly displayName: string;
   readonly role: "participant" | "juror" | "guest";
   /** The team of the roster that has signed in on this node. The node does not compete itself. */

@@ -223,6 +223,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
       "system/files",
       "system/yaml",
       "src/api/operations",
+      "src/api/views",
       "src/api",
       "src/archive",
       "sandbox",

@@ -3,12 +3,14 @@ import process from "node:process";
 import { createInterface } from "node:readline";
 import { type Command, Option } from "commander";
 import { handledElsewhere } from "../../system/errors/index.ts";
-import type { Membership } from "../../src/node/config/index.ts";
-import { inviteText } from "../support/invites.ts";
-import { RESET_OPTIONS, settingsOf, withDaemonOptions } from "../support/options.ts";
-import { CommandError, EXIT_USAGE } from "../support/output.ts";
+import { contestsIn, type Membership } from "../../src/node/config/index.ts";
+import { inviteText, openInvite } from "../support/invites.ts";
+import { RESET_OPTIONS, rootDirectory, settingsOf, withDaemonOptions } from "../support/options.ts";
+import { CommandError, EXIT_USAGE, printNote } from "../support/output.ts";
 import { hostContest } from "./hosting/index.ts";
 import type { JoinOptions } from "./join/plan.ts";
+import { standbyProofIn } from "../../protocol/model/recovery-key.ts";
+import { ownContestantIn } from "../support/own-contestant.ts";
 
 export function registerJoin(program: Command): void {
   withDaemonOptions(program.command("join"))
@@ -65,13 +67,27 @@ Examples:
         text = await (await import("./join/forum.ts")).inviteFromForum(text, options);
       const line = text === "-" ? firstLine() : undefined;
       line?.catch(handledElsewhere);
+      // In a data directory that hosts nothing, the node can start while its invite is still to come.
+      const isHost = contestsIn(rootDirectory(options)).some((known) => known.role === "sage");
+      const invite = line ?? (await inviteText(text));
+      const dataDir = isHost ? ownDirectoryFor(await invite, options) : undefined;
+      if (dataDir !== undefined)
+        printNote(
+          "you host this contest, so you join as a separate contestant, for whom `dikast submit` and `dikast tui` now act\n",
+        );
       await hostContest({
         name: "join",
-        invite: line ?? (await inviteText(text)),
+        invite,
         options: { ...options, role },
-        settings,
+        settings: dataDir === undefined ? settings : await settingsOf({ ...options, dataDir }),
       });
     });
+}
+
+function ownDirectoryFor(text: string | undefined, options: JoinOptions): string | undefined {
+  if (text === undefined) return undefined;
+  const { contest, token } = openInvite(text);
+  return standbyProofIn(token) === undefined ? ownContestantIn(rootDirectory(options), contest) : undefined;
 }
 
 function roleOf(text: string): Membership["role"] {

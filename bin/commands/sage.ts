@@ -9,17 +9,20 @@ import { hostContest } from "./hosting/index.ts";
 import { registerCard } from "./sage/card.ts";
 import { LEAD_MS, type SageOptions } from "./sage/plan.ts";
 import { registerTransfer } from "./sage/transfer.ts";
+import { CommandError, EXIT_USAGE } from "../support/output.ts";
+import { asReplacement } from "./sage/replace.ts";
 
 export function registerSage(program: Command): void {
   // In `dikast sage transfer --data-dir D`, the option belongs to the subcommand.
   const sage = program.command("sage").alias("host").enablePositionalOptions();
   withDaemonOptions(sage)
     .description("host a contest as its organizer: register participants and start it")
-    .option("--join <invite>", "join as an additional organizer node that contest.yaml lists (see `dikast sage card`)")
-    .option(
-      "--contest <path>",
+    .argument(
+      "[folder]",
       "a contest folder, a folder of problem packages, a zip of either, or a file written by `contest pack`",
     )
+    .option("--join <invite>", "join as an additional organizer node that contest.yaml lists (see `dikast sage card`)")
+    .option("--contest <path>", "the same as the argument, or the name of a contest to resume")
     .option("--keys <file>", "the key file of a packed contest (default: its name plus .keys.json)")
     .option("--open-at <n>", "start the contest automatically once this many nodes have registered", wholeNumber)
     .addOption(new Option("--rehearsal", "ignore the contest's class and due date").hideHelp())
@@ -32,40 +35,50 @@ export function registerSage(program: Command): void {
     .option("--cluster-size <n>", "override the contest's cluster size", wholeNumber)
     .option("--forum <url>", "post the contest to this forum, and keep its entry current", forumAddress)
     .option("--new", "create a new contest, even if this data directory already has one from the same folder")
+    .addOption(
+      new Option("--replace", "replace the folder's contest with the edited folder, if no one has joined").conflicts([
+        "new",
+        "join",
+      ]),
+    )
     .option(...RESET_OPTIONS)
     .option("--verbose", "also print elections and verdicts")
     .option("--stop-with-input", "stop when standard input ends")
     .addHelpText(
       "after",
       `
-A sage is an organizer's node. On its first start it reads the contest, encrypts the problems and prints the invite, which
+A sage is an organizer's node. On its first start it checks the contest, encrypts the problems and prints the invite, which
 is all that participants need. Later starts resume the contest with the options that it had, and report any changes in
-its folder. Without --contest, every contest that is not over is resumed. To resume only one, give its folder or its name.
-A different folder creates another contest, which runs beside the first.
+its folder. Without a folder, every contest that is not over is resumed. To resume only one, give its folder or its name.
+A new or copied folder creates another contest, which runs beside the first. A moved folder keeps its contest.
 
 A contest with a start time starts automatically. Otherwise it starts when you run \`dikast contest start\`, or when --open-at nodes
 have registered. A contest with secret tests needs a trusted judge online, and only a sage can finalize. \`dikast standby\` adds
 a machine that takes over if this one fails.
 
 Examples:
-  dikast sage --contest spring/ --port 9000
-  dikast sage --contest spring.zip --data-dir sage
-  dikast sage --contest spring.packed --keys spring.packed.keys.json
-  dikast sage --contest packages/ --open-at 9 --json
-  dikast sage --contest spring/ --guests    # for contestants who only have a browser
+  dikast sage spring/ --port 9000
+  dikast sage spring.zip --data-dir sage
+  dikast sage spring.packed --keys spring.packed.keys.json
+  dikast sage packages/ --open-at 9 --json
+  dikast sage spring/ --guests    # for contestants who only have a browser
+  dikast sage spring/ --replace   # after an edit, while no one has joined
   dikast sage --join dikast://… --data-dir sage2
 `,
     )
-    .action(async (options: SageOptions) => {
+    .action(async (folder: string | undefined, options: SageOptions) => {
+      if (folder !== undefined && options.contest !== undefined)
+        throw new CommandError("DIKAST_USAGE", "give either a folder or --contest", EXIT_USAGE);
       const settings = await settingsOf(options);
       // The process that runs the contest may have another working directory.
-      const { contest, keys, join } = options;
+      const { contest = folder, keys, join } = options;
       const resolved = {
-        ...(contest === undefined || !existsSync(contest) ? {} : { contest: path.resolve(contest) }),
+        ...(contest === undefined ? {} : { contest: existsSync(contest) ? path.resolve(contest) : contest }),
         ...(keys === undefined ? {} : { keys: path.resolve(keys) }),
         ...(join === undefined ? {} : { join: (await inviteText(join)) ?? "" }),
       };
-      await hostContest({ name: "sage", options: { ...options, ...resolved }, settings });
+      const command = { options: { ...options, ...resolved }, settings };
+      await hostContest({ name: "sage", ...(options.replace === true ? await asReplacement(command) : command) });
     });
   registerCard(sage);
   registerTransfer(sage);

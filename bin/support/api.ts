@@ -119,6 +119,7 @@ export function checked<Reply>(reply: Reply): Exclude<Reply, Failed> {
   const { type, code, reason, details } = (reply ?? {}) as Partial<Failed>;
   if (type !== "failed") return reply as Exclude<Reply, Failed>;
   const named = `DIKAST_${(code ?? "failed").toUpperCase().replaceAll("-", "_")}` as const;
-  const error = new CommandError(named, reason ?? code ?? "the node could not complete the request");
+  const remedy = code === "not-a-participant" ? "; to take part, run the `dikast join` line of the invite" : "";
+  const error = new CommandError(named, (reason ?? code ?? "the node could not complete the request") + remedy);
   throw Object.assign(error, { details });
 }

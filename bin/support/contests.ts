@@ -58,7 +58,7 @@ export function notRunningText(known: KnownContest): string {
     : `${titleOf(known)} is not running on this machine; resume it with: ${resumeCommand(known)}`;
 }
 
-export function titleOf({ name, contest }: KnownContest): string {
+export function titleOf({ name, contest }: Pick<KnownContest, "name" | "contest">): string {
   return name == null ? `contest ${(contest as string).slice(0, 8)}` : `"${printable(name)}"`;
 }
 

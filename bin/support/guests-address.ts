@@ -19,17 +19,16 @@ export function printGuests([address, ...others]: readonly string[], nodeAddress
   if (address === undefined) return;
   const isTerminal = writesToTerminal();
   const { lines, width } = qrCode(address, isTerminal && process.env["NO_COLOR"] === undefined);
-  print(`\nContestants can join from a browser at ${styled("bold", address)}\n`);
+  print(`Contestants can join from a browser at ${styled("bold", address)}`);
   const [typed, token] = address.split("/#token=");
   if (token !== undefined)
-    print(`Or they open ${typed} and type the entry code ${styled("bold", entryCodeOf(decodeURIComponent(token)))}\n`);
+    print(`Or they open ${typed} and type the entry code ${styled("bold", entryCodeOf(decodeURIComponent(token)))}`);
   if (others.length > 0)
-    print(`On this machine's other networks: ${others.map((other) => other.split("/#")[0]).join(", ")}\n`);
+    print(`On this machine's other networks: ${others.map((other) => other.split("/#")[0]).join(", ")}`);
   const hint = remoteGuestsHint(address, nodeAddresses);
-  if (hint !== undefined) print(`${hint}\n`);
+  if (hint !== undefined) print(hint);
   if (address.startsWith("https:"))
-    print("Browsers fail over from HTTPS only to other HTTPS hosts, so give every host of this contest HTTPS.\n");
+    print("Browsers fail over from HTTPS only to other HTTPS hosts, so give every host of this contest HTTPS.");
   if (isTerminal && process.stdout.columns < width) return;
   for (const line of lines) print(line);
-  print("");
 }

@@ -65,10 +65,3 @@ export function survivalText({ risk, copies, precautions = [] }: StandbysReply, 
 
 export const IF_ORGANIZER_IS_LOST =
   "if the organizer's machine is lost, see `dikast recover` or `dikast export --unofficial`";
-
-export const PRECAUTION_ADVICE = `If this machine is lost, the contest cannot be finished. Take one precaution:
-
-  if contestants run dikast:      dikast recovery-key
-  if they only use browsers:      dikast backup --keep FOLDER
-  if the contest must not pause:  dikast standby invite
-`;

@@ -32,7 +32,7 @@ export interface ProblemYaml {
   readonly languages: readonly string[] | "all";
   readonly objective: "max" | "min";
   readonly read: ReadLimits;
-  /** Legacy: `validation` names a custom validator; newer formats: decided by the folder. */
+  /** Whether the legacy `validation` names a custom validator. Without that key, the folders decide. */
   readonly customValidation: boolean | undefined;
   readonly validatorScore: "never" | "required" | "optional";
   readonly validatorFlags: readonly string[];
@@ -205,7 +205,7 @@ function readLegacy(map: YamlMap, format: PackageFormat, read: ReadLimits): Prob
     languages: "all",
     objective: grading?.get("objective")?.oneOf(["max", "min"]) ?? "max",
     read,
-    customValidation: kind === "custom",
+    customValidation: validation && kind === "custom",
     validatorScore: !scoring ? "never" : extras.includes("score") ? "required" : "optional",
     validatorFlags: readFlags(map.get("validator_flags")),
     constants: {},

@@ -20,7 +20,7 @@ export async function findValidator(
   /** The checker that domjudge-problem.ini names. */
   named?: string,
 ): Promise<OutputValidator> {
-  const found = yaml.customValidation === false ? undefined : findProgram(tree, warn);
+  const found = wantsProgram(tree, yaml) ? findProgram(tree, warn) : undefined;
   if (found === undefined && named !== undefined && yaml.customValidation === true) {
     const reason = `the checker "${named}" is on the DOMjudge server; copy it into output_validators/`;
     warn({ file: INI, message: reason });
@@ -47,6 +47,11 @@ export async function findValidator(
     type: yaml.interactive ? "interactive" : "custom",
     program: { language: found.language, files: found.files },
   };
+}
+
+function wantsProgram(tree: PackageTree, { customValidation, format }: ProblemYaml): boolean {
+  // The legacy format needs `validation: custom` for its own folder. The newer formats' folder speaks for itself.
+  return customValidation ?? (format !== "legacy" || tree.hasDirectory("output_validator"));
 }
 
 /** Legacy: the program of `graders/`; undefined, with a warning, where there is none that can be built. */
@@ -79,8 +84,9 @@ function withoutProgram(tree: PackageTree, yaml: ProblemYaml, warn: (warning: Wa
       file: "problem.yaml",
       message: 'names custom validation but "output_validators" contains no program; the default validator is used',
     });
-  } else if (yaml.customValidation === false && tree.hasDirectory("output_validators")) {
-    warn({ file: "output_validators", message: "is not used: problem.yaml names the default validator" });
+  } else if (!wantsProgram(tree, yaml)) {
+    for (const file of ["output_validator", "output_validators"].filter((folder) => tree.hasDirectory(folder)))
+      warn({ file, message: "is not used: problem.yaml names the default validator" });
   }
   return { type: "default" };
 }

@@ -133,6 +133,19 @@ export function summaryRows({
   return rows.filter((row) => row !== false);
 }
 
+/** How a problem is judged, in one line. */
+export function judgingText(summary: ProblemSummary, isFunction: boolean): string {
+  const { tests, samples, timeMs, memoryMiB, checker, isScored } = summary;
+  const facts = [
+    counted(tests + samples, "test"),
+    timeMs === null ? "no time limit stated" : formatMs(timeMs),
+    `${memoryMiB} MiB`,
+    `${isScored ? "points: " : ""}${pointsOf(summary)}`,
+  ].join(", ");
+  if (checker.type === "words" && isFunction) return `${facts}; compares what the function returns`;
+  return `${facts}; ${checker.type === "checker" ? "checker " : ""}${checkerOf(summary)}`;
+}
+
 function pointsOf({ isScored, points, groups }: ProblemSummary): string {
   if (!isScored) return "pass or fail";
   return `${points ?? "no maximum"}${groups.length === 0 ? "" : ` in ${counted(groups.length, "group")}`}`;

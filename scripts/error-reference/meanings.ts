@@ -43,6 +43,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   CANNOT_SETTLE:
     "There is nothing of that kind to settle, or the contest was created by a version of dikast that cannot settle it.",
   CARD_FILE: "The sage's card file is damaged.",
+  CONTEST_IN_USE: "The contest cannot be replaced, because someone has joined it or it has started.",
   CONTESTANT: "The node is a contestant's, so it cannot take this role.",
   DAMAGED: "Stored data is damaged. The message names the file, and says how to continue.",
   SAGE_ALIVE: "The organizer's machine still answers, so the page asks before it takes the contest over.",

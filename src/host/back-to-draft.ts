@@ -25,9 +25,10 @@ export interface DraftHost {
 
 /** Returns the contest's folder. @throws ApiError */
 export async function backToDraft({ options, opener }: DraftHost, known: KnownContest): Promise<string> {
-  const { contest, directory, role, source } = known;
+  const { contest, directory, role } = known;
+  const source = await (await import("../node/organizer/index.ts")).ownSourceOf(directory);
   // A restored copy cannot know whether the contest has started elsewhere.
-  if (role !== "sage" || isRestored(directory) || source == null || !(await isFolder(source)))
+  if (role !== "sage" || isRestored(directory) || source === null || !(await isFolder(source)))
     throw new ApiError(
       "DIKAST_NO_CONTEST",
       "only the machine that hosts this contest from its folder can change its problems",

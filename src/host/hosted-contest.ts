@@ -5,7 +5,7 @@ import { HOSTED_OPERATIONS } from "../api/operations/draft.ts";
 import type { Contracts } from "../api/operations/operation.ts";
 import { route, type Routes } from "../api/operations/router.ts";
 import { WEBSITE_OPERATIONS } from "../api/operations/website.ts";
-import { membershipIn, rootOf } from "../node/config/index.ts";
+import { rootOf } from "../node/config/index.ts";
 import { OrganizerBackend, type PageBackend } from "../servers/page/index.ts";
 import type { HostedContest } from "../setup/index.ts";
 import { rosterIn } from "./hosted-roster.ts";
@@ -28,7 +28,8 @@ export class HostedContestPage extends OrganizerBackend {
 
   constructor(node: PageBackend, directory: string, sandbox: () => Promise<Sandbox>) {
     super(node);
-    const source = (): string | null => membershipIn(directory)?.source ?? null;
+    const source = async (): Promise<string | null> =>
+      await (await import("../node/organizer/index.ts")).ownSourceOf(directory);
     // A replacement continues even if the page is closed, because the folder has changed by then.
     const hooks = { signal: new AbortController().signal };
     const load = async (): Promise<HostedContest> =>
@@ -57,7 +58,7 @@ export class HostedContestPage extends OrganizerBackend {
         const { WEBSITE_ROUTES } = await import("./website.ts");
         return await route(WEBSITE_ROUTES, name, request, {
           roles: ["organizer"],
-          target: { node, source: source(), dataDirectory: directory },
+          target: { node, source: await source(), dataDirectory: directory },
         });
       }),
     };

@@ -3,7 +3,6 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { ifMissing } from "../../system/files/index.ts";
 import { ROSTER_FILE } from "../classroom/rules/roster/index.ts";
-import { contestsIn } from "../node/config/index.ts";
 
 /** The text of roster.csv, or undefined if the contest has no roster. */
 export async function rosterIn(directory: string): Promise<string | undefined> {
@@ -12,6 +11,7 @@ export async function rosterIn(directory: string): Promise<string | undefined> {
 
 /** The roster of the latest contest that this data directory hosted from the folder. */
 export async function rosterOfFolder(root: string, folder: string): Promise<string | undefined> {
-  const hosted = contestsIn(root).find(({ role, source }) => role === "sage" && source === folder);
+  const { contestsFrom } = await import("../node/organizer/index.ts");
+  const [hosted] = await contestsFrom(root, folder);
   return hosted && (await rosterIn(hosted.directory));
 }

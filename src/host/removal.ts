@@ -5,9 +5,18 @@ import type { ContestLosses } from "../api/operations/home.ts";
 import { ROSTER_FILE } from "../classroom/rules/roster/index.ts";
 import { exists, ifMissing } from "../../system/files/index.ts";
 import { forgottenRecord } from "../../protocol/model/forgotten.ts";
-import { deletedIn, isFinished, type KnownContest, markLeft, noteDeleted, rootOf } from "../node/config/index.ts";
+import {
+  deletedIn,
+  isFinished,
+  type KnownContest,
+  markLeft,
+  noteDeleted,
+  OWN_CONTESTANT_FOLDER,
+  rootOf,
+} from "../node/config/index.ts";
 import { lockSoon, section, type Store } from "../node/store/index.ts";
 import { historyIn } from "./summary.ts";
+import { askProcess } from "./control-client.ts";
 
 /** A node has handed over and closed its store by then. */
 const STOP_MS_MAX = 30_000;
@@ -17,7 +26,7 @@ const STOP_MS_MAX = 30_000;
  * names that belong to the contest, by subfolder.
  */
 const OF_FIRST_CONTEST: Readonly<Record<string, RegExp>> = {
-  "": /^(?:store(?:\.partial|\.rebuilt)?|damaged|bundles|editor|guest-drafts|upsolving|contest-source|for-guests|read-only|api\.sock|(?:contest|resume|schedule|history|guests|helpers|login|classroom|appearance|initial-roster|last-import|initial-class|due-date|grades|hooks|damage|replaced-problems)\.json(?:\..*)?)$/,
+  "": /^(?:store(?:\.partial|\.rebuilt)?|damaged|bundles|editor|guest-drafts|upsolving|contest-source|for-guests|own-contestant|read-only|api\.sock|(?:contest|resume|schedule|history|guests|helpers|login|classroom|appearance|initial-roster|last-import|initial-class|due-date|grades|hooks|damage|replaced-problems)\.json(?:\..*)?)$/,
   problems: /^[0-9a-f]{64}/,
   log: /^dikast.*\.log/,
 };
@@ -48,6 +57,7 @@ export async function deleteContest(known: KnownContest, stop: () => Promise<voi
   const { contest, directory } = known;
   const root = rootOf(directory);
   await markLeft(directory, true);
+  await stopOwnContestant(path.join(directory, OWN_CONTESTANT_FOLDER));
   await stop();
   const lock = await lockSoon(directory, STOP_MS_MAX);
   try {
@@ -61,6 +71,12 @@ export async function deleteContest(known: KnownContest, stop: () => Promise<voi
     await lock.release();
   }
   if (directory !== root) await remove(directory);
+}
+
+async function stopOwnContestant(root: string): Promise<void> {
+  if (!(await exists(root))) return;
+  await askProcess(root, { type: "stop" });
+  await (await lockSoon(root, STOP_MS_MAX)).release();
 }
 
 /** A node that rejoins a deleted contest must catch up first, or it could contradict its own signatures. */

@@ -44,24 +44,6 @@ export const FIXES: Readonly<Record<string, Fix>> = {
   "statement-missing": { type: "file", endings: [".md", ".tex", ".pdf", ".html"] },
 };
 
-/** Warnings that matter to people who publish packages. A contest is judged correctly without them. */
-const STYLE: ReadonlySet<string> = new Set([
-  "input-validator-missing",
-  "license-missing",
-  "rights-owner-missing",
-  "stray-file",
-  "test-twice",
-  "time-limit-missing",
-  "too-slow-missing",
-  "unknown-entry",
-  "uuid-missing",
-  "wrong-answer-missing",
-]);
-
-export function isStyle({ rule, severity }: Pick<Finding, "rule" | "severity">): boolean {
-  return severity === "warning" && STYLE.has(rule);
-}
-
 const AGAIN = "fix it in the package, then upload the package again";
 
 const ADVICE: Readonly<Record<string, string>> = {
@@ -86,7 +68,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   "submission-language": "no action needed; this solution is skipped",
   "function-language": "no action needed, unless contestants must use that language",
   "language-unsolved": "allow another language, or add a solution in one of these",
-  "unknown-entry": "no action needed; it is not distributed",
+  "unknown-entry": "rename or move it if the problem needs it",
   "stray-file": "rename the file if it is meant to be a test",
   "empty-passes": "add a test that needs an output, and check that the model solution prints its result",
   "echo-passes": "add a test whose answer differs from its input",

@@ -36,6 +36,7 @@ import { contestIgnoresPrompts, lostLabels, readPackage } from "../../problems/p
 import { formatSignature } from "../../protocol/model/functions/signature.ts";
 import type { Preset } from "../../protocol/contest/settings/index.ts";
 import { settingsIn } from "./settings.ts";
+import { requireUsableCheckers } from "../../problems/packages/check/index.ts";
 
 /** Pages are notified at most this often. */
 const NOTIFY_INTERVAL_MS = 250;
@@ -127,8 +128,15 @@ export class ContestSetup implements EditorTarget {
     else await this.#lock.withLock(() => undefined);
     if (this.#open === undefined) return null;
     const { folder } = this.#open;
-    const served = this.#tools.servedFrom(folder);
-    const view = viewOf({ ...this.#open, verifier: this.#verifier, rehearsal: this.#rehearsal.view, served });
+    const served = await this.#tools.servedFrom(folder);
+    const available = this.#languages.view.filter(({ state }) => state === "ready").map(({ language }) => language);
+    const view = viewOf({
+      ...this.#open,
+      verifier: this.#verifier,
+      rehearsal: this.#rehearsal.view,
+      served,
+      available,
+    });
     return { ...view, languages: this.#languages.view };
   }
 
@@ -211,8 +219,9 @@ export class ContestSetup implements EditorTarget {
 
   /** Copies a package, so that later changes do not reach the earlier contest. */
   async takeFromLibrary(directory: string): Promise<void> {
-    const problem = await this.#inLibrary(directory);
     await this.#change(async ({ folder, reading }) => {
+      // Reading the library takes a while, and registration must not open meanwhile.
+      const problem = await this.#inLibrary(directory);
       const id = freeId(shortNameFor(reading, path.basename(directory)), [
         ...idsOf(reading),
         ...(await readdir(folder)),
@@ -351,6 +360,7 @@ export class ContestSetup implements EditorTarget {
       const reason = reading.findings.find(({ severity }) => severity === "error")?.message ?? "fix its errors first";
       throw new SetupError("DIKAST_MAKING_UNREADY", `the contest cannot be read: ${reason}`);
     }
+    requireUsableCheckers(reading.findings);
     if (this.#languages.isBusy) throw new SetupError("DIKAST_MAKING_UNREADY", "wait until the language has been added");
     await this.close();
     this.#tools.openRegistration({ folder, ...given, isNew });

@@ -5,7 +5,7 @@ import path from "node:path";
 import { ROSTER_FILE } from "../classroom/rules/roster/index.ts";
 import { ifMissing, writeAtomic } from "../../system/files/index.ts";
 import { CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
-import { readContest, readContestFile, sharedLatexIn } from "../../problems/packages/index.ts";
+import { readContest, readContestFile, sharedLatexIn, writeFolderId } from "../../problems/packages/index.ts";
 import { withProblems } from "./problem-list.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
 
@@ -37,6 +37,7 @@ export async function copyContest(from: string, to: string, options: CopyOptions
   const { name, keepsProblems, roster } = options;
   const contest = await readContest(from);
   await mkdir(to, { recursive: true });
+  await writeFolderId(to);
   const original = (await readContestFile(from, "contest", () => undefined))?.text ?? "";
   let text = NOT_COPIED.reduce((rest, key) => withValue(rest, CONTEST_KEYS[key], null), original);
   text = withValue(text, CONTEST_KEYS.name, name);

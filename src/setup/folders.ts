@@ -4,7 +4,7 @@ import path from "node:path";
 import { logRoutine } from "../../system/errors/index.ts";
 import { exists, ifMissing, ifUnreadable, isFile, writeAtomic } from "../../system/files/index.ts";
 import { CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
-import { readContestFile } from "../../problems/packages/index.ts";
+import { FOLDER_ID_FILE, readContestFile, writeFolderId } from "../../problems/packages/index.ts";
 import { shortName } from "../../problems/packages/import/index.ts";
 import { contestYaml, presetLines } from "../../problems/packages/template/index.ts";
 import { copyContest, type CopyOptions } from "./copy.ts";
@@ -41,7 +41,8 @@ async function draftOf(folder: string): Promise<Draft | undefined> {
     const { mtimeMs } = await stat(settings === undefined ? folder : path.join(folder, settings.file));
     const name = writtenIn(settings?.text ?? "", CONTEST_KEYS.name);
     const ofClass = writtenIn(settings?.text ?? "", CONTEST_KEYS.class);
-    const stated = (await readdir(folder)).length === 1 ? settingsIn(settings?.text ?? "") : undefined;
+    const names = (await readdir(folder)).filter((each) => each !== FOLDER_ID_FILE);
+    const stated = names.length === 1 ? settingsIn(settings?.text ?? "") : undefined;
     const emptyPreset = stated && presetOf(stated.settings);
     return {
       folder,
@@ -115,6 +116,7 @@ async function begin(folder: string, name: string, preset?: Preset): Promise<voi
     preset === undefined ? CONTEST_SETTINGS : presetLines(preset),
   );
   await writeAtomic(path.join(folder, "contest.yaml"), withValue(text, CONTEST_KEYS.name, name), { isNew: true });
+  await writeFolderId(folder);
 }
 
 /** Opens a contest folder, or starts a contest in an empty one. @throws SetupError for any other folder */

@@ -29,7 +29,7 @@ export interface HostingTools {
   /** Where uploads are kept. */
   readonly directory: string;
   /** The folder or file that the contest was created from, if it is known. */
-  readonly source: () => string | null;
+  readonly source: () => Promise<string | null> | string | null;
   /** Gives the running contest the package that is now in the folder. */
   readonly replacePackage: (problem: string, folder: string, reason: string) => Promise<void>;
   /** The manifest's problems. A swapped one has another short name in the folder. */
@@ -177,11 +177,11 @@ export class HostedContest implements EditorTarget {
   }
 
   async #folder(): Promise<string> {
-    const source = this.#tools.source();
+    const source = await this.#tools.source();
     if (source !== null && (await isFolder(source))) return source;
     throw new SetupError(
       "DIKAST_NO_CONTEST",
-      `this needs the contest's folder, but ${source === null ? "it is on another machine" : `${source} is not a folder`}`,
+      `this needs the contest's folder, but ${source === null ? "it is on another machine, or has moved" : `${source} is not a folder`}`,
     );
   }
 }

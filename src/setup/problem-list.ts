@@ -79,9 +79,20 @@ export function withProblems(
     if (!isSeq(old) || old.items.length === 0) entry.set(key, entry.createNode(entries));
     const items = entry.get(key, true) as YAMLSeq;
     items.flow = false;
+    items.items = withoutRepeats(items.items);
     edit(new ProblemList(entry, items));
     if (items.items.length === 0) items.flow = true;
   });
+}
+
+/** Importing and a script may both have listed a problem. Editing the spare entry would make the two conflict. */
+function withoutRepeats(items: readonly unknown[]): unknown[] {
+  const fullest = new Map(items.toSorted((a, b) => keyCount(a) - keyCount(b)).map((item) => [idOf(item), item]));
+  return items.filter((item) => keyCount(item) > 1 || fullest.get(idOf(item)) === item);
+}
+
+function keyCount(item: unknown): number {
+  return isMap(item) ? item.items.length : 1;
 }
 
 export class ProblemList {

@@ -61,7 +61,7 @@ export interface SetupTools {
   /** Runs a network on this machine. Returns true if every verdict was as expected. */
   readonly rehearse: (folder: string, hooks: RehearsalHooks) => Promise<boolean>;
   /** The name of the contest that this data directory hosted from the folder, or null. */
-  readonly servedFrom: (folder: string) => string | null;
+  readonly servedFrom: (folder: string) => Promise<string | null> | string | null;
   /** The contests that this data directory has hosted. */
   readonly hostedSources?: () => readonly HostedSource[];
   /** The latest roster.csv of the contest that was hosted from the folder. Undefined if there is none. */

@@ -3,16 +3,22 @@ import path from "node:path";
 import type { Setup, SetupFinding, SetupProblem, Rehearsal } from "../api/operations/types.ts";
 import { counted } from "../../protocol/model/words.ts";
 import { testsOf } from "../../protocol/model/problem.ts";
-import type { Finding } from "../../problems/packages/check/index.ts";
+import { byImportance, type Finding, isAdvice, judgingOf } from "../../problems/packages/check/index.ts";
 import { CONTEST_DURATION_DEFAULT_MS, CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
-import { type ContestProblem, parseInstantMs, type ProblemPackage } from "../../problems/packages/index.ts";
-import { adviceFor, fixOf, isStyle } from "./advice.ts";
+import {
+  type ContestPlan,
+  type ContestProblem,
+  parseInstantMs,
+  type ProblemPackage,
+} from "../../problems/packages/index.ts";
+import { adviceFor, fixOf } from "./advice.ts";
 import type { Judged, SolutionVerifier } from "./solution-checks.ts";
 import { type NamedProblem, namedProblems } from "./problem-list.ts";
 import type { Reading } from "./reading.ts";
 import { settingsIn } from "./settings.ts";
 import { writtenIn } from "./yaml-edit.ts";
-import { presetOf } from "../../protocol/contest/settings/index.ts";
+import { CONTEST_SETTINGS, presetOf, type Setting } from "../../protocol/contest/settings/index.ts";
+import { effectiveSettings } from "../api/views/index.ts";
 
 const NOT_READ: Judged = { state: "done", text: "", findings: [], proposal: null };
 /** The drop zone already says that a new contest needs problems. */
@@ -24,17 +30,24 @@ export interface Seen {
   readonly verifier: Pick<SolutionVerifier, "of" | "isBusy">;
   readonly rehearsal: Rehearsal | null;
   readonly served: string | null;
+  /** The languages that this machine can judge. */
+  readonly available?: readonly string[];
 }
 
-export function viewOf({ folder, reading, verifier, rehearsal, served }: Seen): Omit<Setup, "languages"> {
+export function viewOf({
+  folder,
+  reading,
+  verifier,
+  rehearsal,
+  served,
+  available = [],
+}: Seen): Omit<Setup, "languages"> {
   const { text, contest, findings, packages } = reading;
   const settings: Record<string, string | readonly string[]> = {};
   for (const keys of Object.values(CONTEST_KEYS)) {
     const written = keys === CONTEST_KEYS.problems ? undefined : writtenIn(text, keys);
     if (written !== undefined) settings[keys[0]] = written;
   }
-  // The form shows the ranking in effect, which depends on the problems if the file does not state it.
-  if (contest !== undefined) settings[CONTEST_KEYS.rules[0]] = contest.settings.rules ?? "pass-fail";
   const moments = Object.keys(settings).flatMap((key) => {
     const at = parseInstantMs(String(settings[key] ?? ""));
     return at === undefined ? [] : [[key, at] as const];
@@ -42,11 +55,14 @@ export function viewOf({ folder, reading, verifier, rehearsal, served }: Seen): 
   const [[durationKey], [freezeKey]] = [CONTEST_KEYS.duration, CONTEST_KEYS.freezeDuration];
   // The contest cannot be read while it has no problems, but its settings can.
   const stated = contest ?? settingsIn(text);
+  Object.assign(settings, stated && parsedChoices(stated));
   const preset = stated && presetOf(stated.settings);
   if (preset !== undefined) settings["preset"] = preset;
+  const entries = namedProblems(text);
+  // The contest decides which problems it has, and in which order.
   const named =
-    namedProblems(text) ??
-    contest?.problems.map(({ id }) => ({ id })) ??
+    contest?.problems.map(({ id }) => ({ ...entries?.findLast((entry) => entry.id === id), id })) ??
+    entries ??
     packages.map(({ problem }) => ({ id: problem.id }));
   const problems = named.map((entry, index): SetupProblem => {
     const read = packages.find(({ directory }) => path.basename(directory) === entry.id);
@@ -69,6 +85,7 @@ export function viewOf({ folder, reading, verifier, rehearsal, served }: Seen): 
     folder,
     name: contest?.name ?? String(settings[CONTEST_KEYS.name[0]] ?? path.basename(folder)),
     settings,
+    effective: stated === undefined ? null : effectiveSettings(stated, available),
     moments: Object.fromEntries(moments),
     durations: {
       [durationKey]: stated?.settings.duration ?? CONTEST_DURATION_DEFAULT_MS,
@@ -77,7 +94,7 @@ export function viewOf({ folder, reading, verifier, rehearsal, served }: Seen): 
     },
     problems,
     beside: findings.flatMap(({ rule, file }) => (rule === "package-unused" ? [file] : [])),
-    findings: findings
+    findings: byImportance(findings)
       .filter(
         ({ file, rule }) =>
           !ids.has(file.split("/")[0] ?? "") &&
@@ -89,6 +106,15 @@ export function viewOf({ folder, reading, verifier, rehearsal, served }: Seen): 
     rehearsal,
     served,
   };
+}
+
+/** The file may imply a choice or spell it otherwise, and the form's controls know only the standard values. */
+function parsedChoices({ stated, languages }: Pick<ContestPlan, "stated" | "languages">): Setup["settings"] {
+  const values: Readonly<Record<string, unknown>> = stated;
+  const choices = Object.entries<Setting>(CONTEST_SETTINGS)
+    .filter(([name, { kind }]) => ["choice", "boolean"].includes(kind.type) && values[name] !== undefined)
+    .map(([name, { keys }]) => [keys[0], String(values[name])] as const);
+  return { ...Object.fromEntries(choices), ...(languages && { languages }) };
 }
 
 interface Known {
@@ -126,8 +152,9 @@ function problemOf({ entry, index, read, judged, ofContest, findings, isEditable
             interactive: problem.validator.type === "interactive",
             scoring: problem.type === "scoring",
             isEditable,
+            summary: judgingOf(read),
           },
-    findings: own.map((finding) => shown(finding, judged.proposal)),
+    findings: byImportance(own).map((finding) => shown(finding, judged.proposal)),
     judging: { state: judged.state, text: judged.text, proposal: judged.proposal },
   };
 }
@@ -137,7 +164,7 @@ function shown({ severity, rule, message, file, line }: Finding, proposal: Judge
   return {
     severity,
     rule,
-    isStyle: isStyle({ rule, severity }),
+    isStyle: isAdvice({ rule, severity }),
     // The page shows the measured limit, and omits advice about commands.
     message: isMissingLimit
       ? `no time limit is stated; the slowest reference solution takes ${counted(Math.round(proposal.slowestMs), "millisecond")}, so the proposed limit is ${proposal.timeMs / 1000} s`

@@ -19,12 +19,25 @@ test("contest: new, check, pack: packed twice with the same keys gives the same 
   const created = await dikast(["contest", "new", "spring", "--json"], at);
   assert.deepEqual([created.exitCode, created.json[0]?.["type"]], [0, "contest-created"], created.stderr);
   const checked = await dikast(["contest", "check", "spring", "--json"], at);
-  const [{ secrecy, distribution }] = checked.json;
+  const [{ secrecy, distribution, effective, judging }] = checked.json;
   assert.deepEqual(
     [checked.exitCode, checked.json],
     [
       0,
-      [{ type: "summary", contest: "spring", problems: 1, errors: 0, warnings: 0, secrecy, distribution, roster: [] }],
+      [
+        {
+          type: "summary",
+          contest: "spring",
+          problems: 1,
+          errors: 0,
+          warnings: 0,
+          secrecy,
+          distribution,
+          effective,
+          judging,
+          roster: [],
+        },
+      ],
     ],
   );
   assert.match(JSON.stringify(secrecy), /"level":"all".*keeps nothing secret/);

@@ -2,14 +2,13 @@
 import { realpath } from "node:fs/promises";
 import { type Command, InvalidArgumentError } from "commander";
 import type { Sandbox } from "../../../sandbox/index.ts";
-import { checkContest, type Finding, formatFinding } from "../../../problems/packages/check/index.ts";
+import { byImportance, type Finding, judgingOf, withoutRepeats } from "../../../problems/packages/check/index.ts";
 import type { ProblemPackage } from "../../../problems/packages/index.ts";
 import { distributionOf } from "../../../src/node/packing/index.ts";
 import { counted, EXIT_FAILURE, print, printJson, printable, styled } from "../../support/output.ts";
 import { withPackageFolder } from "../../support/package-source.ts";
-import { withGeneration } from "../judging/generation.ts";
 import { type SandboxKind, sandboxOption, withSandbox } from "../judging/sandbox-choice.ts";
-import { medalFindings, rosterDisclosure, rosterFindings } from "./roster-findings.ts";
+import { rosterDisclosure } from "./roster-findings.ts";
 import { jobsFor, jobsOption, Workers } from "../judging/workers.ts";
 import { printDistribution } from "./distribution.ts";
 import { checkRules } from "./rules.ts";
@@ -17,6 +16,8 @@ import { verifyPackage } from "./verification.ts";
 import { secrecyReport } from "./secrecy.ts";
 import { rulesSummary } from "../../support/rules-summary.ts";
 import { LANGUAGES } from "../../../protocol/model/language.ts";
+import { effectiveSettings } from "../../../src/api/views/index.ts";
+import { checkFolder, findingLine, judgingTable } from "./folder-check.ts";
 
 interface Options {
   readonly verify?: true;
@@ -55,24 +56,13 @@ errors, and 0 if there are only warnings. Missing or outdated tests from generat
 }
 
 async function check(directory: string, options: Options): Promise<void> {
-  const {
-    findings: ofContest,
-    contest,
-    packages,
-  } = await withGeneration(
-    options,
-    async (generation) => await checkContest(directory, { ...checkRules(), sandbox: options.sandbox, generation }),
-  );
-  const findings = [
-    ...ofContest,
-    ...(await medalFindings(directory, contest?.medals)),
-    ...(await rosterFindings(directory)),
-  ];
+  const { findings, contest, packages } = await checkFolder(directory, options);
   const distribution = contest === undefined ? [] : await distributionOf(contest);
   // A class's contest does not use the folder's list.
   const roster = contest?.settings.class === undefined ? await rosterDisclosure(directory) : [];
   if (options.json !== true) for (const problem of distribution) printDistribution(problem);
-  for (const finding of findings) show(finding, options);
+  for (const finding of options.json === true ? findings : withoutRepeats(byImportance(findings)))
+    show(finding, options);
   const verified =
     options.verify === true && packages.length > 0
       ? await verify(await realpath(directory), packages, options)
@@ -83,6 +73,8 @@ async function check(directory: string, options: Options): Promise<void> {
   // A single package has no contest settings to speak of.
   const isContest = contest !== undefined && contest.problems[0]?.package.directory !== contest.directory;
   const secrecy = isContest ? secrecyReport(contest, options.teams, verified?.measured ?? new Map()) : undefined;
+  const available = options.sandbox === "docker" ? LANGUAGES : (checkRules().embeddedLanguages ?? LANGUAGES);
+  const effective = isContest ? effectiveSettings(contest, available) : undefined;
   if (options.json === true)
     printJson({
       type: "summary",
@@ -91,13 +83,15 @@ async function check(directory: string, options: Options): Promise<void> {
       errors,
       warnings,
       secrecy,
+      effective,
+      judging: contest?.problems.map(({ label, id, package: read }) => ({ label, id, text: judgingOf(read) })),
       distribution,
       roster,
     });
   else {
     if (roster.length > 0) print(printable(`note: roster.csv: ${roster.join(" ")}`));
-    const available = options.sandbox === "docker" ? LANGUAGES : (checkRules().embeddedLanguages ?? LANGUAGES);
-    if (isContest) print(rulesSummary(contest, available));
+    if (contest !== undefined) print(judgingTable(contest));
+    if (effective !== undefined) print(rulesSummary(effective));
     for (const note of secrecy?.notes ?? []) print(`note: ${note}`);
     const name = contest === undefined ? "the contest cannot be read" : counted(packages.length, "problem");
     const text = `${name}: ${counted(errors, "error")}, ${counted(warnings, "warning")}`;
@@ -108,7 +102,7 @@ async function check(directory: string, options: Options): Promise<void> {
 
 function show(finding: Finding, { json }: Options): void {
   if (json === true) printJson({ type: "finding", ...finding });
-  else print(styled(finding.severity === "error" ? "red" : "yellow", printable(formatFinding(finding))));
+  else print(findingLine(finding));
 }
 
 interface Verified {

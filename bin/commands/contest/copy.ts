@@ -5,6 +5,8 @@ import type { Command } from "commander";
 import { ifMissing } from "../../../system/files/index.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { CommandError, print, printJson } from "../../support/output.ts";
+import { FOLDER_ID_FILE } from "../../../problems/packages/index.ts";
+import { commandLine } from "../../../system/platform/index.ts";
 
 interface CopyOptions extends SharedOptions {
   readonly name?: string;
@@ -33,7 +35,7 @@ Example:
         import("../../../src/setup/index.ts"),
         import("../../../src/host/hosted-roster.ts"),
       ]);
-      if ((await readdir(to).catch(ifMissing([]))).length > 0)
+      if ((await readdir(to).catch(ifMissing<string[]>([]))).some((name) => name !== FOLDER_ID_FILE))
         throw new CommandError("DIKAST_CONTEST_NOT_EMPTY", `${to} is not empty; choose a new folder`);
       const roster = await rosterOfFolder(rootDirectory(options), path.resolve(from));
       const { classOfFolder } = await import("../../../src/classroom/store/index.ts");
@@ -41,6 +43,6 @@ Example:
       const name = options.name ?? path.basename(path.resolve(to));
       await copyContest(from, to, { name, keepsProblems: options.problems, roster, classId });
       if (options.json === true) printJson({ type: "contest-copied", directory: to, name });
-      else print(`copied to ${to}; host it with: dikast sage --contest ${to}`);
+      else print(`copied to ${to}; host it with: ${commandLine(["dikast", "sage", to])}`);
     });
 }

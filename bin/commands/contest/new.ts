@@ -5,6 +5,7 @@ import { installedPacks } from "../../../sandbox/packs/index.ts";
 import { createContest, readExample } from "../../../problems/packages/template/index.ts";
 import { print, printJson } from "../../support/output.ts";
 import { type Preset, PRESET_NAMES } from "../../../protocol/contest/settings/index.ts";
+import { commandLine } from "../../../system/platform/index.ts";
 
 export function registerNew(contest: Command): void {
   contest
@@ -36,7 +37,7 @@ export function registerNew(contest: Command): void {
           const packs = installedPacks().map(({ language }) => language);
           if (packs.length > 0 && options.preset === undefined)
             print(`Installed, but not offered until you add them to "languages": ${packs.join(", ")}.`);
-          print(`Next: edit contest.yaml, then  dikast contest check ${directory}`);
+          print(`Next: edit contest.yaml, then  ${commandLine(["dikast", "contest", "check", directory])}`);
         }
       },
     );

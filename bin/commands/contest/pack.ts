@@ -11,7 +11,7 @@ import {
 } from "../../../src/node/packing/index.ts";
 import type { ProblemEntry } from "../../../protocol/model/index.ts";
 import { packBundle, planBundle } from "../../../problems/packages/bundle/index.ts";
-import { checkContest, formatFinding } from "../../../problems/packages/check/index.ts";
+import { checkFolder, judgingTable, printMistakes } from "./folder-check.ts";
 import { type Contest, packSettings, readContest } from "../../../problems/packages/index.ts";
 import { type SandboxKind, sandboxOption, withSandbox } from "../judging/sandbox-choice.ts";
 import { settleContest } from "../judging/verification.ts";
@@ -43,6 +43,7 @@ who has it can read the problems. Packing again with the same keys gives the sam
     .option("--json", "print JSON Lines")
     .action(async (directory: string, options: Options) => {
       const contest = await withTimeLimits(await checked(directory, options), options.sandbox);
+      if (options.json !== true) print(judgingTable(contest));
       const controller = new AbortController();
       const cancel = (): void =>
         controller.abort(new CommandError("DIKAST_CANCELLED", "cancelled; nothing was packed"));
@@ -58,9 +59,10 @@ who has it can read the problems. Packing again with the same keys gives the sam
 }
 
 async function checked(directory: string, options: Options): Promise<Contest> {
-  const { findings, contest } = await checkContest(directory, { sandbox: options.sandbox });
-  const errors = findings.filter((finding) => finding.severity === "error");
-  for (const finding of errors) process.stderr.write(`${formatFinding(finding)}\n`);
+  const { findings, contest } = await checkFolder(directory, options);
+  // The roster is not packed.
+  const errors = findings.filter(({ severity, rule }) => severity === "error" && rule !== "roster-unreadable");
+  printMistakes(findings, directory);
   if (errors.length > 0 && options.force !== true) {
     throw new CommandError(
       "DIKAST_CONTEST_INVALID",

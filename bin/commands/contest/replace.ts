@@ -1,11 +1,17 @@
 /** `dikast contest replace`: corrects or swaps a problem, before or during the contest. */
+import { realpath } from "node:fs/promises";
 import path from "node:path";
 import type { Command } from "commander";
 import { dataDirectory, rootDirectory, type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { ask } from "../../support/api.ts";
 import { sendAdminCommand } from "../../support/admin-commands.ts";
-import { CommandError, EXIT_USAGE, printable } from "../../support/output.ts";
 import { warnUnknown } from "../../support/unknown.ts";
+import { CommandError, EXIT_USAGE, printable, printNote } from "../../support/output.ts";
+import { packageFolders } from "../../../problems/packages/check/index.ts";
+import { readContestFile } from "../../../problems/packages/index.ts";
+import { onlyContest, titleOf } from "../../support/contests.ts";
+import type { SandboxKind } from "../judging/sandbox-choice.ts";
+import { checkFolder, printMistakes } from "./folder-check.ts";
 
 export function registerReplace(contest: Command): void {
   withSharedOptions(contest.command("replace"))
@@ -17,6 +23,7 @@ export function registerReplace(contest: Command): void {
       "after",
       `
 Every node downloads the new package, and judges later submissions with it. Existing verdicts stay until you rejudge.
+The folder says which contest is meant. To use another folder than the contest's own, add --contest.
 
 Example:
   dikast contest replace C spring/ --reason "answer 7 was wrong" && dikast rejudge --problem C
@@ -24,13 +31,11 @@ Example:
     )
     .action(async (named: string, directory: string, given: SharedOptions & { readonly reason: string }) => {
       // Loads the network's libraries, which the other commands do not need.
-      const [{ BundleFiles }, { contestsFrom, OrganizerError, replacementOf }] = await Promise.all([
+      const [{ BundleFiles }, { OrganizerError, replacementOf }] = await Promise.all([
         import("../../../src/node/bundles/index.ts"),
         import("../../../src/node/organizer/index.ts"),
       ]);
-      // The folder that a contest was created from says which one is meant.
-      const [owner, other] = given.contest === undefined ? await contestsFrom(rootDirectory(given), directory) : [];
-      const options = owner === undefined || other !== undefined ? given : { ...given, contest: owner.contest };
+      const options = given.contest === undefined ? await withContestOfFolder(given, directory) : given;
       const isBeforeStart =
         (
           await ask(options, { type: "status" }).catch(
@@ -41,6 +46,8 @@ Example:
       const {
         wish: command,
         label,
+        findings,
+        judging,
         newTitle,
         remember,
       } = await replacementOf(
@@ -51,10 +58,13 @@ Example:
         dataDirectory(options),
         isBeforeStart,
         async (folder, isWasm) => await (await import("./pack.ts")).withTimeLimits(folder, isWasm ? "wasm" : "docker"),
+        async (folder, isWasm) => await checkFolder(folder, { sandbox: await sandboxOf(options, isWasm) }),
       ).catch((error: unknown) => {
         if (!(error instanceof OrganizerError)) throw error;
         throw new CommandError(error.code, error.message, MISTAKES.has(error.code) ? EXIT_USAGE : undefined);
       });
+      printMistakes(findings, directory);
+      if (options.json !== true) printNote(printable(`${label}: ${judging}\n`));
       const problem = newTitle === undefined ? label : `${label} (now "${printable(newTitle)}")`;
       const done = isBeforeStart
         ? `${problem} is replaced; contestants download it now, and can open it at the start`
@@ -62,6 +72,40 @@ Example:
       await sendAdminCommand(options, command, done);
       await remember();
     });
+}
+
+/** A slip of one digit must not put next week's problem into the live round. @throws CommandError */
+async function withContestOfFolder<Options extends SharedOptions>(given: Options, directory: string): Promise<Options> {
+  const folder = await contestFolderOf(path.resolve(directory));
+  if (folder === undefined) return given;
+  const { contestsFrom, isFolderOf } = await import("../../../src/node/organizer/index.ts");
+  const root = rootDirectory(given);
+  const [owner, other] = await contestsFrom(root, folder);
+  if (owner !== undefined && other === undefined) return { ...given, contest: owner.contest };
+  const known = onlyContest(root);
+  if (known === undefined || (await isFolderOf(known, folder))) return given;
+  throw new CommandError(
+    "DIKAST_WHICH_CONTEST",
+    `${folder} is not the folder of ${titleOf(known)}, so nothing was replaced. A contest that is not hosted yet needs only its files edited. To put this problem into ${titleOf(known)}, add --contest ${(known.contest as string).slice(0, 8)}`,
+    EXIT_USAGE,
+  );
+}
+
+/** Undefined for a package that is in no contest's folder. */
+async function contestFolderOf(directory: string): Promise<string | undefined> {
+  const [first] = await packageFolders(directory);
+  if (first === undefined) return undefined;
+  if (first !== (await realpath(directory))) return directory;
+  const parent = path.dirname(directory);
+  const around = path.basename(parent) === "problems" ? path.dirname(parent) : parent;
+  return (await readContestFile(around, "contest", () => {})) === undefined ? undefined : around;
+}
+
+/** The fake sandbox's checkers are scripts, which must not be compiled. */
+async function sandboxOf(options: SharedOptions, isDeterministic: boolean): Promise<SandboxKind> {
+  if (!isDeterministic) return "docker";
+  const { savedSettings } = await import("../../../src/host/saved-settings.ts");
+  return (await savedSettings(dataDirectory(options))).sandbox === "fake" ? "fake" : "wasm";
 }
 
 /** Error codes that mean a mistake in the command. */

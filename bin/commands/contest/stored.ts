@@ -83,7 +83,7 @@ async function leave(named: string | undefined, options: Options): Promise<void>
   const warnings = await warningsOf(known, await lossesOf(known), options);
   if (warnings.length > 0) await askFirst(warnings, `Leave ${titleOf(known)} anyway?`, options);
   await markLeft(known.directory, true);
-  await stop(known);
+  await stopContest(known);
   if (options.json === true) printJson({ type: "contest-left", contest: known.contest });
   else print(notRunningText(known));
 }
@@ -97,7 +97,7 @@ async function remove(named: string | undefined, options: Options): Promise<void
   const warnings = [...(await warningsOf(known, losses, options)), ...backupWarnings(root)];
   await askFirst([...lossLines(known, losses), ...warnings], "Delete it?", options);
   await saveLastCopy(root);
-  await deleteContest(known, async () => await stop(known));
+  await deleteContest(known, async () => await stopContest(known));
   if (options.json === true) printJson({ type: "contest-deleted", contest: known.contest, ...losses });
   else print(`deleted ${titleOf(known)}`);
 }
@@ -164,7 +164,7 @@ async function askFirst(lines: readonly string[], question: string, { yes, json 
     );
 }
 
-async function stop({ directory }: KnownContest): Promise<void> {
+export async function stopContest({ directory }: KnownContest): Promise<void> {
   const api = await connectApi(directory).catch(warnUnknown("whether the contest is running", "DIKAST_NOT_RUNNING"));
   await api?.request({ type: "stop" });
   await api?.closed;

@@ -163,7 +163,8 @@ async function runFirst(host: Host, command: ContestCommand, opensPage: boolean)
 
 async function attendToOthers({ opener }: Host, command: ContestCommand): Promise<void> {
   if (isPlainRestart(command)) return await opener.resumeAll();
-  for (const known of opener.contests())
+  const replaced = command.name === "sage" ? command.options.replaced : undefined;
+  for (const known of opener.contests().filter(({ contest }) => contest !== replaced))
     if (!known.isRunning && isStillOn(known, Date.now())) printNote(`note: ${notRunningText(known)}\n`);
 }
 

@@ -32,9 +32,10 @@ export async function planOf(command: ContestCommand, onReady?: ContestPlan["onR
     ...plan,
     settings: { ...settings, ...kept },
     prepare: async (context) => {
+      const prepared = await plan.prepare(context);
       const words = commandLine(optionsFor(kept));
       if (words !== "") printNote(`resuming with ${words}, as before (--reset-options starts without)\n`);
-      return await plan.prepare(context);
+      return prepared;
     },
     onReady: (node, end, served, follow) => {
       (onReady ?? plan.onReady)?.(node, end, served, follow);

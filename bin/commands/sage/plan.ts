@@ -8,7 +8,14 @@ import { packLanguagesOf } from "../../../sandbox/packs/using/index.ts";
 import { LANGUAGE_NAMES } from "../../../protocol/model/language-table.ts";
 import { BundleFiles } from "../../../src/node/bundles/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
-import { contestsIn, type Invite, membershipIn, rootOf, type Settings } from "../../../src/node/config/index.ts";
+import {
+  contestsIn,
+  type Invite,
+  type KnownContest,
+  membershipIn,
+  rootOf,
+  type Settings,
+} from "../../../src/node/config/index.ts";
 import {
   keepDueDate,
   keepOrganized,
@@ -17,9 +24,9 @@ import {
   openContestSource,
   organize,
   type OrganizedContest,
+  stampOf,
 } from "../../../src/node/organizer/index.ts";
 import type { RunningNode } from "../../../src/node/runtime/index.ts";
-import { formatWarning, readContest, type Warning } from "../../../problems/packages/index.ts";
 import { commandLine } from "../../../system/platform/index.ts";
 import type { ContestPlan, DaemonContext, Prepared, Served } from "../../../src/host/contest-run.ts";
 import { commonPort } from "../../../src/host/common-port.ts";
@@ -28,26 +35,24 @@ import type { Follow } from "../../../src/host/follow.ts";
 import { noticeLine } from "../../support/notices.ts";
 import { NodeNames } from "../../support/console/names.ts";
 import { NodeConsole } from "../../support/console/index.ts";
-import { type DaemonOptions, rootDirectory } from "../../support/options.ts";
+import type { DaemonOptions } from "../../support/options.ts";
 import { CommandError, print, printable, printJson, printNoticeJson, printNote, styled } from "../../support/output.ts";
 import { askAsNewcomer } from "../../../src/node/sages/index.ts";
-import { printGuests } from "../../support/guests-address.ts";
 import { forumText } from "../../support/forum-text.ts";
 import { openInvite } from "../../support/invites.ts";
 import { settleContest } from "../judging/verification.ts";
 import { reportExposures } from "./exposures.ts";
 import { sageFolder } from "./place.ts";
 import { withRequestedAddresses, reportChanges } from "./restart.ts";
-import { describeLevel } from "../../../protocol/contest/index.ts";
 import { keepInitialRoster } from "../../../src/node/roster/index.ts";
-import { keepInitialClass } from "../../../src/classroom/store/index.ts";
-import { precautionsOf } from "../../../src/api/service/index.ts";
-import { keepsBackup, PRECAUTION_ADVICE } from "../../support/survival.ts";
-import { hinted } from "../../support/command-scope.ts";
-import { labelOf } from "../../support/contests.ts";
+import { keepInitialClass, readRegistry } from "../../../src/classroom/store/index.ts";
+import { titleOf } from "../../support/contests.ts";
 import { rulesSummary } from "../../support/rules-summary.ts";
+import { effectiveSettings } from "../../../src/api/views/index.ts";
+import { checkedForSigning, judgingTable } from "../contest/folder-check.ts";
+import { printGreeting } from "./greeting.ts";
+import { deleteReplaced, rosterFolderFor } from "./replace.ts";
 
-const WARNINGS_SHOWN_MAX = 12;
 export const LEAD_MS = 5_000;
 
 export interface SageOptions extends DaemonOptions {
@@ -60,6 +65,9 @@ export interface SageOptions extends DaemonOptions {
   readonly clusterSize?: number;
   readonly rehearsal?: true;
   readonly new?: true;
+  readonly replace?: true;
+  /** The id of the contest that `--replace` has stopped. */
+  readonly replaced?: string;
   readonly forum?: string;
   readonly verbose?: true;
   readonly stopWithInput?: true;
@@ -68,7 +76,7 @@ export interface SageOptions extends DaemonOptions {
 export async function planSage(options: SageOptions, given: Settings): Promise<ContestPlan> {
   const json = options.json === true;
   const joined = options.join === undefined ? undefined : openInvite(options.join);
-  const choice = { contest: options.contest, joined, isNew: options.new === true };
+  const choice = { contest: options.contest, joined, isNew: options.new === true, keys: options.keys };
   const { directory, source } = await sageFolder(rootOf(given.dataDirectory), choice);
   const isNew = joined === undefined && membershipIn(directory) === undefined;
   const common = isNew ? await commonPort({ ...given, dataDirectory: directory }) : undefined;
@@ -82,17 +90,25 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
     settings: { ...given, ...common?.settings, name, dataDirectory: directory },
     prepare: async (context) => {
       served = await loadOrganized(directory);
+      const before = membershipIn(directory);
+      const old = replacedBy(options, context.root);
+      if (!json && before !== undefined)
+        print(`Resuming ${titleOf(before)} (${(before.contest as string).slice(0, 8)}).`);
+      if (!json && old !== undefined) print(`Replacing ${titleOf(old)}, whose invite no longer works.`);
       if (common !== undefined && !json) {
         const words = commandLine(optionsFor(common.settings));
         printNote(`sharing the port of ${printable(common.name)}: ${words} (--port gives a contest its own)\n`);
       }
       return {
         ...(await prepare(context, options, joined, served)),
-        source: source ?? membershipIn(directory)?.source ?? null,
+        source: source ?? before?.source ?? null,
+        stamp: source === null ? before?.stamp : await stampOf(context.root, source, before?.stamp),
       };
     },
     onReady: (node, _end, places, follow) => {
-      onReady(node, json, options.verbose === true, places, follow);
+      onReady(node, options, isNew, places, follow);
+      const old = replacedBy(options, rootOf(directory));
+      if (old !== undefined) void deleteReplaced(old);
       void reportExposures(places.service, json);
       if (options.forum !== undefined) void postToForum(places, options.forum, json);
       if (served === undefined || source === null) return;
@@ -100,6 +116,10 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
       void reportChanges(node, compared, json);
     },
   };
+}
+
+function replacedBy({ replaced }: SageOptions, root: string): KnownContest | undefined {
+  return contestsIn(root).find(({ contest }) => contest === replaced);
 }
 
 async function postToForum({ service }: Served, url: string, json: boolean): Promise<void> {
@@ -194,37 +214,43 @@ async function organizeFrom(
   given: string,
   work: string,
   options: SageOptions,
-  { settings, signer, sandbox }: DaemonContext,
+  { settings, root, signer, sandbox }: DaemonContext,
 ): Promise<OrganizedContest> {
   const keys = options.keys === undefined ? undefined : path.resolve(options.keys);
   const source = await openContestSource(path.resolve(given), work, keys);
-  const defaultFactors = settings.sandbox !== "docker";
-  // Read before waiting for the sandbox, so that a mistake in the files is reported at once.
-  const read = source.type === "folder" ? await readContest(source.directory, { defaultFactors }) : source.contest;
-  if ("warnings" in read) printWarnings(read.warnings);
+  const checking = { sandbox: settings.sandbox, shared: settings.sandbox === "wasm" ? sandbox : undefined };
+  // Checked before waiting for the sandbox, so that a mistake in the files is reported at once.
+  const read = source.type === "folder" ? await checkedForSigning(source.directory, given, checking) : source.contest;
+  const old = replacedBy(options, root);
+  const oldClass = (old && readRegistry(root).contests.get(old.contest)) ?? null;
   const folder = source.type === "folder" ? source.directory : null;
-  const { class: className = null, due } = options.rehearsal === true ? {} : read.settings;
+  const { class: className = oldClass, due } = options.rehearsal === true ? {} : read.settings;
   await keepInitialClass(className, settings.dataDirectory);
   const untilDue = await keepDueDate(due, read.start, settings.dataDirectory);
   if (className !== null && folder !== null && existsSync(path.join(folder, "roster.csv")))
     printNote("note: roster.csv is not used, because the contest belongs to a class\n");
-  for (const note of await keepInitialRoster(className === null ? folder : null, settings.dataDirectory))
+  const rosterFolder = old === undefined ? folder : await rosterFolderFor(old, folder);
+  for (const note of await keepInitialRoster(className === null ? rosterFolder : null, settings.dataDirectory))
     printNote(`${styled("yellow", printable(`note: ${note}`))}\n`);
   const judging = await sandbox();
   const { profile } = judging;
-  for (const language of read.languages?.filter((id) => !profile.languages.includes(id)) ?? []) {
+  const effective = effectiveSettings(read, profile.languages);
+  for (const language of effective.missingLanguages) {
     const remedy = packLanguagesOf(profile).includes(language)
       ? `\`dikast languages add ${language}\``
       : "--sandbox docker";
     printNote(`note: the contest will not offer ${LANGUAGE_NAMES[language]}, which needs ${remedy}\n`);
   }
-  if (options.json !== true) print(`${rulesSummary(read, profile.languages)}\n`);
   const contest =
     "entries" in read
       ? read
       : await settleContest(read, judging, ({ id }) =>
           printNote(`measuring a time limit for ${id}, because its package does not set one\n`),
         );
+  if (options.json !== true) {
+    if (!("entries" in contest)) print(judgingTable(contest));
+    print(`${rulesSummary(effective)}\n`);
+  }
   return await organize({
     dataDirectory: settings.dataDirectory,
     files: new BundleFiles(path.join(settings.dataDirectory, "bundles")),
@@ -239,14 +265,6 @@ async function organizeFrom(
   });
 }
 
-/** Prints the settings that dikast ignores or interprets differently. */
-function printWarnings(warnings: readonly Warning[]): void {
-  for (const warning of warnings.slice(0, WARNINGS_SHOWN_MAX))
-    printNote(`${styled("yellow", printable(`note: ${formatWarning(warning)}`))}\n`);
-  if (warnings.length > WARNINGS_SHOWN_MAX)
-    printNote(`… and ${warnings.length - WARNINGS_SHOWN_MAX} more; dikast contest check lists them all\n`);
-}
-
 function overridesOf({
   sessionLength,
   clusterSize,
@@ -257,12 +275,18 @@ function overridesOf({
   };
 }
 
-function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Served, follow: Follow): void {
+function onReady(
+  node: RunningNode,
+  { json, verbose }: SageOptions,
+  isNew: boolean,
+  served: Served,
+  follow: Follow,
+): void {
   const { page, api, guests } = served;
   const manifest = node.organized && openManifest(fastVerifier, node.contest, node.organized.manifest);
   const invite = inviteOf(node);
   const reachability = node.reachability();
-  if (json) {
+  if (json === true) {
     printJson({
       type: "ready",
       node: node.id,
@@ -278,53 +302,18 @@ function onReady(node: RunningNode, json: boolean, verbose: boolean, served: Ser
     follow(printNoticeJson);
     return;
   }
-  print(styled("bold", manifest?.name ?? "contest"));
-  for (const problem of manifest?.problems ?? []) print(`  ${problem.label}  ${problem.name}  (${problem.id})`);
-  if (manifest !== undefined) print(`\n${describeLevel(manifest.evaluators)}`);
-  if (node.state.joining.seats?.standbys().includes(node.id) === true)
-    print("\nThis machine is a standby. It judges, and takes over automatically if the others fail.");
-  if (invite !== null) {
-    print("\nParticipants join with:\n");
-    print(`  ${commandLine(["dikast", "join", invite])}\n`);
-    if (guests.length === 0) print("For contestants who only have a browser, add --guests.\n");
-    const { state, text, fix } = reachability;
-    print(`${styled(state === "fail" ? "red" : "dim", printable(`Note: ${text}${fix === "" ? "" : `; ${fix}`}.`))}\n`);
-  }
-  if (page !== null) print(`Open the contest in your browser: ${styled("bold", page)}\n`);
-  if (api !== null) print(`HTTP API: ${api}\n`);
-  printGuests(guests, node.addresses());
-  const label = labelOf(node.settings.dataDirectory);
-  const isAlone = node.organizing.organizers().length === 1 && node.organized?.recoverySecret !== undefined;
-  const { dataDirectory } = node.settings;
-  const hasPrecaution = keepsBackup(dataDirectory) || precautionsOf(node, dataDirectory).length > 0;
-  if (isAlone && node.state.live === null && !hasPrecaution) print(hinted(PRECAUTION_ADVICE, label));
-  const warning = node.diskWarning();
-  if (warning !== null) print(styled("red", printable(warning)));
+  printGreeting(node, served, isNew);
   const names = new NodeNames(node);
   const output = new NodeConsole({
     node,
     served,
-    verbose,
+    verbose: verbose === true,
     line: (notice) => {
       names.onNotice(notice);
       return ORGANIZING.has(notice.type) ? noticeLine(notice as Parameters<typeof noticeLine>[0], names) : undefined;
     },
   });
   follow((notice) => output.onNotice(notice));
-  // A standby or a replacement learns only from the other machines whether the contest has begun.
-  const when = node.organized?.authorities === undefined ? "When everyone has joined" : "Unless it has already begun";
-  const root = rootOf(node.settings.dataDirectory);
-  const start = commandLine([
-    "dikast",
-    "contest",
-    "start",
-    ...(root === rootDirectory({}) ? [] : ["--data-dir", root]),
-  ]);
-  if (node.status().startsAt === null && node.status().phase !== "running" && node.status().phase !== "ended") {
-    output.say(`${when}, start the contest with:\n`);
-    // `say` would break a long command, which could then not be copied.
-    print(hinted(`  ${start}\n`, label));
-  }
 }
 
 /** Events that an organizer always sees. Votes, leaders and verdicts need --verbose. */

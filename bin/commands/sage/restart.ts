@@ -16,6 +16,7 @@ import {
 import type { RunningNode } from "../../../src/node/runtime/index.ts";
 import { readContest } from "../../../problems/packages/index.ts";
 import { printable, printJson, printNote, styled } from "../../support/output.ts";
+import { commandLine } from "../../../system/platform/index.ts";
 
 /** Applies `--listen` and `--announce` on every start. Port 0 keeps the port that was picked the first time. */
 export async function withRequestedAddresses(
@@ -74,7 +75,7 @@ export async function reportChanges(
     const changes = await changesSince({ manifest, files, replaced, contest, languages, overrides });
     if (changes.length === 0) return;
     if (json) printJson({ type: "folder-changed", source, changes });
-    else printNote(changesText(source, changes));
+    else printNote(changesText(source, changes, node.state.live !== null));
   } catch (error) {
     printNote(`${source} cannot be compared with the contest: ${(error as Error).message}\n`);
   } finally {
@@ -82,13 +83,13 @@ export async function reportChanges(
   }
 }
 
-function changesText(source: string, changes: readonly ContestChange[]): string {
+function changesText(source: string, changes: readonly ContestChange[], hasStarted: boolean): string {
   const lines = changes.map(({ setting, before, after, remedy }) => {
-    const how = remedy === null ? "" : styled("dim", `  (${remedy})`);
+    const how =
+      remedy === null ? "" : styled("dim", `  (${remedy.replace(" DIR ", () => ` ${commandLine([source])} `)})`);
     return `  ${printable(setting)}: ${printable(before)} → ${printable(after)}${how}`;
   });
   const head = `${source} has changed since the contest was created. The contest is signed, so these changes do not apply:`;
-  const tail =
-    "To use the folder as it is now, start with --new. That creates a new contest, which everyone must join with a new invite.";
+  const tail = `To use the folder as it is now, repeat this command with ${hasStarted ? "--new" : "--replace, or with --new if someone has joined"}. Everyone then needs the new invite.`;
   return `\n${styled("yellow", head)}\n${lines.join("\n")}\n${tail}\n\n`;
 }

@@ -1,7 +1,7 @@
 /** Connects contest authoring on the start page to the CLI's sandbox, checks and rehearsal. */
 import path from "node:path";
 import { callSetupOperation, ContestSetup, isSetupOperation, type Registration } from "../../../src/setup/index.ts";
-import { contestsIn, type Settings } from "../../../src/node/config/index.ts";
+import type { Settings } from "../../../src/node/config/index.ts";
 import { openSandbox } from "../../../src/node/runtime/index.ts";
 import type { SetupPage } from "../../../src/servers/page/index.ts";
 import { rosterOfFolder } from "../../../src/host/hosted-roster.ts";
@@ -11,6 +11,7 @@ import { verifyPackage } from "../contest/verification.ts";
 import { settleTimeLimit } from "../judging/verification.ts";
 import { languageTools } from "./languages.ts";
 import { rehearse } from "./rehearsal.ts";
+import { contestsFrom } from "../../../src/node/organizer/index.ts";
 
 function setupFor(
   root: string,
@@ -34,8 +35,8 @@ function setupFor(
       await verifyPackage(read, { prefix: `${path.basename(read.directory)}/`, sandbox, ...hooks });
     },
     rehearse: async (folder, hooks) => await rehearse(folder, settings.sandbox, hooks),
-    servedFrom: (folder) => {
-      const served = contestsIn(root).find(({ role, source }) => role === "sage" && source === folder);
+    servedFrom: async (folder) => {
+      const [served] = await contestsFrom(root, folder);
       return served === undefined ? null : (served.name ?? path.basename(folder));
     },
     hostedSources: () => hostedSourcesIn(root),

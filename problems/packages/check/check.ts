@@ -1,7 +1,7 @@
 /** Runs the rules over a contest folder or one package. */
 import { readdir, readFile, realpath } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { ifMissing, statOf } from "../../../system/files/index.ts";
+import { ifMissing, isFolder, statOf } from "../../../system/files/index.ts";
 import { YAML_BYTES_MAX } from "../bounds.ts";
 import { readContest, unconvertedProblems } from "../contest.ts";
 import type { Contest } from "../contest-model.ts";
@@ -25,6 +25,8 @@ import { checkTests } from "./rules/test-files.ts";
 import { type CheckOptions, keyLines, subjectOf } from "./subject.ts";
 import { checkWeakTests } from "./rules/weak-tests.ts";
 import { checkFunctionTests } from "./rules/functions.ts";
+import { checkContestFolder } from "./rules/contest-folder.ts";
+import { checkUnused, explainMissingTests } from "./rules/unused.ts";
 
 export interface CheckedContest {
   readonly findings: readonly Finding[];
@@ -96,6 +98,9 @@ export async function checkContest(
     await checkPrompts(read, whole.report);
     await checkForgotten(read, whole.report);
   }
+  if (folders[0] !== root && (await isFolder(root)))
+    await checkContestFolder(root, await packageFolders(root), whole.report);
+  findings.push(...((await options.checkRoster?.(directory, read)) ?? []));
   return { findings: sortedFindings([...withoutEchoes(whole.list(), findings), ...findings]), contest: read, packages };
 }
 
@@ -115,6 +120,7 @@ export async function checkPackage(
     );
     const subject = await subjectOf(await scanPackage(directory), read, options);
     checkLayout(subject, report);
+    await checkUnused(subject, report);
     checkMetadata(subject, report);
     await checkStatements(subject, report);
     checkLimits(subject, report);
@@ -125,7 +131,8 @@ export async function checkPackage(
       await checkWeakTests(subject, report);
     } else await checkFunctionTests(subject, report);
     checkSubmissions(subject, report);
-  }
+  } else if (found.list().some(({ rule }) => rule === "no-tests"))
+    explainMissingTests(await scanPackage(directory), report);
   return { findings: sortedFindings(found.list()), package: read };
 }
 

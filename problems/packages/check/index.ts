@@ -27,3 +27,4 @@ export {
 export { readValidationTests, type ValidationTest } from "./validation-tests.ts";
 export type { CheckOptions } from "./subject.ts";
 export { promptsInAnswers } from "./rules/prompts.ts";
+export { byImportance, isAdvice, judgingOf, requireUsableCheckers, withoutRepeats } from "./report.ts";

@@ -6,6 +6,8 @@ import { parseYamlText } from "../../../system/yaml/index.ts";
 import { problemYamlOf } from "../domjudge-ini.ts";
 import type { ProblemPackage } from "../model.ts";
 import type { PackageTree } from "../tree.ts";
+import type { Contest } from "../contest-model.ts";
+import type { Finding } from "./finding.ts";
 
 export interface PackageSubject {
   readonly tree: PackageTree;
@@ -25,6 +27,8 @@ export interface CheckOptions {
   readonly embeddedLanguages?: readonly string[];
   /** The sandbox that will judge the contest. The default is the embedded one. */
   readonly sandbox?: "wasm" | "docker" | "fake";
+  /** The findings about the folder's list of teams, which a higher layer reads. */
+  readonly checkRoster?: (directory: string, contest: Contest | undefined) => Promise<readonly Finding[]>;
   /** The current time, to warn about a contest that would already be over. */
   readonly nowMs?: number;
 }

@@ -13,6 +13,7 @@ import { contestYaml, presetLines } from "./contest-yaml.ts";
 import { sampleProblem } from "./sample-problem.ts";
 import type { Example } from "./examples.ts";
 import type { Preset } from "../../../protocol/contest/settings/index.ts";
+import { FOLDER_ID_FILE, writeFolderId } from "../folder-id.ts";
 
 export { contestYaml, explainedContestYaml, presetLines } from "./contest-yaml.ts";
 export { readExample } from "./examples.ts";
@@ -31,7 +32,7 @@ export async function createContest(directory: string, example?: Example, preset
       { cause: error },
     );
   });
-  if (present.some((name) => !name.startsWith(".git"))) {
+  if (present.some((name) => !name.startsWith(".git") && name !== FOLDER_ID_FILE)) {
     throw new ContestError("DIKAST_CONTEST_NOT_EMPTY", "the folder is not empty; choose a new one", {
       file: directory,
     });
@@ -53,5 +54,6 @@ export async function createContest(directory: string, example?: Example, preset
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, text, { flag: "wx" });
   }
+  await writeFolderId(directory);
   return files.map(([path]) => path);
 }

@@ -3,6 +3,7 @@
 import type { ImportSummary } from "../../../protocol/model/problem-summary.ts";
 import type { Language } from "../../../protocol/model/index.ts";
 import type { ResultOrder } from "../../../protocol/model/functions/comparison.ts";
+import type { EffectiveSettings } from "../views/index.ts";
 
 /** How a finding can be fixed on the page. */
 export type Fix =
@@ -56,6 +57,8 @@ export interface SetupProblem {
     readonly scoring: boolean;
     /** Whether the problem editor can open it. */
     readonly isEditable: boolean;
+    /** How it is judged, in the words of `dikast contest check`. */
+    readonly summary: string;
   } | null;
   readonly findings: readonly SetupFinding[];
   /** The progress of judging the reference solutions. */
@@ -93,6 +96,8 @@ export interface Setup {
   readonly name: string;
   /** The settings in contest.yaml, each under its main key. Omitted settings are absent. */
   readonly settings: Readonly<Record<string, string | readonly string[]>>;
+  /** What opening registration would sign. Null if contest.yaml cannot be read. */
+  readonly effective: EffectiveSettings | null;
   /** Settings that are times, in milliseconds since 1970. */
   readonly moments: Readonly<Record<string, number>>;
   /** Settings that are durations, in milliseconds, including defaults. */

@@ -2,6 +2,7 @@
 export type * from "./network.ts";
 export type * from "./node.ts";
 export * from "./organizer.ts";
+export * from "./effective-settings.ts";
 export type * from "./practice.ts";
 export type * from "./problems.ts";
 export type * from "./submissions.ts";

@@ -20,12 +20,25 @@ const ROLES = ["participant", "juror", "observer", "sage"] as const;
 
 const optionalText = v.nullish(v.string(), null);
 const nodeId = v.custom<NodeId>((id) => typeof id === "string" && parseNodeId(id) !== undefined);
+const sourceStamp = v.object({
+  /** The id that dikast gave the folder when it created it. A copy has it too. */
+  folderId: optionalText,
+  /** The folder's inode and time of birth. A move keeps them, and a copy does not. Null if the disk has none. */
+  inode: optionalText,
+  device: optionalText,
+  /** The same for the data directory. It differs after a restore. */
+  rootInode: optionalText,
+  /** When the contest was first stamped. */
+  since: v.number(),
+});
+export type SourceStamp = v.InferOutput<typeof sourceStamp>;
 const saved = v.object({
   role: v.picklist(ROLES),
   contest: v.custom<ContestId>((id) => typeof id === "string" && parseHash(id) !== undefined),
   sages: v.array(v.object({ id: nodeId, addresses: v.array(v.string()) })),
   ...v.entriesFromList(["token", "name", "displayName", "source"], optionalText),
   usedAt: v.nullish(v.number(), null),
+  stamp: v.optional(sourceStamp),
 });
 const MEMBERSHIP_FILE = stateFile("membership.json", saved);
 const DELETED_FILE = stateFile("deleted.json", v.array(v.string()));
@@ -43,6 +56,8 @@ export interface Membership {
   readonly usedAt?: number | null;
   /** At a sage, the folder or file that the contest was created from. */
   readonly source?: string | null;
+  /** What `source` is recognized by. 0.8.0 and earlier did not record it. */
+  readonly stamp?: SourceStamp | undefined;
 }
 
 export interface KnownContest extends Membership {
@@ -52,8 +67,8 @@ export interface KnownContest extends Membership {
 }
 
 export async function saveMembership(directory: string, membership: Membership): Promise<void> {
-  const { role, contest, sages, token, name, displayName, usedAt, source } = membership;
-  await MEMBERSHIP_FILE.write(directory, { role, contest, sages, token, name, displayName, usedAt, source });
+  const { role, contest, sages, token, name, displayName, usedAt, source, stamp } = membership;
+  await MEMBERSHIP_FILE.write(directory, { role, contest, sages, token, name, displayName, usedAt, source, stamp });
 }
 
 /** The last membership of a contest folder; undefined if there is none or its file is damaged. */
@@ -165,3 +180,6 @@ export function rootOf(directory: string): string {
 
 /** In the data directory. The page restores generations here, each as a data directory of its own. */
 export const RESTORED_FOLDER = "restored-backups";
+
+/** In a hosted contest's folder: the data directory with which its organizer joins it on the same machine. */
+export const OWN_CONTESTANT_FOLDER = "own-contestant";

@@ -17,6 +17,8 @@ export {
   markForGuests,
   freePlace,
   type KnownContest,
+  OWN_CONTESTANT_FOLDER,
+  type SourceStamp,
   type Membership,
   membershipIn,
   placeOfContest,

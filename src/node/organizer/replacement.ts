@@ -1,9 +1,8 @@
 /** Replaces a problem by sealing a corrected package, or a different one. */
 import { randomBytes } from "node:crypto";
-import { realpath } from "node:fs/promises";
 import path from "node:path";
 import { logFailure } from "../../../system/errors/index.ts";
-import { ifUnreadable, isFolder } from "../../../system/files/index.ts";
+import { isFolder } from "../../../system/files/index.ts";
 import { codec, fromHex, type Hash, manifest, MANIFEST_BYTES_MAX, toHex } from "../../../protocol/model/index.ts";
 import { type Contest, type ContestProblem, readContest, withFeedback } from "../../../problems/packages/index.ts";
 import { BundleFiles } from "../bundles/index.ts";
@@ -20,11 +19,21 @@ import { PLAIN_JAVASCRIPT_TIME_FACTOR, type Problem } from "../../../protocol/mo
 import { supports } from "../../../protocol/model/protocol-versions.ts";
 import { planPackageBundle } from "../../../problems/packages/bundle/index.ts";
 import { openTitle } from "../../../protocol/model/hidden-titles.ts";
-import { contestsIn, type KnownContest, rootOf } from "../config/index.ts";
+import { rootOf } from "../config/index.ts";
 import { checkSameKind, packageFor, REPLACED_FILE } from "./swapping.ts";
+import {
+  checkContest,
+  type CheckedContest,
+  judgingOf,
+  requireUsableCheckers,
+} from "../../../problems/packages/check/index.ts";
+import { contestsFrom } from "./identity.ts";
 
 export interface Replacement {
   readonly label: string;
+  readonly findings: CheckedContest["findings"];
+  /** How the new package is judged, in one line. */
+  readonly judging: string;
   /** Present if the title changes. */
   readonly newTitle: string | undefined;
   /** Call it once the command has been accepted. */
@@ -55,10 +64,16 @@ export async function replacementOf(
   isBeforeStart = false,
   /** Measures the time limit of a different problem whose package states none. */
   measure?: (contest: Contest, isDeterministic: boolean) => Promise<Contest>,
+  /** Checks the package, and may bring its generated tests up to date. */
+  check: (folder: string, isDeterministic: boolean) => Promise<CheckedContest> = async (folder) =>
+    await checkContest(folder),
 ): Promise<Replacement> {
   const key = toHex(new Uint8Array(randomBytes(32)));
   const organized = dataDirectory === undefined ? undefined : await loadOrganized(dataDirectory);
   const running = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
+  const unchecked = packageFor(named, await contestIn(directory, running), running?.problems);
+  const { findings } = await check(unchecked.package.directory, running?.deterministic !== false);
+  requireUsableCheckers(findings);
   const folder = await contestIn(directory, running);
   const found = packageFor(named, folder, running?.problems);
   if (running?.deterministic === false) requireDockerProblem(found.package.problem);
@@ -135,7 +150,7 @@ export async function replacementOf(
       [id]: { name, fingerprint, shortName, directory: found.package.directory },
     });
   };
-  return { label: problem.label, newTitle, remember, wish };
+  return { label: problem.label, findings, judging: judgingOf(problem.package), newTitle, remember, wish };
 }
 
 /** Undefined if it cannot be read: replacing a problem is also the way to repair its bundle. */
@@ -160,17 +175,6 @@ async function refuseOtherRound({ directory }: Contest, dataDirectory: string): 
     "DIKAST_CONTEST_INVALID",
     `${directory} is the folder of another contest; to take one of its problems, give that package's own folder`,
   );
-}
-
-/** The contests of a data directory that were created from this folder. */
-export async function contestsFrom(root: string, folder: string): Promise<readonly KnownContest[]> {
-  const all = contestsIn(root);
-  const [wanted, ...sources] = await Promise.all(
-    [folder, ...all.map(({ source }) => source)].map(
-      async (each) => each && (await realpath(each).catch(ifUnreadable(each))),
-    ),
-  );
-  return all.filter((_, index) => sources[index] === wanted);
 }
 
 /** A running contest keeps the default time factors that it started with. */

@@ -34,7 +34,7 @@ for (const [what, files, says] of REFUSED) {
     const { drop, making } = await setupRig(t);
     await assert.rejects(drop(files), { name: /Error$/, message: says });
     const { folder, problems } = await making();
-    assert.deepEqual([problems, await readdir(folder)], [[], ["contest.yaml"]]);
+    assert.deepEqual([problems, await readdir(folder)], [[], [".dikast-id", "contest.yaml"]]);
   });
 }
 

@@ -54,7 +54,7 @@ test("editor: saving writes an ordinary package, with generated answers and no w
     shown.findings.filter(({ isStyle }) => !isStyle),
     [],
   );
-  assert.deepEqual(await readdir(folder), ["contest.yaml", "sum-a-b"]);
+  assert.deepEqual(await readdir(folder), [".dikast-id", "contest.yaml", "sum-a-b"]);
 });
 
 test("editor: a saved problem opens again, and saving it keeps the files that the form does not show", async (t) => {
@@ -127,7 +127,7 @@ test("editor: an incomplete problem is refused with the reason, and leaves nothi
   const { folder, problems } = await making();
   assert.deepEqual(
     [problems, (await readdir(folder)).filter((name) => !name.startsWith(".upload"))],
-    [[], ["contest.yaml"]],
+    [[], [".dikast-id", "contest.yaml"]],
   );
   const inputs = [{ number: 1, input: uploaded("a") }];
   const { answers } = await ask("generate-answers", { problem: null, upload, solution: SOLUTION, tests: inputs });

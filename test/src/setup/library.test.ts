@@ -89,3 +89,15 @@ test("upload: a whole contest brings its list of teams, but replaces none", asyn
   assert.match(remarks.join(), /roster.csv was ignored/);
   assert.equal((await rig.ask("draft-roster", {})).count, 2);
 });
+
+test("library: registration is opened while a problem is being added: it waits for that problem", async (t) => {
+  const order = [];
+  const { ask } = await setupRig(t, { openRegistration: () => order.push("opened") });
+  const [first, second] = (await ask("library", {})).shipped;
+  await ask("take-from-library", { directory: first.directory });
+  await Promise.all([
+    ask("take-from-library", { directory: second.directory }).then(() => order.push("added")),
+    ask("open-registration", { port: 0, announce: "", isNew: false }),
+  ]);
+  assert.deepEqual(order, ["added", "opened"]);
+});

@@ -58,7 +58,7 @@ test("copying: the copy has the settings and the latest roster, but no dates", a
   const empty = await making();
   assert.deepEqual(
     [empty.problems, empty.findings, await readdir(empty.folder)],
-    [[], [], ["contest.yaml", "roster.csv"]],
+    [[], [], [".dikast-id", "contest.yaml", "roster.csv"]],
   );
 });
 

@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { call } from "../../node.ts";
 import { resource } from "../../resource.ts";
-import { hasLobby, life, status } from "../../state/contest.ts";
+import { hasLobby, life, problems, status } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
@@ -11,6 +11,7 @@ import { startTexts } from "../../texts/en/organizer/start.ts";
 import { machines } from "./state.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { isClass } from "../../state/classroom.ts";
+import { formatDuration } from "../../../protocol/model/format.ts";
 
 const MINUTE_MS = 60_000;
 const LEAD_MS = 5_000;
@@ -57,11 +58,14 @@ export function StartContest() {
   const { registered, judging, obstacle } = attendance();
   const start = isClass.value ? teachingTexts().start : words.open;
   const staysOpen = status.value?.isExam === true ? text.examStaysOpen : text.staysOpen;
+  const titles = (problems.value ?? []).map(({ label, name }) => `${label}. ${name}`);
+  const durationMs = status.value?.durationMs ?? null;
   const form = (
     <div class="dashboard-form">
       <p>
         <strong>{registered}.</strong> {judging}
       </p>
+      <p class="muted">{[...titles, ...(durationMs === null ? [] : [formatDuration(durationMs)])].join(" · ")}</p>
       <p>
         {conditions.value?.allowsLate === false ? text.closes : staysOpen} {text.isFinal}
       </p>

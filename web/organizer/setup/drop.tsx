@@ -1,13 +1,13 @@
 /** The drop zone for problem packages. */
 import { useSignal } from "@preact/signals";
 import Mutex from "p-mutex";
-import { useMemo } from "preact/hooks";
+import { useEffect, useMemo } from "preact/hooks";
 import type { ImportPreview, Taken } from "../../../src/api/operations/index.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { DropZone, ErrorMessage } from "./drop-zone.tsx";
 import { openNew } from "./editor/form.ts";
 import { ImportDialog } from "./import-dialog.tsx";
-import { attempt } from "./state.ts";
+import { attempt, awaitsConfirmation } from "./state.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { type Dropped, taken, upload } from "./upload.ts";
@@ -27,6 +27,7 @@ export function Drop() {
   const present = useSignal<Present | null>(null);
   const fault = useSignal("");
   const uploadLock = useMemo(() => new Mutex(), []);
+  useEffect(() => present.subscribe((shown) => (awaitsConfirmation.value = shown !== null)), [present]);
 
   const show = async (id: string, replaces: boolean): Promise<void> => {
     present.value = null;
@@ -38,11 +39,11 @@ export function Drop() {
   };
   /** Uploads run one at a time. */
   const take = (work: () => Promise<void>): void => {
-    void uploadLock.withLock(async () => {
+    const inTurn = async (): Promise<void> => {
       [sent.value, fault.value, result.value] = [0, "", null];
-      fault.value = (await attempt(work)) ?? "";
-      sent.value = null;
-    });
+      await work().finally(() => (sent.value = null));
+    };
+    void attempt(async () => await uploadLock.withLock(inTurn)).then((refused) => (fault.value ||= refused ?? ""));
   };
   const takeFiles = (dropped: Promise<readonly Dropped[]>): void =>
     take(async () => {

@@ -7,7 +7,7 @@ import { Dialog } from "../../parts/dialog.tsx";
 import { stored } from "../../state/settings.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { Choice } from "./choice.tsx";
-import { attempt, WANTS_GUESTS } from "./state.ts";
+import { outcomeOf, untilChanged, WANTS_GUESTS } from "./state.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import type { Preset } from "../../../protocol/contest/settings/index.ts";
@@ -41,6 +41,7 @@ export function InviteClass({
   const errors = errorsIn(making);
   const open = async (): Promise<void> => {
     await untilSaved();
+    await untilChanged();
     const { path } = (await call("open-registration", { port: 0, announce: "", isNew: false })) as {
       readonly path?: string;
     };
@@ -102,8 +103,9 @@ function Where({ making, errors, onClose }: WhereProps) {
   const [isBusy, setBusy] = useState(false);
   const open = async (): Promise<void> => {
     setBusy(true);
-    const refused = await attempt(async () => {
+    const refused = await outcomeOf(async () => {
       await untilRulesAreSaved();
+      await untilChanged();
       const place = isFar ? { port: Number(port), announce: host } : { port: 0, announce: "" };
       const { path } = (await call("open-registration", { ...place, isNew })) as { readonly path?: string };
       if (isFar) publicHost.value = host;

@@ -7,6 +7,7 @@ import { toast } from "../../parts/announce.tsx";
 import { resource } from "../../resource.ts";
 import { hello } from "../../state/contest.ts";
 import type { Preset } from "../../../protocol/contest/settings/index.ts";
+import { setupTexts } from "../../texts/en/organizer/setup.ts";
 
 const reply = resource("making", {});
 
@@ -72,8 +73,30 @@ export async function reloadFromDisk(): Promise<void> {
   }
 }
 
+/** An upload is shown in a dialog, and is not part of the draft yet. */
+export const awaitsConfirmation = signal(false);
+
+/** The changes that the node has not finished. An upload is one from its first piece. */
+const unfinished = new Set<Promise<string | null>>();
+
+/** Registration must not open without a problem that is still being added. @throws if such a change fails */
+export async function untilChanged(): Promise<void> {
+  while (unfinished.size > 0) {
+    const refused = (await Promise.all(unfinished)).find((each) => each !== null);
+    if (refused !== undefined) throw new Error(refused);
+  }
+  if (awaitsConfirmation.peek()) throw new Error(setupTexts().opening.unconfirmed);
+}
+
 /** Returns the error message, or null on success. */
 export async function attempt(work: () => Promise<unknown>): Promise<string | null> {
+  const outcome: Promise<string | null> = outcomeOf(work).finally(() => unfinished.delete(outcome));
+  unfinished.add(outcome);
+  return await outcome;
+}
+
+/** Like `attempt`, for work that registration does not wait for. */
+export async function outcomeOf(work: () => Promise<unknown>): Promise<string | null> {
   try {
     await work();
     // The editor also works on a running contest, which has no draft.

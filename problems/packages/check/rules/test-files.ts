@@ -59,6 +59,21 @@ export async function checkTests(subject: PackageSubject, report: Report): Promi
     if (twin === undefined) inputs.set(key, test.id);
     else report("warning", "test-twice", { file: test.inputFile }, `has the same input as "${twin}"`);
   }
+  checkCopiedGroups(inputs.keys(), report);
+}
+
+/** Each key is a group's id, a space, and the hash of one of its inputs. */
+function checkCopiedGroups(keys: Iterable<string>, report: Report): void {
+  const groups = new Map<string, string>();
+  for (const [group, own] of Map.groupBy(keys, (key) => key.slice(0, key.lastIndexOf(" ")))) {
+    const hashes = own
+      .map((key) => key.slice(group.length))
+      .sort()
+      .join("");
+    const twin = groups.get(hashes);
+    if (twin === undefined) groups.set(hashes, group);
+    else report("warning", "test-twice", { file: `data/${group}` }, `has the same inputs as "${twin}"`);
+  }
 }
 
 function checkContent(file: string, facts: FileFacts, report: Report): void {

@@ -108,6 +108,9 @@ export interface SetupTexts {
     readonly title: Text;
     readonly lead: Text;
     readonly open: Text;
+    readonly classList: Text;
+    readonly leftOut: Text;
+    readonly unconfirmed: Text;
     readonly needsProblems: Text;
     readonly errors: Counted;
     readonly where: Text;

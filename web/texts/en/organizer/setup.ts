@@ -117,6 +117,9 @@ export const setupTexts = translated<SetupTexts>("organizer/setup", {
     title: "Registration",
     lead: "Participants register with this machine, using the invite that you get in the next step. The problems stay locked until the start.",
     open: "Open registration",
+    classList: "only the class list",
+    leftOut: "Left out",
+    unconfirmed: "An upload is waiting for you. Add it or cancel it first.",
     needsProblems: "A contest needs at least one problem.",
     errors: (count) =>
       `${counted(count, "error")} above still ${count === 1 ? "needs" : "need"} fixing. Submissions may be judged incorrectly.`,

@@ -268,6 +268,9 @@ export const setup: Translation<typeof setupTexts> = {
     title: "Inscripción",
     lead: "Los participantes se inscriben en esta máquina con la invitación que recibirás en el siguiente paso. Los problemas siguen bloqueados hasta el inicio.",
     open: "Abrir la inscripción",
+    classList: "solo la lista de la clase",
+    leftOut: "No se incluyen",
+    unconfirmed: "Hay una subida pendiente. Añádela o cancélala primero.",
     needsProblems: "Un concurso necesita al menos un problema.",
     errors: (count) =>
       `Más arriba hay ${counted(count, "error", "errores")} sin corregir. Los envíos podrían evaluarse mal.`,

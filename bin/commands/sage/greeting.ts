@@ -1,0 +1,70 @@
+/** What a sage prints once it serves its contest. It fits one screen, and scripts read its invite and addresses. */
+import { describeLevel } from "../../../protocol/contest/index.ts";
+import { type Manifest, openManifest } from "../../../protocol/model/index.ts";
+import { isSecretLevel } from "../../../protocol/model/secrecy.ts";
+import { inviteOf, precautionsOf } from "../../../src/api/service/index.ts";
+import type { Served } from "../../../src/host/contest-run.ts";
+import { rootOf } from "../../../src/node/config/index.ts";
+import { fastVerifier } from "../../../src/node/identity/index.ts";
+import type { RunningNode } from "../../../src/node/runtime/index.ts";
+import { commandLine } from "../../../system/platform/index.ts";
+import { hinted } from "../../support/command-scope.ts";
+import { labelOf } from "../../support/contests.ts";
+import { printGuests } from "../../support/guests-address.ts";
+import { rootDirectory } from "../../support/options.ts";
+import { forTerminal, isTerminal, print, printable, styled } from "../../support/output.ts";
+import { keepsBackup } from "../../support/survival.ts";
+
+/** On a screen, more problems than this share their lines. */
+const PROBLEM_LINES_MAX = 4;
+
+/** For a new contest, the check has just printed the rules. */
+export function printGreeting(node: RunningNode, { page, api, guests }: Served, isNew: boolean): void {
+  const manifest = node.organized && openManifest(fastVerifier, node.contest, node.organized.manifest);
+  print(styled("bold", printable(manifest?.name ?? "contest")));
+  if (manifest !== undefined) {
+    print(printable(problemsText(manifest)));
+    if (!isNew || isSecretLevel(manifest)) print(describeLevel(manifest.evaluators));
+  }
+  if (node.state.joining.seats?.standbys().includes(node.id) === true)
+    print("This machine is a standby. It judges, and takes over automatically if the others fail.");
+  const invite = inviteOf(node);
+  if (invite !== null) {
+    print(`Participants join with:\n\n  ${commandLine(["dikast", "join", invite])}\n`);
+    if (guests.length === 0) print("For contestants who only have a browser, add --guests.");
+    const { state, text, fix } = node.reachability();
+    print(styled(state === "fail" ? "red" : "dim", printable(`Note: ${text}${fix === "" ? "" : `; ${fix}`}.`)));
+  }
+  printGuests(guests, node.addresses());
+  if (page !== null) print(`Open the contest in your browser: ${styled("bold", page)}`);
+  if (api !== null) print(`HTTP API: ${api}`);
+  const warning = node.diskWarning();
+  if (warning !== null) print(styled("red", printable(warning)));
+  for (const step of nextSteps(node, guests.length > 0)) print(hinted(step, labelOf(node.settings.dataDirectory)));
+}
+
+function problemsText({ problems }: Manifest): string {
+  if (isTerminal() && problems.length > PROBLEM_LINES_MAX)
+    return forTerminal(`  ${problems.map(({ label, id }) => `${label} ${id}`).join(", ")}`);
+  return problems.map(({ label, name, id }) => `  ${label}  ${name}  (${id})`).join("\n");
+}
+
+function nextSteps(node: RunningNode, hasGuests: boolean): readonly string[] {
+  const { dataDirectory } = node.settings;
+  const root = rootOf(dataDirectory);
+  const command = (...words: readonly string[]): string =>
+    commandLine(["dikast", ...words, ...(root === rootDirectory({}) ? [] : ["--data-dir", root])]);
+  const steps: string[] = [];
+  const isAlone = node.organizing.organizers().length === 1 && node.organized?.recoverySecret !== undefined;
+  const hasPrecaution = keepsBackup(dataDirectory) || precautionsOf(node, dataDirectory).length > 0;
+  // The recovery key opens only what another node holds, and browsers hold nothing.
+  const precaution = hasGuests ? command("backup", "--keep", "FOLDER") : command("recovery-key");
+  if (isAlone && node.state.live === null && !hasPrecaution)
+    steps.push(`To survive the loss of this machine, run: ${precaution}`);
+  const { startsAt, phase } = node.status();
+  // A standby or a replacement learns only from the other machines whether the contest has begun.
+  const when = node.organized?.authorities === undefined ? "When everyone has joined" : "Unless it has already begun";
+  if (startsAt === null && phase !== "running" && phase !== "ended")
+    steps.push(`${when}, start the contest with:\n  ${command("contest", "start")}`);
+  return steps;
+}

@@ -1,0 +1,212 @@
+/**
+ * Creates, edits, copies, moves, deletes and hosts folders in any order. The sage's own plan chooses and signs each
+ * contest; only its node is not started. `WALKS=20` runs more, and `SEED` others.
+ */
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { appendFile, cp, mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import path from "node:path";
+import { test } from "node:test";
+import fc from "fast-check";
+import { planSage } from "../../bin/commands/sage/plan.ts";
+import { settingsOf } from "../../bin/support/options.ts";
+import { otherTerminal } from "../../bin/support/output.ts";
+import { FakeSandbox } from "../../sandbox/index.ts";
+import { keyOf } from "../../src/host/key.ts";
+import { contestsIn, saveMembership } from "../../src/node/config/index.ts";
+import { fastSigner } from "../../src/node/identity/index.ts";
+import { contestsFrom, ownSourceOf } from "../../src/node/organizer/index.ts";
+import { temporaryDirectory } from "../support/directories.ts";
+import { run } from "../support/in-process.ts";
+import { writeTree } from "../support/trees.ts";
+
+const SEED = Number(process.env["SEED"] ?? 1);
+const WALKS = Number(process.env["WALKS"] ?? 2);
+const STEPS = 25;
+const RELEASES = ["2971946", "55a38c2", "780ddfc", "7d256bc", "23db08c", "f2bfc31", "85cd43f"];
+
+async function host(root, folder, options = {}) {
+  let printed = "";
+  const given = await settingsOf({ dataDir: root, sandbox: "fake", listen: "/ip4/127.0.0.1/tcp/0" });
+  const { settings, prepare } = await planSage({ contest: folder, ...options }, given);
+  await mkdir(settings.dataDirectory, { recursive: true });
+  const context = { settings, root, signer: fastSigner(await keyOf(root)), sandbox: async () => new FakeSandbox() };
+  const prepared = await otherTerminal.run({ write: (_, text) => (printed += text) }, prepare, context);
+  await saveMembership(settings.dataDirectory, { ...prepared, usedAt: Date.now() });
+  return { contest: prepared.contest, printed };
+}
+
+async function writeByHand(folder, id, files = {}) {
+  await writeTree(folder, {
+    "contest.yaml": "name: My first contest\n",
+    [`${id}/problem.yaml`]: "name: Echo\nlimits: {time_limit: 1}\n",
+    [`${id}/data/secret/1.in`]: "1\n",
+    [`${id}/data/secret/1.ans`]: "2\n",
+    ...files,
+  });
+}
+
+/** Leaves the data directory `sage`, and its folder `contest` in another place than the release recorded. */
+function unpack(release, work) {
+  execFileSync("tar", [
+    "-xzf",
+    path.resolve(import.meta.dirname, `../fixtures/released/${release}.tar.gz`),
+    "-C",
+    work,
+    "./sage",
+    "./contest",
+  ]);
+  return contestsIn(path.join(work, "sage"))[0].contest;
+}
+
+class World {
+  /** The model: the contest of each folder that exists, or null. */
+  folders = new Map();
+  contests = new Set();
+  #count = 0;
+
+  constructor(work, pick) {
+    Object.assign(this, { work, pick, root: path.join(work, "sage") });
+  }
+
+  #unusedPath() {
+    return path.join(this.work, `folder-${(this.#count += 1)}`);
+  }
+
+  /** Often the path at which another contest's folder has been. */
+  #freePath() {
+    const paths = ["contest", "spring", "week"].map((name) => path.join(this.work, name));
+    return this.pick(paths.filter((each) => !this.folders.has(each))) ?? this.#unusedPath();
+  }
+
+  async create() {
+    const folder = this.#freePath();
+    if (this.pick([true, false])) await run("contest", "new", folder);
+    else await writeByHand(folder, path.basename(this.#unusedPath()));
+    this.folders.set(folder, null);
+  }
+
+  async edit(folder) {
+    const file = path.join(folder, "contest.yaml");
+    await writeFile(
+      file,
+      (await readFile(file, "utf8")).replace(/^name: .*/m, `name: ${this.pick(["Cup", "My first contest"])}`),
+    );
+    for (const name of await readdir(folder, { recursive: true }))
+      if (name.endsWith(".ans")) await appendFile(path.join(folder, name), "1\n");
+  }
+
+  async copy(folder) {
+    // A plain copy at a contest's own path would be that contest's folder put back, which has a test of its own.
+    const isPlain = this.pick([true, false]);
+    const to = isPlain ? this.#unusedPath() : this.#freePath();
+    if (isPlain) await cp(folder, to, { recursive: true });
+    else await run("contest", "copy", folder, to, "--name", "My first contest", "--data-dir", this.root);
+    this.folders.set(to, null);
+  }
+
+  async move(folder) {
+    const contest = this.folders.get(folder);
+    const to = contest === null ? this.#unusedPath() : this.#freePath();
+    await rename(folder, to);
+    this.folders.set(to, contest).delete(folder);
+  }
+
+  async delete(folder) {
+    await rm(folder, { recursive: true });
+    this.folders.delete(folder);
+  }
+
+  async host(folder, options) {
+    const expected = options?.new ? null : this.folders.get(folder);
+    const { contest, printed } = await host(this.root, folder, options);
+    if (expected === null) assert.ok(!this.contests.has(contest), "an earlier contest is served");
+    else assert.equal(contest, expected);
+    assert.equal(printed.startsWith("Resuming "), expected !== null, printed);
+    this.folders.set(folder, contest);
+    this.contests.add(contest);
+  }
+
+  async hostAsNew(folder) {
+    await this.host(folder, { new: true });
+  }
+
+  async check() {
+    assert.deepEqual(new Set(contestsIn(this.root).map(({ contest }) => contest)), this.contests);
+    for (const [folder, contest] of this.folders)
+      assert.equal((await contestsFrom(this.root, folder))[0]?.contest ?? null, contest, folder);
+  }
+}
+
+for (let seed = SEED; seed < SEED + WALKS; seed += 1) {
+  const release = seed % 2 === 0 ? RELEASES[(seed / 2 - 1) % RELEASES.length] : undefined;
+  test(`folders: from ${release ?? "nothing"}, seed ${seed}: each serves its own contest, and none is lost`, async (t) => {
+    const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: STEPS * 5 });
+    const pick = (items) => items[numbers.pop() % items.length];
+    const world = new World(await temporaryDirectory(t), pick);
+    if (release !== undefined) {
+      const [folder, contest] = [path.join(world.work, "contest"), unpack(release, world.work)];
+      world.folders.set(folder, contest);
+      world.contests.add(contest);
+      await world.create();
+      await world.check();
+      await world.host(folder);
+    }
+    for (let step = 0; step < STEPS; step += 1) {
+      const folder = pick([...world.folders.keys()]);
+      const actions = ["create", "edit", "copy", "move", "delete", "host", "host", "host", "hostAsNew"];
+      await world[folder === undefined ? "create" : pick(actions)](folder);
+      await world.check();
+    }
+  });
+}
+
+test("folders: every release's contest is found from its folder, and not from a new one with its title", async (t) => {
+  for (const release of RELEASES) {
+    const work = await temporaryDirectory(t);
+    const [contest, root] = [unpack(release, work), path.join(work, "sage")];
+    await writeByHand(path.join(work, "other"), "echo", { "contest.yaml": `name: ${contestsIn(root)[0].name}\n` });
+    assert.equal((await contestsFrom(root, path.join(work, "contest")))[0]?.contest, contest, release);
+    assert.deepEqual(await contestsFrom(root, path.join(work, "other")), [], release);
+  }
+});
+
+test("folders: one that is cloned again or taken to another machine resumes, and a new one at its path does not", async (t) => {
+  const work = await temporaryDirectory(t);
+  const at = (name) => path.join(work, name);
+  const carry = async (from, to) => {
+    await cp(at(from), at(to), { recursive: true });
+    await rm(at(from), { recursive: true });
+  };
+  await run("contest", "new", at("cup"));
+  const { contest } = await host(at("sage"), at("cup"));
+  await carry("cup", "origin");
+  await carry("origin", "cup");
+  await appendFile(at("cup/sum/problem.yaml"), "source: Ours\n");
+  assert.equal((await host(at("sage"), at("cup"))).contest, contest);
+
+  await rm(at("cup"), { recursive: true });
+  await run("contest", "new", at("cup"));
+  assert.equal(await ownSourceOf(at("sage")), null);
+  const next = await host(at("sage"), at("cup"));
+  assert.notEqual(next.contest, contest);
+  await carry("sage", "laptop");
+  await carry("cup", "brought");
+  assert.equal((await host(at("laptop"), at("brought"))).contest, next.contest);
+});
+
+test("signing: a checker that would be ignored is refused on every way, and so is another contest's folder", async (t) => {
+  const work = await temporaryDirectory(t);
+  const [root, one, two] = ["sage", "one", "two"].map((name) => path.join(work, name));
+  await writeByHand(one, "a");
+  await writeByHand(one, "b", { "contest.yaml": "problems: [a]\n" });
+  const { contest, printed } = await host(root, one);
+  assert.match(printed, /^b: warning: .*does not name it[^]*^A a: 1 test, .*compares words/m);
+  await writeByHand(two, "a", { "a/checker.py": "exit(42)\n" });
+  const unused = /checker\.py.*is not used/;
+  await assert.rejects(host(root, two), unused);
+  assert.match((await run("contest", "pack", two, "--out", path.join(work, "packed"))).stderr, unused);
+  const replace = async (...args) => (await run("contest", "replace", "A", ...args, "--data-dir", root)).stderr;
+  for (const folder of [two, path.join(two, "a")]) assert.match(await replace(folder), /is not the folder of/);
+  assert.match(await replace(two, "--contest", contest), unused);
+});
