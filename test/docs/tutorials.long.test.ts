@@ -116,14 +116,15 @@ async function follow(reader: Reader, step): Promise<void> {
     reader.differences.push(`$ ${step.line}\nshows\n${step.output}\nbut printed\n${printed}`);
 }
 
-const pages = await readdir(TUTORIALS);
+const pages = [...(await readdir(TUTORIALS)), "../guides/writing-problems.md"];
 
 describe("tutorials", { concurrency: true, skip: process.platform === "win32" && "needs a POSIX shell" }, () => {
   for (const page of pages) {
     test(`${page}: every command prints what the page shows`, async (t) => {
       const reader = new Reader(await mkdtemp(path.join(tmpdir(), "dikast-tutorial-")));
       t.after(async () => await reader.close());
-      const steps = stepsOf(await readFile(path.join(TUTORIALS, page), "utf8"));
+      // Of a guide, only the part for a terminal can be followed.
+      const steps = stepsOf((await readFile(path.join(TUTORIALS, page), "utf8")).split("\n## In a terminal\n").at(-1));
       assert.notEqual(steps.length, 0);
       try {
         for (const step of steps) await follow(reader, step);
