@@ -24,7 +24,7 @@ export async function readStatements(
   return statements;
 }
 
-function titleOf(text: string): string | undefined {
+export function titleOf(text: string): string | undefined {
   const title =
     plainProblemName(text) ?? /\\problemname\{((?:[^{}]|\{[^{}]{0,300}\}){0,300})\}/.exec(text)?.[1]?.trim();
   return title === "" ? undefined : title;

@@ -10,6 +10,8 @@ const EMBEDDED = /^data:image\/(?:png|jpe?g|gif|webp);base64,[\w+/=\s]*$/i;
 const ENDINGS = ["", ".png", ".jpg", ".jpeg", ".svg", ".gif", ".PNG", ".JPG", ".JPEG", ".pdf", ".PDF"];
 const LATEX_SOURCE = /\.(?:tex|tikz|pgf|pdf_tex)$/;
 const UNDRAWN = /\.(?:pdf|eps|bmp|tiff?|avif)$/i;
+/** Enough for the opening tag. */
+const SVG_HEAD_BYTES = 4096;
 /** Every image is looked for in each of them. */
 const SEARCHED_FOLDERS_MAX = 10;
 
@@ -74,7 +76,7 @@ export class Images {
   /** `attributes` are set on the image, and `description` is its alternative text. */
   image(name: string, description: string, attributes: Readonly<Record<string, string>>): Html {
     if (EMBEDDED.test(name)) return element("img", [], { src: name, alt: description, ...attributes });
-    const found = this.#find(name.trim().normalize("NFC"));
+    const found = this.#drawable(name, this.#find(name.trim().normalize("NFC")));
     this.#use(found, "file");
     // The download also has a figure that the page cannot draw, or for which it prefers another format.
     if (UNDRAWN.test(name)) this.file(name, "file");
@@ -92,6 +94,18 @@ export class Images {
     const label = description === "" ? found.slice(this.#folder.length) : description;
     const link = element("a", [label], { href: address, target: "_blank", rel: "noopener" });
     return element("span", [link], { "data-pdf": address, ...attributes });
+  }
+
+  /** A drawing program's own SVG may state no size. A browser then shows only its corner, which is often empty. */
+  #drawable(name: string, found: string | undefined): string | undefined {
+    if (found?.endsWith(".svg") !== true || name.endsWith(".svg")) return found;
+    const head = new TextDecoder().decode(this.#files.get(found)?.bytes.subarray(0, SVG_HEAD_BYTES));
+    const tag = /<svg\s[^<>]*>/.exec(head)?.[0];
+    if (tag === undefined || /\s(?:viewBox|width)\s*=/.test(tag)) return found;
+    const pdf = found.replace(/svg$/, "pdf");
+    if (this.#files.has(pdf)) return pdf;
+    this.#budget.warn(`"${name}" is shown from an SVG file without a size, which may be cut off`);
+    return found;
   }
 
   /** On its author's machine, LaTeX may find the figure as an EPS file or in another letter case. */

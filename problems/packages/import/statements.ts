@@ -7,6 +7,7 @@ import { formatWarning } from "../errors.ts";
 import { addEditorial, addStatement } from "../imported-statements.ts";
 import type { ProblemPackage } from "../model.ts";
 import { EDITORIAL_NAME, statementsIn } from "../statement-names.ts";
+import { titleOf } from "../statements.ts";
 import { type PackageTree, scanPackage } from "../tree.ts";
 import type { Draft } from "./draft.ts";
 import { withoutSamples } from "./samples.ts";
@@ -51,12 +52,17 @@ async function textOf(tree: PackageTree, path: string): Promise<string | undefin
 /** The places where the page may show a statement differently than its author meant. */
 export async function doubtsAbout(read: ProblemPackage): Promise<string[]> {
   const doubts: string[] = [];
-  await checkStatements(
-    { package: read, tree: await scanPackage(read.directory) },
-    (_severity, rule, position, message) => {
-      if (["statement-incomplete", "image-missing", "solution-handed-out"].includes(rule))
-        doubts.push(formatWarning({ ...position, message }));
-    },
-  );
+  const tree = await scanPackage(read.directory);
+  await checkStatements({ package: read, tree }, (_severity, rule, position, message) => {
+    if (["statement-incomplete", "image-missing", "solution-handed-out"].includes(rule))
+      doubts.push(formatWarning({ ...position, message }));
+  });
+  for (const { file, type, language, name } of read.statements) {
+    const title = type === "tex" ? titleOf((await textOf(tree, file)) ?? "") : undefined;
+    // A title with commands cannot be compared letter by letter.
+    if (title === undefined || /[\\$~]/.test(title)) continue;
+    const shown = language === "en" ? read.problem.name : name;
+    if (title !== shown) doubts.push(`${file} has the title "${title}", but "${shown}" from problem.yaml is shown`);
+  }
   return doubts;
 }

@@ -17,7 +17,7 @@ export const IGNORED: Readonly<Record<string, number>> = {
     relax maketitle allowbreak sloppy fussy raggedright raggedleft raggedbottom null strut samepage normalfont rmfamily upshape mdseries
     boldmath unboldmath displaystyle textstyle selectfont frenchspacing nonfrenchspacing leavevmode ignorespaces unskip fi bgroup egroup
     begingroup endgroup makeatletter makeatother hrulefill dotfill tightlist columnbreak nobreak obeylines arraybackslash
-    endinput cleardoublepage FloatBarrier onehalfspacing singlespacing doublespacing`,
+    center endinput cleardoublepage FloatBarrier onehalfspacing singlespacing doublespacing`,
   ),
   ...counted(
     1,

@@ -116,7 +116,8 @@ function float(
     const content = paragraphs(latex.body());
     const labels = latex.labels;
     latex.labels = outer;
-    if (labels.length === 0) return [element("figure", content, attributes)];
+    // The text may say "Figure 2" without a label.
+    if (labels.length === 0 && lastCaption(content) === undefined) return [element("figure", content, attributes)];
     const number = latex.figureNumber(kind);
     for (const label of labels) latex.equations.numbers.set(label, number);
     return [element("figure", numbered(content, `${latex.words[kind]} ${number}: `), attributes)];

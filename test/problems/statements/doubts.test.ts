@@ -11,6 +11,7 @@ const read = (type, text, files = {}) => statement({ [`statement/problem.en.${ty
 for (const [type, text, expected] of [
   ["tex", tex`\^{} \~{} \symbol{65}\char"42`, /\^ ~ AB/],
   ["tex", tex`\includegraphics[width = 2cm,page=1]{map.pdf}`, /src=".*map\.svg"/],
+  ["tex", tex`\begin{figure}\caption{Map}\end{figure}`, /Figure 1: Map/],
   ["tex", tex`a\vskip-10pt b`, /^<p>a b/],
   ["tex", tex`\url{http://a.test/b%20c} d`, /href="http:\/\/a.test\/b%20c".* d/],
   ["tex", "\\iffalse $a \\iff b$ % \\fi\n note \\fi c", /^<p>c<\/p>$/],
@@ -84,4 +85,10 @@ test("statements: a preamble gives only the macros that are used and certain", (
   assert.doesNotMatch(complete, /SECRET/);
   assert.equal(withMacros(complete, "tex", preambles), complete);
   assert.match(withMacros("---\ntags: dp\n---\n\\ten", "md", preambles), /^---\ntags: dp\n---\n\n\\newcommand/);
+});
+
+test("statements: an SVG without a size does not replace a PDF", () => {
+  const files = { "statement/pages.svg": '<svg version="1.1">', "statement/map.svg": '<svg version="1.1">' };
+  assert.match(read("tex", tex`\includegraphics{pages.pdf}`, files).html, /data-pdf/);
+  assert.match(read("tex", tex`\includegraphics{map.pdf}`, files).warnings.join(), /cut off/);
 });

@@ -245,3 +245,8 @@ test("import: a package takes along the files that it shares through links", asy
   await importProblems(source, path.join(root, "contest"));
   assert.equal(await readFile(path.join(root, "contest/apple/attachments/tool.py"), "utf8"), "TOOL");
 });
+
+test("import: a statement with another title than its package is named", async (t) => {
+  const { warnings } = await importTree(t, { ...PACKAGE, "statement/problem.tex": "\\problemname{Total}" });
+  assert.match(warnings, /the title "Total", but "Sum"/);
+});
