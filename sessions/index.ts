@@ -148,3 +148,4 @@ export {
   unloggedRevisionsOf,
 } from "./lobby/ledger.ts";
 export { isWithheldByTeam } from "./confirmation/withheld.ts";
+export { judgingDelayMs, mayJudgeSoon } from "./evaluation/outlook.ts";

@@ -10,6 +10,7 @@ import { choiceText } from "./choice-text.ts";
 import { doubtLines } from "./doubts.ts";
 import { formatTime, formatTimeOfDay } from "../../system/platform/index.ts";
 import { hinted } from "./command-scope.ts";
+import type { BacklogNotice } from "../../src/node/runtime/index.ts";
 
 const REVIEW_TEXTS = {
   late: "work has arrived that the final results do not include\n  review it with `dikast decide`",
@@ -69,7 +70,7 @@ interface BatteryNotice {
 
 /** The line for a notice, or undefined if it is of no interest to people. */
 export function noticeLine(
-  notice: Notice | SageNotice | DiskNotice | BatteryNotice,
+  notice: Notice | SageNotice | DiskNotice | BatteryNotice | BacklogNotice,
   names: NoticeNames,
 ): string | undefined {
   const name = (id: NodeId): string => printable(names.node(id));
@@ -240,6 +241,8 @@ export function noticeLine(
         : styled("yellow", clockWarningText(notice.warning));
     case "disk-changed":
       return styled(notice.level === "roomy" ? "cyan" : "red", printable(notice.text));
+    case "backlog-changed":
+      return styled(notice.isBehind ? "yellow" : "cyan", notice.text);
     case "battery-changed":
       return styled(notice.isLow ? "yellow" : "cyan", notice.text);
     case "notice-posted":

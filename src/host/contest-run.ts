@@ -90,6 +90,8 @@ export interface ContestPlan {
   readonly onWarning?: (text: string) => void;
   /** Gets the warnings about damaged data, instead of `onWarning`. */
   readonly onDamage?: ((text: string) => void) | undefined;
+  /** True for an organizer's machine or a judge, which then judges at normal priority. */
+  readonly mayJudgeAlone?: boolean;
   /** Opens the stored contest without a network, and signs nothing. */
   readonly isReadOnly?: boolean;
   /** True if it is opened for its guests, and the owner has not asked for it. */
@@ -266,7 +268,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   parts.log = openLog(directory, settings.logLevel, { node: signer.id.slice(-6) });
   const { logger } = parts.log;
   logger.info({ version: version(), runtime: process.version, id: signer.id, cpuMs: cpuMs() }, "the node is starting");
-  const opened = openSandbox(settings, shared.sandboxes.share);
+  const opened = openSandbox(settings, shared.sandboxes.share, plan.mayJudgeAlone);
   opened.catch(handledElsewhere); // The first evaluation that needs the sandbox reports the error.
   parts.sandbox = opened;
   const sandbox = async (): Promise<Sandbox> => await opened;

@@ -20,12 +20,15 @@ export interface Duties {
   /** It is an organizer's machine, a judge, or a host of guests. */
   readonly servesOthers: boolean;
   readonly isBatteryLow: boolean;
+  readonly isBatteryCritical?: boolean;
 }
 
 export function mustStayAwake(
   status: ForecastStatus,
   duties: Duties = { isWorkExpected: isWorkExpected(status, Date.now(), 0), servesOthers: false, isBatteryLow: false },
 ): boolean {
+  // The lock would also block the hibernation that saves the owner's open work.
+  if (duties.isBatteryCritical === true) return false;
   if (!duties.servesOthers) return duties.isWorkExpected && !duties.isBatteryLow;
   if (!status.final && status.phase === "ended" && Date.now() < (status.endsAt ?? 0) + AFTER_END_MS) return true;
   // However quiet the contest is, a registration, the start or a submission could not wake this machine up.
@@ -49,6 +52,7 @@ export function keepAwake(
     isWorkExpected: forecast.isWorkExpected(status),
     servesOthers: servesOthers(status) || hasGuests(),
     isBatteryLow: node.battery?.isLow === true,
+    isBatteryCritical: node.battery?.isCritical === true,
   });
   const update = (): void => {
     const status = node.status();

@@ -59,7 +59,7 @@ test("window: the start, freeze, pause, time left and end are each printed once"
     /^the contest is paused/,
     /^the contest has resumed; it ends at .* \(58 min left\)$/,
     /^the schedule has changed; it ends at .* \(1 h 9 min left\)$/,
-    /^10 min left$/,
+    /^8 min left$/,
     /^Spring is over; .* practice$/,
     /^the scoreboard is unfrozen$/,
     /^the results are final/,

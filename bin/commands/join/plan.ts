@@ -45,6 +45,7 @@ export async function planJoin(
   let sages: Membership["sages"] = [];
   return {
     settings: { ...given, dataDirectory, name: given.name === "" ? (known?.displayName ?? "") : given.name },
+    mayJudgeAlone: ["sage", "juror"].includes(known?.role ?? role) || isJudgeToken(known?.token ?? null),
     prepare: async () => {
       const membership = known ?? chosen(root, await invite, undefined, role);
       ({ sages } = membership);

@@ -35,7 +35,7 @@ export async function openSandbox(kind: SandboxKind, jobs?: number): Promise<San
       const { createWasmSandbox } = await import("../../../sandbox/wasm/evaluator/index.ts");
       const options =
         jobs === undefined ? {} : { workers: jobs, compileWorkers: Math.ceil(jobs / JOBS_PER_COMPILER), lazy: true };
-      return withInstalledPacks(await createWasmSandbox({ ...options, isOnlyJudge: true }));
+      return withInstalledPacks(await createWasmSandbox(options));
     }
     case "docker": {
       const { createDockerSandbox } = await import("../../../sandbox/docker/index.ts");

@@ -88,6 +88,7 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
   let served: OrganizedContest | undefined;
   return {
     settings: { ...given, ...common?.settings, name, dataDirectory: directory },
+    mayJudgeAlone: true,
     prepare: async (context) => {
       served = await loadOrganized(directory);
       const before = membershipIn(directory);

@@ -63,8 +63,8 @@ function timeLeft(last: ClockReading, now: ClockStatus, atMs: number): readonly 
   const passed = LEFT_MINUTES.map((minutes) => minutes * MINUTE_MS).filter(
     (mark) => endsAt - last.atMs > mark && endsAt - atMs <= mark,
   );
-  // A laptop that was asleep passes several marks at once. Only the last one is reported.
-  return passed.length === 0 || endsAt <= atMs ? [] : [`${formatDuration(Math.min(...passed))} left`];
+  // A laptop that was asleep may be far past the mark, so the line has the real time.
+  return passed.length === 0 || endsAt <= atMs ? [] : [`${formatDuration(endsAt - atMs)} left`];
 }
 
 function until({ endsAt }: ClockStatus, atMs: number): string {

@@ -21,6 +21,7 @@ const PLAIN: ReadonlySet<string> = new Set([
   "final-tests-withheld",
   "disk-changed",
   "battery-changed",
+  "backlog-changed",
   "clock-changed",
   "problem-replaced",
   "authority-passed",

@@ -22,7 +22,7 @@ const POOL_WANTED_MAX = 1000;
 /** Sages reveal the next beacon a few seconds early. Solves logged later than this wait for another session. */
 const BEACON_LEAD_MS = 30_000;
 
-function poolMin({ basis }: Ledger): number {
+export function poolMin({ basis }: Ledger): number {
   return POOL_PER_PANEL_MEMBER * basis.manifest.clusterSize;
 }
 

@@ -14,8 +14,8 @@ import type { CompileReply, CompileRequest, FromCompileProcess, ToCompileProcess
 const CACHE_BYTES_MAX = 64 * 1024 * 1024;
 const CACHE_ENTRIES_MAX = 1024;
 /**
- * A compiler counts its own time, so this only catches a hang or a stalled machine. A process's first compilation also
- * loads the compiler.
+ * A compiler counts its own time, so this only catches a hang. Waiting for a busy processor extends it. A process's
+ * first compilation also loads the compiler.
  */
 const WALL_FACTOR = 5;
 const WALL_EXTRA_MS = 120_000;
@@ -235,9 +235,19 @@ async function exchange(
   child.mayRead = filesOf(undefined, message.type === "warm" ? message.packs : [message.request.pack ?? []].flat());
   let timer: NodeJS.Timeout | undefined;
   const answer = await new Promise<FromCompileProcess | undefined>((resolve) => {
-    child.listen(resolve, () => resolve(undefined));
-    // A child that is killed sends no event, and then this timer must not keep a closed sandbox's process alive.
-    timer = setTimeout(() => resolve(undefined), Math.min(wallMs, 0x7fff_ffff)).unref();
+    let delayedMs = 0;
+    const wait = (ms: number): void => {
+      delayedMs = 0;
+      const onTimeout = (): void => (delayedMs > 0 ? wait(delayedMs) : resolve(undefined));
+      // A child that is killed sends no event, and then this timer must not keep a closed sandbox's process alive.
+      timer = setTimeout(onTimeout, Math.min(ms, 0x7fff_ffff)).unref();
+    };
+    const onMessage = (reply: FromCompileProcess): void => {
+      if (reply.type === "delayed") delayedMs += reply.byMs;
+      else resolve(reply);
+    };
+    child.listen(onMessage, () => resolve(undefined));
+    wait(wallMs);
     child.send(message);
   });
   clearTimeout(timer);

@@ -42,7 +42,6 @@ export interface EvaluatorOptions {
   readonly lazy: boolean;
   readonly shortLived?: boolean;
   readonly lowPriority: boolean;
-  readonly isOnlyJudge?: boolean;
   readonly releaseAfterMs: number | undefined;
   readonly stackMibMax: number | undefined;
 }
@@ -505,11 +504,11 @@ export class Evaluator {
   }
 
   async #spawn({ stackMibMax }: Pick<EvaluatorOptions, "stackMibMax"> = this.#options): Promise<RunChild> {
-    const { cacheDirectory, residentMibMax, lowPriority, isOnlyJudge } = this.#options;
+    const { cacheDirectory, residentMibMax, lowPriority } = this.#options;
     const child: RunChild = new Child({
       entry: "./run-process",
       execArgv: RUN_PROCESS_FLAGS,
-      arguments: [cacheDirectory, String(residentMibMax), lowPriority ? "low" : "normal", isOnlyJudge ? "only" : ""],
+      arguments: [cacheDirectory, String(residentMibMax), lowPriority ? "low" : "normal"],
       cacheDirectory,
       stackMibMax,
     });

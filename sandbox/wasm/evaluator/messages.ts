@@ -92,5 +92,7 @@ export type ToCompileProcess =
 export type FromCompileProcess =
   | { readonly type: "ready" }
   | { readonly type: "compiled"; readonly reply: CompileReply }
+  /** The compiler is making progress, but has waited this long for a busy processor. */
+  | { readonly type: "delayed"; readonly byMs: number }
   /** `more`: there is a next step. */
   | { readonly type: "warmed"; readonly more: boolean };

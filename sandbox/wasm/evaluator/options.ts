@@ -26,8 +26,6 @@ export interface WasmSandboxOptions {
   readonly preload?: Language;
   /** Runs at low priority, so that the machine's owner is not slowed down. Default false. */
   readonly lowPriority?: boolean;
-  /** No other judge can take a job over, so a run waits much longer for a busy machine. Default false. */
-  readonly isOnlyJudge?: boolean;
   /**
    * All processes are ended after this long without work, and start again with the next job. By default that happens
    * only while memory is short or no work is expected (`idle-memory.ts`).
@@ -48,7 +46,6 @@ export function evaluatorOptions(options: WasmSandboxOptions): EvaluatorOptions 
     lazy: options.lazy === true,
     shortLived: options.shortLived === true,
     lowPriority: options.lowPriority === true,
-    isOnlyJudge: options.isOnlyJudge === true,
     releaseAfterMs: options.releaseAfterMs,
     stackMibMax: options.stackMibMax ?? usualStackMib(),
   };

@@ -1,5 +1,5 @@
 /**
- * Entry of a run process. Its main thread only passes messages on and watches: the wall clock, the process's memory,
+ * Entry of a run process. Its main thread only passes messages on and watches: the run's progress, the memory,
  * and the parent, with whom it dies. Programs run in a second thread, which has the large stack.
  */
 import { flushCompileCache } from "node:module";
@@ -8,13 +8,14 @@ import { threadStackMib, lowerProcessPriority } from "../../../system/platform/i
 import { ENGINE_STACK_MIB } from "../wasi/index.ts";
 import type { FromRunProcess, ToRunProcess } from "./messages.ts";
 import { RUN_THREAD_HEAP_MIB } from "./process-flags.ts";
-import { RunWatch, wallLimitMs } from "./run-watch.ts";
+import { workedMs } from "./processor-time.ts";
+import { guardMs, RunWatch } from "./run-watch.ts";
 
 const WATCH_MS = 250;
 /** A node takes its sandbox for hung after a silence of more than a minute, and one test can take much longer. */
 const REPORT_EVERY_MS = 30_000;
 
-const [cacheDirectory = "", residentMibMax = "0", priority, judge] = process.argv.slice(2);
+const [cacheDirectory = "", residentMibMax = "0", priority] = process.argv.slice(2);
 const residentBytesMax = Number(residentMibMax) * 1024 * 1024;
 
 process.on("disconnect", () => process.exit(0));
@@ -37,9 +38,9 @@ function checkGuards(): void {
   if (process.memoryUsage.rss() > residentBytesMax)
     giveUp("this machine is short of memory, so the program was stopped");
   const nowMs = performance.now();
-  const run = watch.look(nowMs);
+  const run = watch.poll(nowMs, workedMs());
   if (run === undefined) return;
-  if (run.forMs > wallLimitMs(run.costMax, judge === "only"))
+  if (Math.max(run.usedMs, run.stalledMs) > guardMs(run.costMax))
     giveUp("this machine is too busy, so the program was stopped");
   else if (nowMs - reportedAtMs >= REPORT_EVERY_MS) {
     reportedAtMs = nowMs;

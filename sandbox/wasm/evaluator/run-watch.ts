@@ -3,6 +3,7 @@
  * test.
  */
 import { COST_PER_VIRTUAL_MS } from "../meter/index.ts";
+import { PROGRESS_MS_MIN } from "./processor-time.ts";
 
 const BEGUN = 0;
 const LAYOUT_BYTES = 16;
@@ -13,17 +14,22 @@ const LAYOUT_BYTES = 16;
 export const POLL_INTERVAL_MS_MAX = 1_000;
 
 /**
- * A program is killed after this multiple of its virtual time limit, plus a margin. Only a stalled machine reaches
- * that, and it then abstains.
+ * The meter ends every program, so this guard only catches a fault of the sandbox. A run may use this multiple of its
+ * virtual time limit in processor time, plus a margin, and may stall for as long. Waiting for a busy processor
+ * counts as neither.
  */
-const WALL_FACTOR = 20;
-const WALL_EXTRA_MS = 30_000;
-/** Abstaining helps only if another judge can take over. Without one, the guard only has to end a hang. */
-const ONLY_JUDGE_FACTOR = 20;
+const GUARD_FACTOR = 20;
+const GUARD_EXTRA_MS = 30_000;
 
-export function wallLimitMs(costMax: number, isOnlyJudge: boolean): number {
-  const usualMs = (costMax / COST_PER_VIRTUAL_MS) * WALL_FACTOR + WALL_EXTRA_MS;
-  return isOnlyJudge ? usualMs * ONLY_JUDGE_FACTOR : usualMs;
+export function guardMs(costMax: number): number {
+  return (costMax / COST_PER_VIRTUAL_MS) * GUARD_FACTOR + GUARD_EXTRA_MS;
+}
+
+interface WatchedRun {
+  readonly costMax: number;
+  /** Its processor time, and the real time since it last made progress. */
+  readonly usedMs: number;
+  readonly stalledMs: number;
 }
 
 export class RunWatch {
@@ -32,8 +38,10 @@ export class RunWatch {
   /** Cost that the current run may spend at most; 0 while none is under way. */
   readonly #costMax: Float64Array;
   #seen = 0;
-  #lastMs = 0;
-  #forMs = 0;
+  #last = { nowMs: 0, workedMs: 0 };
+  #usedMs = 0;
+  #stalledMs = 0;
+  #workedAtProgressMs = 0;
 
   constructor(shared: SharedArrayBuffer = new SharedArrayBuffer(LAYOUT_BYTES)) {
     this.shared = shared;
@@ -51,13 +59,21 @@ export class RunWatch {
     this.begin(0);
   }
 
-  /** The watchdog polls this for the current run's duration and cost limit. It is undefined if nothing runs. */
-  look(nowMs: number): { readonly forMs: number; readonly costMax: number } | undefined {
+  /** Adds the time since the last poll to the current run, and returns that run, or undefined if nothing runs. */
+  poll(nowMs: number, workedMs: number): WatchedRun | undefined {
     const begun = Atomics.load(this.#begun, BEGUN);
     const costMax = this.#costMax[0] ?? 0;
-    this.#forMs = begun === this.#seen ? this.#forMs + Math.min(nowMs - this.#lastMs, POLL_INTERVAL_MS_MAX) : 0;
+    const isNew = begun !== this.#seen;
+    const elapsedMs = Math.min(nowMs - this.#last.nowMs, POLL_INTERVAL_MS_MAX);
+    // The engine's background threads can add up to more than the real time.
+    this.#usedMs = isNew ? 0 : this.#usedMs + Math.min(elapsedMs, workedMs - this.#last.workedMs);
+    this.#stalledMs += elapsedMs;
+    if (isNew || workedMs - this.#workedAtProgressMs >= PROGRESS_MS_MIN) {
+      this.#stalledMs = 0;
+      this.#workedAtProgressMs = workedMs;
+    }
     this.#seen = begun;
-    this.#lastMs = nowMs;
-    return costMax === 0 ? undefined : { forMs: this.#forMs, costMax };
+    this.#last = { nowMs, workedMs };
+    return costMax === 0 ? undefined : { costMax, usedMs: this.#usedMs, stalledMs: this.#stalledMs };
   }
 }

@@ -28,7 +28,7 @@ export interface Settings {
   /** Whether `slots` was left at `auto`. It is then 1, and a node may use more. See {@link hasAutomaticSlots}. */
   readonly areSlotsAutomatic?: boolean;
   /** The priority of the processes that compile and run submissions. */
-  readonly priority: "low" | "normal";
+  readonly priority: "auto" | "low" | "normal";
   /** Idle minutes after which compilers are unloaded. `auto` unloads them after two, if memory is short. */
   readonly unloadAfter: number | "auto";
   /** Idle minutes after which a finished contest is closed. */
@@ -297,10 +297,10 @@ export const SETTINGS: Table = {
   },
   priority: {
     variable: "DIKAST_PRIORITY",
-    help: "the processor priority of judging: low lets your own programs go first, normal does not",
-    read: oneOf(["low", "normal"]),
-    expected: "low or normal",
-    fallback: "low",
+    help: "the processor priority of judging: low lets your own programs go first, normal does not, and auto is normal on the organizer's machines and on judges",
+    read: oneOf(["auto", "low", "normal"]),
+    expected: "auto, low or normal",
+    fallback: "auto",
   },
   unloadAfter: {
     variable: "DIKAST_UNLOAD_AFTER",

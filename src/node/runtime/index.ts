@@ -29,3 +29,4 @@ export * from "../../../compat/node-runtime.ts";
 export { DAMAGED_FOLDER, type Finding, FINDINGS_FILE, REPAIR_ADVICE } from "./damage.ts";
 export { RESULTS_PREFIX } from "./stored-results.ts";
 export { type ForecastStatus, isWorkExpected, servesOthers, WorkForecast } from "./work-forecast.ts";
+export type { BacklogNotice } from "./backlog-watch.ts";

@@ -7,6 +7,11 @@ export interface LanguageLoaderOptions {
   readonly sandbox: () => Promise<Pick<Sandbox, "warm" | "expectWork" | "unload">>;
   /** The contest's languages that this node judges. A language pack is listed once it has arrived. */
   readonly languages: () => readonly Language[];
+  /**
+   * Where the languages should be ready. A node that cannot judge yet only fills its disk cache, before the start.
+   * Its owner's own language then loads quickly at its first use, and stays. The default is "memory".
+   */
+  readonly readyIn?: () => "memory" | "disk" | "nowhere";
   /** The first submission in such a language reports the error to its author. */
   readonly onFailed: (error: unknown) => void;
   readonly isMemoryShort?: () => boolean;
@@ -16,6 +21,7 @@ export class LanguageLoader {
   readonly #options: LanguageLoaderOptions;
   readonly #stopped = new AbortController();
   readonly #requested = new Set<Language>();
+  readonly #cached = new Set<Language>();
   #loading: Promise<void> = Promise.resolve();
   #isWorkExpected: boolean | undefined;
 
@@ -39,17 +45,30 @@ export class LanguageLoader {
    * first loading is kept on the disk.
    */
   async load(): Promise<void> {
-    const { sandbox, languages, onFailed } = this.#options;
+    const { languages, onFailed } = this.#options;
     const { signal } = this.#stopped;
     // A pack's compiler takes as much memory as all built-in languages together.
     const skipsPacks = (this.#options.isMemoryShort ?? isMemoryShort)();
-    const missing = languages().filter((each) => !this.#requested.has(each) && !(skipsPacks && isPackLanguage(each)));
-    for (const language of missing) this.#requested.add(language);
+    const place = this.#options.readyIn?.() ?? "memory";
+    const done = place === "memory" ? this.#requested : this.#cached;
+    const wanted = place === "nowhere" ? [] : languages();
+    const missing = wanted.filter((each) => !done.has(each) && !(skipsPacks && isPackLanguage(each)));
+    for (const language of missing) done.add(language);
     if (missing.length > 0)
       this.#loading = this.#loading
-        .then(async () => await (await sandbox()).warm(missing, { signal }))
+        .then(async () => await this.#warm(missing, place === "memory"))
         .catch((error: unknown) => (signal.aborted ? undefined : onFailed(error)));
     await this.#loading;
+  }
+
+  async #warm(languages: readonly Language[], staysLoaded: boolean): Promise<void> {
+    const sandbox = await this.#options.sandbox();
+    await sandbox.warm(languages, { signal: this.#stopped.signal });
+    if (staysLoaded) return;
+    // A sandbox unloads nothing while any of its contests expects work.
+    sandbox.expectWork?.(false);
+    await sandbox.unload?.();
+    sandbox.expectWork?.(this.#isWorkExpected ?? true);
   }
 
   /**

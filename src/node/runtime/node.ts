@@ -1,7 +1,7 @@
 /** A running node, assembled from its network, store, machines, sandbox and problems. */
 import type { JudgeProfile, Sandbox } from "../../../sandbox/index.ts";
 import type { SageConfig } from "../../../sage/index.ts";
-import type { ParticipantState } from "../../../sessions/index.ts";
+import { mayJudgeSoon, type ParticipantState } from "../../../sessions/index.ts";
 import {
   type ContestId,
   instant,
@@ -190,6 +190,10 @@ export class RunningNode {
         preloads && this.settings.warmUp !== "off"
           ? (this.manifest()?.languages ?? []).filter((each) => this.#packs.isHere(each) && this.#packs.canJudge(each))
           : [],
+      readyIn: () => {
+        if (mayJudgeSoon(this.state) || this.settings.warmUp === "on") return "memory";
+        return machine.status().phase === "waiting" ? "disk" : "nowhere";
+      },
       onFailed: (error) => this.#logger.warn({ err: error }, "the languages could not be loaded ahead of time"),
     });
     this.battery = new BatteryWatch({

@@ -4,9 +4,11 @@ import type { Logger } from "./logging.ts";
 import { type NodeMachine } from "../../../sessions/core/index.ts";
 import type { Settings } from "../config/index.ts";
 import { type WarmingNode, warmUp } from "./warm-up.ts";
-import type { BatteryWatch } from "./battery-watch.ts";
+import type { BatteryDuty, BatteryWatch } from "./battery-watch.ts";
 import type { LanguageLoader } from "./language-loader.ts";
 import { servesOthers, WorkForecast } from "./work-forecast.ts";
+import { judgingDelayMs, type ParticipantState } from "../../../sessions/index.ts";
+import { type BacklogNotice, BacklogWatch } from "./backlog-watch.ts";
 
 const FORECAST_INTERVAL_MS = 5_000;
 
@@ -14,6 +16,8 @@ interface PreparedNode extends WarmingNode, Pick<NodeMachine, "status"> {
   readonly settings: Settings;
   readonly languages: LanguageLoader;
   readonly battery: BatteryWatch;
+  readonly state: ParticipantState;
+  emit(notice: BacklogNotice): void;
 }
 
 export class Preparation {
@@ -21,6 +25,7 @@ export class Preparation {
   readonly #sandbox: () => Promise<Sandbox>;
   readonly #logger: Logger;
   readonly #forecast = new WorkForecast();
+  readonly #backlog = new BacklogWatch();
   #timer: NodeJS.Timeout | undefined;
   #warmUp: AbortController | undefined;
 
@@ -42,7 +47,22 @@ export class Preparation {
     const onFailed = (error: unknown): void => this.#logger.warn({ err: error }, "the node could not adapt its work");
     this.#node.languages.expectWork(isExpected).catch(onFailed);
     const isContestant = status.role === "participant" && !servesOthers(status) && !this.isWarmingUp;
-    if ((isExpected && isContestant) || this.#node.battery.isLow) this.#node.battery.check().catch(onFailed);
+    const isHost = servesOthers(status) || this.#node.state.guests.pages.length > 0;
+    let duty: BatteryDuty = "none";
+    if (isExpected && isContestant) duty = "contestant";
+    else if (isHost && (isExpected || status.phase === "running")) duty = "host";
+    const { battery } = this.#node;
+    // Whatever may keep the machine awake has to notice a critical charge.
+    const mayKeepAwake = isExpected || (isHost && !status.final);
+    if (mayKeepAwake || battery.warning !== undefined) battery.check(Date.now(), duty).catch(onFailed);
+    this.#reportBacklog();
+  }
+
+  #reportBacklog(): void {
+    const notice = this.#backlog.poll(judgingDelayMs(this.#node.state));
+    if (notice === undefined) return;
+    this.#logger[notice.isBehind ? "warn" : "info"](notice.text);
+    this.#node.emit(notice);
   }
 
   get isWarmingUp(): boolean {

@@ -11,6 +11,8 @@ export async function openSandbox(
   settings: Pick<Settings, "sandbox" | "evaluator" | "slots"> & Partial<Pick<Settings, "priority" | "unloadAfter">>,
   /** May return an existing sandbox of that key. Language packs are added afterwards, because they can change. */
   share: (key: string, create: () => Promise<Sandbox>) => Promise<Sandbox> = async (_key, create) => await create(),
+  /** Whether everyone may have to wait for this machine's verdicts. */
+  mayJudgeAlone = false,
 ): Promise<Sandbox> {
   // A node raises this once it knows its role.
   const workers = Math.max(1, settings.slots);
@@ -28,7 +30,7 @@ export async function openSandbox(
   const options = {
     workers,
     startWaitMs: START_WAIT_MS,
-    lowPriority: settings.priority === "low",
+    lowPriority: settings.priority === "auto" ? !mayJudgeAlone : settings.priority === "low",
     releaseAfterMs: typeof settings.unloadAfter === "number" ? settings.unloadAfter * 60_000 : undefined,
   };
   return withInstalledPacks(await share(JSON.stringify(options), async () => await createWasmSandbox(options)));

@@ -10,6 +10,8 @@ import { isWorkExpected, WorkForecast } from "../../../src/node/runtime/work-for
 import { batteryInSysfs, batteryOfPmset, batteryOfPowerStatus } from "../../../system/platform/battery.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { writeTree } from "../../support/trees.ts";
+import { BacklogWatch } from "../../../src/node/runtime/backlog-watch.ts";
+import { openSandbox } from "../../../src/node/runtime/sandboxes.ts";
 
 const [MINUTE, HOUR, DAY, GIB] = [60_000, 3_600_000, 86_400_000, 2 ** 30];
 const statusWith = (fields) => ({ name: "Cup", startsAt: null, endsAt: null, pending: 0, final: false, ...fields });
@@ -147,4 +149,61 @@ test("battery: each system's report is read, and a mouse's battery is not the la
   assert.equal(batteryOfPmset("Now drawing from 'AC Power'\n"), undefined);
   assert.deepEqual(batteryOfPowerStatus("0 2 12\r\n"), low);
   assert.equal(batteryOfPowerStatus("1 128 100\r\n"), undefined);
+});
+
+test("battery: a host is unplugged: it warns and keeps judging, and may sleep only at a critical charge", async () => {
+  const node = { slots: 2, setSlots: () => assert.fail("a host keeps judging") };
+  const [said, awake] = [[], []];
+  let battery;
+  const watch = new BatteryWatch({
+    node,
+    lowPercent: 20,
+    onChange: (_, text) => said.push(text),
+    read: async () => battery,
+  });
+  for (const [index, percent] of [90, 15, 8, 9].entries()) {
+    battery = { percent, isDischarging: index < 3 };
+    await watch.check(index * HOUR, "host");
+    const duties = { isWorkExpected: true, servesOthers: true, isBatteryCritical: watch.isCritical };
+    awake.push(mustStayAwake(statusWith({ phase: "running" }), duties));
+  }
+  assert.deepEqual(awake, [true, true, false, true]);
+  assert.match(said.join("\n"), /^.*on battery.*\n.*almost empty.*\n.*no longer applies$/);
+});
+
+test("languages: a node cannot judge yet: it fills its disk cache once, and loads them when it may", async () => {
+  const calls = [];
+  let [place, isExpected] = ["", true];
+  const sandbox = {
+    warm: async () => calls.push(`warm for ${place}`),
+    expectWork: (given) => (isExpected = given),
+    unload: async () => isExpected || calls.push("unload"),
+  };
+  const options = { sandbox: async () => sandbox, languages: () => ["cpp"], onFailed: assert.ifError };
+  const loader = new LanguageLoader({ ...options, readyIn: () => place });
+  for (place of ["nowhere", "disk", "disk", "nowhere", "memory", "memory"]) await loader.expectWork(true);
+  assert.deepEqual([calls, isExpected], [["warm for disk", "unload", "warm for memory"], true]);
+});
+
+test("priority: by default, only a machine that may judge alone has the normal one", async () => {
+  for (const [priority, mayJudgeAlone, isLow] of [
+    ["auto", false, true],
+    ["auto", true, false],
+    ["low", true, true],
+    ["normal", false, false],
+  ]) {
+    const settings = { sandbox: "wasm", evaluator: "", slots: 1, priority };
+    const opening = openSandbox(settings, (key) => Promise.reject(new Error(key)), mayJudgeAlone);
+    await assert.rejects(opening, new RegExp(`"lowPriority":${isLow}`));
+  }
+});
+
+test("backlog: a judge falls behind: it says so whenever the delay doubles, and once when it has caught up", () => {
+  const watch = new BacklogWatch();
+  const said = [59, 60, 100, 120, 40, 5, 0].flatMap((seconds) => watch.poll(1000 * seconds)?.text.split(";")[0] ?? []);
+  assert.deepEqual(said, [
+    "judging is 1 min behind",
+    "judging is 2 min behind",
+    "judging on this machine has caught up",
+  ]);
 });

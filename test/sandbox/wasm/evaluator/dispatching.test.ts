@@ -65,12 +65,11 @@ test("evaluator: its processes start once, with its options, and hold this proce
     workers: 2,
     residentMibMax: 999,
     lowPriority: true,
-    isOnlyJudge: true,
   });
   await evaluator.start();
   assert.deepEqual(
     all.map(({ flags: own, args, isHeld }) => [own, args, isHeld]),
-    [0, 1].map(() => [flags.RUN_PROCESS_FLAGS, [machine.cacheDirectory, "999", "low", "only"], false]),
+    [0, 1].map(() => [flags.RUN_PROCESS_FLAGS, [machine.cacheDirectory, "999", "low"], false]),
   );
   const job = await give(running("a"));
   assert.deepEqual([all[1].got, all[1].isHeld], [[{ type: "job", job: running("a"), packs: [] }], true]);

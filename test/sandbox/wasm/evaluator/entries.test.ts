@@ -74,10 +74,12 @@ for (const [kind, args] of [
   });
 }
 
-/** A run process with a limit of 100 MiB that has just been given a job. */
-async function working(t, judge = "") {
+/** A run process with a limit of 100 MiB that has just been given a job, and gets this share of a core. */
+async function working(t, share = 1, kind = "run") {
   const time = virtualTime(t);
-  const made = await runProcess(t, "run", ["cache", "100", "normal", judge]);
+  t.mock.method(process, "cpuUsage", () => ({ user: 1000 * (share + 0.125) * performance.now(), system: 0 }));
+  t.mock.method(process, "threadCpuUsage", () => ({ user: 125 * performance.now(), system: 0 }));
+  const made = await runProcess(t, kind, kind === "run" ? ["cache", "100", "normal"] : ["cache", "normal", "short"]);
   const { mock: resident } = t.mock.method(process.memoryUsage, "rss", () => 100 * MIB);
   await time.pass(60_000);
   made.handlers.message({ type: "job" });
@@ -99,15 +101,26 @@ test("run process: a run gets 20 times its limit and 30 s, and a long one is rep
   assert.deepEqual(pass(30_000), []);
 });
 
-test("run process: the only judge waits 20 times as long for a busy machine", async (t) => {
-  const { pass, watch } = await working(t, "only");
-  watch.begin(500 * COST_PER_VIRTUAL_MS);
-  assert.deepEqual(
-    pass(800_250),
-    Array.from({ length: 26 }, () => ({ type: "heartbeat" })),
-  );
-  assert.deepEqual(pass(250), guard("this machine is too busy, so the program was stopped"));
-});
+for (const [what, share, isStopped] of [
+  ["gets a hundredth of a core: it continues", 0.01, false],
+  ["stalls: it is stopped", 0, true],
+] as const)
+  test(`run process: a run ${what}`, async (t) => {
+    const { pass, watch } = await working(t, share);
+    watch.begin(500 * COST_PER_VIRTUAL_MS);
+    assert.equal(pass(isStopped ? 41_000 : 1_000_000).includes("exit 1"), isStopped);
+  });
+
+for (const [share, reports] of [
+  [0.25, [{ type: "delayed", byMs: 15_000 }]],
+  [0, []],
+] as const)
+  test(`compile process: with ${share} of a core: it reports a delay only while it makes progress`, async (t) => {
+    const { pass, thread } = await working(t, share, "compile");
+    assert.deepEqual(pass(20_000), reports);
+    act(() => thread.emit("message", { type: "compiled" }));
+    assert.deepEqual(pass(20_000), []);
+  });
 
 for (const type of ["finished", "failed"]) {
   test(`run process: its memory is watched until the job has ${type}`, async (t) => {

@@ -221,7 +221,9 @@ test("compilers: a failure of this machine is not kept, and a compiler that has 
   }
   assert.deepEqual(results, [{ value: failed("no memory") }, { value: failed("the compiler gave no answer") }, DIED]);
   const hung = await compile("a");
-  await machine.pass(124_999);
+  await all[1].say({ type: "delayed", byMs: 15_000 });
+  await machine.pass(125_000);
+  await machine.pass(14_999);
   assert.deepEqual(hung, {});
   await machine.pass(1);
   await compile("b").then(() => answer(all[2]));

@@ -17,7 +17,7 @@ import { fakeMachine, GIB } from "./fake-processes.ts";
 
 test("evaluator options: by default one core is left free, and whatever is given is kept", async (t) => {
   const { cacheDirectory } = await fakeMachine(t, { cores: 4 });
-  const off = { lazy: false, shortLived: false, lowPriority: false, isOnlyJudge: false, releaseAfterMs: undefined };
+  const off = { lazy: false, shortLived: false, lowPriority: false, releaseAfterMs: undefined };
   const usual = { workers: 3, compileWorkers: 1, residentMibMax: 4096, stackMibMax: usualStackMib() };
   assert.deepEqual(evaluatorOptions({}), { ...usual, ...off, cacheDirectory: path.resolve(defaultCacheDirectory()) });
   const given = {
@@ -29,7 +29,6 @@ test("evaluator options: by default one core is left free, and whatever is given
     lazy: true,
     shortLived: true,
     lowPriority: true,
-    isOnlyJudge: true,
     cacheDirectory,
   };
   assert.deepEqual(evaluatorOptions(given), given);

@@ -1,0 +1,25 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { judgingDelayMs, mayJudgeSoon } from "../../sessions/index.ts";
+import { begin } from "../sim/forks/script.ts";
+
+test("outlook: at the level solvers: a contestant expects to judge once a problem that it solved nearly has a pool", () => {
+  const s = begin({ evaluators: "solvers", participants: 7, clusterSize: 3 });
+  const outlook = () => [0, 1, 7].map((node) => mayJudgeSoon(s.state(node)));
+  for (const node of [1, 2, 3, 4, 5]) s.submit(node);
+  s.until(25);
+  assert.deepEqual(outlook(), [true, false, false]);
+  s.submit(6);
+  s.until(30);
+  assert.deepEqual(outlook(), [true, true, false]);
+});
+
+test("outlook: a submission waits for the only judge: only that judge is behind, until the verdict", () => {
+  const s = begin({ evaluators: "organizers", participants: 3 });
+  s.submit(1, "AC", 20_000);
+  s.until(30);
+  assert.ok(judgingDelayMs(s.state(0)) > 7000);
+  assert.equal(judgingDelayMs(s.state(1)), 0);
+  s.until(70);
+  assert.equal(judgingDelayMs(s.state(0)), 0);
+});
