@@ -1,5 +1,6 @@
 /** The queues and windows between a node's state machine and its connections. The node and the simulator drive them. */
 export type { Place } from "./classifying.ts";
+export { slowAfterMs } from "./delays.ts";
 export {
   bytesOfFrame,
   decodePacket,

@@ -32,6 +32,7 @@ export function connectionTo(name, serve, { relay, address = "127.0.0.1" } = {})
   return {
     id,
     streams,
+    remotePeer: id,
     status: "open",
     remoteAddr: `/ip4/${address}/tcp/1${through}/p2p/${id}`,
     async newStream(protocol, { runOnLimitedConnection }) {

@@ -2,6 +2,8 @@
  * Downloads a bundle from all peers that have any of it, several at once and in random order. Each chunk is verified on
  * its own and offered to others at once. Peers that have only a part are preferred, because everybody needs those that
  * have it all. A chunk is never fetched through a relay that has it, because the relay would carry it twice.
+ *
+ * If a peer takes much longer for a chunk than another would, that one is asked as well, and the first copy counts.
  */
 import type { Stream } from "@libp2p/interface";
 import { setTimeout as delay } from "node:timers/promises";
@@ -16,6 +18,7 @@ import { type BundleFiles, openIndex, type PartialBundle } from "./bundle-files.
 import { sparingMs, type Swarm } from "./sparing.ts";
 import { Turns } from "./turns.ts";
 import { answer, ANSWER_BYTES_MAX, BUNDLE_PROTOCOL, CHUNKS_WANTED_MAX, hasBit, question } from "./wire.ts";
+import { slowAfterMs } from "../../../sessions/sending/index.ts";
 
 /** Peers asked at the same time for one bundle. */
 const SOURCES_MAX = 6;
@@ -38,6 +41,8 @@ const STALLED_MS = 8_000;
 const FAILED_MS = 3_000;
 /** Less than this is no progress, so a peer that trickles bytes is given up. */
 const PROGRESS_BYTES = 8 * 1024;
+/** What a chunk is assumed to take from a contestant that has sent none yet. That is about 2 Mbit/s. */
+const UNMEASURED_CHUNK_MS = 1_000;
 const TICK_MS = 100;
 const NOTHING = new Uint8Array();
 
@@ -117,6 +122,13 @@ class Fetch {
   readonly #restUntilMs = new Map<NodeId, number>();
   /** Chunks that have been requested and have not arrived. */
   readonly #asked = new Set<number>();
+  /** Those that a second peer has been asked for. */
+  readonly #hedged = new Set<number>();
+  /** The chunks that each peer owes, and since when the next one is awaited. */
+  readonly #awaited = new Map<NodeId, { readonly chunks: ReadonlySet<number>; readonly sinceMs: number }>();
+  /** How long each peer took for its last chunk. */
+  readonly #chunkMs = new Map<NodeId, number>();
+  readonly #open = new Set<Source>();
   #progressMs = Date.now();
   /** The last progress for which no sage had to repeat itself. */
   #sharedMs = Date.now();
@@ -141,7 +153,10 @@ class Fetch {
       );
       if (this.#first !== undefined && free.includes(this.#first)) free.unshift(this.#first);
       this.#first = undefined;
-      for (const peer of new Set(free.slice(0, Math.max(0, this.#sourcesMax() - this.#active.size)))) {
+      const chosen = new Set(free.slice(0, Math.max(0, this.#sourcesMax() - this.#active.size)));
+      // Slow peers may hold all the places.
+      for (const peer of free) if (this.#isSage(peer) && this.#overdueFor(peer).length > 0) chosen.add(peer);
+      for (const peer of chosen) {
         this.#active.set(peer, { have: undefined });
         const work = this.#fetchFrom(peer).finally(() => {
           this.#active.delete(peer);
@@ -152,6 +167,8 @@ class Fetch {
       await Promise.race([...working, delay(TICK_MS)]);
       if (working.size === 0 && this.#nobodyIsLeft()) break;
     }
+    // A slow peer may still be sending what a faster one has supplied.
+    if (this.#partial.missing.size === 0) for (const source of this.#open) source.close();
     await Promise.all(working);
     if (this.#failure !== undefined) throw this.#failure;
   }
@@ -234,6 +251,7 @@ class Fetch {
     let source: Source | undefined;
     try {
       source = await Source.open(peer, this.#options);
+      this.#open.add(source);
       for (let emptyReplies = 0; !this.#isOver() && emptyReplies < EMPTY_REPLIES_MAX; ) {
         const got = await this.#askOnce(peer, source);
         if (got === "bad") return;
@@ -252,21 +270,27 @@ class Fetch {
       this.#lastHave.set(peer, NOTHING);
       this.#restUntilMs.set(peer, Date.now() + FAILED_MS);
     } finally {
+      if (source !== undefined) this.#open.delete(source);
       source?.close();
     }
   }
 
   async #askOnce(peer: NodeId, source: Source): Promise<"some" | "none" | "bad"> {
     const state = this.#active.get(peer);
-    const wanted = this.#wantedFrom(peer);
-    for (const chunk of wanted) this.#asked.add(chunk);
+    const unasked = this.#wantedFrom(peer);
+    const overdue = unasked.length > 0 ? [] : this.#overdueFor(peer).filter((chunk) => this.#canGive(peer, chunk));
+    const isHedge = overdue.length > 0;
+    const wanted = isHedge ? overdue.slice(0, WANTED_PER_QUESTION) : unasked;
+    const requested = isHedge ? this.#hedged : this.#asked;
+    for (const chunk of wanted) requested.add(chunk);
     // Each chunk is released only once, because another peer may have been asked for it since.
     const reserved = new Set(wanted);
     const release = (chunk: number): void => {
-      if (reserved.delete(chunk)) this.#asked.delete(chunk);
+      if (reserved.delete(chunk)) requested.delete(chunk);
     };
     try {
-      const insist = this.#insistsAt(peer);
+      this.#awaited.set(peer, { chunks: reserved, sinceMs: Date.now() });
+      const insist = !isHedge && this.#insistsAt(peer);
       const noteProgress = (): void => {
         this.#progressMs = Date.now();
         if (!insist || !this.#isSage(peer)) this.#sharedMs = this.#progressMs;
@@ -279,7 +303,11 @@ class Fetch {
       if (found.chunks.some((chunk) => !wanted.includes(chunk))) return this.#rest(peer);
       for (const chunk of wanted) if (!coming.has(chunk)) release(chunk);
       for (const chunk of found.chunks) {
-        const good = await this.#partial.put(chunk, await source.chunk(noteProgress));
+        const sinceMs = Date.now();
+        const bytes = await source.chunk(noteProgress);
+        this.#chunkMs.set(peer, Date.now() - sinceMs);
+        this.#awaited.set(peer, { chunks: reserved, sinceMs: Date.now() });
+        const good = await this.#partial.put(chunk, bytes);
         release(chunk);
         if (!good) return this.#rest(peer);
         noteProgress();
@@ -288,8 +316,24 @@ class Fetch {
       }
       return found.chunks.length > 0 ? "some" : "none";
     } finally {
+      this.#awaited.delete(peer);
       for (const chunk of wanted) release(chunk);
     }
+  }
+
+  /** The chunks that wait for a much slower peer. A sage counts as fast at first, since it declines if it is busy. */
+  #overdueFor(peer: NodeId): readonly number[] {
+    const limitMs = slowAfterMs(this.#chunkMs.get(peer) ?? (this.#isSage(peer) ? 0 : UNMEASURED_CHUNK_MS));
+    return [...this.#awaited]
+      .filter(([other, { sinceMs }]) => Math.max(Date.now() - sinceMs, this.#chunkMs.get(other) ?? 0) > limitMs)
+      .flatMap(([, { chunks }]) => [...chunks])
+      .filter((chunk) => this.#partial.missing.has(chunk) && !this.#hedged.has(chunk));
+  }
+
+  #canGive(peer: NodeId, chunk: number): boolean {
+    const atRelay = this.#haveAtRelay(peer);
+    if (atRelay === undefined || hasBit(atRelay, chunk)) return false;
+    return hasBit(this.#active.get(peer)?.have ?? NOTHING, chunk);
   }
 
   /** The peer lies or has a broken disk, so others are used for a while. */
@@ -311,7 +355,9 @@ class Fetch {
     const free = [...this.#partial.missing].filter(
       (chunk) => !this.#asked.has(chunk) && hasBit(have, chunk) && !hasBit(atRelay, chunk),
     );
-    if (this.#isWhole(have) && Date.now() - this.#progressMs < AGAIN_MS * 4 && this.#othersCanGive()) return [];
+    // A sage decides for itself whether it has capacity to spare.
+    const isSpared = this.#isWhole(have) && !this.#isSage(peer);
+    if (isSpared && Date.now() - this.#progressMs < AGAIN_MS * 4 && this.#othersCanGive()) return [];
     return shuffled(free).slice(0, this.#isSage(peer) ? CHUNKS_WANTED_MAX : WANTED_PER_QUESTION);
   }
 

@@ -1,7 +1,7 @@
 /**
  * Uploads bundles to peers, a bounded number of answers at a time and in the order of the requests. Of the chunks that
  * a peer wants, it gets those that were sent least often. A chunk that was sent recently is left to the peers that got
- * it, and a sage gives each chunk once, unless a peer insists.
+ * it, unless a peer insists. A sage serves a few peers in full, and gives a crowd each chunk once.
  */
 import type { Connection, Stream } from "@libp2p/interface";
 import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
@@ -11,6 +11,7 @@ import type { Host } from "../network/host.ts";
 import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
 import { isLocal } from "../network/paths.ts";
 import type { BundleFiles, Holding } from "./bundle-files.ts";
+import { Demand } from "./demand.ts";
 import { Turns } from "./turns.ts";
 import { answer, bitsOf, BUNDLE_PROTOCOL, CHUNKS_PER_ANSWER, question, QUESTION_BYTES_MAX } from "./wire.ts";
 import { SpareCopies } from "./spare-copies.ts";
@@ -56,6 +57,7 @@ interface Given {
   /** Until when each chunk is left to the receiver of its first copy. */
   readonly spreadingUntilMs: Float64Array;
   readonly lately: Map<number, { count: number; sinceMs: number }>;
+  askedAtMs: number;
 }
 
 class Serving {
@@ -66,6 +68,7 @@ class Serving {
   readonly #isLocked: (bundle: Hash) => boolean;
   readonly #spareCopies = new SpareCopies();
   readonly #given = new Map<Hash, Given>();
+  readonly #demand = new Demand();
   readonly #turns = new Turns(UPLOADS_MAX);
 
   constructor(host: Host, files: BundleFiles, isSage: () => boolean, isLocked: (bundle: Hash) => boolean) {
@@ -88,7 +91,9 @@ class Serving {
         const asked = codec.decode(question, frame.subarray(), QUESTION_BYTES_MAX);
         if (asked === undefined) throw new Error("malformed question");
         const holding = await this.#files.holding(asked.bundle);
-        await this.#answer(frames, upload, this.#rationed(asked, holding, connection), holding);
+        const request = this.#rationed(asked, holding, connection);
+        const endRequest = request.wanted.length > 0 ? this.#demand.begin(connection.remotePeer.toString()) : undefined;
+        await this.#answer(frames, upload, request, holding).finally(endRequest);
       }
     } catch (error) {
       // The end of the stream is expected.
@@ -157,9 +162,10 @@ class Serving {
       const known = given.lately.get(chunk);
       return known === undefined || nowMs - known.sinceMs > GIVEN_WINDOW_MS ? 0 : known.count;
     };
+    const isIdle = this.#demand.isLow;
     const mayGive = (chunk: number): boolean =>
       this.#isSage()
-        ? given.times[chunk] === 0 || (asked.insist && nowMs >= (given.spreadingUntilMs[chunk] ?? 0))
+        ? isIdle || given.times[chunk] === 0 || (asked.insist && nowMs >= (given.spreadingUntilMs[chunk] ?? 0))
         : asked.insist || lately(chunk) < GIVEN_MAX;
     const chosen = [...new Set(asked.wanted)]
       .filter((chunk) => chunk < given.times.length && holding.has(chunk))
@@ -181,9 +187,17 @@ class Serving {
 
   #givenOf(bundle: Hash, chunks: number): Given {
     const known = this.#given.get(bundle);
-    if (known?.times.length === chunks) return known;
+    const askedAtMs = Date.now();
+    // Those who come after a pause are a new crowd, which must not depend on the links of the earlier one.
+    const isCurrent = known?.times.length === chunks && askedAtMs - known.askedAtMs <= GIVEN_WINDOW_MS;
+    if (isCurrent) return Object.assign(known, { askedAtMs });
     if (this.#given.size >= COUNTED_BUNDLES_MAX) this.#given.clear();
-    const made = { times: new Uint32Array(chunks), spreadingUntilMs: new Float64Array(chunks), lately: new Map() };
+    const made = {
+      times: new Uint32Array(chunks),
+      spreadingUntilMs: new Float64Array(chunks),
+      lately: new Map(),
+      askedAtMs,
+    };
     this.#given.set(bundle, made);
     return made;
   }

@@ -122,7 +122,7 @@ test("evaluator: a job that is cancelled while its process starts is not sent", 
   machine.onStart = () => {};
   const cancelling = new AbortController();
   await give(running("a"), cancelling);
-  assert.deepEqual([all[0].isHeld, all[0].args.slice(2)], [true, ["normal", ""]]);
+  assert.deepEqual([all[0].isHeld, all[0].args.slice(2)], [true, ["normal"]]);
   cancelling.abort();
   await all[0].say({ type: "ready" });
   assert.deepEqual(work(), ["()"]);

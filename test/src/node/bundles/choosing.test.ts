@@ -322,6 +322,20 @@ test("holding: a peer's chunks are counted for each bundle, and any failure is n
   assert.ok(connections.every(({ streams }) => streams[0].isAborted));
 });
 
+for (const count of [1, 30])
+  test(`fetching: a slow peer holds some of ${count} chunks: the sage is asked too, and the slow one is not awaited`, async (t) => {
+    // This draw puts the slow peer first.
+    const { fetch, time, wantedFrom } = fetching(
+      t,
+      count,
+      { sage: {}, slow: { bytesPerSecond: 5000 } },
+      { contestants: 2, random: 0 },
+    );
+    assert.equal(await fetch(), true);
+    assert.ok(wantedFrom("slow").length > 0);
+    assert.ok(time.elapsedMs() < 600, `${time.elapsedMs()} ms`);
+  });
+
 const SAGE = { reply: (usual, { insist }) => (insist ? usual : { ...usual, chunks: [] }) };
 
 for (const { situation, peers, contestants, fromMs, toMs } of [
@@ -358,8 +372,8 @@ async function serving(t, { read = async (chunk) => Uint8Array.of(chunk), isSage
     },
     () => isSage,
   );
-  const connection = connectionTo("peer", (stream) => host.serve(stream, connection));
-  async function open() {
+  async function open(name = "peer") {
+    const connection = connectionTo(name, (stream) => host.serve(stream, connection));
     const frames = framesOf(await connection.newStream("", {}), { maxDataLength: FRAME_BYTES });
     return async (wanted, more = {}) => {
       await frames.write(
@@ -405,12 +419,25 @@ test("serving: the four rarest chunks go first, and each twice in a minute unles
   assert.deepEqual([await given(upTo(5)), await given([1]), await given([1])], ["1230", "1", ""]);
 });
 
-test("serving: a sage gives each chunk once, and again only if a peer insists after it has had time to spread", async (t) => {
-  const { ask, time } = await serving(t, { isSage: true });
-  const given = async (wanted, more) => (await ask(wanted, more)).chunks.join("");
+test("serving: a sage repeats itself for two peers, but not for a third until they are done", async (t) => {
+  const { open, time } = await serving(t, { isSage: true });
+  const given = async (name) => (await (await open(name))([0])).chunks.length;
+  assert.deepEqual([await given("a"), await given("b"), await given("c")], [1, 1, 0]);
+  await time.pass(5_000);
+  assert.equal(await given("c"), 1);
+});
+
+test("serving: a sage gives a crowd each chunk once, and again only if a peer insists after it has had time to spread", async (t) => {
+  const { open, time } = await serving(t, { isSage: true });
+  async function given(wanted, more) {
+    for (const name of "ab") await (await open(name))([5]);
+    return (await (await open())(wanted, more)).chunks.join("");
+  }
   assert.deepEqual([await given(upTo(5)), await given(upTo(5)), await given([4], { insist: true })], ["0123", "4", ""]);
   await time.pass(20_000);
   assert.deepEqual([await given(upTo(5)), await given([4], { insist: true })], ["", "4"]);
+  await time.pass(61_000);
+  assert.equal(await given(upTo(5)), "0123", "a later crowd gets its own copy");
 });
 
 test("serving: what was given is remembered for 128 bundles", async (t) => {
