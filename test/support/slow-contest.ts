@@ -19,6 +19,10 @@ export interface Setup extends Line {
   readonly checkout?: string;
   /** The size of an extra test, which does not compress. */
   readonly testBytes?: number;
+  /** Each node's own line, the sage's first, instead of the common one. */
+  readonly lines?: readonly Line[];
+  /** Lines of contest.yaml, which must give the duration. */
+  readonly settings?: string;
 }
 
 export interface Sent {
@@ -62,12 +66,14 @@ export class SlowContest {
   /** Returns when everyone has joined over their line, and a first submission has its verdict. */
   async begin(): Promise<void> {
     const { contestants, checkout = path.join(import.meta.dirname, "../.."), testBytes = 0 } = this.#setup;
-    await this.hosts.shape(this.#setup);
+    const { lines, settings = "duration: 2h\n" } = this.#setup;
+    if (lines === undefined) await this.hosts.shape(this.#setup);
+    else for (const [index, line] of lines.entries()) await this.hosts.shape(line, [`n${index}`]);
     [this.#main = ""] = await bundled(checkout, [path.join(checkout, "bin/main.ts")], assert.ifError);
     const problem = { ...PACKAGE, "data/secret/2.in": `${randomLines(testBytes)}y\n`, "data/secret/2.ans": "hello\n" };
     const folder = await writeTree(path.join(this.#directory, "contest"), {
       ...Object.fromEntries(Object.entries(problem).map(([name, content]) => [`hello/${name}`, content])),
-      "contest.yaml": "name: Lines\nproblems: [hello]\nlanguages: [python3, cpp]\nregistration: open\nduration: 2h\n",
+      "contest.yaml": `name: Lines\nproblems: [hello]\nlanguages: [python3, cpp]\nregistration: open\n${settings}`,
     });
     const sage = this.#start(["sage", "--contest", folder, "--open-at", String(contestants), "--lead", "5"]);
     this.#invite = String((await sage.ready())["invite"]);
@@ -93,9 +99,14 @@ export class SlowContest {
     await eventually("the late joiner has the problem", hasProblem, LIMIT_MS);
   }
 
-  /** The contestants take turns. The program is correct, and padded with random comments. */
-  async submit(turn: number, bytes: number, language: keyof typeof PROGRAMS = "python3"): Promise<Sent> {
-    const { filename, comment, code } = PROGRAMS[language];
+  /** The contestants take turns. The program is correct by default, and padded with random comments. */
+  async submit(
+    turn: number,
+    bytes: number,
+    language: keyof typeof PROGRAMS = "python3",
+    code = PROGRAMS[language].code,
+  ): Promise<Sent> {
+    const { filename, comment } = PROGRAMS[language];
     const node = this.nodes[1 + (turn % this.#setup.contestants)] as NodeProcess;
     const source = btoa(randomLines(bytes, `${comment} `) + code);
     const atMs = performance.now();
@@ -112,10 +123,10 @@ export class SlowContest {
   }
 
   /** Ends and finalizes the contest as its organizer would, and returns the audit of its archive. */
-  async audit(): Promise<Ran> {
+  async audit(hasEnded = false): Promise<Ran> {
     const archive = path.join(this.#directory, "lines.dikast-archive");
     for (const command of [
-      ["contest", "end"],
+      ...(hasEnded ? [] : [["contest", "end"]]),
       ["contest", "finalize"],
       ["export", "--archive", archive],
     ]) {
