@@ -30,6 +30,7 @@ import { SOURCE_BYTES_MAX } from "../../protocol/model/limits.ts";
 import { mayBeAnswers, packAnswers } from "../support/answer-files.ts";
 import { problemNamed } from "../../protocol/model/swapped-problems.ts";
 import { warnUnknown } from "../support/unknown.ts";
+import { awaitStartingNode } from "../support/starting-node.ts";
 
 interface SubmitOptions extends SharedOptions {
   readonly problem?: string;
@@ -72,6 +73,7 @@ Examples:
       const problem =
         options.problem ?? command.error("error: required option '-p, --problem <problem>' not specified");
       const sourceLimit = async (): Promise<number | undefined> => {
+        await awaitStartingNode(options);
         const { problems, sourceLimits } = await withApi(options, async (api) => await api.call("outline", {}));
         return sourceLimits?.[problemNamed(problems, problem)?.id ?? ""];
       };
@@ -86,6 +88,7 @@ Examples:
         return solution;
       };
       const early = options.language === "text" || mayBeAnswers(files) ? undefined : await read();
+      await awaitStartingNode(options);
       await withApi(options, async (api) => {
         const { problems, contest, name: contestName } = await api.call("outline", {});
         const to = problemNamed(problems, problem);

@@ -134,3 +134,8 @@ test("printing: a request is readable, survives encoding and fits into a questio
   assert.deepEqual(decodePrintRequest(encodePrintRequest(wish)), wish);
   assert.equal(decodePrintRequest("May I print something?"), undefined);
 });
+
+test("warnings: the organizer's laptop is on battery: the dashboard says so", () => {
+  const text = "plug it in";
+  assert.deepEqual(warningsOf({ ...CALM, machines: [], batteryWarning: text }), [{ type: "battery", text }]);
+});

@@ -50,7 +50,7 @@ export interface NodeInfo {
   readonly problemsOpen: number;
   /** Null unless disk space is low. */
   readonly diskWarning: string | null;
-  /** Absent unless the node has stopped judging because the battery is low. */
+  /** Present if a host is unplugged, or a contestant has stopped judging because the battery is low. */
   readonly batteryWarning?: string;
   /** Absent unless stored data was found damaged. */
   readonly damage?: DamageView;

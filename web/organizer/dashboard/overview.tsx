@@ -196,6 +196,7 @@ function warningText(each: Warning): string {
     case "leaderless":
       return words.leaderless;
     case "disk":
+    case "battery":
       return each.text;
     case "minority":
       return words.minority(each.cluster + 1, each.there, each.members);

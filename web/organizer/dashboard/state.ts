@@ -7,7 +7,7 @@ import type { QuestionView } from "../../../sessions/index.ts";
 import { connection } from "../../events.ts";
 import { connectionsReply } from "../../network/connections.tsx";
 import { resource } from "../../resource.ts";
-import { clarifications, life, status, isJuryLink } from "../../state/contest.ts";
+import { clarifications, life, nodeInfo, status, isJuryLink } from "../../state/contest.ts";
 import { standings } from "../../state/standings.ts";
 import { warningsOf } from "./warnings.ts";
 import { isClass } from "../../state/classroom.ts";
@@ -116,6 +116,7 @@ export const warnings = computed(() => {
   return warningsOf({
     machines: all,
     diskWarning,
+    batteryWarning: nodeInfo.value?.batteryWarning,
     dependents,
     status: state,
     waitingSince: waitingSince.value,

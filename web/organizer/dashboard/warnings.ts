@@ -5,7 +5,7 @@ import type { Status } from "../../../sessions/index.ts";
 export type Warning =
   /** There is no central leader: nothing is received or judged. */
   | { readonly type: "leaderless" }
-  | { readonly type: "disk"; readonly text: string }
+  | { readonly type: "disk" | "battery"; readonly text: string }
   /** A cluster lacks a connected majority, so it cannot judge. */
   | { readonly type: "minority"; readonly cluster: number; readonly there: number; readonly members: number }
   /** An elected leader is not connected. */
@@ -26,6 +26,7 @@ export type Warning =
 interface Seen {
   readonly machines: readonly MachineView[];
   readonly diskWarning: string | null;
+  readonly batteryWarning?: string | undefined;
   readonly dependents?: number;
   readonly status: Pick<Status, "phase" | "central" | "upgrade" | "clockWarning">;
   /** When the oldest submission without a verdict was received. */
@@ -41,6 +42,7 @@ const SLOW_MS = 120_000;
 export function warningsOf({
   machines,
   diskWarning,
+  batteryWarning,
   status,
   waitingSince,
   now,
@@ -51,6 +53,7 @@ export function warningsOf({
   const isRunning = status.phase === "running";
   if (isRunning && status.central === null) found.push({ type: "leaderless" });
   if (diskWarning !== null) found.push({ type: "disk", text: diskWarning });
+  if (batteryWarning !== undefined) found.push({ type: "battery", text: batteryWarning });
   if (isRunning) found.push(...minorities(present));
   // Only a nearly full disk is urgent. Low space is shown on the Teams tab.
   const full = present.filter(({ disk }) => disk === "nearly-full").map(({ displayName }) => displayName);
