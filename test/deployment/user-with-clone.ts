@@ -53,10 +53,10 @@ export async function userWithClone({ node, npm }, work, system = "/") {
     ["--ro-bind", await pinnedNpm(npm), "/usr/local/lib/npm"],
     ["--symlink", "../lib/npm/bin/npm-cli.js", "/usr/local/bin/npm"],
     ["--bind", path.dirname(home), "/home", "--chdir", `${HOME}/${CLONE}`],
-    // bwrap covers parts of /proc, and dikast could then not confine programs as it does on a real machine.
-    ["unshare", "--mount-proc"],
   ].flat();
-  const shell = ["setpriv", "--reuid=1000", "--regid=1000", "--clear-groups", "--inh-caps=-all", "sh", "-c"];
+  const asUser = ["setpriv", "--reuid=1000", "--regid=1000", "--clear-groups", "--inh-caps=-all"];
+  // bwrap covers parts of /proc, and dikast could then not confine programs as it does on a real machine.
+  const shell = ["unshare", "--mount-proc", ...asUser, "sh", "-c"];
   const plain = { HOME, PATH: "/usr/local/bin:/usr/bin", LANG: "C.UTF-8" };
   const runner = (options, environment) => (command) =>
     startWith(work, [...container, ...options, ...shell, command], { ...plain, ...environment }, COMMAND_MS_MAX);
