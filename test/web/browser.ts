@@ -8,6 +8,7 @@ export const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
 /** For `test(…, { skip: NO_BROWSER })`. */
 export const NO_BROWSER = existsSync(CHROMIUM) ? false : `there is no ${CHROMIUM}`;
 
+const LAUNCHER = process.platform === "win32" ? CHROMIUM : path.join(import.meta.dirname, "chromium");
 const FLAGS = [
   "--no-sandbox",
   "--disable-background-networking",
@@ -24,16 +25,16 @@ const LOCAL_FLAGS = [...FLAGS, `--host-resolver-rules=${LOCAL_NAMES.map((name) =
 export async function startBrowser(...more: readonly string[]): Promise<Browser> {
   const shared = process.env["DIKAST_TEST_BROWSER"];
   if (shared !== undefined && more.length === 0) return await chromium.connect(shared);
-  return await chromium.launch({ executablePath: CHROMIUM, args: [...LOCAL_FLAGS, ...more] });
+  return await chromium.launch({ executablePath: LAUNCHER, args: [...LOCAL_FLAGS, ...more] });
 }
 
 export async function serveBrowser(): Promise<BrowserServer> {
-  return await chromium.launchServer({ executablePath: CHROMIUM, args: LOCAL_FLAGS, host: "127.0.0.1" });
+  return await chromium.launchServer({ executablePath: LAUNCHER, args: LOCAL_FLAGS, host: "127.0.0.1" });
 }
 
 /** Starts the browser through another command, such as the one that enters a network namespace. */
 export async function startBrowserThrough(through: readonly string[], script: string): Promise<Browser> {
-  writeFileSync(script, `#!/bin/sh\nexec ${through.join(" ")} ${CHROMIUM} "$@"\n`, { mode: 0o755 });
+  writeFileSync(script, `#!/bin/sh\nexec ${through.join(" ")} "${LAUNCHER}" "$@"\n`, { mode: 0o755 });
   return await chromium.launch({ executablePath: script, args: FLAGS });
 }
 
