@@ -135,7 +135,7 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
     await teacher.goto(laptop.pageOf(homework.contest));
     await teacher.getByText("This contest is open only for reading.").waitFor();
     await teacher.getByRole("navigation").getByRole("link", { name: "Results" }).click();
-    await teacher.getByText("Choose a download").click();
+    await teacher.locator(".end-exports").evaluate((menu) => (menu.open = true));
     const grades = teacher.waitForEvent("download");
     await teacher
       .getByRole("button", { name: /^Download grades/ })

@@ -13,7 +13,7 @@ import { juryTexts } from "../../texts/en/organizer/jury.ts";
 
 const KINDS: readonly DownloadKind[] = ["archive", "submissions", "html", "csv", "tsv", "json", "feed"];
 
-/** `children` are further exports. */
+/** The menu opens once exporting is the next step. `children` are further exports. */
 export function Files({ isNext, children }: { readonly isNext: boolean; readonly children: ComponentChildren }) {
   const words = endTexts().files;
   const uncollected = life.value?.uncollected ?? 0;
@@ -22,8 +22,8 @@ export function Files({ isNext, children }: { readonly isNext: boolean; readonly
   const level = status.value?.secrecy?.level;
   const isEncrypted = isFrozen && (level === "organizers" || level === "solvers");
   return (
-    <details class="end-exports">
-      <summary class={isNext ? "button primary" : "button"}>
+    <details class="end-exports" open={isNext || undefined}>
+      <summary class="button">
         {words.menu}
         <Icon name="down" />
       </summary>

@@ -106,6 +106,7 @@ test("the end of a contest: every step by its clicks", { skip: NO_BROWSER }, asy
   await t.test(
     "files: the scoreboard as a table, and an archive that the command on the page of thanks checks",
     async () => {
+      await page.locator(".end-exports[open]").waitFor();
       const archive = await steps.save(user, "Archive");
       const place = path.join(hall.at("."), archive.suggestedFilename());
       await archive.saveAs(place);
