@@ -23,7 +23,7 @@ import { writeTree } from "../support/trees.ts";
 const SEED = Number(process.env["SEED"] ?? 1);
 const WALKS = Number(process.env["WALKS"] ?? 2);
 const STEPS = 25;
-const RELEASES = ["2971946", "55a38c2", "780ddfc", "7d256bc", "23db08c", "f2bfc31", "85cd43f"];
+const RELEASES = ["23a96d0", "2971946", "55a38c2", "780ddfc", "7d256bc", "23db08c", "f2bfc31", "85cd43f"];
 
 async function host(root, folder, options = {}) {
   let printed = "";

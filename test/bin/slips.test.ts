@@ -240,3 +240,24 @@ test(`one slip: the contest is judged as before, or the check names it (seed ${S
   assert.ok(silent.length === 0, silent.join("\n"));
   assert.ok(changed > COUNT / 3);
 });
+
+test("one slip: those that the check once missed are named", async (t) => {
+  const folder = `${await temporaryDirectory(t)}/cup`;
+  const [listed, files] = CONTESTS;
+  for (const [from, to, kept] of [
+    ["points/include", "include"],
+    ["points/include/python3/helper.py", "points/include/helper.py"],
+    ["split/problem.yaml", "split/rpoblem.yaml"],
+    ["split/problem.yaml", "problem.yaml"],
+    ["older/data/secret", "older/data/seecret"],
+    ["points/data/secret/hard", "points/data/secret/hard2", files],
+  ]) {
+    const { findings } = await checked(folder, { ...kept, ...moved(files, from, to) });
+    assert.ok(
+      findings.some(({ file }) => isIn(file, to)),
+      to,
+    );
+  }
+  const { page } = await checked(folder, { ...listed, "contest.yaml": `${listed["contest.yaml"]}  - split\n` });
+  assert.equal(page.problems.length, 3);
+});

@@ -28,6 +28,7 @@ test("setup: clicks during a slow save all count, and the rules are summed up", 
   const rules = page.getByRole("dialog").getByRole("definition");
   await rules.getByText("points (IOI)").waitFor();
   assert.match(await rules.nth(1).innerText(), /^C\+\+[^,]*, Python[^,]*$/);
+  await rules.getByText(/^2 tests, .*compares words/).waitFor();
   await checkView(page, "setup-summary");
 
   await page.keyboard.press("Escape");
