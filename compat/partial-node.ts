@@ -19,6 +19,7 @@ type Others =
   | "connectivity"
   | "explain"
   | "forBrowsers"
+  | "uplink"
   | "isReadOnly"
   | "isWarmingUp"
   | "limits"

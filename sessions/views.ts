@@ -167,6 +167,8 @@ export interface SubmissionView {
   /** For a guest at a secret level, in hex: its frozen verdict and its test details. The browser decrypts them. */
   readonly sealedVerdict?: string;
   readonly sealedDetail?: string;
+  /** A guest's page gets this in lists and events instead, and reads the submission when it shows the detail. */
+  readonly detailId?: string;
   readonly sealedOverride?: { readonly at: Instant; readonly box: string };
   /**
    * For this node's submissions, while too few machines are available to receive or judge it: a sentence that says so.

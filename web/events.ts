@@ -29,6 +29,7 @@ const ANSWER_MS = 400;
 const listeners = new Set<Listener>();
 let channel: BroadcastChannel | undefined;
 let lastHello: Hello | undefined;
+let lastStatements: PageEvent | undefined;
 let isListening = false;
 
 /** True if this tab holds the connection. It also does the work that only one tab should do. */
@@ -62,7 +63,7 @@ export function startEvents(): void {
   channel.addEventListener("message", ({ data }: MessageEvent<Message>) => {
     if (data.type === "event") receive(data.event);
     else if (data.type === "lost") connection.value = "lost";
-    else if (isListening) channel?.postMessage(state());
+    else if (isListening) for (const message of state()) channel?.postMessage(message);
   });
   channel.postMessage({ type: "who" } satisfies Message);
   leadTabs(scoped("dikast-events"), () => {
@@ -78,10 +79,9 @@ export function startEvents(): void {
   }, ANSWER_MS);
 }
 
-function state(): Message {
-  return connection.value === "open" && lastHello !== undefined
-    ? { type: "event", event: lastHello }
-    : { type: "lost" };
+function state(): readonly Message[] {
+  if (connection.value !== "open" || lastHello === undefined) return [{ type: "lost" }];
+  return [lastHello, lastStatements].flatMap((event) => (event === undefined ? [] : [{ type: "event", event }]));
 }
 
 function receive(event: PageEvent): void {
@@ -89,8 +89,10 @@ function receive(event: PageEvent): void {
     // The bare address may mean another contest tomorrow, so the page moves to its contest's own.
     if (BASE === "" && event.base !== undefined) return location.replace(event.base + withoutBase(location.pathname));
     lastHello = event;
+    lastStatements = undefined;
     connection.value = "open";
   }
+  if (event.type === "statements") lastStatements = event;
   notifyListeners(event);
 }
 

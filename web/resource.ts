@@ -4,6 +4,7 @@ import { onEvent, retryLater } from "./events.ts";
 import { call, isUnreachable, type Name, type NodeError, type ReplyOf, type RequestOf, UNREACHABLE } from "./node.ts";
 import { ReadTimeout } from "./read-timeout.ts";
 import { setWaiting } from "./state/waiting.ts";
+import { guest } from "./state/guest.ts";
 
 export interface Resource<T> {
   /** Null until loaded. Reading it subscribes the component and triggers the first request. */
@@ -23,6 +24,9 @@ export interface Resource<T> {
   /** Cancels a request in flight, and stops following the node's changes. */
   close(): void;
 }
+
+/** Other people's actions change these, and a guest's hidden tab reads them only when it is shown again. */
+const ONLY_IF_VISIBLE = /^(board|standings|peers|disputes)/;
 
 /** `const peers = resource("peers", {})`, then `peers.value?.peers` in a component. */
 export function resource<N extends Name>(name: N, request: RequestOf<N> | (() => RequestOf<N>)): Resource<ReplyOf<N>> {
@@ -72,6 +76,7 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
     return reading !== undefined;
   };
 
+  const onShown = (): void => void reload();
   const stop = onEvent((event) => {
     if (!isNeeded) return;
     if (isEarly && event.type === "hello") {
@@ -84,7 +89,9 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
       (event.type === "hello" && event.state !== "starting") ||
       (event.type === "changed" && (event.what as readonly Name[]).includes(name))
     ) {
-      void reload();
+      if (guest.peek() !== null && document.hidden && ONLY_IF_VISIBLE.test(name))
+        document.addEventListener("visibilitychange", onShown, { once: true, signal: closed.signal });
+      else void reload();
     }
   });
 

@@ -40,6 +40,8 @@ import { draftsIn, keeperFor, sendDrafts } from "./sending-drafts.ts";
 import { signOut, switchTo } from "./sign-out.ts";
 import { undeliveredWork } from "./undelivered.ts";
 import { retrying } from "./retrying.ts";
+import { KnownReplies } from "./replies.ts";
+import { Statements } from "./statements.ts";
 
 export type { Checked } from "./log-checker.ts";
 export type { HostStatus } from "./hosts.ts";
@@ -53,7 +55,7 @@ export interface GuestOptions {
   readonly storage: GuestStorage;
   /** Set to false to skip verifying verdicts. */
   readonly checks?: boolean;
-  /** Asks hosts to leave other teams' submissions out of the events. Their `hello` says whether they do. */
+  /** Asks hosts for only what a page shows (docs/internals/browsers.md). Their `hello` says whether they agree. */
   readonly isPaged?: boolean;
   /** Gives the address of one more host, which is asked only if no other answers. */
   readonly lastResort?: () => Promise<string>;
@@ -88,6 +90,8 @@ export interface Guest extends Transport {
   readonly unsent: ReadonlySignal<readonly SubmissionView[]>;
   /** The verification result of each of the guest's verdicts, by submission id. */
   readonly checked: ReadonlySignal<ReadonlyMap<string, Checked>>;
+  /** A tab that does not hold the stream passes the other tab's events to it. */
+  readonly statements: Statements;
   /** Looks for a host. A failure is ignored, because every request connects again. */
   connect(): void;
   /** @throws NodeError with the sage's reason (`DIKAST_REJECTED_NAME_TAKEN`, …) */
@@ -123,6 +127,9 @@ export interface Guest extends Transport {
 /** The prefix of a text that is encrypted for this guest, in hex (`sessions/guests/view.ts`). */
 const SEALED = /^sealed:((?:[0-9a-f]{2})*)$/;
 
+/** Every page reads these at the start, and a statement can be shown without them. */
+const CAN_WAIT: ReadonlySet<string> = new Set(["life", "rules", "run-kit", "standings"]);
+
 /** A whole class registers at once, so a busy host is retried with backoff. */
 const REGISTER_MS_MAX = 60_000;
 
@@ -151,6 +158,10 @@ class BrowserGuest implements Guest {
     void this.#store.revision.value;
     return this.#store.unlogged().flatMap(({ view }) => view ?? []);
   });
+  readonly statements: Statements;
+  readonly #replies = new KnownReplies();
+  /** Resolves when it is this page's turn after the start, or after its host has gone. */
+  #turn: Promise<void> | undefined;
   readonly #checks: boolean;
   readonly #isPaged: boolean;
   readonly #store: GuestStore;
@@ -179,6 +190,9 @@ class BrowserGuest implements Guest {
     const brought = takeKeyFromAddress();
     if (brought !== undefined) this.#store.saveKey(knownKey(brought));
     this.#hosts = new Hosts(address, this.#store, (connection) => this.#entered(connection), lastResort);
+    this.statements = new Statements((name) =>
+      this.status.peek().hasSwitchedHost ? undefined : `${address}/sealed/${name}?contest=${this.#store.contest}`,
+    );
     this.#outbox = new GuestOutbox(this.#hosts, this.#store);
     this.#keeper = new CopyKeeper(this.#store, this.#outbox, (name) => {
       if (this.name.peek() !== null || this.isReset.peek()) return;
@@ -200,9 +214,15 @@ class BrowserGuest implements Guest {
       source: async ({ submission }) => await this.#source(submission),
       status: async (request, _onProgress, stop) =>
         await this.#hosts.ask(async (host) => {
-          const { status } = (await host.read("status", request, stop)) as ReplyOf<"status">;
+          const { status } = (await this.#readAt(host, "status", request, stop)) as ReplyOf<"status">;
           return { type: "status", status: this.#status(status, host) };
         }, stop),
+      problems: async (request, _onProgress, stop) =>
+        this.statements.withOpened((await this.#read("problems", request, stop)) as ReplyOf<"problems">),
+      "problem-page": async (request, _onProgress, stop) => {
+        const page = await this.statements.page(request.problem);
+        return page === undefined ? await this.#read("problem-page", request, stop) : { type: "problem-page", page };
+      },
       submissions: async (request, _onProgress, stop) => {
         const reply = (await this.#read("submissions", request, stop)) as ReplyOf<"submissions">;
         return { type: "submissions", submissions: this.#withUnsent(this.#openAll(reply.submissions)) };
@@ -394,7 +414,18 @@ class BrowserGuest implements Guest {
   }
 
   async #read(name: Name, request: object, stop?: AbortSignal): Promise<unknown> {
-    return await this.#hosts.ask(async (host) => await host.read(name, request, stop), stop);
+    if (CAN_WAIT.has(name)) await this.#turn;
+    return await this.#hosts.ask(async (host) => await this.#readAt(host, name, request, stop), stop);
+  }
+
+  async #readAt(host: HostConnection, name: Name, request: object, stop?: AbortSignal): Promise<unknown> {
+    const send = async (body: object): Promise<unknown> => await host.read(name, body, stop);
+    return await (this.#isPaged ? this.#replies.read(name, request, send) : send(request));
+  }
+
+  #drawTurn(): void {
+    const waitMs = this.#hosts.spreadMs();
+    if (waitMs > 0) this.#turn = new Promise((resolve) => setTimeout(resolve, waitMs));
   }
 
   async #try(request: RequestOf<"try">, onProgress: OnProgress, stop?: AbortSignal): Promise<unknown> {
@@ -468,6 +499,7 @@ class BrowserGuest implements Guest {
   listen(onEvent: (event: PageEvent) => void, onLost: () => void): () => void {
     const left = new AbortController();
     const listening = async (): Promise<void> => {
+      if (this.#turn !== undefined) await this.#turn;
       const host = await this.#hosts.connect();
       const watch = this.#hosts.watch(
         host,
@@ -475,9 +507,12 @@ class BrowserGuest implements Guest {
         () => this.#workReport(),
       );
       let wasRunning = false;
+      let wasWaiting = false;
       const handle = (event: PageEvent): void => {
         if (event.type === "status") {
           if (wasRunning && event.status.phase === "ended") watch.report();
+          if (wasWaiting && event.status.phase === "running") this.#drawTurn();
+          wasWaiting = event.status.phase === "waiting";
           wasRunning = event.status.phase === "running";
         }
         onEvent(this.#onEvent(event, host));
@@ -493,7 +528,9 @@ class BrowserGuest implements Guest {
       }
     };
     const ended = (): void => {
-      if (!left.signal.aborted) onLost();
+      if (left.signal.aborted) return;
+      this.#drawTurn();
+      onLost();
     };
     listening().then(ended, ended);
     return () => left.abort();
@@ -503,6 +540,7 @@ class BrowserGuest implements Guest {
     // This ends the stream, and entering again brings the reason.
     if (event.type === "ended" && event.code === "DIKAST_LOGIN_REFUSED") throw new NodeError(event.code, event.message);
     this.#outbox.handle(event, host);
+    this.statements.handle(event);
     if (event.type === "status") this.#keeper.onPhase(event.status.phase);
     if (event.type === "ended" && event.code === "DIKAST_LOGIN_RESET") {
       this.isReset.value = true;
@@ -578,6 +616,7 @@ class BrowserGuest implements Guest {
 
   async #enterAgain(): Promise<void> {
     this.#verdicts.forget();
+    this.statements.forget();
     this.#hosts.disconnect();
     await retrying(async () => await this.#hosts.connect());
   }

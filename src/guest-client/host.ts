@@ -1,6 +1,6 @@
 /** A guest's session with one host. */
 import type { GuestOperations, GuestReplyOf, GuestRequestOf } from "../api/operations/guests.ts";
-import type { LoginRefusal, PageEvent } from "../api/operations/index.ts";
+import type { LoginRefusal, PageEvent, StreamEvent } from "../api/operations/index.ts";
 import { type ContestId, type NodeId, parseHash } from "../../protocol/model/ids.ts";
 import { sealPayload } from "../../protocol/model/sealed-box.ts";
 import { authority, AUTHORITY_BYTES_MAX, Seats } from "../../protocol/model/messages/authority.ts";
@@ -11,6 +11,9 @@ import { answerIn, UNREACHABLE, linesOf, NodeError, reading } from "./transport.
 import { fromBase64, toBase64 } from "../../protocol/model/base64.ts";
 import { type GuestKey, secretBytes } from "./key.ts";
 import { entryTo } from "./messages.ts";
+import { applyPatch } from "../../protocol/model/json-patch.ts";
+import { logRoutine } from "../../system/errors/index.ts";
+import type { Status } from "../../sessions/index.ts";
 
 /** A host that is switched off never answers, but one that a whole class enters at once is slow. */
 export const ENTER_MS_MAX = 20_000;
@@ -69,18 +72,21 @@ export class HostConnection {
     this.#session = entered.session;
   }
 
-  /** `wanted` is the expected contest id, or null for any. @throws NodeError */
+  /** `wanted` is the expected contest id, or null for any. `earlier` saves sending the manifest. @throws NodeError */
   static async enter(
     address: string,
     keyFor: (contest: string) => GuestKey,
     wanted: string | null,
     device = "",
+    earlier?: Pick<Invitation, "contest" | "manifest">,
   ): Promise<HostConnection> {
     const endpoint = { address, contest: wanted };
     const timeout = AbortSignal.timeout(ENTER_MS_MAX);
     try {
       const askedAt = Date.now();
-      const invitation = await post(endpoint, "", "invitation", {}, () => {}, timeout);
+      const known = earlier === undefined ? {} : { known: earlier.contest };
+      const sent = await post(endpoint, "", "invitation", known, () => {}, timeout);
+      const invitation = sent.manifest === "" ? { ...sent, manifest: earlier?.manifest ?? "" } : sent;
       const offsetMs = invitation.at - (askedAt + Date.now()) / 2;
       const contest = contestOf(invitation);
       if (wanted !== null && contest.id !== wanted)
@@ -148,6 +154,11 @@ export class HostConnection {
     return await this.ask(name as "log", request as { readonly from: number }, () => {}, signal);
   }
 
+  #confirm(id: string): void {
+    const body = JSON.stringify({ id, at: Date.now() });
+    fetch(urlOf(this.#endpoint, "echo"), { method: "POST", body }).catch(logRoutine("confirm a probe"));
+  }
+
   /** Resolves when the stream ends or `signal` aborts. */
   async listen(onEvent: (event: PageEvent) => void, signal: AbortSignal, isPaged = false): Promise<void> {
     // Older browsers lack `AbortSignal.any`.
@@ -163,16 +174,23 @@ export class HostConnection {
     try {
       signal.throwIfAborted();
       const headers = { "x-dikast": this.#session };
-      const request = fetch(urlOf(this.#endpoint, "events") + (isPaged ? "&paged" : ""), {
+      const request = fetch(urlOf(this.#endpoint, "events") + (isPaged ? "&paged&patches" : ""), {
         headers,
         signal: stop.signal,
       });
       const response = await reading(request, signal);
       if (!response.ok) await answerIn(response, () => {}, signal);
+      let status: Status | undefined;
       for await (const line of linesOf(response, signal)) {
         clearTimeout(timer);
         timer = setTimeout(onSilence, SILENCE_MS_MAX);
-        if (line.startsWith("data: ")) onEvent(JSON.parse(line.slice(6)) as PageEvent);
+        if (!line.startsWith("data: ")) continue;
+        let event = JSON.parse(line.slice(6)) as StreamEvent;
+        if (event.type === "status-patch")
+          event = { type: "status", status: applyPatch(status, event.patch) as Status };
+        if (event.type === "status") status = event.status;
+        if (event.type === "probe") this.#confirm(event.id);
+        else onEvent(event);
       }
     } finally {
       // After an error the stream is still open, and a browser has only six connections per host.

@@ -40,6 +40,7 @@ export class Hosts {
   #connecting: Promise<HostConnection> | undefined;
   #known: HostConnection | undefined;
   #last: string;
+  #spreadMs = 0;
 
   /** If the contest was not named, the first host that answers decides it. */
   readonly #keyFor = (contest: string): GuestKey => {
@@ -72,6 +73,11 @@ export class Hosts {
   /** Returns the last connection even if it is lost, because its contest data stays valid. @throws NodeError */
   async known(): Promise<HostConnection> {
     return this.#known ?? (await this.connect());
+  }
+
+  /** A random wait for what every page would do at the same moment. It is zero in a class, and at most 13 s. */
+  spreadMs(): number {
+    return Math.random() * this.#spreadMs;
   }
 
   /** Stands in for the last connection until a host answers. */
@@ -127,6 +133,7 @@ export class Hosts {
       aloneMs = Math.min(Math.max(ALONE_WATCH_MS, waitMs), WATCH_MS);
       crowdMs = Math.min(waitMs, WATCH_MS);
       heardAt = at;
+      this.#spreadMs = Math.max(0, crowdMs - ALONE_WATCH_MS) / 2;
       connection.measureClock(askedAt, at);
       this.#store.saveHosts([host, ...others]);
       this.status.value = { ...this.status.peek(), host: this.#reached(host), others };
@@ -174,7 +181,13 @@ export class Hosts {
 
   async #enter(address: string): Promise<HostConnection> {
     const { contest, memory } = this.#store;
-    const connection = await HostConnection.enter(address, this.#keyFor, contest, memory.device());
+    const connection = await HostConnection.enter(
+      address,
+      this.#keyFor,
+      contest,
+      memory.device(),
+      this.#known?.invitation,
+    );
     connection.contest = withKnownTransfers(memory, connection.contest, connection.invitation.authorities);
     return connection;
   }

@@ -372,7 +372,9 @@ export class GuestOutbox {
       this.#endsAt = event.status.endsAt;
     }
     // This event also comes when someone else's submission gets its attested time, which is often in a rush.
-    if (event.type !== "changed" || !event.what.includes("life") || !this.#hasFailed) return;
+    const isLifeStale = event.type === "changed" && event.what.includes("life");
+    const hasChanged = isLifeStale || (event.type === "notice" && event.notice.type === "contest-changed");
+    if (!hasChanged || !this.#hasFailed) return;
     this.#hasFailed = false;
     void this.presentAgain(host);
   }

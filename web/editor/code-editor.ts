@@ -240,3 +240,6 @@ export class CodeEditor {
     });
   }
 }
+
+// A guest's page loads the grammars in the lobby.
+export { grammarOf };

@@ -12,6 +12,8 @@ import { logFailure } from "../../system/errors/index.ts";
 import { retrying } from "../../src/guest-client/retrying.ts";
 import { NodeError, reading, UNREACHABLE } from "../../src/guest-client/transport.ts";
 import { withBase } from "../base.ts";
+import { fromBase64 } from "../../protocol/model/base64.ts";
+import { guest } from "../state/guest.ts";
 
 // Statements and figures are small enough to be drawn without a worker.
 Object.assign(globalThis, { pdfjsWorker: { WorkerMessageHandler } });
@@ -26,7 +28,9 @@ const PIXELS_MAX = 16_000_000;
 /** Each drawn page takes about 15 MB. */
 const PAGES_MAX = 30;
 
-async function download(url: string): Promise<ArrayBuffer> {
+async function download(url: string): Promise<ArrayBuffer | Uint8Array> {
+  const early = await guest.peek()?.statements.picture(url.slice(url.indexOf("/files/")));
+  if (early !== undefined) return fromBase64(early);
   const response = await reading(fetch(url), undefined);
   if (response.status >= 500) throw new NodeError(UNREACHABLE, response.statusText);
   return await reading(response.arrayBuffer(), undefined);

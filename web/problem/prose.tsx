@@ -8,6 +8,8 @@ import { withBase } from "../base.ts";
 import { retryLater } from "../events.ts";
 import { humanLanguage } from "../texts/index.ts";
 import { SampleView } from "./samples.tsx";
+import { guest } from "../state/guest.ts";
+import type { Guest } from "../../src/guest-client/index.ts";
 
 interface ProseProps {
   readonly page: ProblemPage;
@@ -22,11 +24,30 @@ export function placedSamples(html: string): ReadonlySet<number> {
 /** A template is inert, so no image is requested before its path has the prefix. */
 function parsed(html: string): DocumentFragment {
   const { content } = Object.assign(document.createElement("template"), { innerHTML: html });
+  const self = guest.peek();
+  if (self !== null) void loadInTurn(content.querySelectorAll('img[src^="/files/"]'), self);
   for (const attribute of ["src", "href", "data-pdf"])
     for (const each of content.querySelectorAll(`[${attribute}^="/files/"]`))
       each.setAttribute(attribute, withBase(each.getAttribute(attribute) ?? ""));
   for (const formula of content.querySelectorAll('math:not([display="block"])')) keepWithPunctuation(formula);
   return content;
+}
+
+/**
+ * Uses the pictures that came in the lobby, and requests the others one at a time. On a full line they would otherwise
+ * hold all of the browser's connections, and a submission would wait for them.
+ */
+async function loadInTurn(pictures: Iterable<HTMLImageElement>, { statements }: Guest): Promise<void> {
+  const addresses = new Map(Array.from(pictures, (picture) => [picture, picture.getAttribute("src") ?? ""]));
+  for (const picture of addresses.keys()) picture.removeAttribute("src");
+  for (const [picture, address] of addresses) {
+    const early = await statements.picture(address);
+    if (!picture.isConnected) return;
+    // Browsers recognize a raster format by its content.
+    const type = /\.svg$/i.test(address) ? "svg+xml" : "png";
+    picture.src = early === undefined ? withBase(address) : `data:image/${type};base64,${early}`;
+    await new Promise((resolve) => ["load", "error"].forEach((name) => picture.addEventListener(name, resolve)));
+  }
 }
 
 /** Removes the match from a text node and returns it. */

@@ -7,6 +7,7 @@ import { SandboxError, type ToolchainFile, type ToolchainManifest } from "../../
 import { toHex } from "../../protocol/model/bytes.ts";
 import type { Language } from "../../protocol/model/language.ts";
 import { LargeStorage } from "./storage.ts";
+import { downloadRest, fetchInTurn, type Resumable } from "../../src/guest-client/download.ts";
 
 export interface Download {
   readonly language: Language;
@@ -20,14 +21,14 @@ interface StoredManifest {
 }
 
 /** The prefixes of the storage's keys. */
-const [MANIFEST, FILE, KEPT] = ["manifest ", "file ", "kept "];
+const [MANIFEST, FILE, KEPT, PARTIAL] = ["manifest ", "file ", "kept ", "partial "];
 /** Enough for all languages of two contests. Files that none of them names are removed. */
 const MANIFESTS_MAX = 16;
 /** How long a manifest that is already here waits for a newer one. */
 const REFRESH_MS_MAX = 3_000;
-/** A host that serves others says so, and is asked again after about this long. */
-const BUSY_RETRY_MS = 4_000;
-const STALLED_MS = 60_000;
+const SAVE_EVERY_MS = 10_000;
+/** The editor must stay responsive while a large file is checked. */
+const HASHING_MS_MAX = 30;
 
 export class Toolchains {
   readonly downloading = signal<Download | null>(null);
@@ -96,7 +97,11 @@ export class Toolchains {
   async #fetchManifest(url: string): Promise<ToolchainManifest> {
     const stored = await this.#storage.get<StoredManifest>(MANIFEST + url);
     try {
-      const response = await get(url, () => stored && AbortSignal.timeout(REFRESH_MS_MAX), "no-cache");
+      const response = await fetchInTurn(url, () => ({
+        signal: stored === undefined ? null : AbortSignal.timeout(REFRESH_MS_MAX),
+        cache: "no-cache",
+        priority: "low",
+      }));
       const manifest = (await response.json()) as ToolchainManifest;
       await this.#storage.put(MANIFEST + url, { manifest, usedMs: Date.now() } satisfies StoredManifest);
       return manifest;
@@ -116,13 +121,14 @@ export class Toolchains {
     const missing = await this.#missing(manifest);
     const totalBytes = missing.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
     let doneBytes = 0;
-    const advance = (bytes: number): void => {
-      this.downloading.value = { language: manifest.language, doneBytes: (doneBytes += bytes), totalBytes };
+    const onProgress = (bytes: number): void => {
+      this.downloading.value = { language: manifest.language, doneBytes: doneBytes + bytes, totalBytes };
     };
     try {
       for (const file of missing) {
-        advance(0);
-        await this.#storage.put(FILE + file.name, await fetchChecked(this.#url + file.name, file, advance, stop));
+        onProgress(0);
+        await this.#downloadFile(file, { continues: doneBytes > 0, onProgress, signal: stop });
+        doneBytes += file.sizeBytes;
       }
     } catch (error) {
       stop?.throwIfAborted();
@@ -134,6 +140,36 @@ export class Toolchains {
     }
   }
 
+  /** What has arrived is saved from time to time, so a reload or another problem does not start over. */
+  async #downloadFile(file: ToolchainFile, how: Pick<Resumable, "continues" | "onProgress" | "signal">): Promise<void> {
+    const { name, sizeBytes } = file;
+    const saved = await (await this.#storage.get<Blob>(PARTIAL + name))
+      ?.arrayBuffer()
+      .catch(logRoutine("resume a download"));
+    const parts = saved === undefined ? [] : [new Uint8Array(saved)];
+    const save = async (): Promise<void> => await this.#storage.put(PARTIAL + name, new Blob(parts));
+    const saving = setInterval(() => void save(), SAVE_EVERY_MS);
+    try {
+      await downloadRest({ ...how, url: this.#url + name, sizeBytes, parts });
+    } catch (error) {
+      await save();
+      throw error;
+    } finally {
+      clearInterval(saving);
+    }
+    await this.#storage.delete(PARTIAL + name);
+    const hash = sha256.create();
+    let pausedMs = performance.now();
+    for (const part of parts) {
+      hash.update(part);
+      if (performance.now() - pausedMs < HASHING_MS_MAX) continue;
+      await new Promise((resolve) => setTimeout(resolve, 0));
+      pausedMs = performance.now();
+    }
+    if (toHex(hash.digest()) !== file.sha256) throw new Error("a file is incomplete or damaged");
+    await this.#storage.put(FILE + name, new Blob(parts));
+  }
+
   async #prune(): Promise<void> {
     const stored: (StoredManifest & { readonly url: string })[] = [];
     for (const url of await this.#storage.names(MANIFEST)) {
@@ -143,42 +179,9 @@ export class Toolchains {
     stored.sort((one, other) => other.usedMs - one.usedMs);
     for (const { url } of stored.splice(MANIFESTS_MAX)) await this.#storage.delete(MANIFEST + url);
     const used = new Set(stored.flatMap(({ manifest }) => manifest.files.map(({ name }) => name)));
-    for (const name of await this.#storage.names(FILE)) if (!used.has(name)) await this.#storage.delete(FILE + name);
+    for (const kind of [FILE, PARTIAL])
+      for (const name of await this.#storage.names(kind)) if (!used.has(name)) await this.#storage.delete(kind + name);
   }
-}
-
-/** Waits while the server is busy. `stop` gives the signal of each attempt. */
-async function get(url: string, stop: () => AbortSignal | undefined, cache: RequestCache): Promise<Response> {
-  for (;;) {
-    const response = await fetch(url, { signal: stop() ?? null, cache, priority: "low" });
-    if (response.ok) return response;
-    await response.body?.cancel();
-    if (response.status !== 429) throw new Error(`the server answered ${response.status}`);
-    await new Promise((resolve) => setTimeout(resolve, BUSY_RETRY_MS * (0.5 + Math.random())));
-  }
-}
-
-async function fetchChecked(
-  url: string,
-  file: ToolchainFile,
-  onBytes: (count: number) => void,
-  stop: AbortSignal | undefined,
-): Promise<Blob> {
-  const reader = (await get(url, () => stop, "no-store")).body!.getReader();
-  const hash = sha256.create();
-  const parts: Uint8Array<ArrayBuffer>[] = [];
-  for (let sizeBytes = 0; sizeBytes <= file.sizeBytes; ) {
-    const stalled = setTimeout(() => void reader.cancel(), STALLED_MS);
-    const { value } = await reader.read().finally(() => clearTimeout(stalled));
-    if (value === undefined) break;
-    hash.update(value);
-    parts.push(value);
-    sizeBytes += value.length;
-    onBytes(value.length);
-  }
-  await reader.cancel();
-  if (toHex(hash.digest()) !== file.sha256) throw new Error("a file is incomplete or damaged");
-  return new Blob(parts);
 }
 
 function failure(cause: unknown): SandboxError {

@@ -44,7 +44,7 @@ export const ended = signal<string | null>(null);
 export const starting = signal<readonly Step[]>([]);
 
 const statusReply = resource("status", {});
-const problemsReply = resource("problems", {});
+export const problemsReply = resource("problems", {});
 const lifeReply = resource("life", {});
 const clarificationsReply = resource("clarifications", {});
 /** The node's identity, the problems' points and the judge's cost per millisecond. */

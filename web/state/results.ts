@@ -14,6 +14,7 @@ export interface Judged {
   readonly awardedMicros?: number;
   readonly override?: object;
   readonly language?: string;
+  readonly detailId?: string;
   readonly testsDone?: number | null;
   readonly tests?: readonly { readonly verdict: Verdict }[] | null;
 }
@@ -27,6 +28,7 @@ export function describeResult({
   language,
   tests,
   testsDone,
+  detailId,
 }: Judged): {
   text: string;
   tone: Tone;
@@ -44,7 +46,7 @@ export function describeResult({
   if (scored === undefined || scoreMicros == null) {
     const listed = (tests?.findIndex((test) => test.verdict === verdict) ?? -1) + 1;
     // Hidden tests may not be listed. Judging stops at the first failure, so it is the last test that ran.
-    const failed = listed === 0 && (tests != null || isSecret.value) ? (testsDone ?? 0) : listed;
+    const failed = listed === 0 && ((tests ?? detailId) !== undefined || isSecret.value) ? (testsDone ?? 0) : listed;
     // All answer files are checked, so the last test says nothing.
     return verdict === "AC" || failed === 0 || (language === "text" && listed === 0)
       ? plain

@@ -9,6 +9,7 @@ import { useOwnGrade } from "../state/own-grade.ts";
 import { outcomeTexts } from "../texts/en/outcome.ts";
 import { FailedHiddenTest, FailedSample } from "./failure.tsx";
 import { type Reason, reasonOf } from "./reason.ts";
+import { withDetail } from "./detail.ts";
 
 interface OutcomeProps {
   readonly submission: SubmissionView;
@@ -16,7 +17,8 @@ interface OutcomeProps {
   readonly showsSample?: boolean;
 }
 
-export function Outcome({ submission, showsSample = true }: OutcomeProps) {
+export function Outcome({ submission: listed, showsSample = true }: OutcomeProps) {
+  const submission = withDetail(listed);
   const words = outcomeTexts();
   const mark = useOwnGrade()?.adjusted?.find(
     ({ problem, source }) => problem === submission.problem && source === "mark",

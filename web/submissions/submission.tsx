@@ -30,13 +30,15 @@ import { TestDetail } from "./test-detail.tsx";
 import { TestValues } from "./test-values.tsx";
 import { ConfirmationNote } from "./confirmation.tsx";
 import { changeText } from "./change.ts";
+import { withDetail } from "./detail.ts";
 
 interface SubmissionProps {
   readonly submission: SubmissionView;
   readonly others: readonly SubmissionView[];
 }
 
-export function Submission({ submission, others }: SubmissionProps) {
+export function Submission({ submission: listed, others }: SubmissionProps) {
+  const submission = withDetail(listed);
   const words = t().submissions;
   const { problem, verdict, compileLog } = submission;
   const delay = delayOf(submission);

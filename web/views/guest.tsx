@@ -19,6 +19,7 @@ import { followReplacement } from "../guest-views/replaced-contest.ts";
 import { prepareForReload, savedConnection, withMemory } from "../guest-views/offline.ts";
 import { guardUndelivered } from "../guest-views/undelivered.tsx";
 import { followGrade } from "../guest-views/own-grade.ts";
+import { followStatements } from "../guest-views/statements.ts";
 
 // Signing out must work while the host is off, so its dialog loads with this script.
 export { Account } from "../account.tsx";
@@ -41,6 +42,7 @@ export async function becomeGuest(): Promise<void> {
   signInByLink(self);
   void keepDelivering();
   void followReplacement(self);
+  followStatements(self);
   prefetch();
   followGrade(self);
   if (GUEST_CONTEST !== undefined) sessionStorage.setItem("dikast/guest-tab", GUEST_CONTEST);

@@ -52,6 +52,7 @@ export type ServiceNode = Pick<
   | "reachability"
   | "withTests"
   | "forBrowsers"
+  | "uplink"
   | "practice"
   | "settings"
   | "subscribeUnfiltered"

@@ -25,6 +25,11 @@ export async function renderPage(
   };
 }
 
+export function languagesOf(node: ServiceNode, problem: string): readonly Language[] {
+  const entry = node.manifest()?.problems.find(({ id }) => id === problem);
+  return (entry?.outputOnly ? undefined : entry?.languages) ?? node.manifest()?.languages ?? node.profile.languages;
+}
+
 /**
  * Browsers fetch images and PDFs without a guest's session. With individual windows or limits on logins their address
  * therefore contains a secret, which only the problem's page reveals. It is the same at every host.

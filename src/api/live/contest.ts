@@ -13,7 +13,7 @@ import {
 } from "../../../sessions/index.ts";
 import { filterChoicesOf, packed, partOf } from "../../../protocol/contest/index.ts";
 import { askMachine, type MachineReply, problemId, startedContest } from "../handlers/machine.ts";
-import { guestFolderOf, renderPage } from "../handlers/problem-page.ts";
+import { guestFolderOf, languagesOf, renderPage } from "../handlers/problem-page.ts";
 import { notesFor } from "../handlers/results-review.ts";
 import { resultCheckFor } from "../handlers/result-check.ts";
 import { rulesOf } from "../handlers/rules.ts";
@@ -62,9 +62,7 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
   rules: async ({ node }) => await rulesOf(node),
   "problem-page": async ({ node, guest }, request) => {
     const text = await node.statement(problemId(node, request.problem));
-    const entry = node.manifest()?.problems.find(({ id }) => id === text.id);
-    const languages =
-      (entry?.outputOnly ? undefined : entry?.languages) ?? node.manifest()?.languages ?? node.profile.languages;
+    const languages = languagesOf(node, text.id);
     const page = await renderPage(text, languages, guest === null ? undefined : guestFolderOf(node, text.id));
     return { type: "problem-page", page };
   },

@@ -20,6 +20,8 @@ export interface Hosting {
   /** The id that the calling browser has given itself. */
   readonly device: string;
   readonly addresses: readonly string[];
+  /** How many pages listen to this host. Before the start, the log has no guests to count. */
+  readonly openPages: number;
   readonly enter: (
     entry: Uint8Array,
     device: string,

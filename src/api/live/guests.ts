@@ -41,7 +41,7 @@ const POLL_MS_PER_GUEST = 50;
 const LOGINS_ONLY = "this exam is only for the class list; sign in with your login";
 
 export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting> = {
-  invitation: async ({ node, state, addresses }) => {
+  invitation: async ({ node, state, addresses }, { known }) => {
     const hasLogins = await hasLoginsAt(node);
     const { manifestMessage, manifest, joining, now } = state;
     if (manifestMessage === null || manifest === null)
@@ -49,7 +49,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     return {
       type: "invitation",
       contest: node.contest,
-      manifest: toBase64(encodeMessage(manifestMessage)),
+      manifest: known === node.contest ? "" : toBase64(encodeMessage(manifestMessage)),
       authorities: (joining.seats?.chain ?? []).map((message) => toBase64(encodeMessage(message))),
       host: hostOf(node, node.id, addresses),
       others: offeredHosts(node),
@@ -60,7 +60,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       closed: hasLogins && isExam(node) ? LOGINS_ONLY : closedReason(node),
     };
   },
-  hosts: ({ node, state, addresses, caller, device }, { clock, ...report }) => {
+  hosts: ({ node, state, addresses, caller, device, openPages }, { clock, ...report }) => {
     const isRegistered = guestNameOf(node.state, caller) !== undefined;
     if (clock !== undefined && isRegistered)
       node.command({ type: "guest-clock", guest: caller, at: clock } as ParticipantCommand, () => {});
@@ -74,7 +74,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     return {
       type: "hosts",
       transfers: state.joining.seats?.chain.length ?? 0,
-      waitMs: POLL_MS_PER_GUEST * (state.live?.ledger.maps.guests.size ?? 0),
+      waitMs: POLL_MS_PER_GUEST * Math.max(openPages, state.live?.ledger.maps.guests.size ?? 0),
       at: state.now,
       host: hostOf(node, node.id, addresses),
       others: offeredHosts(node),

@@ -52,8 +52,8 @@ const sealedRequest = v.object({ sealed: base64 });
 export const loginAttempt = v.object({ locator: v.nullable(hash), box: v.pipe(base64, v.maxLength(LOGIN_BYTES_MAX)) });
 
 export const GUEST_OPERATIONS = {
-  /** Describes the contest and how to enter it. */
-  invitation: { reply: typed<Invitation>(), allow: ["visitor"] },
+  /** Describes the contest and how to enter it. `manifest` is left empty if `known` is this contest's id. */
+  invitation: { request: v.object({ known: v.optional(text(64)) }), reply: typed<Invitation>(), allow: ["visitor"] },
   /**
    * Lists the hosts that a guest can fail over to. `clock` is the time on the browser's own clock. After an outage, a
    * browser counts as back once it asks without `hasUndelivered`. `heardAt` is the `at` of the host's previous reply.

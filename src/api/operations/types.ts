@@ -4,6 +4,7 @@ import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
 import type { Instant, NodeId } from "../../../protocol/model/index.ts";
 import type { TypesOf } from "./operation.ts";
 import type { OPERATIONS, OperationName } from "./table.ts";
+import type { Patch } from "../../../protocol/model/json-patch.ts";
 
 export type * from "../views/index.ts";
 export type * from "./setup.ts";
@@ -44,6 +45,16 @@ export type PageEvent =
       readonly isReadOnly?: boolean;
       /** True if `standings` events have only the viewer's own submissions, and the page reads `board-part`. */
       readonly isPaged?: boolean;
+      /** True if `statements` events follow. */
+      readonly sealsStatements?: boolean;
+    }
+  /** What a guest's page needs in order to read the encrypted statements. Each event replaces the one before. */
+  | {
+      readonly type: "statements";
+      /** The files to download ahead, from `/sealed/NAME`. */
+      readonly sealed: readonly string[];
+      /** The problems that are open to this guest. `folder` is the one in `ProblemPage`. */
+      readonly open: readonly (readonly [problem: string, key: string, folder?: string])[];
     }
   /** The progress of a node, or of the demo's network, that is starting. */
   | { readonly type: "starting"; readonly text: string; readonly done: number; readonly total: number }
@@ -62,3 +73,16 @@ export type PageEvent =
     }
   /** The replies of these operations are stale. */
   | { readonly type: "changed"; readonly what: readonly (OperationName | "making")[] };
+
+/** What a host sends to a client that takes patches. The client turns it into {@link PageEvent}s. */
+export type StreamEvent =
+  | PageEvent
+  /** It applies to the stream's previous status. */
+  | { readonly type: "status-patch"; readonly patch: Patch }
+  /** The client confirms it at once, and the host learns from the delay whether its line is full. */
+  | { readonly type: "probe"; readonly id: string };
+
+/** The reply to a read whose request has `since`, the version that the client holds. No patch means no change. */
+export type VersionedReply =
+  | { readonly type: "whole"; readonly version: string; readonly reply: object }
+  | { readonly type: "patch"; readonly version: string; readonly patch?: Patch | undefined };

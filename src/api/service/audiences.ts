@@ -78,7 +78,7 @@ export function guestAudience({ node, version }: ServiceOptions): Audience {
       ...toTheMinute(guestStatus(statusOf(seenBy(node.state, guest)))),
       node: guest === ANYONE ? node.id : guest,
     }),
-    volatile: { clock: 0, blocks: 0, head: 0, pending: 0, judged: 0 },
+    volatile: { clock: 0, blocks: 0, head: 0, pending: 0, judged: 0, guests: 0 },
     isStatusThrottled: true,
     recipientOf: (notice: Notice) => {
       if (notice.type === "notice-posted" || notice.type === "contest-changed") return ANYONE;

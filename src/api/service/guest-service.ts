@@ -5,7 +5,7 @@
 import Mutex from "p-mutex";
 import { logRoutine, whenRejected } from "../../../system/errors/index.ts";
 import type { ToolchainFiles } from "../../../sandbox/index.ts";
-import { guestNameOf, isClosed, isLastMinuteFor, statusOf } from "../../../sessions/index.ts";
+import { guestNameOf, isClosed, isLastMinuteFor, seenBy, statusOf } from "../../../sessions/index.ts";
 import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
 import type { Language, NodeId } from "../../../protocol/model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
@@ -23,7 +23,7 @@ import { LIVE_ROUTES } from "../live/index.ts";
 import { GUEST_OPERATIONS } from "../operations/guests.ts";
 import { implement, route, routeNamed, type Routes } from "../operations/router.ts";
 import { STALE_AFTER } from "../operations/table.ts";
-import type { GuestHost, PageEvent, ReplyOf } from "../operations/types.ts";
+import type { GuestHost, PageEvent, ReplyOf, StreamEvent } from "../operations/types.ts";
 import { guestAudience } from "./audiences.ts";
 import { ANYONE, EventHub } from "./events.ts";
 import { GuestRuns } from "./guest-runs.ts";
@@ -32,6 +32,11 @@ import { contextOf, type ProblemFile, problemFile } from "./service.ts";
 import { PagedStreams } from "./paged-streams.ts";
 import { LoginGate, type Purpose } from "./login-gate.ts";
 import { hasLimits, type Origin } from "../handlers/devices.ts";
+import type { SharedUplink } from "../../node/network/index.ts";
+import { noteSlowPages } from "../handlers/load.ts";
+import { ReplyVersions } from "./reply-versions.ts";
+import { SealedStatements } from "./sealed-statements.ts";
+import { createEventShortener } from "./short-events.ts";
 
 export interface GuestCall extends OperationHooks {
   readonly signal: AbortSignal;
@@ -78,6 +83,10 @@ export class GuestService {
   readonly #paged = new PagedStreams();
   /** A statement is rendered once for a whole class that opens it at the same moment. */
   readonly #pages = new Map<string, Promise<unknown>>();
+  /** The responses that wait for the line share one copy of a picture. */
+  readonly #files = new Map<string, WeakRef<ProblemFile>>();
+  readonly #versions = new ReplyVersions();
+  readonly #statements: SealedStatements;
   readonly #readLock = new Mutex();
   #unsubscribe: (() => void) | undefined;
   #addresses: readonly string[] = [];
@@ -87,14 +96,17 @@ export class GuestService {
     const { node } = options;
     this.#options = options;
     this.#sessions = new GuestSessions(node.contest, node.id, fastVerifier);
+    this.#statements = new SealedStatements(node);
     this.#gate = new LoginGate(options);
     this.#events = new EventHub(node, guestAudience(options));
   }
 
   open(addresses: readonly string[]): void {
-    this.#unsubscribe ??= this.#options.node.subscribe(
-      ({ type }) => void (STALE_AFTER.get(type)?.some((name) => ROUTES[name]?.isCached) && this.#pages.clear()),
-    );
+    this.#unsubscribe ??= this.#options.node.subscribe(({ type }) => {
+      const isStale = STALE_AFTER.get(type)?.some((name) => ROUTES[name]?.isCached) === true;
+      if (isStale) for (const cache of [this.#pages, this.#files]) cache.clear();
+      if (isStale || type === "lobby-changed") this.#statements.refresh();
+    });
     this.#announce(addresses);
   }
 
@@ -167,7 +179,7 @@ export class GuestService {
     if (!isPublic && !UNLIMITED.has(name)) this.#gate.admit(guest, origin, purposeOf(name));
     if (!isPublic && purposeOf(name) === "work") this.#noteVisit(guest, origin);
     const target = { ...contextOf(this.#options, guest), ...this.#hosting(guest, origin, call.signal) };
-    return await route(ROUTES, name, request, {
+    const answering = route(ROUTES, name, request, {
       ...call,
       roles: [isPublic ? "visitor" : "guest"],
       target,
@@ -179,6 +191,65 @@ export class GuestService {
         return namedAt(this.#options.node, reply);
       },
     });
+    const { since } = (request ?? {}) as { readonly since?: unknown };
+    const noteUnknown = (): void => this.#paged.noteRead(guest, name, request);
+    if (typeof since !== "string" || isPublic) return await answering.finally(noteUnknown);
+    whenRejected(answering, noteUnknown);
+    const reply = (await answering) as object;
+    this.#paged.noteRead(guest, name, request, { reply, again: this.#rereader(guest, name, request) });
+    return this.#versions.answer(guest, name, since, reply);
+  }
+
+  /** The reply is only compared and never sent, so this does not count as the guest's request. */
+  #rereader(guest: NodeId, name: string, request: unknown): () => Promise<object> {
+    return async () => {
+      const target = contextOf(this.#options, guest);
+      return namedAt(target.node, await route(LIVE_ROUTES, name, request, { roles: ["guest"], target })) as object;
+    };
+  }
+
+  /** A paged stream for a client that takes patches and encrypted statements. @throws ApiError */
+  listenWithPatches(session: string | null, listener: (event: StreamEvent) => void, address = ""): () => void {
+    this.#assertOpen();
+    const { node } = this.#options;
+    const guest = this.#guestOf(session);
+    const origin = { device: this.#sessions.deviceOf(session), address };
+    const shorten = createEventShortener();
+    let announced = "";
+    let hasEnded = false;
+    const admitReader = (): boolean => {
+      if (this.#isReset(session) || !this.#gate.mayWork(guest, origin)) return false;
+      if (isClosed(seenBy(node.stateNow(), guest))) return false;
+      // Two devices may wait in the lobby with one login. The first to get the keys takes the team's place.
+      this.#gate.admit(guest, origin, "work");
+      this.#noteVisit(guest, origin);
+      return true;
+    };
+    const folderOf = (problem: string): string | undefined =>
+      hasLimits(node) ? personalFolderOf(node, problem, guest, origin.device) : guestFolderOf(node, problem);
+    const announce = (): void => {
+      const event = hasEnded ? undefined : this.#statements.eventFor(admitReader, folderOf);
+      if (event === undefined || JSON.stringify(event) === announced) return;
+      announced = JSON.stringify(event);
+      listener(event);
+    };
+    let isClosedToGuest: boolean | undefined;
+    let isSubscribed = false;
+    const onEvent = (event: PageEvent): void => {
+      hasEnded ||= event.type === "ended";
+      listener(event.type === "hello" ? { ...event, sealsStatements: true } : shorten(event));
+      if (event.type !== "status" || event.status.window?.isClosed === isClosedToGuest) return;
+      isClosedToGuest = event.status.window?.isClosed;
+      if (isSubscribed) announce();
+    };
+    const stop = this.listen(session, onEvent, true, address);
+    const unsubscribe = this.#statements.subscribe(announce);
+    isSubscribed = true;
+    announce();
+    return () => {
+      unsubscribe();
+      stop();
+    };
   }
 
   /** Sends `hello` before it returns, then every event until the returned function is called. @throws ApiError */
@@ -242,7 +313,25 @@ export class GuestService {
       this.#gate.admit(guest as NodeId, { device, address }, "hints");
     else if (this.#gate.needsLogin) return undefined;
     else if (node.manifest()?.windowMs !== undefined && folder !== guestFolderOf(node, problem)) return undefined;
-    return await problemFile(node, problem, path);
+    const key = JSON.stringify([problem, path]);
+    const file = this.#files.get(key)?.deref() ?? (await problemFile(node, problem, path));
+    if (this.#files.size >= CACHED_PAGES_MAX) this.#files.clear();
+    if (file !== undefined) this.#files.set(key, new WeakRef(file));
+    return file;
+  }
+
+  /** An encrypted statement. Anyone who knows its name may have it. */
+  sealedFile(name: string): Uint8Array | undefined {
+    return this.#statements.file(name);
+  }
+
+  get uplink(): SharedUplink | undefined {
+    return this.#options.node.uplink;
+  }
+
+  /** Call this while pages or scoreboards wait long for the line. */
+  noteSlowLine(): void {
+    noteSlowPages(this.#options.node);
   }
 
   /** A statement is rendered once for everyone, so the guest's own addresses are put in afterwards. */
@@ -270,6 +359,7 @@ export class GuestService {
       caller,
       device: origin.device,
       addresses: this.#addresses,
+      openPages: this.#paged.size,
       admit: (guest) => this.#gate.admit(guest, origin, "delivery"),
       enter: (entry, device) => {
         const entered = this.#sessions.enter(entry, node.stateNow().now, device);

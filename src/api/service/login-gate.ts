@@ -66,6 +66,10 @@ export class LoginGate {
     return { reason, device: deviceLabel(origin.device), address: origin.address, ...(exam !== undefined && { exam }) };
   }
 
+  mayWork(guest: NodeId, origin: Origin): boolean {
+    return this.#reasonAgainst(guest, origin, "work") === undefined;
+  }
+
   /** @throws ApiError */
   admit(guest: NodeId, origin: Origin, purpose: Purpose): void {
     const reason = this.#reasonAgainst(guest, origin, purpose);

@@ -1,50 +1,156 @@
 /**
- * A paged stream leaves out other teams' submissions, and tells its page to read the visible rows again instead. Pages
- * are told in turn, so the host's work has a bound however many guests and verdicts there are.
+ * A paged stream leaves out other teams' submissions, and tells its page what to read again instead. A page is told
+ * only if what it has read has changed, and only once until it reads again, so a closed view or a hidden tab costs
+ * nothing. Pages are told in turn, so no moment makes them all ask at once.
  */
 import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
+import { logRoutine } from "../../../system/errors/index.ts";
 import type { PageEvent } from "../operations/types.ts";
+import { PacedQueue } from "./paced-queue.ts";
+import { fingerprintOf } from "./reply-versions.ts";
 
 type Listener = (event: PageEvent) => void;
+type Name = Extract<PageEvent, { readonly type: "changed" }>["what"][number];
+/** Returns the reply that the guest would get now. */
+type Reread = () => Promise<object>;
 
-/** A class sees a verdict within a quarter of a second, and a thousand guests within five seconds. */
-const TURN_MS = 250;
-const PAGES_IN_TURN_MAX = 50;
+/** In pages that are told. A class fits into one burst. */
+const RATES = {
+  rows: { perSecond: 120, burst: 60, delayMs: 250 },
+  /** The list of problems shows only how many have solved each. */
+  totals: { perSecond: 30, burst: 60, delayMs: 250 },
+  others: { perSecond: 50, burst: 60, delayMs: 0 },
+};
+/** The cost of finding that nothing has changed for a page. */
+const CHECK_COST = 0.15;
+/** Other people's actions make these stale, and often leave them as they are. */
+const WATCHED: ReadonlySet<string> = new Set<Name>([
+  "board-filters",
+  "board-part",
+  "clarifications",
+  "life",
+  "peers",
+  "standings",
+  "submissions",
+]);
+/** A guest's tabs and devices may hold different replies. With more than this, the page is told without a check. */
+const HELD_MAX = 4;
+/** A tab may read at another host than the one that has its stream, or its read may have been refused. */
+const REMINDER_MS = 60_000;
 
-const STALE: PageEvent = { type: "changed", what: ["board-part"] };
+interface Page {
+  readonly guest: NodeId;
+  readonly listener: Listener;
+  readonly stale: Set<Name>;
+  /** The replies that the guest has read since it was last told, by fingerprint. Null if they are not all known. */
+  readonly held: Map<string, Map<string, Reread> | null>;
+  /** When the page was told of each operation that it has not read since. */
+  readonly toldMs: Map<string, number>;
+  showsRows: boolean;
+}
 
 export class PagedStreams {
-  /** Those that have waited longest come first. */
-  readonly #due = new Set<Listener>();
+  readonly #pages = new Map<Listener, Page>();
+  readonly #ofGuest = new Map<NodeId, Set<Page>>();
+  readonly #rows = new PacedQueue<Page>(RATES.rows, async (page) => await this.#tell(page, true));
+  readonly #totals = new PacedQueue<Page>(RATES.totals, async (page) => await this.#tell(page, true));
+  readonly #others = new PacedQueue<Page>(RATES.others, async (page) => await this.#tell(page, false));
   /** One event goes to all guests, so it is split only once. */
   readonly #byTeam = new WeakMap<PageEvent, ReadonlyMap<NodeId, readonly JudgedSubmission[]>>();
-  #timer: NodeJS.Timeout | undefined;
+
+  get size(): number {
+    return this.#pages.size;
+  }
 
   /** Passes on to `listener` what a paged stream has of this event. */
   deliver(guest: NodeId, listener: Listener, event: PageEvent): void {
+    const page = this.#pages.get(listener) ?? this.#add(guest, listener);
     if (event.type === "hello") return listener({ ...event, isPaged: true });
+    if (event.type === "changed") return this.#markStale(page, event.what);
+    // The page applies these events to its replies, which then differ from what it has read.
+    if (event.type === "submission") page.held.set("submissions", null);
     if (event.type !== "standings") return listener(event);
     if (event.submissions.length === 0) return;
     const byTeam = this.#byTeam.get(event) ?? Map.groupBy(event.submissions, ({ submitter }) => submitter);
     this.#byTeam.set(event, byTeam);
     const submissions = byTeam.get(guest);
-    if (submissions !== undefined) listener({ ...event, submissions });
-    this.#due.add(listener);
-    this.#timer ??= setInterval(() => this.#nextTurn(), TURN_MS).unref();
+    if (submissions !== undefined) {
+      page.held.set("standings", null);
+      listener({ ...event, submissions });
+    }
+    this.#markStale(page, ["board-part"]);
+  }
+
+  /** Call this after each of a guest's requests. Without `read`, its pages are told of every change. */
+  noteRead(guest: NodeId, name: string, request: unknown, read?: { reply: object; again: Reread }): void {
+    const pages = this.#ofGuest.get(guest);
+    if (pages === undefined || !WATCHED.has(name)) return;
+    const { count, of } = (request ?? {}) as { readonly count?: unknown; readonly of?: unknown };
+    // Everyone's standings take too long to compare.
+    const known = name === "standings" && of === undefined ? undefined : read;
+    const fingerprint = known === undefined ? "" : fingerprintOf(name, known.reply);
+    for (const page of pages) {
+      page.toldMs.delete(name);
+      if (name === "board-part" && count !== 0) page.showsRows = true;
+      const held = page.held.has(name) ? page.held.get(name) : new Map<string, Reread>();
+      const fits = held != null && held.size < HELD_MAX;
+      // Two searches that find no one have the same reply, and each has to be repeated.
+      const key = fingerprint + JSON.stringify({ ...(request as object), since: undefined });
+      page.held.set(name, known !== undefined && fits ? held.set(key, known.again) : null);
+    }
   }
 
   remove(listener: Listener): void {
-    this.#due.delete(listener);
+    const page = this.#pages.get(listener);
+    if (page === undefined) return;
+    this.#pages.delete(listener);
+    page.stale.clear();
+    const pages = this.#ofGuest.get(page.guest);
+    pages?.delete(page);
+    if (pages?.size === 0) this.#ofGuest.delete(page.guest);
   }
 
-  #nextTurn(): void {
-    for (const listener of [...this.#due].slice(0, PAGES_IN_TURN_MAX)) {
-      this.#due.delete(listener);
-      listener(STALE);
-    }
-    if (this.#due.size > 0) return;
-    clearInterval(this.#timer);
-    this.#timer = undefined;
+  #add(guest: NodeId, listener: Listener): Page {
+    const page: Page = { guest, listener, stale: new Set(), held: new Map(), toldMs: new Map(), showsRows: false };
+    this.#pages.set(listener, page);
+    this.#ofGuest.set(guest, (this.#ofGuest.get(guest) ?? new Set<Page>()).add(page));
+    return page;
   }
+
+  #markStale(page: Page, names: readonly Name[]): void {
+    for (const name of names) {
+      const toldMs = page.toldMs.get(name);
+      if (toldMs !== undefined && performance.now() - toldMs < REMINDER_MS) continue;
+      page.stale.add(name);
+      if (name !== "board-part") this.#others.add(page);
+      else (page.showsRows ? this.#rows : this.#totals).add(page);
+    }
+  }
+
+  async #tell(page: Page, isScoreboard: boolean): Promise<number> {
+    const what: Name[] = [];
+    let cost = CHECK_COST;
+    for (const name of [...page.stale].filter((each) => (each === "board-part") === isScoreboard)) {
+      page.stale.delete(name);
+      if (await isCurrent(page, name)) continue;
+      what.push(name);
+      // A page that has never read it will not read it now.
+      if (page.held.delete(name) || !WATCHED.has(name)) cost = 1;
+      if (WATCHED.has(name)) page.toldMs.set(name, performance.now());
+      if (isScoreboard) page.showsRows = false;
+    }
+    if (what.length > 0) page.listener({ type: "changed", what });
+    return cost;
+  }
+}
+
+async function isCurrent(page: Page, name: string): Promise<boolean> {
+  const held = page.held.get(name);
+  if (held == null) return false;
+  for (const [key, again] of held) {
+    const reply = await again().catch(logRoutine("repeat a guest's read"));
+    if (reply === undefined || !key.startsWith(fingerprintOf(name, reply))) return false;
+  }
+  return true;
 }

@@ -14,3 +14,4 @@ export * from "./open-items.ts";
 export * from "./open-words.ts";
 export * from "./status.ts";
 export * from "./pupils.ts";
+export { rulesSummary, submissionSummary } from "./summaries.ts";

@@ -30,3 +30,4 @@ export { DAMAGED_FOLDER, type Finding, FINDINGS_FILE, REPAIR_ADVICE } from "./da
 export { RESULTS_PREFIX } from "./stored-results.ts";
 export { type ForecastStatus, isWorkExpected, servesOthers, WorkForecast } from "./work-forecast.ts";
 export type { BacklogNotice } from "./backlog-watch.ts";
+export { type StatementSource, statementSourcesOf } from "./statement-sources.ts";

@@ -52,6 +52,7 @@ import { connectivityOf, currentSages, reachabilityOf, rememberSages } from "./c
 import { Preparation } from "./preparation.ts";
 import { updateProblems } from "./problem-notices.ts";
 import { type LimitChanges, type Limits, ResourceLimits } from "./resource-limits.ts";
+import { type SharedUplink, uplinkOf } from "../network/direct-messages.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
 
@@ -398,6 +399,11 @@ export class RunningNode {
   /** What guests' browsers need to run programs, unless this node is to run them all. */
   get forBrowsers(): Pick<ProblemAccess, "runKit" | "toolchain"> | undefined {
     return this.settings.guestsRun === "browser" ? this.#access : undefined;
+  }
+
+  /** Guests' browsers share it with this node's peers. */
+  get uplink(): SharedUplink | undefined {
+    return uplinkOf(this.#network.host);
   }
 
   subscribe(listener: NoticeListener): () => void {

@@ -184,6 +184,11 @@ export class ProblemLibrary {
     return this.#entries.get(this.latest(problem))?.newTitle;
   }
 
+  /** The bundle of the problem's newest revision. */
+  bundleOf(problem: string): Hash | undefined {
+    return this.#entries.get(this.latest(problem))?.bundle;
+  }
+
   shortNameOf(problem: string): string | undefined {
     return this.#entries.get(this.latest(problem))?.shortName;
   }

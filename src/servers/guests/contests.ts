@@ -6,7 +6,8 @@ import { contestPath } from "../../../protocol/model/contest-path.ts";
 import type { EntryCodes } from "./entry-code.ts";
 
 export type Desk = Pick<GuestService, "call" | "contest" | "listen" | "file" | "others"> &
-  Partial<Pick<GuestService, "describe" | "isLastMinute" | "takesAnswers" | "toolchain">>;
+  Partial<Pick<GuestService, "describe" | "isLastMinute" | "takesAnswers" | "toolchain">> &
+  Partial<Pick<GuestService, "listenWithPatches" | "noteSlowLine" | "sealedFile" | "uplink">>;
 
 export interface ServedContest {
   readonly desk: Desk;

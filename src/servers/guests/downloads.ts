@@ -5,15 +5,13 @@
  * - `GET /install/files.json` lists them.
  * - `GET /install/NAME` sends one.
  */
-import { createReadStream } from "node:fs";
 import { readdir } from "node:fs/promises";
 import type { ServerResponse } from "node:http";
 import path from "node:path";
-import { pipeline } from "node:stream/promises";
 import { ifMissing, statOf } from "../../../system/files/index.ts";
-import { fileHeaders } from "../http/headers.ts";
 import { Counts } from "../http/rate-limiter.ts";
 import { notFound, sendJson, tooManyRequests } from "../http/responses.ts";
+import { sendLargeFile } from "./large-files.ts";
 
 /** In the data directory. */
 export const DOWNLOADS_FOLDER = "downloads";
@@ -24,7 +22,6 @@ const FILES_MAX = 50;
 /** Each holds a file open. A class behind one address can download at once, and one address cannot take all. */
 const TRANSFERS_MAX = 200;
 const TRANSFERS_OF_ADDRESS_MAX = 100;
-const STALLED_MS = 60_000;
 
 export interface OfferedFile {
   readonly name: string;
@@ -47,21 +44,11 @@ export class Downloads {
     if (file === undefined || this.#folder === undefined) throw notFound();
     if (this.#transfers >= TRANSFERS_MAX || this.#transfersOf.of(client) >= TRANSFERS_OF_ADDRESS_MAX)
       throw tooManyRequests("too many people are downloading; try again in a minute", 60, "DIKAST_GUEST_PACE");
-    const type = "application/octet-stream";
-    response.writeHead(200, {
-      ...fileHeaders(type),
-      "content-type": type,
-      "content-length": file.sizeBytes,
-      "content-disposition": `attachment; filename="${name}"`,
-      "cache-control": "no-store",
-    });
-    if (response.req.method === "HEAD" || file.sizeBytes === 0) return void response.end();
-    response.setTimeout(STALLED_MS, () => response.destroy());
     const release = this.#transfersOf.add(client);
     this.#transfers += 1;
     try {
-      // The file may still be growing, and must not exceed the length that was announced.
-      await pipeline(createReadStream(path.join(this.#folder, name), { end: file.sizeBytes - 1 }), response);
+      const headers = { "content-disposition": `attachment; filename="${name}"` };
+      await sendLargeFile(response, path.join(this.#folder, name), { headers });
     } finally {
       this.#transfers -= 1;
       release();

@@ -5,6 +5,8 @@
  * - `POST /guest/OPERATION` works as on the owner's page, with the session in the header `x-dikast`.
  * - `POST /guest/entry-code` trades the short entry code for the registration token, without a session.
  * - `GET /guest/events` needs the same header, so browsers read it with `fetch` and not with EventSource.
+ * - `POST /guest/echo` confirms a probe from that stream.
+ * - `/sealed/NAME` is an encrypted statement, which any cache may keep.
  * - `/files/…`, `/assets/…`, `/toolchains/…` and the page need no session. A restricted file's address is a secret.
  * - `POST /guest/contests` lists the contests at this address, for the page at `/home`.
  *
@@ -18,12 +20,20 @@ import { isLargeOperation } from "../../api/service/index.ts";
 import { proxyAddress } from "../../api/views/index.ts";
 import { contestPath, HOME_PATH, splitPath } from "../../../protocol/model/contest-path.ts";
 import { checkRead, foreignOrigin, isKnownHost, OWN_HEADER } from "../http/guard.ts";
-import { pageHeaders } from "../http/headers.ts";
+import { fileHeaders, pageHeaders } from "../http/headers.ts";
 import { answerOperation } from "../http/operation-requests.ts";
 import { LOOPBACK, TrustedProxies } from "../http/proxies.ts";
 import { clientOf, Counts, RateLimiter } from "../http/rate-limiter.ts";
-import { ANSWERS_REQUEST_BYTES_MAX, REQUEST_BYTES_MAX } from "../http/request-body.ts";
-import { httpError, methodNotAllowed, notFound, send, sendJson, tooManyRequests } from "../http/responses.ts";
+import { ANSWERS_REQUEST_BYTES_MAX, parseJson, readBody, REQUEST_BYTES_MAX } from "../http/request-body.ts";
+import {
+  acceptsGzip,
+  httpError,
+  methodNotAllowed,
+  notFound,
+  send,
+  sendJson,
+  tooManyRequests,
+} from "../http/responses.ts";
 import { HttpServer, type HttpServerOptions } from "../http/server.ts";
 import { openStream, serverSentEvent, type Write } from "../http/stream.ts";
 import { Assets } from "../page/assets.ts";
@@ -39,6 +49,8 @@ import { PublicUrl } from "./public-url.ts";
 import { Toolchains } from "./toolchains.ts";
 import { Turns } from "./turns.ts";
 import { SERVICE_WORKER, SERVICE_WORKER_PATH } from "./service-worker.ts";
+import { laneOfOperation, laneOfPath, Lines } from "./lines.ts";
+import { sendReply } from "./replies.ts";
 
 export interface GuestServerOptions extends Pick<HttpServerOptions, "port" | "tls"> {
   /** An IP address. Undefined listens on all of them. */
@@ -69,6 +81,9 @@ interface Target {
 
 const SESSION_LENGTH_MAX = 200;
 const SMALL_BYTES_MAX = 64 * 1024;
+const ECHO_BYTES_MAX = 200;
+const SEALED_TYPE = "application/octet-stream";
+const SEALED_HEADERS = { ...fileHeaders(SEALED_TYPE), "cache-control": "max-age=604800, immutable" };
 const ORIGINS_MAX = 500;
 const LEARN_ORIGINS_MS = 3_000;
 /** A sleeping phone reads nothing, so it is disconnected early. The keepalive lets pages notice a failed host. */
@@ -91,6 +106,7 @@ export class GuestServer {
   readonly #contests: ServedContests;
   readonly #url: PublicUrl | undefined;
   readonly #proxies: TrustedProxies;
+  readonly #lines: Lines;
   readonly #limiters = new Map<keyof typeof RATE_MESSAGES, RateLimiter>();
   /** Open event streams and their sessions, oldest first. */
   readonly #streams = new Map<ServerResponse, { readonly session: string | null; readonly desk: Desk }>();
@@ -111,6 +127,7 @@ export class GuestServer {
     if (options.desk !== undefined) this.add(options.desk, options.token ?? null);
     this.#url = options.url === undefined ? undefined : new PublicUrl(options.url);
     this.#proxies = new TrustedProxies(options.trustedProxies || (options.url === undefined ? "" : LOOPBACK));
+    this.#lines = new Lines(this.#proxies);
     this.#http = new HttpServer({
       address,
       port,
@@ -183,11 +200,10 @@ export class GuestServer {
     const session = sessionOf(request);
     const address = this.#clientOf(request);
     if (session !== null) this.#limit("ofGuest", session);
-    if (method === "GET" && operation === "events") {
-      const isPaged = new URLSearchParams(request.url?.split("?")[1]).has("paged");
-      return this.#stream(desk, session, address, response, isPaged);
-    }
+    if (method === "GET" && operation === "events") return this.#stream(desk, session, address, response);
     if (method !== "POST") throw methodNotAllowed("POST");
+    if (operation === "echo") return await this.#echo(desk, request, response);
+    this.#lines.assign(response, desk, laneOfOperation(operation));
     if (operation === "enter") this.#limit("entriesOfAddress", address);
     if (operation === "register") this.#limit("registrationsOfAddress", address);
     if (operation === "login") this.#limit("loginsOfAddress", address);
@@ -211,25 +227,39 @@ export class GuestServer {
       request,
       response,
       bytesMax,
+      async (reply) => await sendReply(response, operation, reply),
     );
   }
 
-  #stream(desk: Desk, session: string | null, address: string, response: ServerResponse, isPaged: boolean): void {
+  async #echo(desk: Desk, request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { id, at } = (parseJson(await readBody(request, ECHO_BYTES_MAX)) ?? {}) as { id?: unknown; at?: unknown };
+    if (typeof id !== "string" || !Number.isSafeInteger(at)) throw httpError(400, "the confirmation is invalid");
+    this.#lines.of(request, desk)?.probes.confirm(id, at as number);
+    response.writeHead(204).end();
+  }
+
+  #stream(desk: Desk, session: string | null, address: string, response: ServerResponse): void {
     const { streams, streamsOfAddress, streamsOfGuest } = this.#limits;
     if (this.#streams.size >= streams || this.#streamsOfAddress.of(address) >= streamsOfAddress)
       throw overLimit("this host cannot serve any more guests", 5);
     // The stream opens with the first event, so that an unknown session still gets an error response.
     let write: Write | undefined;
-    const unsubscribe = desk.listen(
-      session,
-      (event) => (write ??= openStream(response, STREAM))(serverSentEvent(event)),
-      isPaged,
-      this.#addressOf(response.req),
-    );
+    const line = this.#lines.of(response.req, desk);
+    const emit = (event: object): void => {
+      const text = serverSentEvent(event);
+      line?.count(text.length);
+      (write ??= openStream(response, STREAM))(text);
+    };
+    const query = new URLSearchParams(response.req.url?.split("?")[1]);
+    const from = this.#addressOf(response.req);
+    const withPatches = query.has("patches") ? desk.listenWithPatches?.(session, emit, from) : undefined;
+    const unsubscribe = withPatches ?? desk.listen(session, emit, query.has("paged"), from);
+    const stopProbing = withPatches && line?.probes.add((id) => emit({ type: "probe", id }));
     const release = this.#streamsOfAddress.add(address);
     this.#streams.set(response, { session, desk });
     response.on("close", () => {
       unsubscribe();
+      stopProbing?.();
       release();
       this.#streams.delete(response);
     });
@@ -243,6 +273,15 @@ export class GuestServer {
     response: ServerResponse,
   ): Promise<void> {
     if (request.method !== "GET" && request.method !== "HEAD") throw methodNotAllowed("GET, HEAD");
+    // A page that was opened at the bare address belongs to the contest that was there first.
+    const [oldest] = base === "" ? this.#contests.all : [];
+    const desk = (served ?? oldest)?.desk;
+    this.#lines.assign(response, desk, laneOfPath(pathname));
+    if (pathname.startsWith("/sealed/")) {
+      const sealed = desk?.sealedFile?.(pathname.slice(8));
+      if (sealed === undefined) throw notFound();
+      return send(response, 200, SEALED_TYPE, sealed, SEALED_HEADERS);
+    }
     if (pathname.startsWith("/install/"))
       return await this.#downloads.answer(pathname.slice(9), this.#clientOf(request), response);
     if (pathname.startsWith("/toolchains/")) {
@@ -253,15 +292,12 @@ export class GuestServer {
     const isAsset = pathname.startsWith("/assets/");
     if (isAsset || pathname.startsWith("/files/")) {
       checkRead(request);
-      // A page that was opened at the bare address belongs to the contest that was there first.
-      const [oldest] = base === "" ? this.#contests.all : [];
-      const desk = (served ?? oldest)?.desk;
       if (!isAsset && desk === undefined) throw notFound();
       if (!isAsset && desk !== undefined) {
         const file: Desk["file"] = async (folder, name) => await desk.file(folder, name, this.#addressOf(request));
         return await sendFile({ file }, pathname.slice(7), response);
       }
-      const gzip = /\bgzip\b/.test(String(request.headers["accept-encoding"])) && !/\.(woff2|webp|png)$/.test(pathname);
+      const gzip = acceptsGzip(response) && !/\.(woff2|webp|png)$/.test(pathname);
       return await this.#assets.send(pathname.slice(8), response, gzip);
     }
     if (/\.\w+$/.test(pathname) || /^\/(guest|node|downloads)\//.test(pathname)) throw notFound();

@@ -3,33 +3,39 @@
  * the network that also carries the contest, so only a few files are sent at once, and at a limited rate.
  *
  * - `GET /toolchains/LANGUAGE.json` lists a language's files with their hashes.
- * - `GET /toolchains/NAME` sends one.
+ * - `GET /toolchains/NAME` sends one, or a range of it.
  */
-import { open } from "node:fs/promises";
 import type { ServerResponse } from "node:http";
-import { pipeline } from "node:stream/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import { LANGUAGES } from "../../../protocol/model/index.ts";
-import { fileHeaders } from "../http/headers.ts";
 import { notFound, sendJson, tooManyRequests } from "../http/responses.ts";
 import type { Desk } from "./contests.ts";
 import type { GuestLimits } from "./limits.ts";
+import { sendLargeFile } from "./large-files.ts";
 
 /** A request for a toolchain that is still being prepared does not keep its connection longer. */
 const PREPARING_MS_MAX = 2_000;
-/** A transfer gives up its place if the guest reads nothing, or less than 100 kB/s on average. */
-const STALLED_MS = 15_000;
-const SLOWEST_BYTES_PER_MS = 100;
+/** A transfer gives up its place once it has waited this long for its guest in all. */
+const SLOW_MS = 15_000;
+/** A guest who has part of a compiler may exceed the limit by this factor. Half a compiler is of no use to anyone. */
+const CONTINUING_FACTOR = 3;
 const RETRY_SECONDS = 4;
-const TYPE = "application/octet-stream";
+/** All waiting guests together ask about fifteen times a second. */
+const RETRY_SPACING_MS = 65;
+const RETRY_MS_MAX = 120_000;
 
-const busy = (message: string): Error => tooManyRequests(message, RETRY_SECONDS, "DIKAST_GUEST_PACE");
+const busy = (message: string, seconds = RETRY_SECONDS): Error =>
+  tooManyRequests(message, seconds, "DIKAST_GUEST_PACE");
 
 export class Toolchains {
   readonly #limits: GuestLimits;
   /** The files of every manifest that was asked for. */
   readonly #paths = new Map<string, string>();
   #transfers = 0;
+  /** Those whose own line is slow. They continue, but leave their place to someone else. */
+  #slowTransfers = 0;
+  /** When the last guest who was turned away will ask again. */
+  #retryAtMs = 0;
   /** When everything that was sent so far would have been sent at the allowed rate. */
   #freeAtMs = 0;
 
@@ -51,29 +57,36 @@ export class Toolchains {
   async #send(name: string, response: ServerResponse): Promise<void> {
     const path = this.#paths.get(name);
     if (path === undefined) throw notFound();
-    if (this.#transfers >= this.#limits.toolchainTransfers) throw busy("others are downloading compilers");
+    const { headers } = response.req;
+    if (!this.#hasRoom(headers.range !== undefined || "x-dikast-continues" in headers))
+      throw busy("others are downloading compilers", this.#bookRetry());
+    let blockedMs = 0;
+    const afterChunk = async (bytes: number, waitedMs: number): Promise<void> => {
+      if (blockedMs < SLOW_MS && blockedMs + waitedMs >= SLOW_MS) this.#slowTransfers += 1;
+      blockedMs += waitedMs;
+      const nowMs = performance.now();
+      this.#freeAtMs = Math.max(this.#freeAtMs, nowMs) + (1000 * bytes) / this.#limits.toolchainBytesPerSecond;
+      await delay(this.#freeAtMs - nowMs);
+    };
     this.#transfers += 1;
     try {
-      await using file = await open(path);
-      const { size } = await file.stat();
-      const headers = { "content-type": TYPE, "content-length": size, "cache-control": "no-store" };
-      response.writeHead(200, { ...fileHeaders(TYPE), ...headers });
-      if (response.req.method === "HEAD") return void response.end();
-      response.setTimeout(STALLED_MS, () => response.destroy());
-      const signal = AbortSignal.timeout(STALLED_MS + Math.ceil(size / SLOWEST_BYTES_PER_MS));
-      const chunks = file.createReadStream({ autoClose: false });
-      await pipeline(this.#paced(chunks), response, { signal }).catch(() => response.destroy());
+      await sendLargeFile(response, path, { afterChunk });
     } finally {
       this.#transfers -= 1;
+      if (blockedMs >= SLOW_MS) this.#slowTransfers -= 1;
     }
   }
 
-  async *#paced(chunks: AsyncIterable<Buffer>): AsyncIterable<Buffer> {
-    for await (const chunk of chunks) {
-      const nowMs = performance.now();
-      this.#freeAtMs = Math.max(this.#freeAtMs, nowMs) + (1000 * chunk.length) / this.#limits.toolchainBytesPerSecond;
-      await delay(this.#freeAtMs - nowMs);
-      yield chunk;
-    }
+  #hasRoom(isContinuing: boolean): boolean {
+    const { toolchainTransfers } = this.#limits;
+    if (this.#transfers >= CONTINUING_FACTOR * toolchainTransfers) return false;
+    return isContinuing || this.#transfers - this.#slowTransfers < toolchainTransfers;
+  }
+
+  /** Returns the seconds until the next free turn to ask. */
+  #bookRetry(): number {
+    const nowMs = performance.now();
+    this.#retryAtMs = Math.min(nowMs + RETRY_MS_MAX, Math.max(nowMs, this.#retryAtMs) + RETRY_SPACING_MS);
+    return Math.max(RETRY_SECONDS, (this.#retryAtMs - nowMs) / 1000);
   }
 }

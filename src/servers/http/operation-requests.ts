@@ -24,6 +24,7 @@ export async function answerOperation(
   request: IncomingMessage,
   response: ServerResponse,
   bytesMax?: number,
+  sendReply: (reply: unknown) => void | Promise<void> = (reply) => sendJson(response, 200, reply),
 ): Promise<void> {
   const closed = new AbortController();
   response.on("close", () => closed.abort(DISCONNECTED));
@@ -32,7 +33,7 @@ export async function answerOperation(
   try {
     const hooks = { signal: closed.signal, onProgress: writeLine, onNews: writeLine };
     const reply = await run(parseJson(await readBody(request, bytesMax)), hooks);
-    if (write === undefined) return sendJson(response, 200, reply);
+    if (write === undefined) return await sendReply(reply);
     writeLine(reply);
   } catch (error) {
     if (write === undefined) throw error;

@@ -42,6 +42,26 @@ export function decoded(segment: string): string {
   }
 }
 
+type BodyWriter = (bytes: Uint8Array) => Promise<void>;
+
+const bodyWriters = new WeakMap<ServerResponse, BodyWriter>();
+
+/** Lets a server decide when this response's body is written. `write` must not throw. */
+export function setBodyWriter(response: ServerResponse, write: BodyWriter): void {
+  bodyWriters.set(response, write);
+}
+
+/** Writes one part of a long body. */
+export async function writeBody(response: ServerResponse, bytes: Uint8Array): Promise<void> {
+  const write = bodyWriters.get(response);
+  if (write === undefined) response.write(bytes);
+  else await write(bytes);
+}
+
+export function acceptsGzip({ req }: ServerResponse): boolean {
+  return /\bgzip\b(?!\s*;\s*q=0(?![.\d]*[1-9]))/.test(String(req.headers["accept-encoding"]));
+}
+
 /** Node leaves out the body if the request was HEAD. */
 export function send(
   response: ServerResponse,
@@ -57,7 +77,9 @@ export function send(
     "content-type": type,
     "content-length": length,
   });
-  response.end(body);
+  const write = status === 200 ? bodyWriters.get(response) : undefined;
+  if (write === undefined || response.req.method === "HEAD") response.end(body);
+  else void write(typeof body === "string" ? Buffer.from(body) : body).then(() => response.end());
 }
 
 export function sendJson(response: ServerResponse, status: number, value: unknown, headers = pageHeaders()): void {

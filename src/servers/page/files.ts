@@ -1,4 +1,5 @@
 /** `GET /files/PROBLEM/PATH`: images, PDFs and attachments of an open problem. */
+import { hash } from "node:crypto";
 import type { ServerResponse } from "node:http";
 import { decoded, notFound, send } from "../http/responses.ts";
 import type { PageBackend } from "./backend.ts";
@@ -14,5 +15,9 @@ export async function sendFile(
   const file = await backend.file(problem, rest.join("/"));
   if (file === undefined) throw notFound();
   const type = typeOf(file.path);
-  send(response, 200, type, file.bytes, { ...fileHeaders(type), "cache-control": "no-cache" });
+  const etag = `"${hash("sha256", file.bytes, "base64url").slice(0, 22)}"`;
+  // A folder with a secret in its name is not for everyone, so the next person at this browser must not find its files.
+  const caching = { etag, "cache-control": problem.includes("~") ? "no-store" : "private, no-cache" };
+  if (response.req.headers["if-none-match"]?.includes(etag) === true) response.writeHead(304, caching).end();
+  else send(response, 200, type, file.bytes, { ...fileHeaders(type), ...caching });
 }

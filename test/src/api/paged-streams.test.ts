@@ -1,18 +1,66 @@
+/** What a guest's page is told to read again, and what it is then sent. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { PagedStreams } from "../../../src/api/service/paged-streams.ts";
+import { ReplyVersions } from "../../../src/api/service/reply-versions.ts";
+import { KnownReplies } from "../../../src/guest-client/replies.ts";
+import { virtualTime } from "../../support/virtual-time.ts";
 
-test("paged streams: verdicts never stop: fifty pages are told at a time, each in its turn, and of no other team", (t) => {
-  t.mock.timers.enable({ apis: ["setInterval"] });
-  const streams = new PagedStreams();
-  const heard = Array.from({ length: 150 }, () => []);
-  const listeners = heard.map((events) => (event) => events.push(event.submissions ?? event.what[0]));
-  for (const told of [50, 100, 150]) {
-    const event = { type: "standings", submissions: [{ submitter: "0" }, { submitter: "1" }] };
-    for (const [index, listener] of listeners.entries()) streams.deliver(`${index}`, listener, event);
-    t.mock.timers.tick(250);
-    assert.equal(heard.filter((events) => events.includes("board-part")).length, told);
+const VERDICTS = { type: "standings", submissions: [{ submitter: "0" }, { submitter: "1" }] };
+
+function pagesOf(t, count) {
+  const [clock, streams, board] = [virtualTime(t), new PagedStreams(), { solved: 0 }];
+  const pages = Array.from({ length: count }, (_, index) => {
+    const heard = [];
+    const listener = (event) => event.type !== "hello" && heard.push(event.submissions ?? event.what[0]);
+    const deliver = (event) => streams.deliver(`${index}`, listener, event);
+    const read = () =>
+      streams.noteRead(`${index}`, "board-part", { count: 40 }, { reply: { ...board }, again: async () => board });
+    deliver({ type: "hello" });
+    read();
+    return { heard, deliver, read };
+  });
+  async function judge(solved) {
+    board.solved = solved;
+    for (const { deliver } of pages) deliver(VERDICTS);
+    await clock.pass(250);
   }
-  assert.deepEqual(heard[1][0], [{ submitter: "1" }]);
-  assert.deepEqual(heard[2], ["board-part"]);
+  return { pages, judge, clock };
+}
+
+test("paged streams: verdicts never stop: pages are told in turn, and of no other team", async (t) => {
+  const { pages, judge } = pagesOf(t, 120);
+  for (const told of [60, 90, 120]) {
+    await judge(told);
+    assert.equal(pages.filter(({ heard }) => heard.includes("board-part")).length, told);
+  }
+  assert.deepEqual([pages[1].heard[0], pages[2].heard], [[{ submitter: "1" }], ["board-part"]]);
+});
+
+test("paged streams: a page hears only of changes to its rows, and once a minute if it does not read them", async (t) => {
+  const { pages, judge, clock } = pagesOf(t, 3);
+  const toldAfter = async (solved) => await judge(solved).then(() => pages[2].heard.length);
+  assert.deepEqual([await toldAfter(0), await toldAfter(1), await toldAfter(2)], [0, 1, 1]);
+  pages[2].read();
+  assert.deepEqual([await toldAfter(2), await toldAfter(3)], [1, 2]);
+  await clock.pass(60_000);
+  assert.equal(await toldAfter(4), 3);
+});
+
+test("reply versions: the client always has the host's reply, also after a restart and at an older host", async () => {
+  const client = new KnownReplies();
+  const life = { type: "life", life: { paused: false, long: "text" } };
+  async function read(host, guest = "ann") {
+    let sent;
+    const send = async ({ since }) => (sent = structuredClone(host?.answer(guest, "life", since, life) ?? life));
+    assert.deepEqual(await client.read("life", {}, send), life);
+    return sent.patch ?? sent.type;
+  }
+  const host = new ReplyVersions();
+  assert.equal(await read(host), "whole");
+  life.life.paused = true;
+  assert.deepEqual(await read(host), { life: { paused: [true] } });
+  assert.deepEqual([await read(new ReplyVersions()), await read(undefined)], ["patch", "life"]);
+  life.life.paused = false;
+  assert.equal(await read(host, "bob"), "whole", "another guest's version is unknown");
 });

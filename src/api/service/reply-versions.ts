@@ -1,0 +1,101 @@
+/**
+ * Answers a read with what has changed since the version that the page holds. A version is a hash, so a host that has
+ * restarted still recognizes an unchanged reply. If the host has forgotten a version, it sends the whole reply.
+ */
+import { hash } from "node:crypto";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import { patchBetween } from "../../../protocol/model/json-patch.ts";
+import { jsonable } from "../../../system/platform/index.ts";
+import type { ReplyOf, VersionedReply } from "../operations/types.ts";
+import { rulesSummary, submissionSummary } from "../views/index.ts";
+
+/** These change a little at a time, so the host remembers what it sent. */
+const PATCHED: ReadonlySet<string> = new Set([
+  "board-part",
+  "clarifications",
+  "life",
+  "network",
+  "peers",
+  "problems",
+  "standings",
+  "status",
+  "submissions",
+]);
+/** A guest's replies take about 20,000 characters. The oldest are forgotten first. */
+const KEPT_CHARACTERS_MAX = 32e6;
+const REPLY_CHARACTERS_MAX = 1e6;
+/** Counters that move with everyone's submissions and questions, and that no guest's page shows. */
+const UNSHOWN: Readonly<Record<string, readonly string[]>> = {
+  standings: ["blocks"],
+  life: ["unfinished", "waiting", "uncollected", "questions", "notices"],
+};
+
+const digestOf = (text: string): string => hash("sha256", text, "base64url").slice(0, 16);
+const cellDigests = new WeakMap<object, string>();
+
+/** A row's cells never change, and are most of a scoreboard. They are hashed once for all who watch them. */
+function withHashedCells(field: string, value: unknown): unknown {
+  if (field !== "cells" || !Array.isArray(value)) return value;
+  const digest = cellDigests.get(value) ?? digestOf(JSON.stringify(value));
+  cellDigests.set(value, digest);
+  return digest;
+}
+
+function summaryOf(name: string, reply: object): object {
+  if (name === "submissions")
+    return { ...reply, submissions: (reply as ReplyOf<"submissions">).submissions.map(submissionSummary) };
+  if (name !== "standings") return reply;
+  const { standings, packed } = reply as ReplyOf<"standings">;
+  return {
+    ...reply,
+    standings: standings && { ...standings, rules: rulesSummary(standings.rules) },
+    packed: packed && { ...packed, rules: rulesSummary(packed.rules) },
+  };
+}
+
+function textOf(name: string, summary: object, omitted: readonly string[] = []): string {
+  if (name === "board-part") return JSON.stringify(summary, withHashedCells);
+  return JSON.stringify(summary, (field, value) => (omitted.includes(field) ? undefined : jsonable(field, value)));
+}
+
+/** Two replies with the same fingerprint look the same in the page. */
+export function fingerprintOf(name: string, reply: object): string {
+  return digestOf(textOf(name, summaryOf(name, reply), UNSHOWN[name]));
+}
+
+export class ReplyVersions {
+  /** By guest and version. If guests shared them, one could test a guess at another's frozen verdict. */
+  readonly #sent = new Map<string, { readonly value: unknown; readonly size: number }>();
+  #size = 0;
+
+  answer(guest: NodeId, name: string, since: string, whole: object): VersionedReply {
+    const reply = summaryOf(name, whole);
+    const text = textOf(name, reply);
+    const version = digestOf(text);
+    const before = this.#take(guest + since);
+    const isKept = PATCHED.has(name) && text.length <= REPLY_CHARACTERS_MAX;
+    // A scoreboard is immutable, but other views may share objects with the ledger.
+    const value: unknown = isKept && name !== "board-part" ? JSON.parse(text) : reply;
+    if (isKept) this.#keep(guest + version, value, text.length);
+    if (version === since) return { type: "patch", version };
+    if (before === undefined || !isKept) return { type: "whole", version, reply };
+    return { type: "patch", version, patch: patchBetween(before, value) };
+  }
+
+  #keep(key: string, value: unknown, size: number): void {
+    this.#take(key);
+    this.#sent.set(key, { value, size });
+    this.#size += size;
+    for (const oldest of this.#sent.keys()) {
+      if (this.#size <= KEPT_CHARACTERS_MAX) return;
+      this.#take(oldest);
+    }
+  }
+
+  #take(key: string): unknown {
+    const kept = this.#sent.get(key);
+    this.#sent.delete(key);
+    this.#size -= kept?.size ?? 0;
+    return kept?.value;
+  }
+}

@@ -1,0 +1,131 @@
+/** Encrypts the statements for browsers, which download them in the lobby. The start then sends only their keys. */
+import { hash } from "node:crypto";
+import { gzipSync } from "node:zlib";
+import { toHex } from "../../../protocol/model/index.ts";
+import { type PagePart, sealedFileName, sealPagePart } from "../../../protocol/model/sealed-page.ts";
+import { deriveKey } from "../../../protocol/model/secrecy.ts";
+import { logRoutine } from "../../../system/errors/index.ts";
+import { jsonable } from "../../../system/platform/index.ts";
+import { type ProblemText, type StatementSource, statementSourcesOf } from "../../node/runtime/index.ts";
+import type { ServiceNode } from "../handlers/node-info.ts";
+import { languagesOf, renderPage } from "../handlers/problem-page.ts";
+import type { PageEvent, ProblemPage } from "../operations/types.ts";
+
+/** For one problem. Every waiting guest downloads them, so further pictures are left until someone looks at them. */
+const PICTURE_BYTES_MAX = 1_000_000;
+const KEY_BYTES = 16;
+
+interface Sealed {
+  readonly key: string;
+  readonly files: ReadonlyMap<string, Uint8Array>;
+}
+
+const versionOf = ({ id, bundle }: StatementSource): string => `${id} ${bundle}`;
+const stateOf = (all: readonly StatementSource[]): string => all.map((each) => [each.bundle, each.isOpen]).join();
+
+export class SealedStatements {
+  readonly #node: ServiceNode;
+  readonly #listeners = new Set<() => void>();
+  /** By version. A replaced problem is dropped, so its key is never sent. */
+  readonly #sealed = new Map<string, Sealed>();
+  #sources: readonly StatementSource[] = [];
+  #isSealing = false;
+  /** Until then nothing is announced, and pages keep the keys that they had before a restart. */
+  #isReady = false;
+
+  constructor(node: ServiceNode) {
+    this.#node = node;
+  }
+
+  /** Calls `listener` whenever {@link eventFor} may have changed. */
+  subscribe(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    if (this.#listeners.size === 1) this.refresh();
+    return () => void this.#listeners.delete(listener);
+  }
+
+  /** Call this when a problem has opened or has been replaced. */
+  refresh(): void {
+    if (this.#listeners.size === 0) return;
+    const before = stateOf(this.#sources);
+    this.#sources = statementSourcesOf(this.#node);
+    const versions = new Set(this.#sources.map(versionOf));
+    for (const version of this.#sealed.keys()) if (!versions.has(version)) this.#sealed.delete(version);
+    if (stateOf(this.#sources) !== before) this.#announce();
+    if (!this.#isSealing) void this.#sealMissing();
+  }
+
+  /** `mayRead` says whether the guest may read the problems that are open at this host. */
+  eventFor(mayRead: () => boolean, folderOf: (problem: string) => string | undefined): PageEvent | undefined {
+    if (!this.#isReady) return undefined;
+    const isAllowed = this.#sources.some(({ isOpen }) => isOpen) && mayRead();
+    const sealed: string[] = [];
+    const open: [problem: string, key: string, folder?: string][] = [];
+    for (const source of this.#sources) {
+      const found = this.#sealed.get(versionOf(source));
+      if (found === undefined) continue;
+      if (isAllowed && source.isOpen) {
+        const folder = folderOf(source.id);
+        open.push(folder === undefined ? [source.id, found.key] : [source.id, found.key, folder]);
+      } else if (!isAllowed) sealed.push(...found.files.keys());
+    }
+    // The order would tell which size belongs to which problem.
+    return { type: "statements", sealed: sealed.sort(), open };
+  }
+
+  file(name: string): Uint8Array | undefined {
+    return [...this.#sealed.values()].find(({ files }) => files.has(name))?.files.get(name);
+  }
+
+  #announce(): void {
+    for (const listener of this.#listeners) listener();
+  }
+
+  /** A statement that cannot be sealed is read in the ordinary way, which also reports its error. */
+  async #sealMissing(): Promise<void> {
+    this.#isSealing = true;
+    let hasChanged = !this.#isReady;
+    for (let done: unknown; done !== this.#sources; ) {
+      done = this.#sources;
+      for (const source of this.#sources.filter((each) => !this.#sealed.has(versionOf(each)))) {
+        const sealed = await this.#seal(source).catch(logRoutine("encrypt a statement for browsers"));
+        if (sealed !== undefined) this.#sealed.set(versionOf(source), sealed);
+        hasChanged ||= sealed !== undefined;
+      }
+    }
+    this.#isSealing = false;
+    this.#isReady = true;
+    if (hasChanged) this.#announce();
+  }
+
+  async #seal(source: StatementSource): Promise<Sealed | undefined> {
+    const text = await source.read();
+    if (text === undefined) return undefined;
+    const page = await renderPage(text, languagesOf(this.#node, source.id));
+    const pictures = picturesOf(page, text);
+    const parts = new Map<PagePart, Uint8Array>([["text", gzipSync(JSON.stringify(page, jsonable))]]);
+    if (pictures.length > 0) parts.set("pictures", gzipSync(JSON.stringify(pictures)));
+    const content = hash("sha256", Buffer.concat([...parts.values()]));
+    const key = toHex(deriveKey(source.secret, "page", source.bundle + content).subarray(0, KEY_BYTES));
+    const files = [...parts].map(
+      ([part, bytes]) => [sealedFileName(key, part), sealPagePart(key, part, bytes)] as const,
+    );
+    return { key, files: new Map(files) };
+  }
+}
+
+/** The pictures and PDFs that the statements show, each with its path as it is in a URL, and its bytes in base64. */
+function picturesOf({ statements }: ProblemPage, { files }: ProblemText): readonly (readonly [string, string])[] {
+  const pictures: [string, string][] = [];
+  let leftBytes = PICTURE_BYTES_MAX;
+  for (const { path, bytes } of files) {
+    const address = path.split("/").map(encodeURIComponent).join("/");
+    const isShown = statements.some((each) =>
+      each.format === "pdf" ? each.file === path : each.html.includes(`/${address}"`),
+    );
+    if (!isShown || bytes.length > leftBytes) continue;
+    leftBytes -= bytes.length;
+    pictures.push([address, Buffer.from(bytes).toString("base64")]);
+  }
+  return pictures;
+}

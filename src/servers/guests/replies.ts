@@ -1,0 +1,42 @@
+/** Sends an operation's reply to a guest, compressed where its length then gives nothing away. */
+import type { ServerResponse } from "node:http";
+import { promisify } from "node:util";
+import { gzip, gzipSync } from "node:zlib";
+import { jsonable } from "../../../system/platform/index.ts";
+import type { ReplyOf, VersionedReply } from "../../api/operations/index.ts";
+import { acceptsGzip, send } from "../http/responses.ts";
+
+/** A browser cannot show a reply to POST as a page, and the page's policy would be longer than most replies. */
+const HEADERS = { "x-content-type-options": "nosniff" };
+const COMPRESSED_CHARACTERS_MIN = 300;
+/** A longer reply is compressed on another thread. */
+const AT_ONCE_CHARACTERS_MAX = 16_000;
+
+/**
+ * These have no secret of the guest, or no text that another team chose. Otherwise a rival who sees the traffic could
+ * put a guess into its own name, and learn from the length whether it was right. What is padded is also encrypted,
+ * so it does not shrink by its content.
+ */
+// biome-ignore format: grouped by reason
+const COMPRESSED: ReadonlySet<string> = new Set([
+  "invitation", "hosts", "status", "life", "node", "rules", "peers", "log", "board", "board-part", "board-filters",
+  "problems", "problem-page", "statement", "file", "run-kit", "submissions", "submission", "verdict-proof", "own-drafts",
+]);
+
+export function mayCompress(operation: string, sent: unknown): boolean {
+  if (operation !== "standings") return COMPRESSED.has(operation);
+  const reply = sent as VersionedReply | ReplyOf<"standings">;
+  if (reply.type === "patch") return false;
+  const { packed, standings } = (reply.type === "whole" ? reply.reply : reply) as ReplyOf<"standings">;
+  const { hiddenFrom = null, teams = [] } = packed ?? standings ?? {};
+  // During the freeze, they have the guest's own verdicts beside the other teams' names.
+  return hiddenFrom === null || teams.length <= 1;
+}
+
+export async function sendReply(response: ServerResponse, operation: string, reply: unknown): Promise<void> {
+  const text = JSON.stringify(reply, jsonable);
+  const isWorthwhile = text.length >= COMPRESSED_CHARACTERS_MIN && acceptsGzip(response);
+  if (!isWorthwhile || !mayCompress(operation, reply)) return send(response, 200, "application/json", text, HEADERS);
+  const body = text.length <= AT_ONCE_CHARACTERS_MAX ? gzipSync(text) : await promisify(gzip)(text);
+  send(response, 200, "application/json", body, { ...HEADERS, "content-encoding": "gzip" });
+}

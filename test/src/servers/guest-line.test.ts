@@ -1,0 +1,130 @@
+/** How responses to browsers share a line, which of them are compressed, and how downloads resume. */
+import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+import { EventEmitter } from "node:events";
+import { writeFileSync } from "node:fs";
+import path from "node:path";
+import { test } from "node:test";
+import { Pacer } from "../../../sessions/sending/index.ts";
+import { downloadRest } from "../../../src/guest-client/download.ts";
+import { serveGuests } from "../../../src/servers/guests/index.ts";
+import { Line } from "../../../src/servers/guests/line.ts";
+import { mayCompress } from "../../../src/servers/guests/replies.ts";
+import { temporaryDirectory } from "../../support/directories.ts";
+import { virtualTime } from "../../support/virtual-time.ts";
+
+/** A router with an endless buffer, and three open pages behind it. */
+function lineOf(t, bytesPerMs) {
+  const clock = virtualTime(t);
+  const uplink = { pacer: new Pacer(), hasBacklog: false };
+  const onSlow = t.mock.fn();
+  const line = new Line(uplink, onSlow);
+  let freeAtMs = 0;
+  const carry = (bytes) => (freeAtMs = Math.max(freeAtMs, clock.elapsedMs()) + bytes / bytesPerMs);
+  const echo = (id) => setTimeout(() => line.probes.confirm(id, Date.now()), carry(50) - clock.elapsedMs() + 20);
+  for (let page = 0; page < 3; page += 1) line.probes.add(echo);
+  function send(lane, bytes) {
+    const fromMs = clock.elapsedMs();
+    const response = Object.assign(new EventEmitter(), { bytes: 0, tookMs: Infinity });
+    response.write = ({ length }) => {
+      const arrivalMs = carry(length);
+      if ((response.bytes += length) === bytes) response.tookMs = arrivalMs - fromMs;
+    };
+    void line.write(response, new Uint8Array(bytes), lane);
+    return response;
+  }
+  async function pass(ms) {
+    for (let left = ms; left > 0; left -= 10) await clock.pass(10);
+  }
+  return { uplink, send, pass, slowCount: () => onSlow.mock.callCount() };
+}
+
+for (const mbit of [1, 10]) {
+  test(`line: a download fills ${mbit} Mbit/s: it gets most of that, and a receipt hardly waits`, async (t) => {
+    const { send, pass, slowCount } = lineOf(t, 125 * mbit);
+    const download = send("bulk", 4e6 * mbit);
+    await pass(10_000);
+    const receipts = [];
+    for (; receipts.length < 20; await pass(500)) receipts.push(send("urgent", 500).tookMs);
+    assert.ok(Math.max(...receipts) < 600, `${receipts}`);
+    assert.ok(download.bytes > 0.75 * 125 * mbit * 20_000, `${download.bytes}`);
+    assert.equal(slowCount(), 0);
+  });
+}
+
+test("line: it is full: peers go first, then each lane in its order, and the organizer is told", async (t) => {
+  const { uplink, send, pass, slowCount } = lineOf(t, 125);
+  uplink.hasBacklog = true;
+  const sent = ["bulk", "pictures", "scoreboards", "page", "statements"].map((lane) => send(lane, 300_000));
+  const abandoned = send("statements", 300_000);
+  await pass(100);
+  assert.ok(sent.every(({ bytes }) => bytes === 0));
+  abandoned.emit("close");
+  uplink.hasBacklog = false;
+  await pass(20_000);
+  const times = sent.map(({ tookMs }) => tookMs);
+  assert.deepEqual(
+    times.filter(Number.isFinite).sort((a, b) => b - a),
+    times,
+  );
+  assert.deepEqual([abandoned.bytes, slowCount() > 0], [0, true]);
+});
+
+test("replies: a secret beside another team's text is never compressed", () => {
+  const standings = (hiddenFrom, teams) => ({ type: "whole", reply: { packed: { hiddenFrom, teams } } });
+  const cases = [standings(null, ["a", "b"]), standings(5, ["a"]), standings(5, ["a", "b"]), { type: "patch" }];
+  assert.deepEqual(
+    cases.map((reply) => mayCompress("standings", reply)),
+    [true, true, false, false],
+  );
+  assert.ok(!["enter", "clarifications", "a-new-operation"].some((name) => mayCompress(name, {})));
+});
+
+test("files: nothing is sent twice", async (outer) => {
+  const directory = await temporaryDirectory(outer);
+  const [compiler, file] = [randomBytes(200_000), path.join(directory, "a.bin")];
+  writeFileSync(file, compiler);
+  const desk = {
+    contest: "c".repeat(64),
+    others: () => [],
+    toolchain: async () => ({ manifest: {}, paths: new Map([["a.bin", file]]) }),
+    file: async (_problem, name) => ({ path: name, bytes: Buffer.from("picture") }),
+  };
+  const client = { files: async () => ({ directory, files: [] }) };
+  const server = await serveGuests({ address: "127.0.0.1", port: 0, client, desk });
+  outer.after(async () => await server.close());
+  const address = `http://127.0.0.1:${server.port}`;
+  async function get(target, headers = {}) {
+    const response = await fetch(address + target, { headers });
+    return { status: response.status, size: (await response.bytes()).length, ...Object.fromEntries(response.headers) };
+  }
+  await get("/toolchains/python3.json");
+
+  await outer.test("a compiler's connection keeps breaking: each request continues the last", async (t) => {
+    const [real, ranges, parts] = [fetch, [], []];
+    t.mock.method(globalThis, "fetch", async (url, options) => {
+      const response = await real(url, options);
+      ranges.push(response.headers.get("content-range"));
+      async function* broken() {
+        yield (await response.bytes()).subarray(0, 80_000);
+        throw new TypeError("the connection was reset");
+      }
+      return new Response(ReadableStream.from(broken()), response);
+    });
+    await downloadRest({ url: `${address}/toolchains/a.bin`, sizeBytes: compiler.length, parts, onProgress() {} });
+    assert.deepEqual(ranges, [null, "bytes 80000-199999/200000", "bytes 160000-199999/200000"]);
+    assert.ok(compiler.equals(Buffer.concat(parts)));
+  });
+
+  await outer.test("a range beyond the end is refused, and one of another version gets the whole file", async () => {
+    assert.equal((await get("/toolchains/a.bin", { range: "bytes=200000-" })).status, 416);
+    assert.equal((await get("/toolchains/a.bin", { range: "bytes=5-", "if-range": '"old"' })).size, compiler.length);
+  });
+
+  await outer.test("a picture is validated, and an exam's is not stored", async () => {
+    const first = await get("/files/sum/a.png");
+    const again = await get("/files/sum/a.png", { "if-none-match": first.etag });
+    assert.deepEqual([first["cache-control"], again.status], ["private, no-cache", 304]);
+    assert.equal((await get("/files/sum~secret/a.png"))["cache-control"], "no-store");
+  });
+});
