@@ -16,8 +16,17 @@
  * - The clocks wait until every node has done its work, so no latency is reported. `--step-ms 0` uses real clocks.
  * - Up to 250 contestants share a process, with its code, its heap and its caches of public keys. Their memory is an
  *   equal share of it, and their processor time includes the counting. `--alone` gives a node its own `dikast join`.
+ *
+ * With `--guests`, the contestants are browsers instead, and `crowd/guests/options.ts` explains the flags:
+ *
+ *     node bench/crowd.ts --guests 1000 --json guests.json
+ *
+ * That round has real clocks, and `tc tbf` shapes the host's uplink. The line has no distance and no TLS. The run fails
+ * if a verdict is wrong, a request fails, or the guests' requests differ from those of two real pages in Chromium.
  */
+import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
+import path from "node:path";
 import process from "node:process";
 import { parseArgs } from "node:util";
 import {
@@ -30,13 +39,16 @@ import {
   tableOf,
 } from "./crowd/index.ts";
 import { round3 } from "./support/statistics.ts";
+import { GUEST_DEFAULTS } from "./crowd/guests/options.ts";
 
 const PROGRESS_EVERY_MS = 20_000;
 
 const flagOf = (name: string): string => name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-const flags = [...Object.keys(DEFAULTS).map(flagOf), "json", "against"];
+const hasGuests = process.argv.some((argument) => /^--guests(=|$)/.test(argument));
+const defaults = hasGuests ? GUEST_DEFAULTS : DEFAULTS;
+const flags = [...Object.keys(defaults).map(flagOf), "json", ...(hasGuests ? [] : ["against"])];
 const { values, positionals } = parseArgs({
-  allowPositionals: true,
+  allowPositionals: !hasGuests,
   options: Object.fromEntries(flags.map((flag) => [flag, { type: "string" } as const])),
 });
 
@@ -90,7 +102,12 @@ function compare(ours: CrowdReport, theirs: CrowdReport): void {
 }
 
 const chosen = Object.fromEntries(
-  Object.entries(DEFAULTS).map(([name, usual]) => [name, valueOf(name, usual)]),
+  Object.entries(defaults).map(([name, usual]) => [name, valueOf(name, usual)]),
 ) as CrowdOptions;
+if (hasGuests) {
+  const main = path.join(import.meta.dirname, "crowd/guests/main.ts");
+  const args = [process.execPath, main, JSON.stringify(chosen), values["json"] ?? []].flat();
+  process.exit(spawnSync("unshare", ["-Urn", ...args], { stdio: "inherit" }).status ?? 1);
+}
 const result = await run(chosen, values["json"]);
 if (values["against"] !== undefined) compare(result, await run({ ...chosen, checkout: values["against"] }));

@@ -38,13 +38,18 @@ function responseOf(incoming: IncomingMessage): object {
 }
 
 /** Call this before the client is imported. */
-export function useLightBrowser(): void {
+export function useNativeCurve(): void {
   registerHooks({
     load: (url, context, next) =>
       url.endsWith("/@noble/secp256k1/index.js")
         ? { format: "module", source: nativeCurve(url), shortCircuit: true }
         : next(url, context),
   });
+}
+
+/** Call this before the client is imported. */
+export function useLightBrowser(): void {
+  useNativeCurve();
   const pool = { keepAlive: true, timeout: 60_000, maxSockets: CONNECTIONS_PER_NETWORK, scheduling: "fifo" } as const;
   const agents = Array.from({ length: NETWORKS }, () => new Agent(pool));
   let serial = 0;

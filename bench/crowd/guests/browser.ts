@@ -1,0 +1,100 @@
+/** The network of a modelled browser: its own address, six connections, and a count of what it asks and receives. */
+import { Agent, type ClientRequest, type IncomingMessage, request } from "node:http";
+import type { Socket } from "node:net";
+import { pipeline, type Readable } from "node:stream";
+import { createGunzip } from "node:zlib";
+
+const browsers = new Map<string, Browser>();
+
+/** What a request is for, without the parts that differ from page to page. */
+export function kindOf(url: string): string {
+  const [, folder = "", name = ""] = new URL(url).pathname.replace(/^\/c\/\w+/, "").split("/");
+  if (folder === "guest") return name;
+  return folder === "sealed" ? `/sealed/*.${name.split(".")[1]}` : `/${folder}`;
+}
+
+/** Replaces `fetch`. Each browser knows the host under a name of its own, which tells whose request it is. */
+export async function fetchAsBrowser(url: string, options: RequestInit = {}): Promise<Response> {
+  const browser = browsers.get(new URL(url).origin);
+  if (browser === undefined) throw new TypeError(`no browser is open at ${url}`);
+  return await browser.fetch(url, options);
+}
+
+export class Browser {
+  readonly address = `http://browser-${browsers.size}.test`;
+  /** The kind of each request so far. */
+  readonly requests: string[] = [];
+  /** The part of {@link receivedBytes} that answered the poll for other hosts. */
+  pollBytes = 0;
+  readonly #host: string;
+  readonly #agent: Agent;
+  readonly #sockets = new Set<Socket>();
+  #download: ClientRequest | undefined;
+  #closedBytes = 0;
+  #isClosed = false;
+
+  constructor(host: string, localAddress?: string) {
+    this.#host = host;
+    this.#agent = new Agent({ keepAlive: true, maxSockets: 6, localAddress });
+    browsers.set(this.address, this);
+  }
+
+  /** With the headers of HTTP, and without those of TCP/IP. */
+  get receivedBytes(): number {
+    return [...this.#sockets].reduce((sum, { bytesRead }) => sum + bytesRead, this.#closedBytes);
+  }
+
+  async fetch(url: string, options: RequestInit): Promise<Response> {
+    if (this.#isClosed) throw new TypeError("the browser is closed");
+    const { promise, resolve, reject } = Promise.withResolvers<Response>();
+    const headers = { "accept-encoding": "gzip", ...(options.headers as Record<string, string>) };
+    const how = { method: options.method, signal: options.signal ?? undefined, headers, agent: this.#agent };
+    let hasResponse = false;
+    const outgoing = request(url.replace(this.address, this.#host), how, (incoming) => {
+      hasResponse = true;
+      this.requests.push(kindOf(url));
+      if (kindOf(url) === "hosts")
+        this.pollBytes += incoming.rawHeaders.join("\r\n").length + Number(incoming.headers["content-length"]);
+      resolve(responseOf(incoming));
+    });
+    if (kindOf(url) === "/toolchains") this.#download = outgoing;
+    outgoing.on("socket", (socket) => this.#count(socket));
+    outgoing.on("error", (error: NodeJS.ErrnoException) => {
+      // A browser repeats a request if the server has just closed its idle connection.
+      if (outgoing.reusedSocket && !hasResponse && error.code === "ECONNRESET") resolve(this.fetch(url, options));
+      else reject(error);
+    });
+    outgoing.end(options.body);
+    return await promise;
+  }
+
+  dropDownload(): void {
+    this.#download?.destroy();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#agent.destroy();
+  }
+
+  #count(socket: Socket): void {
+    if (this.#sockets.has(socket)) return;
+    this.#sockets.add(socket);
+    socket.on("close", () => {
+      this.#sockets.delete(socket);
+      this.#closedBytes += socket.bytesRead;
+    });
+  }
+}
+
+function responseOf(incoming: IncomingMessage): Response {
+  const init = { status: incoming.statusCode ?? 500, headers: incoming.headers as Record<string, string> };
+  if (init.status === 204) {
+    incoming.resume();
+    return new Response(null, init);
+  }
+  // No one reads the scripts. The body's reader gets any error of the pipeline.
+  const isPacked = init.headers["content-encoding"] === "gzip" && init.headers["content-type"] === "application/json";
+  const body: Readable = isPacked ? pipeline(incoming, createGunzip(), () => {}) : incoming;
+  return new Response(ReadableStream.from(body), init);
+}

@@ -1,0 +1,94 @@
+/** The organizer's laptop: `dikast sage` in a network namespace of its own, behind a shaped line. */
+import { execFileSync, spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { cpSync, readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import process from "node:process";
+import { createInterface } from "node:readline";
+import { connectApi } from "../../../src/api/client/index.ts";
+import { publicData } from "../../../test/support/public-data.ts";
+import { writeTree } from "../../../test/support/trees.ts";
+import type { GuestOptions } from "./options.ts";
+
+const [HOST, ROUTER, GUESTS] = ["203.0.113.1", "203.0.113.2", "198.51.100"];
+export const HOST_URL = `http://${HOST}:8080`;
+const PROBLEMS = 10;
+
+export interface Host {
+  readonly problems: readonly string[];
+  readonly api: Awaited<ReturnType<typeof connectApi>>;
+  /** With the headers of TCP/IP and Ethernet. */
+  sentBytes(): number;
+  processorSeconds(): number;
+}
+
+export const addressOfGuest = (index: number): string => `${GUESTS}.${1 + (index % 250)}`;
+
+const shell = (...commands: readonly string[]): string =>
+  execFileSync("sh", ["-ec", ["PATH=$PATH:/usr/sbin:/sbin", ...commands].join("\n")], { encoding: "utf8" });
+
+/** The statements and their pictures are real. Every test's answer is `yes`. */
+async function writeContest(root: string): Promise<readonly string[]> {
+  const { folder, skip } = publicData("statements");
+  if (skip !== false) throw new Error(`this benchmark ${skip}`);
+  const ids = readdirSync(folder)
+    .filter((name) => !name.includes("."))
+    .sort()
+    .slice(0, PROBLEMS);
+  const settings = "name: Open round\nduration: 3h\nregistration: open\nevaluators: solvers\nlanguages: [python3]";
+  const tree: Record<string, string> = { "contest.yaml": `${settings}\nproblems: [${ids.join(", ")}]\n` };
+  for (const id of ids) {
+    cpSync(path.join(folder, id, "problem_statement"), path.join(root, id, "problem_statement"), { recursive: true });
+    tree[`${id}/problem.yaml`] = `name: ${id}\nlimits: { time_limit: 1 }\n`;
+    for (const test of ["sample/1", "secret/1", "secret/2"]) {
+      tree[`${id}/data/${test}.in`] = `${randomUUID()}\n`;
+      tree[`${id}/data/${test}.ans`] = "yes\n";
+    }
+  }
+  await writeTree(root, tree);
+  return ids;
+}
+
+/** This process must be in a new network namespace. The host ends with it. */
+export async function startHost(directory: string, { mbit, sandbox }: GuestOptions): Promise<Host> {
+  const problems = await writeContest(path.join(directory, "contest"));
+  const holder = spawn("unshare", ["-n", "sh", "-c", "echo ready && exec cat"]);
+  await once(holder.stdout, "data");
+  const inside = `nsenter -t ${holder.pid} -n`;
+  shell(
+    "ip link set lo up",
+    `ip link add name guests type veth peer name uplink netns ${holder.pid}`,
+    `ip address add ${ROUTER}/30 dev guests && ip link set dev guests up`,
+    `ip route add local ${GUESTS}.0/24 dev lo`,
+    `${inside} ip link set lo up`,
+    `${inside} ip address add ${HOST}/30 dev uplink && ${inside} ip link set dev uplink up`,
+    `${inside} ip route add ${GUESTS}.0/24 via ${ROUTER}`,
+    `${inside} tc qdisc add dev uplink root tbf rate ${mbit}mbit burst 16kb latency 400ms`,
+  );
+  const dataDirectory = path.join(directory, "data");
+  const args = [
+    ...["-t", String(holder.pid), "-n", process.execPath],
+    ...(sandbox === "fake" ? ["--import", import.meta.resolve("./fake-compiler.ts")] : []),
+    ...[path.join(import.meta.dirname, "../../../bin/main.ts"), "sage", "--contest", "contest", "--json"],
+    ...["--data-dir", dataDirectory, "--guests", `${HOST}:8080`, "--sandbox", sandbox, "--slots", "7"],
+    ...["--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0", "--stop-with-input"],
+  ];
+  const env = { ...process.env, DIKAST_NEARBY: "off", DIKAST_INTERNET: "off" };
+  const sage = spawn("nsenter", args, { cwd: directory, env, stdio: ["pipe", "pipe", "inherit"] });
+  process.prependListener("exit", () => sage.kill("SIGKILL"));
+  await new Promise((resolve, reject) => {
+    let last = "";
+    createInterface({ input: sage.stdout }).on("line", (line) => (last = line).includes('"ready"') && resolve(line));
+    sage.on("close", () => reject(new Error(`the host has ended: ${last}`)));
+  });
+  return {
+    problems,
+    api: await connectApi(dataDirectory),
+    sentBytes: () => Number(/Sent (\d+) bytes/.exec(shell(`${inside} tc -s qdisc show dev uplink`))?.[1]),
+    processorSeconds: () => {
+      const fields = readFileSync(`/proc/${sage.pid}/stat`, "utf8").split(") ")[1]?.split(" ") ?? [];
+      return (Number(fields[11]) + Number(fields[12])) / 100;
+    },
+  };
+}

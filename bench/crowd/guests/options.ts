@@ -1,0 +1,26 @@
+export const GUEST_DEFAULTS = {
+  /** Modelled pages. Two real ones come on top. */
+  guests: 1000,
+  /** The host's uplink in Mbit/s. */
+  mbit: 10,
+  /** Nine tenths arrive in this time before the start, and the others after it, at the same rate. */
+  arrivalSeconds: 900,
+  /** The time to the statement counts for those who have waited so long. */
+  waitedSeconds: 120,
+  /** The length of the steady phase, and of the freeze. */
+  seconds: 120,
+  /** Everyone wants a compiler for this long, or until all have one. */
+  compilerSeconds: 120,
+  /** Every download's connection is dropped this often. With 0 it never is. */
+  dropSeconds: 0,
+  /** Submissions in a second. */
+  rate: 2,
+  /** The share of the guests who are typing at any time, and save a draft every 1.5 s. */
+  typing: 0.1,
+  /** With `fake`, the compiler is 11 MB of random bytes. With `wasm`, it is the real Python. */
+  sandbox: "fake",
+  /** With `off`, there are no real pages. The others then load no scripts, and their requests are not checked. */
+  chromium: "on",
+};
+
+export type GuestOptions = Readonly<typeof GUEST_DEFAULTS>;

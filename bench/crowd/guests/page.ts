@@ -1,0 +1,249 @@
+/**
+ * A guest's page without its DOM. It runs the page's own client, and reads what each view of `web/` reads.
+ * `chromium.ts` compares its requests with those of the real page.
+ */
+import { hash, randomBytes } from "node:crypto";
+import { setTimeout as delay } from "node:timers/promises";
+import type { ToolchainManifest } from "../../../sandbox/browser/index.ts";
+import type { SubmissionView } from "../../../sessions/index.ts";
+import type { PageEvent, ReplyOf } from "../../../src/api/operations/index.ts";
+import { downloadRest, fetchInTurn } from "../../../src/guest-client/download.ts";
+import { type Guest, openGuest } from "../../../src/guest-client/index.ts";
+import { logRoutine } from "../../../system/errors/index.ts";
+import type { Browser } from "./browser.ts";
+
+const NO_FILTER = { search: "", category: "", organization: "", favourites: null };
+/** As in `web/`. */
+const PREFETCH_MS = 1_000;
+const RUN_KIT_MS = 3_000;
+const COMPILER_RETRY_MS = 20_000;
+const RETRY_MS = 1_000;
+
+export interface PageOptions {
+  readonly browser: Browser;
+  readonly name: string;
+  /** The problem that it opens at the start. */
+  readonly problem: string;
+  /** It then stays on the scoreboard. */
+  readonly isWatcher: boolean;
+  /** The scripts, styles and fonts that a real page has loaded so far. */
+  readonly assets?: Iterable<string>;
+}
+
+interface Resource {
+  readonly request: object;
+  state: "idle" | "reading" | "stale";
+}
+
+/** It is valid Python, and tells the fake sandbox the same. */
+export function sourceThatPrints(output: string): string {
+  return `# @FAKE@ delay 300\n# @FAKE@ print ${output}\n# ${randomBytes(1000).toString("base64")}\nprint("${output}")\n`;
+}
+
+export class ModelPage {
+  readonly options: PageOptions;
+  readonly errors: string[] = [];
+  /** When its scoreboard first showed each number of solves. */
+  readonly solvesShownAt: number[] = [];
+  readonly submissions = new Map<string, { view: SubmissionView; receiptAt: number | undefined }>();
+  joinedAt: number | undefined;
+  keyAt: number | undefined;
+  statementAt: number | undefined;
+  watchingSince: number | undefined;
+  board: ReplyOf<"board-part">["part"] = null;
+  /** How many verdicts' details it has read. */
+  details = 0;
+  /** How many scripts and pictures are on their way. */
+  loading = 0;
+  hasCompiler = false;
+  readonly #guest: Guest;
+  readonly #resources = new Map<string, Resource>();
+  readonly #loaded = new Set<string>();
+  #problems: readonly string[] = [];
+  #contest = "";
+  #hasNotes = false;
+  #isOpen = false;
+  #isClosed = false;
+  #stopListening: (() => void) | undefined;
+
+  private constructor(options: PageOptions, guest: Guest) {
+    this.options = options;
+    this.#guest = guest;
+  }
+
+  static async join(options: PageOptions): Promise<ModelPage> {
+    const kept = new Map<string, string>();
+    const storage = {
+      getItem: (key: string) => kept.get(key) ?? null,
+      setItem: (key: string, text: string) => void kept.set(key, text),
+      removeItem: (key: string) => void kept.delete(key),
+      names: () => [...kept.keys()],
+    };
+    const page = new ModelPage(options, await openGuest({ address: options.browser.address, storage, isPaged: true }));
+    await page.#load("/");
+    await page.#loadAssets();
+    await page.#load("/install/files.json");
+    await page.#guest.register(options.name, null);
+    page.#listen();
+    return page;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#stopListening?.();
+    this.#guest.statements.forget();
+    this.options.browser.close();
+  }
+
+  /** Returns the submission's id. */
+  async submit(problem: string, source: string): Promise<string> {
+    const request = { problem, language: "python3", filename: "main.py", source: btoa(source) };
+    this.saveDraft(source);
+    return ((await this.#ask("submit", request)) as ReplyOf<"submit">).submission;
+  }
+
+  saveDraft(text: string): void {
+    const drafts = this.#guest.drafts();
+    const name = `dikast/draft/${this.#contest}/${this.options.problem}/python3`;
+    drafts.write(name, JSON.stringify({ files: [{ name: "main.py", text }] }), Date.now());
+    this.#inBackground(this.#guest.sendDrafts(drafts));
+  }
+
+  async downloadCompiler(signal: AbortSignal): Promise<void> {
+    const folder = `${this.options.browser.address}/toolchains/`;
+    const { files } = (await (
+      await fetchInTurn(`${folder}python3.json`, () => ({ signal }))
+    ).json()) as ToolchainManifest;
+    for (const [index, { name, sizeBytes, sha256 }] of files.entries()) {
+      const parts: Uint8Array<ArrayBuffer>[] = [];
+      const download = { url: folder + name, sizeBytes, parts, continues: index > 0, onProgress: () => {}, signal };
+      while (await downloadRest(download).catch(logRoutine("download a compiler", true)))
+        await delay(COMPILER_RETRY_MS, undefined, { signal });
+      if (hash("sha256", Buffer.concat(parts)) !== sha256) throw new Error(`${name} is damaged`);
+    }
+    this.hasCompiler = true;
+  }
+
+  #listen(): void {
+    if (this.#isClosed) return;
+    const onLost = (): void => {
+      this.errors.push("the event stream was lost");
+      setTimeout(() => this.#listen(), RETRY_MS);
+    };
+    this.#stopListening = this.#guest.listen((event) => this.#onEvent(event), onLost);
+  }
+
+  #onEvent(event: PageEvent): void {
+    if (event.type === "hello") this.#onHello();
+    if (event.type === "changed") for (const name of event.what) this.#reload(name);
+    if (event.type === "statements" && event.open.some(([id]) => id === this.options.problem)) this.#open();
+    if (event.type === "submission") this.#onSubmission(event.submission);
+    if (event.type !== "status") return;
+    this.#contest = event.status.contest;
+    if (event.status.phase === "running") for (const name of ["life", "rules"]) this.#use(name);
+    this.#hasNotes = event.status.mayHaveNotes === true;
+  }
+
+  #onHello(): void {
+    this.joinedAt ??= Date.now();
+    for (const name of this.#resources.keys()) this.#reload(name);
+    for (const name of ["status", "problems", "node", "classroom", "clarifications"]) this.#use(name);
+    this.#use("submissions", { of: this.#guest.id, countMax: 1000 });
+    this.#use("standings", { packed: true, of: this.#guest.id });
+    if (!this.#isOpen) this.#use("board-part", { from: 0, count: 0 });
+    this.#inBackground(this.#guest.fetchDrafts());
+  }
+
+  #onSubmission(view: SubmissionView): void {
+    const known = this.submissions.get(view.submission);
+    const receiptAt = known?.receiptAt ?? (view.receivedAt === null ? undefined : Date.now());
+    this.submissions.set(view.submission, { view, receiptAt });
+    if (view.detailId === known?.view.detailId) return;
+    this.#inBackground(this.#ask("submission", { submission: view.submission }).then(() => (this.details += 1)));
+    this.#inBackground(this.#loadAssets());
+  }
+
+  #open(): void {
+    if (!this.#isOpen) this.#inBackground(this.#showProblem());
+    this.#isOpen = true;
+  }
+
+  async #showProblem(): Promise<void> {
+    const { problem, isWatcher } = this.options;
+    this.keyAt = Date.now();
+    this.#resources.delete("board-part");
+    const { page } = (await this.#ask("problem-page", { problem })) as ReplyOf<"problem-page">;
+    this.statementAt = Date.now();
+    this.#inBackground(this.#loadPictures(page.statements[0]?.format === "html" ? page.statements[0].html : ""));
+    await delay(PREFETCH_MS * (0.5 + Math.random()));
+    for (const other of this.#problems) if (other !== problem) await this.#ask("problem-page", { problem: other });
+    await delay(RUN_KIT_MS - PREFETCH_MS);
+    this.#inBackground(this.#ask("run-kit", { problem }));
+    await this.#loadAssets();
+    if (!isWatcher) return;
+    this.#use("board-filters");
+    this.#use("board-part", { from: 0, count: 40, filter: NO_FILTER });
+  }
+
+  async #loadPictures(html: string): Promise<void> {
+    for (const [, address = ""] of html.matchAll(/(?:src|data-pdf)="(\/files\/[^"]+)"/g))
+      if ((await this.#guest.statements.picture(address)) === undefined) await this.#load(address);
+  }
+
+  async #loadAssets(): Promise<void> {
+    const assets = [...(this.options.assets ?? [])];
+    await Promise.all(assets.filter((each) => !each.endsWith(".woff2")).map(async (each) => await this.#load(each)));
+    // Text does not wait for its font.
+    for (const each of assets) this.#inBackground(this.#load(each));
+  }
+
+  async #load(pathname: string): Promise<void> {
+    if (this.#loaded.has(pathname)) return;
+    this.#loaded.add(pathname);
+    this.loading += 1;
+    await (await fetch(this.options.browser.address + pathname)).arrayBuffer();
+    this.loading -= 1;
+  }
+
+  #use(name: string, request: object = {}): void {
+    if (this.#resources.has(name)) return;
+    this.#resources.set(name, { request, state: "idle" });
+    this.#reload(name);
+  }
+
+  #reload(name: string): void {
+    const resource = this.#resources.get(name);
+    if (resource === undefined) return;
+    if (resource.state !== "idle") return void (resource.state = "stale");
+    resource.state = "reading";
+    const end = (): void => {
+      const isStale = resource.state === "stale";
+      resource.state = "idle";
+      if (isStale) this.#reload(name);
+    };
+    const read = async (): Promise<void> => this.#show(await this.#ask(name, resource.request));
+    this.#inBackground(read().finally(end));
+  }
+
+  #show(given: unknown): void {
+    const reply = given as ReplyOf<"problems" | "board-part">;
+    if (reply.type === "problems") {
+      this.#problems = reply.problems.map(({ id }) => id);
+      if (reply.problems.some(({ id, state }) => id === this.options.problem && state === "open")) this.#open();
+    }
+    if (reply.type !== "board-part" || !reply.part?.board.rows.length) return;
+    this.board = reply.part;
+    if (this.#hasNotes) this.#use("result-notes");
+    this.watchingSince ??= Date.now();
+    const solves = reply.part.solvedBy.reduce((sum, count) => sum + count, 0);
+    while (this.solvesShownAt.length < solves) this.solvesShownAt.push(Date.now());
+  }
+
+  async #ask(name: string, request: object): Promise<unknown> {
+    return await this.#guest.ask(name as "status", request, () => {});
+  }
+
+  #inBackground(work: Promise<unknown>): void {
+    work.catch((error: unknown) => this.errors.push(String(error)));
+  }
+}

@@ -1,0 +1,223 @@
+/** A round of guests, phase by phase. It prints its figures as they become known. */
+import { setMaxListeners } from "node:events";
+import { setTimeout as delay } from "node:timers/promises";
+import type { Browser as Chromium } from "playwright-core";
+import { ifAborted } from "../../../system/errors/index.ts";
+import { percentile, round3 } from "../../support/statistics.ts";
+import { Browser } from "./browser.ts";
+import { RealPage } from "./chromium.ts";
+import { addressOfGuest, type Host, HOST_URL } from "./host.ts";
+import type { GuestOptions } from "./options.ts";
+import { ModelPage, sourceThatPrints } from "./page.ts";
+
+const LATE_SHARE = 0.1;
+const WATCHER_EVERY = 5;
+const DRAFT_MS = 1_500;
+const COUNTDOWN_MS = 10_000;
+const TIMEOUT_MS = 600_000;
+/** Twice what a verdict may take to reach the scoreboards. */
+const SETTLE_MS = 10_000;
+
+interface Sent {
+  readonly page: ModelPage;
+  readonly id: string;
+  readonly at: number;
+  readonly expected: string;
+}
+
+const stateOf = ({ page, id }: Sent) => page.submissions.get(id);
+
+async function until(what: string, holds: () => boolean): Promise<void> {
+  for (const endAt = Date.now() + TIMEOUT_MS; !holds(); await delay(100))
+    if (Date.now() > endAt) throw new Error(`timed out waiting for ${what}`);
+}
+
+/** Calls `act` so many times a second, until the returned object is disposed. */
+function repeating(perSecond: number, act: () => void): Disposable {
+  const fromMs = performance.now();
+  let done = 0;
+  return setInterval(() => {
+    for (; done < (perSecond * (performance.now() - fromMs)) / 1000; done += 1) act();
+  }, 20);
+}
+
+export class GuestRound {
+  readonly figures: Record<string, number> = {};
+  readonly #options: GuestOptions;
+  readonly #host: Host;
+  /** The first two do exactly what the real pages do. */
+  readonly #pages: ModelPage[] = [];
+  /** One watches the scoreboard, and the other solves a problem. */
+  readonly #real: RealPage[] = [];
+  readonly #solved = new Set<string>();
+  readonly #sent: Sent[] = [];
+  #turn = 0;
+
+  constructor(options: GuestOptions, host: Host) {
+    this.#options = options;
+    this.#host = host;
+  }
+
+  /** Returns what went wrong. */
+  async run(chromium: Chromium | undefined): Promise<readonly string[]> {
+    const { guests, seconds } = this.#options;
+    const punctual = Math.round(guests * (1 - LATE_SHARE));
+    const joining = chromium && ["Watcher", "Solver"].map(async (name) => await RealPage.join(chromium, name));
+    this.#real.push(...(await Promise.all(joining ?? [])));
+    await this.#phase("lobby", async () => await this.#arrive(0, punctual, punctual));
+    await this.#phase("start", async () => await this.#start());
+    await this.#phase("latecomers", async () => {
+      await this.#arrive(punctual, guests, punctual);
+      await this.#untilStatements();
+      await delay(SETTLE_MS);
+      await until("the pictures", () => this.#pages.every(({ loading }) => loading === 0));
+    });
+    await this.#phase("steady", async () => await delay(1000 * seconds));
+    await this.#phase("compilers", async () => await this.#downloadCompilers());
+    await delay(SETTLE_MS);
+    this.#noteScoreboards();
+    await this.#phase("freeze", async () => await this.#freeze());
+    const differences = this.#real.flatMap((real, index) =>
+      real.differencesFrom(this.#pages[index]?.options.browser.requests ?? []),
+    );
+    const wrong = this.#sent.filter((sent) => stateOf(sent)?.view.verdict !== sent.expected);
+    const errors = [
+      ...Map.groupBy(
+        this.#pages.flatMap((page) => page.errors),
+        String,
+      ),
+    ];
+    return [
+      ...differences,
+      ...wrong.map(({ id, expected }) => `${id} did not get ${expected}`),
+      ...errors.map(([text, all]) => `${all.length} times: ${text}`),
+    ];
+  }
+
+  /** Those who have their statement keep typing and submitting meanwhile. */
+  async #phase(name: string, work: () => Promise<void>): Promise<void> {
+    const { guests, rate, typing } = this.#options;
+    const [fromMs, fromBytes, fromSeconds] = [Date.now(), this.#host.sentBytes(), this.#host.processorSeconds()];
+    const sending: Promise<Sent | undefined>[] = [];
+    {
+      using _submitting = repeating(rate, () => sending.push(this.#submit()));
+      using _typing = repeating((1000 * guests * typing) / DRAFT_MS, () =>
+        this.#anySolver()?.saveDraft(sourceThatPrints("")),
+      );
+      await work();
+    }
+    const [bytes, seconds] = [this.#host.sentBytes() - fromBytes, (Date.now() - fromMs) / 1000];
+    this.#note(`${name}: the host's upload, Mbit/s`, (8 * bytes) / 1e6 / seconds);
+    this.#note(`${name}: kB for one guest`, bytes / 1000 / (guests + this.#real.length));
+    this.#note(`${name}: the host's cores`, (this.#host.processorSeconds() - fromSeconds) / seconds);
+    const sent = (await Promise.all(sending)).filter((each) => each !== undefined);
+    this.#sent.push(...sent);
+    await until("the verdicts", () => sent.every((each) => stateOf(each)?.view.verdict != null));
+    this.#noteWaits(
+      `${name}: a receipt`,
+      95,
+      sent.map((each) => (stateOf(each)?.receiptAt ?? Infinity) - each.at),
+    );
+  }
+
+  async #arrive(from: number, to: number, punctual: number): Promise<void> {
+    const { problems } = this.#host;
+    const join = async (index: number): Promise<void> => {
+      await delay((1000 * this.#options.arrivalSeconds * (index - from)) / punctual);
+      const isWatcher = index % WATCHER_EVERY === 0;
+      this.#pages[index] = await ModelPage.join({
+        browser: new Browser(HOST_URL, addressOfGuest(index)),
+        name: `Contestant ${index}`,
+        problem: problems[index < this.#real.length ? 0 : index % problems.length] ?? "",
+        isWatcher,
+        assets: this.#real[isWatcher ? 0 : 1]?.assets ?? [],
+      });
+    };
+    await Promise.all(Array.from({ length: to - from }, async (_, offset) => await join(from + offset)));
+  }
+
+  async #start(): Promise<void> {
+    await this.#host.api.call("open-contest", { inMs: COUNTDOWN_MS });
+    await delay(COUNTDOWN_MS);
+    const opening = this.#real.map(async (real, index) => await real.openFirstProblem(index === 0));
+    await Promise.all([this.#untilStatements(), ...opening]);
+    const startsAt = (await this.#host.api.call("status", {})).status.startsAt ?? 0;
+    const early = this.#pages.filter(
+      ({ joinedAt = Infinity }) => startsAt - joinedAt >= 1000 * this.#options.waitedSeconds,
+    );
+    const waits = early.map(({ statementAt = Infinity }) => statementAt - startsAt);
+    if (waits.some((ms) => ms < 0)) throw new Error("a statement was open before the start");
+    this.#noteWaits(
+      "a key after the start",
+      99,
+      early.map(({ keyAt = Infinity }) => keyAt - startsAt),
+    );
+    this.#noteWaits("a statement after the start", 99, waits);
+  }
+
+  async #untilStatements(): Promise<void> {
+    await until("the statements", () => this.#pages.every(({ statementAt }) => statementAt !== undefined));
+  }
+
+  async #downloadCompilers(): Promise<void> {
+    const { compilerSeconds, dropSeconds } = this.#options;
+    const stop = new AbortController();
+    setMaxListeners(0, stop.signal);
+    const drop = (): void => this.#pages.forEach(({ options }) => options.browser.dropDownload());
+    using _dropping = repeating(dropSeconds && 1 / dropSeconds, drop);
+    const downloads = this.#pages.map(async (page) => await page.downloadCompiler(stop.signal).catch(ifAborted));
+    await Promise.race([Promise.all(downloads), delay(1000 * compilerSeconds)]);
+    stop.abort();
+    this.#note("guests who got their compiler", this.#pages.filter(({ hasCompiler }) => hasCompiler).length);
+  }
+
+  /** The real page submits only now, when its solve no longer changes the counts on the scoreboards. */
+  async #freeze(): Promise<void> {
+    await this.#host.api.call("order", { wish: { type: "freeze" } });
+    const [real, twin, source] = [this.#real[1], this.#pages[1], sourceThatPrints("yes")];
+    await Promise.all([real?.submit(source), real && twin?.submit(twin.options.problem, source)]);
+    await delay(1000 * this.#options.seconds);
+    await until("the freeze", () => this.#pages.every(({ board }) => board?.board.frozen ?? true));
+  }
+
+  #solvers(): readonly ModelPage[] {
+    const others = this.#pages.slice(this.#real.length);
+    return others.filter(({ options, statementAt }) => !options.isWatcher && statementAt !== undefined);
+  }
+
+  #anySolver(): ModelPage | undefined {
+    const solvers = this.#solvers();
+    return solvers[Math.floor(Math.random() * solvers.length)];
+  }
+
+  /** Every third program is wrong. Each of the others is a new solve. */
+  async #submit(): Promise<Sent | undefined> {
+    const [solvers, turn, { problems }] = [this.#solvers(), ++this.#turn, this.#host];
+    const page = solvers[(turn * 7919) % solvers.length];
+    if (page === undefined) return undefined;
+    const unsolved = problems.find((id) => !this.#solved.has(`${page.options.name} ${id}`));
+    const isRight = unsolved !== undefined && turn % 3 !== 0;
+    if (isRight) this.#solved.add(`${page.options.name} ${unsolved}`);
+    const at = Date.now();
+    const id = await page.submit(unsolved ?? page.options.problem, sourceThatPrints(isRight ? "yes" : "no"));
+    return { page, id, at, expected: isRight ? "AC" : "WA" };
+  }
+
+  #noteScoreboards(): void {
+    const accepted = this.#sent.filter(({ expected }) => expected === "AC");
+    const times = accepted.map((each) => stateOf(each)?.view.settledAt ?? 0).sort((a, b) => a - b);
+    const waits = this.#pages.flatMap(({ watchingSince = Infinity, solvesShownAt }) =>
+      times.flatMap((at, index) => (at < watchingSince ? [] : [(solvesShownAt[index] ?? Infinity) - at])),
+    );
+    this.#noteWaits("an accepted verdict on the scoreboards", 95, waits);
+  }
+
+  #noteWaits(what: string, percent: number, waitsMs: readonly number[]): void {
+    if (waitsMs.length > 0) this.#note(`${what}, ${percent} % within, s`, percentile(waitsMs, percent / 100) / 1000);
+  }
+
+  #note(what: string, value: number): void {
+    this.figures[what] = value;
+    console.log(`${what.padEnd(60)} ${round3(value)}`);
+  }
+}
