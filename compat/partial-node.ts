@@ -10,6 +10,7 @@ type Parts =
   | "damage"
   | "escrow"
   | "forum"
+  | "load"
   | "practice"
   | "sageSource"
   | "settings"
@@ -50,6 +51,7 @@ const DEFAULT_PARTS: Readonly<Record<string | symbol, object>> = {
   escrow: { copies: () => 0, inviteToken: nothing },
   forum: { status: noForum, change: noForum, entry: noForum },
   library: { verifyAll: nothing },
+  load: { warnings: [], noteSlowPages: nothing },
   practice: {
     areTestsReleased: () => false,
     submissions: { has: () => false, view: nothing, views: () => [], subscribe: () => nothing },

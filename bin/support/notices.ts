@@ -62,6 +62,11 @@ interface DiskNotice {
   readonly text: string;
 }
 
+interface LoadNotice {
+  readonly type: "load-changed";
+  readonly warnings: readonly string[];
+}
+
 interface BatteryNotice {
   readonly type: "battery-changed";
   readonly isLow: boolean;
@@ -70,7 +75,7 @@ interface BatteryNotice {
 
 /** The line for a notice, or undefined if it is of no interest to people. */
 export function noticeLine(
-  notice: Notice | SageNotice | DiskNotice | BatteryNotice | BacklogNotice,
+  notice: Notice | SageNotice | DiskNotice | BatteryNotice | BacklogNotice | LoadNotice,
   names: NoticeNames,
 ): string | undefined {
   const name = (id: NodeId): string => printable(names.node(id));
@@ -243,6 +248,9 @@ export function noticeLine(
       return styled(notice.level === "roomy" ? "cyan" : "red", printable(notice.text));
     case "backlog-changed":
       return styled(notice.isBehind ? "yellow" : "cyan", notice.text);
+    case "load-changed":
+      if (notice.warnings.length === 0) return styled("cyan", "the upload and the judges are keeping up again");
+      return styled("yellow", notice.warnings.join(" "));
     case "battery-changed":
       return styled(notice.isLow ? "yellow" : "cyan", notice.text);
     case "notice-posted":

@@ -52,7 +52,10 @@ function listPatch(before: readonly unknown[], after: readonly unknown[]): Patch
   let run: [from: number, count: number] | undefined;
   let isSame = before.length === after.length;
   for (const [position, item] of after.entries()) {
-    const from = positions.get(idOf(item, position));
+    const id = idOf(item, position);
+    // Several items may have one id.
+    const hasStayed = position < before.length && idOf(before[position], position) === id;
+    const from = hasStayed ? position : positions.get(id);
     const patch = from === undefined ? undefined : patchBetween(before[from], item);
     isSame &&= from === position && patch === undefined;
     if (from === undefined) items.push([item]);

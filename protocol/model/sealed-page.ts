@@ -5,6 +5,8 @@ import { decryptOnce, deriveKey, encryptOnce } from "./secrecy.ts";
 /** The text is needed first, so the pictures have a file of their own. */
 export type PagePart = "text" | "pictures";
 
+/** For one problem. Every waiting guest downloads them, so further pictures are left until someone looks at them. */
+export const PICTURE_BYTES_MAX = 1_000_000;
 /** Sizes are powers of two between these bounds, and multiples of the larger one above it. */
 const PADDED_BYTES = { min: 2048, step: 32_768 };
 const END_MARK = 0x80;

@@ -19,6 +19,7 @@ import { settingsIn } from "./settings.ts";
 import { writtenIn } from "./yaml-edit.ts";
 import { CONTEST_SETTINGS, presetOf, type Setting } from "../../protocol/contest/settings/index.ts";
 import { effectiveSettings } from "../api/views/index.ts";
+import { contestLoadOf } from "../../problems/packages/load/index.ts";
 
 const NOT_READ: Judged = { state: "done", text: "", findings: [], proposal: null };
 /** The drop zone already says that a new contest needs problems. */
@@ -64,12 +65,14 @@ export function viewOf({
     contest?.problems.map(({ id }) => ({ ...entries?.findLast((entry) => entry.id === id), id })) ??
     entries ??
     packages.map(({ problem }) => ({ id: problem.id }));
+  const measured = new Map<string, number>();
   const problems = named.map((entry, index): SetupProblem => {
     const read = packages.find(({ directory }) => path.basename(directory) === entry.id);
     const judged =
       read === undefined
         ? NOT_READ
         : verifier.of({ read, fingerprint: reading.fingerprints.get(read.directory) ?? "" });
+    if (read !== undefined && judged.proposal !== null) measured.set(read.directory, judged.proposal.slowestMs);
     return problemOf({
       entry,
       index,
@@ -102,6 +105,7 @@ export function viewOf({
           rule !== "package-unused",
       )
       .map((finding) => shown(finding, null)),
+    ...(contest && { load: contestLoadOf(contest, measured) }),
     isBusy: verifier.isBusy,
     rehearsal,
     served,

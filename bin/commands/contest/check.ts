@@ -39,7 +39,7 @@ errors, and 0 if there are only warnings. Missing or outdated tests from generat
     .option("--verify", "judge the reference solutions and run the input validators")
     .option(
       "--teams <n>",
-      "the expected number of teams, to estimate the cores that trusted judges need",
+      "the expected number of teams, to estimate the upload and the cores that you need",
       teamCount,
       100,
     )

@@ -1,59 +1,45 @@
 /** What `dikast contest check` says about secrecy, and `dikast contest keys`. */
 import type { Command } from "commander";
-import { coresNeeded, describeCores, describeLevel } from "../../../protocol/contest/index.ts";
+import { capacitiesFor, coresNeeded, describeCapacity, describeLevel } from "../../../protocol/contest/index.ts";
 import { fromHex } from "../../../protocol/model/index.ts";
-import { testsOf } from "../../../protocol/model/problem.ts";
 import type { Contest, ContestProblem } from "../../../problems/packages/index.ts";
 import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { FORCE_HELP, sendIrreversibleCommand } from "../../support/admin-commands.ts";
 import { CommandError, EXIT_USAGE, print, printJson } from "../../support/output.ts";
 import { REPLACE_OPTION } from "../../support/replacing.ts";
+import { contestLoadOf } from "../../../problems/packages/load/index.ts";
 
 export interface SecrecyReport {
   readonly level: Contest["settings"]["evaluators"];
   readonly teams: number;
-  /** An estimate for the trusted judges together. */
+  /** An estimate for the trusted judges together, if every team has a node. */
   readonly cores: number;
+  readonly capacity: ReturnType<typeof capacitiesFor>;
   readonly notes: readonly string[];
 }
 
 /** `measured` has the time of the slowest accepted reference solution, by package folder. */
-export function secrecyReport(
-  { settings, problems }: Contest,
-  teams: number,
-  measured: ReadonlyMap<string, number>,
-): SecrecyReport {
-  const { evaluators: level, duration: durationMs, sessionLength: sessionMs, clusterSize } = settings;
-  const loads = problems.map((each) => {
-    const { root, limits } = each.package.problem;
-    const measuredMs = measured.get(each.package.directory);
-    return { tests: testsOf(root).length, timeMs: limits.timeMs, measuredMs, hasPanels: hasPanels(each, settings) };
-  });
-  const cores = coresNeeded({ level, teams, durationMs, sessionMs, clusterSize, problems: loads });
+export function secrecyReport(contest: Contest, teams: number, measured: ReadonlyMap<string, number>): SecrecyReport {
+  const { problems } = contest;
+  const load = contestLoadOf(contest, measured);
+  const { level } = load;
+  const [cores, capacity] = [coresNeeded({ ...load, teams }), capacitiesFor(load, teams)];
   const labels = (keep: (problem: ContestProblem) => boolean): string =>
     problems.flatMap((problem) => (keep(problem) ? [problem.label] : [])).join(", ");
   const final = labels(({ finalTests }) => finalTests !== undefined);
-  const trustedOnly = level === "solvers" ? labels((problem) => !hasPanels(problem, settings)) : "";
+  const trustedOnly =
+    level === "solvers" ? labels((problem) => !load.problems[problems.indexOf(problem)]?.hasPanels) : "";
   const notes = [
     describeLevel(level),
     final === "" ? "" : `The final tests of ${final} stay encrypted until the end. A sage must be online then.`,
     trustedOnly === "" ? "" : `Only trusted judges take ${trustedOnly}, because a full score there is not final.`,
-    cores === 0 ? "" : describeCores(cores, teams),
-    cores > 1 && measured.size === 0
-      ? "That is a guess from the time limits. With --verify, it comes from the accepted solutions."
+    ...Object.values(capacity).map(describeCapacity),
+    capacity.browsers.cores > 1 && measured.size === 0
+      ? "The cores are a guess from the time limits. With --verify, they come from the accepted solutions."
       : "",
   ];
-  return { level, teams, cores, notes: notes.filter((note) => note !== "") };
-}
-
-function hasPanels(
-  { finalTests, package: { problem, scoreRangeMicros, objective } }: ContestProblem,
-  { rankBy, tieBreak }: Contest["settings"],
-): boolean {
-  if ((rankBy !== "penalty" || tieBreak !== "none") && problem.outputOnly === undefined) return false;
-  const hasMaximum = problem.type === "pass-fail" || (objective !== "min" && (scoreRangeMicros.max ?? 0) > 0);
-  return finalTests === undefined && hasMaximum;
+  return { level, teams, cores, capacity, notes: notes.filter((note) => note !== "") };
 }
 
 export function registerKeys(contest: Command): void {

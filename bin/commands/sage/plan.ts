@@ -52,6 +52,7 @@ import { effectiveSettings } from "../../../src/api/views/index.ts";
 import { checkedForSigning, judgingTable } from "../contest/folder-check.ts";
 import { printGreeting } from "./greeting.ts";
 import { deleteReplaced, rosterFolderFor } from "./replace.ts";
+import { capacityLine } from "./capacity.ts";
 
 export const LEAD_MS = 5_000;
 
@@ -249,7 +250,7 @@ async function organizeFrom(
           printNote(`measuring a time limit for ${id}, because its package does not set one\n`),
         );
   if (options.json !== true) {
-    if (!("entries" in contest)) print(judgingTable(contest));
+    if (!("entries" in contest)) print(`${judgingTable(contest)}\n${capacityLine(contest)}`);
     print(`${rulesSummary(effective)}\n`);
   }
   return await organize({

@@ -22,6 +22,7 @@ const PLAIN: ReadonlySet<string> = new Set([
   "disk-changed",
   "battery-changed",
   "backlog-changed",
+  "load-changed",
   "clock-changed",
   "problem-replaced",
   "authority-passed",

@@ -53,6 +53,7 @@ export type ServiceNode = Pick<
   | "withTests"
   | "forBrowsers"
   | "uplink"
+  | "load"
   | "practice"
   | "settings"
   | "subscribeUnfiltered"
@@ -123,6 +124,7 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
     problemsOpen: node.library.openCount,
     diskWarning: node.diskWarning(),
     ...(node.battery.warning !== undefined && { batteryWarning: node.battery.warning }),
+    ...(node.load.warnings.length > 0 && { loadWarnings: node.load.warnings }),
     ...(damage == null ? {} : { damage }),
     counters: node.counters(),
   };

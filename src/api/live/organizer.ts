@@ -56,6 +56,7 @@ export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "res
     machines: await machinesOf(node),
     organizers: organizersOf(node),
     diskWarning: node.diskWarning(),
+    ...(node.load.warnings.length > 0 && { loadWarnings: node.load.warnings }),
   }),
   "open-contest": async (context, { inMs }) => await startContest(context, inMs),
   "trust-clock": async (context, { clock }) => await askMachine<"clock-noted">(context, { type: "trust-clock", clock }),

@@ -29,6 +29,7 @@ export type Trigger =
   | "damage-changed"
   | "disk-changed"
   | "battery-changed"
+  | "load-changed"
   | "network-changed"
   | "desk-changed"
   | "forum-changed"

@@ -73,6 +73,7 @@ export interface MachinesReply {
   readonly machines: readonly MachineView[];
   readonly organizers: readonly OrganizerView[];
   readonly diskWarning: string | null;
+  readonly loadWarnings?: readonly string[];
 }
 
 export const ORGANIZER_OPERATIONS = {

@@ -4,6 +4,7 @@ import type { ImportSummary } from "../../../protocol/model/problem-summary.ts";
 import type { Language } from "../../../protocol/model/index.ts";
 import type { ResultOrder } from "../../../protocol/model/functions/comparison.ts";
 import type { EffectiveSettings } from "../views/index.ts";
+import type { ContestLoad } from "../../../protocol/contest/index.ts";
 
 /** How a finding can be fixed on the page. */
 export type Fix =
@@ -110,6 +111,8 @@ export interface Setup {
   /** Something is being read or judged. */
   readonly isBusy: boolean;
   readonly rehearsal: Rehearsal | null;
+  /** For the estimate of the line and the cores. Absent while the contest cannot be read. */
+  readonly load?: ContestLoad;
   readonly languages: readonly SetupLanguage[];
   /** The name of the contest that this data directory opened from the folder earlier. */
   readonly served: string | null;

@@ -26,6 +26,7 @@ const INTERNAL: ReadonlySet<string> = new Set<Trigger>([
   "damage-changed",
   "disk-changed",
   "battery-changed",
+  "load-changed",
   "network-changed",
   "desk-changed",
 ]);

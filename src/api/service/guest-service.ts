@@ -33,7 +33,6 @@ import { PagedStreams } from "./paged-streams.ts";
 import { LoginGate, type Purpose } from "./login-gate.ts";
 import { hasLimits, type Origin } from "../handlers/devices.ts";
 import type { SharedUplink } from "../../node/network/index.ts";
-import { noteSlowPages } from "../handlers/load.ts";
 import { ReplyVersions } from "./reply-versions.ts";
 import { SealedStatements } from "./sealed-statements.ts";
 import { createEventShortener } from "./short-events.ts";
@@ -331,7 +330,7 @@ export class GuestService {
 
   /** Call this while pages or scoreboards wait long for the line. */
   noteSlowLine(): void {
-    noteSlowPages(this.#options.node);
+    this.#options.node.load.noteSlowPages();
   }
 
   /** A statement is rendered once for everyone, so the guest's own addresses are put in afterwards. */

@@ -36,6 +36,7 @@ const WATCHED: ReadonlySet<string> = new Set<Name>([
 ]);
 /** A guest's tabs and devices may hold different replies. With more than this, the page is told without a check. */
 const HELD_MAX = 4;
+const REQUEST_CHARACTERS_MAX = 2_000;
 /** A tab may read at another host than the one that has its stream, or its read may have been refused. */
 const REMINDER_MS = 60_000;
 
@@ -89,14 +90,13 @@ export class PagedStreams {
     const { count, of } = (request ?? {}) as { readonly count?: unknown; readonly of?: unknown };
     // Everyone's standings take too long to compare.
     const known = name === "standings" && of === undefined ? undefined : read;
-    const fingerprint = known === undefined ? "" : fingerprintOf(name, known.reply);
+    // Two searches that find no one have the same reply, and each has to be repeated.
+    const key = known === undefined ? "" : fingerprintOf(name, known.reply) + JSON.stringify(request);
     for (const page of pages) {
       page.toldMs.delete(name);
       if (name === "board-part" && count !== 0) page.showsRows = true;
       const held = page.held.has(name) ? page.held.get(name) : new Map<string, Reread>();
-      const fits = held != null && held.size < HELD_MAX;
-      // Two searches that find no one have the same reply, and each has to be repeated.
-      const key = fingerprint + JSON.stringify({ ...(request as object), since: undefined });
+      const fits = held != null && held.size < HELD_MAX && key.length <= REQUEST_CHARACTERS_MAX;
       page.held.set(name, known !== undefined && fits ? held.set(key, known.again) : null);
     }
   }

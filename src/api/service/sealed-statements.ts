@@ -2,7 +2,7 @@
 import { hash } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import { toHex } from "../../../protocol/model/index.ts";
-import { type PagePart, sealedFileName, sealPagePart } from "../../../protocol/model/sealed-page.ts";
+import { type PagePart, PICTURE_BYTES_MAX, sealedFileName, sealPagePart } from "../../../protocol/model/sealed-page.ts";
 import { deriveKey } from "../../../protocol/model/secrecy.ts";
 import { logRoutine } from "../../../system/errors/index.ts";
 import { jsonable } from "../../../system/platform/index.ts";
@@ -11,8 +11,6 @@ import type { ServiceNode } from "../handlers/node-info.ts";
 import { languagesOf, renderPage } from "../handlers/problem-page.ts";
 import type { PageEvent, ProblemPage } from "../operations/types.ts";
 
-/** For one problem. Every waiting guest downloads them, so further pictures are left until someone looks at them. */
-const PICTURE_BYTES_MAX = 1_000_000;
 const KEY_BYTES = 16;
 
 interface Sealed {

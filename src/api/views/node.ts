@@ -52,6 +52,8 @@ export interface NodeInfo {
   readonly diskWarning: string | null;
   /** Present if a host is unplugged, or a contestant has stopped judging because the battery is low. */
   readonly batteryWarning?: string;
+  /** Says that the line or the judges are falling behind, and what would help. */
+  readonly loadWarnings?: readonly string[];
   /** Absent unless stored data was found damaged. */
   readonly damage?: DamageView;
   readonly counters: unknown;

@@ -53,6 +53,7 @@ import { Preparation } from "./preparation.ts";
 import { updateProblems } from "./problem-notices.ts";
 import { type LimitChanges, type Limits, ResourceLimits } from "./resource-limits.ts";
 import { type SharedUplink, uplinkOf } from "../network/direct-messages.ts";
+import { LoadWatch } from "./load-watch.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
 
@@ -74,6 +75,7 @@ export class RunningNode {
   readonly forum: ForumPoster;
   readonly #copies: CopyWatch;
   readonly practice: Practice;
+  readonly load = new LoadWatch();
   readonly damage: DamageReport;
   readonly languages: LanguageLoader;
   readonly battery: BatteryWatch;
@@ -243,6 +245,10 @@ export class RunningNode {
     this.#driver.start();
     if (this.settings.warmUp === "on") void this.#preparation.warmUp();
     this.#disk.start();
+    this.load.start(
+      () => (this.organizing.isOrganizer ? this.stateNow() : null),
+      (notice) => this.emit(notice),
+    );
     this.#networkWatch.start((notice) => this.emit(notice));
     await this.#network.start({
       onMessage: (from, message) => this.#onMessage(from, message),
@@ -507,6 +513,7 @@ export class RunningNode {
     this.damage.stop();
     this.#disk.stop();
     this.#networkWatch.stop();
+    this.load.stop();
     this.library.close();
     await this.#driver.stop();
     await this.#network.stop();

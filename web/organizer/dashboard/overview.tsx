@@ -197,6 +197,7 @@ function warningText(each: Warning): string {
       return words.leaderless;
     case "disk":
     case "battery":
+    case "load":
       return each.text;
     case "minority":
       return words.minority(each.cluster + 1, each.there, each.members);

@@ -111,12 +111,13 @@ const waitingSince = computed(() => {
 export const warnings = computed(() => {
   const state = status.value;
   if (state === null || machinesReply.value === null) return [];
-  const { machines: all, diskWarning } = machinesReply.value;
+  const { machines: all, diskWarning, loadWarnings } = machinesReply.value;
   const dependents = connectionsReply.value?.network?.dependents.length ?? 0;
   return warningsOf({
     machines: all,
     diskWarning,
     batteryWarning: nodeInfo.value?.batteryWarning,
+    loadWarnings,
     dependents,
     status: state,
     waitingSince: waitingSince.value,

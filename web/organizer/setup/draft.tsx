@@ -15,6 +15,7 @@ import { RosterCard } from "../roster/setup-card.tsx";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { showsAllSettings } from "../../state/setup.ts";
 import { PresetForm } from "./preset-form.tsx";
+import { CapacityCard } from "./capacity.tsx";
 
 export function Draft({ making }: { readonly making: Setup }) {
   const text = setupTexts();
@@ -68,6 +69,7 @@ export function Draft({ making }: { readonly making: Setup }) {
       <DistributionCard making={making} />
       <Settings making={making} />
       <Rehearsal making={making} />
+      {making.load && <CapacityCard load={making.load} />}
       <Registration making={making} />
     </div>
   );

@@ -92,11 +92,11 @@ interface WhereProps {
 }
 
 function Where({ making, errors, onClose }: WhereProps) {
-  const { served, settings } = making;
+  const { served } = making;
   const text = setupTexts().opening;
   const [isFar, setFar] = useState(false);
   const [isNew, setNew] = useState(false);
-  const [hasGuests, setGuests] = useState(settings["points_per_test"] === "true" || hasLogins(making));
+  const [hasGuests, setGuests] = useState(true);
   const [host, setHost] = useState(publicHost.peek());
   const [port, setPort] = useState(String(PORT));
   const [fault, setError] = useState("");

@@ -24,3 +24,4 @@ export { confirmations } from "./confirmations.ts";
 export { importing } from "./importing.ts";
 export { review } from "./review.ts";
 export { round } from "./round.ts";
+export { capacity } from "./capacity.ts";

@@ -1,0 +1,21 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { memoryNode } from "../../../support/memory-node.ts";
+
+test("load: the line, and then the judges fall behind: the organizer is told what would help", async (t) => {
+  const host = await memoryNode(t, "name: Round\nevaluators: organizers\n");
+  const teams = [await host.enroll("Ann"), await host.enroll("Bob"), await host.enroll("Cyd")];
+  await host.start();
+  const warnings = async () => (await host.call("node")).loadWarnings;
+  assert.equal(await warnings(), undefined);
+  for (const team of teams) {
+    const browser = await host.browserOf(team);
+    for (let count = 0; count < 7; count += 1) await browser.submit(`// @FAKE@ delay 9000\n// ${count}`);
+  }
+  host.guests.noteSlowLine();
+  await host.pass(6000);
+  assert.match((await warnings()).join(), /^Your upload is full.*another connection\.$/);
+  await host.pass(62_000);
+  assert.match((await warnings()).join(), /^The judges are falling behind.*judges' invite\.$/);
+  assert.deepEqual((await host.call("machines")).loadWarnings, await warnings());
+});

@@ -1,0 +1,37 @@
+/** Shows which line and how many cores the round will need. */
+import { useState } from "preact/hooks";
+import { capacitiesFor, type ContestLoad, type RoundKind } from "../../../protocol/contest/index.ts";
+import { Table } from "../../parts/table.tsx";
+import { capacityTexts } from "../../texts/en/organizer/capacity.ts";
+
+const TURNOUTS = [30, 100, 200, 300, 500, 1000, 2000];
+
+export function CapacityCard({ load }: { readonly load: ContestLoad }) {
+  const text = capacityTexts();
+  const [teams, setTeams] = useState(100);
+  const columns = Object.values(text.columns).map((label) => ({ label }));
+  return (
+    <section class="card padded setup-section setup-capacity">
+      <h2>{text.title}</h2>
+      <label class="field">
+        {text.teams}
+        <select class="input" value={teams} onChange={(event) => setTeams(Number(event.currentTarget.value))}>
+          {TURNOUTS.map((count) => (
+            <option key={count}>{count}</option>
+          ))}
+        </select>
+      </label>
+      <Table caption={text.title} columns={columns}>
+        {Object.entries(capacitiesFor(load, teams)).map(([kind, { uploadMbit, cores, downloadMinutes }]) => (
+          <tr key={kind}>
+            <td>{text.kinds[kind as RoundKind]}</td>
+            <td>{uploadMbit} Mbit/s</td>
+            <td>{cores}</td>
+            <td>{downloadMinutes} min</td>
+          </tr>
+        ))}
+      </Table>
+      <p class="muted small">{text.more}</p>
+    </section>
+  );
+}

@@ -1,0 +1,10 @@
+/** The estimate of the line and the cores that a round needs. */
+import { translated } from "../../translated.ts";
+
+export const capacityTexts = translated("organizer/capacity", {
+  title: "What your machine needs",
+  teams: "Expected turnout",
+  columns: { kind: "If everyone joins", upload: "Your upload", cores: "Cores to judge", minutes: "Downloads take" },
+  kinds: { browsers: "in a browser", nodes: "with dikast", relayed: "with dikast, relayed by you" },
+  more: "This is an estimate. The upload matters only if people join over the internet. Ask them to come early enough for the downloads.",
+});

@@ -1,0 +1,15 @@
+import type { capacityTexts } from "../../en/organizer/capacity.ts";
+import type { Translation } from "../../translated.ts";
+
+export const capacity: Translation<typeof capacityTexts> = {
+  title: "Lo que necesita tu ordenador",
+  teams: "Asistencia prevista",
+  columns: {
+    kind: "Si todos entran",
+    upload: "Tu subida",
+    cores: "Núcleos para evaluar",
+    minutes: "Las descargas tardan",
+  },
+  kinds: { browsers: "con un navegador", nodes: "con dikast", relayed: "con dikast, a través de tu ordenador" },
+  more: "Es una estimación. La subida solo importa si se participa por internet. Pide que entren con tiempo para las descargas.",
+};
