@@ -13,6 +13,8 @@ test("pupils: all go silent: only those who can still gain are unheard, each wit
   ada.sign();
   ada.deliver();
   exam.wait(5);
+  // A visit is stored at most once a second by the machine's clock, which stops while it is ahead of the world's.
+  t.mock.timers.setTime(Date.now() + 2_000);
   await ben.report({ hasEdits: true });
   await cleo.report({ hasEdits: false });
   assert.deepEqual(await statesIn(exam), ["working", "working", "working"]);
