@@ -7,7 +7,7 @@ import { execFileSync } from "node:child_process";
 import { appendFile, cp, mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import fc from "fast-check";
+import { nat, noBias, sample } from "fast-check";
 import { planSage } from "../../bin/commands/sage/plan.ts";
 import { settingsOf } from "../../bin/support/options.ts";
 import { otherTerminal } from "../../bin/support/output.ts";
@@ -141,7 +141,7 @@ class World {
 for (let seed = SEED; seed < SEED + WALKS; seed += 1) {
   const release = seed % 2 === 0 ? RELEASES[(seed / 2 - 1) % RELEASES.length] : undefined;
   test(`folders: from ${release ?? "nothing"}, seed ${seed}: each serves its own contest, and none is lost`, async (t) => {
-    const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: STEPS * 5 });
+    const numbers = sample(noBias(nat()), { seed, numRuns: STEPS * 5 });
     const pick = (items) => items[numbers.pop() % items.length];
     const world = new World(await temporaryDirectory(t), pick);
     if (release !== undefined) {

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { rm } from "node:fs/promises";
 import { posix } from "node:path";
 import { test } from "node:test";
-import fc from "fast-check";
+import { nat, noBias, sample } from "fast-check";
 import { checkRules } from "../../bin/commands/contest/rules.ts";
 import { FolderReader } from "../../src/setup/reading.ts";
 import { viewOf } from "../../src/setup/view.ts";
@@ -142,7 +142,7 @@ function judgingOf(contest, files) {
     ({
       id,
       package: {
-        problem: { id: _, root, ...rest },
+        problem: { root, ...rest },
         statements,
       },
     }) => {
@@ -192,13 +192,14 @@ async function checked(folder, files) {
   return { findings, page, judging: judgingOf(reading.contest, files) };
 }
 
+// A test is named by either of its files.
+const stemOf = (path) => path.replace(/\.(in|ans)$/, "");
+
 function names({ file, line, severity, rule, message }, { paths = [], words = [], edited = [] }) {
   // Every copy of a problem gets its advice too.
   if (severity === "warning" && rule.endsWith("-missing")) return paths.includes(file);
   if (severity === "error" && line !== undefined && edited.includes(file)) return true;
   const tokens = message.split(/[^\w.-]+/).flatMap((token) => [token, ...token.split(".")]);
-  // A test is named by either of its files.
-  const stemOf = (path) => path.replace(/\.(in|ans)$/, "");
   return (
     paths.some((path) => isIn(stemOf(file), stemOf(path))) ||
     [...words, ...paths.map((path) => posix.basename(path))].some((word) => tokens.includes(word))
@@ -216,7 +217,7 @@ test(`one slip: the contest is judged as before, or the check names it (seed ${S
     [["cpp", "python3"], "organizers", "organizers"],
   );
   assert.match(page.problems[0].package.summary, /checker output_validator\/check\.py$/);
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed: SEED, numRuns: COUNT * 100 });
+  const numbers = sample(noBias(nat()), { seed: SEED, numRuns: COUNT * 100 });
   const pick = (items) => items[numbers.pop() % items.length];
   const [seen, silent] = [new Set(), []];
   let changed = 0;

@@ -123,7 +123,7 @@ describe("tutorials", { concurrency: true, skip: process.platform === "win32" &&
     test(`${page}: every command prints what the page shows`, async (t) => {
       const reader = new Reader(await mkdtemp(path.join(tmpdir(), "dikast-tutorial-")));
       t.after(async () => await reader.close());
-      // Of a guide, only the part for a terminal can be followed.
+      // The test can follow only a guide's part for a terminal.
       const steps = stepsOf((await readFile(path.join(TUTORIALS, page), "utf8")).split("\n## In a terminal\n").at(-1));
       assert.notEqual(steps.length, 0);
       try {

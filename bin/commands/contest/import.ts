@@ -1,7 +1,6 @@
 /** `dikast contest import SOURCE DIR` */
 import process from "node:process";
 import type { Command } from "commander";
-import { ifError } from "../../../system/errors/index.ts";
 import { summaryRows } from "../../../protocol/model/problem-summary.ts";
 import { commandLine } from "../../../system/platform/index.ts";
 import { withGeneration } from "../judging/generation.ts";

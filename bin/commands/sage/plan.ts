@@ -35,7 +35,7 @@ import type { Follow } from "../../../src/host/follow.ts";
 import { noticeLine } from "../../support/notices.ts";
 import { NodeNames } from "../../support/console/names.ts";
 import { NodeConsole } from "../../support/console/index.ts";
-import type { DaemonOptions } from "../../support/options.ts";
+import type { SageOptions } from "./options.ts";
 import { CommandError, print, printable, printJson, printNoticeJson, printNote, styled } from "../../support/output.ts";
 import { askAsNewcomer } from "../../../src/node/sages/index.ts";
 import { forumText } from "../../support/forum-text.ts";
@@ -56,23 +56,7 @@ import { capacityLine } from "./capacity.ts";
 
 export const LEAD_MS = 5_000;
 
-export interface SageOptions extends DaemonOptions {
-  readonly contest?: string;
-  readonly keys?: string;
-  readonly join?: string;
-  readonly openAt?: number;
-  readonly lead?: number;
-  readonly sessionLength?: number;
-  readonly clusterSize?: number;
-  readonly rehearsal?: true;
-  readonly new?: true;
-  readonly replace?: true;
-  /** The id of the contest that `--replace` has stopped. */
-  readonly replaced?: string;
-  readonly forum?: string;
-  readonly verbose?: true;
-  readonly stopWithInput?: true;
-}
+export type { SageOptions };
 
 export async function planSage(options: SageOptions, given: Settings): Promise<ContestPlan> {
   const json = options.json === true;

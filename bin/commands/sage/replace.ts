@@ -16,7 +16,7 @@ import { titleOf } from "../../support/contests.ts";
 import { CommandError, EXIT_USAGE, printable, printNote } from "../../support/output.ts";
 import { checkFolder } from "../contest/folder-check.ts";
 import { stopContest } from "../contest/stored.ts";
-import type { SageOptions } from "./plan.ts";
+import type { SageOptions } from "./options.ts";
 
 const STOP_MS_MAX = 30_000;
 

@@ -1,0 +1,20 @@
+/** The options of `dikast sage`. */
+import type { DaemonOptions } from "../../support/options.ts";
+
+export interface SageOptions extends DaemonOptions {
+  readonly contest?: string;
+  readonly keys?: string;
+  readonly join?: string;
+  readonly openAt?: number;
+  readonly lead?: number;
+  readonly sessionLength?: number;
+  readonly clusterSize?: number;
+  readonly rehearsal?: true;
+  readonly new?: true;
+  readonly replace?: true;
+  /** The id of the contest that `--replace` has stopped. */
+  readonly replaced?: string;
+  readonly forum?: string;
+  readonly verbose?: true;
+  readonly stopWithInput?: true;
+}
