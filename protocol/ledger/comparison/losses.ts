@@ -1,5 +1,5 @@
 /** What a team has lost by the differences. */
-import { type BoardRow, type Difference, formatPenalty, isClaim, type Loss } from "../../contest/index.ts";
+import { type BoardRow, type Difference, formatPenalty, isClaim, isOverFor, type Loss } from "../../contest/index.ts";
 import { formatPoints } from "../../model/format.ts";
 import type { NodeId } from "../../model/index.ts";
 import { judgedRevision } from "../secrecy/tests.ts";
@@ -48,12 +48,26 @@ export function mayHaveHindered(ledger: Ledger, difference: Difference, team: No
       // Tests that were corrected before the start are the only ones that the contest has had.
       return action.isEarly !== true && judgedRevision(each) > 0 && judged(each).verdict !== "AC";
     });
+  if (action.type === "extend")
+    return (action.durationMs ?? 0) < ledger.basis.manifest.durationMs && wasCutOff(ledger, team);
   // Submissions were refused until this was logged, but the clock is said to have run since earlier.
   if (action.type === "resume")
     return (ledger.facts.loggedAt.get(decision.id) ?? at) - (action.until ?? at) > BACKDATED_MS;
   if (type === "withdrawn") return difference.isInForce === false;
   if (difference.team !== team) return false;
   return type === "login" || (type === "disqualified" && difference.isInForce === false);
+}
+
+/** Whether the team signed something that scores after an early end, but before the planned one and the results. */
+function wasCutOff(ledger: Ledger, team: NodeId): boolean {
+  const { administration, basis, facts } = ledger;
+  const planned = { ...administration.timeline, durationMs: basis.manifest.durationMs };
+  return submissionsBy(ledger, team).some((each) => {
+    if (!each.practice || each.block > (facts.final?.block ?? Infinity)) return false;
+    if ((judged(each).scoreMicros ?? 0) === 0) return false;
+    const signedAt = facts.result.teamFacts.get(each.id)?.signedAt ?? each.at;
+    return isOverFor(administration.timeline, team, signedAt) && !isOverFor(planned, team, signedAt);
+  });
 }
 
 /** Whether it is one of the changes to the team's own result. */

@@ -307,3 +307,12 @@ for (const [verdict, expected] of [
     deliver();
     assert.deepEqual(compareResults(log.ledger).differences.map(isIncomplete), [expected]);
   });
+
+test("result check: an early end cuts off a solution that is also delayed: only its team is warned", async () => {
+  const { log, checkOf } = contest();
+  log.order({ type: "extend", byMs: -5 * MINUTE });
+  log.at(65).judged(CAT, "AC", { at: minute(57) });
+  finalize(log);
+  assert.match(checkText(await checkOf(CAT)), /^This may have affected your result: the contest's length/);
+  assert.equal(needsAttention(await checkOf(ANN)), false);
+});
