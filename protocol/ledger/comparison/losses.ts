@@ -46,7 +46,7 @@ export function mayHaveHindered(ledger: Ledger, difference: Difference, team: No
     return submissionsBy(ledger, team).some((each) => {
       if (each.problem !== action.problem || each.practice) return false;
       // Tests that were corrected before the start are the only ones that the contest has had.
-      return action.isEarly !== true && judgedRevision(each) > 0 && judged(each).verdict !== "AC";
+      return action.isEarly !== true && (judgedRevision(each) ?? 0) > 0 && judged(each).verdict !== "AC";
     });
   if (action.type === "extend")
     return (action.durationMs ?? 0) < ledger.basis.manifest.durationMs && wasCutOff(ledger, team);
