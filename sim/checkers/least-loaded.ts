@@ -78,8 +78,11 @@ export const leastLoaded: CheckerMaker = ({ contest, folded }) => {
       for (const entry of block.entries) {
         if (standing === undefined || entry.type !== "assignment") continue;
         const { submission: id, attempt, cluster } = entry;
-        if (!taken.some((each) => each.submission.id === id && each.attempt === attempt)) continue;
-        if (cluster < DISPUTE_PANEL) check(ledger, standing, entry, block.at);
+        const isTaken = taken.some((each) => each.submission.id === id && each.attempt === attempt);
+        // A block's tasks are placed together, so one counts as work even if a verdict in that block makes it needless.
+        const isNeedless = folded.changes.some((change) => change.type === "settled" && change.submission.id === id);
+        if (!isTaken && !isNeedless) continue;
+        if (isTaken && cluster < DISPUTE_PANEL) check(ledger, standing, entry, block.at);
         if (cluster < DISPUTE_PANEL) standing.tasks.set(id, cluster);
         else standing.tasks.delete(id);
       }

@@ -39,6 +39,8 @@ interface Access {
   readonly node: NodeId;
   readonly problem: string;
   readonly blocks: number;
+  /** The last of them. */
+  readonly head: Hash | undefined;
   readonly what: string;
 }
 
@@ -77,6 +79,8 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history }): Ch
   let blocks = 0;
   let accesses: Access[] = [];
   const blocksAt = (host: Host): number => (contest.stateOf(host)?.live?.chain.committed.head.index ?? -1) + 1;
+  const headAt = (host: Host): Hash | undefined => contest.stateOf(host)?.live?.chain.committed.head.hash;
+  const hashes: string[] = [];
   const teamOf = (node: NodeId): NodeId => {
     const planned = scenario.teamNodes?.[contest.nodeOf.get(node) ?? -1];
     return planned === undefined ? node : contest.keys.signer(GUEST_KEYS_FROM + planned.guest).id;
@@ -142,7 +146,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history }): Ch
     for (const hash of keysIn(contest.contest, host.id, to, message).map((key) => hashOf(key))) {
       const problem = problemOfKey.get(hash) ?? replacedWith(hash) ?? fail("an unknown key was sent");
       delivered.add(`${to}/${hash}`);
-      accesses.push({ node: to, problem, blocks: blocksAt(host), what: "was sent a key" });
+      accesses.push({ node: to, problem, blocks: blocksAt(host), head: headAt(host), what: "was sent a key" });
     }
   };
 
@@ -166,7 +170,9 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history }): Ch
     for (const [judge, index] of removed)
       if (encrypted.some(({ key, blocks: then }) => index < then && delivered.has(`${judge}/${key}`)))
         fail(`node ${contest.nodeOf.get(judge)} can decrypt a source that was submitted after its removal`);
-    for (const { node, problem, blocks: then, what } of accesses.filter((each) => each.blocks <= blocks)) {
+    for (const { node, problem, blocks: then, head, what } of accesses.filter((each) => each.blocks <= blocks)) {
+      // A sage that takes over commits blocks and judges in one step, which it begins on the common part of the log.
+      if (then > 0 && hashes[then - 1] !== head) continue;
       const since = Math.min(entitled.get(`${node}/*`) ?? then, entitled.get(`${teamOf(node)}/${problem}`) ?? then);
       if (since >= then) fail(`node ${contest.nodeOf.get(node)} ${what} of ${problem} without being entitled`);
     }
@@ -185,7 +191,13 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history }): Ch
         const { request } = effect;
         for (const verdict of ["AC", "WA", "TLE", "RE"] as const)
           unkeyedDigests.add(claimOf(request, verdict, "").digest);
-        accesses.push({ node: host.id, problem: request.problem, blocks: blocksAt(host), what: "ran the tests" });
+        accesses.push({
+          node: host.id,
+          problem: request.problem,
+          blocks: blocksAt(host),
+          head: headAt(host),
+          what: "ran the tests",
+        });
       }
     },
     sent(host, { kind, body }) {
@@ -193,7 +205,8 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history }): Ch
       if (kind === "problem-keys" && roots.some(({ key }) => Buffer.from(body).includes(Buffer.from(key))))
         fail(`node ${host.index} published a root key`);
     },
-    committed({ index, block }) {
+    committed({ index, hash, block }) {
+      hashes[index] = hash;
       for (const entry of block.entries) {
         for (const holder of newHoldersIn(entry)) {
           holders.add(holder);
