@@ -1,24 +1,30 @@
-/** What a leader does when work queues up for its own line (docs/internals/sending.md, "A leader on a full line"). */
+/** Notices a leader that is slow or congested, and replaces it (docs/internals/sending.md, "Slow machines"). */
 import { type BodyOf, type NodeId, termOfCertificate } from "../protocol/model/index.ts";
 import type { LineReport } from "../protocol/model/machine.ts";
 import { RUSH_LASTS_MS } from "./batching/load.ts";
 import { pump, standDown } from "./council/leading.ts";
 import { noteDeliveries } from "./council/spreading.ts";
-import { publish, signed } from "./effects.ts";
+import { publish, send, signed } from "./effects.ts";
 import { watchOrStand } from "./election/central-election.ts";
 import { deposeClusterLeader } from "./election/cluster-election.ts";
-import { reportSlowLine } from "./evaluation/slow-judges.ts";
 import { leadsCluster } from "./liveness/heartbeats.ts";
 import { noteArrivals } from "./liveness/state.ts";
 import { ACCEPT, ignore, type Validity } from "./routing.ts";
 import type { Leading, Live, Machine } from "./state.ts";
+import { candidacyDelayMs } from "./line.ts";
+import { isLogBusy } from "./submissions/rush.ts";
+import { majorityOf } from "../protocol/ledger/certificates/quorum.ts";
 
 /** The others hear of a queue before they take a late receipt for a lost one. */
 const QUEUE_MS = 500;
 const ANNOUNCE_EVERY_MS = RUSH_LASTS_MS / 3;
-/** A leader hands over if short messages have been late for this long, and most peers send this much faster. */
-const STRUGGLE_MS = 3000;
-const FASTER_FACTOR = 3;
+/** A leader steps down once its short messages have been late for this long. */
+const CONGESTED_MS_MAX = 3000;
+/** A voter complains after this long, which takes several probes, so that one stall deposes no one. */
+const SLOW_MS_MAX = 4500;
+const COMPLAIN_EVERY_MS = 1500;
+const COMPLAINT_LASTS_MS = 5000;
+const COMPLAINTS_MIN = 2;
 /** A successor first has its predecessor's backlog to clear. */
 const SETTLING_MS = 20_000;
 
@@ -33,8 +39,9 @@ export function onLineMeasured(m: Machine, line: LineReport): void {
     pump(m, live);
     announceQueue(m, leading);
   }
-  reportSlowLine(m, live);
-  if (isOverstrained(m, live)) handOver(m, live);
+  complainOfSlowLeaders(m, live);
+  recordCongestion(m);
+  if (shouldStepDown(m, live)) handOver(m, live);
 }
 
 function announceQueue(m: Machine, { term, spreading, queue }: Leading): void {
@@ -54,17 +61,64 @@ export function onCongested(m: Machine, { leader }: Live, { term, at }: BodyOf<"
   return ACCEPT;
 }
 
-/** Downloads and large sources do not count, because short messages pass them. */
-function isOverstrained(m: Machine, live: Live): boolean {
-  const { line, congestion, now } = m;
+function complainOfSlowLeaders(m: Machine, { sessions: [view], leader, ledger }: Live): void {
+  const { slowLeaders } = m.congestion;
+  const ofCluster = view?.leaders.get(view.cluster ?? -1)?.leader;
+  const ofCouncil = ledger.council.includes(m.self) ? leader?.leader : undefined;
+  const slow = m.line.slowPeers.filter((peer) => peer === ofCluster || peer === ofCouncil);
+  for (const [node, dueAt] of slowLeaders) {
+    const hasClockStepped = dueAt > m.now + SLOW_MS_MAX;
+    if (hasClockStepped || !slow.includes(node)) slowLeaders.delete(node);
+  }
+  for (const node of slow) {
+    const dueAt = slowLeaders.get(node) ?? m.now + SLOW_MS_MAX;
+    slowLeaders.set(node, m.now < dueAt ? dueAt : m.now + COMPLAIN_EVERY_MS);
+    if (m.now >= dueAt) send(m, node, "slow-leader", { at: m.now });
+  }
+}
+
+export function onSlowLeader(m: Machine, live: Live, { at }: BodyOf<"slow-leader">, signer: NodeId): Validity {
+  if (Math.abs(m.now - at) >= COMPLAINT_LASTS_MS) return ignore("stale");
+  m.congestion.complaints.set(signer, at);
+  if (shouldStepDown(m, live)) handOver(m, live);
+  return ACCEPT;
+}
+
+/** Updates the time spent congested. Only delays of short messages count, since they overtake bulk transfers. */
+function recordCongestion({ line, congestion, now }: Machine): void {
   const elapsedMs = Math.min(QUEUE_MS, Math.abs(now - congestion.measuredAt));
   const isLate = line.isFull && line.delayMs >= QUEUE_MS;
+  const lateMs = congestion.lateMs + (isLate ? elapsedMs : -elapsedMs / 4);
   congestion.measuredAt = now;
-  congestion.lateMs = Math.max(0, Math.min(STRUGGLE_MS, congestion.lateMs + (isLate ? elapsedMs : -elapsedMs / 4)));
-  if (congestion.lateMs < STRUGGLE_MS || line.peersBytesPerSecond < FASTER_FACTOR * line.bytesPerSecond) return false;
+  congestion.lateMs = Math.max(0, Math.min(CONGESTED_MS_MAX, lateMs));
+}
+
+/** One voter is never enough: it may lie, or have the slow link itself. */
+function isSlowForMost({ congestion, now, self }: Machine, voters: readonly NodeId[]): boolean {
+  const others = voters.filter((voter) => voter !== self);
+  const complaining = others.filter(
+    (voter) => Math.abs(now - (congestion.complaints.get(voter) ?? 0)) < COMPLAINT_LASTS_MS,
+  );
+  return complaining.length >= Math.max(COMPLAINTS_MIN, majorityOf(others.length));
+}
+
+function isSlowForVoters(m: Machine, live: Live): boolean {
+  // Under such a load any leader answers late.
+  if (m.congestion.complaints.size === 0 || isLogBusy(m, live)) return false;
+  if (isSlowForMost(m, live.sessions[0]?.members ?? [])) return true;
+  return live.leading !== null && isSlowForMost(m, live.ledger.council);
+}
+
+function shouldStepDown(m: Machine, live: Live): boolean {
+  const { now } = m;
+  // It has stepped down before, and no other node has done better.
+  if (candidacyDelayMs(m) > 0) return false;
   // A sage leads only when no contestant can.
   const election = leadsCluster(m, live) ? live.clusterElection : null;
   if (election === null || live.sessions[0]?.members.length === 1) return false;
+  if (isSlowForVoters(m, live)) return true;
+  // No one can measure what an idle link would carry, so another node is simply tried.
+  if (m.congestion.lateMs < CONGESTED_MS_MAX) return false;
   const { leading } = live;
   if (leading !== null && leading.certificate.round > 0 && now - leading.openedAt < SETTLING_MS) return false;
   return election.round === 0 || now - election.settledAt >= SETTLING_MS;
@@ -74,6 +128,7 @@ function isOverstrained(m: Machine, live: Live): boolean {
 function handOver(m: Machine, live: Live): void {
   m.congestion.handedOverAt = m.now;
   m.congestion.lateMs = 0;
+  m.congestion.complaints.clear();
   standDown(m, live);
   deposeClusterLeader(m, live, m.self);
   watchOrStand(m, live);

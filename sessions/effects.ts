@@ -141,9 +141,8 @@ export function randomWait(m: Machine, boundMs: number): number {
 }
 
 /** Bounded exponential back-off with jitter, for everything that is retried indefinitely. */
-export function backOff(m: Machine, attempts: number): number {
-  const { retryMinMs, retryMaxMs } = m.timing;
-  const bound = Math.min(retryMaxMs, retryMinMs * 2 ** Math.min(attempts, 20));
+export function backOff(m: Machine, attempts: number, baseMs: number = m.timing.retryMinMs): number {
+  const bound = Math.min(m.timing.retryMaxMs, baseMs * 2 ** Math.min(attempts, 20));
   return bound / 2 + randomWait(m, bound / 2) + slackMs(m);
 }
 

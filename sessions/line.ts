@@ -6,8 +6,8 @@ import type { Machine } from "./state.ts";
 /** Until the first report, and on a node whose peers are all on its own machine. */
 export const UNLIMITED_LINE: LineReport = {
   bytesPerSecond: Number.POSITIVE_INFINITY,
-  peersBytesPerSecond: 0,
   roundTripMs: 0,
+  slowPeers: [],
   backlogMs: 0,
   delayMs: 0,
   isFull: false,
@@ -32,7 +32,7 @@ export function arrivingAt({ peers, now }: Machine, peer: NodeId): number {
 const SLOW_LINE_MS = 30 * 60_000;
 
 /** A node that has handed its role over stands only if no one else has won by then. */
-export function reluctanceMs({ congestion, timing, now }: Machine): number {
+export function candidacyDelayMs({ congestion, timing, now }: Machine): number {
   return Math.abs(now - congestion.handedOverAt) < SLOW_LINE_MS ? 2 * timing.deadMs : 0;
 }
 

@@ -109,6 +109,8 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
       handedOverAt: Number.NEGATIVE_INFINITY,
       lateMs: 0,
       measuredAt: 0,
+      slowLeaders: new Map(),
+      complaints: new Map(),
     },
     details: new Map(),
     detailUsage: newDetailUsage(),

@@ -141,9 +141,14 @@ export type Notice =
   | { readonly type: "excluded"; readonly node: NodeId; readonly offence: Offence }
   /**
    * A majority of the council is gone for good, and the sages named another one. `council-recovered` follows once it is
-   * logged.
+   * logged. With `isClosing`, the contest is over, so that was to be expected.
    */
-  | { readonly type: "recovery"; readonly attempt: number; readonly council: readonly NodeId[] }
+  | {
+      readonly type: "recovery";
+      readonly attempt: number;
+      readonly council: readonly NodeId[];
+      readonly isClosing?: true;
+    }
   /** At a sage: these members have replaced a council that was working. The sage overrules them. */
   | { readonly type: "false-recovery"; readonly voters: readonly NodeId[] }
   | { readonly type: "council-recovered"; readonly council: readonly NodeId[] }

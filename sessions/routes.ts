@@ -32,14 +32,7 @@ import { onCentralVoteRequest } from "./election/central-voter.ts";
 import { learnClusterLeader, onClusterVote } from "./election/cluster-election.ts";
 import { onClusterVoteRequest } from "./election/cluster-voter.ts";
 import { countAbstention } from "./evaluation/abstentions.ts";
-import {
-  onAbstention,
-  onAssignments,
-  onCommitment,
-  onResult,
-  onTaskProgress,
-  onMemberDied,
-} from "./evaluation/coordinator.ts";
+import { onAbstention, onAssignments, onCommitment, onResult, onTaskProgress } from "./evaluation/coordinator.ts";
 import { onStalled, onVerdict } from "./evaluation/dispatch.ts";
 import { onAsked } from "./evaluation/evaluator.ts";
 import { onCommitmentSet } from "./evaluation/revealing.ts";
@@ -68,7 +61,6 @@ import { onDroppedPart } from "./log/review.ts";
 import { onLogRequest } from "./log/catch-up.ts";
 import { onCommitted, onLogRange } from "./log/following.ts";
 import { onHeader } from "./submissions/uploads.ts";
-import { onSlowLine } from "./evaluation/slow-judges.ts";
 import { answerPoll, notePollAnswer, onSightings } from "./stamps/polling.ts";
 import type { Live, Machine } from "./state.ts";
 import { ACCEPT, ignore, reject, type Route, type RouteOf, route, type Validity } from "./routing.ts";
@@ -76,7 +68,7 @@ import { onRecovery, onRecoveryVote } from "./recovery/recovery.ts";
 import { heardDetail, noteProgress } from "./submissions/details.ts";
 import { logAttestations, onSubmission } from "./submissions/intake.ts";
 import { deliverNext, onRefusal } from "./submissions/outbox.ts";
-import { onReminder, onResend } from "./submissions/reminders.ts";
+import { onReminder } from "./submissions/reminders.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
 import { isTrustedJudge } from "../protocol/ledger/secrecy/judges.ts";
 import { onAbsence, onPresence, onSuspects } from "./liveness/attendance.ts";
@@ -93,7 +85,7 @@ import { onSandboxReport } from "./upgrades/switching.ts";
 import { onSyncReport, onSyncRequest } from "./guard/reports.ts";
 import { onSignOff } from "./guard/signing-off.ts";
 import { onFence } from "./repair/passing.ts";
-import { onCongested } from "./congestion.ts";
+import { onCongested, onSlowLeader } from "./congestion.ts";
 
 interface LiveRoute<T> {
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;
@@ -207,6 +199,8 @@ type SessionKind = Exclude<
   | "roster-vote"
   | "authority"
   | "block"
+  // Only older releases send the reminders that it answers.
+  | "resend"
   // machine.ts unpacks it, and routes its parts.
   | "batch"
 >;
@@ -364,7 +358,6 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     },
   }),
   reminder: during("reminder", { handle: onReminder }),
-  resend: members("resend", { handle: onResend }),
   refusal: members("refusal", { handle: onRefusal }),
   assign: members("assign", { handle: onAssignments }),
   ask: members("ask", { handle: onAsked }),
@@ -446,13 +439,7 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     isQuoted: true,
     handle: (m, live, _body, _signer, _from, message) => onHeader(m, live, message),
   }),
-  "slow-line": members("slow-line", {
-    handle(m, live, body, signer) {
-      const validity = onSlowLine(m, live, body, signer);
-      if (validity === ACCEPT) onMemberDied(m, live, signer);
-      return validity;
-    },
-  }),
+  "slow-leader": members("slow-leader", { handle: onSlowLeader }),
   sightings: members("sightings", { handle: onSightings }),
   "clock-report": route("clock-report", { handle: onClockReport }),
   // Sages are not on the member list.

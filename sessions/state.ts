@@ -182,6 +182,10 @@ interface Congestion {
   /** For how long its short messages have been late, as of `measuredAt`. This fades while they are not. */
   lateMs: number;
   measuredAt: number;
+  /** At a voter: its leaders that are slow now, and when it next tells each one. */
+  readonly slowLeaders: Map<NodeId, number>;
+  /** At a leader: when each member last found it slow. */
+  readonly complaints: Map<NodeId, number>;
 }
 
 export interface Peer {

@@ -12,7 +12,7 @@ import { onCentralElectionTimer } from "./election/central-election.ts";
 import { CENTRAL_ELECTION_TIMER } from "./election/central-scope.ts";
 import { onClusterElectionTimer } from "./election/cluster-election.ts";
 import { CLUSTER_ELECTION_TIMER } from "./election/cluster-scope.ts";
-import { onTaskTimer, TASK_TIMER_PREFIX } from "./evaluation/coordinator.ts";
+import { HEDGE_TIMER_PREFIX, onHedgeTimer, onTaskTimer, TASK_TIMER_PREFIX } from "./evaluation/coordinator.ts";
 import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer, resendOldAssignments } from "./evaluation/dispatch.ts";
 import { EVALUATION_TIMER_PREFIX, onEvaluationTimer } from "./evaluation/evaluator.ts";
 import { onGuardTimer } from "./administration/command.ts";
@@ -43,7 +43,7 @@ import { LOBBY_TIMER } from "./lobby/state.ts";
 import type { Live, Machine } from "./state.ts";
 import { MEMBER_RECOVERY_TIMER, onMemberPoll } from "./recovery/by-members.ts";
 import { RECOVERY_TIMER } from "./recovery/councils.ts";
-import { onRecoveryTimer } from "./recovery/recovery.ts";
+import { onClosingTimer, onRecoveryTimer } from "./recovery/recovery.ts";
 import { END_TIMER, followClock, MAP_TIMER, onMapTimer, SESSION_TIMER } from "./session.ts";
 import { deliver, OUTBOX_TIMER } from "./submissions/outbox.ts";
 import { onSecrecyTimer, SECRECY_TIMER } from "./secrecy/duties.ts";
@@ -57,6 +57,7 @@ import { callRoll } from "./review/roll-call.ts";
 import { onContactTimer } from "./stamps/contact.ts";
 import { signItems } from "./stamps/signing.ts";
 import { CONTACT_TIMER, STAMP_TIMER } from "./stamps/state.ts";
+import { CLOSING_TIMER } from "./recovery/closing.ts";
 
 type TimerHandler = (m: Machine, live: Live) => void;
 
@@ -80,6 +81,7 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
     onRecoveryTimer(m, live);
     askWitnesses(m, live);
   },
+  [CLOSING_TIMER]: onClosingTimer,
   [MEMBER_RECOVERY_TIMER]: onMemberPoll,
   [CENSORSHIP_TIMER]: onCensorshipTimer,
   [UNLOGGED_TIMER]: deliverFacts,
@@ -107,6 +109,7 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
 
 const PREFIXED: readonly (readonly [string, (m: Machine, live: Live, id: string) => void])[] = [
   [TASK_TIMER_PREFIX, onTaskTimer],
+  [HEDGE_TIMER_PREFIX, onHedgeTimer],
   [DEPUTY_TIMER_PREFIX, onDeputyTimer],
   [ASSIGNMENT_TIMER_PREFIX, (m, live, id) => onAssignmentTimer(m, live, id as Hash)],
   [EVALUATION_TIMER_PREFIX, onEvaluationTimer],

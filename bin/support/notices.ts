@@ -178,6 +178,7 @@ export function noticeLine(
     case "false-recovery":
       return styled("red", `${list(notice.voters)} replaced a council that was working; this machine overrules them`);
     case "recovery":
+      if (notice.isClosing === true) return "contestants have left, so the organizer's machine finishes the contest";
       return styled(
         "red",
         `the council has stopped working, and is being replaced\n  new council: ${list(notice.council)}`,

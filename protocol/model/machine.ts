@@ -44,10 +44,10 @@ export interface Command {
 export interface LineReport {
   /** The rate at which the node sends. The line may be faster, unless it is full. */
   readonly bytesPerSecond: number;
-  /** The median of the rates at which its peers say that they send. */
-  readonly peersBytesPerSecond: number;
   /** The median over the peers, with the time in queues. */
   readonly roundTripMs: number;
+  /** The peers whose round trips are much longer than that. */
+  readonly slowPeers: readonly NodeId[];
   /** How long the oldest message has waited for the line, and the oldest short one. Bulk traffic does not count. */
   readonly backlogMs: number;
   readonly delayMs: number;

@@ -21,6 +21,7 @@ import { type Failed, failed, faulty } from "../administration/faults.ts";
 import { completeBacklog } from "./duties.ts";
 import { sourcesOf } from "../administration/sources.ts";
 import { STALLED_AFTER } from "./withheld.ts";
+import { timeToClosingMs } from "../recovery/closing.ts";
 
 /** The number of unconfirmable verdicts that are named. */
 const STUCK_LISTED_MAX = 20;
@@ -66,7 +67,7 @@ export function confirmationProgress(m: Machine, live: Live): ConfirmationProgre
   const progress = { ...confirmationCounts(ledger), waiting: waiting.length, stuck };
   if (waiting.length === 0) return { ...progress, remainingMs: 0 };
   const waitsFor = waitOf(m, live, waiting);
-  const takeoverMs = waitsFor === "log" ? timeToTakeoverMs(m, live) : 0;
+  const takeoverMs = waitsFor === "log" ? (timeToClosingMs(m, live) ?? timeToTakeoverMs(m, live)) : 0;
   return { ...progress, waitsFor, remainingMs: Math.round(Math.max(workMs / activeSlots(m, live), takeoverMs)) };
 }
 

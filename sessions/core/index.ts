@@ -48,6 +48,7 @@ import {
 import { withPlannedStart } from "./planned-start.ts";
 import { holdBackSage } from "./repairing-sage.ts";
 import { stepSageOnClock, withClockGuard } from "./clock-guard.ts";
+import { awaitsOwnAdmission } from "../joining/late-joiner.ts";
 
 /** The command that starts a sage that was attached to a running node. */
 export const SAGE_STARTED = "sage-started";
@@ -73,7 +74,7 @@ export interface NodeMachine {
   checkInvariants(): void;
   status(): Status;
   /** Whether a sage has admitted this node, or its owner has withdrawn it. */
-  registration(): { readonly registered: boolean; readonly withdrawn: boolean };
+  registration(): { readonly registered: boolean; readonly withdrawn: boolean; readonly isCatchingUp?: true };
   /** False for notices that the freeze hides from this node's users. */
   mayRead(notice: { readonly type: string }): boolean;
   /** Null until it is known. */
@@ -130,6 +131,8 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
     registration: () => ({
       registered: isRegistered(participant),
       withdrawn: participant.joining.withdrawal !== null,
+      ...(participant.live !== null &&
+        awaitsOwnAdmission(participant, participant.live) && { isCatchingUp: true as const }),
     }),
     mayRead: (notice) => mayRead(participant, notice as Notice),
     manifest: () => manifestOf(participant),

@@ -10,7 +10,7 @@ import { buggify, randomWait } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { type Hash, type NodeId, ROUNDS_MAX } from "../../protocol/model/index.ts";
 import type { ElectionScope } from "../notices.ts";
-import { reluctanceMs } from "../line.ts";
+import { candidacyDelayMs } from "../line.ts";
 
 /** For `electionOrder: "random"`: the spread in round trips, so that two candidates rarely start within one of them. */
 const SPREAD_ROUND_TRIPS = 6;
@@ -41,7 +41,7 @@ export function candidacyWait(
   failures: number,
 ): number {
   const { electionSpreadMaxMs, electionOrder } = m.timing;
-  if (reluctanceMs(m) > 0) return reluctanceMs(m) + randomWait(m, electionSpreadMaxMs);
+  if (candidacyDelayMs(m) > 0) return candidacyDelayMs(m) + randomWait(m, electionSpreadMaxMs);
   if (buggify(m, "stand-at-once")) return 0;
   if (electionOrder === "random") return m.timing.electionDelayMs + drawWait(m, spread(m, voters, failures));
   const own = lotOf(live, ballot, m.self);

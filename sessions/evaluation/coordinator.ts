@@ -42,12 +42,13 @@ import { openAssignment } from "./evaluator.ts";
 import { isStalled, markHungMembers, noteWork } from "./hung-judges.ts";
 import { failureReason } from "./no-verdict-reason.ts";
 import { dropDeputyTask, deputiesOf } from "./deputy.ts";
-import { hasSlowLine } from "./slow-judges.ts";
+import { hedgeDelayMs, isSlowJudge, markOutpaced } from "./slow-judges.ts";
 import { askingOrder, canJudge, taskId } from "./task.ts";
-import { logShowsRush, slowBackOff } from "../submissions/rush.ts";
+import { queueWaitMs } from "../submissions/retries.ts";
 import { slackMs } from "../line.ts";
 
 export const TASK_TIMER_PREFIX = "task/";
+export const HEDGE_TIMER_PREFIX = "hedge/";
 /**
  * The maximum number of tasks at one cluster leader. The central leader spreads them, so more would indicate a fault.
  */
@@ -198,7 +199,7 @@ function askMore(m: Machine, live: Live, held: CoordinatedTask, count: number, e
   );
   const isLast = (member: NodeId): boolean =>
     live.suspects.has(member) || live.ledger.excluded.has(member) || departedBefore(live, held.task, member);
-  const rankOf = (member: NodeId): number => (isLast(member) ? 2 : Number(hasSlowLine(m, live, member)));
+  const rankOf = (member: NodeId): number => (isLast(member) ? 2 : Number(isSlowJudge(m, live, member)));
   const fresh = able
     .sort((a, b) => rankOf(a) - rankOf(b))
     .filter((member) => !held.asked.has(member))
@@ -233,8 +234,18 @@ export function onCommitment(
   held.abstained.delete(signer);
   held.fastestMs ??= m.now - asked.askedAt;
   noteWork(m, live, signer);
+  const hedgeMs = live.tasks.size < LONG_QUEUE ? hedgeDelayMs(m, held, m.now - asked.askedAt) : undefined;
+  if (hedgeMs !== undefined) setTimer(m, HEDGE_TIMER_PREFIX + taskId(body), hedgeMs);
   advance(m, live, held);
   return ACCEPT;
+}
+
+export function onHedgeTimer(m: Machine, live: Live, id: string): void {
+  const held = live.tasks.get(id);
+  // The source may still be waiting for this node's own uplink, and a further copy would only join it there.
+  if (held === undefined || (m.line.isFull && m.line.backlogMs > 0)) return;
+  markOutpaced(m, live, held);
+  advance(m, live, held);
 }
 
 /** A reveal. The signature was checked: it goes into the certificate. */
@@ -307,21 +318,26 @@ function advance(m: Machine, live: Live, held: CoordinatedTask): void {
   let fresh = 0;
   let unrevealed = 0;
   let working = 0;
-  for (const member of held.asked.keys()) {
+  let slow = 0;
+  for (const [member, { isOutpaced }] of held.asked) {
     if (!electors.includes(member)) continue;
     const committed = held.commitments.get(member);
-    if (committed === undefined)
-      working += held.abstained.has(member) || isOut(member) || live.evaluator.hung.has(member) ? 0 : 1;
-    else if (!committed.frozen) fresh += 1;
+    if (committed === undefined) {
+      if (held.abstained.has(member) || isOut(member) || live.evaluator.hung.has(member)) continue;
+      if (isOutpaced === true) slow += 1;
+      else working += 1;
+    } else if (!committed.frozen) fresh += 1;
     else if (!held.results.has(member) && !isOut(member)) unrevealed += 1;
   }
   const possible = agreed.length + unrevealed + fresh;
-  if (fresh > 0 && working === 0 && possible >= needed) freeze(m, live, held);
+  // A spare is not waited for if the slow judge answers first.
+  const isHedged = held.asked.values().some(({ isOutpaced }) => isOutpaced === true);
+  if (fresh > 0 && (working === 0 || isHedged) && possible >= needed) freeze(m, live, held);
   else if (possible + working < needed) {
     const asked = held.asked.size;
-    askMore(m, live, held, needed - possible - working, true);
+    askMore(m, live, held, needed - possible - working, slow === 0);
     // The vote is split, and no one is left to break the tie. Waiting for the task's timeout would change nothing.
-    if (held.asked.size === asked && agreed.length < counted.length) reportStalled(m, live, held);
+    if (held.asked.size === asked && slow === 0 && agreed.length < counted.length) reportStalled(m, live, held);
   }
 }
 
@@ -368,8 +384,10 @@ function conclude(
 }
 
 function verdictRetryMs(m: Machine, live: Live, retries: number): number {
-  if (logShowsRush(m, live)) return slowBackOff(m, retries);
-  return Math.min(m.timing.retryMaxMs, m.timing.retryMinMs * 2 ** Math.min(retries, 10)) + slackMs(m);
+  return (
+    Math.min(m.timing.retryMaxMs, Math.max(m.timing.retryMinMs, queueWaitMs(m, live)) * 2 ** Math.min(retries, 10)) +
+    slackMs(m)
+  );
 }
 
 function sendVerdict(m: Machine, live: Live, certificate: VerdictCertificate): void {
@@ -437,8 +455,6 @@ function remindLate(m: Machine, live: Live, held: CoordinatedTask): void {
 
 function isLate(m: Machine, live: Live, member: NodeId, heardAt: number): boolean {
   if (live.suspects.has(member)) return true;
-  // Asking one more member costs a copy of the source, which a full line cannot spare.
-  if (hasSlowLine(m, live, member) && !m.line.isFull) return true;
   return m.now - heardAt >= m.timing.evaluationSilentMs && !isWorkingOffQueue(m, live, member);
 }
 
@@ -449,7 +465,7 @@ function isWorkingOffQueue(m: Machine, { tasks, evaluator }: Live, member: NodeI
   return tasks.size >= LONG_QUEUE && m.now - (evaluator.workedAt.get(member) ?? 0) < m.timing.evaluationSilentMs;
 }
 
-/** Gives a dead or slow member's tasks to others at once. */
+/** Gives a dead member's tasks to others at once. */
 export function onMemberDied(m: Machine, live: Live, member: NodeId): void {
   for (const held of live.tasks.values()) {
     if (held.certificate === null && held.asked.has(member) && !held.results.has(member)) advance(m, live, held);

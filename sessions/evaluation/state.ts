@@ -26,7 +26,7 @@ export interface CoordinatedTask {
   readonly quorum: number;
   /** Members in the order in which they are asked. */
   readonly order: readonly NodeId[];
-  readonly asked: Map<NodeId, { readonly askedAt: Instant; heardAt: Instant }>;
+  readonly asked: Map<NodeId, { readonly askedAt: Instant; heardAt: Instant; isOutpaced?: true }>;
   /** How long the first member to finish took. */
   fastestMs: number | null;
   /** Commitments received; frozen once they were sent out in a set (§6.5). */
@@ -78,8 +78,8 @@ export interface Evaluator {
   readonly finished: Map<string, UnsignedResult>;
   /** At a leader (hung-judges.ts): when each member last showed work, and those that are overdue. */
   readonly workedAt: Map<NodeId, Instant>;
-  /** When each member last said that its line has a queue. */
-  readonly slowLineAt: Map<NodeId, number>;
+  /** When each member was last much slower than the others on the same task. */
+  readonly outpacedAt: Map<NodeId, number>;
   readonly hung: Set<NodeId>;
   /** How long trusted judges have lately taken, by problem and language. */
   readonly tookMs: Map<string, number>;

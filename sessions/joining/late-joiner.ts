@@ -71,3 +71,12 @@ export function onLateAdmission(
   enqueueOnce(m, live, id, { type: "entry", entry: { type: "admission", message } });
   return ACCEPT;
 }
+
+/** Whether a sage has admitted this node, whose own copy of the log does not show that yet. */
+export function awaitsOwnAdmission(m: Machine, live: Live): boolean {
+  const { admission, withdrawal, rejectedBy } = m.joining;
+  if (admission === null || withdrawal !== null || rejectedBy.size > 0) return false;
+  if (live.ledger.maps.members.has(m.self)) return false;
+  const own = openAdmission(admission);
+  return own !== undefined && mayBeLogged(m, live, admission.signer, own);
+}

@@ -73,7 +73,7 @@ export function newLive(
       finished: new Map(),
       summons: new Map(),
       workedAt: new Map(),
-      slowLineAt: new Map(),
+      outpacedAt: new Map(),
       hung: new Set(),
       tookMs: new Map(),
       idle: new Map(),

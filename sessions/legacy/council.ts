@@ -32,11 +32,15 @@ import { ignore, reject } from "../routing.ts";
 import { mapEntry } from "../session.ts";
 import type { SessionRulebook } from "../state.ts";
 import { owesGoodbye } from "../stopping/hand-over.ts";
+import { closesContest } from "../recovery/closing.ts";
 
 export const COUNCIL: readonly Difference<SessionRulebook>[] = [
   // A block's time decides when things count, so it never goes back.
   before("facts").replace(nextBlockTime, ({ now }, { chain }) => Math.max(now, endOf(chain).at) as Instant),
   before("facts").replace(lastBlockTime, (_m, { chain }) => chain.committed.at),
+
+  // A fork can cost such a contest its results, so a sage waits as long after the end as before it.
+  before("facts").never(closesContest),
 
   // A failing council can put off a takeover by committing further blocks.
   before("facts").never(isOverruling),

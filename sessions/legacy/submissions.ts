@@ -6,7 +6,7 @@ import { validateAttestedTime } from "../../protocol/ledger/legacy/times.ts";
 import { type EntryOf, supports } from "../../protocol/model/index.ts";
 import { before, type Difference } from "../../protocol/model/legacy/differences.ts";
 import { receiptEntry, receiptTime } from "../council/build-block.ts";
-import { forward, signed } from "../effects.ts";
+import { signed } from "../effects.ts";
 import { LEADERLESS } from "../evaluation/shortage.ts";
 import { forkAt } from "../log/forks.ts";
 import { answerPoll } from "../stamps/polling.ts";
@@ -21,7 +21,6 @@ import {
   isAttestor,
   mayAttest,
   mayBeCarried,
-  offerById,
   showToSages,
   stampers,
   takesTime,
@@ -35,7 +34,7 @@ import {
 } from "../submissions/cut-off-council.ts";
 import { hasMissedReceipt } from "../submissions/intake.ts";
 import { hasGrace } from "../submissions/last-moment.ts";
-import { doubtRefusal, endWait, isReminderEnough, needsAttestation } from "../submissions/outbox.ts";
+import { doubtRefusal, endWait, needsAttestation } from "../submissions/outbox.ts";
 import { isLeaderless, waitOf } from "../submissions/view.ts";
 import { mayWait } from "../submissions/window.ts";
 
@@ -83,12 +82,8 @@ export const SUBMISSIONS: readonly Difference<SessionRulebook>[] = [
   // A pause would cost the waiting submissions their times.
   before("attestedInPause").never(mayWait),
 
-  // The leader may not know reminders, and gets the submissions themselves.
-  before("reminders").never(isReminderEnough),
+  // Its submitters send no reminders, which would tell them of a receipt that they have missed.
   before("reminders").replace(hasMissedReceipt, () => true),
-  before("reminders").replace(offerById, (m, { leader }, _id, { submission }) => {
-    if (leader !== null && submission !== null) forward(m, leader.leader, submission);
-  }),
 
   // A submission counts at the time of its receipt, and nothing else.
   before("attestations").never(isAttestor),

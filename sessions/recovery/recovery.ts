@@ -30,10 +30,12 @@ import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { checkReplacement, countMemberVote, hearsCouncil, scheduleMemberPoll } from "./by-members.ts";
 import { isInForce, isNewRecovery, RECOVERY_KEY, RECOVERY_TIMER, sameStatement, SIGNED_KEY } from "./councils.ts";
-import { checkForTakeover, checkIntervalMs, takeoverCauseOf } from "./takeover.ts";
+import { checkForTakeover, checkIntervalMs, type RecoveryProposal, takeoverCauseOf } from "./takeover.ts";
 import { stopFollowing } from "../council/watches.ts";
 import { isFutureAttempt, leaveFutureBlocks } from "../log/future.ts";
 import { retryDeadLetters } from "../confirmation/retrying.ts";
+import { isOverForAll } from "../../protocol/contest/index.ts";
+import { checkForClosing, scheduleClosing } from "./closing.ts";
 
 /** A sage signs another statement for the same head after this many timeouts. */
 const SIGN_AGAIN = 4;
@@ -64,9 +66,15 @@ export function onRecoveryTimer(m: Machine, live: Live): void {
   retryDeadLetters(m, live);
   const proposal = lookAtCouncil(m, live);
   if (proposal !== undefined) propose(m, live, proposal);
+  scheduleClosing(m, live);
 }
 
-type RecoveryProposal = Omit<RecoveryStatement, "attempt" | "base">;
+export function onClosingTimer(m: Machine, live: Live): void {
+  const proposal = checkForClosing(m, live);
+  if (proposal !== undefined) propose(m, live, proposal);
+  // Final results are in no hurry, so the usual checks are frequent enough until one finds the council silent.
+  if (live.ledger.administration.finalized === null || live.recovery.closing !== null) scheduleClosing(m, live);
+}
 
 export const lookAtCouncil = rule((m: Machine, live: Live): RecoveryProposal | undefined => {
   checkReplacement(m, live);
@@ -197,7 +205,10 @@ function accept(m: Machine, live: Live, found: Recovery): boolean {
   // Members must not be able to put off a sage's takeover by signing one recovery after another.
   if (found.statement.byMembers !== true || !isSage(m, m.self)) live.recovery.watchedSince = m.now;
   store(m, { key: RECOVERY_KEY, value: codec.encode(recoveryShape, found) });
-  notify(m, { type: "recovery", attempt: found.statement.attempt, council: found.statement.council });
+  const { attempt, council, overrules, byMembers } = found.statement;
+  const isClosing =
+    overrules !== true && byMembers !== true && isOverForAll(live.ledger.administration.timeline, m.now);
+  notify(m, { type: "recovery", attempt, council, ...(isClosing && { isClosing }) });
   // A leader that has outlived its council still sends heartbeats, but only a new term can log the recovery.
   if (isInForce(live, found) && found.statement.council.includes(m.self)) {
     standDown(m, live);

@@ -12,11 +12,13 @@ export function newRecovery(): RecoveryState {
     watchedSince: 0 as Instant,
     councilHeardAt: 0 as Instant,
     lookedAt: 0 as Instant,
+    wokeAt: 0 as Instant,
     unreachableAt: 0 as Instant,
     silentAt: 0 as Instant,
     lotFollowedAt: 0 as Instant,
     greetedAt: 0 as Instant,
     rollCall: null,
+    closing: null,
   };
 }
 

@@ -25,6 +25,8 @@ import { lastBlockTime } from "../council/block-time.ts";
 /** silent: no majority of the council answers. failing: it answers, but the contest does not move as it should. */
 export type TakeoverCause = "silent" | "failing";
 
+export type RecoveryProposal = Omit<RecoveryStatement, "attempt" | "base">;
+
 /** The interval is shorter or longer only with an unusual `recoveryMs`. */
 const CHECK_INTERVAL_MS = 5000;
 /** Random members greeted at each look. If the log has forked, one of them will say so. */
@@ -53,14 +55,11 @@ export function checkIntervalMs({ timing }: Machine): number {
 }
 
 /** One look at the contest. Returns what this sage proposes, once a roll call has confirmed the trouble. */
-export function checkForTakeover(
-  m: Machine,
-  live: Live,
-  sages: readonly NodeId[],
-): Omit<RecoveryStatement, "attempt" | "base"> | undefined {
+export function checkForTakeover(m: Machine, live: Live, sages: readonly NodeId[]): RecoveryProposal | undefined {
   const { recovery, ledger, chain } = live;
   // A sage that was asleep has heard nothing for its own reasons.
   if (m.now - recovery.lookedAt > MISSED_CHECKS * checkIntervalMs(m)) recovery.watchedSince = m.now;
+  if (recovery.lookedAt > 0 && m.now - recovery.lookedAt > 2 * checkIntervalMs(m)) recovery.wokeAt = m.now;
   recovery.lookedAt = m.now;
   if (m.now - councilHeardAt(m, live) > MISSED_CHECKS * checkIntervalMs(m)) recovery.unreachableAt = m.now;
   if (isSilent(m, live)) recovery.silentAt = m.now;
@@ -91,7 +90,7 @@ function rankAmongLiving(m: Machine, sages: readonly NodeId[]): number {
   return sages.filter((sage) => isHeardWithin(m, sage, MISSED_CHECKS * checkIntervalMs(m))).indexOf(m.self);
 }
 
-function sample(m: Machine, { ledger }: Live, count: number): readonly NodeId[] {
+export function sample(m: Machine, { ledger }: Live, count: number): readonly NodeId[] {
   const members = [...ledger.maps.members.keys()];
   if (members.length <= count) return members;
   return Array.from({ length: count }, () => members[nextInteger(m.random, members.length)] as NodeId);
@@ -155,7 +154,7 @@ function hasHadTime({ now, timing }: Machine, { recovery }: Live, since: number)
 }
 
 /** A sage that is all alone and has nothing to log is most likely offline, and leaves the contest as it is. */
-function isNeeded(m: Machine, live: Live): boolean {
+export function isNeeded(m: Machine, live: Live): boolean {
   // Submissions from before a long break have most likely been judged without this machine.
   const pending = isLongBreakUnverified(m) ? 0 : live.ledger.pending.size;
   const waiting =
@@ -176,7 +175,7 @@ function isNeeded(m: Machine, live: Live): boolean {
   return waiting > 0 || m.now - live.recovery.greetedAt < m.timing.recoveryMs;
 }
 
-function statementOf(
+export function statementOf(
   m: Machine,
   live: Live,
   sages: readonly NodeId[],

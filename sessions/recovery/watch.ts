@@ -18,6 +18,7 @@ export interface RecoveryState {
   councilHeardAt: Instant;
   /** The rest belongs to recovery/takeover. Each time is the last one at which it was so. */
   lookedAt: Instant;
+  wokeAt: Instant;
   unreachableAt: Instant;
   /** When this sage last found that the council had neither answered nor committed a block for too long. */
   silentAt: Instant;
@@ -25,4 +26,6 @@ export interface RecoveryState {
   /** Some other node asked this one for the leader. */
   greetedAt: Instant;
   rollCall: { readonly at: Instant; readonly head: Hash } | null;
+  /** recovery/closing: the roll call after the end. */
+  closing: { readonly since: Instant; checks: number } | null;
 }

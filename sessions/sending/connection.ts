@@ -3,7 +3,9 @@ import type { NodeId } from "../../protocol/model/index.ts";
 import {
   bytesOfFrame,
   type Frame,
+  lengthOfPrefix,
   type Name,
+  nameOfPrefix,
   PACKET_FRAMES_MAX,
   PACKET_OVERHEAD_BYTES,
   PIECE_BYTES_MAX,
@@ -29,8 +31,6 @@ export class Connection {
   readonly repeatableMs = new Recent<string, number>(NAMES_MAX, REMEMBERED_MS);
   /** Whether someone waits for the next confirmation. */
   wantsProbe = false;
-  /** The rate at which the peer says that it sends. */
-  peerBytesPerSecond = 0;
   readonly #peer: NodeId;
   readonly #wire: Wire;
   readonly #pacer: Pacer;
@@ -64,6 +64,15 @@ export class Connection {
   count(bytes: number, isUrgent: boolean): void {
     this.window.add(bytes);
     if (!this.path.isLocal) this.#pacer.spend(bytes, isUrgent);
+  }
+
+  /** Skips ahead if the name is that of a prefix of a half-sent part. */
+  resumeAfter(prefix: Name): void {
+    const length = lengthOfPrefix(prefix);
+    for (const [name, progress] of this.unfinished) {
+      if (length <= progress.at || length >= progress.bytes.length) continue;
+      if (prefix === nameOfPrefix(name, progress.bytes.length, length)) progress.at = length;
+    }
   }
 
   isProbeDue(nowMs: number, isLineBusy: boolean): boolean {

@@ -26,9 +26,23 @@ export const PACKET_BYTES_MAX = 192 * 1024;
 /** The beginning of a hash, in hex. A collision could only spoil a message, whose signature would then fail. */
 export type Name = string;
 const NAME_BYTES = 20;
+const NUMBER_DIGITS = 8;
 
 export function nameOf(content: Uint8Array): Name {
   return hashOf(content).slice(0, 2 * NAME_BYTES);
+}
+
+/**
+ * Names the first `length` bytes of a part that is sent as `of` bytes. It has the form of a part's name, so 0.8.0 takes
+ * it for a part that it does not know, and sends everything.
+ */
+export function nameOfPrefix(part: Name, of: number, length: number): Name {
+  const numbers = [of, length].map((value) => value.toString(16).padStart(NUMBER_DIGITS, "0")).join("");
+  return part.slice(0, -numbers.length) + numbers;
+}
+
+export function lengthOfPrefix(prefix: Name): number {
+  return Number.parseInt(prefix.slice(-NUMBER_DIGITS), 16);
 }
 
 const nameBytes = bytes(NAME_BYTES, NAME_BYTES);
@@ -59,12 +73,12 @@ const frame = union(
   struct({ type: literal("outline"), serial: counter, gossip: boolean, outline }),
   // The receiver cannot complete that outline.
   struct({ type: literal("lack"), serial: counter, names: list(name, PARTS_MAX + 1) }),
-  // Another peer has supplied that part in the meantime.
+  // Another peer has supplied that part in the meantime, or an earlier connection that prefix of it.
   struct({ type: literal("have"), name }),
   // Gossip that the sender can pass on, and the request for it. A sender whose line is `busy` is asked last.
   struct({ type: literal("offer"), name, busy: boolean }),
   struct({ type: literal("want"), name }),
-  // Everything up to that probe had arrived when the receiver's clock read `at`. It sends `rate` bytes a second.
+  // Everything up to that probe had arrived when the receiver's clock read `at`. Only 0.8.0 reads `rate`.
   struct({ type: literal("probe"), serial: counter }),
   struct({ type: literal("confirm"), serial: counter, at: counter, rate: counter }),
 );

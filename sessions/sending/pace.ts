@@ -51,7 +51,7 @@ export class Pacer {
     return Math.round(1000 * this.#meanBytesPerMs);
   }
 
-  /** What peers are told. A leader hands over on the strength of it, so it leaves out the gain that is only a guess. */
+  /** The rate without the gain that is only a guess. Peers are told it, but only a leader of 0.8.0 acts on it. */
   get claimedBytesPerSecond(): number {
     const mean = this.#meanBytesPerMs;
     return Math.round(1000 * Math.min(mean, Math.max(BYTES_PER_MS.first, mean / GAIN.far)));

@@ -41,17 +41,40 @@ export class Receiver {
     this.#compression = compression;
   }
 
-  /** A piece that does not fit is left out. The outline then shows that its part is missing. */
-  addPiece({ name, at, of, packed, bytes }: FrameOf<"piece">, nowMs: number): "complete" | "incomplete" | "invalid" {
-    const part = at === 0 ? { of, packed, pieces: [], bytes: 0 } : this.#unfinished.get(name);
-    if (part?.bytes !== at) return "incomplete";
+  get heldBytes(): number {
+    return this.#unfinished.weight;
+  }
+
+  /** How much of this piece's part has arrived, if some of it is still missing. */
+  prefixBytesOf({ name, of, packed }: FrameOf<"piece">): number {
+    const part = this.#unfinished.get(name);
+    if (part?.of !== of || part.packed !== packed) return 0;
+    return part.bytes < of ? part.bytes : 0;
+  }
+
+  /** Pieces may overlap. One that leaves a gap is dropped, and the outline then shows that its part is missing. */
+  addPiece(piece: FrameOf<"piece">, nowMs: number): "complete" | "incomplete" | "invalid" {
+    const { name, at, of, packed } = piece;
+    const isNew = at === 0 && this.prefixBytesOf(piece) === 0;
+    const part: Unfinished | undefined = isNew ? { of, packed, pieces: [], bytes: 0 } : this.#unfinished.get(name);
+    if (part === undefined || at > part.bytes) return "incomplete";
+    const bytes = at === part.bytes ? piece.bytes : piece.bytes.slice(part.bytes - at);
+    if (bytes.length === 0) {
+      // A sender of 0.8.0 repeats the whole prefix, which must not expire meanwhile.
+      this.#keep(name, part, nowMs);
+      return "incomplete";
+    }
     part.pieces.push(bytes);
     part.bytes += bytes.length;
     // Its own bytes pay for hashing them, and for putting their message together.
     this.#allowance.bytes += 2 * bytes.length;
+    this.#keep(name, part, nowMs);
+    return this.#unpack(name, nowMs);
+  }
+
+  #keep(name: Name, part: Unfinished, nowMs: number): void {
     this.#unfinished.set(name, part, nowMs, part.bytes + ENTRY_BYTES * part.pieces.length);
     if (part.bytes < part.of) this.arrivingMs = nowMs;
-    return this.#unpack(name, nowMs);
   }
 
   /** Puts a part into the cache, if all of it has arrived. */

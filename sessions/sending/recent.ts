@@ -10,6 +10,10 @@ export class Recent<Key, Value> {
     this.#ageMsMax = ageMsMax;
   }
 
+  get weight(): number {
+    return this.#weight;
+  }
+
   get(key: Key): Value | undefined {
     return this.#entries.get(key)?.value;
   }

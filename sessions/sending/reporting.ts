@@ -5,6 +5,7 @@ import { sourcesIn } from "../../protocol/model/messages/table.ts";
 import { isLarge, LARGE_BYTES } from "./classifying.ts";
 import type { Link } from "./link.ts";
 import type { Pacer } from "./pace.ts";
+import { slowAfterMs } from "./delays.ts";
 
 /** Arrivals are reported well within the shortest timeout. The figures change slowly. */
 const ARRIVALS_EVERY_MS = 100;
@@ -16,6 +17,8 @@ const STAYS_SLOW_MS = 8000;
 
 export class Reporter {
   dueMs = Number.POSITIVE_INFINITY;
+  /** As of the last report. */
+  slowPeers: readonly NodeId[] = [];
   #reportedMs = Number.NEGATIVE_INFINITY;
   #slowAtMs = Number.NEGATIVE_INFINITY;
   #hasMeasured = false;
@@ -46,14 +49,12 @@ export class Reporter {
   }
 
   take(links: Iterable<Link>, pacer: Pacer, nowMs: number): LineReport {
-    const roundTrips: number[] = [];
-    const rates: number[] = [];
+    const roundTrips = new Map<NodeId, number>();
     let backlogMs = 0;
     let delayMs = 0;
-    for (const { connection, waiting, hasRoom } of links) {
+    for (const { peer, connection, waiting, hasRoom } of links) {
       if (connection === undefined || connection.path.isLocal) continue;
-      if (connection.window.roundTripMs > 0) roundTrips.push(connection.window.roundTripMs);
-      if (connection.peerBytesPerSecond > 0) rates.push(connection.peerBytesPerSecond);
+      if (connection.window.roundTripMs > 0) roundTrips.set(peer, connection.window.roundTripMs);
       // What waits for a full window is held up by its peer, and not by this line.
       if (!hasRoom) continue;
       for (const { lane, bytes, sinceMs } of waiting) {
@@ -63,10 +64,11 @@ export class Reporter {
       }
     }
     if (pacer.isSaturated(nowMs) && backlogMs >= SLOW_MS) this.#slowAtMs = nowMs;
+    const usualMs = medianOf([...roundTrips.values()]);
     const report = {
       bytesPerSecond: pacer.bytesPerSecond,
-      peersBytesPerSecond: medianOf(rates),
-      roundTripMs: Math.round(medianOf(roundTrips)),
+      roundTripMs: Math.round(usualMs),
+      slowPeers: [...roundTrips].filter(([, ms]) => ms > slowAfterMs(usualMs)).map(([peer]) => peer),
       backlogMs: Math.round(backlogMs),
       delayMs: Math.round(delayMs),
       isFull: pacer.isSaturated(nowMs),
@@ -74,6 +76,7 @@ export class Reporter {
       arriving: [...this.#arriving],
       delivered: this.#delivered,
     };
+    this.slowPeers = report.slowPeers;
     this.#arriving.clear();
     this.#delivered = [];
     this.#reportedMs = nowMs;

@@ -5,13 +5,14 @@
 import { type NodeId, type SignedMessage, unreachable } from "../../protocol/model/index.ts";
 import { BLOCK_COPIES_MAX, CONNECTION_IDLE_MS, SAGE_CONNECTIONS_MAX } from "../peering/limits.ts";
 import { isLarge, LARGE_BYTES, type Place } from "./classifying.ts";
-import { type Frame, type FrameOf, type Name, PIECE_BYTES_MAX } from "./frames.ts";
+import { type Frame, type FrameOf, type Name, nameOfPrefix, PIECE_BYTES_MAX } from "./frames.ts";
 import { Lanes } from "./lanes.ts";
-import { type Item, type Line, Link } from "./link.ts";
+import { type Item, type Line, Link, WAITING_BYTES_MAX } from "./link.ts";
 import { Offers } from "./offers.ts";
 import { Pacer } from "./pace.ts";
 import { PartCache, REMEMBERED_MS } from "./part-cache.ts";
 import { Receiver } from "./receiving.ts";
+import { Recent } from "./recent.ts";
 import { medianOf, Reporter } from "./reporting.ts";
 import type { Passage, Path, Via, Wire } from "./wire.ts";
 
@@ -33,6 +34,8 @@ export class Uplink {
   readonly #line: Line;
   readonly #links = new Map<NodeId, Link>();
   readonly #receivers = new Map<NodeId, Receiver>();
+  /** The receivers of peers that disconnected in the middle of a part. Together they hold as much as one peer may. */
+  readonly #interrupted = new Recent<NodeId, Receiver>(WAITING_BYTES_MAX, REMEMBERED_MS);
   /** The links that may have something to write. */
   readonly #touched = new Set<Link>();
   readonly #reporter = new Reporter();
@@ -79,7 +82,7 @@ export class Uplink {
     // Verdicts wait for blocks, so those are rationed further only on a saturated uplink.
     const isBulky = isLarge(message) && !isBlock;
     const isCostly = isBulky || (this.#line.pacer.isSaturated(nowMs) && message.body.length >= CHEAP_BYTES);
-    const isBehind = this.#links.get(to)?.hasRoom === false;
+    const isBehind = this.#links.get(to)?.hasRoom === false || this.#reporter.slowPeers.includes(to);
     if (isCostly && (holders.size >= COSTLY_COPIES || isBehind)) return this.offer(to, message, nowMs, true);
     holders.add(to);
     this.send(to, message, "gossip", nowMs);
@@ -120,9 +123,13 @@ export class Uplink {
     if (this.#links.has(peer)) this.#linkTo(peer);
   }
 
-  /** The last connection from the peer has closed. */
+  /** The last connection from the peer has closed. Only unfinished parts are kept, so that it can resume them. */
   forgetReceived(peer: NodeId): void {
+    const receiver = this.#receivers.get(peer);
     this.#receivers.delete(peer);
+    if (receiver === undefined || receiver.heldBytes === 0) return;
+    receiver.confirmation = undefined;
+    this.#interrupted.set(peer, receiver, receiver.heardMs, receiver.heldBytes);
   }
 
   /** The peers that have no connection, and something waiting. */
@@ -143,7 +150,11 @@ export class Uplink {
   }
 
   receive(from: NodeId, packet: readonly Frame[], nowMs: number): void {
-    const receiver = this.#receivers.get(from) ?? new Receiver(this.#line.cache, this.#line.wire.compression);
+    const receiver =
+      this.#receivers.get(from) ??
+      this.#interrupted.get(from) ??
+      new Receiver(this.#line.cache, this.#line.wire.compression);
+    this.#interrupted.delete(from);
     this.#receivers.set(from, receiver);
     receiver.heardMs = nowMs;
     for (const frame of packet) this.#onFrame(from, receiver, frame, nowMs);
@@ -161,6 +172,7 @@ export class Uplink {
       case "lack":
         return this.#links.get(from)?.onLack(frame);
       case "have":
+        this.#links.get(from)?.connection?.resumeAfter(frame.name);
         return this.#noteKnown(from, frame.name, nowMs);
       case "offer":
         return this.#offers.onOffer(from, frame, nowMs);
@@ -200,6 +212,8 @@ export class Uplink {
       if (isNews && of >= LARGE_BYTES) this.#linkTo(from)?.signal({ type: "have", name });
       return;
     }
+    const heldBytes = at === 0 ? receiver.prefixBytesOf(piece) : 0;
+    if (heldBytes >= LARGE_BYTES) this.#linkTo(from)?.signal({ type: "have", name: nameOfPrefix(name, of, heldBytes) });
     const outcome = receiver.addPiece(piece, nowMs);
     if (outcome === "invalid") return this.#line.wire.onFault?.(from);
     if (outcome === "complete") this.#noteKnown(from, name, nowMs);
@@ -214,13 +228,12 @@ export class Uplink {
     else this.#line.wire.onDropped?.();
   }
 
-  #onConfirm(from: NodeId, { serial, at, rate }: FrameOf<"confirm">, nowMs: number): void {
+  #onConfirm(from: NodeId, { serial, at }: FrameOf<"confirm">, nowMs: number): void {
     const link = this.#linkTo(from);
     const sample = link?.connection?.window.confirm(serial, at, this.#line.pacer.burstMs, nowMs);
     if (link === undefined || sample === undefined) return;
     if (link.connection?.path.isLocal === false) {
       const { pacer } = this.#line;
-      link.connection.peerBytesPerSecond = rate;
       if (!this.#isNeighbour(link)) pacer.measure(from, sample, sample.sentMs - this.#busyMs < BUSY_MS, nowMs);
       if (pacer.needsSecondSample) this.#probeOtherPeers(link, nowMs);
       this.#reporter.noteMeasurement();
@@ -299,6 +312,7 @@ export class Uplink {
     );
     this.#line.cache.expire(nowMs);
     this.#offers.expire(nowMs);
+    this.#interrupted.expire(nowMs);
     for (const [peer, receiver] of this.#receivers) {
       receiver.expire(nowMs);
       if (nowMs - receiver.heardMs >= REMEMBERED_MS) this.#receivers.delete(peer);

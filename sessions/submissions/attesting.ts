@@ -22,20 +22,21 @@ import {
   submissionIdOf,
 } from "../../protocol/model/index.ts";
 import { isTimeSuspect } from "../clock/doubt.ts";
-import { backOff, forward, notify, signed, store } from "../effects.ts";
+import { forward, notify, signed, store } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import type { Attested } from "./state.ts";
 import { isPracticeFull, validateSubmission } from "./admissible.ts";
 import { believedCouncils, isBeingMerged } from "../log/merging.ts";
 import { type CouncilProof, cutOffProof, cutOffTime, earliestProof, wasOnCutOffCouncil } from "./cut-off-council.ts";
-import { isRush, logShowsRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
+import { isRush, logShowsRush, sweepWithin } from "./rush.ts";
 import { completeUpload } from "./uploads.ts";
 import { holdMsMax } from "./window.ts";
 import { takesAttestedTime } from "../../protocol/ledger/facts/entries.ts";
 import { submissionIn } from "../../protocol/result/reading.ts";
 import { bookToStamp, stampArrival, stampInOutage } from "../stamps/stamping.ts";
 import { isBeingStamped } from "../stamps/state.ts";
+import { queueWaitMs, retryDelayMs, sweepIntervalMs } from "./retries.ts";
 
 export const ATTESTED_TIMER = "attested";
 
@@ -45,9 +46,8 @@ const HELD_BYTES_MAX = 128 * 1024 * 1024;
 const HELD_PER_SUBMITTER_MAX = 64;
 /** A council member's attestation alone proves nothing, so it is offered only a few times after the receipt. */
 const OFFERS_MAX = 4;
-const COUNCIL_DOUBLINGS = 3;
-/** Sharing a council's proof takes twenty messages, so in a rush it waits half a minute without a receipt. */
-const SHARE_ATTEMPT = 4;
+/** After how many expected waits an attestor steps in. The council comes last, or each member would send a copy. */
+const FIRST_OFFER_WAITS = { sage: 3, council: 12 };
 /** How long a submission is offered although the leader would refuse it now. */
 const CARRIED_MS = 300_000;
 /** A larger submission is probably late because the links are full, and a copy from each member would add to that. */
@@ -115,7 +115,7 @@ export function hold(m: Machine, live: Live, id: Hash, messages: readonly Signed
   const held = merge(m, live, id, messages);
   const kept = [...held.attestations.values(), ...(held.submission === null ? [] : [held.submission])];
   store(m, { key: STORED.attested + id, value: encodeBody("submissions", { messages: kept }) });
-  sweepWithin(m, live.attested, ATTESTED_TIMER, isRush(m, live) ? SWEEP_MS : 0);
+  sweepWithin(m, live.attested, ATTESTED_TIMER, sweepIntervalMs(m, live));
 }
 
 function merge(m: Machine, live: Live, id: Hash, messages: readonly SignedMessage[]): Attested {
@@ -123,8 +123,7 @@ function merge(m: Machine, live: Live, id: Hash, messages: readonly SignedMessag
   let held = attested.get(id);
   if (held === undefined) {
     if (attested.size >= HELD_MAX) dropSpare(m, attested);
-    // In a rush, the submitter's own copy is most likely in the leader's queue.
-    const retryAt = isRush(m, live) ? later(m.now, rushWaitMs(m, live, id, 0)) : m.now;
+    const retryAt = firstOfferAt(m, live, id);
     held = { submission: null, attestations: new Map(), since: m.now, retryAt, attempts: 0, offers: 0 };
   }
   for (const message of messages) {
@@ -193,7 +192,8 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   // The submitter already knows a better time if the receipt is earlier.
   if (at < (ledger.submissions.get(submission)?.at ?? Infinity))
     notify(m, { type: "submission-attested", submission, at });
-  if (!isRush(m, live)) shareProof(m, live, live.attested.get(submission) as Attested);
+  // Sharing takes twenty messages, so behind a queue it waits for the first offer.
+  if (queueWaitMs(m, live) === 0) shareProof(m, live, live.attested.get(submission) as Attested);
   return ACCEPT;
 }
 
@@ -271,58 +271,40 @@ export function attestedEntry(live: Live, id: Hash, loggedAt: number, now: Insta
 /** Sends what is due to the leader, and forgets what the log has. `atOnce`: there is a new leader. */
 export function deliverAttested(m: Machine, live: Live, atOnce = false): void {
   live.attested.timerAt = Number.POSITIVE_INFINITY;
-  if (isRush(m, live)) return sweepInRush(m, live, atOnce);
+  const sweepMs = sweepIntervalMs(m, live);
   let soonest = Number.POSITIVE_INFINITY;
   for (const [id, held] of live.attested) {
-    if (isDone(m, live, id, held)) {
+    const loggedAt = live.ledger.submissions.get(id)?.at;
+    const hasChanged = loggedAt !== held.loggedAt;
+    // Before this node's turn came, another one has delivered the proof that this node has a part of.
+    const isRetimed = hasChanged && loggedAt !== undefined && held.loggedAt !== undefined;
+    if (isRetimed && held.attempts === 0) held.offers = OFFERS_MAX;
+    held.loggedAt = loggedAt;
+    if (atOnce) held.attempts = 0;
+    if (atOnce || (hasChanged && held.attempts === 0)) held.retryAt = firstOfferAt(m, live, id);
+    const isDue = held.retryAt <= m.now && (loggedAt !== undefined || !isLeftToHost(m, live, id, held));
+    // That check decodes the submission, which is too costly for a whole backlog in each sweep.
+    if ((isDue || hasChanged || sweepMs === 0) && isDone(m, live, id, held)) {
       drop(m, live.attested, id);
       continue;
     }
-    if (atOnce) held.attempts = 0;
     if (isBeingMerged(m, live, id)) held.retryAt = later(m.now, m.timing.retryMinMs);
-    else if (atOnce || held.retryAt <= m.now) offer(m, live, id, held);
-    soonest = Math.min(soonest, held.retryAt - m.now);
+    else if (isDue) offer(m, live, id, held);
+    soonest = Math.min(soonest, sweepMs > 0 ? sweepMs : held.retryAt - m.now);
   }
   sweepWithin(m, live.attested, ATTESTED_TIMER, Math.max(1, soonest));
 }
 
 /**
- * In a rush the submitter and the sages deliver. A council member steps in only much later, in case the submitter has
- * left, or the leader would get everything once from each member.
+ * The submitter's own copy is most likely in the leader's queue. Its receipt usually has the earlier time, and then the
+ * attestations are not needed.
  */
-function rushWaitMs(m: Machine, live: Live, id: Hash, attempts: number): number {
-  return slowBackOff(m, deliversFirst(m, live, id) ? attempts : attempts + COUNCIL_DOUBLINGS);
-}
-
-function deliversFirst(m: Machine, { ledger }: Live, id: Hash): boolean {
-  return m.outbox.has(id) || ledger.administration.seats.isHolder(m.self);
-}
-
-/** Attestations wait for the receipt, because its time is usually the earlier one, and then they are not needed. */
-function sweepInRush(m: Machine, live: Live, hasNewLeader: boolean): void {
-  const reminders: Hash[] = [];
-  for (const [id, held] of live.attested) {
-    const loggedAt = live.ledger.submissions.get(id)?.at;
-    const hasChanged = loggedAt !== held.loggedAt;
-    const isRetimed = hasChanged && loggedAt !== undefined && held.loggedAt !== undefined;
-    held.loggedAt = loggedAt;
-    // Another node has delivered the proof that this node has a part of.
-    if (isRetimed) held.offers = OFFERS_MAX;
-    if (hasNewLeader || hasChanged) {
-      // A quick verdict empties the submitter's outbox, although only it may have the whole proof.
-      const isDue =
-        loggedAt !== undefined &&
-        (held.submission === null || deliversFirst(m, live, id) || provenTime(m, live, id) !== undefined);
-      held.attempts = 0;
-      held.retryAt = isDue ? m.now : later(m.now, rushWaitMs(m, live, id, 0));
-    }
-    if (m.now < held.retryAt && !hasChanged) continue;
-    if (loggedAt === undefined && isLeftToHost(m, live, id, held)) continue;
-    if (isDone(m, live, id, held)) drop(m, live.attested, id);
-    else if (held.retryAt <= m.now && !isBeingMerged(m, live, id)) offerInRush(m, live, id, held, reminders);
-  }
-  remind(m, live, reminders);
-  if (live.attested.size > 0) sweepWithin(m, live.attested, ATTESTED_TIMER, SWEEP_MS);
+function firstOfferAt(m: Machine, live: Live, id: Hash): Instant {
+  const { submissions, administration } = live.ledger;
+  const isSage = administration.seats.isHolder(m.self);
+  if (submissions.has(id) && (isSage || provenTime(m, live, id) !== undefined)) return m.now;
+  const waitMs = FIRST_OFFER_WAITS[isSage ? "sage" : "council"] * queueWaitMs(m, live);
+  return waitMs === 0 ? m.now : later(m.now, Math.min(m.timing.retryMaxMs, waitMs));
 }
 
 /** A guest's submission is probably waiting for its host's window, which an attestor must not bypass. */
@@ -332,33 +314,12 @@ function isLeftToHost(m: Machine, live: Live, id: Hash, { submission, since }: A
   return logShowsRush(m, live) && m.now - since < holdMsMax(m);
 }
 
-function offerInRush(m: Machine, live: Live, id: Hash, held: Attested, reminders: Hash[]): void {
-  held.attempts += 1;
-  held.retryAt = later(m.now, rushWaitMs(m, live, id, held.attempts));
-  offerToSages(m, live, id, held);
-  if (live.leader === null) return;
-  if (held.loggedAt !== undefined) {
-    // Later attestations add nothing to the proof, and every node would verify them.
-    const at = provenTime(m, live, id) ?? held.loggedAt;
-    for (const message of held.attestations.values())
-      if (timeOf(message) <= at) forward(m, live.leader.leader, message);
-    held.offers += 1;
-  } else if (held.submission === null) {
-    if (held.attempts === SHARE_ATTEMPT && m.outbox.has(id)) shareProof(m, live, held);
-  } else if (overtakesPractice(m, live, id, held.submission.signer)) {
-    for (const message of [...held.attestations.values(), held.submission]) forward(m, live.leader.leader, message);
-  } else offerById(m, live, id, held, reminders);
-}
-
-/** The leader asks for the submission if it lacks it. */
-export const offerById = rule((_m: Machine, _live: Live, id: Hash, held: Attested, reminders: Hash[]): void => {
-  held.isReminded = true;
-  reminders.push(id);
-});
-
 function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
   const isLogged = live.ledger.submissions.has(id);
-  const messages = [...held.attestations.values(), ...(isLogged || held.submission === null ? [] : [held.submission])];
+  // Later attestations add nothing to a proof, and every node of a busy contest would have to verify them.
+  const until = (queueWaitMs(m, live) > 0 ? provenTime(m, live, id) : undefined) ?? Number.POSITIVE_INFINITY;
+  const proof = [...held.attestations.values()].filter((message) => timeOf(message) <= until);
+  const messages = [...proof, ...(isLogged || held.submission === null ? [] : [held.submission])];
   if (live.leader !== null) for (const message of messages) forward(m, live.leader.leader, message);
   if (!isLogged && m.outbox.has(id) && provenTime(m, live, id) !== undefined) shareProof(m, live, held);
   // A submitter may reach the council and no sage. A council's time is believed only if a sage learns of it soon.
@@ -366,7 +327,7 @@ function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
   offerToSages(m, live, id, held);
   held.attempts += 1;
   if (isLogged || held.submission === null) held.offers += 1;
-  held.retryAt = later(m.now, backOff(m, held.attempts));
+  held.retryAt = later(m.now, retryDelayMs(m, live, held.attempts));
 }
 
 export const showToSages = rule((m: Machine, { ledger }: Live, { submission }: Attested): void => {

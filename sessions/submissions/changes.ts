@@ -3,7 +3,8 @@ import type { Live, Machine } from "../state.ts";
 
 /** The clock has stepped, so everything is sent again at once. */
 export function retimeOutbox({ outbox, details, now }: Machine): void {
-  for (const [id, item] of outbox) outbox.set(id, { ...item, since: now, retryAt: now, shown: undefined });
+  for (const [id, item] of outbox)
+    outbox.set(id, { ...item, since: now, retryAt: now, sent: undefined, shownAt: undefined });
   outbox.sage.answeredAt = Number.NEGATIVE_INFINITY;
   for (const detail of details.values()) detail.shortage = null;
 }

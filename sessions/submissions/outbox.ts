@@ -29,7 +29,7 @@ import { isOverFor, isPaused } from "../../protocol/contest/index.ts";
 import { mustStartFirst } from "../../protocol/ledger/administration/windows.ts";
 import type { CommandFailure, ParticipantCommand } from "../commands.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
-import { backOff, forward, notify, store } from "../effects.ts";
+import { forward, notify, store } from "../effects.ts";
 import { plannedStartOf } from "../lobby/ledger.ts";
 import { sendHeader, sendHeldHeaders } from "./uploads.ts";
 import type { Live, Machine } from "../state.ts";
@@ -45,10 +45,12 @@ import { LANGUAGE_NAMES } from "../../protocol/model/language-table.ts";
 import { RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
 import { holdBack, ORDER_GAP_MS, queueOf } from "./ordering.ts";
 import { isStampPromised, provenTime, stampers } from "./attesting.ts";
-import { isRush, remind, slowBackOff, SWEEP_MS, sweepWithin } from "./rush.ts";
+import { sweepWithin } from "./rush.ts";
 import { advanceWindow, countVerdict, enterWindow, LAST_MOMENTS_MS, passesWindow } from "./window.ts";
 import { signSubmission } from "../../protocol/model/submission-header.ts";
 import { secondText } from "../../protocol/model/time.ts";
+import { measureWait, queueWaitMs, retryDelayMs, sweepIntervalMs } from "./retries.ts";
+import { awaitsOwnAdmission } from "../joining/late-joiner.ts";
 
 export { OUTBOX_TIMER };
 export const OUTBOX_KEY_PREFIX = STORED.outbox;
@@ -129,7 +131,8 @@ export function validateNewSubmission(
 ): Failure | undefined {
   const { manifest } = live.basis;
   if (m.now < live.basis.startsAt) return fail("not-started", "the contest has not started");
-  if (!takesPart(live.ledger.maps, submitter))
+  const isJoining = submitter === m.self && awaitsOwnAdmission(m, live);
+  if (!isJoining && !takesPart(live.ledger.maps, submitter))
     return fail("not-joined", "this node does not take part in the contest, or not yet: `dikast doctor` says why");
   const { administration } = live.ledger;
   const { pausedFor } = administration;
@@ -216,16 +219,15 @@ export function restoreOutboxItem(m: Machine, value: Uint8Array): void {
 
 /**
  * Sends what has no receipt to the leader; the timer sends it again.
- * @param submitter the only one with something new. In a rush, the others wait for the timer.
+ * @param submitter the only one with something new. Behind a queue, the others wait for the timer.
  */
 export function deliver(m: Machine, submitter?: NodeId): void {
   const { live, outbox } = m;
   if (live === null) return;
-  const inRush = isRush(m, live);
-  const isPartial = inRush && submitter !== undefined;
+  const sweepMs = sweepIntervalMs(m, live);
+  const isPartial = sweepMs > 0 && submitter !== undefined;
   if (!isPartial) outbox.timerAt = Number.POSITIVE_INFINITY;
   if (!isPartial) advanceWindow(m, live);
-  const reminders: Hash[] = [];
   let soonest = Number.POSITIVE_INFINITY;
   for (const each of isPartial ? [submitter] : outbox.submitters()) {
     const held = holdBack(m, live, outbox.of(each));
@@ -235,29 +237,45 @@ export function deliver(m: Machine, submitter?: NodeId): void {
       const maySend = passesWindow(m, live, id, item);
       // From here on the proof is read each time, because its sage may be replaced.
       if (maySend) item.isAttestedBySage = false;
-      if (maySend && isBeingMerged(m, live, id)) item.retryAt = later(m.now, m.timing.retryMinMs);
-      if (maySend && item.retryAt <= m.now) {
-        const hasTime = live.ledger.submissions.has(id) || isStampPromised(m, live, id);
-        if (!hasTime) sendHeader(m, live, item, !inRush && needsAttestation(m, live, id, item));
-        if (inRush) retryInRush(m, live, id, item, reminders);
-        else retry(m, live, id, item);
-      }
-      if (inRush && item.isAttestedBySage !== true) seekProofInRush(m, live, id, item);
-      soonest = Math.min(soonest, inRush ? SWEEP_MS : item.retryAt - m.now);
+      if (isBeingMerged(m, live, id)) item.retryAt = later(m.now, m.timing.retryMinMs);
+      if (item.retryAt <= m.now && item.isAttestedBySage !== true) retry(m, live, id, item, maySend);
+      soonest = Math.min(soonest, sweepMs > 0 ? sweepMs : item.retryAt - m.now);
       const gapMs = (item.provenAt ?? 0) + ORDER_GAP_MS - m.now;
-      if (gapMs > 0) soonest = Math.min(soonest, inRush ? ORDER_GAP_MS : gapMs);
+      if (gapMs > 0) soonest = Math.min(soonest, sweepMs > 0 ? ORDER_GAP_MS : gapMs);
     }
   }
-  remind(m, live, reminders);
   sweepWithin(m, outbox, OUTBOX_TIMER, Math.max(1, soonest));
 }
 
-function retry(m: Machine, live: Live, id: Hash, item: OutboxItem): void {
-  for (const receiver of receiversOf(m, live, id, item)) forward(m, receiver, item.message);
+/** One attempt. Unless `maySend`, the submission waits for its host's window, and only seeks an attestation. */
+function retry(m: Machine, live: Live, id: Hash, item: OutboxItem, maySend: boolean): void {
+  const wantsProof = needsAttestation(m, live, id, item);
+  if (wantsProof) noteSilentSage(m, item);
+  const asksCouncil = wantsProof && needsCouncil(m, live, id, item);
+  const hasTime = live.ledger.submissions.has(id) || isStampPromised(m, live, id);
+  const hasQueue = queueWaitMs(m, live) > 0;
+  const leader = live.leader?.leader;
+  // The last copy is probably still in the leader's queue.
+  const queuedUntil = hasQueue && item.refusal === null && item.sent?.to === leader ? (item.sent?.dueAt ?? 0) : 0;
+  const isDue = m.now >= queuedUntil;
+  const asksLeader = maySend && isDue;
+  if (asksLeader && !hasTime) sendHeader(m, live, item, wantsProof && !hasQueue);
+
+  const receivers = new Set<NodeId>(asksLeader && leader !== undefined ? [leader] : []);
+  if (asksCouncil || (asksLeader && isIgnored(m, live, id, item)))
+    for (const member of live.chain.committed.councils.flat()) receivers.add(member);
+  if (wantsProof && (asksCouncil || item.shownAt === undefined)) {
+    for (const sage of stampers(m, live)) receivers.add(sage);
+    item.shownAt ??= m.now;
+  }
+  for (const receiver of receivers) forward(m, receiver, item.message);
+
   endWait(live, item);
-  item.attempts += 1;
-  item.retryAt = later(m.now, backOff(m, item.attempts));
-  const attestAt = later(item.since, ATTEST_AFTER_MS);
+  if (isDue) item.attempts += 1;
+  item.retryAt = later(m.now, isDue ? retryDelayMs(m, live, item.attempts) : queuedUntil - m.now);
+  if (asksLeader) item.sent = { to: leader, at: m.now, dueAt: item.retryAt };
+  // However long the queue is, the submission's time must not wait for it.
+  const attestAt = later(wantsProof && !asksCouncil ? m.now : item.since, ATTEST_AFTER_MS);
   if (m.now < attestAt && attestAt < item.retryAt) item.retryAt = attestAt;
 }
 
@@ -269,10 +287,11 @@ export const endWait = rule((_live: Live, item: OutboxItem): void => {
 /** A submission has its receipt, so the next one may go. With a working leader, it needs no attestation yet. */
 export function releaseAfterReceipt(m: Machine, id: Hash): void {
   const item = m.outbox.get(id);
+  if (item !== undefined) measureWait(m, item);
   if (item?.isAwaited !== true) return;
   const queue = queueOf(item);
   for (const next of m.outbox.of(item.message.signer).values())
-    if (next.attempts === 0 && next.shown === undefined && queueOf(next) === queue) next.since = m.now;
+    if (next.attempts === 0 && queueOf(next) === queue) next.since = m.now;
   deliverNext(m, id);
 }
 
@@ -280,63 +299,43 @@ export function releaseAfterReceipt(m: Machine, id: Hash): void {
 export function deliverNext(m: Machine, id: Hash): void {
   const item = m.outbox.get(id);
   if (item?.isAwaited !== true || m.live === null) return;
-  if (isRush(m, m.live)) deliver(m, item.message.signer);
+  if (sweepIntervalMs(m, m.live) > 0) deliver(m, item.message.signer);
   else sweepWithin(m, m.outbox, OUTBOX_TIMER, 0);
 }
 
-/** The receivers: the leader or, after a few failed attempts, the whole council, which then watches the leader (§9). */
-function receiversOf(m: Machine, live: Live, id: Hash, item: OutboxItem): ReadonlySet<NodeId> {
-  const receivers = new Set<NodeId>(live.leader === null ? [] : [live.leader.leader]);
-  const isIgnored = item.attempts >= PRESENT_ATTEMPTS && item.refusal === null && !live.ledger.submissions.has(id);
-  const wantsProof = needsAttestation(m, live, id, item);
-  if (isIgnored || wantsProof) for (const member of live.chain.committed.councils.flat()) receivers.add(member);
-  if (wantsProof) for (const sage of stampers(m, live)) receivers.add(sage);
-  return receivers;
-}
-
-/** Sends the leader a submission once, and after that only its id. */
-function retryInRush(m: Machine, live: Live, id: Hash, item: OutboxItem, reminders: Hash[]): void {
-  const leader = live.leader?.leader;
-  if (isReminderEnough(live, id, item)) {
-    item.isReminded = true;
-    reminders.push(id);
-  } else if (leader !== undefined) forward(m, leader, item.message);
-  item.sentTo = leader;
-  item.retryAt = later(m.now, slowBackOff(m, item.attempts));
-  item.attempts += 1;
-  const isIgnored = item.attempts > PRESENT_ATTEMPTS && item.refusal === null && !live.ledger.submissions.has(id);
+/** After a few failed attempts the whole council gets the submission, and then watches the leader (§9). */
+function isIgnored(m: Machine, live: Live, id: Hash, { attempts, refusal }: OutboxItem): boolean {
   // A leader's own submission is in its own queue, and copies would only take the line from those ahead of it.
-  if (!isIgnored || leader === m.self) return;
-  for (const member of live.chain.committed.councils.flat()) forward(m, member, item.message);
+  if (live.leader?.leader === m.self && queueWaitMs(m, live) > 0) return false;
+  return attempts >= PRESENT_ATTEMPTS && refusal === null && !live.ledger.submissions.has(id);
 }
 
-export const isReminderEnough = rule(({ leader, ledger }: Live, id: Hash, { sentTo }: OutboxItem): boolean => {
-  return sentTo === leader?.leader || ledger.submissions.has(id);
-});
+/** How long the sages have had the submission. They cannot answer while it waits for this node's own uplink. */
+function shownForMs({ line, now }: Machine, { shownAt = now, isAnnounced }: OutboxItem): number {
+  // Its header holds the time meanwhile.
+  return now - shownAt - (isAnnounced === true ? Math.min(line.backlogMs, QUEUED_MS_MAX) : 0);
+}
 
-/**
- * One sage's signature proves as much as a whole council's. So in a rush the council is asked only if the sages do not
- * answer, or if the contest would end before that shows.
- */
-function seekProofInRush(m: Machine, live: Live, id: Hash, item: OutboxItem): void {
-  const { times, againAt } = item.shown ?? { times: 0, againAt: 0 };
-  // A sage cannot answer while its copy waits for this node's own line. The header holds the time meanwhile.
-  const queuedMs = item.isAnnounced === true ? Math.min(m.line.backlogMs, QUEUED_MS_MAX) : 0;
-  if (m.now < againAt + queuedMs || isBeingMerged(m, live, id) || !needsAttestation(m, live, id, item)) return;
+function noteSilentSage(m: Machine, item: OutboxItem): void {
   const { sage } = m.outbox;
-  const { timeline } = live.ledger.administration;
-  const waitMs = times === 0 ? ATTEST_AFTER_MS : slowBackOff(m, times);
-  item.shown = { times: times + 1, againAt: m.now + waitMs };
-  if (provenTime(m, live, id) !== undefined) return;
-  sage.isSilent ||= times > 0 && item.refusal === null && m.now - sage.answeredAt >= ATTEST_AFTER_MS;
-  const { signer } = item.message;
-  const isUrgent = !isOverFor(timeline, signer, m.now) && isOverFor(timeline, signer, m.now + waitMs + LAST_MOMENTS_MS);
+  if (item.refusal !== null || shownForMs(m, item) < ATTEST_AFTER_MS) return;
   // A sage that is answering other requests has this one in its queue.
-  if (times === 1 && !sage.isSilent && !isUrgent) return;
-  const council = sage.isSilent || isUrgent || times > 2 ? live.chain.committed.councils.flat() : [];
-  for (const attestor of new Set([...stampers(m, live), ...council])) forward(m, attestor, item.message);
+  sage.isSilent ||= m.now - sage.answeredAt >= ATTEST_AFTER_MS;
 }
 
+/** One sage's signature proves as much as a whole council's, so the longer the queue, the longer the sages may take. */
+function needsCouncil(m: Machine, live: Live, id: Hash, item: OutboxItem): boolean {
+  const waitMs = SAGE_WAITS * queueWaitMs(m, live);
+  if (waitMs === 0) return true;
+  if (provenTime(m, live, id) !== undefined) return false;
+  if (m.outbox.sage.isSilent || shownForMs(m, item) >= waitMs) return true;
+  const { timeline } = live.ledger.administration;
+  const { signer } = item.message;
+  return !isOverFor(timeline, signer, m.now) && isOverFor(timeline, signer, m.now + ATTEST_AFTER_MS + LAST_MOMENTS_MS);
+}
+
+/** A sage that keeps answering gets this many times the expected wait. */
+const SAGE_WAITS = 4;
 const PRESENT_ATTEMPTS = 3;
 /** Almost every receipt comes sooner. */
 const ATTEST_AFTER_MS = 1000;
@@ -371,7 +370,7 @@ const RE_PRESENT_ATTEMPTS_MAX = 12;
 export function deliverAtOnce(m: Machine): void {
   for (const item of m.outbox.values()) {
     item.retryAt = m.now;
-    item.sentTo = undefined;
+    item.sent = undefined;
     item.attempts = Math.min(item.attempts, 1);
   }
   deliver(m);

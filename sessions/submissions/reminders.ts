@@ -1,6 +1,6 @@
-/** A retry in a rush carries only ids, and the leader asks for what it lacks (load.md). */
+/** Releases up to 0.8.0 retry with only ids in a rush, and wait for the leader to ask for what it lacks. */
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
-import { forward, send } from "../effects.ts";
+import { send } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { PENDING_MAX } from "./admissible.ts";
@@ -21,20 +21,5 @@ export function onReminder(m: Machine, live: Live, { submissions }: Ids, signer:
   const withoutSource = submissions.filter((id) => ledger.pending.has(id) && !live.bodies.has(id));
   const missing = [...withoutSource, ...unknown.slice(0, room)];
   if (missing.length > 0) send(m, signer, "resend", { submissions: missing });
-  return ACCEPT;
-}
-
-/** Each reminder is good for one copy, so a leader cannot make a node upload without end. */
-export function onResend(m: Machine, live: Live, { submissions }: Ids, signer: NodeId): Validity {
-  if (live.leader?.leader !== signer) return ignore("not-leading");
-  for (const id of submissions) {
-    const item = m.outbox.get(id);
-    const held = live.attested.get(id);
-    const message = item?.message ?? held?.submission;
-    const kept = item ?? held;
-    if (message == null || kept?.isReminded !== true) continue;
-    kept.isReminded = false;
-    forward(m, signer, message);
-  }
   return ACCEPT;
 }

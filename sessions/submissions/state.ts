@@ -23,12 +23,10 @@ export interface OutboxItem {
   /** Not before this instant, after a refusal with a time. */
   retryAt: Instant;
   attempts: number;
-  /** Whether the leader was sent its id, and may ask for the rest. */
-  isReminded?: boolean;
-  /** In a rush: the leader that was sent all of it. */
-  sentTo?: NodeId | undefined;
-  /** In a rush: how often it was shown to attestors, and when it may be again. */
-  shown?: { readonly times: number; readonly againAt: number } | undefined;
+  /** The last copy for a leader, and when the next one is due. */
+  sent?: { readonly to: NodeId | undefined; readonly at: Instant; readonly dueAt: Instant } | undefined;
+  /** When the sages were first asked to attest it. */
+  shownAt?: Instant | undefined;
 }
 
 /** See `window.ts`. */
@@ -45,6 +43,8 @@ export interface SendWindow {
 export class Outbox extends Backlog<OutboxItem> {
   /** When a sage last attested one of these, and whether a request has gone unanswered since. */
   sage = { answeredAt: Number.NEGATIVE_INFINITY, isSilent: false };
+  /** The smoothed time from sending a submission to its receipt. */
+  receiptWaitMs = 0;
   readonly window: SendWindow = { waiting: new Set(), underWay: new Map(), verdicts: 0, verdictAt: 0 };
 
   constructor() {
@@ -109,8 +109,6 @@ export interface Attested {
   attempts: number;
   /** How often the attestations were sent without the submission. */
   offers: number;
-  /** Whether the leader was sent its id, and may ask for the rest. */
-  isReminded?: boolean;
   /** Its time in the log at the last sweep. */
   loggedAt?: Instant | undefined;
 }

@@ -24,6 +24,7 @@ import type { FactBook } from "../../protocol/ledger/facts/state.ts";
 import { actionInForce } from "../../protocol/result/decisions.ts";
 import { COUNCIL_LEAD_MS, isInOutage } from "../../protocol/result/times.ts";
 import { pendingClaim } from "./pending-claim.ts";
+import { awaitsOwnAdmission } from "../joining/late-joiner.ts";
 
 export function submissionView(m: Machine, id: Hash): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
@@ -240,6 +241,7 @@ export const waitOf = rule((m: Machine, id: Hash, item: OutboxItem): Pick<Submis
   const attestedAt = live === null ? undefined : provenTime(m, live, id);
   const time = attestedAt === undefined ? {} : { attestedAt };
   if (live === null) return time;
+  if (awaitsOwnAdmission(m, live)) return { ...time, waits: CATCHING_UP };
   const { waiting } = m.outbox.window;
   if (waiting.size > 0 && logShowsRush(m, live)) return attestedAt === undefined ? time : { ...time, waits: BUSY };
   // A leader that has lost its council still sends heartbeats.
@@ -253,6 +255,8 @@ export const waitOf = rule((m: Machine, id: Hash, item: OutboxItem): Pick<Submis
   };
 });
 
+const CATCHING_UP =
+  "this machine is still catching up with the contest; the submission is saved, and is sent automatically";
 const UPLOADING = "this machine's internet connection is slow, and the submission is still being uploaded";
 const BUSY = "many submissions are ahead of this one; its time is attested, so the wait costs nothing";
 const UNATTESTED = "no machine that could confirm it is reachable, so its time counts only if an organizer accepts it";

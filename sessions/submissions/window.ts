@@ -43,15 +43,18 @@ function hasRoom({ outbox: { window }, now }: Machine): boolean {
   return window.underWay.size < WINDOW_MIN + recentVerdicts(window, now);
 }
 
-function admit({ waiting, underWay }: SendWindow, id: Hash): void {
-  waiting.delete(id);
-  underWay.set(id, null);
+function admit({ outbox, now }: Machine, id: Hash): void {
+  outbox.window.waiting.delete(id);
+  outbox.window.underWay.set(id, null);
+  // Any attempts so far only asked for an attestation.
+  const item = outbox.get(id);
+  if (item !== undefined && item.attempts > 0) Object.assign(item, { attempts: 0, retryAt: now });
 }
 
 /** Adds a guest's new submission, which overtakes no one. */
 export function enterWindow(m: Machine, id: Hash): void {
   const { window } = m.outbox;
-  if (window.waiting.size === 0 && hasRoom(m)) admit(window, id);
+  if (window.waiting.size === 0 && hasRoom(m)) admit(m, id);
   else window.waiting.add(id);
 }
 
@@ -67,7 +70,7 @@ export function advanceWindow(m: Machine, { ledger }: Live): void {
   }
   for (const id of window.waiting) {
     if (!hasRoom(m)) return;
-    admit(window, id);
+    admit(m, id);
   }
 }
 
@@ -76,7 +79,7 @@ export function passesWindow(m: Machine, live: Live, id: Hash, item: OutboxItem)
   const { window } = m.outbox;
   if (!window.waiting.has(id)) return true;
   if (mayWait(m, live, item)) return false;
-  admit(window, id);
+  admit(m, id);
   return true;
 }
 

@@ -366,8 +366,8 @@ export const MUTANTS: readonly Mutant[] = [
     "submission-not-retried",
     "a submission is sent once, whatever becomes of it",
     "sessions/submissions/outbox.ts",
-    "if (maySend && item.retryAt <= m.now) {",
-    "if (item.attempts === 0) {",
+    "item.retryAt <= m.now && item.isAttestedBySage !== true",
+    "item.attempts === 0",
   ),
   {
     name: "sources-not-awaited",

@@ -88,7 +88,12 @@ export class Uplinks {
       deliver: (peer, message, via) => this.#deliver(node, Number(peer), message, via),
       report: (report) => {
         const delivered = report.delivered.map(({ peer, submission }) => ({ peer: idOf(peer), submission }));
-        const line = { ...report, arriving: report.arriving.map(idOf), delivered };
+        const line = {
+          ...report,
+          arriving: report.arriving.map(idOf),
+          slowPeers: report.slowPeers.map(idOf),
+          delivered,
+        };
         host.handle(() => ({ type: "line-measured", at: host.clock.read(this.#world.now), line }));
       },
     });

@@ -9,7 +9,7 @@ import { hold } from "../../sessions/submissions/attesting.ts";
 import { Backlog } from "../../sessions/submissions/backlog.ts";
 import { beginDetail, forgetDetail, heardDetail } from "../../sessions/submissions/details.ts";
 import { keepSubmission } from "../../sessions/submissions/outbox.ts";
-import { onReminder, onResend } from "../../sessions/submissions/reminders.ts";
+import { onReminder } from "../../sessions/submissions/reminders.ts";
 import { submissionView } from "../../sessions/submissions/view.ts";
 import {
   advanceWindow,
@@ -20,7 +20,6 @@ import {
   WINDOW_MIN,
 } from "../../sessions/submissions/window.ts";
 import { ANN, BOB, GUS, SAGE, sign as signInLog } from "../protocol/ledger/support/log.ts";
-import { sign } from "../support/signers.ts";
 import { STARTS_AT } from "./support/contest.ts";
 import { lead } from "./support/leading.ts";
 import { loggedNode } from "./support/logged-node.ts";
@@ -107,21 +106,6 @@ test("reminders: the leader asks for the submissions and sources that it lacks, 
   assert.deepEqual(remind([first, logged, sourceless, second]), ["ok", "bearings", [sourceless, first, second]]);
   leading.queue.length = PENDING_MAX - 3;
   assert.deepEqual(remind([first, second]), ["ok", [first]]);
-});
-
-test("reminders: each is good for one copy, and only the leader gets it", () => {
-  const { m, live, take } = loneNode(SELF);
-  const [own, held, other] = [1, 2, 3].map((at) => sign(SELF, "time-request", { at }));
-  m.outbox.set("own", { message: own, isReminded: true });
-  m.outbox.set("other", { message: other });
-  live.attested.set("held", { submission: held, isReminded: true });
-  const resend = ({ id }) => {
-    const { code } = onResend(m, live, { submissions: ["own", "unknown", "other", "held"] }, id);
-    return [code, ...take("send").map(({ message }) => message)];
-  };
-  assert.deepEqual(resend(PEER), ["not-leading"]);
-  live.leader = { leader: PEER.id };
-  assert.deepEqual([resend(OTHER), resend(PEER), resend(PEER)], [["not-leading"], ["ok", own, held], ["ok"]]);
 });
 
 const by = (signer, bytes) => ({ ...messageOf(bytes), signer });

@@ -59,7 +59,7 @@ const RIGHTS = [
   ["time-request", "follower", ANYONE, "ok"],
   ["time-answer", "follower", SERVING, "ok"],
   ["clock-report", "organizer", ["sage"], "ok"],
-  ["slow-line", "leader", SERVING, "ok"],
+  ["slow-leader", "leader", SERVING, "ok"],
   ["sightings", "organizer", COUNCIL, "ok"],
   ["suspects", "follower", ["leader"], "ok"],
   ["absence", "leader", COUNCIL, "ok"],
@@ -72,7 +72,6 @@ const RIGHTS = [
   ["submission", "leader", CONTESTANTS, "ok"],
   ["header", "leader", CONTESTANTS, "ok"],
   ["reminder", "leader", ANYONE, "ok"],
-  ["resend", "follower", ["leader"], "ok"],
   ["refusal", "follower", SERVING, "not-mine"],
   ["shortage", "follower", ["leader"], "not-mine"],
   ["attestation", "leader", [...COUNCIL, "sage"], "ok"],
@@ -146,8 +145,8 @@ const SAGES_RIGHTS = [
   ["register", ANYONE],
 ];
 
-/** These are only sent inside other messages. */
-const NESTED = ["authority", "block"];
+/** These are only sent inside other messages, or to older releases. */
+const NESTED = ["authority", "block", "resend"];
 
 /**
  * Nine members, two sages and a trusted judge, while a cluster is judging a submission. Undefined unless the lot, which

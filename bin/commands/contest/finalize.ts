@@ -116,7 +116,7 @@ export function progressLine(progress: ConfirmationProgress): string {
 
 function waitText({ waitsFor, waiting, remainingMs }: ConfirmationProgress): string {
   const time = `about ${formatDuration(Math.max(1000, remainingMs))}`;
-  if (waitsFor === "log") return `no answer from the council; taking over in ${time}`;
+  if (waitsFor === "log") return `the contestants' machines have left; continuing alone in ${time}`;
   if (waitsFor === "sources") return `waiting for the sources of ${counted(waiting, "submission")}`;
   if (waitsFor === "other-machines") return `waiting for your other machines, ${time} left`;
   return `${time} left`;

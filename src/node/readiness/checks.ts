@@ -176,6 +176,8 @@ export interface Registration {
   readonly registered: boolean;
   /** True if its owner has withdrawn it. */
   readonly withdrawn: boolean;
+  /** True if a sage has admitted it, but its copy of the log does not show that yet. */
+  readonly isCatchingUp?: boolean;
   /** Why a sage rejected it, or null. */
   readonly rejection: string | null;
 }
@@ -183,7 +185,7 @@ export interface Registration {
 export function registrationCheck(
   role: string,
   phase: string,
-  { registered, withdrawn, rejection }: Registration,
+  { registered, withdrawn, rejection, isCatchingUp }: Registration,
 ): Check {
   if (role === "sage") return check("registered", "ok", "this node is a sage");
   if (role === "observer") return check("registered", "ok", `watching as an observer; the contest is ${phase}`);
@@ -196,6 +198,8 @@ export function registrationCheck(
       "to take part again, join with another data directory (--data-dir)",
     );
   if (rejection !== null) return check("registered", "fail", `not registered: ${rejection}`);
+  if (isCatchingUp === true)
+    return check("registered", "wait", "registered, and catching up with the contest; you can already submit");
   return check("registered", "wait", "no sage has answered yet", "check that the organizer's node is running");
 }
 

@@ -54,3 +54,30 @@ test("uplink: a connection breaks after a long stall: what waits gets the whole 
   net.run(1000);
   assert.equal(net.nodes[1].got.length, 1);
 });
+
+for (const [what, restarts, copiesMax] of [
+  ["resumes", false, 1.3],
+  ["starts over if the receiver has restarted", true, 2],
+] as const)
+  test(`uplink: a connection breaks during an upload: it ${what}`, () => {
+    const net = homes(2).greet();
+    const [[sender, receiver], source] = [net.nodes, sourceOf("a", 400_000)];
+    net.send(0, 1, source);
+    net.run(1100);
+    receiver.isDeaf = true;
+    net.run(500);
+    sender.uplink.close("1");
+    receiver.uplink.forgetReceived("0");
+    if (restarts) receiver.restart();
+    receiver.isDeaf = false;
+    net.run(3000);
+    assert.deepEqual([receiver.got.map(({ message }) => message), receiver.faults], [[source], 0]);
+    assert.ok(sender.sentBytes < copiesMax * 400_000, `${sender.sentBytes} bytes`);
+  });
+
+test("receiver: an older sender starts a part over, in other pieces: what has arrived is kept", () => {
+  const receiver = new Receiver(new PartCache(DEFLATE), DEFLATE);
+  const whole = pieceOf(noise("a", 1000));
+  const add = (at, to) => receiver.addPiece({ ...whole, at, bytes: whole.bytes.subarray(at, to) }, 0);
+  assert.deepEqual([add(0, 500), add(0, 300), add(300, 600), add(600, whole.of)].indexOf("complete"), 3);
+});

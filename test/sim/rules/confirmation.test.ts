@@ -307,7 +307,7 @@ test("finalizing: the contestants close their laptops: the progress names the co
   s.world.runWhile(() => s.ledger().judged === 0, 200e6, 1e5);
   wait(s, 3);
   for (const node of ALL) s.world.crash(node);
-  wait(s, 20);
+  s.world.runWhile(() => progress(s).waitsFor !== "log", s.world.now + 20e6, 1e5);
   const { waitsFor, remainingMs } = progress(s);
   const from = s.world.now;
   assert.equal(finalize(s), "confirming");

@@ -38,8 +38,8 @@ function run({ mbit, sizes, everyMs = 1000, leaderMbit = mbit, ...options }) {
     // What the leader sends on behalf of its own user.
     let ownCopies = 0;
     world.observers.push({
-      sent({ id }, { kind, signer }) {
-        if (kind === "submission" && id === first.leader && signer === id) ownCopies += 1;
+      sent(host, { kind, signer }) {
+        if (kind === "submission" && signer === host.id && contest.stateOf(host).live.leading !== null) ownCopies += 1;
       },
     });
     // The number of verdicts after each second.
@@ -84,7 +84,7 @@ test("thin lines: three times the load that they carry: verdicts keep coming at 
   const [full, over] = [1, 3].map((factor) =>
     run({ mbit: 1, sizes: programs(20 * factor, 10_000), everyMs: 900 / factor }),
   );
-  assert.equal(over.elections, 0);
+  assert.ok(over.elections <= 2, "another leader is tried at most every 20 s");
   assert.ok(over.ownCopies <= 30, `the leader sent its own ten programs ${over.ownCopies} times`);
   assert.ok(over.judged[18] >= 0.8 * full.judged[18], `${over.judged.join()} against ${full.judged.join()}`);
 });

@@ -1,0 +1,102 @@
+/**
+ * Invariant 24: a slow machine costs only its owner. It compares two runs of one ordinary world, in one of which a
+ * contestant's line or processor gets worse.
+ */
+import type { Hash } from "../../protocol/model/index.ts";
+import type { Notice, ParticipantReply } from "../../sessions/index.ts";
+import type { CheckerMaker } from "../checkers/checker.ts";
+import type { ContestWorld } from "../contest/contest-world.ts";
+import type { Scenario } from "../contest/scenario.ts";
+import { Randomness } from "../engine/random.ts";
+import type { Host } from "../world/host.ts";
+import { drawOrdinaryScenario } from "./generate-ordinary.ts";
+import { runScenario } from "./run.ts";
+
+const CONTESTANTS_MIN = 6;
+const WORSENS_MS = 6000;
+const MEASURED_FROM_MS = WORSENS_MS + 15_000;
+const END_MS = MEASURED_FROM_MS + 18_000;
+const SUBMIT_EVERY_MS = 1500;
+const ALLOWED = { factor: 1.5, extraMs: 500 };
+
+const ROLES = ["leader", "council member", "contestant"] as const;
+const TROUBLES = {
+  "full router": ({ world }: ContestWorld, { index }: Host): void =>
+    world.network.lines.fillQueue(index, 1_500_000, Number.POSITIVE_INFINITY),
+  "slow line": ({ world }: ContestWorld, { index }: Host): void =>
+    world.network.lines.change(index, { upBitsPerSecond: 250_000, downBitsPerSecond: 500_000, delayMicros: 150_000 }),
+  "slow processor": (_contest: ContestWorld, host: Host): void => {
+    const { evaluator } = host;
+    host.evaluator = { ...evaluator, costMicros: (...task) => 10 * evaluator.costMicros(...task) };
+    host.costOf = ({ type }) => (type === "message-received" ? 5000 : 0);
+  },
+};
+type Trouble = keyof typeof TROUBLES;
+
+export interface SlowContestantResult {
+  readonly role: (typeof ROLES)[number];
+  readonly trouble: Trouble;
+  /** The others' median wait for a verdict, without the trouble and with it. */
+  readonly usualMs: number;
+  readonly worsenedMs: number;
+  readonly holds: boolean;
+}
+
+/** Returns undefined if the seed's world has too few contestants to do without one. */
+export function compareWithSlowContestant(seed: number): SlowContestantResult | undefined {
+  const drawn = drawOrdinaryScenario(seed);
+  if (drawn.participants < CONTESTANTS_MIN) return undefined;
+  const random = new Randomness(seed).stream(-1, "draw/slow-contestant");
+  const role = random.pick(ROLES);
+  const trouble = random.pick(Object.keys(TROUBLES) as Trouble[]);
+  // Many ordinary worlds end before the measurement begins, so their programs are submitted at a steady rate instead.
+  const workload = Array.from({ length: (END_MS - WORSENS_MS) / SUBMIT_EVERY_MS }, (_, turn) => ({
+    ...random.pick(drawn.workload),
+    atMs: WORSENS_MS + turn * SUBMIT_EVERY_MS,
+    node: 1 + (turn % drawn.participants),
+  }));
+  const scenario = { ...drawn, workload, durationMs: 2 * END_MS, safetyMs: END_MS };
+  const usualMs = medianWaitMs(scenario, role);
+  const worsenedMs = medianWaitMs(scenario, role, trouble);
+  return { role, trouble, usualMs, worsenedMs, holds: worsenedMs <= ALLOWED.factor * usualMs + ALLOWED.extraMs };
+}
+
+function hostIn(contest: ContestWorld, role: SlowContestantResult["role"]): Host {
+  const contestants = contest.world.hosts.slice(contest.scenario.sages);
+  const found = contestants.find((host) => {
+    const live = contest.stateOf(host)?.live;
+    if (live?.leading != null) return role === "leader";
+    return role === (live?.ledger.council.includes(host.id) === true ? "council member" : "contestant");
+  });
+  return found ?? (contestants[0] as Host);
+}
+
+function medianWaitMs(scenario: Scenario, role: SlowContestantResult["role"], trouble?: Trouble): number {
+  const waits = new Map<Hash, { readonly host: Host; readonly sinceMs: number; tookMs: number }>();
+  const timer: CheckerMaker = ({ contest }) => {
+    const { world } = contest;
+    let victim: Host | undefined;
+    world.at(1000 * WORSENS_MS, () => {
+      victim = hostIn(contest, role);
+      if (trouble !== undefined) TROUBLES[trouble](contest, victim);
+    });
+    return {
+      name: "24-slow-contestant",
+      survivesForks: true,
+      stepped(host, _event, effects) {
+        const nowMs = world.now / 1000;
+        if (host === victim || nowMs < MEASURED_FROM_MS) return;
+        for (const effect of effects) {
+          const reply = effect.type === "reply" ? (effect.body as ParticipantReply) : undefined;
+          if (reply?.type === "submitted") waits.set(reply.submission, { host, sinceMs: nowMs, tookMs: Infinity });
+          const notice = effect.type === "notify" ? (effect.notice as Notice) : undefined;
+          const wait = notice?.type === "verdict-settled" ? waits.get(notice.submission) : undefined;
+          if (wait?.host === host) wait.tookMs = Math.min(wait.tookMs, nowMs - wait.sinceMs);
+        }
+      },
+    };
+  };
+  runScenario(scenario, { checkers: [timer] });
+  const sorted = [...waits.values()].map(({ tookMs }) => tookMs).sort((a, b) => a - b);
+  return Math.round(sorted[sorted.length >> 1] ?? Number.NaN);
+}

@@ -1,0 +1,79 @@
+/** Peers measure that a machine is slow, and work around it. The timing is the product's default. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { submissionOf } from "../../../sessions/index.ts";
+import { queueWaitMs, measureWait } from "../../../sessions/submissions/retries.ts";
+import { begin } from "../forks/script.ts";
+
+const LINE = { upBitsPerSecond: 20e6, downBitsPerSecond: 100e6, delayMicros: 10_000 };
+
+function onLines() {
+  const s = begin({ participants: 6, clusterSize: 5, timing: {}, lines: Array.from({ length: 7 }, () => LINE) });
+  const wait = (seconds) => s.until(s.world.now / 1e6 + seconds);
+  function isJudgedWithin(seconds, node) {
+    const id = s.submit(node);
+    wait(seconds);
+    return s.describe(id, node).startsWith("AC");
+  }
+  return { ...s, wait, isJudgedWithin, others: [1, 2, 3, 4, 5, 6].filter((node) => node !== s.leader()) };
+}
+
+test("slow machines: a judge's processor: a spare is asked once, and then the slow one is asked last", () => {
+  const s = onLines();
+  const [slow, ...others] = s.others;
+  const host = s.world.hosts[slow];
+  host.evaluator = { ...host.evaluator, costMicros: () => 3e6 };
+  for (const node of others) assert.ok(s.isJudgedWithin(1, node));
+  assert.equal(s.notices.filter(({ type, seenBy }) => type === "evaluation-started" && seenBy === slow).length, 1);
+});
+
+test("slow machines: the leader's router fills up gradually: its voters have it step down", () => {
+  const s = onLines();
+  const slow = s.leader();
+  for (let step = 1; step <= 12; step += 1) {
+    s.world.network.lines.fillQueue(slow, 50_000 * step, Infinity);
+    s.isJudgedWithin(1, s.others[step % 5]);
+  }
+  s.wait(4);
+  assert.notEqual(s.leader(), slow);
+  assert.ok(s.isJudgedWithin(1, s.others[0]));
+});
+
+test("slow machines: voters call a fast leader slow: only a majority of them deposes it", () => {
+  const s = onLines();
+  const leader = s.leader();
+  const stays = [2, 3].map((count) => {
+    for (const node of s.others.slice(0, count))
+      s.world.send(s.world.hosts[node], s.id(leader), s.sign(node, "slow-leader", { at: s.state(node).now }));
+    s.wait(3);
+    return s.leader() === leader;
+  });
+  assert.deepEqual(stays, [true, false]);
+});
+
+test("slow machines: a late joiner submits before it has the log: the submission is kept, and judged", () => {
+  const s = begin({ participants: 4, joining: "sages", lateJoiners: { 4: 21_000 } });
+  s.world.hosts[4].interceptors = [
+    {
+      name: "slow",
+      inbound: (event) => (["log-range", "committed"].includes(event.message?.kind) ? undefined : event),
+    },
+  ];
+  s.until(25);
+  const id = s.submit(4);
+  assert.match(submissionOf(s.state(4), id).waits, /catching up/);
+  s.world.hosts[4].interceptors = [];
+  s.until(45);
+  assert.match(s.describe(id, 4), /^AC at 2[56] s/);
+});
+
+test("retries: the expected wait follows the measured one, but only while there are signs of a queue", () => {
+  const m = begin({ participants: 3 }).state(1);
+  const after = (waitMs) => {
+    for (let sample = 0; sample < 100; sample += 1) measureWait(m, { sent: { at: m.now - waitMs } });
+    return queueWaitMs(m, m.live);
+  };
+  assert.equal(after(3000), 0);
+  m.congestion.announcedAt = m.now;
+  assert.deepEqual([100, 3000, 60_000].map(after), [1200, 3000, 5000]);
+});
