@@ -28,10 +28,13 @@ const COLUMNS: readonly TeamColumn[] = [
 
 /** A page is made for publishing, so it leaves out why a team's total was adjusted. */
 export function pageColumns(teams: readonly DescribedTeam[]): readonly TeamColumn[] {
-  const amountOf: TeamColumn["of"] = ({ adjustment }) => (adjustment ? formatAdjustment(adjustment) : "");
   return teamColumns(teams).map((column) => (column.heading === "adjustment" ? { ...column, of: amountOf } : column));
 }
 
 export function teamColumns(teams: readonly DescribedTeam[]): readonly TeamColumn[] {
   return COLUMNS.filter((column) => teams.some((team) => column.of(team) !== ""));
+}
+
+function amountOf({ adjustment }: DescribedTeam): string {
+  return adjustment ? formatAdjustment(adjustment) : "";
 }

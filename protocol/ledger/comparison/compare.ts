@@ -123,7 +123,6 @@ export function* comparisonSteps(ledger: Ledger): Generator<void, ResultComparis
 
 /** Adds the decisions, apart from those that already explain a difference of their team. */
 function withDecisions(context: Context, effects: readonly Difference[]): readonly Difference[] {
-  const keyOf = ({ decision, team }: Difference): string => `${decision}/${team}`;
   const listed = new Set(effects.map(keyOf));
   // A reset can come in one command with a new name, but it has effects that no scoreboard shows.
   const decisions = ruleDifferences(context).filter((each) => each.type === "login" || !listed.has(keyOf(each)));
@@ -262,4 +261,8 @@ function remainingDifferences(
     if (concernsAll || concerned.has(team) || totalsOf(row) === totalsOf(expected)) return [];
     return [{ type: "total", team, ...unexplainedUnless(context, false) }];
   });
+}
+
+function keyOf({ decision, team }: Difference): string {
+  return `${decision}/${team}`;
 }

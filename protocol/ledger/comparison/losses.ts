@@ -23,7 +23,6 @@ export function lostScore({ standings }: Ledger, before: BoardRow, after: BoardR
   }
   if (after.solved > before.solved) return undefined;
   if (after.solved < before.solved) return loss("solved", (row) => `${row.solved}`);
-  const penaltyOf = (row: BoardRow): number => row.penaltySeconds ?? 60 * row.penaltyMinutes;
   return penaltyOf(after) > penaltyOf(before) ? loss("penalty", formatPenalty) : undefined;
 }
 
@@ -75,4 +74,8 @@ export function concernsResultOf(difference: Difference, team: NodeId): boolean 
   if (difference.isInForce === false || isClaim(difference)) return false;
   if (difference.team === undefined) return difference.type === "withdrawn";
   return difference.team === team && difference.type !== "extra-time";
+}
+
+function penaltyOf(row: BoardRow): number {
+  return row.penaltySeconds ?? 60 * row.penaltyMinutes;
 }

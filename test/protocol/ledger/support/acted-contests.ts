@@ -208,7 +208,7 @@ async function checkTeam(world, plain, team, what) {
   const isUnlogged = own.some(({ isKept, logged }) => isKept && logged === undefined);
   assert.ok(
     isUnlogged || differences.some(namesAnAct),
-    `${what}: the audit names no act: ${differences.map(differenceText)}`,
+    `${what}: the audit names no act: ${differences.map(differenceText).join()}`,
   );
   if (world.scoreOf(team) > plain.scoreOf(team)) return;
   assert.ok(needsAttention(check), `${what}: a team that lost reads calmly: ${line}`);
