@@ -86,9 +86,11 @@ async function crash(index: number): Promise<void> {
   while (nodeAt(index).pid === pid) await delay(100);
 }
 
+function kibOf(pid: number): number {
+  return Number(/Pss: +(\d+)/.exec(readFileSync(`/proc/${pid}/smaps_rollup`, "utf8"))?.[1]);
+}
+
 function memoryMib({ pid = 0 }: NodeProcess): number {
-  const kibOf = (each: number): number =>
-    Number(/Pss: +(\d+)/.exec(readFileSync(`/proc/${each}/smaps_rollup`, "utf8"))?.[1]);
   return Math.round([...new Set([pid, ...descendantsOf(pid)])].reduce((sum, each) => sum + kibOf(each), 0) / 1024);
 }
 
