@@ -42,11 +42,11 @@ export interface StatusLine<Text> {
   readonly alert: Text | null;
 }
 
-/** `facts` is null until the status has arrived. */
-export function statusLineOf<Text>(facts: StatusFacts | null, alerts: Alerts<Text> = {}): StatusLine<Text> {
+/** `status` is null until it has arrived. */
+export function statusLineOf<Text>(status: StatusFacts | null, alerts: Alerts<Text> = {}): StatusLine<Text> {
   const alert = ALERTS.map((name) => alerts[name]).find(Boolean) || null;
-  if (facts === null) return { stage: "loading", results: "not-final", alert };
-  return { stage: stageOf(facts), results: resultsOf(facts), alert };
+  if (status === null) return { stage: "loading", results: "not-final", alert };
+  return { stage: stageOf(status), results: resultsOf(status), alert };
 }
 
 function stageOf({ phase, paused, frozen, final }: StatusFacts): Stage {

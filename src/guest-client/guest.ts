@@ -86,6 +86,10 @@ export interface Guest extends Transport {
   /** The reason why registration is closed, or null if it is open. */
   readonly closed: ReadonlySignal<string | null>;
   readonly status: ReadonlySignal<HostStatus>;
+  /** Adds what only the page knows to each report. */
+  pageReport: () => WorkReport;
+  /** Tells the host now whether this page still holds work. */
+  report(): void;
   /** The submissions that have no receipt yet. They are known even if no host answers. */
   readonly unsent: ReadonlySignal<readonly SubmissionView[]>;
   /** The verification result of each of the guest's verdicts, by submission id. */
@@ -172,7 +176,6 @@ class BrowserGuest implements Guest {
   /** The guest's frozen verdicts, which only this browser can decrypt. */
   readonly #frozen = new Map<string, SubmissionView>();
   #secrets: Omit<SecretContext, "key"> | undefined;
-  /** Adds what only the page knows to each report. */
   pageReport = (): WorkReport => ({});
   /** The machines that may read collected drafts. */
   #collectors: readonly NodeId[] = [];

@@ -23,7 +23,7 @@ export const LISTED_MAX = 200;
 
 function isCalling(node: ServiceNode): boolean {
   const { live, now } = node.stateNow();
-  if (live === null || !supports(live.basis.manifest, "facts")) return false;
+  if (live === null) return false;
   const isJustOver = now - (endOf(withOvertime(live.ledger.administration.timeline)) ?? 0) < ROLL_CALL_MS;
   return isCallingRoll(node.state, live) || (isJustOver && unheardGuests(node).length > 0);
 }
