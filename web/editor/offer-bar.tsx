@@ -4,16 +4,19 @@ import { t } from "../texts/index.ts";
 import { answerOffers, offersFor } from "./offers.ts";
 import type { Workbench } from "./workbench.ts";
 
+/** The button disappears, and would take the focus with it. */
+function thenEdit(action: () => void): () => void {
+  return () => {
+    action();
+    document.querySelector<HTMLElement>(".editor-pane .cm-content")?.focus();
+  };
+}
+
 export function OfferBar({ bench }: { readonly bench: Workbench }) {
   const words = workTexts();
   const carried = bench.carried.value;
   const [offer] = offersFor(bench);
   const language = t().editor.languages[bench.language.value];
-  // The button disappears, and would take the focus with it.
-  const thenEdit = (action: () => void) => (): void => {
-    action();
-    document.querySelector<HTMLElement>(".editor-pane .cm-content")?.focus();
-  };
   if (carried !== null)
     return (
       <p class="message editor-offer" role="status">

@@ -110,7 +110,7 @@ function Toolbar({
   const [dialog, setDialog] = useState<string | null>(null);
   const [showsVersions, setShowsVersions] = useState(false);
   const open = bench.open.name;
-  const picker = useRef<HTMLInputElement>();
+  const picker = useRef<HTMLInputElement | null>(null);
   const upload = (): void => {
     // Safari forgets an input that nothing refers to while its dialog is open.
     const input = (picker.current = Object.assign(document.createElement("input"), { type: "file", multiple: true }));

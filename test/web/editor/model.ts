@@ -11,9 +11,9 @@ export const EXTENSIONS = { cpp: "cpp", python3: "py", javascript: "js" };
 const VERSIONS_MAX = 10;
 
 const ACTIONS = [
-  ...["type", "type", "paste", "paste", "upload", "language", "language", "submit", "submit", "offer", "offer"],
-  ...["problem", "back", "reload", "reload", "tab", "teammate", "teammate", "outage"],
-];
+  ["type", "type", "paste", "paste", "upload", "language", "language", "submit", "submit", "offer", "offer"],
+  ["problem", "back", "reload", "reload", "tab", "teammate", "teammate", "outage"],
+].flat();
 
 /** Everything that the contestants write has this word, and no template does. */
 const isWork = (text) => text.includes("work");

@@ -86,7 +86,7 @@ test("a guest keeps competing when her host dies", { skip: NO_BROWSER }, async (
 
   // Up to 0.8.0, the page saved the key as a file.
   const key = at("ada.key");
-  await writeFile(key, `dikast-guest:${await ada.evaluate("localStorage.getItem('dikast/guest-key')")}\n`);
+  await writeFile(key, `dikast-guest:${await ada.evaluate<string>("localStorage.getItem('dikast/guest-key')")}\n`);
   await ada.getByRole("button", { name: "Close" }).click();
 
   // Her host dies. Two of the three machines can still judge.

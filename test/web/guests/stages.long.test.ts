@@ -28,6 +28,11 @@ async function look(page, name) {
   }
 }
 
+async function shows(page, text, name) {
+  await page.getByText(text).first().waitFor();
+  await look(page, name);
+}
+
 test("stages: from joining to the final results", { skip: NO_BROWSER }, async (t) => {
   const room = await Room.open({ machines: 0, yaml: "evaluators: organizers\n", languages: "cpp, python3" });
   t.after(async () => await room.close());
@@ -36,10 +41,6 @@ test("stages: from joining to the final results", { skip: NO_BROWSER }, async (t
   const [address, sage] = [await room.serveGuests("sage"), room.service("sage")];
   const order = async (wish) => await sage.ask("order", { wish });
   const [ada, organizer] = [await newPage(browser), await newPage(browser)];
-  const shows = async (page, text, name) => {
-    await page.getByText(text).first().waitFor();
-    await look(page, name);
-  };
 
   await ada.goto(address);
   await enter(ada, "Team Red");
