@@ -19,7 +19,7 @@ test("guests: 500 teams: the page verifies, scrolls, filters and updates from sm
   page.setDefaultTimeout(30_000);
   const large = [];
   page.on("request", (request) => {
-    const [, name] = /\/guest\/(log|standings)/.exec(request.url()) ?? [];
+    const [, name] = /\/guest\/(log|standings)\b/.exec(request.url()) ?? [];
     if (name !== undefined && request.postDataJSON().of === undefined) large.push(name);
   });
   await page.goto(await room.serveGuests("p1"));
