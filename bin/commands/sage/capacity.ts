@@ -8,5 +8,5 @@ const TEAMS = 100;
 
 export function capacityLine(contest: Contest): string {
   const { uploadMbit, cores } = capacitiesFor(contestLoadOf(contest), TEAMS).browsers;
-  return `${TEAMS} browsers need ${uploadMbit} Mbit/s and ${counted(cores, "core")} (see contest check --teams).`;
+  return `${TEAMS} browsers need ${uploadMbit} Mbit/s and ${counted(cores, "core")} on this machine.`;
 }

@@ -12,6 +12,8 @@ export interface SageOptions extends DaemonOptions {
   readonly rehearsal?: true;
   readonly new?: true;
   readonly replace?: true;
+  /** When `--replace` last saw that no one had joined. */
+  readonly unusedAt?: number;
   /** The id of the contest that `--replace` has stopped. */
   readonly replaced?: string;
   readonly forum?: string;

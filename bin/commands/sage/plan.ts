@@ -94,7 +94,7 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
     onReady: (node, _end, places, follow) => {
       onReady(node, options, isNew, places, follow);
       const old = replacedBy(options, rootOf(directory));
-      if (old !== undefined) void deleteReplaced(old);
+      if (old !== undefined) void deleteReplaced(old, options.unusedAt);
       void reportExposures(places.service, json);
       if (options.forum !== undefined) void postToForum(places, options.forum, json);
       if (served === undefined || source === null) return;

@@ -2,6 +2,7 @@
 import path from "node:path";
 import { requireUsableCheckers } from "../../../problems/packages/check/index.ts";
 import { readContest } from "../../../problems/packages/index.ts";
+import type { ApiClient } from "../../../src/api/client/index.ts";
 import { ROSTER_FILE } from "../../../src/classroom/rules/roster/index.ts";
 import { deleteContest } from "../../../src/host/removal.ts";
 import { isRestored } from "../../../src/host/restored.ts";
@@ -11,7 +12,7 @@ import { contestsFrom } from "../../../src/node/organizer/index.ts";
 import { lockSoon } from "../../../src/node/store/index.ts";
 import { exists, isFile, statOf } from "../../../system/files/index.ts";
 import { keepCopy } from "../../../system/files/replaced/index.ts";
-import { checked, withReading } from "../../support/api.ts";
+import { withReading } from "../../support/api.ts";
 import { titleOf } from "../../support/contests.ts";
 import { CommandError, EXIT_USAGE, printable, printNote } from "../../support/output.ts";
 import { checkFolder } from "../contest/folder-check.ts";
@@ -40,7 +41,10 @@ export async function asReplacement({ options, settings }: SageCommand): Promise
   await requireUnused(old);
   if (old.isRunning) await stopUnused(old);
   const kept = options.resetOptions === true ? {} : await keptSettings(old.directory, settings);
-  return { options: { ...options, new: true, replaced: old.contest }, settings: { ...settings, ...kept } };
+  return {
+    options: { ...options, new: true, replaced: old.contest, unusedAt: Date.now() },
+    settings: { ...settings, ...kept },
+  };
 }
 
 async function stopUnused(old: KnownContest): Promise<void> {
@@ -57,20 +61,29 @@ async function stopUnused(old: KnownContest): Promise<void> {
 }
 
 async function requireUnused(known: KnownContest): Promise<void> {
-  const obstacle = await withReading({ dataDir: rootOf(known.directory), contest: known.contest }, async (api) => {
-    if (isRestored(known.directory)) return "it is a restored copy";
-    const { status } = await api.call("status", {});
-    if (status.phase === "running" || status.phase === "ended") return "it has started";
-    const { registrations } = checked(await api.request({ type: "registrations" }));
-    // The roster's teams are registered by the sage itself, and their logins go along.
-    const joined = registrations.find(({ removed, isFromRoster }) => !removed && isFromRoster !== true);
-    return joined && `"${printable(joined.displayName)}" has joined`;
-  });
+  const options = { dataDir: rootOf(known.directory), contest: known.contest };
+  const obstacle = isRestored(known.directory) ? "it is a restored copy" : await withReading(options, whyInUse);
   if (obstacle === undefined) return;
   throw new CommandError(
     "DIKAST_CONTEST_IN_USE",
     `${titleOf(known)} cannot be replaced, because ${obstacle}; use --new instead, which creates another contest beside it`,
   );
+}
+
+/** Undefined if no one would notice that the contest is gone. */
+export async function whyInUse(api: Pick<ApiClient, "call">): Promise<string | undefined> {
+  const { status } = await api.call("status", {});
+  if (status.phase === "running" || status.phase === "ended") return "it has started";
+  if (status.repair?.isIncomplete === true) return "its data is incomplete, so someone may have joined";
+  const { registrations } = await api.call("registrations", {});
+  const seen = new Set((await api.call("presence", {})).seen);
+  // The sage itself registers the roster's teams, so they count only once they have signed in.
+  const joined = registrations
+    .filter(({ removed }) => !removed)
+    .find(({ node, isFromRoster }) => isFromRoster !== true || seen.has(node));
+  if (joined !== undefined) return `"${printable(joined.displayName)}" has joined`;
+  const { machines } = await api.call("in-charge", {});
+  return machines.some(({ isSelf }) => !isSelf) ? "someone may have joined at its standby or another sage" : undefined;
 }
 
 /** The folder whose roster.csv the successor gets: the old contest's own, unless the organizer has edited theirs. */
@@ -84,10 +97,16 @@ export async function rosterFolderFor(old: KnownContest, folder: string | null):
   return folder;
 }
 
-export async function deleteReplaced(old: KnownContest): Promise<void> {
+export async function deleteReplaced(old: KnownContest, unusedAt = 0): Promise<void> {
   try {
+    // Checking and signing can take minutes, in which a page or a command may have resumed it.
+    const wasResumed = old.isRunning || (old.usedAt ?? 0) > unusedAt;
+    if (wasResumed) await requireUnused(old);
+    if (old.isRunning) await stopUnused(old);
     await deleteContest(old, async () => await stopContest(old));
   } catch (error) {
-    printNote(`warning: the replaced contest could not be deleted: ${printable((error as Error).message)}\n`);
+    const isInUse = error instanceof CommandError && error.code === "DIKAST_CONTEST_IN_USE";
+    const reason = isInUse ? "someone has used it in the meantime" : (error as Error).message;
+    printNote(`warning: the replaced contest could not be deleted: ${printable(reason)}\n`);
   }
 }
