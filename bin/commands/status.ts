@@ -12,7 +12,7 @@ import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { counted, print, printable, printJson, table } from "../support/output.ts";
 import { isFinished, type KnownContest, phaseOf, scheduleIn } from "../../src/node/config/index.ts";
 import { labelOf, resumeCommand, titleOf } from "../support/contests.ts";
-import { decideHint, savedItemCount, unnamedContests } from "../support/other-contests.ts";
+import { dataDirSuffix, decideHint, savedItemCount, unnamedContests } from "../support/other-contests.ts";
 import { noteUnknown, warnUnknown } from "../support/unknown.ts";
 import { printOverview, stageRows, workRows } from "../support/status-text.ts";
 
@@ -85,7 +85,7 @@ function closedRows(known: KnownContest): string[][] {
   const schedule = scheduleIn(known.directory);
   const next = isFinished(known.directory)
     ? `answer ${decideHint(known, savedItemCount(known))}`
-    : `resume it: ${resumeCommand(known)}`;
+    : `resume it: ${resumeCommand(known)}${dataDirSuffix(known.directory)}`;
   return [
     ["contest", printable(known.name ?? "not known yet")],
     ["phase", `${schedule === undefined ? "not known" : phaseOf(schedule, Date.now())}, closed on this machine`],

@@ -2,7 +2,8 @@
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { OpenItem, OpenKind } from "../../src/api/views/index.ts";
 import { GRADES_FILE } from "../../src/classroom/store/index.ts";
-import { contestsIn, hasLeft, type KnownContest } from "../../src/node/config/index.ts";
+import { contestsIn, hasLeft, type KnownContest, rootOf } from "../../src/node/config/index.ts";
+import { commandLine } from "../../system/platform/index.ts";
 import { withApiAt } from "./api.ts";
 import { handleOf, titleOf } from "./contests.ts";
 import { dataDirectory, rootDirectory, type SharedOptions } from "./options.ts";
@@ -24,8 +25,14 @@ export function savedItemCount({ directory }: KnownContest): number {
   return GRADES_FILE.read(directory)?.grades.warnings.length ?? 0;
 }
 
+/** What a suggested command must end with, or it would act on the contests of the default data directory. */
+export function dataDirSuffix(directory: string): string {
+  const root = rootOf(directory);
+  return root === rootDirectory({}) ? "" : ` ${commandLine(["--data-dir", root])}`;
+}
+
 export function decideHint(known: KnownContest, count: number): string {
-  return `${counted(count, "open item")}: dikast decide --contest ${handleOf(known)}`;
+  return `${counted(count, "open item")}: dikast decide --contest ${handleOf(known)}${dataDirSuffix(known.directory)}`;
 }
 
 export async function noteOpenElsewhere(options: SharedOptions, kinds?: readonly OpenKind[]): Promise<void> {

@@ -21,6 +21,7 @@ import { resourceRows } from "./resources.ts";
 import { queuedCommandLines } from "./queued-commands.ts";
 import { formatTime } from "../../system/platform/index.ts";
 import { type ContestLabel, hinted } from "./command-scope.ts";
+import { dataDirSuffix } from "./other-contests.ts";
 
 /** `dikast decide` has them all. */
 const ITEMS_MAX = 3;
@@ -58,7 +59,7 @@ export function stageRows(overview: Overview): string[][] {
   ];
 }
 
-export function workRows({ status, next, "open-items": list }: Overview, label?: ContestLabel): string[][] {
+export function workRows({ status, node, next, "open-items": list }: Overview, label?: ContestLabel): string[][] {
   const items = list?.items.filter(({ kind }) => kind !== "running") ?? [];
   const lines = items.slice(0, ITEMS_MAX).map(({ text }) => oneLine(text));
   if (items.length > ITEMS_MAX) lines.push(`and ${items.length - ITEMS_MAX} more`);
@@ -67,7 +68,7 @@ export function workRows({ status, next, "open-items": list }: Overview, label?:
   if (list !== undefined && lines.length === 0) lines.push("nothing");
   return [
     ...lines.map((line, index) => [index === 0 ? "open" : "", line]),
-    ["next", hinted(`${next.purpose}: dikast ${next.command}`, label)],
+    ["next", hinted(`${next.purpose}: dikast ${next.command}`, label) + dataDirSuffix(node.dataDirectory)],
   ];
 }
 

@@ -44,8 +44,11 @@ test("status: each contest has its stage, what is open and the next command, fro
     requests.map((each) => each.callCount()),
     [2, 0],
   );
-  assert.match(stdout, /^phase +waiting[^]*^open +nothing\nnext .*: dikast invite --contest round-2$/m);
-  assert.match(stdout, /^phase +ended[^]*^open +work may be missing.*\nnext .*: dikast decide --contest round-1$/m);
+  assert.match(stdout, /^phase +waiting[^]*^open +nothing\nnext .*: dikast invite --contest round-2 --data-dir .+$/m);
+  assert.match(
+    stdout,
+    /^phase +ended[^]*^open +work may be missing.*\nnext .*: dikast decide --contest round-1 --data-dir .+$/m,
+  );
   assert.doesNotMatch(stdout, /central leader/);
   const one = await run("status", "--verbose", "--contest", "round-2");
   assert.match(one.stdout, /central leader/);
