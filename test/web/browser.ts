@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import path from "node:path";
 import { type Browser, type BrowserServer, chromium, type Download } from "playwright-core";
+import { Client } from "../../src/servers/page/client-build.ts";
 
 export const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
 /** For `test(…, { skip: NO_BROWSER })`. */
@@ -21,14 +22,21 @@ const FLAGS = [
 const LOCAL_NAMES = [hostname().toLowerCase(), "*.test", "*.example.org"];
 const LOCAL_FLAGS = [...FLAGS, `--host-resolver-rules=${LOCAL_NAMES.map((name) => `MAP ${name} 127.0.0.1`).join(",")}`];
 
+/** On a busy machine, the first page would otherwise spend its timeout on the build. */
+async function buildPage(): Promise<void> {
+  await new Client(path.resolve(import.meta.dirname, "../..")).files();
+}
+
 /** Without flags, this uses the run's browser if there is one. Closing it then closes only the caller's pages. */
 export async function startBrowser(...more: readonly string[]): Promise<Browser> {
   const shared = process.env["DIKAST_TEST_BROWSER"];
+  if (shared === undefined) await buildPage();
   if (shared !== undefined && more.length === 0) return await chromium.connect(shared);
   return await chromium.launch({ executablePath: LAUNCHER, args: [...LOCAL_FLAGS, ...more] });
 }
 
 export async function serveBrowser(): Promise<BrowserServer> {
+  await buildPage();
   return await chromium.launchServer({ executablePath: LAUNCHER, args: LOCAL_FLAGS, host: "127.0.0.1" });
 }
 
