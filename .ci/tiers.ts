@@ -21,6 +21,7 @@ export const CORE: readonly string[] = [
   "test/src/host/lost-laptop.long.test.ts",
   "test/src/host/many-contests.long.test.ts",
   "test/install/install.long.test.ts",
+  "test/install/newcomer.long.test.ts",
   "test/src/node/crowds/small.long.test.ts",
   "test/src/node/failures/failures.long.test.ts",
   "test/src/node/failures/slow-lines.long.test.ts",
