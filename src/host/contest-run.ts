@@ -88,6 +88,8 @@ export interface ContestPlan {
   /** Plans the same command again, because another contest may have taken its folder meanwhile. */
   readonly again?: () => Promise<ContestPlan>;
   readonly onWarning?: (text: string) => void;
+  /** Gets the note that a hand-over is taking a while, instead of `onWarning`. */
+  readonly onSlowStop?: (text: string) => void;
   /** Gets the warnings about damaged data, instead of `onWarning`. */
   readonly onDamage?: ((text: string) => void) | undefined;
   /** True for an organizer's machine or a judge, which then judges at normal priority. */
@@ -209,7 +211,7 @@ export class ContestRun {
       if (reason instanceof Error) throw reason;
       parts.log?.logger.info({ reason }, "the node is stopping");
       if (parts.node !== undefined && isCleanStop(reason)) {
-        const outcome = await handOver(parts.node, shared.hurried, this.plan.onWarning);
+        const outcome = await handOver(parts.node, shared.hurried, this.plan.onSlowStop ?? this.plan.onWarning);
         parts.log?.logger.info({ outcome }, "the hand-over has ended");
         const { count } = undeliveredAt({ node: parts.node, teamLogin: parts.teamLogin });
         if (count > 0 && !parts.node.isReadOnly) this.plan.onWarning?.(undeliveredWarning(count));

@@ -44,6 +44,7 @@ export async function planOf(command: ContestCommand, onReady?: ContestPlan["onR
         void sendWaitingCommits(settings.dataDirectory, served.stopped, command.options.json === true);
     },
     again: async () => await planOf(command, onReady),
+    onSlowStop: (text) => printNote(`${text}\n`),
     onWarning: (text) => printNote(`warning: ${text}\n`),
   };
 }
