@@ -35,7 +35,7 @@ export function pinnedNode(major) {
     const prefix = path.join(folder, "prefix");
     // Test files run in parallel, so each installation has its own package cache.
     const env = { MAMBA_ROOT_PREFIX: path.join(folder, "mamba"), CONDA_PKGS_DIRS: path.join(folder, "packages") };
-    await tool("micromamba", ["create", "--quiet", "--yes", "--prefix", prefix, "--file", list], { env });
+    await tool("micromamba", ["create", "--yes", "--prefix", prefix, "--file", list], { env });
     for (const name of ["bin", "lib"]) renameSync(path.join(prefix, name), path.join(folder, name));
   });
 }
