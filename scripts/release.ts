@@ -2,7 +2,7 @@
  * `npm run release [-- DOWNLOAD …]` builds the downloads into `dist-release/`, on Debian with `nsis` installed. Without
  * names it builds all of them.
  *
- *   --quick            compresses less
+ *   --quick            for tests: compresses less, and gives the image Debian's current libraries, pinned or not
  *   --out FOLDER       writes there instead
  *   --package FOLDER   takes the package that `npm run build` has made, and does not build it again
  *   --url URL          where the files will be published, for the install script

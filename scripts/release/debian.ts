@@ -49,7 +49,11 @@ async function prepareApt(work: string, architecture: DebianArchitecture, type: 
 }
 
 /** Downloads exactly these packages, without their dependencies, and returns their files. */
-async function download(work: string, architecture: DebianArchitecture, names: readonly string[]): Promise<string[]> {
+export async function downloadPackages(
+  work: string,
+  architecture: DebianArchitecture,
+  names: readonly string[],
+): Promise<string[]> {
   const options = await prepareApt(work, architecture, "deb");
   await tool("apt-get", [...options, "download", ...names], { cwd: work });
   return readdirSync(work)
@@ -62,11 +66,13 @@ export async function unpackDebianPackages(
   root: string,
   architecture: DebianArchitecture,
   names: readonly string[],
+  check?: (file: string) => void,
 ): Promise<void> {
   const work = path.join(root, ".apt");
   const records = path.join(root, RECORDS);
   mkdirSync(records, { recursive: true });
-  for (const file of await download(work, architecture, names)) {
+  for (const file of await downloadPackages(work, architecture, names)) {
+    check?.(file);
     await tool("dpkg-deb", ["--extract", file, root]);
     writeFileSync(
       path.join(records, path.basename(file).split("_")[0] ?? ""),

@@ -7,19 +7,12 @@ import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { gzipSync } from "node:zlib";
 import { version } from "../../src/host/version.ts";
-import { debianFiles, sourcePackages } from "./debian.ts";
+import { sourcePackages } from "./debian.ts";
 import { gzipLevel, installInto, type Packing, tarOptions, writeInto } from "./formats.ts";
+import { imageLibraries } from "./image-libraries.ts";
 import { debianArchitecture } from "./system-folder.ts";
 import { tool } from "./tools.ts";
 
-export const NODE_LIBRARIES: readonly string[] = [
-  "base-files",
-  "gcc-14-base",
-  "libatomic1",
-  "libc6",
-  "libgcc-s1",
-  "libstdc++6",
-];
 export const SOURCES_FILE = `dikast-${version()}-gpl-sources.tar`;
 const USER = 1000;
 /** Docker gives a new volume the owner of the folder that it is mounted on. */
@@ -45,7 +38,7 @@ export async function image({ folder, system, file, scratch, isQuick }: Packing)
   const json = (type: string, value: object): Descriptor => blob(type, Buffer.from(JSON.stringify(value)));
 
   const architecture = debianArchitecture(system);
-  const libraries = await debianFiles(architecture, NODE_LIBRARIES);
+  const libraries = await imageLibraries(architecture, isQuick);
   await installInto(app, folder);
   const notice = [
     "This image has unchanged libraries from Debian. Their licences are in /usr/share/doc, and their source packages are:",

@@ -5,19 +5,19 @@ import { download } from "../../sandbox/packs/download.ts";
 import { JDK, JDK_VERSION } from "../../sandbox/packs/recipes/jvm/jdk.ts";
 import { buildCacheDirectory } from "../../sandbox/packs/store.ts";
 import { unpack } from "../../sandbox/packs/unpack.ts";
-import { debianFiles, downloadSources, sourcePackages } from "./debian.ts";
+import { downloadSources, sourcePackages } from "./debian.ts";
 import { type Packing, tarOptions } from "./formats.ts";
-import { NODE_LIBRARIES } from "./image.ts";
+import { imageLibraries } from "./image-libraries.ts";
 import { ROOT, tool } from "./tools.ts";
 
 const JDK_SOURCES = "lib/jvm/lib/src.zip";
 /** Our changes to OpenJDK, and the scripts that build the packs. */
 const OWN_SOURCES = ["sandbox/packs", "sandbox/wasm/jvm", "sandbox/wasm/binary", "sandbox/wasm/meter"];
 
-export async function sources({ file, scratch }: Packing): Promise<void> {
+export async function sources({ file, scratch, isQuick }: Packing): Promise<void> {
   const name = path.basename(file, ".tar");
   const folder = path.join(scratch, name);
-  const roots = [await debianFiles("amd64", NODE_LIBRARIES), await debianFiles("arm64", NODE_LIBRARIES)];
+  const roots = [await imageLibraries("amd64", isQuick), await imageLibraries("arm64", isQuick)];
   await downloadSources(path.join(folder, "debian"), [...new Set(roots.flatMap(sourcePackages))]).catch(
     (cause: unknown) => {
       const advice = `If Debian has replaced these versions, delete ${roots.join(" and ")}, and build again.`;

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { parse } from "yaml";
 import { connectEngine } from "../../sandbox/docker/engine-client.ts";
 import { DEBIAN_SUITE, debianFiles, debianMirror } from "../../scripts/release/debian.ts";
-import { NODE_LIBRARIES } from "../../scripts/release/image.ts";
+import { NODE_LIBRARIES } from "../../scripts/release/image-libraries.ts";
 import { ROOT, tool } from "../../scripts/release/tools.ts";
 import { reasonToSkip } from "../sandbox/docker/engine.ts";
 import { eventually } from "../support/eventually.ts";
