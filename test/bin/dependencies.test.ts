@@ -20,6 +20,11 @@ test("dependencies: running needs the libraries and the page's sources with all 
   assert.doesNotMatch(names.join("\n"), /biome|oxlint|^@?typescript|playwright|canvas/m);
 });
 
+test("dependencies: this system's bundler is required, so that npm cannot skip it silently", () => {
+  const wanted = wantedPackages(readLock(ROOT), false);
+  assert.equal(wanted[`node_modules/@esbuild/${process.platform}-${process.arch}`].optional, false);
+});
+
 test("dependencies: every locked package has a hash", () => {
   for (const project of [".", "scripts/test-tools", "scripts/manual-site"])
     for (const [key, { integrity }] of Object.entries(readLock(path.join(ROOT, project))))
