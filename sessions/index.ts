@@ -12,6 +12,7 @@
  * sage's node runs this machine in the role `sage` beside the machine of `sage/`: messages of a kind in `SAGE_KINDS` go
  * to the sage machine, all others here, and what the sage machine publishes is handed here as received from oneself.
  */
+export { awaitsOwnAdmission } from "./joining/late-joiner.ts";
 export { type MandateStatus, mandateStatus } from "./joining/mandate.ts";
 export {
   type AuditedContest,

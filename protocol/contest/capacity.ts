@@ -21,7 +21,7 @@ export interface Turnout {
 
 export interface Capacity extends Turnout {
   readonly uploadMbit: number;
-  /** Of all trusted judges together. Zero if the contestants' machines do the judging. */
+  /** The total of all trusted judges. Zero if the contestants' machines do the judging. */
   readonly cores: number;
   /** How long that upload takes to send everyone what they need before the start. */
   readonly downloadMinutes: number;

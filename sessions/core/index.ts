@@ -3,6 +3,7 @@
  * `step`. Messages of a kind in `SAGE_KINDS`, timers and records `sage/…` go to the sage, everything else to the
  * session machine; what the sage publishes, the session machine of the same node hears as received from itself.
  */
+import { awaitsOwnAdmission } from "../index.ts";
 import {
   checkInvariants,
   factsToAccept,
@@ -48,7 +49,6 @@ import {
 import { withPlannedStart } from "./planned-start.ts";
 import { holdBackSage } from "./repairing-sage.ts";
 import { stepSageOnClock, withClockGuard } from "./clock-guard.ts";
-import { awaitsOwnAdmission } from "../joining/late-joiner.ts";
 
 /** The command that starts a sage that was attached to a running node. */
 export const SAGE_STARTED = "sage-started";

@@ -331,7 +331,7 @@ function advance(m: Machine, live: Live, held: CoordinatedTask): void {
   }
   const possible = agreed.length + unrevealed + fresh;
   // A spare is not waited for if the slow judge answers first.
-  const isHedged = held.asked.values().some(({ isOutpaced }) => isOutpaced === true);
+  const isHedged = [...held.asked.values()].some(({ isOutpaced }) => isOutpaced === true);
   if (fresh > 0 && (working === 0 || isHedged) && possible >= needed) freeze(m, live, held);
   else if (possible + working < needed) {
     const asked = held.asked.size;

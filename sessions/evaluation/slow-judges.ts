@@ -41,7 +41,7 @@ export function markOutpaced(m: Machine, { tasks, evaluator }: Live, held: Coord
   for (const [member, asked] of held.asked) {
     if (!owes(held, member)) continue;
     // A member that was asked for an older task first has a queue, which says nothing about its speed.
-    const oldest = tasks.values().find((task) => owes(task, member));
+    const oldest = [...tasks.values()].find((task) => owes(task, member));
     if (oldest !== held) continue;
     asked.isOutpaced = true;
     evaluator.outpacedAt.set(member, m.now);

@@ -22,9 +22,9 @@ const ALLOWED = { factor: 1.5, extraMs: 500 };
 const ROLES = ["leader", "council member", "contestant"] as const;
 const TROUBLES = {
   "full router": ({ world }: ContestWorld, { index }: Host): void =>
-    world.network.lines.fillQueue(index, 1_500_000, Number.POSITIVE_INFINITY),
+    world.network.lines!.fillQueue(index, 1_500_000, Number.POSITIVE_INFINITY),
   "slow line": ({ world }: ContestWorld, { index }: Host): void =>
-    world.network.lines.change(index, { upBitsPerSecond: 250_000, downBitsPerSecond: 500_000, delayMicros: 150_000 }),
+    world.network.lines!.change(index, { upBitsPerSecond: 250_000, downBitsPerSecond: 500_000, delayMicros: 150_000 }),
   "slow processor": (_contest: ContestWorld, host: Host): void => {
     const { evaluator } = host;
     host.evaluator = { ...evaluator, costMicros: (...task) => 10 * evaluator.costMicros(...task) };

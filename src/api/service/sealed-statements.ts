@@ -18,7 +18,7 @@ interface Sealed {
   readonly files: ReadonlyMap<string, Uint8Array>;
 }
 
-const versionOf = ({ id, bundle }: StatementSource): string => `${id} ${bundle}`;
+const cacheKeyOf = ({ id, bundle }: StatementSource): string => `${id} ${bundle}`;
 const stateOf = (all: readonly StatementSource[]): string => all.map((each) => [each.bundle, each.isOpen]).join();
 
 export class SealedStatements {
@@ -47,7 +47,7 @@ export class SealedStatements {
     if (this.#listeners.size === 0) return;
     const before = stateOf(this.#sources);
     this.#sources = statementSourcesOf(this.#node);
-    const versions = new Set(this.#sources.map(versionOf));
+    const versions = new Set(this.#sources.map(cacheKeyOf));
     for (const version of this.#sealed.keys()) if (!versions.has(version)) this.#sealed.delete(version);
     if (stateOf(this.#sources) !== before) this.#announce();
     if (!this.#isSealing) void this.#sealMissing();
@@ -60,7 +60,7 @@ export class SealedStatements {
     const sealed: string[] = [];
     const open: [problem: string, key: string, folder?: string][] = [];
     for (const source of this.#sources) {
-      const found = this.#sealed.get(versionOf(source));
+      const found = this.#sealed.get(cacheKeyOf(source));
       if (found === undefined) continue;
       if (isAllowed && source.isOpen) {
         const folder = folderOf(source.id);
@@ -85,9 +85,9 @@ export class SealedStatements {
     let hasChanged = !this.#isReady;
     for (let done: unknown; done !== this.#sources; ) {
       done = this.#sources;
-      for (const source of this.#sources.filter((each) => !this.#sealed.has(versionOf(each)))) {
+      for (const source of this.#sources.filter((each) => !this.#sealed.has(cacheKeyOf(each)))) {
         const sealed = await this.#seal(source).catch(logRoutine("encrypt a statement for browsers"));
-        if (sealed !== undefined) this.#sealed.set(versionOf(source), sealed);
+        if (sealed !== undefined) this.#sealed.set(cacheKeyOf(source), sealed);
         hasChanged ||= sealed !== undefined;
       }
     }

@@ -53,7 +53,7 @@ test("audiences: the organizer's laptop", async (outer) => {
     const rush = ["latecomer", "died", "returned", "leader-elected", "session-started"];
     for (const trigger of [...rush, "submission-retimed", "submission-delayed"])
       assert.deepEqual(delaysOf(trigger), [0, 5000], trigger);
-    assert.deepEqual(guests.volatile, { clock: 0, blocks: 0, head: 0, pending: 0, judged: 0 });
+    assert.deepEqual(guests.volatile, { clock: 0, blocks: 0, head: 0, pending: 0, judged: 0, guests: 0 });
     assert.deepEqual([guests.isStatusThrottled, guests.status(ANYONE).node], [true, node.id]);
     assert.equal(guests.recipientOf({ type: "verdict-overridden", submission: "unknown" }), undefined);
     assert.equal(guests.recipientOf({ type: "question-answered", question: "unknown" }), undefined);
