@@ -10,7 +10,7 @@ import { test } from "node:test";
 import { lacking, succeeds, workFolder } from "../deployment/machines.ts";
 import { userWithClone } from "../deployment/user-with-clone.ts";
 
-const chosen = process.env.DIKAST_TEST_NEWCOMERS ?? "18/9";
+const chosen = process.env.DIKAST_TEST_NEWCOMERS ?? "20/11";
 
 /** How the newcomer runs each of the README's commands. newcomer.sh defines the functions. */
 const STEPS = {
