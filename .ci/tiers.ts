@@ -2,14 +2,20 @@
 import { existsSync } from "node:fs";
 import { PUBLIC_DATA } from "../test/support/public-data.ts";
 
-/** A plain `npm test` leaves out the quick files that cost this much processor time. Every CI run has them. */
-export const HEAVY_SECONDS = 1;
-
-/** `npm test` has these whatever they cost: a real contest, the rights, and what the protocol does. */
-export const ALWAYS_QUICK: readonly string[] = [
+/**
+ * Besides the tests that docs/promises.md names, `npm test` runs the quick files whose path begins with one of these:
+ * the pure core, the problem formats, the commands, what releases and the manual have promised, and one real contest.
+ */
+export const FOUNDATIONS: readonly string[] = [
+  "test/bin/",
+  "test/docs/",
+  "test/problems/",
+  "test/protocol/",
+  "test/released/",
+  "test/sage/",
+  "test/sessions/",
+  "test/system/",
   "test/src/node/runtime/real-contest.test.ts",
-  "test/src/api/operation-rights.test.ts",
-  "test/sessions/transcripts.test.ts",
 ];
 
 /** Every `.ci/run` has these: hostile programs, secrecy, failures, stored data, and each way into the product. */
@@ -40,8 +46,13 @@ export const CORE: readonly string[] = [
 /** A file that adds at most this much to a run on two cores also belongs to the core. */
 export const CHEAP_SECONDS = 5;
 
-/** Installers, emulators and soak tests, which `npm run test:release` runs. There may be at most twelve. */
+/** Installers, emulators, other browser engines, containers and soak tests, which `npm run test:release` runs. */
 export const BEFORE_RELEASE: readonly string[] = [
+  ...["busy", "compliance", "contest", "hostile", "lifetime"].map((name) => `test/sandbox/docker/${name}.long.test.ts`),
+  "test/web/sandbox/other-engines.long.test.ts",
+  "test/deployment/windows.long.test.ts",
+  "test/sim/mutants/mutants.long.test.ts",
+  "test/sim/proving/coverage.long.test.ts",
   "test/internet/bundles.long.test.ts",
   "test/src/node/crowds/large.long.test.ts",
   "test/src/node/days.long.test.ts",

@@ -40,6 +40,6 @@ jobs:
         with:
           node-version: 24
       - run: docker build -t dikast-sandbox:1 sandbox/docker
-      - run: npm run test:long -- test/sandbox/docker
+      - run: npm run test:release -- test/sandbox/docker
         env:
           DIKAST_TEST_DOCKER: required

@@ -2,26 +2,21 @@
 import { existsSync, globSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
-import {
-  ALWAYS_QUICK,
-  BEFORE_RELEASE,
-  CHEAP_SECONDS,
-  CORE,
-  HEAVY_SECONDS,
-  INTEGRATION_SECONDS,
-} from "../../.ci/tiers.ts";
+import { BEFORE_RELEASE, CHEAP_SECONDS, CORE, FOUNDATIONS, INTEGRATION_SECONDS } from "../../.ci/tiers.ts";
 import { type Costs, ROOT } from "./costs.ts";
+import { nearestTestsOf, promisedTests, testsNear, uncommittedFiles } from "./priorities.ts";
 import { divide, isLong, secondsFor, shareOfCommit, slowestFirst } from "./schedule.ts";
 
 export const USAGE = `Usage: npm test -- [OPTION …] [PART …]
 
-Runs the quick tests, without the heavy ones. A PART chooses the files whose path contains it, heavy or not.
+Runs the quick tests of the promises, of the foundations and of your uncommitted changes.
+A PART chooses among all quick files those whose path contains it.
 The path of a test file runs that file, whatever its tier. Any other path runs the nearest quick tests,
 or the integration tests if it has only those.
 
   --name=TEXT       run only the tests whose name contains TEXT
   --watch           run again whenever a source or a test is saved
-  --quick           all quick tests, including the heavy ones
+  --quick           all quick tests
   --long            the integration tests
   --release         the tests before a release
   --core            the integration tests that every CI run has
@@ -98,7 +93,7 @@ function partOf(argument: string): string {
     if (/^test(\/|$)/.test(inCheckout)) return inCheckout.endsWith(".test.ts") ? inCheckout : testFolderOf(inCheckout);
     // A bare word such as `sim` stays a part of a path, although a folder has that name.
     const isPath = !isFolder || path.basename(argument) !== argument;
-    const nearest = isPath && !inCheckout.startsWith("..") ? nearestTestsOf(inCheckout) : undefined;
+    const nearest = isPath && !inCheckout.startsWith("..") ? nearestTestsOf(inCheckout, allTests()) : undefined;
     if (nearest !== undefined) return nearest;
   }
   return path.posix.normalize(argument.replaceAll(path.sep, "/"));
@@ -110,18 +105,14 @@ function testFolderOf(entry: string): string {
   return hasTests ? `${entry}/` : testFolderOf(path.posix.dirname(entry));
 }
 
-/** `test/` mirrors the sources, but not every file or folder has tests of its own name. */
-function nearestTestsOf(source: string): string | undefined {
-  if (source === ".") return undefined;
-  const mirrored = path.posix.join("test", source.replace(/\.tsx?$/, ""));
-  const hasTests = globSync([`${mirrored}*.test.ts`, `${mirrored}*/**/*.test.ts`], { cwd: ROOT }).length > 0;
-  return hasTests ? mirrored : nearestTestsOf(path.posix.dirname(source));
+function allTests(): readonly string[] {
+  return globSync("test/**/*.test.ts", { cwd: ROOT })
+    .map((file) => file.replaceAll(path.sep, "/"))
+    .sort();
 }
 
 export function select(options: Options, costs: Costs): Selection {
-  const all = globSync("test/**/*.test.ts")
-    .map((file) => file.replaceAll(path.sep, "/"))
-    .sort();
+  const all = allTests();
   const integration = all.filter((file) => isLong(file) && !BEFORE_RELEASE.includes(file));
   const hasLong = options.long ?? options.ci ?? false;
   const hasQuick = options.quick ?? !(hasLong || options.core || options.release);
@@ -135,8 +126,8 @@ export function select(options: Options, costs: Costs): Selection {
     ...(hasQuick ? options.parts.flatMap((part) => onlyLongTestsAt(part, all)) : []),
   ]);
   const isDefaultRun = hasQuick && !options.quick && options.parts.length === 0 && options.name === undefined;
-  const heavy = isDefaultRun ? all.filter((file) => isHeavy(file, costs)) : [];
-  const isChosen = (file: string): boolean => (hasQuick ? !heavy.includes(file) : options.parts.includes(file));
+  const leftOut = isDefaultRun ? outsideDefaultRun(all.filter((file) => !isLong(file))) : [];
+  const isChosen = (file: string): boolean => (hasQuick ? !leftOut.includes(file) : options.parts.includes(file));
 
   // The areas run one after another, so that their lines appear during the run.
   const quick = slowestFirst(
@@ -154,9 +145,8 @@ export function select(options: Options, costs: Costs): Selection {
     .filter((file) => options.parts.length === 0 || options.parts.some((part) => file.includes(part)))
     .filter((file) => !options.not.some((part) => file.includes(part)));
   if (files.length === 0) throw new RangeError("No test files match these options.");
-  const notes =
-    heavy.length === 0 ? [] : [`Left out: ${heavy.length} heavy files. CI and \`npm test -- --quick\` run them.`];
-  return { share: [], notes, ...rotation, files };
+  const note = `Left out: ${leftOut.length} other quick files. CI and \`npm test -- --quick\` run them.`;
+  return { share: [], notes: leftOut.length === 0 ? [] : [note], ...rotation, files };
 }
 
 function onlyLongTestsAt(part: string, all: readonly string[]): readonly string[] {
@@ -164,8 +154,9 @@ function onlyLongTestsAt(part: string, all: readonly string[]): readonly string[
   return files.every(isLong) ? files.filter((file) => !BEFORE_RELEASE.includes(file)) : [];
 }
 
-function isHeavy(file: string, costs: Costs): boolean {
-  return !isLong(file) && !ALWAYS_QUICK.includes(file) && (costs.get(file)?.processor ?? 0) >= HEAVY_SECONDS;
+function outsideDefaultRun(quick: readonly string[]): readonly string[] {
+  const chosen = [...FOUNDATIONS, ...promisedTests(), ...testsNear(uncommittedFiles(), quick)];
+  return quick.filter((file) => !chosen.some((prefix) => file.startsWith(prefix)));
 }
 
 function coreOf(integration: readonly string[], costs: Costs): readonly string[] {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { globSync, mkdirSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
+import { PUBLIC_DATA } from "../support/public-data.ts";
 import { nodeFolder } from "../../scripts/release/node.ts";
 import { lockedPackage } from "../../scripts/release/system-folder.ts";
 import { ROOT } from "../../scripts/release/tools.ts";
@@ -48,7 +49,7 @@ test("Windows: the quick tests", { skip: lacking(), concurrency: 3 }, async (t) 
   const mounts = [
     ["--ro-bind", path.join(await nodeFolder("win32-x64", "npm"), "bin"), "/node"],
     ["--ro-bind", ROOT, "/project/dikast", "--chdir", "/project/dikast"],
-    ["--ro-bind-try", path.join(ROOT, "..", "shared"), "/project/shared"],
+    ["--ro-bind-try", PUBLIC_DATA, "/project/shared"],
   ];
   for (const name of [".tools", "results"]) {
     mkdirSync(path.join(ROOT, name), { recursive: true });

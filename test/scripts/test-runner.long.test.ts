@@ -11,10 +11,14 @@ import { writeTree } from "../support/trees.ts";
 const IMPORT = 'import assert from "node:assert"; import { after, beforeEach, test } from "node:test";';
 const PASSES = `${IMPORT} test("passes", () => {});`;
 
+const tiers = (foundations) => `export const FOUNDATIONS = ${JSON.stringify(foundations)},
+  CORE = ["test/core.long.test.ts"], BEFORE_RELEASE = ["test/soak.long.test.ts"],
+  CHEAP_SECONDS = 5, INTEGRATION_SECONDS = 100, EXPECTED_SKIPS = [/^expected/];`;
+
 async function project(t, files) {
   const cwd = await writeTree(await temporaryDirectory(t), {
-    ".ci/tiers.ts": `export const CORE = ["test/core.long.test.ts"], BEFORE_RELEASE = ["test/soak.long.test.ts"],
-      HEAVY_SECONDS = 1, ALWAYS_QUICK = [], CHEAP_SECONDS = 5, INTEGRATION_SECONDS = 100, EXPECTED_SKIPS = [/^expected/];`,
+    ".ci/tiers.ts": tiers(["test/"]),
+    "docs/promises.md": "",
     ".ci/costs.txt": "",
     "package.json": '{ "type": "module" }',
     ...files,
@@ -136,9 +140,24 @@ test("test runner: a file's cost includes its child processes, and refreshes the
   assert.match(read(".ci/costs.txt"), /^test\/a.long.test.ts: [1-9]\.\d s processor/);
 });
 
-test("test runner: heavy files and paths: a plain run leaves a heavy file out, and any form of a path runs it", async (t) => {
+test("test runner: a plain run has the promises' tests whatever they cost, and those of uncommitted changes", async (t) => {
+  const { run, start, write } = await project(t, {
+    ".ci/tiers.ts": tiers(["test/core/"]),
+    ".ci/costs.txt": "test/promised.test.ts: 30.0 s processor, 30.0 s elapsed\n",
+    "docs/promises.md": "Tests: `test/promised.test.ts`",
+    ...Object.fromEntries(["core/a", "promised", "x/other"].map((name) => [`test/${name}.test.ts`, PASSES])),
+    "x/source.ts": "",
+  });
+  start("git", "init");
+  start("git", "add", ".");
+  start("git", "-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "-m", "a");
+  assert.match(run("--list").stdout, /^Left out: 1 other.*\ntest\/promised.test.ts\ntest\/core\/a.test.ts\n$/);
+  write("x/source.ts", "// changed");
+  assert.equal(run("--list").stdout, run("--list", "--quick").stdout);
+});
+
+test("test runner: any form of a path runs its nearest tests", async (t) => {
   const { cwd, run: runner } = await project(t, {
-    ".ci/costs.txt": "test/x/heavy.test.ts: 3.0 s processor, 3.0 s elapsed\n",
     "test/x/heavy.test.ts": PASSES,
     "test/xy/light.test.ts": PASSES,
     "test/z.long.test.ts": PASSES,
@@ -148,7 +167,6 @@ test("test runner: heavy files and paths: a plain run leaves a heavy file out, a
     "xy/deep/source.ts": "",
   });
   const listed = (...args) => runner("--list", ...args).stdout;
-  assert.match(listed(), /^Left out: 1 heavy.*\ntest\/xy\/light.test.ts\n$/);
   assert.equal(listed("--quick"), "test/x/heavy.test.ts\ntest/xy/light.test.ts\n");
   assert.equal(listed("./test/x"), "test/x/heavy.test.ts\n");
   for (const each of ["xy/deep/source.ts", "test/xy/deep/helper.ts", path.join(cwd, "xy")])

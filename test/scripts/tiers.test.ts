@@ -2,14 +2,14 @@ import assert from "node:assert/strict";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { BEFORE_RELEASE, CORE } from "../../.ci/tiers.ts";
+import { BEFORE_RELEASE, CORE, FOUNDATIONS } from "../../.ci/tiers.ts";
 import { ROOT } from "../../scripts/testing/costs.ts";
 import { divide, isLong, secondsFor } from "../../scripts/testing/schedule.ts";
 import { fc } from "../support/properties.ts";
 
-test("tiers: the named files exist, and at most twelve wait for a release", () => {
+test("tiers: the named files exist", () => {
   for (const file of [...CORE, ...BEFORE_RELEASE]) assert.ok(isLong(file) && existsSync(path.join(ROOT, file)), file);
-  assert.ok(BEFORE_RELEASE.length <= 12);
+  for (const prefix of FOUNDATIONS) assert.ok(existsSync(path.join(ROOT, prefix)), prefix);
 });
 
 test("tiers: no quick file imports the helpers that start a browser or a dikast process", () => {

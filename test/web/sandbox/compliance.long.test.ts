@@ -1,11 +1,4 @@
-/** The suite that every sandbox passes, in real browsers. */
-import { test } from "node:test";
-import { testSandbox } from "../../compliance/sandbox.ts";
-import { BROWSERS, openRemoteSandbox } from "./remote.ts";
+import { testCompliance } from "./compliance.ts";
+import { CHROMIUM } from "./remote.ts";
 
-const languages = ["cpp", "python3", "javascript"];
-
-for (const browser of BROWSERS) {
-  if (browser.skip) test(`sandbox in ${browser.name}`, { skip: browser.skip });
-  else testSandbox(`in ${browser.name}`, () => openRemoteSandbox(browser), { exact: true, languages });
-}
+testCompliance(CHROMIUM);

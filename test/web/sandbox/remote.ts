@@ -22,10 +22,10 @@ async function startChromium(t) {
   return { goto: (url) => page.goto(url.replace("127.0.0.1", "classroom.test")) };
 }
 
+export const CHROMIUM = { name: "Chromium", skip: NO_BROWSER, start: startChromium };
+
 /** `BROWSERS=Firefox,WebKit` chooses some. */
-export const BROWSERS = [{ name: "Chromium", skip: NO_BROWSER, start: startChromium }, ...ENGINES].filter(
-  ({ name }) => process.env["BROWSERS"]?.includes(name) ?? true,
-);
+export const BROWSERS = [CHROMIUM, ...ENGINES].filter(({ name }) => process.env["BROWSERS"]?.includes(name) ?? true);
 
 const prepared = new Map();
 const paths = new Map();
