@@ -25,14 +25,14 @@ test("hosts: the page's own host is entered once, with the browser's key, and na
   const { hosts, store, entered, announced, listed, home } = browserOf(t);
   assert.deepEqual(hosts.status.value, { host: null, others: [], hasSwitchedHost: false });
   store.contest = null;
-  hosts.leave(true);
+  hosts.report({ hasUndelivered: true, isLeaving: true });
   const [first, second] = await Promise.all([hosts.connect(), hosts.known()]);
   assert.deepEqual([first === second, entered, announced, store.contest], [true, ["home"], ["home"], contest]);
   assert.deepEqual([home.key.text, home.wanted, home.device], [KEY.text, null, store.memory.device()]);
   assert.deepEqual([store.hosts, first.contest.authorities], [listed, []]);
   assert.deepEqual(hosts.status.value, { host: listed[0], others: [listed[1]], hasSwitchedHost: false });
   home.answer = () => refuse(UNREACHABLE);
-  hosts.leave(true);
+  hosts.report({ hasUndelivered: true, isLeaving: true });
   assert.deepEqual(home.asked, [["hosts", { hasUndelivered: true, isLeaving: true }]]);
 });
 
@@ -153,7 +153,11 @@ async function watching(t, reply) {
   const connection = await hosts.connect();
   const closed = [];
   home.answer = (operation) => ({ host: listed[0], others: [], closed: null, at: 7.5, ...reply(operation) });
-  const watch = hosts.watch(connection, (reason) => closed.push(reason));
+  const watch = hosts.watch(
+    connection,
+    (reason) => closed.push(reason),
+    () => ({ hasUndelivered: false }),
+  );
   /** Asserts that the next poll comes after exactly this time. */
   async function pollAfter(ms) {
     await wait(ms - 1);

@@ -119,7 +119,7 @@ test("outbox: a question is kept after a lost connection or an abort, and not af
   });
   for (const other of [
     { type: "changed", what: ["board"] },
-    { type: "notice" },
+    { type: "notice", notice: { type: "latecomer" } },
     { type: "status", status: { endsAt: 1 } },
   ])
     assert.equal(await requestsAfter(other), 0);
