@@ -16,7 +16,7 @@ export type PackedSubmission = readonly [
   scoreMicros?: number | null,
   groupScoresMicros?: readonly number[],
   awardedMicros?: number | null,
-  figures?: Pick<JudgedSubmission, "testValues" | "measured">,
+  figures?: Pick<JudgedSubmission, "testValues" | "measured" | "afterEnd">,
 ];
 
 interface Lists {
@@ -49,13 +49,18 @@ export function packedOne(
     awardedMicros,
     testValues,
     measured,
+    afterEnd,
   }: JudgedSubmission,
   teams: ReadonlyMap<NodeId, number> = new Map(),
   problems: ReadonlyMap<string, number> = new Map(),
 ): PackedSubmission {
   const row = [id, teams.get(submitter) ?? submitter, problems.get(problem) ?? problem, at, index] as const;
-  if (testValues !== undefined || measured !== undefined) {
-    const figures = { ...(testValues && { testValues }), ...(measured === undefined ? {} : { measured }) };
+  if (testValues !== undefined || measured !== undefined || afterEnd) {
+    const figures = {
+      ...(testValues && { testValues }),
+      ...(measured === undefined ? {} : { measured }),
+      ...(afterEnd && { afterEnd }),
+    };
     return [...row, verdict ?? null, scoreMicros ?? null, groupScoresMicros ?? [], awardedMicros ?? null, figures];
   }
   if (awardedMicros !== undefined) return [...row, verdict ?? null, scoreMicros ?? null, [], awardedMicros];

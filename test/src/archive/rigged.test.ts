@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { after, test } from "node:test";
 import { readPackage } from "../../../problems/packages/index.ts";
-import { checkText, signedBoardOf } from "../../../protocol/contest/index.ts";
+import { checkText, packed, signedBoardOf, unpacked } from "../../../protocol/contest/index.ts";
 import { boardHashOf } from "../../../protocol/ledger/administration/orders.ts";
 import { nextFindings } from "../../../protocol/ledger/facts/finalizing.ts";
 import { receiptOf } from "../../../protocol/ledger/receipts.ts";
@@ -126,7 +126,7 @@ test("website: a team has solved a problem in extra time, and was sanctioned: th
   assert.doesNotMatch(JSON.stringify(record), /dyslexia|a phone/);
   const extraTime = record.check.differences.find(({ type }) => type === "extra-time");
   assert.doesNotMatch(JSON.stringify([extraTime, record.rules.extraMs]), new RegExp(`${node}|team 0`));
-  assert.partialDeepStrictEqual(record.submissions, [{ submitter: node, afterEnd: true }]);
+  assert.partialDeepStrictEqual(unpacked(packed(record)), [{ submitter: node, afterEnd: true }]);
 });
 
 const TRUE = contestWith("AC", { submissions: 2, finalize: true });
