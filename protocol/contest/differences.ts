@@ -101,6 +101,8 @@ export interface Difference {
   readonly isInForce?: false;
   /** Another finalization would change a rank, or the rank of a team that the reader may not know has changed. */
   readonly changesRank?: true;
+  /** The log has no verdict to compare it with, so another finalization would only repeat it. */
+  readonly awaitsVerdict?: true;
   /** The row that the results leave out without a decision. */
   readonly row?: BoardRow;
   /** It is a part of the reader's loss, or may have kept the reader from scoring. */

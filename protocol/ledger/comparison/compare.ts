@@ -75,7 +75,7 @@ export function compareResults(ledger: Ledger): ResultComparison {
 
 /** The differences that only the final results make, if finalizing again would change a rank. */
 export function outdatedIn({ differences }: ResultComparison): readonly Difference[] {
-  return differences.filter(({ changesRank }) => changesRank === true);
+  return differences.filter(({ changesRank, awaitsVerdict }) => changesRank === true && awaitsVerdict !== true);
 }
 
 /** `compareResults` in short steps. The outcome is void if the results change in between. */

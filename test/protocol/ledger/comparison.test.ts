@@ -10,7 +10,7 @@ import {
   setRules,
 } from "../../../protocol/contest/index.ts";
 import { declineMessageId } from "../../../protocol/ledger/administration/announced.ts";
-import { compareResults } from "../../../protocol/ledger/comparison/compare.ts";
+import { compareResults, outdatedIn } from "../../../protocol/ledger/comparison/compare.ts";
 import { submissionOf } from "../../../sessions/index.ts";
 import { resultCheckFor } from "../../../src/api/handlers/result-check.ts";
 import { loggedNode } from "../../sessions/support/logged-node.ts";
@@ -307,6 +307,22 @@ for (const [verdict, expected] of [
     deliver();
     assert.deepEqual(compareResults(log.ledger).differences.map(isIncomplete), [expected]);
   });
+
+test("comparison: after a nap, a rank rests on a verdict that the log lacks: the results are incomplete", () => {
+  const { log, ann } = contest();
+  stamp(log, { fact: blockHash(1) }, { from: minute(2), until: minute(3) });
+  const { id } = log.submit(BOB, { problem: "b" });
+  const invent = ({ submissions }) => {
+    const findingOf = (wanted) => submissions.find(({ submission }) => submission === wanted);
+    findingOf(id).figures = findingOf(ann.id).figures;
+  };
+  finalize(log, invent, OTHER_BRANCH);
+  const comparison = compareResults(log.ledger);
+  assert.deepEqual(
+    [log.row(BOB).rank, comparison.differences.map(isIncomplete), outdatedIn(comparison)],
+    [1, [true], []],
+  );
+});
 
 test("result check: an early end cuts off a solution that is also delayed: only its team is warned", async () => {
   const { log, checkOf } = contest();
