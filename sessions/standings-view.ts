@@ -4,10 +4,12 @@
  */
 import {
   type JudgedSubmission,
+  rulesShownTo,
   type ScoringRules,
   type Team,
   teamDetailsOf,
   withoutOwnTimes,
+  withOvertimeMark,
 } from "../protocol/contest/index.ts";
 import { hiddenFrom } from "../protocol/ledger/administration/orders.ts";
 import { judged, type LedgerSubmission } from "../protocol/ledger/submission.ts";
@@ -15,6 +17,7 @@ import type { Hash, Instant, NodeId } from "../protocol/model/index.ts";
 import type { Machine } from "./state.ts";
 import { isHidden } from "./submissions/view.ts";
 import { readableSubmission } from "./secrecy/readable.ts";
+import { readsAsOrganizer } from "./administration/reading.ts";
 import { isClosed } from "./administration/windows.ts";
 import { submissionsBy } from "../protocol/ledger/submission-index.ts";
 
@@ -32,7 +35,8 @@ export interface StandingsView {
 export function standingsView(m: Machine, of?: NodeId): StandingsView | null {
   const { live } = m;
   if (live === null) return null;
-  const { rules, teams } = live.ledger.standings;
+  const { rules: whole, teams } = live.ledger.standings;
+  const rules = readsAsOrganizer(m, live.ledger) ? whole : rulesShownTo(whole, m.self);
   if (isClosed(m))
     return {
       rules: { ...withoutOwnTimes(rules), starts: {}, extraMs: {} },
@@ -73,6 +77,8 @@ function isCounted({ practice, dismissed }: LedgerSubmission): boolean {
 }
 
 function shown(m: Machine, submission: LedgerSubmission): JudgedSubmission {
-  if (isHidden(m, submission)) return judged({ ...submission, verdict: null, finalFigures: undefined });
-  return judged(readableSubmission(m, submission));
+  const entry = isHidden(m, submission)
+    ? judged({ ...submission, verdict: null, finalFigures: undefined })
+    : judged(readableSubmission(m, submission));
+  return m.live === null ? entry : withOvertimeMark(m.live.ledger.standings.rules, entry);
 }

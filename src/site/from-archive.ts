@@ -13,7 +13,7 @@ import {
 } from "../api/archive/index.ts";
 import type { SiteRemark, SOURCE_CHOICES } from "../api/operations/website.ts";
 import { readArchive, type StoredSubmission, storePackageMaterials } from "../archive/index.ts";
-import { type Difference, isOverFor, isOverForAll } from "../../protocol/contest/index.ts";
+import { type Difference, isOverForAll, rulesShownTo, withOvertimeMark } from "../../protocol/contest/index.ts";
 import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
 import { countedDetailsOf } from "../../protocol/ledger/administration/teams.ts";
 import { parseBlocks } from "../../protocol/ledger/linked-block.ts";
@@ -153,14 +153,13 @@ function withoutWithheldTests(contest: ArchivedContest): ArchivedContest {
 /** Without disqualified teams, and without the verdicts that the contestants could not see yet. */
 function publicRecordOf(contest: ArchivedContest, frozenFrom: number): ContestRecord {
   const record = recordOf(contest);
-  const rules = publicRulesOf(contest, record.rules);
+  const rules = rulesShownTo(record.rules, null);
   const submissions = record.submissions
     .filter(({ submitter }) => isOnScoreboard(contest, submitter))
     .map((each) => {
-      const { id, submitter, problem, at, index } = each;
-      const shown = at < frozenFrom ? each : { id, submitter, problem, at, index };
-      // It still counts, although the published rules lack its team's extra time.
-      return each.afterEnd === true || isOverFor(rules, submitter, at) ? { ...shown, afterEnd: true as const } : shown;
+      const { id, submitter, problem, at, index, afterEnd } = each;
+      const shown = at < frozenFrom ? each : { id, submitter, problem, at, index, ...(afterEnd && { afterEnd }) };
+      return withOvertimeMark(record.rules, shown);
     });
   const isFrozen = submissions.some(({ at }) => at >= frozenFrom);
   const check = contest.comparison && checkFor(contest.ledger, contest.comparison, null, isFrozen);
@@ -171,20 +170,6 @@ function publicRecordOf(contest: ArchivedContest, frozenFrom: number): ContestRe
     teams: record.teams.filter(({ id }) => isOnScoreboard(contest, id)),
     submissions,
     hiddenFrom: isFrozen ? (frozenFrom as ContestRecord["hiddenFrom"]) : null,
-  };
-}
-
-/** Without the reasons for adjustments, and without saying who had extra time. */
-function publicRulesOf(
-  { manifest }: ArchivedContest,
-  { extraMs, adjustments, ...rules }: ContestRecord["rules"],
-): ContestRecord["rules"] {
-  const amounts = Object.entries(adjustments ?? {}).map(([team, each]) => [team, { ...each, reason: "" }] as const);
-  return {
-    ...rules,
-    ...(adjustments && { adjustments: Object.fromEntries(amounts) }),
-    // A replay runs until the last team's time ends, so the longest extra time stays, under an id that no team has.
-    ...(extraMs && { extraMs: { [manifest.organizer]: Math.max(0, ...Object.values(extraMs)) } }),
   };
 }
 

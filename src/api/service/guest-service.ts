@@ -33,6 +33,7 @@ import { PagedStreams } from "./paged-streams.ts";
 import { LoginGate, type Purpose } from "./login-gate.ts";
 import { hasLimits, type Origin } from "../handlers/devices.ts";
 import type { SharedUplink } from "../../node/network/index.ts";
+import { withoutOthersReasons } from "./private-reasons.ts";
 import { ReplyVersions } from "./reply-versions.ts";
 import { SealedStatements } from "./sealed-statements.ts";
 import { createEventShortener } from "./short-events.ts";
@@ -187,7 +188,7 @@ export class GuestService {
           throw new ApiError("DIKAST_NOT_STARTED", "your time has not started; press Start first");
         const reply = await (isCached === true ? this.#cached(JSON.stringify([name, parsed]), run) : run());
         if (name === "problem-page") return this.#withOwnFolder(reply as ReplyOf<"problem-page">, guest, origin);
-        return namedAt(this.#options.node, reply);
+        return namedAt(this.#options.node, withoutOthersReasons(name, reply, guest));
       },
     });
     const { since } = (request ?? {}) as { readonly since?: unknown };
@@ -203,7 +204,8 @@ export class GuestService {
   #rereader(guest: NodeId, name: string, request: unknown): () => Promise<object> {
     return async () => {
       const target = contextOf(this.#options, guest);
-      return namedAt(target.node, await route(LIVE_ROUTES, name, request, { roles: ["guest"], target })) as object;
+      const reply = await route(LIVE_ROUTES, name, request, { roles: ["guest"], target });
+      return namedAt(target.node, withoutOthersReasons(name, reply, guest)) as object;
     };
   }
 

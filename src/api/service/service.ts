@@ -11,6 +11,7 @@ import { route, routeNamed } from "../operations/router.ts";
 import type { NodeInfo, OperationName, PageEvent, ProgressOf, ReplyOf, RequestOf } from "../operations/types.ts";
 import { ownerAudience, ownerRoles } from "./audiences.ts";
 import { EventHub } from "./events.ts";
+import { withoutOthersReasons } from "./private-reasons.ts";
 import { callAsTeam, infoAsTeam, isForTeam, listenAsTeam, statusAsTeam } from "./team.ts";
 import { ApiError } from "../client/errors.ts";
 
@@ -18,6 +19,8 @@ export interface ProblemFile {
   readonly path: string;
   readonly bytes: Uint8Array;
 }
+
+type CallHooks = OperationHooks & { readonly roles?: readonly Role[] };
 
 export class NodeService {
   readonly #options: ServiceOptions;
@@ -36,22 +39,25 @@ export class NodeService {
     return teamLogin === undefined ? own(listener) : listenAsTeam(teamLogin, own, listener);
   }
 
-  /** The typed form of {@link call}. */
+  /** The typed form of {@link call}, for the owner's tools. Like commands, they get all the reasons in the log. */
   async ask<Name extends OperationName>(
     name: Name,
     request: RequestOf<Name>,
     hooks: OperationHooks<ProgressOf<Name>> = {},
   ): Promise<ReplyOf<Name>> {
-    return (await this.call(name, request, hooks as OperationHooks)) as ReplyOf<Name>;
+    return (await this.#answer(name, request, hooks as OperationHooks)) as ReplyOf<Name>;
   }
 
   /** `name` and `request` are untrusted. @throws ApiError, or the signal's reason */
-  async call(
-    name: string,
-    request: unknown,
-    hooks: OperationHooks & { readonly roles?: readonly Role[] } = {},
-    extraRole?: Role,
-  ): Promise<unknown> {
+  async call(name: string, request: unknown, hooks: CallHooks = {}, extraRole?: Role): Promise<unknown> {
+    const { node, teamLogin } = this.#options;
+    const reply = await this.#answer(name, request, hooks, extraRole);
+    if (extraRole === "socket" || node.organizing.isOrganizer) return reply;
+    // The team's host has already left out the other teams' reasons.
+    return teamLogin?.team == null ? withoutOthersReasons(name, reply, node.id) : reply;
+  }
+
+  async #answer(name: string, request: unknown, hooks: CallHooks, extraRole?: Role): Promise<unknown> {
     const { node, teamLogin } = this.#options;
     // A helper's rights come from the organizer, and end when this machine hands the contest over.
     if (hooks.roles !== undefined && !node.organizing.isOrganizer)

@@ -1,0 +1,47 @@
+/** What a page is sent about the jury's decisions on another team. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { boardOf, newStandings, record, unpacked } from "../../../protocol/contest/index.ts";
+import { guestNamed, memoryNode } from "../../support/memory-node.ts";
+
+test("pages: a team has extra time and sanctions: a classmate is sent only their effects", async (t) => {
+  const yaml = "name: Cup\nduration: 1m\nevaluators: organizers\n";
+  const { node, service, call, start, browserOf, judged, passTo } = await memoryNode(t, yaml);
+  const [Ann, Bob, Cat] = ["Ann", "Bob", "Cat"].map(guestNamed);
+  await start({ Ann, Bob, Cat });
+  const [ann, bob] = [await browserOf(Ann), await browserOf(Bob)];
+  const order = async (wish) => await call("order", { wish: { ...wish, reason: `private-${wish.type}` } });
+  const submission = await ann.submit("// @FAKE@ sum");
+  await judged(submission);
+  await order({ type: "override", submission, verdict: "WA" });
+  await order({ type: "extra-time", node: Ann.id, extraMs: 654_321 });
+  await order({ type: "adjust", node: Ann.id, pointsMicros: 0, penaltyMinutes: 5 });
+  await order({ type: "disqualify", node: Cat.id, out: true });
+  await passTo(70_000);
+  await judged(await ann.submit("// @FAKE@ sum\n"));
+
+  async function sentBy(ask, ...more) {
+    const found = [];
+    for (const name of ["life", "board", "standings", "submission", ...more]) {
+      const text = JSON.stringify(await ask(name, { submission, from: 0, count: 10, of: Ann.id }));
+      found.push(...(text.match(/private-\w+|654321/g) ?? []));
+    }
+    return [...new Set(found)].sort();
+  }
+  const own = ["654321", "private-adjust", "private-override"];
+  const atNode = async (name, request) => await service.call(name, request);
+  assert.deepEqual(await sentBy(bob.call, "board-part"), []);
+  assert.deepEqual(await sentBy(ann.call, "board-part"), own);
+  assert.deepEqual(await sentBy(atNode), [...own, "private-disqualify"].sort());
+
+  const { packed } = await bob.call("standings", { packed: true });
+  const fold = newStandings(packed.rules, packed.teams);
+  for (const each of unpacked(packed)) record(fold, each);
+  assert.partialDeepStrictEqual(boardOf(fold, null).rows[0], { team: Ann.id, solved: 1, penaltyMinutes: 26 });
+
+  t.mock.getter(node.organizing, "isOrganizer", () => false);
+  for (const name of ["life", "board", "submissions"]) {
+    assert.doesNotMatch(JSON.stringify(await atNode(name, { of: Ann.id })), /private-/, name);
+    assert.match(JSON.stringify(await call(name, { of: Ann.id })), /private-/, name);
+  }
+});
