@@ -39,7 +39,10 @@ export async function findValidator(
       program: scriptedProgram(tree, found, scripted.program),
     };
   if (found.language === undefined) {
-    const reason = `the output validator "${found.path}" is not in a supported language`;
+    // A folder's only file may just have a mistyped extension.
+    const [only, other] = filesIn(tree, found.path);
+    const shown = only !== undefined && other === undefined ? `${found.path}/${only}` : found.path;
+    const reason = `the output validator "${shown}" is not in a supported language`;
     warn({ file: found.path, message: reason });
     return { type: "missing", reason };
   }

@@ -259,6 +259,11 @@ test("one slip: those that the check once missed are named", async (t) => {
       to,
     );
   }
+  const checker = "older/output_validators/compare/verify.py";
+  for (const paths of [`${checker}s`, checker.replace(".py", ".y")].map((typo) => [checker, typo])) {
+    const { findings } = await checked(folder, moved(files, ...paths));
+    assert.ok(findings.some((finding) => names(finding, { paths })));
+  }
   const { page } = await checked(folder, { ...listed, "contest.yaml": `${listed["contest.yaml"]}  - split\n` });
   assert.equal(page.problems.length, 3);
 });
