@@ -2,32 +2,44 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { whyInUse } from "../../bin/commands/sage/replace.ts";
+import { withApiAt } from "../../bin/support/api.ts";
 import { visitsOf } from "../../src/api/handlers/presence.ts";
+import { serveApi } from "../../src/servers/socket/index.ts";
 import { guestNamed, memoryNode } from "../support/memory-node.ts";
 
 const YAML = "name: Club\nproblems: [sum]\n";
 
+/** It asks through the socket, which offers other operations than the service behind it. */
+async function obstacleIn({ node, dataDirectory, settle }) {
+  const server = await serveApi({ node, dataDirectory, version: "1", onStop() {} });
+  try {
+    return await settle(withApiAt(dataDirectory, whyInUse));
+  } finally {
+    await settle(server.close());
+  }
+}
+
 test("replacing: a team of the roster counts once it has signed in, also after the sage has stopped", async (t) => {
   const room = await memoryNode(t, YAML);
   const team = await room.enroll("Lambda");
-  assert.equal(await whyInUse(room), undefined);
+  assert.equal(await obstacleIn(room), undefined);
   const browser = await room.browserOf(team);
   await browser.register("Lambda");
   browser.listen();
   await room.until("the visit is saved", () => visitsOf(room.node, team.id).length > 0);
-  assert.equal(await whyInUse(room), '"Lambda" has joined');
-  assert.equal(await whyInUse(await room.restart({ isReadOnly: true })), '"Lambda" has joined');
+  assert.equal(await obstacleIn(room), '"Lambda" has joined');
+  assert.equal(await obstacleIn(await room.restart({ isReadOnly: true })), '"Lambda" has joined');
 });
 
 test("replacing: a guest who joined by name counts", async (t) => {
   const room = await memoryNode(t, YAML);
   await (await room.browserOf(guestNamed("Ada"))).register("Ada");
-  assert.equal(await whyInUse(await room.restart({ isReadOnly: true })), '"Ada" has joined');
+  assert.equal(await obstacleIn(await room.restart({ isReadOnly: true })), '"Ada" has joined');
 });
 
 test("replacing: a stopped contest is unused only if no other machine serves it", async (t) => {
   const room = await (await memoryNode(t, YAML)).restart({ isReadOnly: true });
-  assert.equal(await whyInUse(room), undefined);
+  assert.equal(await obstacleIn(room), undefined);
   t.mock.method(room.node.organizing, "organizers", () => [room.node.id, guestNamed("standby").id]);
-  assert.match(await whyInUse(room), /standby/);
+  assert.match(await obstacleIn(room), /standby/);
 });

@@ -51,7 +51,9 @@ const CONTESTS = [SETTINGS + LIST, SETTINGS].map((yaml) => ({ ...PACKAGES, "cont
 
 const isIn = (file, path) => file === path || file.startsWith(`${path}/`);
 const pathsOf = (files) => [
-  ...new Set(Object.keys(files).flatMap((file) => file.split("/").map((_, at, all) => all.slice(0, at + 1).join("/")))),
+  ...new Set(
+    Object.keys(files).flatMap((file) => file.split("/").map((_part, at, all) => all.slice(0, at + 1).join("/"))),
+  ),
 ];
 const moved = (files, from, to) =>
   Object.fromEntries(

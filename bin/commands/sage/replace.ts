@@ -12,7 +12,7 @@ import { contestsFrom } from "../../../src/node/organizer/index.ts";
 import { lockSoon } from "../../../src/node/store/index.ts";
 import { exists, isFile, statOf } from "../../../system/files/index.ts";
 import { keepCopy } from "../../../system/files/replaced/index.ts";
-import { withReading } from "../../support/api.ts";
+import { checked, withReading } from "../../support/api.ts";
 import { titleOf } from "../../support/contests.ts";
 import { CommandError, EXIT_USAGE, printable, printNote } from "../../support/output.ts";
 import { checkFolder } from "../contest/folder-check.ts";
@@ -71,11 +71,11 @@ async function requireUnused(known: KnownContest): Promise<void> {
 }
 
 /** Undefined if no one would notice that the contest is gone. */
-export async function whyInUse(api: Pick<ApiClient, "call">): Promise<string | undefined> {
+export async function whyInUse(api: ApiClient): Promise<string | undefined> {
   const { status } = await api.call("status", {});
   if (status.phase === "running" || status.phase === "ended") return "it has started";
   if (status.repair?.isIncomplete === true) return "its data is incomplete, so someone may have joined";
-  const { registrations } = await api.call("registrations", {});
+  const { registrations } = checked(await api.request({ type: "registrations" }));
   const seen = new Set((await api.call("presence", {})).seen);
   // The sage itself registers the roster's teams, so they count only once they have signed in.
   const joined = registrations
