@@ -85,6 +85,7 @@ export class ModelPage {
     await page.#load("/install/files.json");
     await page.#guest.register(options.name, null);
     page.#listen();
+    page.#inBackground(page.#guest.makeLogin());
     return page;
   }
 

@@ -46,7 +46,7 @@ for (const mbit of [1, 10]) {
     await pass(10_000);
     const receipts = [];
     for (; receipts.length < 20; await pass(500)) receipts.push(send("urgent", 500).tookMs);
-    assert.ok(Math.max(...receipts) < 600, `${receipts}`);
+    assert.ok(Math.max(...receipts) < 600, receipts.join());
     assert.ok(download.bytes > 0.75 * 125 * mbit * 20_000, `${download.bytes}`);
     assert.equal(slowCount(), 0);
   });
@@ -70,8 +70,9 @@ test("line: it is full: peers go first, then each lane in its order, and the org
   assert.deepEqual([abandoned.bytes, slowCount() > 0], [0, true]);
 });
 
+const standings = (hiddenFrom, teams) => ({ type: "whole", reply: { packed: { hiddenFrom, teams } } });
+
 test("replies: a secret beside another team's text is never compressed", () => {
-  const standings = (hiddenFrom, teams) => ({ type: "whole", reply: { packed: { hiddenFrom, teams } } });
   const cases = [standings(null, ["a", "b"]), standings(5, ["a"]), standings(5, ["a", "b"]), { type: "patch" }];
   assert.deepEqual(
     cases.map((reply) => mayCompress("standings", reply)),

@@ -6,6 +6,10 @@ import { ModelPage } from "../../../bench/crowd/guests/page.ts";
 import { eventually } from "../../support/eventually.ts";
 import { RIGHT, Room } from "../guests/room.ts";
 
+const asked = (page, kind) => page.options.browser.requests.filter((each) => each === kind).length;
+// Polls depend on how long a step takes.
+const bytesOf = (page) => page.options.browser.receivedBytes - page.options.browser.pollBytes;
+
 test("guests: a round at a secret level: each event costs a page a few kilobytes at most", async (t) => {
   const room = await Room.open({ machines: 0, yaml: "evaluators: solvers\nregistration: open\n" });
   const pages = [];
@@ -21,9 +25,6 @@ test("guests: a round at a secret level: each event costs a page a few kilobytes
   }
   while (pages.length < 12) await join();
   const [watcher, reader, solver, first] = pages;
-  const asked = (page, kind) => page.options.browser.requests.filter((each) => each === kind).length;
-  // Polls depend on how long a step takes.
-  const bytesOf = (page) => page.options.browser.receivedBytes - page.options.browser.pollBytes;
   async function assertCost(what, bytesMax, act, isDone) {
     const before = pages.map(bytesOf);
     await act();
@@ -32,7 +33,7 @@ test("guests: a round at a secret level: each event costs a page a few kilobytes
     t.diagnostic(`${what}: ${bytes.join(", ")} bytes for the watcher, the reader and the solver`);
     assert.ok(
       bytes.every((each, at) => each <= bytesMax[at]),
-      `${what}: ${bytes}`,
+      `${what}: ${bytes.join()}`,
     );
   }
   const sage = room.service("sage");

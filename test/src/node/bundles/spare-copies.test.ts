@@ -6,8 +6,10 @@ const uplink = (isFull) => ({ claimedBytesPerSecond: 1e6, isSaturated: () => isF
 
 test("spare copies: a full line: only the two copies for recovery are sent", () => {
   const copies = new SpareCopies();
-  const served = [..."abcabc"].filter((peer, at) => copies.take("tests", peer, 1e6, uplink(true), at * 1e6));
-  assert.deepEqual(served, [..."abab"]);
+  const served = ["a", "b", "c", "a", "b", "c"].filter((peer, at) =>
+    copies.take("tests", peer, 1e6, uplink(true), at * 1e6),
+  );
+  assert.deepEqual(served, ["a", "b", "a", "b"]);
 });
 
 test("spare copies: an idle line: further copies get a twentieth of it", () => {

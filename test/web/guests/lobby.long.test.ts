@@ -1,0 +1,39 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { enter, newPage } from "./actions.ts";
+import { Room } from "./room.ts";
+
+const files = {
+  "contest/sum/problem_statement/problem.en.tex": "\\problemname{Sum}\nAdd them. \\includegraphics{map.svg}\n",
+  "contest/sum/problem_statement/map.svg": '<svg xmlns="http://www.w3.org/2000/svg" width="30" height="20"/>',
+};
+
+test("guests: one has waited in the lobby: the statement and its picture need no request", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  const [room, browser] = await Promise.all([
+    Room.open({ machines: 0, files, yaml: "evaluators: organizers\n" }),
+    startBrowser(),
+  ]);
+  t.after(async () => await Promise.all([browser.close(), room.close()]));
+  const page = await newPage(browser);
+  const asked = [];
+  const showsPicture = async () =>
+    await page.locator(".prose img[src]").evaluate(async (picture) => await picture.decode());
+  await page.goto(await room.serveGuests("sage"));
+  await Promise.all([
+    page.waitForEvent("requestfinished", (each) => each.url().includes(".pictures")),
+    enter(page, "Ada"),
+  ]);
+  page.on("request", (request) => asked.push(request.url()));
+  await room.service("sage").ask("open-contest", { inMs: 0 });
+  await page.getByRole("link", { name: "Sum" }).click();
+  await showsPicture();
+  assert.deepEqual(
+    asked.filter((url) => /problem-page|\/files\/|\/sealed\//.test(url)),
+    [],
+  );
+  await page.reload();
+  await showsPicture();
+});
