@@ -43,6 +43,11 @@ function StorageEvent(type, fields) {
   return Object.assign(new Event(type), fields);
 }
 
+/** Real channels would connect the tabs of all sequences, and keep them and the process alive. */
+class SilentChannel extends EventTarget {
+  postMessage() {}
+}
+
 /** Its timers never fire, so edits stay unsaved until the page itself has a reason to save them. */
 class Tab {
   window = new EventTarget();
@@ -56,6 +61,7 @@ class Tab {
       require,
       localStorage,
       StorageEvent,
+      BroadcastChannel: SilentChannel,
       document: this.document,
       location: new URL("http://contest.test/"),
       navigator: { languages: ["en"] },
