@@ -164,10 +164,10 @@ export class Roster {
     );
   }
 
-  /** The teams with logins, as a file that can be imported again. Null if there are none. */
+  /** The teams with logins of the roster, as a file that can be imported again. Null if there are none. */
   async file(): Promise<string | null> {
     const rows = (await this.teams()).flatMap(({ login, ...team }) =>
-      login === null || login.issue === RETIRED ? [] : [{ ...team, ...login }],
+      login === null || login.isSelfMade || login.issue === RETIRED ? [] : [{ ...team, ...login }],
     );
     return rows.length === 0 ? null : rosterCsv(rows.sort((a, b) => positionOf(a) - positionOf(b)));
   }

@@ -60,6 +60,7 @@ for (const hasStarted of [true, false])
       ["Team Red"],
     );
     assert.equal((await host.ask("invitation", {})).hasLogins, false, "newcomers still get the form for a name");
+    assert.equal((await room.call("roster-file")).text, null, "going back to the draft brings no roster");
   });
 
 test("guest's password: the guest is erased: the key and the password go too", async (t) => {
