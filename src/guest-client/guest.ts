@@ -335,6 +335,7 @@ class BrowserGuest implements Guest {
   }
 
   async register(name: string, token: string | null, isUnofficial = false): Promise<void> {
+    if (this.#store.isKeyBorrowed()) await this.#takeOwnKey();
     const ask = async (host: HostConnection) => {
       const message = registrationOf(this.#outbox.contextAt(host), name, token, isUnofficial);
       return await host.ask("register", { sealed: host.sealed(encodeMessage(message)) });
@@ -344,6 +345,17 @@ class BrowserGuest implements Guest {
     this.name.value = reply.name;
     this.#store.copies.add(null);
     this.#keeper.compare();
+  }
+
+  /** The password gives the key to teammates, so it must open no other contest. */
+  async #takeOwnKey(): Promise<void> {
+    const { invitation } = await retrying(async () => await this.#hosts.connect(), REGISTER_MS_MAX);
+    // A grade book recognizes a pupil who is not on the class list by the key.
+    if (invitation.hasClass === true) return;
+    // Entering has bound the key if it already has a name here.
+    if (!this.#store.isKeyBorrowed()) return;
+    this.#store.useNewKey();
+    this.#hosts.disconnect();
   }
 
   async makeLogin(): Promise<void> {

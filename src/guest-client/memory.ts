@@ -46,6 +46,7 @@ const CONTESTS = "dikast/guest-contests";
 
 export type Field =
   | "key"
+  | "new-key"
   | "user"
   | "tried"
   | "deposited"

@@ -28,7 +28,8 @@ export class GuestStore {
 
   /** Generates a key on the first visit. */
   key(): GuestKey {
-    const text = (this.contest === null ? null : this.memory.keyIn(this.contest)) ?? this.memory.read(LATEST_KEY) ?? "";
+    const bound = this.contest === null ? null : this.memory.keyIn(this.contest);
+    const text = bound ?? this.memory.read(this.#name("new-key")) ?? this.memory.read(LATEST_KEY) ?? "";
     if (this.#key?.text === text) return this.#key;
     this.#key = keyIn(text) ?? newKey();
     if (this.#key.text !== text) this.memory.write(LATEST_KEY, this.#key.text);
@@ -43,10 +44,23 @@ export class GuestStore {
     this.memory.write(this.#name("user"), user);
   }
 
+  /** Whether the key has no name here yet, and is the guest's key in another contest. */
+  isKeyBorrowed(): boolean {
+    if (this.memory.keyIn(this.contest ?? "") !== null) return false;
+    const { text } = this.key();
+    return this.memory.visited().some((contest) => this.memory.read(nameIn(contest, "key")) === text);
+  }
+
+  /** The latest key stays, because contests that were joined with 0.3.0 have no other. */
+  useNewKey(): void {
+    this.memory.write(this.#name("new-key"), newKey().text);
+  }
+
   /** The key has a name in this contest now, so it stays the contest's key whatever is used elsewhere. */
   bindKey(): void {
     if (this.contest === null || this.memory.keyIn(this.contest) !== null) return;
     this.memory.saveKeyIn(this.contest, this.key().text);
+    this.memory.write(this.#name("new-key"), null);
     this.memory.write(this.#name("user"), null);
   }
 

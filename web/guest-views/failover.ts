@@ -19,7 +19,7 @@ const MIGRATED = /[#&]carried=([\w-]+)$/;
 const PREFIX = "dikast";
 /** Tab leases stay behind. The key travels separately, so that a link cannot replace it without a question. */
 const NOT_MIGRATED =
-  /\/tab$|^dikast\/(work\/.*|guest-(key|login|locker\/.*|contests|in\/\w+\/(key|user|tried|overview)))$/;
+  /\/tab$|^dikast\/(work\/.*|guest-(key|login|locker\/.*|contests|in\/\w+\/(key|new-key|user|tried|overview)))$/;
 const OF_CONTEST = /^dikast\/guest-in\/(\w+)/;
 
 interface Migrated {

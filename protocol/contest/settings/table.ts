@@ -180,7 +180,7 @@ export const CONTEST_SETTINGS = {
     label: "Collect drafts at the end",
     help:
       "When a guest's time is over, you can read their last draft of each problem, see the points that it would get, " +
-      "and count it. Guests are told so beforehand. Without this, no one but its author can read a draft.",
+      "and count it. Guests are told so beforehand. Without this, dikast shows a draft only to its author.",
     default: false,
   },
   loginAddresses: {

@@ -56,6 +56,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       hasLogins,
       needsToken: manifest.registration.policy === "token",
       keepsDrafts: node.organizing.isOrganizer,
+      ...(node.organizing.classLink.record !== undefined && { hasClass: true as const }),
       at: now,
       closed: hasLogins && isExam(node) ? LOGINS_ONLY : closedReason(node),
     };

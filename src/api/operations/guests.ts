@@ -37,6 +37,8 @@ interface Invitation extends Hosts {
   readonly needsToken: boolean;
   /** True at an organizer's host. Hosts of 0.4.0 and earlier omit it. */
   readonly keepsDrafts?: boolean;
+  /** The contest belongs to a class. Only an organizer's host knows that. */
+  readonly hasClass?: true;
 }
 
 interface RunKit {
