@@ -54,3 +54,7 @@ const LANGUAGES: Readonly<Record<string, string>> = {
 export function languageCode(name: string): string | undefined {
   return lookUp(LANGUAGES, name.toLowerCase());
 }
+
+export function isUsualLanguage(code: string): boolean {
+  return Object.values(LANGUAGES).includes(code);
+}

@@ -14,6 +14,8 @@ const LISTED_MAX = 6;
 /** Files that no judge looks at, in any format. */
 const IRRELEVANT =
   /(?:^|\/)(?:(?:readme|licen[cs]e|copying)[^/]*|makefile|thumbs\.db|desktop\.ini|a\.out|testlib\.h|(?:__pycache__|__MACOSX)\/.*|[^/]*(?:\.(?:exe|o|class|pyc|log|aux|bak|swp)|~))$/i;
+/** What Git, macOS and the import itself put into a folder. */
+export const HOUSEKEEPING = /(?:^|\/)(?:\.(?:git|_|work-|import-)[^/]*|\.DS_Store|__MACOSX)$/;
 
 export function unknownSetting(what: string, position: Position): PackageError {
   const sentence = what.endsWith("?") ? `${what} It` : `${what}, which`;
@@ -43,7 +45,14 @@ export function accountForFiles(
     unused.filter((path) => !reported.has(path)),
     tree,
   );
-  return { notNeeded, used: all.length - unused.length, irrelevant: unused.length - leftOut.length, leftOut };
+  // Polygon's statements are read from `.pdf`.
+  const hidden = tree.hidden.filter((path) => !HOUSEKEEPING.test(path) && path !== "statements/.pdf");
+  return {
+    notNeeded: [...notNeeded, ...hidden],
+    used: all.length - unused.length,
+    irrelevant: unused.length - leftOut.length + hidden.length,
+    leftOut,
+  };
 }
 
 export function isIrrelevant(path: string): boolean {

@@ -4,7 +4,7 @@
  */
 import { basename } from "node:path";
 import type { StatementType } from "../../protocol/model/statement-files.ts";
-import { languageCode } from "./language-names.ts";
+import { isUsualLanguage, languageCode } from "./language-names.ts";
 import { listed } from "./leftovers.ts";
 import type { PackageTree, TreeEntry } from "./tree.ts";
 
@@ -77,7 +77,7 @@ export function howToChoose(documents: readonly { readonly path: string }[]): st
     documents.length === 1
       ? `${paths} is not known to be the statement, so it is not handed out`
       : `it is not clear which of ${paths} is the statement, so none is handed out`;
-  return `${doubt}; copy the statement into the package as statement/problem.en.pdf, .md or .tex`;
+  return `${doubt}; copy the statement into the package as statement/problem.en.pdf, .md or .tex, or make it the only file called "statement" in the problem's source and import again, which also brings its title, samples and figures`;
 }
 
 /** Returns undefined unless the files are copies or formats of one document. */
@@ -116,7 +116,9 @@ function candidateOf({ name, path }: TreeEntry, own: readonly string[]): Candida
   const [, word = "", region] = /^([a-z]+)(?:[_-]([a-z]{2}))?$/.exec(rest) ?? [];
   // Two letters are a language only where a statement is expected, because `pa.pdf` may be problem A.
   const mayBeCode = word.length === 2 && (rest !== stem || path !== name);
-  const language = mayBeCode && LANGUAGE_NAMES.of(word) !== undefined ? word : languageCode(word);
+  // `sum_an.pdf` is more likely the answer than a translation into Aragonese.
+  const isCode = mayBeCode && (isCalledStatement ? LANGUAGE_NAMES.of(word) !== undefined : isUsualLanguage(word));
+  const language = isCode ? word : languageCode(word);
   return language === undefined
     ? undefined
     : { path, type, language, region: region?.toUpperCase(), isCalledStatement };

@@ -33,9 +33,17 @@ export class PackageTree {
   readonly #directories: ReadonlyMap<string, readonly TreeEntry[]>;
   readonly #files: ReadonlyMap<string, TreeEntry>;
   readonly ignored: Warning[];
+  /** Files and folders that were skipped because their names begin with a dot. */
+  readonly hidden: readonly string[];
   readonly #placeholders = new Map<string, string>();
 
-  constructor(directory: string, directories: ReadonlyMap<string, readonly TreeEntry[]>, ignored: Warning[]) {
+  constructor(
+    directory: string,
+    directories: ReadonlyMap<string, readonly TreeEntry[]>,
+    ignored: Warning[],
+    hidden: readonly string[] = [],
+  ) {
+    this.hidden = hidden;
     this.directory = directory;
     this.#directories = directories;
     this.#files = new Map(
@@ -168,6 +176,7 @@ export async function scanPackage(directory: string): Promise<PackageTree> {
   });
   const directories = new Map<string, readonly TreeEntry[]>();
   const ignored: Warning[] = [];
+  const hidden: string[] = [];
   let files = 0;
   let bytes = 0;
 
@@ -181,8 +190,8 @@ export async function scanPackage(directory: string): Promise<PackageTree> {
       const child = path === "" ? name : `${path}/${name}`;
       if (!NAME.test(name) && !(path === "" && PACKAGE_DOT_FILES.has(name))) {
         // Format 2025-09 says to ignore such files. Only names that look intentional get a warning.
-        if (!name.startsWith("."))
-          ignored.push({ file: child, message: "ignored: the format does not allow this name" });
+        if (name.startsWith(".")) hidden.push(child);
+        else ignored.push({ file: child, message: "ignored: the format does not allow this name" });
         continue;
       }
       const info = await inside(root, child, ignored);
@@ -204,7 +213,7 @@ export async function scanPackage(directory: string): Promise<PackageTree> {
     throw new PackageError("DIKAST_PACKAGE_MISSING", "is not a folder", { file: directory });
   }
   await walk("", 0);
-  return new PackageTree(root, directories, ignored);
+  return new PackageTree(root, directories, ignored, hidden);
 }
 
 /** Undefined, with a warning, for a link that is not followed. */

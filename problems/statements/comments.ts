@@ -3,15 +3,17 @@
  * comment can join lines or separate blocks.
  */
 import { Parser } from "htmlparser2";
-import MarkdownIt from "markdown-it";
 import type { StatementType } from "../../protocol/model/statement-files.ts";
 import { withoutFormulaComments, withoutHiddenLatex } from "./formula-comments.ts";
 import { withoutLatexComments } from "./latex/comments.ts";
+import { TOKEN, tokenAt } from "./latex/tokens.ts";
 import { isLegalNotice } from "./legal-notice.ts";
+import { CHARACTERS_MAX, markdownParser } from "./markdown/read.ts";
 
-/** A code span ends with its paragraph. `[//]: # (text)` is a link definition that people use as a comment. */
+const COMMENT_START = /<!--|^ {0,3}\[[^\]\n^]{1,100}(?=\]: *(?:#|<>))/gm;
+/** `[//]: # (text)` is a link definition that people use as a comment. */
 const MARKDOWN_TOKEN =
-  /\\.|(`+)(?!`)(?:(?:[^\n]|\n(?![ \t]*(?:\n|<!--))){0,2000}?(?<!`)\1(?!`))?|<!--|^( {0,3}\[[^\]\n^]{1,100}\]: *(?:#|<>)) *(?:\((?:[^()\n]|\n(?![ \t]*\n)){0,5000}\)|"(?:[^"\n]|\n(?![ \t]*\n)){0,5000}"|["'(]).*/gm;
+  /\\.|<!--|^( {0,3}\[[^\]\n^]{1,100}\]: *(?:#|<>)) *(?:\((?:[^()\n]|\n(?![ \t]*\n)){0,5000}\)|"(?:[^"\n]|\n(?![ \t]*\n)){0,5000}"|["'(]).*/gm;
 
 /** YAML between `---` lines, or TOML between `+++` lines. */
 export const FRONT_MATTER =
@@ -60,13 +62,14 @@ function withoutHtmlComments(text: string): string {
 }
 
 function withoutMarkdownComments(text: string): string {
-  const prose = withBlankCodeBlocks(text);
+  const inCode = startsInCode(text);
   const lastEnd = text.lastIndexOf("-->");
   const tokens = new RegExp(MARKDOWN_TOKEN);
   let kept = "";
   let from = 0;
-  for (let token = tokens.exec(prose); token !== null; token = tokens.exec(prose)) {
-    const [written, , definition] = token;
+  for (let token = tokens.exec(text); token !== null; token = tokens.exec(text)) {
+    if (inCode.has(token.index)) continue;
+    const [written, definition] = token;
     if (written === "<!--" && token.index < lastEnd) tokens.lastIndex = text.indexOf("-->", token.index) + "-->".length;
     else if (definition === undefined) continue;
     const comment = text.slice(token.index + "<!--".length, tokens.lastIndex - "-->".length);
@@ -76,13 +79,25 @@ function withoutMarkdownComments(text: string): string {
   return kept + text.slice(from);
 }
 
-/** A problem about HTML may show a comment as an example. Every position in the text stays the same. */
-function withBlankCodeBlocks(text: string): string {
-  const lines = text.split("\n");
-  for (const { type, map, content } of new MarkdownIt({ html: true }).disable("inline").parse(text, {})) {
-    const isCode = type === "fence" || type === "code_block" || (type === "html_block" && /^ *<pre>/i.test(content));
-    if (!isCode || map === null) continue;
-    for (let line = map[0]; line < map[1]; line += 1) lines[line] = " ".repeat(lines[line]?.length ?? 0);
-  }
-  return lines.join("\n");
+/**
+ * The positions where the renderer's parser reads the start of a comment as code, as in a problem about HTML. It
+ * reports no positions within a line, so each start carries its own through the parser.
+ */
+function startsInCode(text: string): Set<number> {
+  const shown = text.slice(0, CHARACTERS_MAX);
+  const marked = shown.replaceAll(COMMENT_START, (start, at: number) => `${start}\uE000${at}\uE001`);
+  if (marked === shown) return new Set();
+  // With HTML's blocks, a comment can span paragraphs.
+  const parser = markdownParser().set({ html: true }).disable("html_inline");
+  const codeIn = (tokens: ReturnType<typeof parser.parse>): string[] =>
+    tokens.flatMap(({ type, content, children }) => {
+      if (type === "html_block") return /^ *<pre>/i.test(content) ? [content] : codeIn(parser.parseInline(content, {}));
+      if (type === "latex")
+        return Array.from(content.matchAll(TOKEN), ([written]) => written).filter(
+          (written) => tokenAt(written, 0).type === "verbatim",
+        );
+      return ["fence", "code_block", "code_inline"].includes(type) ? [content] : codeIn(children ?? []);
+    });
+  const code = codeIn(parser.parse(marked, {})).join("\n");
+  return new Set(Array.from(code.matchAll(/\uE000(\d+)\uE001/g), ([, at]) => Number(at)));
 }

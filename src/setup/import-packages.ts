@@ -66,7 +66,11 @@ export async function findPackages(
 }
 
 function isAboutImport(warning: string): boolean {
-  return / was renamed|\bletters?\b| applies to /.test(warning) || warning.includes(MAY_DIFFER);
+  return (
+    / was renamed|\bletters?\b| applies to | prints a |\bbooklet\b|is handed out|beside the statement| has the title /.test(
+      warning,
+    ) || warning.includes(MAY_DIFFER)
+  );
 }
 
 /** Moves the packages into the contest, replacing those of the same name. No package is left half moved. */

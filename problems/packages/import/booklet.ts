@@ -1,15 +1,25 @@
 /** Statements that a contest keeps together, outside its problems' folders. */
-import { readdir } from "node:fs/promises";
+import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, join, posix } from "node:path";
 import { ifError } from "../../../system/errors/index.ts";
 import { STATEMENT_BYTES_MAX } from "../bounds.ts";
-import { addStatement, type DocumentTarget, type ImportedDocument } from "../imported-statements.ts";
+import {
+  addStatement,
+  type Content,
+  type DocumentTarget,
+  type ImportedDocument,
+  isSourceFile,
+} from "../imported-statements.ts";
 import { listed } from "../leftovers.ts";
 import { sharedLatexIn } from "../preambles.ts";
 import { howToChoose } from "../statement-names.ts";
-import { type PackageTree, scanPackage } from "../tree.ts";
+import { PackageTree, scanPackage } from "../tree.ts";
 
 const FOLDER = /^(?:statements?|tex|latex|booklet)$/i;
+/** `main.pdf` and `booklet.pdf` may contain the solutions. */
+const ALL_STATEMENTS = /^(?:statements?|problems|problem[-_ ]?set)\.pdf$/i;
+/** No PDF with a page is this short. */
+const PLACEHOLDER_BYTES_MAX = 100;
 /** The parts that may follow `statement.tex`, with their headings. */
 const SECTIONS = {
   input: "Input",
@@ -55,6 +65,46 @@ export async function addBookletStatement(target: DocumentTarget, home: string):
       sharedFolder: type === "tex" ? "" : path.replace(/[^/]*$/, ""),
     });
   }
+}
+
+/** CMS requires a PDF for each task, so a jury that hands out a booklet puts a few bytes there. */
+export function isPlaceholder(content: Content | undefined): boolean {
+  if (content === undefined || !isSourceFile(content)) return false;
+  return content.path.endsWith(".pdf") && content.tree.sizeOf(content.path) <= PLACEHOLDER_BYTES_MAX;
+}
+
+/** Takes the PDF of all statements beside the problem `home`, in place of the package's `placeholders`. */
+export async function addWholeBooklet(
+  target: DocumentTarget,
+  home: string,
+  placeholders: readonly string[],
+): Promise<void> {
+  const contest = await realpath(dirname(home));
+  const pdfs = (await readdir(contest, { withFileTypes: true }))
+    .filter((entry) => entry.isFile() && /\.pdf$/i.test(entry.name))
+    .map(({ name }) => name);
+  if (pdfs.length === 0) return;
+  const [name, rival] = pdfs.filter((each) => ALL_STATEMENTS.test(each));
+  if (name === undefined || rival !== undefined)
+    return target.warn(
+      `no booklet is handed out, because it could contain solutions (found ${listed(pdfs)}); to use one as the statement, call it problems.pdf, move any others away and import again`,
+    );
+  for (const path of placeholders) target.files.delete(path);
+  target.statementSources.length = 0;
+  const { size: sizeBytes } = await stat(join(contest, name));
+  const tree = new PackageTree(contest, new Map([["", [{ name, path: name, type: "file" as const, sizeBytes }]]]), []);
+  await addStatement(target, { language: "en", type: "pdf", sources: [{ tree, path: name }], origin: `../${name}` });
+  target.warn(`its statement is the whole booklet ${name}, so whoever can read this problem can read the others too`);
+}
+
+/** Replaces a folder by its remaining files if statements were taken from it. `taken` has real paths. */
+export async function notTaken(contest: string, name: string, taken: ReadonlySet<string>): Promise<string[]> {
+  const path = join(await realpath(contest), name);
+  if (taken.has(path)) return [];
+  if (!name.endsWith("/") || ![...taken].some((each) => each.startsWith(path))) return [name];
+  return (await scanPackage(path))
+    .below("")
+    .flatMap((file) => (taken.has(join(path, file.path)) ? [] : name + file.path));
 }
 
 /** A section counts only if the booklet includes it. */

@@ -1,6 +1,7 @@
 /** Recognizes a problem's format from the names of its files. */
 import { open, readdir } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
+import { ifError } from "../../../system/errors/index.ts";
 import { exists, ifMissing } from "../../../system/files/index.ts";
 import { FORMAT_NAMES } from "../../../protocol/model/problem-summary.ts";
 import { pairFiles } from "../../../protocol/model/test-file-names.ts";
@@ -79,8 +80,8 @@ export async function headOf(file: string, bytes: number): Promise<string> {
   try {
     const { buffer, bytesRead } = await handle.read(Buffer.alloc(bytes), 0, bytes, 0);
     return buffer.toString("latin1", 0, bytesRead);
-  } catch {
-    return "";
+  } catch (error) {
+    return ifError(["EISDIR"], "")(error);
   } finally {
     await handle.close();
   }

@@ -15,9 +15,11 @@ import {
 import { limitConflicts } from "../limit-conflicts.ts";
 import { type AddedProblem, listedFields } from "../listing.ts";
 import { children, parseXml } from "../polygon/index.ts";
+import { type SharedLatex, sharedLatexIn } from "../preambles.ts";
 import { parseYaml } from "../yaml.ts";
 import type { ImportSummary } from "../../../protocol/model/problem-summary.ts";
 import { badValue } from "./draft.ts";
+import { limitsInBooklet, printedLimitConflicts } from "./printed-limits.ts";
 
 /** `C`, `pC`, `problem_c` and `C-graphs`, but not `a-plus-b`. */
 const LETTERED_FOLDER = /^(?:[Pp]roblem[-_ ]?([A-Za-z])|p?([A-Z])(?:[-_. ].*)?|([a-z]))$/;
@@ -54,13 +56,26 @@ export async function asContest<Found extends Problem>(
     );
   }
   const names = [...(stated?.labels.keys() ?? [])].map((name) => name.toLowerCase());
+  const booklets = await bookletsIn(folder);
   const ranked = members.map(({ name, problem }) => {
     const own = new Set([name.toLowerCase(), problem.id.toLowerCase()]);
     const at = names.findIndex((each, index) => own.has(each) || stated?.entries?.[index]?.otherIds.includes(name));
-    const warned = { ...problem, warnings: [...problem.warnings, ...doubts] };
+    const { summary } = problem;
+    const conflicts = booklets.flatMap(({ file, text }) =>
+      summary === null ? [] : printedLimitConflicts(file, limitsInBooklet(text, name), summary),
+    );
+    const warned = { ...problem, warnings: [...problem.warnings, ...doubts, ...conflicts] };
     return { rank: at < 0 ? names.length : at, problem: stated === undefined ? warned : placed(warned, stated, at) };
   });
   return { problems: ranked.toSorted((a, b) => a.rank - b.rank).map(({ problem }) => problem), file: stated?.file };
+}
+
+async function bookletsIn(folder: string): Promise<SharedLatex[]> {
+  const { withoutComments } = await import("../../statements/index.ts");
+  return (await sharedLatexIn(folder)).map(({ file, text }) => ({
+    file,
+    text: withoutComments([{ text, type: "tex" }]).join(""),
+  }));
 }
 
 function placed<Found extends Problem>(problem: Found, { file, labels, entries }: Stated, at: number): Found {
@@ -80,6 +95,9 @@ function placed<Found extends Problem>(problem: Found, { file, labels, entries }
   return { ...problem, label, warnings, fields, summary: { ...summary, name, timeMs, memoryMiB } };
 }
 
+/** The contest's other settings are not imported, so warnings about them do not matter. */
+function ignore(): void {}
+
 /** Polygon's contest.xml, the tasks in CMS's contest.yaml, or a list in our own format. */
 async function listIn(folder: string): Promise<Stated | undefined> {
   const xml = await settingsText(folder, "contest.xml");
@@ -92,8 +110,6 @@ async function listIn(folder: string): Promise<Stated | undefined> {
     });
     return { file: "contest.xml", labels: new Map(labels) };
   }
-  // The contest's other settings are not imported, so warnings about them do not matter.
-  const ignore = (): void => {};
   const { text, file } = (await readContestFile(folder, "contest", ignore)) ?? { text: "{}", file: "contest.yaml" };
   const tasks = parseYaml(text, file, badValue).get("tasks", "problemi");
   if (tasks !== undefined)

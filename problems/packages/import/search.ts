@@ -14,9 +14,10 @@ import type { ProblemPackage } from "../model.ts";
 import { readPackage } from "../package.ts";
 import { importPolygon, PolygonError } from "../polygon/index.ts";
 import { scanPackage } from "../tree.ts";
-import { accountForFiles, isIrrelevant } from "../leftovers.ts";
+import { accountForFiles, HOUSEKEEPING, isIrrelevant } from "../leftovers.ts";
+import { isSourceFile } from "../imported-statements.ts";
 import { usedBy } from "./accounting.ts";
-import { addBookletStatement } from "./booklet.ts";
+import { addBookletStatement, addWholeBooklet, isPlaceholder, notTaken } from "./booklet.ts";
 import { CMS_FILES, readCms } from "./cms.ts";
 import { DMOJ_FILES, readDmoj } from "./dmoj.ts";
 import { Draft, pathOf } from "./draft.ts";
@@ -133,6 +134,8 @@ class Search implements Found {
   contest: string | undefined;
   /** The original folder of each problem, by its `source`. */
   readonly #homes = new Map<string, string>();
+  /** The files outside the problems' folders that statements were made from. */
+  readonly #taken = new Set<string>();
   readonly #work: string;
   readonly #ignored: readonly string[];
   readonly #generation: GenerationOptions | undefined;
@@ -166,8 +169,12 @@ class Search implements Found {
     entries.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
     for (const entry of entries) {
       const { name } = entry;
-      if (name.startsWith(".") || name === "__MACOSX" || (isContest && name === "contest.yaml")) continue;
+      if (HOUSEKEEPING.test(name) || (isContest && name === "contest.yaml")) continue;
       const place = { path: join(path, name), shown: shown === "" ? name : `${shown}/${name}`, depth: depth + 1 };
+      if (name.startsWith(".")) {
+        this.unused.push(place.shown);
+        continue;
+      }
       if (entry.isDirectory() && (await isFolderOfSamples(place.path))) {
         this.unused.push(`${place.shown}/`);
         continue;
@@ -178,6 +185,9 @@ class Search implements Found {
       else this.unused.push(place.shown);
     }
     await this.#arrange({ path, shown, depth }, first);
+    const prefix = shown === "" ? "" : `${shown}/`;
+    for (const each of this.#taken.size === 0 ? [] : this.unused.splice(unused))
+      for (const rest of await notTaken(path, each.slice(prefix.length), this.#taken)) this.unused.push(prefix + rest);
     // A folder without any problem is named instead of its files.
     if (shown !== "" && found === this.problems.length + this.leftOut.length && this.unused.splice(unused).length > 0)
       this.unused.push(`${shown}/`);
@@ -257,7 +267,14 @@ class Search implements Found {
     draft.home = resolve(home);
     const completeStatement = async (paths: readonly string[]): Promise<void> => {
       // The folder around the source is no part of it.
-      if (depth > 0 && statementFiles(paths).length === 0) await addBookletStatement(draft, home);
+      if (depth === 0) return;
+      const own = statementFiles(paths).map((each) => each.path);
+      if (!own.every((each) => isPlaceholder(draft.files.get(each)))) return;
+      const before = draft.read.length;
+      if (own.length === 0) await addBookletStatement(draft, home);
+      if (draft.read.length === before) await addWholeBooklet(draft, home, own);
+      for (const file of draft.read.slice(before).filter(isSourceFile))
+        this.#taken.add(join(file.tree.directory, file.path));
     };
     if (format.type === "package") {
       // Reading the package reports this error.

@@ -10,7 +10,9 @@ import { EDITORIAL_NAME, statementsIn } from "../statement-names.ts";
 import { titleOf } from "../statements.ts";
 import { type PackageTree, scanPackage } from "../tree.ts";
 import type { Draft } from "./draft.ts";
+import { printedLimitConflicts } from "./printed-limits.ts";
 import { withoutSamples } from "./samples.ts";
+import { summaryOf } from "./summary.ts";
 
 const TITLE = /^\s*# (.{1,200})|\\problemname\{([^{}]{1,200})\}/;
 
@@ -54,11 +56,21 @@ export async function doubtsAbout(read: ProblemPackage): Promise<string[]> {
   const doubts: string[] = [];
   const tree = await scanPackage(read.directory);
   await checkStatements({ package: read, tree }, (_severity, rule, position, message) => {
-    if (["statement-incomplete", "image-missing", "solution-handed-out"].includes(rule))
+    if (
+      [
+        "statement-incomplete",
+        "statement-unreadable",
+        "shown-too-large",
+        "image-missing",
+        "solution-handed-out",
+      ].includes(rule)
+    )
       doubts.push(formatWarning({ ...position, message }));
   });
   for (const { file, type, language, name } of read.statements) {
-    const title = type === "tex" ? titleOf((await textOf(tree, file)) ?? "") : undefined;
+    const text = type === "pdf" ? "" : ((await textOf(tree, file)) ?? "");
+    doubts.push(...printedLimitConflicts(file, text, summaryOf(read, undefined)));
+    const title = type === "tex" ? titleOf(text) : undefined;
     // A title with commands cannot be compared letter by letter.
     if (title === undefined || /[\\$~]/.test(title)) continue;
     const shown = language === "en" ? read.problem.name : name;

@@ -7,7 +7,7 @@ import { isKnownTag } from "../sanitize.ts";
 
 const TAG =
   /^<\/?([a-z][a-z0-9]{0,9})(?:\s+[a-z-]{1,20}(?:\s*=\s*(?:"[^"<>]*"|'[^'<>]*'|[^\s"'=<>`]{1,500}))?){0,12}\s*\/?>/i;
-const COMMENT = /^<!--[^>]{0,2000}?-->/;
+const COMMENT = /^<!--[^]{0,2000}?-->/;
 const BLOCK = /^<\/?(?:table|thead|tbody|tfoot|tr|td|th|caption|div|center|p|pre|[uod]l|li|d[td]|details|figure)\b/i;
 /** Pandoc's `![map](map.png){width=50%}`. */
 const ATTRIBUTES = /^\{([^{}]{1,200})\}/;

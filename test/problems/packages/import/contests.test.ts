@@ -36,6 +36,8 @@ async function handedOut({ problems: [{ package: read }] }) {
 
 for (const [documents, expected] of [
   ["sum.pdf sol.pdf", "sum.pdf"],
+  ["sum.pdf sum_an.pdf sum_wa.md", "sum.pdf"],
+  ["README.md", ""],
   ["sum.pdf sum-sol.pdf sum.md", "sum.md sum.pdf"],
   ["statement.md sum.pdf editorial.pdf", "statement.md"],
   ["Sum_Statement.PDF problem-analysis.pdf", "Sum_Statement.PDF"],
@@ -118,7 +120,7 @@ for (const [tool, files, expected = "A zebra, C apple"] of [
   ],
   ["lettered folders", { ...below("A", TESTS), ...below("C", TESTS) }, "A A, C C"],
   ["several contests", both(() => ({ ...PACKAGE, "domjudge-problem.ini": "probid=F" })), "A apple, B zebra"],
-])
+] as const)
   test(`import: the letters of ${tool} are ${expected}`, async (t) => {
     const { root, imported } = await importTree(t, files);
     await addToProblemList(path.join(root, "contest"), imported);
@@ -249,4 +251,42 @@ test("import: a package takes along the files that it shares through links", asy
 test("import: a statement with another title than its package is named", async (t) => {
   const { warnings } = await importTree(t, { ...PACKAGE, "statement/problem.tex": "\\problemname{Total}" });
   assert.match(warnings, /the title "Total", but "Sum"/);
+});
+
+test("import: a booklet stands in for a missing statement only if its name says what it is", async (t) => {
+  for (const problem of [PACKAGE, { ...CMS, "statement/statement.pdf": "none" }])
+    for (const [name, isUsed] of [
+      ["Statement.pdf", true],
+      ["main.pdf", false],
+    ]) {
+      const { directory, warnings, unused } = await importTree(t, { ...below("a", problem), [name]: "%PDF- ALL" });
+      const { all } = await handedOut(await readContest(directory));
+      assert.deepEqual([all.includes("%PDF- ALL"), unused], [isUsed, isUsed ? [] : [name]]);
+      assert.match(warnings, isUsed ? /whole booklet/ : /main\.pdf.*call it problems\.pdf/);
+      assert.equal(warnings.includes("is not a PDF"), !isUsed && problem !== PACKAGE);
+    }
+});
+
+test("import: hidden files are named, and a statement's own files are not called unused", async (t) => {
+  const { imported, unused } = await importTree(t, {
+    ...below("a", { ...TESTS, ".old/3.in": "", ".DS_Store": "" }),
+    ...below("tex", { "a/statement.tex": "Add.", "rules.tex": "" }),
+    ".spare/1.in": "",
+    ".gitignore": "",
+  });
+  assert.deepEqual([imported[0].files.notNeeded, unused], [[".old"], [".spare", "tex/rules.tex"]]);
+});
+
+test("import: a statement or booklet that prints other limits is named", async (t) => {
+  const { imported } = await importTree(t, {
+    ...below("a", {
+      ...PACKAGE,
+      ".timelimit": "5",
+      "statement/problem.md": "**Time limit:** 5000 ms, memory limit: 64 MB",
+    }),
+    "main.tex": "\\newcommand{\\task}[2]{Time limit: #2 seconds}\n%\\task{a}{9}\n\\task{a}{1}",
+  });
+  const conflicts = imported[0].warnings.filter((warning) => warning.includes(" prints "));
+  assert.equal(conflicts.length, 2);
+  assert.match(conflicts.join(), /problem\.md prints a memory limit of 64 .*main\.tex .* 1 s, but .* 5 s/);
 });
