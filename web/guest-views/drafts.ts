@@ -142,8 +142,9 @@ function sendSoon(guest: Guest, own: Drafts): void {
   }, delayMs);
 }
 
+/** Its time would not do, because two versions can be written in one millisecond. */
 function versionIn(record: string | null): string | undefined {
-  return /"at":\d+/.exec(record ?? "")?.[0];
+  return /"signed":"[^"]*/.exec(record ?? "")?.[0];
 }
 
 function apply(changes: readonly DraftChange[]): void {

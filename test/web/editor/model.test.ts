@@ -228,3 +228,8 @@ test("editor: an untouched one loads a teammate's draft, and her continuation is
   assert.equal(ada.answerOffer(true), "load");
   assert.equal(ada.look().text, "begun and finished");
 });
+
+test("editor: two earlier versions are kept within one millisecond: another tab drops neither", async (t) => {
+  t.mock.timers.enable({ apis: ["Date"], now: Date.now() });
+  await play(175, newTeam(), 25);
+});
