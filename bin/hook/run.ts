@@ -23,9 +23,7 @@ import { warnUnknown } from "../support/unknown.ts";
 /** What the hook needs of the contests' nodes. Its methods throw errors with a `DIKAST_*` code. */
 export interface HookNode {
   /** `startsAt` is by this machine's clock, and null until the node knows it. */
-  outline(
-    contest: KnownContest,
-  ): Promise<{
+  outline(contest: KnownContest): Promise<{
     readonly problems: readonly HookProblem[];
     readonly sourceLimits?: Readonly<Record<string, number>> | undefined;
     readonly startsAt: number | null;

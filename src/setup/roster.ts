@@ -26,9 +26,7 @@ export async function folderOf(setup: ContestSetup): Promise<string> {
 }
 
 /** @throws RosterError */
-export async function draftRosterOf(
-  folder: string,
-): Promise<{
+export async function draftRosterOf(folder: string): Promise<{
   count: number;
   notes: readonly string[];
   disclosure: readonly string[];

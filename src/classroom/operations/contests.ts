@@ -1,5 +1,5 @@
 /** How operations on classes reach a data directory's contests, whether or not those are open. */
-import { logFailure } from "../../../system/errors/index.ts";
+import { ifError, logFailure } from "../../../system/errors/index.ts";
 import { writeIn } from "../../../system/files/index.ts";
 import { gradesAt, nextEndOf } from "../../api/classes/index.ts";
 import { GRADES_FILE, type SavedGrades } from "../store/index.ts";
@@ -53,7 +53,11 @@ function isOlderFormat({ weight, startsAt, logAt }: SavedGrades): boolean {
 /** Only organizers have grades. If they cannot be computed, no file must claim to have them. */
 export async function saveGrades(node: RunningNode, isCurrent: boolean): Promise<void> {
   const { dataDirectory } = node.settings;
-  const grades = node.organizing.isOrganizer ? await gradesAt(node).catch(logFailure("compute the grades")) : undefined;
+  const grades = node.organizing.isOrganizer
+    ? await gradesAt(node)
+        .catch(ifError(["ApiError"]))
+        .catch(logFailure("compute the grades"))
+    : undefined;
   await writeIn(dataDirectory, async () => {
     if (grades === undefined) GRADES_FILE.remove(dataDirectory);
     else await GRADES_FILE.write(dataDirectory, { isCurrent, expiresAt: nextEndOf(node), grades });

@@ -67,7 +67,11 @@ test("screen: in a large contest, it shows the selected problem, the progress, a
 
 test("screen: a full scoreboard leaves room to say that the final results lack some work", () => {
   const status = { ...VIEW.data.status, final: true, hasLateFacts: true };
-  const view = { ...VIEW, tab: "Scoreboard", data: { ...VIEW.data, status, board: { ...VIEW.data.board, frozen: false } } };
+  const view = {
+    ...VIEW,
+    tab: "Scoreboard",
+    data: { ...VIEW.data, status, board: { ...VIEW.data.board, frozen: false } },
+  };
   const text = textOf(layOut(view, { columns: 80, rows: 24 }).frame);
   assert.match(text, /^> 300 +Ada.*final results do not include/ms);
   assert.doesNotMatch(text, /these results are/);
