@@ -18,12 +18,12 @@ import { keepsBackup } from "../../support/survival.ts";
 /** On a screen, more problems than this share their lines. */
 const PROBLEM_LINES_MAX = 4;
 
-/** For a new contest, the check has just printed the rules. */
+/** For a new contest, the check has just printed the problems and the rules. Scripts still get the list here. */
 export function printGreeting(node: RunningNode, { page, api, guests }: Served, isNew: boolean): void {
   const manifest = node.organized && openManifest(fastVerifier, node.contest, node.organized.manifest);
   print(styled("bold", printable(manifest?.name ?? "contest")));
   if (manifest !== undefined) {
-    print(printable(problemsText(manifest)));
+    if (!isNew || !isTerminal()) print(printable(problemsText(manifest.problems)));
     if (!isNew || isSecretLevel(manifest)) print(describeLevel(manifest.evaluators));
   }
   if (node.state.joining.seats?.standbys().includes(node.id) === true)
@@ -43,7 +43,7 @@ export function printGreeting(node: RunningNode, { page, api, guests }: Served, 
   for (const step of nextSteps(node, guests.length > 0)) print(hinted(step, labelOf(node.settings.dataDirectory)));
 }
 
-function problemsText({ problems }: Manifest): string {
+export function problemsText(problems: readonly Pick<Manifest["problems"][number], "label" | "name" | "id">[]): string {
   if (isTerminal() && problems.length > PROBLEM_LINES_MAX)
     return forTerminal(`  ${problems.map(({ label, id }) => `${label} ${id}`).join(", ")}`);
   return problems.map(({ label, name, id }) => `  ${label}  ${name}  (${id})`).join("\n");

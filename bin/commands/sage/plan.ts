@@ -36,7 +36,16 @@ import { noticeLine } from "../../support/notices.ts";
 import { NodeNames } from "../../support/console/names.ts";
 import { NodeConsole } from "../../support/console/index.ts";
 import type { SageOptions } from "./options.ts";
-import { CommandError, print, printable, printJson, printNoticeJson, printNote, styled } from "../../support/output.ts";
+import {
+  CommandError,
+  isTerminal,
+  print,
+  printable,
+  printJson,
+  printNoticeJson,
+  printNote,
+  styled,
+} from "../../support/output.ts";
 import { askAsNewcomer } from "../../../src/node/sages/index.ts";
 import { forumText } from "../../support/forum-text.ts";
 import { openInvite } from "../../support/invites.ts";
@@ -50,7 +59,7 @@ import { titleOf } from "../../support/contests.ts";
 import { rulesSummary } from "../../support/rules-summary.ts";
 import { effectiveSettings } from "../../../src/api/views/index.ts";
 import { checkedForSigning, judgingTable } from "../contest/folder-check.ts";
-import { printGreeting } from "./greeting.ts";
+import { printGreeting, problemsText } from "./greeting.ts";
 import { deleteReplaced, rosterFolderFor } from "./replace.ts";
 import { capacityLine } from "./capacity.ts";
 
@@ -235,6 +244,7 @@ async function organizeFrom(
         );
   if (options.json !== true) {
     if (!("entries" in contest)) print(`${judgingTable(contest)}\n${capacityLine(contest)}`);
+    else if (isTerminal()) print(printable(problemsText(contest.entries)));
     print(`${rulesSummary(effective)}\n`);
   }
   return await organize({
