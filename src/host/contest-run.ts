@@ -298,7 +298,8 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   let page: string | null = null;
   const teamLogin = (parts.teamLogin = await openTeamLogin(node, directory));
   const onStop = (): void => shared.onStop(run);
-  const options = { node, dataDirectory: directory, version: version(), activity: run.activity, meter: shared.meter };
+  const { activity } = run;
+  const options = { node, dataDirectory: directory, version: version(), activity, sandbox, meter: shared.meter };
   parts.api = await serveApi({ ...options, teamLogin, pageAddress: () => page, helpers: () => parts.helpers, onStop });
   const { service } = parts.api;
   run.stopped.throwIfAborted();

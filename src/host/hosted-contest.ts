@@ -38,7 +38,7 @@ export class HostedContestPage extends OrganizerBackend {
         directory,
         source,
         replacePackage: async (problem, folder, reason) =>
-          void (await node.call("exchange-tests", { problem, folder, reason }, hooks)),
+          void (await node.call("exchange-tests", { problem, folder, reason, keepsTests: true }, hooks)),
         sandbox,
         signedProblems: async () => {
           const { hostedProblems, REPLACED_FILE } = await import("../node/organizer/index.ts");

@@ -1,8 +1,8 @@
 /** The one check of a folder. `contest check` shows all of it, and it runs before anything is signed or packed. */
 import {
   byImportance,
-  checkContest,
   type CheckedContest,
+  checkGenerated,
   type Finding,
   formatFinding,
   isAdvice,
@@ -12,7 +12,6 @@ import {
 } from "../../../problems/packages/check/index.ts";
 import { type Contest, readContest } from "../../../problems/packages/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
-import { isError } from "../../../system/errors/index.ts";
 import { commandLine } from "../../../system/platform/index.ts";
 import { printable, printNote, printVerbatimNote, styled, table } from "../../support/output.ts";
 import { withGeneration } from "../judging/generation.ts";
@@ -31,17 +30,10 @@ interface FolderCheckOptions {
 /** Generated tests are brought up to date first, because they are what will be signed. */
 export async function checkFolder(directory: string, options: FolderCheckOptions): Promise<CheckedContest> {
   const rules = { ...checkRules(), sandbox: options.sandbox };
-  try {
-    return await withGeneration(options, async (own) => {
-      const generation = { ...own, sandbox: options.shared ?? own.sandbox };
-      return await checkContest(directory, { ...rules, generation });
-    });
-  } catch (error) {
-    if (!isError(error, "EROFS", "EACCES")) throw error;
-    const checked = await checkContest(directory, rules);
-    printNote("warning: the generated tests are out of date, and the folder cannot be written to\n");
-    return checked;
-  }
+  return await withGeneration(
+    options,
+    async (own) => await checkGenerated(directory, rules, { ...own, sandbox: options.shared ?? own.sandbox }),
+  );
 }
 
 /** Prints the mistakes. `typed` is the user's name for the folder. @throws if the contest cannot be read or judged */

@@ -1,6 +1,7 @@
 /** Runs the rules over a contest folder or one package. */
 import { readdir, readFile, realpath } from "node:fs/promises";
 import { basename, join } from "node:path";
+import { isError } from "../../../system/errors/index.ts";
 import { ifMissing, isFolder, statOf } from "../../../system/files/index.ts";
 import { YAML_BYTES_MAX } from "../bounds.ts";
 import { readContest, unconvertedProblems } from "../contest.ts";
@@ -41,6 +42,8 @@ export interface ContestCheckOptions extends CheckOptions {
   readonly checkPackage?: typeof checkPackage;
   /** With it, the packages' generated tests are brought up to date first, and their checkers are compiled. */
   readonly generation?: GenerationOptions;
+  /** Uses `generation` only to compile the checkers. */
+  readonly keepsTests?: boolean;
 }
 
 export interface CheckedPackage {
@@ -58,12 +61,12 @@ const DUPLICATE_WARNINGS = /^(?:the package has no problem statement$|has Window
  */
 export async function checkContest(
   directory: string,
-  { checkPackage: check = checkPackage, generation, ...options }: ContestCheckOptions = {},
+  { checkPackage: check = checkPackage, generation, keepsTests = false, ...options }: ContestCheckOptions = {},
 ): Promise<CheckedContest> {
   const whole = new Findings();
   const root = await realpath(directory).catch(ifMissing(directory));
   const findings: Finding[] = [];
-  for (const folder of generation === undefined ? [] : await packageFolders(directory)) {
+  for (const folder of generation === undefined || keepsTests ? [] : await packageFolders(directory)) {
     const found = new Findings(folder === root ? "" : basename(folder));
     await attempt(
       async () =>
@@ -102,6 +105,24 @@ export async function checkContest(
     await checkContestFolder(root, await packageFolders(root), whole.report);
   findings.push(...((await options.checkRoster?.(directory, read)) ?? []));
   return { findings: sortedFindings([...withoutEchoes(whole.list(), findings), ...findings]), contest: read, packages };
+}
+
+/** Generates the tests and compiles the checkers too. A read-only folder is checked as it is, with a warning. */
+export async function checkGenerated(
+  directory: string,
+  options: Omit<ContestCheckOptions, "generation">,
+  generation: GenerationOptions,
+): Promise<CheckedContest> {
+  try {
+    return await checkContest(directory, { ...options, generation });
+  } catch (error) {
+    if (!isError(error, "EROFS", "EACCES")) throw error;
+    const checked = await checkContest(directory, options);
+    const found = new Findings();
+    const message = "the generated tests are out of date, and the folder cannot be written to";
+    found.report("warning", "package", { file: "." }, message);
+    return { ...checked, findings: [...found.list(), ...checked.findings] };
+  }
 }
 
 /** `prefix` is prepended to the findings' file names. */

@@ -10,6 +10,7 @@
  */
 export {
   checkContest,
+  checkGenerated,
   packageFolders,
   type CheckedContest,
   type CheckedPackage,

@@ -1,5 +1,6 @@
 /** Describes a node, and defines what handlers need from it. */
 import { mandateStatus, type SubmissionView } from "../../../sessions/index.ts";
+import type { Sandbox } from "../../../sandbox/index.ts";
 import { expiringToken } from "../../../sage/index.ts";
 import { hasFallback } from "../../../protocol/ledger/clusters/attendance.ts";
 import { type Manifest, type NodeId, protocolOf } from "../../../protocol/model/index.ts";
@@ -65,6 +66,8 @@ export interface ServiceOptions {
   readonly dataDirectory: string;
   readonly version: string;
   readonly teamLogin?: TeamLogin | undefined;
+  /** The node's own sandbox. Without it, checking a package may open another. */
+  readonly sandbox?: () => Promise<Sandbox>;
   readonly activity?: Activity;
   readonly meter?: { measure(): Promise<ResourceUse> } | undefined;
 }

@@ -1,5 +1,4 @@
 /** Handlers for running the contest: registration, admin commands, rejudging, authority and trusted judges. */
-import path from "node:path";
 import {
   type AdminCommand,
   failureOf,
@@ -10,11 +9,9 @@ import {
 } from "../../../sessions/index.ts";
 import { rejudgeable } from "../../../protocol/ledger/administration/rejudging.ts";
 import { type NodeId, protocolOf, toHex } from "../../../protocol/model/index.ts";
-import { orderOf } from "../../../protocol/model/order-request.ts";
-import { BundleFiles } from "../../node/bundles/index.ts";
 import { formatInvite, membershipIn } from "../../node/config/index.ts";
 import { ApiError, refused } from "../client/errors.ts";
-import { askMachine, problemId, sendToLog } from "../handlers/machine.ts";
+import { askMachine, problemId } from "../handlers/machine.ts";
 import { machinesOf, nameOf, organizersOf } from "../handlers/machines.ts";
 import { inviteOf, type ServiceNode } from "../handlers/node-info.ts";
 import { type ORGANIZER_OPERATIONS, REASON_LENGTH_MAX } from "../operations/organizer.ts";
@@ -86,20 +83,10 @@ export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "res
     const log = logOf(state);
     return { type: "rejudgeable", groups: log === null ? [] : rejudgeable(log.ledger) };
   },
-  "exchange-tests": async ({ node, dataDirectory }, request) => {
+  "exchange-tests": async (context, request) => {
     // The package readers load on first use.
-    const { replacementOf } = await import("../../node/organizer/index.ts");
-    const files = new BundleFiles(path.join(dataDirectory, "bundles"));
-    const { wish: command, remember } = await replacementOf(
-      request.folder,
-      problemId(node, request.problem),
-      request.reason,
-      files,
-      dataDirectory,
-      node.status().phase === "waiting",
-    );
-    await sendToLog(node, orderOf(command));
-    await remember();
+    const { replaceProblem } = await import("../handlers/replace-problem.ts");
+    return await replaceProblem(context, request);
   },
   "contest-folder": ({ dataDirectory }) => ({
     type: "contest-folder",

@@ -7,3 +7,4 @@ export type * from "./types.ts";
 export type * from "../../../compat/api-operations.ts";
 export type { InChargeReply, StandbysReply } from "./standbys.ts";
 export type { ForumReply, SuccessorsReply } from "./rounds.ts";
+export type { ReplacedProblem } from "../handlers/replace-problem.ts";

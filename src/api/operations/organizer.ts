@@ -17,6 +17,7 @@ import type { MachineView, OrganizerView } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { absolutePath, anyText, flag, hash, integer, nodeId, overruling, problem, text } from "./schemas.ts";
 import type { AuditEntry } from "../handlers/authors.ts";
+import type { ReplacedProblem } from "../handlers/replace-problem.ts";
 import type { Doubt } from "../../../protocol/model/doubts.ts";
 import { DECISIONS } from "../../../protocol/model/messages/merge.ts";
 
@@ -183,7 +184,14 @@ export const ORGANIZER_OPERATIONS = {
   },
   /** Replaces a problem's tests, limits and validators with those in a contest folder on this machine. */
   "exchange-tests": {
-    request: v.object({ problem, folder: absolutePath, reason: v.nullish(text(REASON_LENGTH_MAX), "") }),
+    request: v.object({
+      problem,
+      folder: absolutePath,
+      reason: v.nullish(text(REASON_LENGTH_MAX), ""),
+      /** For edits on the page, where generating would bring back the tests that the organizer has deleted. */
+      keepsTests: v.optional(v.boolean(), false),
+    }),
+    reply: typed<ReplacedProblem>(),
     allow: ["organizer"],
     when: "online",
   },

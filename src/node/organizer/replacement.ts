@@ -4,7 +4,14 @@ import path from "node:path";
 import { logFailure } from "../../../system/errors/index.ts";
 import { isFolder } from "../../../system/files/index.ts";
 import { codec, fromHex, type Hash, manifest, MANIFEST_BYTES_MAX, toHex } from "../../../protocol/model/index.ts";
-import { type Contest, type ContestProblem, readContest, withFeedback } from "../../../problems/packages/index.ts";
+import {
+  type Contest,
+  ContestError,
+  type ContestProblem,
+  PackageError,
+  readContest,
+  withFeedback,
+} from "../../../problems/packages/index.ts";
 import { BundleFiles } from "../bundles/index.ts";
 import { packContestProblem } from "../packing/index.ts";
 import { requireDockerProblem } from "./docker-problems.ts";
@@ -71,7 +78,7 @@ export async function replacementOf(
   const key = toHex(new Uint8Array(randomBytes(32)));
   const organized = dataDirectory === undefined ? undefined : await loadOrganized(dataDirectory);
   const running = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
-  const unchecked = packageFor(named, await contestIn(directory, running), running?.problems);
+  const unchecked = packageFor(named, await generatedContestIn(directory, running, check), running?.problems);
   const { findings } = await check(unchecked.package.directory, running?.deterministic !== false);
   requireUsableCheckers(findings);
   const folder = await contestIn(directory, running);
@@ -182,6 +189,24 @@ function factorsOf(running: Manifest | undefined): Parameters<typeof readContest
   if (running === undefined) return {};
   if (!supports(running, "defaultFactors") || !running.deterministic) return { defaultFactors: false };
   return supports(running, "nodePrices") ? {} : { javascriptFactor: PLAIN_JAVASCRIPT_TIME_FACTOR };
+}
+
+/** A folder may be unreadable only because its tests are not generated yet, which `check` does. */
+async function generatedContestIn(
+  directory: string,
+  running: Manifest | undefined,
+  check: (folder: string, isDeterministic: boolean) => Promise<CheckedContest>,
+): Promise<Contest> {
+  try {
+    return await contestIn(directory, running);
+  } catch (error) {
+    if (!(error instanceof PackageError || error instanceof ContestError)) throw error;
+  }
+  const { contest, findings } = await check(directory, running?.deterministic !== false);
+  const failure = findings.find(({ severity, file }) => severity === "error" && file.includes("generators/"));
+  if (contest === undefined && failure !== undefined)
+    throw new ContestError("DIKAST_CONTEST_INVALID", failure.message, failure);
+  return await contestIn(directory, running);
 }
 
 async function contestIn(directory: string, running: Manifest | undefined): Promise<Contest> {

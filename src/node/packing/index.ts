@@ -14,3 +14,4 @@ export { type BundleSink, openSealed, type PackedProblem, type PackOptions, pack
 export { opening, sealing } from "./sealed-stream.ts";
 export { distributionOf } from "./distribution.ts";
 export { exposureOf } from "./exposure.ts";
+export { packageRules } from "./package-rules.ts";

@@ -2,6 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { logFailure } from "../../../system/errors/index.ts";
 import type { AdministrationView } from "../../../sessions/index.ts";
+import type { ReplacedProblem } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { lazy } from "../../parts/lazy.tsx";
@@ -86,17 +87,39 @@ function DeadLetter({ letter }: { readonly letter: AdministrationView["deadLette
   );
 }
 
+function Replaced({ label, judging, mistakes }: ReplacedProblem & { readonly label: string }) {
+  return (
+    <div lang="en">
+      <p>
+        <strong>{label}</strong>: {judging}
+      </p>
+      {mistakes.length > 0 && (
+        <ul class="setup-findings">
+          {mistakes.map(({ isError, text }) => (
+            <li key={text} class={isError ? "tone-bad" : "tone-slow"}>
+              <span>{text}</span>
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}
+
 function Replace() {
   const words = dashboardTexts().replace;
   const [folder, setFolder] = useState("");
   const [problem, setProblem] = useState("");
   const [reason, setReason] = useState("");
+  const [replaced, setReplaced] = useState<(ReplacedProblem & { readonly label: string }) | null>(null);
   useEffect(() => {
     call("contest-folder", {}).then((reply) => setFolder(reply.folder ?? ""), logFailure("find the contest's folder"));
   }, []);
   const replacements = ordersReply.value?.orders.filter((each) => each.order === "replace") ?? [];
   const replace = async (): Promise<void> => {
-    await call("exchange-tests", { problem, folder: folder.trim(), reason: reason.trim() });
+    setReplaced(null);
+    const reply = await call("exchange-tests", { problem, folder: folder.trim(), reason: reason.trim() });
+    setReplaced({ ...reply, label: labelOf(problem) });
     if (hasLobby.peek()) toast(roundTexts().replaced, { tone: "good" });
     else toast(words.done(labelOf(problem)), { tone: "good", href: "/rejudging" });
     setReason("");
@@ -133,6 +156,7 @@ function Replace() {
         {words.replace}
       </ActionButton>
       {(problem === "" || folder.trim() === "") && <small class="muted">{editorTexts().replace.incomplete}</small>}
+      {replaced !== null && <Replaced {...replaced} />}
       {replacements.length > 0 && (
         <ul class="dashboard-people">
           {replacements.map(({ id, by, at, problem: changed, text }) => (

@@ -1,0 +1,73 @@
+/** Replaces a problem from the page, after the same check as `dikast contest replace`. */
+import path from "node:path";
+import {
+  byImportance,
+  type CheckedContest,
+  checkGenerated,
+  formatFinding,
+  isAdvice,
+  withoutRepeats,
+} from "../../../problems/packages/check/index.ts";
+import { orderOf } from "../../../protocol/model/order-request.ts";
+import type { Sandbox } from "../../../sandbox/index.ts";
+import { handledElsewhere } from "../../../system/errors/index.ts";
+import { BundleFiles } from "../../node/bundles/index.ts";
+import { replacementOf } from "../../node/organizer/index.ts";
+import { packageRules } from "../../node/packing/index.ts";
+import { openSandbox } from "../../node/runtime/index.ts";
+import { problemId, sendToLog } from "./machine.ts";
+import type { ServiceOptions } from "./node-info.ts";
+
+export interface ReplacedProblem {
+  readonly type: "done";
+  /** How the problem is judged now, in one line. */
+  readonly judging: string;
+  /** Errors come first, and advice is left out. */
+  readonly mistakes: readonly { readonly isError: boolean; readonly text: string }[];
+}
+
+export async function replaceProblem(
+  options: ServiceOptions,
+  request: { readonly problem: string; readonly folder: string; readonly reason: string; readonly keepsTests: boolean },
+): Promise<ReplacedProblem> {
+  const { node, dataDirectory } = options;
+  const { wish, remember, findings, judging } = await replacementOf(
+    request.folder,
+    problemId(node, request.problem),
+    request.reason,
+    new BundleFiles(path.join(dataDirectory, "bundles")),
+    dataDirectory,
+    node.status().phase === "waiting",
+    undefined,
+    async (folder, isDeterministic) => await check(options, folder, isDeterministic, request.keepsTests),
+  );
+  await sendToLog(node, orderOf(wish));
+  await remember();
+  const mistakes = withoutRepeats(byImportance(findings))
+    .filter((finding) => !isAdvice(finding))
+    .map((finding) => ({ isError: finding.severity === "error", text: formatFinding(finding) }));
+  return { type: "done", judging, mistakes };
+}
+
+async function check(
+  options: ServiceOptions,
+  folder: string,
+  isDeterministic: boolean,
+  keepsTests: boolean,
+): Promise<CheckedContest> {
+  const kind = options.node.settings.sandbox;
+  // Only the embedded sandbox gives the same tests everywhere.
+  const shared = kind === "wasm" ? options.sandbox : undefined;
+  let opened: Promise<Sandbox> | undefined;
+  const own = async (): Promise<Sandbox> =>
+    await (opened ??= openSandbox({ sandbox: "wasm", evaluator: "", slots: 1 }));
+  try {
+    return await checkGenerated(
+      folder,
+      { ...packageRules(), keepsTests, sandbox: isDeterministic ? kind : "docker" },
+      { sandbox: shared ?? own },
+    );
+  } finally {
+    await (await opened?.catch(handledElsewhere))?.close();
+  }
+}
