@@ -8,15 +8,16 @@
  */
 export function withoutOptionalImports(code: string): string {
   const statements = code.split(/^(?=\S)/m);
-  const isOptional = (statement: string, handler = ""): boolean => {
-    if (!/^try\b/.test(statement) || !/^except\s*(?::|.*(?:Import|ModuleNotFound)Error)/.test(handler)) return false;
-    if (/\b(?:import|raise|exit)\b/.test(handler)) return false;
-    const standIns = definedNames(handler);
-    if (standIns.size === 0) return false;
-    const imported = namesAfter(statement, /\bimport\b([\w, \t]*)/g, /\w+\s+as\b/g);
-    return imported.every((name) => standIns.has(name) || /\bFalse\b/.test(handler));
-  };
   return statements.filter((statement, index) => !isOptional(statement, statements[index + 1])).join("");
+}
+
+function isOptional(statement: string, handler = ""): boolean {
+  if (!/^try\b/.test(statement) || !/^except\s*(?::|.*(?:Import|ModuleNotFound)Error)/.test(handler)) return false;
+  if (/\b(?:import|raise|exit)\b/.test(handler)) return false;
+  const standIns = definedNames(handler);
+  if (standIns.size === 0) return false;
+  const imported = namesAfter(statement, /\bimport\b([\w, \t]*)/g, /\w+\s+as\b/g);
+  return imported.every((name) => standIns.has(name) || /\bFalse\b/.test(handler));
 }
 
 /** Whether a file with a standard module's name has what `code` takes from it. A generator in `random.py` does not. */

@@ -20,7 +20,7 @@ async function read(t, tree, options = {}) {
   return {
     added: added.join(" "),
     notes: notes.join("\n"),
-    texts: files.map(({ source }) => `${Buffer.from(source)}`),
+    texts: files.map(({ source }) => Buffer.from(source).toString()),
   };
 }
 
@@ -106,9 +106,10 @@ test("added files: Java without a compiler: an unrelated class stays at home", a
     assert.equal((await read(t, { "Main.java": source, ...CLASSES })).added, expected, source);
 });
 
+const withCount = (count) => ({ compiles: async (_, files) => files.length === count });
+const using = (name) => ({ "Main.java": `import java.util.*; class Main { Object o = new ${name}(); }`, ...CLASSES });
+
 test("added files: in doubt the compiler decides, and otherwise it is not asked", async (t) => {
-  const withCount = (count) => ({ compiles: async (_, files) => files.length === count });
-  const using = (name) => ({ "Main.java": `import java.util.*; class Main { Object o = new ${name}(); }`, ...CLASSES });
   assert.equal((await read(t, using("Stack"), withCount(1))).added, "");
   assert.equal((await read(t, using("LinkedList"), withCount(2))).added, "LinkedList.java");
   assert.equal((await read(t, using("Graph"), { compiles: assert.fail })).added, "Graph.java");

@@ -4,6 +4,7 @@
  */
 import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { logRoutine } from "../../system/errors/index.ts";
 import { programLanguagesOf, type Sandbox } from "../../sandbox/browser/index.ts";
 import { withPrices } from "../../sandbox/judging/index.ts";
 import type { ProblemPage } from "../../src/api/operations/index.ts";
@@ -52,7 +53,8 @@ export function GuestRuns({ page, language }: { readonly page: ProblemPage; read
     const left = new AbortController();
     if (kits.get(page.id)?.page !== page) kits.delete(page.id);
     const attempt = (): void => {
-      getReady(page, language, left.signal).catch(() => {
+      getReady(page, language, left.signal).catch((error: unknown) => {
+        logRoutine("prepare the compiler")(error);
         if (!left.signal.aborted) timer = setTimeout(attempt, RETRY_MS);
       });
     };

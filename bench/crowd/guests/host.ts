@@ -68,12 +68,12 @@ export async function startHost(directory: string, { mbit, sandbox }: GuestOptio
   );
   const dataDirectory = path.join(directory, "data");
   const args = [
-    ...["-t", String(holder.pid), "-n", process.execPath],
-    ...(sandbox === "fake" ? ["--import", import.meta.resolve("./fake-compiler.ts")] : []),
-    ...[path.join(import.meta.dirname, "../../../bin/main.ts"), "sage", "--contest", "contest", "--json"],
-    ...["--data-dir", dataDirectory, "--guests", `${HOST}:8080`, "--sandbox", sandbox, "--slots", "7"],
-    ...["--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0", "--stop-with-input"],
-  ];
+    ["-t", String(holder.pid), "-n", process.execPath],
+    sandbox === "fake" ? ["--import", import.meta.resolve("./fake-compiler.ts")] : [],
+    [path.join(import.meta.dirname, "../../../bin/main.ts"), "sage", "--contest", "contest", "--json"],
+    ["--data-dir", dataDirectory, "--guests", `${HOST}:8080`, "--sandbox", sandbox, "--slots", "7"],
+    ["--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0", "--stop-with-input"],
+  ].flat();
   const env = { ...process.env, DIKAST_NEARBY: "off", DIKAST_INTERNET: "off" };
   const sage = spawn("nsenter", args, { cwd: directory, env, stdio: ["pipe", "pipe", "inherit"] });
   process.prependListener("exit", () => sage.kill("SIGKILL"));

@@ -3,6 +3,7 @@
  * it is used, which costs about as much as running it from the sources.
  */
 import path from "node:path";
+import { logRoutine } from "../../../system/errors/index.ts";
 import { bundleFor, runBundle } from "../bundles.cjs";
 import { cachedBundle } from "./make-bundle.ts";
 
@@ -10,5 +11,5 @@ const root = path.resolve(import.meta.dirname, "..", "..", "..");
 const name = bundleFor(process.argv.slice(2)) ?? "help";
 
 // If bundling fails, the sources either work or report the error better.
-const directory = await cachedBundle(root, name).catch(() => undefined);
+const directory = await cachedBundle(root, name).catch(logRoutine("bundle the command"));
 if (!runBundle(root, directory, name)) await import("../../main.ts");

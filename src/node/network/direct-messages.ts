@@ -1,5 +1,6 @@
 /** Drives the node's uplink (docs/internals/sending.md) with libp2p's streams and a real clock. */
 import type { Stream } from "@libp2p/interface";
+import { logRoutine } from "../../../system/errors/index.ts";
 import { decodeMessage, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
 import type { LineReport } from "../../../protocol/model/machine.ts";
 import {
@@ -218,7 +219,10 @@ export class DirectMessages {
       ping: (serial) =>
         void pingOver(outgoing.connection, WRITE_STALL_MS_MAX, this.#host.services.ping).then(
           () => confirm(serial),
-          () => this.#outgoing.close(peer, outgoing),
+          (error: unknown) => {
+            logRoutine("ping a peer")(error);
+            this.#outgoing.close(peer, outgoing);
+          },
         ),
     };
   }

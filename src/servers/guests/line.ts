@@ -109,7 +109,7 @@ export class Line {
       this.#timer = undefined;
       this.#takeTurns();
     };
-    this.#timer ??= setTimeout(wake, Math.max(1, waitMs));
+    if (this.#timer === undefined) this.#timer = setTimeout(wake, Math.max(1, waitMs));
   }
 }
 

@@ -21,7 +21,7 @@ async function joinWithKeyOf(t, earlier, invitation = {}) {
   const { home } = hallOf(t, "home");
   Object.assign(home.invitation, invitation);
   const enter = HostConnection.enter.bind(HostConnection);
-  HostConnection.enter = async (...args) => ({ ...(await enter(...args)), name: null });
+  HostConnection.enter = async (...args) => Object.assign({}, await enter(...args), { name: null });
   home.answer = () => ({ name: "Red" });
   const guest = await openGuest({ address: "home", contest, storage, checks: false });
   await guest.register("Red", null);
