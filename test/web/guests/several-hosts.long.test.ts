@@ -78,7 +78,7 @@ test("a guest keeps competing when her host dies", { skip: NO_BROWSER }, async (
   await ada.getByRole("heading", { name: "Signed in as Ada" }).waitFor();
   await ada.getByRole("button", { name: "Use another device" }).click();
   const tablet = await (await browser.newContext()).newPage();
-  await tablet.goto(codeIn(await ada.locator(".guest-code path").getAttribute("d")));
+  await tablet.goto(codeIn(await ada.locator(".guest-code path").first().getAttribute("d")));
   await tablet.getByRole("link", { name: "Submissions" }).click();
   await tablet.getByText("Accepted").waitFor({ timeout: LONG_MS });
   assert.doesNotMatch(tablet.url(), /#/, "the key does not stay in the address");
