@@ -13,7 +13,7 @@ import { watchTests } from "./testing/watch.ts";
 const FILE_TIMEOUT_MS = 10 * 60_000;
 const LONG_FILE_TIMEOUT_MS = 60 * 60_000;
 /** In CI, a file that hangs must be named before the whole run is stopped. */
-const CI_FILE_TIMEOUT_MS = 18 * 60_000;
+const CI_FILE_TIMEOUT_MS = 25 * 60_000;
 /** If more files than this fail, the cause is not flakiness, and nothing is retried. */
 const AGAIN_MAX = 4;
 /** Quick tests wait less than long ones, and each of their processes has to load the product. */

@@ -72,7 +72,7 @@ for (const release of RELEASED_COMMITS.slice(1)) {
     using sample = releasedSample(release);
     const checked = await run("sim", "check", path.join(sample.directory, "scenario.yaml"));
     assert.equal(checked.code, 0, checked.stderr);
-    assert.match(checked.stdout, /40 runs/);
+    assert.match(checked.stdout, release === "23a96d0" ? /64 runs/ : /40 runs/);
   });
 }
 

@@ -15,6 +15,8 @@ import { eventually } from "../../support/eventually.ts";
 import { writeTree } from "../../support/trees.ts";
 
 export const WAIT_MS = Number(process.env["WAIT_MS"] ?? 60_000);
+/** A start takes seconds of processor time, and a busy machine may be starting a dozen nodes. */
+const START_MS = 3 * WAIT_MS;
 export const SOURCES = { AC: "# @FAKE@ sum\n", WA: "# @FAKE@ print 0\n", CE: "# @FAKE@ reject\n" };
 const ENVIRONMENT = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0", DIKAST_RELAY: "never" };
 
@@ -99,7 +101,7 @@ export class Machine {
     let ended;
     void running.ended.then((ran) => (ended = ran));
     const line = () => running.stdout().match(new RegExp(`^\\{"type":"${type}".*\\n`, "m"))?.[0];
-    await eventually(`${args[0]} is ${type}`, () => line() !== undefined || ended !== undefined, WAIT_MS);
+    await eventually(`${args[0]} is ${type}`, () => line() !== undefined || ended !== undefined, START_MS);
     assert.ok(line(), ended?.stderr);
     const result = { ...JSON.parse(line()), running };
     this.page = result.address ?? result.page ?? this.page;
