@@ -94,7 +94,7 @@ export async function addWholeBooklet(
   const { size: sizeBytes } = await stat(join(contest, name));
   const tree = new PackageTree(contest, new Map([["", [{ name, path: name, type: "file" as const, sizeBytes }]]]), []);
   await addStatement(target, { language: "en", type: "pdf", sources: [{ tree, path: name }], origin: `../${name}` });
-  target.warn(`its statement is the whole booklet ${name}, so whoever can read this problem can read the others too`);
+  target.warn(`its statement is the whole booklet ${name}, so anyone who can read it can read the other problems`);
 }
 
 /** Replaces a folder by its remaining files if statements were taken from it. `taken` has real paths. */
