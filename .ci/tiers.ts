@@ -1,4 +1,4 @@
-/** When each test file runs. Every long file that these rules leave over is in one of CI's rotating shares. */
+/** When each test file runs. CI runs every file that does not wait for a release. */
 import { existsSync } from "node:fs";
 import { PUBLIC_DATA } from "../test/support/public-data.ts";
 
@@ -17,34 +17,6 @@ export const FOUNDATIONS: readonly string[] = [
   "test/system/",
   "test/src/node/runtime/real-contest.test.ts",
 ];
-
-/** Every `.ci/run` has these: hostile programs, secrecy, failures, stored data, and each way into the product. */
-export const CORE: readonly string[] = [
-  "test/bin/demo.long.test.ts",
-  "test/bin/node-commands.long.test.ts",
-  "test/src/classroom/operations/classes.long.test.ts",
-  "test/src/host/damage.long.test.ts",
-  "test/src/host/lost-laptop.long.test.ts",
-  "test/src/host/many-contests.long.test.ts",
-  "test/install/install.long.test.ts",
-  "test/install/newcomer.long.test.ts",
-  "test/src/node/crowds/small.long.test.ts",
-  "test/src/node/failures/failures.long.test.ts",
-  "test/src/node/failures/slow-lines.long.test.ts",
-  "test/src/node/secrecy/leaks.long.test.ts",
-  "test/released/scripts.long.test.ts",
-  "test/released/upgrade.long.test.ts",
-  "test/sandbox/hostile/wasm.long.test.ts",
-  "test/sandbox/wasm/compliance.long.test.ts",
-  "test/sim/reality.long.test.ts",
-  "test/sim/scenarios/fixed.long.test.ts",
-  "test/deployment/manifests.long.test.ts",
-  "test/web/guests/guests.long.test.ts",
-  "test/web/organizer/setup/classroom.long.test.ts",
-];
-
-/** A file that adds at most this much to a run on two cores also belongs to the core. */
-export const CHEAP_SECONDS = 5;
 
 /** Installers, emulators, other browser engines, containers and soak tests, which `npm run test:release` runs. */
 export const BEFORE_RELEASE: readonly string[] = [
@@ -66,9 +38,6 @@ export const BEFORE_RELEASE: readonly string[] = [
   "test/deployment/page.long.test.ts",
   "test/deployment/quick-tests.long.test.ts",
 ];
-
-/** The time for the core and one share on two cores. The checks, builds and quick tests need about ten minutes more. */
-export const INTEGRATION_SECONDS = 25 * 60;
 
 /** A test may be skipped if the reason that it gives matches one of these. */
 export const EXPECTED_SKIPS: readonly RegExp[] = [

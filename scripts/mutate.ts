@@ -18,7 +18,7 @@ interface Options {
   readonly skip: number;
   readonly seconds: number;
   readonly tests?: readonly string[];
-  readonly core?: true;
+  readonly long?: true;
   readonly reuse?: true;
 }
 
@@ -33,7 +33,7 @@ const command = new Command("npm run mutate --")
   .option("--skip <n>", "continue a draw after its first n mutants", wholeNumber, 0)
   .option("--seconds <n>", "start no further test file for a mutant after this much processor time", wholeNumber, 30)
   .option("--tests <part...>", "use only the test files whose path contains a part")
-  .option("--core", "use the integration tests that every CI run has, instead of the quick tests")
+  .option("--long", "use the integration tests instead of the quick tests")
   .option("--reuse", "trace only new and edited test files, if the last run had these mutants too")
   .parse();
 
@@ -42,7 +42,7 @@ for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exi
 await measure(command.args.length > 0 ? command.args : DEFAULT_SCOPE, command.opts<Options>());
 
 async function measure(targets: readonly string[], options: Options): Promise<void> {
-  const tiers = options.core ? { core: options.core } : { quick: true as const };
+  const tiers = options.long ? { long: options.long } : { quick: true as const };
   const { files } = select({ ...tiers, parts: options.tests ?? [], not: [] }, readCosts(COST_TABLE));
   const sources = [...areasOfSources()].filter(([file, area]) =>
     targets.some((target) => MUTANT_NAME.test(target) || matches({ file, area, name: "" }, target)),

@@ -24,7 +24,7 @@ process.chdir(ROOT);
 process.stdout.on("error", () => process.exit(1));
 const options = orExit(() => parseOptions(process.argv.slice(2)));
 const costs = orExit(() => readCosts(COST_TABLE));
-const { files, share, notes } = orExit(() => select(options, costs));
+const { files, notes } = orExit(() => select(options, costs));
 const report = new Report({
   isVerbose: options.verbose ?? false,
   isExpectedSkip: (reason) => !options.strict || EXPECTED_SKIPS.some((expected) => expected.test(reason)),
@@ -92,8 +92,7 @@ async function startServices(jobs: number): Promise<(() => Promise<void>) | unde
 
 function* inTime(chosen: readonly string[]): Generator<string> {
   for (const file of chosen) {
-    if (share.includes(file) && process.uptime() > (options["start-within"] ?? Infinity))
-      print(`Left out, because time ran out (refresh .ci/costs.txt): ${file}`);
+    if (process.uptime() > (options["start-within"] ?? Infinity)) print(`Left out, because time ran out: ${file}`);
     else yield file;
   }
 }

@@ -2,10 +2,10 @@
 import { existsSync, globSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { BEFORE_RELEASE, CHEAP_SECONDS, CORE, FOUNDATIONS, INTEGRATION_SECONDS } from "../../.ci/tiers.ts";
+import { BEFORE_RELEASE, FOUNDATIONS } from "../../.ci/tiers.ts";
 import { type Costs, ROOT } from "./costs.ts";
-import { nearestTestsOf, promisedTests, testsNear, uncommittedFiles } from "./priorities.ts";
-import { divide, isLong, secondsFor, shareOfCommit, slowestFirst } from "./schedule.ts";
+import { nearestTestsOf, promisedTests, recentlyChangedFiles, testsNear, uncommittedFiles } from "./priorities.ts";
+import { isLong, slowestFirst } from "./schedule.ts";
 
 export const USAGE = `Usage: npm test -- [OPTION …] [PART …]
 
@@ -19,10 +19,8 @@ or the integration tests if it has only those.
   --quick           all quick tests
   --long            the integration tests
   --release         the tests before a release
-  --core            the integration tests that every CI run has
-  --ci              the core of the integration tests, and this commit's share of the others
-  --share=N         with --ci or --long: the core and share N
-  --start-within=S  with a share: leave out its files that have not started after S seconds
+  --ci              the integration tests, beginning with those of the promises and of recent changes
+  --start-within=S  leave out, and name, the files that have not started after S seconds
   --not=PART        leave out the files whose path contains PART
   --list            print the files, and run nothing
   --isolate         share no process, evaluator or browser between files
@@ -39,7 +37,6 @@ const FLAGS = [
   "quick",
   "long",
   "release",
-  "core",
   "ci",
   "watch",
   "list",
@@ -51,7 +48,7 @@ const FLAGS = [
   "verbose",
   "help",
 ] as const;
-const NUMBERS = ["share", "start-within", "jobs"] as const;
+const NUMBERS = ["start-within", "jobs"] as const;
 
 export type Options = Readonly<
   Partial<Record<(typeof FLAGS)[number], true> & Record<(typeof NUMBERS)[number], number>> &
@@ -61,9 +58,7 @@ export type Options = Readonly<
 export interface Selection {
   /** In the order in which they start. */
   readonly files: readonly string[];
-  /** The files of the rotating share. */
-  readonly share: readonly string[];
-  /** Says which share runs, and what is left out. */
+  /** Says what is left out. */
   readonly notes: readonly string[];
 }
 
@@ -115,12 +110,9 @@ export function select(options: Options, costs: Costs): Selection {
   const all = allTests();
   const integration = all.filter((file) => isLong(file) && !BEFORE_RELEASE.includes(file));
   const hasLong = options.long ?? options.ci ?? false;
-  const hasQuick = options.quick ?? !(hasLong || options.core || options.release);
-  if (options.share !== undefined && !hasLong) throw new RangeError("--share needs --ci or --long.");
-  const rotation = options.ci || options.share !== undefined ? rotate(integration, costs, options.share) : undefined;
+  const hasQuick = options.quick ?? !(hasLong || options.release);
   const long = new Set([
-    ...(hasLong ? (rotation?.files ?? integration) : []),
-    ...(options.core ? coreOf(integration, costs) : []),
+    ...(hasLong ? integration : []),
     ...(options.release ? BEFORE_RELEASE : []),
     ...all.filter((file) => isLong(file) && options.parts.includes(file)),
     ...(hasQuick ? options.parts.flatMap((part) => onlyLongTestsAt(part, all)) : []),
@@ -134,7 +126,8 @@ export function select(options: Options, costs: Costs): Selection {
     all.filter((file) => !isLong(file) && isChosen(file)),
     costs,
   );
-  const ordered = [...Map.groupBy(quick, (file) => file.split("/")[1]).values(), slowestFirst([...long], costs)].flat();
+  const longInOrder = (options.ci ? byImportance([...long]) : [[...long]]).map((group) => slowestFirst(group, costs));
+  const ordered = [...Map.groupBy(quick, (file) => file.split("/")[1]).values(), ...longInOrder].flat();
   for (const part of options.parts) {
     if (ordered.some((file) => file.includes(part))) continue;
     const other = all.find((file) => file.includes(part));
@@ -146,7 +139,7 @@ export function select(options: Options, costs: Costs): Selection {
     .filter((file) => !options.not.some((part) => file.includes(part)));
   if (files.length === 0) throw new RangeError("No test files match these options.");
   const note = `Left out: ${leftOut.length} other quick files. CI and \`npm test -- --quick\` run them.`;
-  return { share: [], notes: leftOut.length === 0 ? [] : [note], ...rotation, files };
+  return { files, notes: leftOut.length === 0 ? [] : [note] };
 }
 
 function onlyLongTestsAt(part: string, all: readonly string[]): readonly string[] {
@@ -159,30 +152,15 @@ function outsideDefaultRun(quick: readonly string[]): readonly string[] {
   return quick.filter((file) => !chosen.some((prefix) => file.startsWith(prefix)));
 }
 
-function coreOf(integration: readonly string[], costs: Costs): readonly string[] {
-  return integration.filter((file) => CORE.includes(file) || secondsFor([file], costs) <= CHEAP_SECONDS);
+/** If a slow machine runs out of time, it leaves out the last group first. */
+function byImportance(files: readonly string[]): readonly (readonly string[])[] {
+  const promised = promisedTests();
+  const affected = testsNear(recentlyChangedFiles(), files);
+  const rankOf = (file: string): number => (affected.includes(file) ? 0 : 2) + (promised.includes(file) ? 0 : 1);
+  return [0, 1, 2, 3].map((rank) => files.filter((file) => rankOf(file) === rank));
 }
 
 function commandFor(file: string): string {
   if (BEFORE_RELEASE.includes(file)) return "npm run test:release";
   return isLong(file) ? "npm run test:long" : "npm test";
-}
-
-function rotate(integration: readonly string[], costs: Costs, wanted: number | undefined): Selection {
-  const core = coreOf(integration, costs);
-  const others = integration.filter((file) => !core.includes(file));
-  const shares = divide(others, costs, INTEGRATION_SECONDS - secondsFor(core, costs));
-  const number = wanted ?? shareOfCommit(shares.length);
-  const share = shares[number - 1];
-  if (share === undefined) throw new RangeError(`--share must be between 1 and ${shares.length}.`);
-  const files = [...core, ...share];
-  const minutes = Math.round(secondsFor(files, costs) / 60);
-  const notes = [
-    ...shares.flatMap((each, index) =>
-      each === share ? [] : each.toSorted().map((file) => `Left out, in share ${index + 1}: ${file}`),
-    ),
-    ...BEFORE_RELEASE.map((file) => `Left out, runs before a release: ${file}`),
-    `The core and share ${number} of ${shares.length} have ${files.length} files, for about ${minutes} min on two cores.`,
-  ];
-  return { files, share, notes };
 }

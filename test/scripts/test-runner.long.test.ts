@@ -12,8 +12,7 @@ const IMPORT = 'import assert from "node:assert"; import { after, beforeEach, te
 const PASSES = `${IMPORT} test("passes", () => {});`;
 
 const tiers = (foundations) => `export const FOUNDATIONS = ${JSON.stringify(foundations)},
-  CORE = ["test/core.long.test.ts"], BEFORE_RELEASE = ["test/soak.long.test.ts"],
-  CHEAP_SECONDS = 5, INTEGRATION_SECONDS = 100, EXPECTED_SKIPS = [/^expected/];`;
+  BEFORE_RELEASE = ["test/soak.long.test.ts"], EXPECTED_SKIPS = [/^expected/];`;
 
 async function project(t, files) {
   const cwd = await writeTree(await temporaryDirectory(t), {
@@ -105,24 +104,26 @@ test("test runner: a long file reports all its tests, even after a pause at its 
   );
 });
 
-test("test runner: consecutive commits run the core and every other file, and name what they leave out", async (t) => {
-  const [core, soak, ...others] = ["core", "soak", "a", "b", "c", "new"].map((name) => `test/${name}.long.test.ts`);
-  const { run, start } = await project(t, {
-    ...Object.fromEntries([core, soak, ...others].map((file) => [file, PASSES])),
-    ".ci/costs.txt": others
-      .slice(0, 3)
-      .map((file) => `${file}: 150 s processor, 150 s elapsed\n`)
-      .join(""),
-  });
+function commitAll(start, date) {
   start("git", "init");
-  const ran = [1, 2, 3].flatMap(() => {
-    start("git", "-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "--allow-empty", "-m", "a");
-    const { stdout } = run("--ci", "--list");
-    for (const file of [soak, ...others]) assert.ok(stdout.includes(file), stdout);
-    return stdout.match(/^test\/.*/gm);
+  start("git", "add", ".");
+  const author = ["-c", "user.name=a", "-c", "user.email=a@example.org"];
+  assert.equal(start("env", `GIT_COMMITTER_DATE=${date}T12:00Z`, "git", ...author, "commit", "-m", "a").status, 0);
+}
+
+test("test runner: CI: every file runs, changed and promised ones first, and it names what time cuts off", async (t) => {
+  const [soak, ...files] = ["soak", "z/changed", "promised", "a"].map((name) => `test/${name}.long.test.ts`);
+  const slow = `${PASSES} await new Promise((resolve) => setTimeout(resolve, 1000));`;
+  const { run, start, write } = await project(t, {
+    ...Object.fromEntries([soak, ...files].map((file) => [file, slow])),
+    "docs/promises.md": `Tests: \`${files[1]}\``,
+    "z/source.ts": "",
   });
-  assert.equal(ran.map(String).sort().join(), [core, core, core, ...others].map(String).sort().join());
-  assert.match(run("--ci", "--share=4").stderr, /between 1 and 3/);
+  commitAll(start, "2026-01-01");
+  write("z/source.ts", "// changed");
+  commitAll(start, "2026-02-01");
+  assert.deepEqual(run("--ci", "--list").stdout.trim().split("\n"), files);
+  assert.match(run("--ci", "--jobs=1", "--isolate", "--start-within=1").stdout, /time ran out: test\/a\.long/);
   assert.match(run("soak").stderr, /npm run test:release/);
   assert.equal(run("--lnog").status, 2);
 });
@@ -148,9 +149,7 @@ test("test runner: a plain run has the promises' tests whatever they cost, and t
     ...Object.fromEntries(["core/a", "promised", "x/other"].map((name) => [`test/${name}.test.ts`, PASSES])),
     "x/source.ts": "",
   });
-  start("git", "init");
-  start("git", "add", ".");
-  start("git", "-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "-m", "a");
+  commitAll(start, "2026-01-01");
   assert.match(run("--list").stdout, /^Left out: 1 other.*\ntest\/promised.test.ts\ntest\/core\/a.test.ts\n$/);
   write("x/source.ts", "// changed");
   assert.equal(run("--list").stdout, run("--list", "--quick").stdout);
