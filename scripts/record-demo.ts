@@ -72,7 +72,7 @@ async function film(page: Page, directory: string): Promise<void> {
 async function record(): Promise<string> {
   const directory = mkdtempSync(path.join(tmpdir(), "dikast-frames-"));
   console.log(`frames: ${directory}`);
-  const browser = await startBrowser("--disable-gpu");
+  const browser = await startBrowser();
   const demo = start(["demo", "--no-open"], {}, RUN_MS_MAX);
   try {
     const address = (): string | undefined => /this page is open: (\S+)/.exec(demo.stdout())?.[1];

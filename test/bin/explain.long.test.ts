@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { lineOf, start } from "../support/command.ts";
+import { lineOf, SHARED_EVALUATOR, start } from "../support/command.ts";
 import { dikast } from "../support/dikast.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
@@ -94,7 +94,7 @@ test("explanations in a contest whose organizer has turned checked runs off", as
   t.after(() => Promise.all(running.map(({ process: child, ended }) => (child.kill("SIGKILL"), ended))));
   const launch = (name, ...args) => {
     const all = [...args, "--web", "off", "--json", "--data-dir", path.join(cwd, name)];
-    running.push(start(all, { DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0" }, 300_000));
+    running.push(start(all, { ...SHARED_EVALUATOR, DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0" }, 300_000));
     return running.at(-1);
   };
   const run = (name, line) => dikast([...line.split(" "), "--data-dir", name], { cwd });

@@ -1,10 +1,14 @@
 /** Runs `dikast` commands as processes. */
 import { type ChildProcess, spawn } from "node:child_process";
+import { atDeadline } from "./deadline.ts";
 import { eventually } from "./eventually.ts";
 import { MAIN } from "./main.ts";
 
 /** A command that hangs fails its test instead of the whole run. */
 const RUN_MS_MAX = 120_000;
+
+/** The environment of a node that judges for real with the run's warm compilers. A file that runs alone has none. */
+export const SHARED_EVALUATOR = { DIKAST_EVALUATOR: process.env["DIKAST_TEST_EVALUATOR"] ?? "" };
 
 export interface Ran {
   readonly code: number | null;
@@ -50,10 +54,10 @@ export function start(
   let stderr = "";
   child.stdout.setEncoding("utf8").on("data", (text: string) => (stdout += text));
   child.stderr.setEncoding("utf8").on("data", (text: string) => (stderr += text));
-  const timer = setTimeout(() => child.kill("SIGKILL"), msMax);
+  const cancel = atDeadline(msMax, () => child.kill("SIGKILL"));
   const { promise, resolve } = Promise.withResolvers<Ran>();
   child.on("close", (code, signal) => {
-    clearTimeout(timer);
+    cancel();
     resolve({ code, signal, stdout, stderr, lines: jsonLines(stdout) });
   });
   return { process: child, ended: promise, stdout: () => stdout, stderr: () => stderr };

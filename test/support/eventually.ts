@@ -1,15 +1,21 @@
 /** Waits for a condition with a deadline: no sleep-and-hope, a clear message when it never holds. */
 import assert from "node:assert/strict";
+import { atDeadline, deadline } from "./deadline.ts";
+
+const PAUSE_MS = { min: 20, max: 1_000 };
 
 export async function eventually(
   what: string,
   condition: () => boolean | Promise<boolean>,
   timeoutMs = 20_000,
 ): Promise<void> {
-  const endMs = Date.now() + timeoutMs;
-  while (Date.now() < endMs) {
+  const hasPassed = deadline(timeoutMs);
+  while (!hasPassed()) {
+    const askedMs = Date.now();
     if (await condition()) return;
-    await new Promise((resolve) => setTimeout(resolve, 20));
+    // A costly question, such as a command, would otherwise take the processor from the work that it waits for.
+    const pauseMs = Math.min(PAUSE_MS.max, Math.max(PAUSE_MS.min, 4 * (Date.now() - askedMs)));
+    await new Promise((resolve) => setTimeout(resolve, pauseMs));
   }
   assert.fail(`not within ${timeoutMs} ms: ${what}`);
 }
@@ -21,16 +27,15 @@ export async function within<T>(
   timeoutMs: number,
   state: () => string = () => "",
 ): Promise<T> {
-  let timer: NodeJS.Timeout | undefined;
+  let cancel: (() => void) | undefined;
   const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(
-      () => reject(new assert.AssertionError({ message: `not within ${timeoutMs} ms: ${what} ${state()}`.trimEnd() })),
-      timeoutMs,
+    cancel = atDeadline(timeoutMs, () =>
+      reject(new assert.AssertionError({ message: `not within ${timeoutMs} ms: ${what} ${state()}`.trimEnd() })),
     );
   });
   try {
     return await Promise.race([answer, late]);
   } finally {
-    clearTimeout(timer);
+    cancel?.();
   }
 }

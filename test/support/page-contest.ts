@@ -1,7 +1,7 @@
 /** A small contest of real processes with the real sandbox, for tests of the page. */
 import path from "node:path";
 import type { TestContext } from "node:test";
-import { run, type Running, start } from "./command.ts";
+import { run, type Running, SHARED_EVALUATOR, start } from "./command.ts";
 import { temporaryDirectory } from "./directories.ts";
 import { eventually } from "./eventually.ts";
 import { type Tree, writeTree } from "./trees.ts";
@@ -123,7 +123,7 @@ export class PageContest {
   }
 
   #start(name: string, ...args: readonly string[]): void {
-    const environment = { DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0" };
+    const environment = { ...SHARED_EVALUATOR, DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0" };
     this.#running.set(name, start([...args, "--json", "--data-dir", this.directoryOf(name)], environment, 600_000));
   }
 

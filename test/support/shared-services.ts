@@ -3,6 +3,8 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { serveEvaluator } from "../../sandbox/wasm/evaluator/index.ts";
+// Built here once, or the first files would each build the command.
+import "./main.ts";
 import { NO_BROWSER, serveBrowser } from "../web/browser.ts";
 
 /** Test processes find them through the environment. Returns a function that stops them. */

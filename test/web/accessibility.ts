@@ -1,5 +1,5 @@
 /** Finds accessibility violations with axe, however minor. */
-import axe from "axe-core";
+import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 
 interface Finding {
@@ -8,11 +8,12 @@ interface Finding {
   readonly where: string;
 }
 
+const SOURCE = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
 /** Reporting passed checks and selectors would take most of the time. */
 const OPTIONS = JSON.stringify({ resultTypes: ["violations"], selectors: false, iframes: false });
 
 export async function violations(page: Page): Promise<readonly Finding[]> {
-  await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(SOURCE);
   return await page.evaluate<readonly Finding[]>(`axe.run(${OPTIONS}).then(({ violations }) => violations
     .map(({ id, impact, nodes }) => ({ id, impact, where: nodes.slice(0, 3).map(({ html }) => html.slice(0, 160)).join(" ") })))`);
 }

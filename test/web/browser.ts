@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import path from "node:path";
-import { type Browser, type BrowserServer, chromium, type Download } from "playwright-core";
+import { type Browser, type BrowserServer, chromium, type Download, type LaunchOptions } from "playwright-core";
 import { Client } from "../../src/servers/page/client-build.ts";
 
 export const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
@@ -10,7 +10,12 @@ export const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
 export const NO_BROWSER = existsSync(CHROMIUM) ? false : `there is no ${CHROMIUM}`;
 
 const LAUNCHER = process.platform === "win32" ? CHROMIUM : path.join(import.meta.dirname, "chromium");
+/** The same engine without the browser's own interface, which costs as much as the pages do. */
+const SHELL = `${CHROMIUM}-headless-shell`;
 const FLAGS = [
+  // Without a graphics card, Chromium would emulate one.
+  "--disable-gpu",
+  "--disable-software-rasterizer",
   "--no-sandbox",
   "--disable-background-networking",
   "--disable-component-update",
@@ -27,22 +32,39 @@ async function buildPage(): Promise<void> {
   await new Client(path.resolve(import.meta.dirname, "../..")).files();
 }
 
+/** Playwright's own timeout of 30 s is too short for a busy machine. */
+function patient(browser: Browser): Browser {
+  return browser.on("context", (context) => context.setDefaultTimeout(120_000));
+}
+
+function launchOptions(more: readonly string[]): LaunchOptions {
+  return { executablePath: existsSync(SHELL) ? SHELL : LAUNCHER, args: [...LOCAL_FLAGS, ...more] };
+}
+
 /** Without flags, this uses the run's browser if there is one. Closing it then closes only the caller's pages. */
 export async function startBrowser(...more: readonly string[]): Promise<Browser> {
   const shared = process.env["DIKAST_TEST_BROWSER"];
   if (shared === undefined) await buildPage();
-  if (shared !== undefined && more.length === 0) return await chromium.connect(shared);
-  return await chromium.launch({ executablePath: LAUNCHER, args: [...LOCAL_FLAGS, ...more] });
+  if (shared !== undefined && more.length === 0) return patient(await chromium.connect(shared));
+  return patient(await chromium.launch(launchOptions(more)));
+}
+
+/** For what the headless shell lacks, such as the permission to reach the local network. */
+export async function startFullBrowser(...more: readonly string[]): Promise<Browser> {
+  await buildPage();
+  return patient(await chromium.launch({ ...launchOptions(more), executablePath: LAUNCHER }));
 }
 
 export async function serveBrowser(): Promise<BrowserServer> {
   await buildPage();
-  return await chromium.launchServer({ executablePath: LAUNCHER, args: LOCAL_FLAGS, host: "127.0.0.1" });
+  return await chromium.launchServer({ ...launchOptions([]), host: "127.0.0.1" });
 }
 
 /** Starts the browser through another command, such as the one that enters a network namespace. */
 export async function startBrowserThrough(through: readonly string[], script: string): Promise<Browser> {
-  writeFileSync(script, `#!/bin/sh\nexec ${through.join(" ")} "${LAUNCHER}" "$@"\n`, { mode: 0o755 });
+  writeFileSync(script, `#!/bin/sh\nexec ${through.join(" ")} "${launchOptions([]).executablePath}" "$@"\n`, {
+    mode: 0o755,
+  });
   return await chromium.launch({ executablePath: script, args: FLAGS });
 }
 

@@ -3,12 +3,13 @@ import path from "node:path";
 import process from "node:process";
 import { connectApi } from "../../../src/api/client/index.ts";
 import { contestsIn } from "../../../src/node/config/index.ts";
-import { type Running, start } from "../../support/command.ts";
+import { type Running, SHARED_EVALUATOR, start } from "../../support/command.ts";
 import { eventually } from "../../support/eventually.ts";
 import { writeTree } from "../../support/trees.ts";
 
 export const DIKAST: string = path.join(import.meta.dirname, "..", "..", "..", "bin", "dikast.cjs");
 export const ENVIRONMENT = {
+  ...SHARED_EVALUATOR,
   DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0",
   DIKAST_RELAY: "never",
   DIKAST_WEB: "off",

@@ -4,6 +4,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { SHARED_EVALUATOR } from "../../support/command.ts";
 import { eventually, within } from "../../support/eventually.ts";
 import { dikast } from "../../support/in-process.ts";
 import { MAIN } from "../../support/main.ts";
@@ -28,6 +29,7 @@ export class Person {
       NO_COLOR: "1",
       DIKAST_DATA_DIR: path.join(cwd, name),
       DIKAST_NAME: name,
+      ...SHARED_EVALUATOR,
       DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0",
       ...Object.fromEntries(
         ["WEB", "NEARBY", "KEEP_WARM", "KEEP_AWAKE", "WARM_UP"].map((key) => [`DIKAST_${key}`, "off"]),

@@ -11,6 +11,7 @@ import { contestPath } from "../../../protocol/model/contest-path.ts";
 import { contestsIn } from "../../../src/node/config/index.ts";
 import { ask } from "../../support/ask-page.ts";
 import { start } from "../../support/command.ts";
+import { deadline } from "../../support/deadline.ts";
 import { eventually } from "../../support/eventually.ts";
 import { writeTree } from "../../support/trees.ts";
 
@@ -42,8 +43,9 @@ export function programOf(verdict, salt = "") {
 /** Waits until `read` returns something truthy, and returns that. An error counts as "not yet". */
 export async function until(what, read, waitMs = WAIT_MS) {
   let failure;
+  const hasPassed = deadline(waitMs);
   // Each attempt costs two processes some time, so the pauses grow.
-  for (let [pauseMs, endMs] = [25, Date.now() + waitMs]; Date.now() < endMs; pauseMs = Math.min(pauseMs * 2, 400)) {
+  for (let pauseMs = 25; !hasPassed(); pauseMs = Math.min(pauseMs * 2, 400)) {
     const value = await read().catch((error) => void (failure = error));
     if (value) return value;
     await delay(pauseMs);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readContest } from "../../../problems/packages/index.ts";
-import { start } from "../../support/command.ts";
+import { SHARED_EVALUATOR, start } from "../../support/command.ts";
 import { setupRig } from "./rig.ts";
 
 async function lessonWith(t, isWanted) {
@@ -27,7 +27,7 @@ test("exercises: each accepts its right solution, rejects its wrong one, and ope
     );
   const { code, stdout, stderr } = await start(
     ["contest", "check", folder, "--verify"],
-    { DIKAST_SANDBOX: "wasm" },
+    { ...SHARED_EVALUATOR, DIKAST_SANDBOX: "wasm" },
     280_000,
   ).ended;
   assert.equal(code, 0, stdout + stderr);

@@ -7,7 +7,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { command, contestFolder, freePort, guestAt, Machine, newStorage, until } from "../../src/host/machine.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
-import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { NO_BROWSER, startBrowser, startFullBrowser } from "../browser.ts";
 import { enter, newPage } from "./actions.ts";
 import { Room } from "./room.ts";
 
@@ -83,7 +83,7 @@ test("a page from a public address continues at a host in the room", { skip: NO_
   t.after(async () => await room.close());
   const [cloud, local] = [await room.serveGuests("p1"), await room.serveGuests("sage")];
   const spaces = `127.0.0.1:${new URL(cloud).port}=public,127.0.0.1:${new URL(local).port}=local`;
-  const browser = await startBrowser(`--ip-address-space-overrides=${spaces}`);
+  const browser = await startFullBrowser(`--ip-address-space-overrides=${spaces}`);
   t.after(async () => await browser.close());
   const page = await newPage(browser);
   await page.goto(cloud);

@@ -65,7 +65,7 @@ test("an exam's host fails around the end: no grade looks settled while work may
       await reach(1);
       assert.match((await until("it answers", async () => await ask("grades", {}))).warnings.join("\n"), missing);
       const page = await teacherAt(exam, "/results");
-      await page.locator("[data-kind=unheard]").getByText("closes").waitFor();
+      await page.locator("[data-kind=unheard]").getByText("closes was last heard").waitFor();
       assert.equal(await page.getByText(SETTLED).count(), 0);
       await look(page, "outage");
       assert.match((await home("grade-book", { classes: [] })).warnings.join("\n"), missing);

@@ -5,7 +5,7 @@ import path from "node:path";
 import type { TestContext } from "node:test";
 import type { BrowserContextOptions, Page } from "playwright-core";
 import { readZip, SUBMISSION_ZIP } from "../../../../problems/packages/archive/index.ts";
-import { lineOf, type Running, start } from "../../../support/command.ts";
+import { lineOf, type Running, SHARED_EVALUATOR, start } from "../../../support/command.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { violations } from "../../accessibility.ts";
 import { startBrowser } from "../../browser.ts";
@@ -15,7 +15,9 @@ import { SETTLED } from "../../pictures.ts";
 const LONG_MS = Number(process.env["WAIT_MS"] ?? 90_000);
 
 /** How the laptop starts dikast. test/deployment/ puts a Windows laptop here. */
-export const laptop = { start };
+export const laptop = {
+  start: (args, environment, msMax) => start(args, { ...SHARED_EVALUATOR, ...environment }, msMax),
+};
 
 export async function openLaptop(t: TestContext) {
   const directory = await temporaryDirectory(t);

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { lineOf, start } from "../../../support/command.ts";
+import { lineOf, SHARED_EVALUATOR, start } from "../../../support/command.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { NO_BROWSER, startBrowser } from "../../browser.ts";
 import { User } from "../user.ts";
@@ -26,7 +26,7 @@ test("setup: a contest of real packages, with the real sandbox", { skip: NO_BROW
   const directory = await temporaryDirectory(t);
   const firstPage = async (name: string): Promise<string> => {
     const flags = ["web", "--no-open", "--json", "--data-dir", path.join(directory, name)];
-    const dikast = start(flags, { DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0" }, LONG_MS);
+    const dikast = start(flags, { ...SHARED_EVALUATOR, DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0" }, LONG_MS);
     t.after(async () => {
       dikast.process.kill("SIGINT");
       await dikast.ended;
