@@ -22,6 +22,8 @@ export const FOUNDATIONS: readonly string[] = [
 export const BEFORE_RELEASE: readonly string[] = [
   ...["busy", "compliance", "contest", "hostile", "lifetime"].map((name) => `test/sandbox/docker/${name}.long.test.ts`),
   "test/web/sandbox/other-engines.long.test.ts",
+  "test/web/engines/engines.long.test.ts",
+  "test/sandbox/wasm/evaluator/stability.long.test.ts",
   "test/deployment/windows.long.test.ts",
   "test/sim/mutants/mutants.long.test.ts",
   "test/sim/proving/coverage.long.test.ts",

@@ -3,16 +3,15 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
+import { MAIN } from "../support/main.ts";
 import { publicData } from "../support/public-data.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { assembleContest, PASS_FAIL_PACKAGES } from "../support/real-packages.ts";
 import { writeTree } from "../support/trees.ts";
 import { PUBLIC_PACKAGES } from "./public-packages.ts";
 
-const ROOT = join(import.meta.dirname, "../..");
-
 function verify(folder: string): readonly Readonly<Record<string, unknown>>[] {
-  const args = [join(ROOT, "bin/main.ts"), "verify", folder, "--json"];
+  const args = [MAIN, "verify", folder, "--json"];
   const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8", timeout: 900_000 });
   const lines = stdout
     .trim()

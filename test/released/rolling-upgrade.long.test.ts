@@ -5,7 +5,8 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writ
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { after, before, test } from "node:test";
-import { lineOf, run, start } from "../support/command.ts";
+import { lineOf, SHARED_EVALUATOR, start } from "../support/command.ts";
+import { run } from "../support/in-process.ts";
 import { eventually } from "../support/eventually.ts";
 import { SHIPPED_FOLDERS } from "../../scripts/sources.ts";
 import { MAIN } from "../support/main.ts";
@@ -77,7 +78,8 @@ async function contestOf(t, name, main, next = NEXT) {
   const at = (who) => ["--data-dir", file(name, who)];
   const launch = async (who, args, program) => {
     await stop(nodes.get(who));
-    nodes.set(who, start([...args, ...at(who), ...LOCAL], {}, 5 * WAIT_MS, [], program));
+    const environment = program === MAIN ? SHARED_EVALUATOR : {};
+    nodes.set(who, start([...args, ...at(who), ...LOCAL], environment, 5 * WAIT_MS, [], program));
     started.push(nodes.get(who));
     const ready = await lineOf(nodes.get(who), "ready", WAIT_MS);
     ids.set(ready.node, who);

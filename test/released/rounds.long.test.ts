@@ -5,15 +5,23 @@ import path from "node:path";
 import { test } from "node:test";
 import { lineOf, start } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
+import { freePort } from "../support/ports.ts";
 import { releasedSample } from "../support/released.ts";
 
 const LOCAL = ["--web", "off", "--sandbox", "fake", "--listen", "/ip4/127.0.0.1/tcp/0"];
-/** The stored rounds post to this address. */
-const FORUM = new URL("http://127.0.0.1:25033");
+const FORUM = new URL(`http://127.0.0.1:${await freePort()}`);
+/** The stored rounds post to port 25033, which another process may hold. */
+const FORWARD = `import { Socket } from "node:net";
+const { connect } = Socket.prototype;
+Socket.prototype.connect = function (...given) {
+  const [options] = given.flat();
+  if (Number(options.port) === 25033) options.port = ${FORUM.port};
+  return connect.apply(this, given);
+};`;
 /** Every process runs on the day before the announced round, whatever today's date is. */
 const OFFSET_MS = Date.parse("2027-11-30T12:00Z") - Date.now();
 const CLOCK = `const now = Date.now; Date.now = () => now() + ${OFFSET_MS};`;
-const ENVIRONMENT = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(CLOCK)}` };
+const ENVIRONMENT = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(FORWARD + CLOCK)}` };
 
 const served = async (name: string) => await (await fetch(new URL(name, FORUM))).text();
 

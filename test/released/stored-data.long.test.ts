@@ -5,7 +5,8 @@ import path from "node:path";
 import { test } from "node:test";
 import { parse } from "csv-parse/sync";
 import { parseInvite } from "../../src/node/config/index.ts";
-import { lineOf, run, start } from "../support/command.ts";
+import { lineOf, start } from "../support/command.ts";
+import { run } from "../support/in-process.ts";
 import { eventually } from "../support/eventually.ts";
 import { RELEASED_COMMITS, releasedSample } from "../support/released.ts";
 

@@ -1,7 +1,8 @@
 /** A small contest of real processes with the real sandbox, for tests of the page. */
 import path from "node:path";
 import type { TestContext } from "node:test";
-import { run, type Running, SHARED_EVALUATOR, start } from "./command.ts";
+import { type Running, SHARED_EVALUATOR, start } from "./command.ts";
+import { run } from "./in-process.ts";
 import { temporaryDirectory } from "./directories.ts";
 import { eventually } from "./eventually.ts";
 import { type Tree, writeTree } from "./trees.ts";

@@ -3,6 +3,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { atDeadline } from "../../support/deadline.ts";
 
 export const SCRIPTS = globSync("*/*.sh", { cwd: import.meta.dirname }).sort();
 export const recordOf = (script: string) => path.join(import.meta.dirname, script.replace(/\.sh$/, ".json"));
@@ -45,9 +46,9 @@ export async function runScript(script: string, main: string, hasTerminal: boole
       output += piece;
       if (QUESTION.test(output)) abort("waits for an answer");
     });
-  const timer = setTimeout(() => abort("did not end"), TIMEOUT_MS);
+  const cancel = atDeadline(TIMEOUT_MS, () => abort("did not end"));
   const code = await new Promise<number | null>((resolve) => child.on("close", resolve));
-  clearTimeout(timer);
+  cancel();
   try {
     if (failure === undefined && code === 0) return describeFiles(path.join(work, "out"));
     const logs = globSync("*.log", { cwd: work }).map(

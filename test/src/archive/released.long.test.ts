@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { lineOf, run, start } from "../../support/command.ts";
+import { lineOf, SHARED_EVALUATOR, start } from "../../support/command.ts";
+import { run } from "../../support/in-process.ts";
 import { eventually } from "../../support/eventually.ts";
 import { RELEASED_COMMITS, RELEASES, releasedSample } from "../../support/released.ts";
 
@@ -34,11 +35,11 @@ for (const release of RELEASED_COMMITS) {
     const at = (name: string) => ["--data-dir", path.join(sample.directory, name), "--json"];
     // Other test files start copies of the same nodes, which would connect to a sage on the sample's own port.
     const local = ["--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0"];
-    const nodes = [start(["sage", ...at("sage"), ...local], {}, 240_000)];
+    const nodes = [start(["sage", ...at("sage"), ...local], SHARED_EVALUATOR, 240_000)];
     try {
       const { invite } = await lineOf(nodes[0], "ready");
       for (const name of ["ada", "bob", "cleo"])
-        nodes.push(start(["join", invite, ...at(name), ...local], {}, 240_000));
+        nodes.push(start(["join", invite, ...at(name), ...local], SHARED_EVALUATOR, 240_000));
       for (const node of nodes) await lineOf(node, "ready");
       const source = path.join(sample.directory, "wrong.py");
       await writeFile(source, "print(-1)\n");

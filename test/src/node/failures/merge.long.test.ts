@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { COUNCIL_LEAD_MS } from "../../../../protocol/result/times.ts";
-import { run } from "../../../support/command.ts";
+import { run } from "../../../support/in-process.ts";
 import { until } from "../../../internet/contest.ts";
 import { CANNOT_SPLIT, NODES, openSplitContest, RIGHT, WRONG } from "./split-contest.ts";
 

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { ask } from "../../../../bin/support/api.ts";
-import { run } from "../../../support/command.ts";
+import { run } from "../../../support/in-process.ts";
 import { ContestNetwork } from "../../../support/contest-network.ts";
 import { hostsMissing, TestHosts } from "../../../support/test-hosts.ts";
 import { until } from "../../../internet/contest.ts";

@@ -4,7 +4,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { openSealed } from "../../../../src/node/packing/index.ts";
 import { serveApi } from "../../../../src/servers/socket/index.ts";
-import { run } from "../../../support/command.ts";
+import { run } from "../../../support/in-process.ts";
 import { problemFiles, RIGHT, startContest, WRONG } from "./contest.ts";
 import { snoop } from "./snoop.ts";
 
