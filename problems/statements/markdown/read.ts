@@ -14,6 +14,7 @@ import type { SamplePlaces } from "../sample-places.ts";
 import { decodePath, PLACEHOLDER_TAG, sanitize, widthOf } from "../sanitize.ts";
 import { reportRawMarkup } from "../raw-markup.ts";
 import { type Words, wordsOf } from "../words.ts";
+import { comments, emptyComments } from "./comments.ts";
 import { formulas, type WriteFormula } from "./formulas.ts";
 import { latexPieces, readPiece } from "./latex.ts";
 import { samplePlaces } from "./samples.ts";
@@ -31,14 +32,19 @@ export interface Surroundings {
   readonly words?: Words;
 }
 
-/** Rendering and removing comments use the same parser, so they agree on where formulas and LaTeX are. */
+/** Rendering and removing comments use the same parser, so they agree on where code, formulas and LaTeX are. */
 export function markdownParser(writeFormula: WriteFormula = () => ""): Parser {
   const markdown = new MarkdownIt({ html: false, linkify: false, typographer: false, maxNesting: NESTING_MAX });
   markdown.use(footnote);
   formulas(markdown, writeFormula);
   latexPieces(markdown);
   tags(markdown);
+  comments(markdown);
   return markdown;
+}
+
+export function withoutMarkdownComments(text: string): string {
+  return emptyComments(text, markdownParser(), CHARACTERS_MAX);
 }
 
 export function readMarkdown(source: string, { images, samples, budget, words = wordsOf("en") }: Surroundings): Html[] {
@@ -98,9 +104,10 @@ export function readMarkdown(source: string, { images, samples, budget, words = 
   rules["footnote_block_close"] = () => "</ol></section>";
   rules["footnote_open"] = () => "<li>";
   rules["footnote_close"] = () => "</li>";
-  if (source.length > CHARACTERS_MAX)
+  const text = withoutMarkdownComments(source);
+  if (text.length > CHARACTERS_MAX)
     budget.warn(`only the first ${CHARACTERS_MAX} characters of the statement are shown`);
-  const html = markdown.render(protectTableCells(source.slice(0, CHARACTERS_MAX).toWellFormed(), budget));
+  const html = markdown.render(protectTableCells(text.slice(0, CHARACTERS_MAX).toWellFormed(), budget));
   const nodes = sanitize(html, { images, budget, placeholder: (index, children) => builders[index]?.(children) ?? [] });
   return [...nodes, ...latex.footnotes()];
 }

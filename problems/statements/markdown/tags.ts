@@ -7,7 +7,6 @@ import { isKnownTag } from "../sanitize.ts";
 
 const TAG =
   /^<\/?([a-z][a-z0-9]{0,9})(?:\s+[a-z-]{1,20}(?:\s*=\s*(?:"[^"<>]*"|'[^'<>]*'|[^\s"'=<>`]{1,500}))?){0,12}\s*\/?>/i;
-const COMMENT = /^<!--[^]{0,2000}?-->/;
 const BLOCK = /^<\/?(?:table|thead|tbody|tfoot|tr|td|th|caption|div|center|p|pre|[uod]l|li|d[td]|details|figure)\b/i;
 /** Pandoc's `![map](map.png){width=50%}`. */
 const ATTRIBUTES = /^\{([^{}]{1,200})\}/;
@@ -17,10 +16,9 @@ export function tags(markdown: MarkdownIt): void {
     if (state.src[state.pos] !== "<") return false;
     const rest = state.src.slice(state.pos, state.posMax);
     const [tag, name = ""] = TAG.exec(rest) ?? [];
-    const html = isKnownTag(name.toLowerCase()) ? tag : COMMENT.exec(rest)?.[0];
-    if (html === undefined) return false;
-    if (!silent) state.push("html_inline", "", 0).content = html;
-    state.pos += html.length;
+    if (tag === undefined || !isKnownTag(name.toLowerCase())) return false;
+    if (!silent) state.push("html_inline", "", 0).content = tag;
+    state.pos += tag.length;
     return true;
   });
   // The content of `<pre>` is not Markdown.

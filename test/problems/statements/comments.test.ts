@@ -55,6 +55,27 @@ for (const [type, text, expected = text] of [
 
 const tex = String.raw;
 
+test("comments: Markdown hands out exactly the comments that it shows", () => {
+  const comments = ["<!-- note -->", "<!-- a\n\nnote -->", `<!-- ${"a ".repeat(2000)}note -->`];
+  const places = [
+    "@",
+    "a @ b",
+    "`@`",
+    "\\@",
+    "\\\\@",
+    "<div>\n~~~\n@\n~~~",
+    "> @",
+    "a|b\n-|-\n`c|@`|d",
+    "[^unused]: @",
+  ];
+  for (const text of places.flatMap((place) => comments.map((comment) => place.replace("@", comment)))) {
+    const [cleaned] = withoutComments([{ type: "md", text }]);
+    const { html } = statement({ "statement/problem.md": text });
+    assert.equal(statement({ "statement/problem.md": cleaned }).html, html);
+    assert.equal(cleaned.includes("note"), html.includes("note"), text.slice(0, 40));
+  }
+});
+
 test("comments: a preamble loses its notes however it begins", () => {
   for (const withKeywords of [
     (words) => tex`\input{../header}\keywords{${words}}\begin {document}Add.\end{document}`,
