@@ -90,6 +90,7 @@ function elementText(element: Element, before: Tree | undefined, context: Contex
   const { tag, attributes, children } = element;
   if (tag === "br") return "\n";
   if (tag === "math") return inlineFormula(element);
+  if (tag === "svg") return figureText("", "", context);
   if (tag === "img") return figureText(attributes["src"] ?? "", attributes["alt"] ?? "", context);
   if (attributes["data-pdf"] !== undefined) return figureText(attributes["data-pdf"], textIn(element), context);
   if ((tag === "code" || tag === "kbd") && context.spaces === "collapsed") {

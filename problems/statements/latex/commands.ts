@@ -6,6 +6,7 @@ import type { LatexParser, Terminators } from "./parser.ts";
 import { imageAttributes, share, widthAttributes } from "./sizes.ts";
 import { CONDITION } from "./tokens.ts";
 import { checkListingOptions } from "./verbatim.ts";
+import { styleDefinition } from "./tikz/picture.ts";
 
 type Command = (latex: LatexParser, until: Terminators) => Html[];
 
@@ -22,7 +23,7 @@ export const IGNORED: Readonly<Record<string, number>> = {
   ...counted(
     1,
     `vspace usepackage pagestyle thispagestyle needspace enlargethispage pagenumbering stepcounter refstepcounter hyphenation
-    phantom hphantom vphantom linespread usetikzlibrary tikzset pgfplotsset captionsetup author date setlist columncolor newlength newcounter
+    phantom hphantom vphantom linespread usetikzlibrary pgfplotsset captionsetup author date setlist columncolor newlength newcounter
     geometry hypersetup setstretch selectlanguage urlstyle`,
   ),
   ...counted(2, "setlength addtolength fontsize lstdefinestyle"),
@@ -177,6 +178,14 @@ const structure: Readonly<Record<string, Command>> = {
   char: (latex) => character(latex, latex.reader.match(/(?:`\\?.|"[\dA-F]{1,4}|'?\d{1,5}) ?/y)?.trim() ?? ""),
   xspace: (latex) => (/[\p{L}\d$(\\]/u.test(latex.reader.peek()) ? [" "] : []),
   lstset: (latex) => (checkListingOptions(latex.reader.argument(), latex.budget), []),
+  tikzset: (latex) => {
+    latex.drawingKeys += `,${latex.reader.argument()}`;
+    return [];
+  },
+  tikzstyle: (latex) => {
+    latex.drawingKeys += `,${styleDefinition(latex.reader)}`;
+    return [];
+  },
   cellcolor: (latex) => {
     latex.reader.option();
     latex.reader.argument();

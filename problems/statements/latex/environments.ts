@@ -4,6 +4,8 @@ import { SIZES } from "./commands.ts";
 import type { LatexParser, Terminators } from "./parser.ts";
 import { share, widthAttributes } from "./sizes.ts";
 import { columnsOf, tabular } from "./tabular.ts";
+import { tikzPicture } from "./tikz/picture.ts";
+import { UnsupportedDrawing } from "./tikz/values.ts";
 
 type Environment = (latex: LatexParser, name: string, until: Terminators) => Html[];
 
@@ -166,10 +168,24 @@ function table(before: (latex: LatexParser) => void): Environment {
   };
 }
 
+const MISSING_DRAWING = element("span", ["[…]"], { class: "missing-image" });
+
 const drawing: Environment = (latex, name) => {
   raw(latex, name);
-  latex.budget.warn("a drawing made of LaTeX commands (such as TikZ) cannot be shown");
-  return [element("span", ["[…]"], { class: "missing-image" })];
+  latex.budget.warn(`\\begin{${name}} is a drawing that cannot be shown; include it as an image`);
+  return [MISSING_DRAWING];
+};
+
+const tikz: Environment = (latex, name) => {
+  try {
+    return [tikzPicture(raw(latex, name), latex)];
+  } catch (error) {
+    if (!(error instanceof UnsupportedDrawing)) throw error;
+    latex.budget.warn(
+      `a TikZ drawing is not shown, because "${error.message}" is not supported; include it as an image`,
+    );
+    return [MISSING_DRAWING];
+  }
 };
 
 export const environments: Readonly<Record<string, Environment>> = {
@@ -200,7 +216,7 @@ export const environments: Readonly<Record<string, Environment>> = {
   Explanation: titled(({ words }) => words.explanation),
   Notes: titled(({ words }) => words.notes),
   Scoring: titled(({ words }) => words.scoring),
-  tikzpicture: drawing,
+  tikzpicture: tikz,
   picture: drawing,
   asy: drawing,
   ...Object.fromEntries(

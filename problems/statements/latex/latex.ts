@@ -63,6 +63,7 @@ export class Latex implements LatexParser {
   readonly marks: number[] = [];
   item: number | undefined;
   lastItem = 0;
+  drawingKeys = "";
   title: readonly Html[] = [];
   /** Labels that wait for the number of the figure around them. */
   labels: string[] = [];

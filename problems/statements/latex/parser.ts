@@ -33,6 +33,8 @@ export interface LatexParser {
   item: number | undefined;
   /** The last number of the previous numbered list, for `[resume]`. */
   lastItem: number;
+  /** The options that `\tikzset` has given to all later drawings. */
+  drawingKeys: string;
   title: readonly Html[];
   /** Labels that wait for the number of the figure around them. */
   labels: string[];

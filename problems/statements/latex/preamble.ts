@@ -5,6 +5,7 @@ import { definedIn, withoutLatexComments } from "./comments.ts";
 import { environments } from "./environments.ts";
 import { Macros } from "./macros.ts";
 import { Reader } from "./reader.ts";
+import { styleDefinition } from "./tikz/picture.ts";
 import { commandsIn, CONDITION } from "./tokens.ts";
 
 /** Pandoc fills in a template's `$title$` or `$for(rows)$`, which would pass for a formula here. */
@@ -13,13 +14,14 @@ const TEMPLATE_VARIABLE = /\$[a-z][\w.()-]{1,100}\$/;
 /** A macro whose meaning is uncertain is left out, so that rendering reports it. */
 export function definitionsFor(statement: string, preambles: readonly string[]): string[] {
   const sources = withoutLatexComments(preambles).map((text) => ({
-    macros: macrosIn(text),
+    ...macrosIn(text),
     isTemplate: text.includes("$body$"),
   }));
   const own = new Set(definedIn(statement));
   const presets = new Macros(new Budget());
   const needed = new Set(commandsIn(statement));
-  const definitions: string[] = [];
+  const styles = needed.has("begin tikzpicture") ? sources.flatMap(({ drawingKeys }) => drawingKeys) : [];
+  const definitions = styles.map((keys) => `\\tikzset{${keys}}`);
   for (const name of needed) {
     if (isBuiltIn(name) || own.has(name.replace("begin ", ""))) continue;
     const meanings = sources.flatMap(({ macros, isTemplate }) => {
@@ -42,10 +44,11 @@ function isBuiltIn(name: string): boolean {
 }
 
 /** Skips the definitions inside a group, and those under a condition that only TeX can decide. */
-function macrosIn(preamble: string): Macros {
+function macrosIn(preamble: string): { readonly macros: Macros; readonly drawingKeys: readonly string[] } {
   const budget = new Budget();
   const [macros, uncertain] = [new Macros(budget), new Macros(budget)];
   const reader = new Reader(preamble, budget);
+  const drawingKeys: string[] = [];
   const conditions: string[] = [];
   while (reader.peek() !== "") {
     if (reader.peek() === "{") {
@@ -61,6 +64,8 @@ function macrosIn(preamble: string): Macros {
     reader.push(token.operands);
     const isCertain = conditions.length < 10 && conditions.every((name) => name === "iftrue" || name === "iffalse");
     (isCertain ? macros : uncertain).define(token.name, reader);
+    if (isCertain && token.name === "tikzset") drawingKeys.push(reader.argument());
+    if (isCertain && token.name === "tikzstyle") drawingKeys.push(styleDefinition(reader));
   }
-  return macros;
+  return { macros, drawingKeys };
 }

@@ -47,7 +47,7 @@ test("latex: the title comes from olymp.sty's header or from \\problemtitle", ()
   }
 });
 
-test("latex: a TikZ drawing is left out with a warning", () => {
+test("latex: an empty TikZ drawing is left out with a warning", () => {
   const { html, warnings } = statement({ "statement/problem.en.tex": tex`\begin{tikzpicture}\draw;\end{tikzpicture}` });
   assert.doesNotMatch(html, /draw/);
   assert.match(warnings.join(), /TikZ/);
