@@ -11,6 +11,7 @@ import { spawnSync } from "node:child_process";
 import { chmodSync, cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
+import { build } from "esbuild";
 import { bundleDependencies } from "./bundle-dependencies.ts";
 import { packCompiler } from "./pack-compiler.ts";
 import { makeBundle } from "../bin/launch/checkout/make-bundle.ts";
@@ -61,6 +62,17 @@ const unsupported = [path.join(DIST, "web"), path.join(DIST, "web", "static")].f
 if (unsupported.length > 0) throw new Error(`the oldest supported browsers lack: ${unsupported.join("; ")}`);
 
 writeFileSync(path.join(DIST, WORKER_SCRIPT), await workerScript());
+
+// The import needs only a small part of pdfjs-dist, and not its native canvas.
+const pdfWorker = path.join("problems", "packages", "import", "pdf", "worker");
+await build({
+  entryPoints: [path.join(ROOT, `${pdfWorker}.ts`)],
+  outfile: path.join(DIST, `${pdfWorker}.js`),
+  bundle: true,
+  minify: true,
+  format: "esm",
+  platform: "node",
+});
 
 const headers = path.join(CHECKOUT_ONLY, "prebuild-header.ts");
 const precompiled = spawnSync(process.execPath, [headers, DIST], { cwd: ROOT, stdio: "inherit" });

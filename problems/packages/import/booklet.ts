@@ -1,5 +1,5 @@
 /** Statements that a contest keeps together, outside its problems' folders. */
-import { readdir, realpath, stat } from "node:fs/promises";
+import { readdir, realpath } from "node:fs/promises";
 import { basename, dirname, join, posix } from "node:path";
 import { ifError } from "../../../system/errors/index.ts";
 import { STATEMENT_BYTES_MAX } from "../bounds.ts";
@@ -13,11 +13,9 @@ import {
 import { listed } from "../leftovers.ts";
 import { sharedLatexIn } from "../preambles.ts";
 import { howToChoose } from "../statement-names.ts";
-import { PackageTree, scanPackage } from "../tree.ts";
+import { type PackageTree, scanPackage } from "../tree.ts";
 
 const FOLDER = /^(?:statements?|tex|latex|booklet)$/i;
-/** `main.pdf` and `booklet.pdf` may contain the solutions. */
-const ALL_STATEMENTS = /^(?:statements?|problems|problem[-_ ]?set)\.pdf$/i;
 /** No PDF with a page is this short. */
 const PLACEHOLDER_BYTES_MAX = 100;
 /** The parts that may follow `statement.tex`, with their headings. */
@@ -71,30 +69,6 @@ export async function addBookletStatement(target: DocumentTarget, home: string):
 export function isPlaceholder(content: Content | undefined): boolean {
   if (content === undefined || !isSourceFile(content)) return false;
   return content.path.endsWith(".pdf") && content.tree.sizeOf(content.path) <= PLACEHOLDER_BYTES_MAX;
-}
-
-/** Takes the PDF of all statements beside the problem `home`, in place of the package's `placeholders`. */
-export async function addWholeBooklet(
-  target: DocumentTarget,
-  home: string,
-  placeholders: readonly string[],
-): Promise<void> {
-  const contest = await realpath(dirname(home));
-  const pdfs = (await readdir(contest, { withFileTypes: true }))
-    .filter((entry) => entry.isFile() && /\.pdf$/i.test(entry.name))
-    .map(({ name }) => name);
-  if (pdfs.length === 0) return;
-  const [name, rival] = pdfs.filter((each) => ALL_STATEMENTS.test(each));
-  if (name === undefined || rival !== undefined)
-    return target.warn(
-      `no booklet is handed out, because it could contain solutions (found ${listed(pdfs)}); to use one as the statement, call it problems.pdf, move any others away and import again`,
-    );
-  for (const path of placeholders) target.files.delete(path);
-  target.statementSources.length = 0;
-  const { size: sizeBytes } = await stat(join(contest, name));
-  const tree = new PackageTree(contest, new Map([["", [{ name, path: name, type: "file" as const, sizeBytes }]]]), []);
-  await addStatement(target, { language: "en", type: "pdf", sources: [{ tree, path: name }], origin: `../${name}` });
-  target.warn(`its statement is the whole booklet ${name}, so anyone who can read it can read the other problems`);
 }
 
 /** Replaces a folder by its remaining files if statements were taken from it. `taken` has real paths. */

@@ -1,7 +1,7 @@
 /** Compares a problem's limits with those that its statement or its LaTeX booklet prints in English. */
 import type { ProblemSummary } from "../../../protocol/model/problem-summary.ts";
 
-type Limits = Pick<ProblemSummary, "timeMs" | "memoryMiB">;
+export type Limits = Pick<ProblemSummary, "timeMs" | "memoryMiB">;
 
 const TIME =
   /time limit(?: per test)?[^\w.]{1,12}(\d{1,6}(?:[.,]\d{1,2})?)[\s$~]{0,3}(ms|milliseconds?|s|secs?|seconds?)\b/i;

@@ -13,11 +13,11 @@ import type { AddedProblem } from "../listing.ts";
 import type { ProblemPackage } from "../model.ts";
 import { readPackage } from "../package.ts";
 import { importPolygon, PolygonError } from "../polygon/index.ts";
-import { scanPackage } from "../tree.ts";
+import { type PackageTree, scanPackage } from "../tree.ts";
 import { accountForFiles, HOUSEKEEPING, isIrrelevant } from "../leftovers.ts";
 import { isSourceFile } from "../imported-statements.ts";
 import { usedBy } from "./accounting.ts";
-import { addBookletStatement, addWholeBooklet, isPlaceholder, notTaken } from "./booklet.ts";
+import { addBookletStatement, isPlaceholder, notTaken } from "./booklet.ts";
 import { CMS_FILES, readCms } from "./cms.ts";
 import { DMOJ_FILES, readDmoj } from "./dmoj.ts";
 import { Draft, pathOf } from "./draft.ts";
@@ -26,6 +26,7 @@ import { readFps } from "./fps.ts";
 import { PlannedTests } from "./generated.ts";
 import { HYDRO_FILES, readHydro } from "./hydro.ts";
 import { asContest } from "./order.ts";
+import { Booklets } from "./pdf/booklets.ts";
 import { ATTACHMENTS, PLAIN_FILES, readPlain } from "./plain.ts";
 import { checkPlausibility } from "./plausibility.ts";
 import { promoteExamples } from "./samples.ts";
@@ -108,7 +109,9 @@ export async function findProblems(
   if (info === undefined) throw new ImportError("DIKAST_PACKAGE_MISSING", `${source} does not exist`);
   const search = new Search(await realpath(work), ignore, generation);
   const place = { path: source, shown: info.isDirectory() ? "" : basename(source), depth: 0 };
-  await (info.isDirectory() ? search.folder(place, name) : search.file(place));
+  await (info.isDirectory() ? search.folder(place, name) : search.file(place)).finally(
+    async () => await search.booklets.close(),
+  );
   if (search.problems.length > 0) return search;
   const formats = "Kattis, ICPC, DOMjudge, Polygon, CMS, TPS, DMOJ, Hydro or FPS";
   const expected = `expected tests such as 1.in and 1.out, or a package from ${formats}`;
@@ -131,6 +134,7 @@ class Search implements Found {
   readonly problems: FoundProblem[] = [];
   readonly leftOut: ImportError[] = [];
   readonly unused: string[] = [];
+  readonly booklets = new Booklets();
   contest: string | undefined;
   /** The original folder of each problem, by its `source`. */
   readonly #homes = new Map<string, string>();
@@ -265,21 +269,28 @@ class Search implements Found {
     this.#homes.set(origin.source, home);
     const draft = new Draft(id, this.#ignored);
     draft.home = resolve(home);
-    const completeStatement = async (paths: readonly string[]): Promise<void> => {
+    const completeStatement = async (paths: readonly string[], unconverted?: PackageTree): Promise<void> => {
       // The folder around the source is no part of it.
       if (depth === 0) return;
       const own = statementFiles(paths).map((each) => each.path);
-      if (!own.every((each) => isPlaceholder(draft.files.get(each)))) return;
       const before = draft.read.length;
       if (own.length === 0) await addBookletStatement(draft, home);
-      if (draft.read.length === before) await addWholeBooklet(draft, home, own);
       for (const file of draft.read.slice(before).filter(isSourceFile))
         this.#taken.add(join(file.tree.directory, file.path));
+      if (draft.read.length > before) return;
+      if (unconverted !== undefined) await this.booklets.completePackage(draft, home, unconverted, own.length > 0);
+      else if (own.every((each) => isPlaceholder(draft.files.get(each))))
+        await this.booklets.completeDraft(draft, home, own);
+      for (const file of this.booklets.used) this.#taken.add(file);
     };
     if (format.type === "package") {
       // Reading the package reports this error.
       const own = await scanPackage(path).catch(ifError(["PackageError"]));
-      if (own !== undefined) await completeStatement(own.below("").map((entry) => entry.path));
+      if (own !== undefined)
+        await completeStatement(
+          own.below("").map((entry) => entry.path),
+          own,
+        );
       const directory = own === undefined ? path : await selfContained(own, draft, async () => await this.#newFolder());
       const { warnings, statementSources } = draft;
       return await this.#package(

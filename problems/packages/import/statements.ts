@@ -10,6 +10,7 @@ import { EDITORIAL_NAME, statementsIn } from "../statement-names.ts";
 import { titleOf } from "../statements.ts";
 import { type PackageTree, scanPackage } from "../tree.ts";
 import type { Draft } from "./draft.ts";
+import { CALLED_STATEMENTS } from "./pdf/booklets.ts";
 import { printedLimitConflicts } from "./printed-limits.ts";
 import { withoutSamples } from "./samples.ts";
 import { summaryOf } from "./summary.ts";
@@ -67,6 +68,9 @@ export async function doubtsAbout(read: ProblemPackage): Promise<string[]> {
     )
       doubts.push(formatWarning({ ...position, message }));
   });
+  // CMS has no attachments for a whole contest, so juries attach their booklet to its first problem.
+  for (const { path } of tree.list("attachments").filter(({ name }) => CALLED_STATEMENTS.test(name)))
+    doubts.push(`${path} is handed out, and may be the whole booklet; remove it unless everyone may read all problems`);
   for (const { file, type, language, name } of read.statements) {
     const text = type === "pdf" ? "" : ((await textOf(tree, file)) ?? "");
     doubts.push(...printedLimitConflicts(file, text, summaryOf(read, undefined)));

@@ -253,20 +253,6 @@ test("import: a statement with another title than its package is named", async (
   assert.match(warnings, /the title "Total", but "Sum"/);
 });
 
-test("import: a booklet stands in for a missing statement only if its name says what it is", async (t) => {
-  for (const problem of [PACKAGE, { ...CMS, "statement/statement.pdf": "none" }])
-    for (const [name, isUsed] of [
-      ["Statement.pdf", true],
-      ["main.pdf", false],
-    ]) {
-      const { directory, warnings, unused } = await importTree(t, { ...below("a", problem), [name]: "%PDF- ALL" });
-      const { all } = await handedOut(await readContest(directory));
-      assert.deepEqual([all.includes("%PDF- ALL"), unused], [isUsed, isUsed ? [] : [name]]);
-      assert.match(warnings, isUsed ? /whole booklet/ : /main\.pdf.*call it problems\.pdf/);
-      assert.equal(warnings.includes("is not a PDF"), !isUsed && problem !== PACKAGE);
-    }
-});
-
 test("import: hidden files are named, and a statement's own files are not called unused", async (t) => {
   const { imported, unused } = await importTree(t, {
     ...below("a", { ...TESTS, ".old/3.in": "", ".DS_Store": "" }),

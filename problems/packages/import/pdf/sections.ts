@@ -1,0 +1,148 @@
+/** Finds the pages of a booklet that contain one problem's statement and nothing else. */
+import { type Line, type Page, type Refusal, refused, usualSize } from "./model.ts";
+
+/** Fonts of the same nominal size differ by less than this factor. */
+const LARGER = 1.08;
+/** A page's header has at most this many lines. */
+const HEADER_LINES_MAX = 3;
+/** `Problem A.`, `Задача 1:` or `B)`. */
+const LABEL = /^(?:\p{L}{2,12} (?:\p{Lu}\d?|\d{1,2})(?: ?[.:)–—-]| |$)|(?:\p{Lu}|\d{1,2}) ?[.:)–—-])/u;
+const PROBLEM_HEADING = /^(?:Problem[ae]?|Task|Aufgabe|Задача) (?:\p{Lu}|\d{1,2})(?!\p{L})/u;
+const STATEMENT_WORDS = new Set(
+  `problem task description statement background input output format file sample example note constraint limit
+  technical specification interaction protocol scoring subtask time memory second megabyte mb mib standard and
+  eingabe ausgabe beispiel entrée sortie exemple entrada salida ejemplo формат входных выходных данных пример примеры
+  замечание 题目描述 输入格式 输出格式 样例 問題敘述 輸入說明 輸出說明 範例測資`.split(/\s+/),
+);
+const SOLUTION =
+  "(?:Solu[tczțţç]\\p{L}+|Editorial|Tutorial|Analysis|Lösung(?:en)?|Разбор|Решени[ея]|[题題]解|解[法答説])";
+const SOLUTION_HEADING = new RegExp(SOLUTION, "iu");
+const SOLUTION_PARAGRAPH = new RegExp(`^${SOLUTION}(?: \\p{L}+)? ?(?:[.:：]|$)`, "u");
+
+export interface Wanted {
+  readonly title: string;
+  /** Whether the booklet's name says that it contains statements. Otherwise the pages must show it. */
+  readonly isCalledStatements: boolean;
+  /** The input of the problem's first sample. */
+  readonly sample: string | undefined;
+}
+
+export interface Section {
+  readonly type: "section";
+  readonly pages: readonly number[];
+  readonly text: string;
+}
+
+/** A section runs from the page that begins with the title to the next page that begins with a heading of its rank. */
+export function sectionOf(booklet: readonly Page[], wanted: Wanted): Section | Refusal {
+  const textSize = usualSize(booklet.flat());
+  const isHeading = ({ text, size }: Line): boolean => size > textSize * LARGER && /\p{L}/u.test(text);
+  const isTitle = (line: Line): boolean => isHeading(line) && saysTitle(line.text, wanted.title);
+  const pages = withoutHeaders(booklet, isTitle);
+  const [start, second] = pages.flatMap((lines, page) =>
+    lines.filter((line, at) => isTitle(line) && !isInContents(lines, at)).map((title) => ({ page, title, lines })),
+  );
+  if (start === undefined) return refused(`no page has the heading "${wanted.title}"`);
+  if (second !== undefined) return refused(`it has the heading "${wanted.title}" more than once`);
+  const above = start.lines.slice(0, start.lines.indexOf(start.title));
+  if (above.some(({ text }) => text.replace(LABEL, "") !== "")) return sharedPage(start.page);
+
+  const beginsAnother = (line: Line): boolean =>
+    isHeading(line) && (line.size * LARGER > start.title.size || PROBLEM_HEADING.test(line.text));
+  const own = [start.lines.slice(above.length + 1)];
+  for (const lines of pages.slice(start.page + 1)) {
+    // A page without text may be a scan of anything.
+    if (lines[0] === undefined || beginsAnother(lines[0])) break;
+    own.push([...lines]);
+  }
+  const shared = own.findIndex((lines) => lines.some(beginsAnother));
+  if (shared >= 0) return sharedPage(start.page + shared);
+
+  // The jury's edition of a booklet often has the same name and layout as the contestants'.
+  const headers = booklet[start.page]?.filter((line) => !start.lines.includes(line)) ?? [];
+  const cover = start.page === 0 ? [] : (booklet[0] ?? []).filter(isHeading);
+  const body = own.flat();
+  const headings = body.filter(isHeading);
+  const solution =
+    [...cover, ...headers, ...above, ...headings].find(({ text }) => SOLUTION_HEADING.test(text)) ??
+    body.find(({ text }) => SOLUTION_PARAGRAPH.test(text));
+  if (solution !== undefined) return mayBeSolution(solution);
+  if (!wanted.isCalledStatements) {
+    const unknown = headings.find((line) => !isStatementHeading(line));
+    if (unknown !== undefined) return mayBeSolution(unknown);
+    if (headings.length < 2) return refused("its pages lack the sections of a statement");
+    if (!showsSample(body, wanted.sample)) return refused("its pages do not show the problem's first sample");
+  }
+  const text = body.map((line) => line.text).join("\n");
+  return { type: "section", pages: own.map((_, index) => start.page + index), text };
+}
+
+/** In a table of contents, another problem's letter and title stand directly above or below. */
+function isInContents(lines: Page, at: number): boolean {
+  return [lines[at - 1], lines[at + 1]].some((line) => {
+    if (line === undefined || line.size !== lines[at]?.size) return false;
+    return LABEL.test(line.text) && line.text.replace(LABEL, "") !== "";
+  });
+}
+
+function sharedPage(page: number): Refusal {
+  return refused(`the problem shares page ${page + 1} with something else`);
+}
+
+function mayBeSolution({ text }: Line): Refusal {
+  return refused(`"${text.slice(0, 60)}" may introduce a solution`);
+}
+
+function folded(text: string): string {
+  return text
+    .normalize("NFKD")
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}+#]/gu, "");
+}
+
+function saysTitle(heading: string, title: string): boolean {
+  if (folded(title) === "") return false;
+  return [heading, heading.replace(LABEL, "")].some((each) => folded(each) === folded(title));
+}
+
+/** Removes the lines that most pages begin with, such as the contest's name and the page number. */
+function withoutHeaders(booklet: readonly Page[], isTitle: (line: Line) => boolean): Page[] {
+  const keyOf = ({ text }: Line): string => text.replaceAll(/\d+/g, "");
+  const tops = Map.groupBy(
+    booklet.flatMap((lines) => lines.slice(0, HEADER_LINES_MAX)),
+    keyOf,
+  );
+  const titleSize = booklet.flat().findLast(isTitle)?.size ?? 0;
+  const isHeader = (line: Line): boolean => {
+    // "Problem 1" and "Problem 2" also differ only in their numbers.
+    if (line.size * LARGER > titleSize) return false;
+    return (tops.get(keyOf(line))?.length ?? 0) > Math.max(1, booklet.length / 2);
+  };
+  return booklet.map((lines) => {
+    const first = lines.findIndex((line) => !isHeader(line));
+    return first < 0 ? [] : lines.slice(first);
+  });
+}
+
+function isStatementHeading({ text }: Line): boolean {
+  const words: string[] =
+    text
+      .normalize("NFKC")
+      .toLowerCase()
+      .match(/\p{L}{2,}/gu) ?? [];
+  return words.every((word) => STATEMENT_WORDS.has(word.replace(/s$/, "")));
+}
+
+/** The answer is often printed beside the input, so a line of the page only has to begin with the sample's. */
+function showsSample(lines: readonly Line[], sample = ""): boolean {
+  const wanted = sample
+    .split("\n")
+    .map(folded)
+    .filter((line) => line !== "");
+  let found = 0;
+  for (const { text } of lines) {
+    const next = wanted[found];
+    if (next !== undefined && folded(text).startsWith(next)) found += 1;
+  }
+  return found > 0 && found === wanted.length;
+}
