@@ -2,6 +2,7 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { releasedColumns } from "./roster/released-columns.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { RequestOf, RosterPreview, RosterTeam } from "../../src/api/operations/index.ts";
 import {
@@ -256,7 +257,10 @@ async function importFiles(names: readonly string[], options: ImportOptions): Pr
     const answers = await answersTo(questions, options);
     return await api.call(dryRun ? "roster-preview" : "import-roster", { ...upload, answers });
   });
-  if (options.json === true) return printJson(reply);
+  if (options.json === true) {
+    const columns = reply.table && releasedColumns(reply.table.columns, options.columns !== undefined);
+    return printJson({ ...reply, table: reply.table && { ...reply.table, ...columns } });
+  }
   printPreview(reply);
   const { added, updated } = reply;
   if (dryRun) print(`Nothing was changed. The import would add ${counted(added, "team")} and update ${updated}.`);
