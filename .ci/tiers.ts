@@ -24,6 +24,7 @@ export const BEFORE_RELEASE: readonly string[] = [
   "test/web/sandbox/other-engines.long.test.ts",
   "test/web/engines/engines.long.test.ts",
   "test/sandbox/wasm/evaluator/stability.long.test.ts",
+  "test/install/install.long.test.ts",
   "test/deployment/windows.long.test.ts",
   "test/sim/mutants/mutants.long.test.ts",
   "test/sim/proving/coverage.long.test.ts",

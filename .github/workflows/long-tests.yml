@@ -26,9 +26,6 @@ jobs:
       # The installation tests take their versions of Node from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
       - run: bash .ci/run --all
-        env:
-          # This adds the installation from a Git URL.
-          DIKAST_TEST_NODES: "20"
 
   # The container above has no Docker engine, but the runner itself has one.
   docker:

@@ -95,8 +95,7 @@ const SOURCES = {
 const wanted = process.env["DIKAST_TEST_NODES"]?.split(",");
 const CASES = {
   package: wanted ?? ["18"],
-  // It installs the same build, and npm takes minutes to clone and pack it.
-  git: wanted ?? [],
+  git: wanted ?? ["20"],
 } as const;
 
 before(() => {
