@@ -5,7 +5,7 @@ import { parseArgs } from "node:util";
 import { BEFORE_RELEASE, FOUNDATIONS } from "../../.ci/tiers.ts";
 import { type Costs, ROOT } from "./costs.ts";
 import { nearestTestsOf, promisedTests, recentlyChangedFiles, testsNear, uncommittedFiles } from "./priorities.ts";
-import { isLong, slowestFirst } from "./schedule.ts";
+import { isLong, orderForDeadline, slowestFirst } from "./schedule.ts";
 
 export const USAGE = `Usage: npm test -- [OPTION …] [PART …]
 
@@ -126,8 +126,8 @@ export function select(options: Options, costs: Costs): Selection {
     all.filter((file) => !isLong(file) && isChosen(file)),
     costs,
   );
-  const longInOrder = (options.ci ? byImportance([...long]) : [[...long]]).map((group) => slowestFirst(group, costs));
-  const ordered = [...Map.groupBy(quick, (file) => file.split("/")[1]).values(), ...longInOrder].flat();
+  const longInOrder = options.ci ? orderForDeadline(byImportance([...long]), costs) : slowestFirst([...long], costs);
+  const ordered = [...Map.groupBy(quick, (file) => file.split("/")[1]).values(), longInOrder].flat();
   for (const part of options.parts) {
     if (ordered.some((file) => file.includes(part))) continue;
     const other = all.find((file) => file.includes(part));

@@ -112,11 +112,14 @@ function commitAll(start, date) {
 }
 
 test("test runner: CI: every file runs, changed and promised ones first, and it names what time cuts off", async (t) => {
-  const [soak, ...files] = ["soak", "z/changed", "promised", "a"].map((name) => `test/${name}.long.test.ts`);
+  const [soak, ...files] = ["soak", "longest", "z/changed", "promised", "quick", "a"].map(
+    (name) => `test/${name}.long.test.ts`,
+  );
   const slow = `${PASSES} await new Promise((resolve) => setTimeout(resolve, 1000));`;
   const { run, start, write } = await project(t, {
     ...Object.fromEntries([soak, ...files].map((file) => [file, slow])),
-    "docs/promises.md": `Tests: \`${files[1]}\``,
+    "docs/promises.md": `Tests: \`${files[2]}\``,
+    ".ci/costs.txt": `${files[0]}: 1 s processor, 900 s elapsed\n${files[3]}: 1 s processor, 1 s elapsed\n`,
     "z/source.ts": "",
   });
   commitAll(start, "2026-01-01");
