@@ -1,10 +1,12 @@
 /**
  * One machine hosts a class and judges it in the real sandbox, with the settings of docs/guides/classroom.md.
- * `node bench/guests/one-laptop.ts [--guests 60] [--minutes 1] [--language python3|cpp] [--json]`
+ * `node bench/guests/one-laptop.ts [--guests 60] [--minutes 1] [--language python3|cpp] [--runs] [--json]`
  *
  * Each guest submits once a minute, at a random second. The wait runs from pressing Submit until the guest's page has
  * the verdict. Its median is compared with that of the same kind of submission on the idle machine, and the run fails
  * if it is more than twice as long. The guests run in this process, so they share the processors with the judge.
+ *
+ * With `--runs`, it compares Run on the idle host with Run while an endless loop is judged in one of two slots.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -23,6 +25,7 @@ const { values } = parseArgs({
     guests: { type: "string", default: "60" },
     minutes: { type: "string", default: "1" },
     language: { type: "string", default: "python3" },
+    runs: { type: "boolean", default: false },
     json: { type: "boolean", default: false },
   },
 });
@@ -51,7 +54,8 @@ const tests = Array.from({ length: TESTS }, (_, at): readonly [string, string][]
 ]);
 const contest = await writeTree(path.join(directory, "contest"), {
   "contest.yaml": SETTINGS,
-  "sum/problem.yaml": "name: Sum\nlimits: { time_limit: 1 }\n",
+  "sum/problem.yaml": `name: Sum\nlimits: { time_limit: ${values.runs ? 20 : 1} }\n`,
+  ...(values.runs && { "sum/data/sample/1.in": "1 2\n", "sum/data/sample/1.ans": "3\n" }),
   "sum/problem_statement/problem.en.md": "Print the sum of two integers.\n",
   ...Object.fromEntries(tests.flat()),
 });
@@ -61,6 +65,7 @@ const environment = {
   DIKAST_WEB: "off",
   DIKAST_GUESTS: "127.0.0.1:0",
   DIKAST_SANDBOX: "wasm",
+  ...(values.runs && { DIKAST_SLOTS: "2" }),
 };
 const sage = start(["sage", "--contest", contest, "--lead", "1", "--json", ...data], environment, 3_600_000);
 process.once("SIGTERM", () => {
@@ -81,15 +86,12 @@ async function waitOf(browser: Browser): Promise<number> {
   return at - since;
 }
 
-let isOk = false;
-try {
-  const { guests: links } = await lineOf(sage, "ready", LONG_MS);
-  const [address = "", token = null] = String((links as readonly string[])[0]).split("/#token=");
-  for (let at = 0; at < Number(values.guests); at += 1)
-    browsers.push(await Browser.join(address, `Pupil ${at + 1}`, token, false));
-  await run("open", ...data);
-  await eventually("everybody has the statement", () => browsers.every(({ statementAt }) => statementAt > 0), LONG_MS);
+interface Waits {
+  readonly idle: readonly number[];
+  readonly waits: readonly number[];
+}
 
+async function measureVerdicts(): Promise<Waits> {
   const idle: number[] = [];
   for (const browser of browsers.slice(0, WARM_UPS + IDLE_RUNS)) idle.push(await waitOf(browser));
   const random = randomFrom(1n);
@@ -103,7 +105,40 @@ try {
       }
     }),
   );
+  return { idle, waits };
+}
 
+async function measureRuns(browser: Browser): Promise<Waits> {
+  const filename = language === "cpp" ? "a.cpp" : "a.py";
+  const series = async (): Promise<readonly number[]> => {
+    const times: number[] = [];
+    while (times.length < WARM_UPS + IDLE_RUNS) {
+      const since = performance.now();
+      await browser.ask("try", { problem: "A", language, files: [{ filename, source: btoa(solution(submitted++)) }] });
+      times.push(performance.now() - since);
+    }
+    return times;
+  };
+  await waitOf(browser);
+  const idle = await series();
+  await browser.submit("while True: pass\n");
+  await wait(1000);
+  const waits = await series();
+  if ((await browser.submissions()).every(({ verdict }) => verdict !== null))
+    throw new Error("the loop ended too early");
+  return { idle, waits };
+}
+
+let isOk = false;
+try {
+  const { guests: links } = await lineOf(sage, "ready", LONG_MS);
+  const [address = "", token = null] = String((links as readonly string[])[0]).split("/#token=");
+  for (let at = 0; at < Number(values.guests); at += 1)
+    browsers.push(await Browser.join(address, `Pupil ${at + 1}`, token, false));
+  await run("open", ...data);
+  await eventually("everybody has the statement", () => browsers.every(({ statementAt }) => statementAt > 0), LONG_MS);
+
+  const { idle, waits } = await (values.runs ? measureRuns(browsers[0] as Browser) : measureVerdicts());
   const [idleMs, medianMs, p95Ms] = [
     percentile(idle.slice(WARM_UPS), 0.5),
     percentile(waits, 0.5),
@@ -115,7 +150,7 @@ try {
   else {
     console.log(`idle:    median ${idleMs} ms (${language}, ${TESTS} tests)`);
     console.log(
-      `loaded:  median ${medianMs} ms, p95 ${p95Ms} ms (${waits.length} submissions of ${browsers.length} guests)`,
+      `loaded:  median ${medianMs} ms, p95 ${p95Ms} ms (${waits.length} programs of ${browsers.length} guests)`,
     );
     console.log(`ratio:   ${ratio} (the limit is ${RATIO_MAX})`);
   }

@@ -17,6 +17,7 @@ const nativeCurve = (nobleUrl: string): string => `
   export const getPublicKey = (secret) => native.publicKeyCreate(secret, true);
   export const getSharedSecret = (secret, point) => native.publicKeyTweakMul(point, secret, true);
   export const sign = (digest, secret) => native.ecdsaSign(digest, secret).signature;
+  export const verify = (signature, digest, key) => native.ecdsaVerify(signature, digest, key);
 `;
 
 /** As much of a `Response` as the client reads. */

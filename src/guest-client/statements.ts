@@ -1,7 +1,8 @@
 /** Downloads the encrypted statements in the lobby, and opens them when the host sends their keys. */
-import { openPagePart, type PagePart, sealedFileName } from "../../protocol/model/sealed-page.ts";
+import { type PagePart, sealedFileName } from "../../protocol/model/sealed-page.ts";
 import { logRoutine, whenRejected } from "../../system/errors/index.ts";
 import type { PageEvent, ProblemPage, ReplyOf } from "../api/operations/index.ts";
+import { readSealedFile } from "./sealed-file.ts";
 
 type Announced = Omit<Extract<PageEvent, { readonly type: "statements" }>, "type">;
 
@@ -78,10 +79,7 @@ export class Statements {
   }
 
   async #open<T>(key: string, part: PagePart): Promise<T | undefined> {
-    const plain = openPagePart(key, part, await this.#download(sealedFileName(key, part)));
-    if (plain === undefined) return undefined;
-    const unpacked = new Blob([plain.slice()]).stream().pipeThrough(new DecompressionStream("gzip"));
-    return (await new Response(unpacked).json()) as T;
+    return (await readSealedFile(key, part, await this.#download(sealedFileName(key, part)))) as T | undefined;
   }
 
   /** One file at a time leaves the browser's other connections to the contest. */

@@ -1,8 +1,8 @@
 /** The network of a modelled browser: its own address, six connections, and a count of what it asks and receives. */
 import { Agent, type ClientRequest, type IncomingMessage, request } from "node:http";
 import type { Socket } from "node:net";
-import { pipeline, type Readable } from "node:stream";
-import { createGunzip } from "node:zlib";
+import { finished } from "node:stream/promises";
+import { gunzipSync } from "node:zlib";
 
 const browsers = new Map<string, Browser>();
 
@@ -45,8 +45,17 @@ export class Browser {
   }
 
   async fetch(url: string, options: RequestInit): Promise<Response> {
+    return responseOf(await this.#request(url, options)) as Response;
+  }
+
+  /** Downloads a script or a picture, which no one reads. */
+  async load(pathname: string): Promise<void> {
+    await finished((await this.#request(this.address + pathname, {})).resume());
+  }
+
+  async #request(url: string, options: RequestInit): Promise<IncomingMessage> {
     if (this.#isClosed) throw new TypeError("the browser is closed");
-    const { promise, resolve, reject } = Promise.withResolvers<Response>();
+    const { promise, resolve, reject } = Promise.withResolvers<IncomingMessage>();
     const headers = { "accept-encoding": "gzip", ...(options.headers as Record<string, string>) };
     const how = { method: options.method, signal: options.signal ?? undefined, headers, agent: this.#agent };
     let hasResponse = false;
@@ -55,13 +64,13 @@ export class Browser {
       this.requests.push(kindOf(url));
       if (kindOf(url) === "hosts")
         this.pollBytes += incoming.rawHeaders.join("\r\n").length + Number(incoming.headers["content-length"]);
-      resolve(responseOf(incoming));
+      resolve(incoming);
     });
     if (kindOf(url) === "/toolchains") this.#download = outgoing;
     outgoing.on("socket", (socket) => this.#count(socket));
     outgoing.on("error", (error: NodeJS.ErrnoException) => {
       // A browser repeats a request if the server has just closed its idle connection.
-      if (outgoing.reusedSocket && !hasResponse && error.code === "ECONNRESET") resolve(this.fetch(url, options));
+      if (outgoing.reusedSocket && !hasResponse && error.code === "ECONNRESET") resolve(this.#request(url, options));
       else reject(error);
     });
     outgoing.end(options.body);
@@ -87,14 +96,31 @@ export class Browser {
   }
 }
 
-function responseOf(incoming: IncomingMessage): Response {
-  const init = { status: incoming.statusCode ?? 500, headers: incoming.headers as Record<string, string> };
-  if (init.status === 204) {
-    incoming.resume();
-    return new Response(null, init);
-  }
-  // No one reads the scripts. The body's reader gets any error of the pipeline.
-  const isPacked = init.headers["content-encoding"] === "gzip" && init.headers["content-type"] === "application/json";
-  const body: Readable = isPacked ? pipeline(incoming, createGunzip(), () => {}) : incoming;
-  return new Response(ReadableStream.from(body), init);
+/** As much of a `Response` as the client reads. Web streams would take most of the processor from the host. */
+function responseOf(incoming: IncomingMessage): object {
+  const { statusCode: status = 500, headers } = incoming;
+  const arrayBuffer = async (): Promise<Buffer> => {
+    const parts: Buffer[] = [];
+    await finished(incoming.on("data", (part: Buffer) => parts.push(part)));
+    return headers["content-encoding"] === "gzip" ? gunzipSync(Buffer.concat(parts)) : Buffer.concat(parts);
+  };
+  const json = async (): Promise<unknown> => JSON.parse(String(await arrayBuffer()));
+  const getReader = (): object => {
+    const parts = incoming[Symbol.asyncIterator]();
+    return { read: async () => await parts.next(), cancel: async () => void incoming.destroy() };
+  };
+  const pipeThrough = (): object => {
+    incoming.setEncoding("utf8");
+    return { getReader };
+  };
+  if (status === 204) incoming.resume();
+  const body = { getReader, pipeThrough, cancel: async () => void incoming.resume() };
+  return {
+    status,
+    ok: status < 300,
+    headers: { get: (name: string) => headers[name] ?? null },
+    body,
+    arrayBuffer,
+    json,
+  };
 }

@@ -8,6 +8,7 @@ import { HOST_URL } from "./host.ts";
 const NOT_COMPARED: ReadonlySet<string> = new Set(["echo", "/toolchains"]);
 /** Polls have jitter, and two changes may be read together. */
 const TOLERANCE = { requests: 3, share: 0.3 };
+const TIMEOUT_MS = 240_000;
 
 export class RealPage {
   readonly assets = new Set<string>();
@@ -27,6 +28,8 @@ export class RealPage {
   /** Resolves when the page has loaded everything that it loads in the lobby. */
   static async join(browser: Browser, name: string): Promise<RealPage> {
     const page = await newPage(browser);
+    // With a crowd, its fonts wait behind everyone's scripts.
+    page.setDefaultTimeout(TIMEOUT_MS);
     const real = new RealPage(page);
     await page.goto(HOST_URL);
     await Promise.all([page.waitForRequest(/noto-sans-math/), enter(page, name)]);

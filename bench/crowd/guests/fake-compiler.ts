@@ -2,7 +2,12 @@
 import { hash, randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import path from "node:path";
-import { ProblemAccess } from "../../../src/node/runtime/problem-access.ts";
+import process from "node:process";
+
+// The host may run another checkout.
+const { ProblemAccess } = (await import(
+  path.join(process.argv[1] ?? "", "../../src/node/runtime/problem-access.ts")
+)) as typeof import("../../../src/node/runtime/problem-access.ts");
 
 const files = [7e6, 4e6].map((sizeBytes, index) => {
   const [name, bytes] = [`compiler-${index}.bin`, randomBytes(sizeBytes)];

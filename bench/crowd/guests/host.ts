@@ -11,19 +11,18 @@ import { publicData } from "../../../test/support/public-data.ts";
 import { writeTree } from "../../../test/support/trees.ts";
 import type { GuestOptions } from "./options.ts";
 
-const [HOST, ROUTER, GUESTS] = ["203.0.113.1", "203.0.113.2", "198.51.100"];
+const [HOST, ROUTER] = ["203.0.113.1", "203.0.113.2"];
 export const HOST_URL = `http://${HOST}:8080`;
 const PROBLEMS = 10;
 
 export interface Host {
   readonly problems: readonly string[];
   readonly api: Awaited<ReturnType<typeof connectApi>>;
+  addressOfGuest(index: number): string;
   /** With the headers of TCP/IP and Ethernet. */
   sentBytes(): number;
   processorSeconds(): number;
 }
-
-export const addressOfGuest = (index: number): string => `${GUESTS}.${1 + (index % 250)}`;
 
 const shell = (...commands: readonly string[]): string =>
   execFileSync("sh", ["-ec", ["PATH=$PATH:/usr/sbin:/sbin", ...commands].join("\n")], { encoding: "utf8" });
@@ -51,7 +50,8 @@ async function writeContest(root: string): Promise<readonly string[]> {
 }
 
 /** This process must be in a new network namespace. The host ends with it. */
-export async function startHost(directory: string, { mbit, sandbox }: GuestOptions): Promise<Host> {
+export async function startHost(directory: string, { mbit, sandbox, network, checkout }: GuestOptions): Promise<Host> {
+  const subnet = network === "lan" ? "192.168.7" : "198.51.100";
   const problems = await writeContest(path.join(directory, "contest"));
   const holder = spawn("unshare", ["-n", "sh", "-c", "echo ready && exec cat"]);
   await once(holder.stdout, "data");
@@ -60,17 +60,17 @@ export async function startHost(directory: string, { mbit, sandbox }: GuestOptio
     "ip link set lo up",
     `ip link add name guests type veth peer name uplink netns ${holder.pid}`,
     `ip address add ${ROUTER}/30 dev guests && ip link set dev guests up`,
-    `ip route add local ${GUESTS}.0/24 dev lo`,
+    `ip route add local ${subnet}.0/24 dev lo`,
     `${inside} ip link set lo up`,
     `${inside} ip address add ${HOST}/30 dev uplink && ${inside} ip link set dev uplink up`,
-    `${inside} ip route add ${GUESTS}.0/24 via ${ROUTER}`,
+    `${inside} ip route add ${subnet}.0/24 via ${ROUTER}`,
     `${inside} tc qdisc add dev uplink root tbf rate ${mbit}mbit burst 16kb latency 400ms`,
   );
   const dataDirectory = path.join(directory, "data");
   const args = [
     ["-t", String(holder.pid), "-n", process.execPath],
     sandbox === "fake" ? ["--import", import.meta.resolve("./fake-compiler.ts")] : [],
-    [path.join(import.meta.dirname, "../../../bin/main.ts"), "sage", "--contest", "contest", "--json"],
+    [path.resolve(checkout, "bin/main.ts"), "sage", "--contest", "contest", "--json"],
     ["--data-dir", dataDirectory, "--guests", `${HOST}:8080`, "--sandbox", sandbox, "--slots", "7"],
     ["--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0", "--stop-with-input"],
   ].flat();
@@ -85,6 +85,7 @@ export async function startHost(directory: string, { mbit, sandbox }: GuestOptio
   return {
     problems,
     api: await connectApi(dataDirectory),
+    addressOfGuest: (index) => `${subnet}.${1 + (index % 250)}`,
     sentBytes: () => Number(/Sent (\d+) bytes/.exec(shell(`${inside} tc -s qdisc show dev uplink`))?.[1]),
     processorSeconds: () => {
       const fields = readFileSync(`/proc/${sage.pid}/stat`, "utf8").split(") ")[1]?.split(" ") ?? [];

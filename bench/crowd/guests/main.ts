@@ -6,11 +6,13 @@ import process from "node:process";
 import { useNativeCurve } from "../../peak/light-browser.ts";
 import { fetchAsBrowser } from "./browser.ts";
 import type { GuestOptions } from "./options.ts";
+import { shareDecryption } from "./shared-work.ts";
 
 if (Object.keys(networkInterfaces()).length > 0) throw new Error("start this with bench/crowd.ts --guests N");
 const [given = "", file] = process.argv.slice(2);
 const options = JSON.parse(given) as GuestOptions;
 useNativeCurve();
+shareDecryption();
 globalThis.fetch = fetchAsBrowser as typeof fetch;
 const [{ startHost }, { GuestRound }] = [await import("./host.ts"), await import("./round.ts")];
 

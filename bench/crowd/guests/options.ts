@@ -1,8 +1,14 @@
+import path from "node:path";
+
 export const GUEST_DEFAULTS = {
   /** Modelled pages. Two real ones come on top. */
   guests: 1000,
   /** The host's uplink in Mbit/s. */
   mbit: 10,
+  /** With `lan`, the guests have private addresses. */
+  network: "internet",
+  /** The checkout that the host runs. */
+  checkout: path.join(import.meta.dirname, "../../.."),
   /** Nine tenths arrive in this time before the start, and the others after it, at the same rate. */
   arrivalSeconds: 900,
   /** The time to the statement counts for those who have waited so long. */
@@ -15,7 +21,7 @@ export const GUEST_DEFAULTS = {
   dropSeconds: 0,
   /** Submissions in a second. */
   rate: 2,
-  /** The share of the guests who are typing at any time, and save a draft every 1.5 s. */
+  /** The share of the guests who are typing without a pause. */
   typing: 0.1,
   /** With `fake`, the compiler is 11 MB of random bytes. With `wasm`, it is the real Python. */
   sandbox: "fake",

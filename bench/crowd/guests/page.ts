@@ -17,6 +17,7 @@ const NO_FILTER = { search: "", category: "", organization: "", favourites: null
 const PREFETCH_MS = 1_000;
 const RUN_KIT_MS = 3_000;
 const COMPILER_RETRY_MS = 20_000;
+const DRAFT_MS = { min: 1_500, max: 30_000, perWait: 5 };
 const RETRY_MS = 1_000;
 
 export interface PageOptions {
@@ -61,6 +62,8 @@ export class ModelPage {
   readonly #loaded = new Set<string>();
   #problems: readonly string[] = [];
   #contest = "";
+  #draftTimer: NodeJS.Timeout | undefined;
+  #draftMs = DRAFT_MS.min;
   #hasNotes = false;
   #isOpen = false;
   #isClosed = false;
@@ -82,7 +85,7 @@ export class ModelPage {
     const page = new ModelPage(options, await openGuest({ address: options.browser.address, storage, isPaged: true }));
     await page.#load("/");
     await page.#loadAssets();
-    await page.#load("/install/files.json");
+    page.#inBackground(page.#load("/install/files.json"));
     await page.#guest.register(options.name, null);
     page.#listen();
     page.#inBackground(page.#guest.makeLogin());
@@ -91,6 +94,7 @@ export class ModelPage {
 
   close(): void {
     this.#isClosed = true;
+    clearTimeout(this.#draftTimer);
     this.#stopListening?.();
     this.#guest.statements.forget();
     this.options.browser.close();
@@ -99,15 +103,27 @@ export class ModelPage {
   /** Returns the submission's id. */
   async submit(problem: string, source: string): Promise<string> {
     const request = { problem, language: "python3", filename: "main.py", source: btoa(source) };
-    this.saveDraft(source);
+    this.pressKey();
     return ((await this.#ask("submit", request)) as ReplyOf<"submit">).submission;
+  }
+
+  pressKey(): void {
+    this.#draftTimer ??= setTimeout(() => {
+      this.#draftTimer = undefined;
+      this.saveDraft(sourceThatPrints(""));
+    }, this.#draftMs + this.#guest.draftSpreadMs());
   }
 
   saveDraft(text: string): void {
     const drafts = this.#guest.drafts();
     const name = `dikast/draft/${this.#contest}/${this.options.problem}/python3`;
     drafts.write(name, JSON.stringify({ files: [{ name: "main.py", text }] }), Date.now());
-    this.#inBackground(this.#guest.sendDrafts(drafts));
+    const send = async (): Promise<void> => {
+      const fromMs = Date.now();
+      await this.#guest.sendDrafts(drafts);
+      this.#draftMs = Math.min(DRAFT_MS.max, Math.max(DRAFT_MS.min, DRAFT_MS.perWait * (Date.now() - fromMs)));
+    };
+    this.#inBackground(send());
   }
 
   async downloadCompiler(signal: AbortSignal): Promise<void> {
@@ -202,7 +218,7 @@ export class ModelPage {
     if (this.#loaded.has(pathname)) return;
     this.#loaded.add(pathname);
     this.loading += 1;
-    await (await fetch(this.options.browser.address + pathname)).arrayBuffer();
+    await this.options.browser.load(pathname).catch((error: unknown) => this.errors.push(String(error)));
     this.loading -= 1;
   }
 

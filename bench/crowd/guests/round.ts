@@ -6,15 +6,15 @@ import { ifAborted } from "../../../system/errors/index.ts";
 import { percentile, round3 } from "../../support/statistics.ts";
 import { Browser } from "./browser.ts";
 import { RealPage } from "./chromium.ts";
-import { addressOfGuest, type Host, HOST_URL } from "./host.ts";
+import { type Host, HOST_URL } from "./host.ts";
 import type { GuestOptions } from "./options.ts";
 import { ModelPage, sourceThatPrints } from "./page.ts";
 
 const LATE_SHARE = 0.1;
 const WATCHER_EVERY = 5;
-const DRAFT_MS = 1_500;
+const KEYS_PER_SECOND = 4;
 const COUNTDOWN_MS = 10_000;
-const TIMEOUT_MS = 600_000;
+const TIMEOUT_MS = 1_200_000;
 /** Twice what a verdict may take to reach the scoreboards. */
 const SETTLE_MS = 10_000;
 
@@ -70,10 +70,12 @@ export class GuestRound {
       await this.#arrive(punctual, guests, punctual);
       await this.#untilStatements();
       await delay(SETTLE_MS);
+    });
+    await this.#phase("compilers", async () => await this.#downloadCompilers());
+    await this.#phase("pictures", async () => {
       await until("the pictures", () => this.#pages.every(({ loading }) => loading === 0));
     });
     await this.#phase("steady", async () => await delay(1000 * seconds));
-    await this.#phase("compilers", async () => await this.#downloadCompilers());
     await delay(SETTLE_MS);
     this.#noteScoreboards();
     await this.#phase("freeze", async () => await this.#freeze());
@@ -101,12 +103,13 @@ export class GuestRound {
     const sending: Promise<Sent | undefined>[] = [];
     {
       using _submitting = repeating(rate, () => sending.push(this.#submit()));
-      using _typing = repeating((1000 * guests * typing) / DRAFT_MS, () =>
-        this.#anySolver()?.saveDraft(sourceThatPrints("")),
-      );
+      using _typing = repeating(KEYS_PER_SECOND, () => {
+        for (const page of this.#solvers().slice(0, Math.ceil(guests * typing))) page.pressKey();
+      });
       await work();
     }
     const [bytes, seconds] = [this.#host.sentBytes() - fromBytes, (Date.now() - fromMs) / 1000];
+    this.#note(`${name}: its length, s`, seconds);
     this.#note(`${name}: the host's upload, Mbit/s`, (8 * bytes) / 1e6 / seconds);
     this.#note(`${name}: kB for one guest`, bytes / 1000 / (guests + this.#real.length));
     this.#note(`${name}: the host's cores`, (this.#host.processorSeconds() - fromSeconds) / seconds);
@@ -126,7 +129,7 @@ export class GuestRound {
       await delay((1000 * this.#options.arrivalSeconds * (index - from)) / punctual);
       const isWatcher = index % WATCHER_EVERY === 0;
       this.#pages[index] = await ModelPage.join({
-        browser: new Browser(HOST_URL, addressOfGuest(index)),
+        browser: new Browser(HOST_URL, this.#host.addressOfGuest(index)),
         name: `Contestant ${index}`,
         problem: problems[index < this.#real.length ? 0 : index % problems.length] ?? "",
         isWatcher,
@@ -183,11 +186,6 @@ export class GuestRound {
   #solvers(): readonly ModelPage[] {
     const others = this.#pages.slice(this.#real.length);
     return others.filter(({ options, statementAt }) => !options.isWatcher && statementAt !== undefined);
-  }
-
-  #anySolver(): ModelPage | undefined {
-    const solvers = this.#solvers();
-    return solvers[Math.floor(Math.random() * solvers.length)];
   }
 
   /** Every third program is wrong. Each of the others is a new solve. */
