@@ -31,7 +31,10 @@ function sizesOf({ package: read }: ContestProblem): Sizes {
 }
 
 /** `measured` has the time of the slowest accepted reference solution, by package folder. */
-export function contestLoadOf({ settings, problems }: Contest, measured?: ReadonlyMap<string, number>): ContestLoad {
+export function contestLoadOf(
+  { settings, problems }: Pick<Contest, "settings" | "problems">,
+  measured?: ReadonlyMap<string, number>,
+): ContestLoad {
   const { evaluators: level, duration: durationMs, sessionLength: sessionMs, clusterSize } = settings;
   const sizes = problems.map(sizesOf);
   return {

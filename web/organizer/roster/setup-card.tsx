@@ -43,7 +43,7 @@ function classRequest(upload: Upload, chosen: ClassView | undefined): RequestOf<
   return newName === undefined ? upload : { ...upload, newName };
 }
 
-function peopleIn({ settings }: Setup): number {
+export function peopleIn({ settings }: Setup): number {
   const written = String(settings["class"] ?? "");
   return (written === "" ? saved.value?.count : classNamed(written)?.members) ?? 0;
 }

@@ -6,6 +6,14 @@ import { capacityTexts } from "../../texts/en/organizer/capacity.ts";
 
 const TURNOUTS = [30, 100, 200, 300, 500, 1000, 2000];
 
+const CLASS_SIZE = 30;
+
+/** The short forms have room for one line, and their pupils use browsers. */
+export function ClassCapacity({ load, pupils }: { readonly load: ContestLoad; readonly pupils: number }) {
+  const { browsers, cores, uploadMbit } = capacitiesFor(load, Math.max(CLASS_SIZE, pupils)).browsers;
+  return <p class="muted small setup-capacity">{capacityTexts().ofClass(browsers, cores, uploadMbit)}</p>;
+}
+
 export function CapacityCard({ load }: { readonly load: ContestLoad }) {
   const text = capacityTexts();
   const [teams, setTeams] = useState(100);

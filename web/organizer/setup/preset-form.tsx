@@ -8,7 +8,8 @@ import { homeTexts } from "../../texts/en/home.ts";
 import { libraryTexts } from "../../texts/en/organizer/library.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
-import { RosterCard } from "../roster/setup-card.tsx";
+import { peopleIn, RosterCard } from "../roster/setup-card.tsx";
+import { ClassCapacity } from "./capacity.tsx";
 import { DistributionCard } from "./distribution.tsx";
 import { Drop } from "./drop.tsx";
 import { openSaved } from "./editor/form.ts";
@@ -60,6 +61,7 @@ export function PresetForm({ making, preset }: { readonly making: Setup; readonl
             {findings.length > 0 && <Findings problem={null} findings={findings} />}
             <DistributionCard making={making} />
           </div>
+          {making.load && <ClassCapacity load={making.load} pupils={peopleIn(making)} />}
           <Drop />
         </section>
       </div>

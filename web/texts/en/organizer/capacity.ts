@@ -6,5 +6,7 @@ export const capacityTexts = translated("organizer/capacity", {
   teams: "Expected turnout",
   columns: { kind: "If everyone joins", upload: "Your upload", cores: "Cores to judge", minutes: "Downloads take" },
   kinds: { browsers: "in a browser", nodes: "with dikast", relayed: "with dikast, relayed by you" },
+  ofClass: (pupils: number, cores: number, mbit: number) =>
+    `${pupils} pupils need about ${cores} ${cores === 1 ? "core" : "cores"}, and ${mbit} Mbit/s of upload if they work from home.`,
   more: "This is an estimate. The upload matters only if people join over the internet. Ask them to come early enough for the downloads.",
 });

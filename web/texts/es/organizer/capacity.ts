@@ -11,5 +11,7 @@ export const capacity: Translation<typeof capacityTexts> = {
     minutes: "Las descargas tardan",
   },
   kinds: { browsers: "con un navegador", nodes: "con dikast", relayed: "con dikast, a través de tu ordenador" },
+  ofClass: (pupils, cores, mbit) =>
+    `${pupils} alumnos necesitan ${cores} ${cores === 1 ? "núcleo" : "núcleos"}, y unos ${mbit} Mbit/s de subida si trabajan desde casa.`,
   more: "Es una estimación. La subida solo importa si se participa por internet. Pide que entren con tiempo para las descargas.",
 };
