@@ -10,7 +10,7 @@ import { choiceText } from "./choice-text.ts";
 import { doubtLines } from "./doubts.ts";
 import { formatTime, formatTimeOfDay } from "../../system/platform/index.ts";
 import { hinted } from "./command-scope.ts";
-import type { BacklogNotice } from "../../src/node/runtime/index.ts";
+import type { LoadChanged } from "../../src/node/runtime/index.ts";
 
 const REVIEW_TEXTS = {
   late: "work has arrived that the final results do not include\n  review it with `dikast decide`",
@@ -62,11 +62,6 @@ interface DiskNotice {
   readonly text: string;
 }
 
-interface LoadNotice {
-  readonly type: "load-changed";
-  readonly warnings: readonly string[];
-}
-
 interface BatteryNotice {
   readonly type: "battery-changed";
   readonly isLow: boolean;
@@ -75,7 +70,7 @@ interface BatteryNotice {
 
 /** The line for a notice, or undefined if it is of no interest to people. */
 export function noticeLine(
-  notice: Notice | SageNotice | DiskNotice | BatteryNotice | BacklogNotice | LoadNotice,
+  notice: Notice | SageNotice | DiskNotice | BatteryNotice | LoadChanged,
   names: NoticeNames,
 ): string | undefined {
   const name = (id: NodeId): string => printable(names.node(id));
@@ -247,8 +242,6 @@ export function noticeLine(
         : styled("yellow", clockWarningText(notice.warning));
     case "disk-changed":
       return styled(notice.level === "roomy" ? "cyan" : "red", printable(notice.text));
-    case "backlog-changed":
-      return styled(notice.isBehind ? "yellow" : "cyan", notice.text);
     case "load-changed":
       if (notice.warnings.length === 0) return styled("cyan", "the upload and the judges are keeping up again");
       return styled("yellow", notice.warnings.join(" "));

@@ -21,7 +21,6 @@ const PLAIN: ReadonlySet<string> = new Set([
   "final-tests-withheld",
   "disk-changed",
   "battery-changed",
-  "backlog-changed",
   "load-changed",
   "clock-changed",
   "problem-replaced",

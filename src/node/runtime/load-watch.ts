@@ -1,11 +1,13 @@
-/** Tells the organizer when the line or the judges fall behind, and what would help. */
-import type { ParticipantState } from "../../../sessions/index.ts";
+/** Tells the organizer or a trusted judge when the line or the judges fall behind, and what would help. */
+import { judgingDelayMs, type ParticipantState } from "../../../sessions/index.ts";
 
 const POLL_INTERVAL_MS = 5_000;
 /** The warning must not flicker between two bursts. */
 const STAYS_SLOW_MS = 60_000;
-/** A few submissions that wait this long may be slow programs. So many are a queue. */
-const BACKLOG = { waitMs: 60_000, submissions: 10 };
+/** The warning ends well below the delay at which it begins, so that it does not come and go. */
+const DELAY_MS = { behind: 60_000, caughtUp: 15_000 };
+/** A few submissions that wait for other machines may be slow programs. So many are a queue. */
+const QUEUE_LENGTH_MIN = 10;
 
 const WARNINGS = {
   pages:
@@ -13,7 +15,7 @@ const WARNINGS = {
   peers:
     "Your upload is full, so other machines get their messages late. Stop other uploads, or ask some contestants to join with --internet, so that they share the relaying.",
   judges:
-    "The judges are falling behind, and verdicts take over a minute. Submissions keep their time. Raise --slots if cores are idle, or add a machine with the judges' invite.",
+    "The judges are falling behind, and verdicts take over a minute. Submissions keep their time. Close other programs, raise --slots if cores are idle, or add a machine with the judges' invite.",
 };
 
 export interface LoadChanged {
@@ -21,15 +23,20 @@ export interface LoadChanged {
   readonly warnings: readonly string[];
 }
 
-function areJudgesBehind({ live, now }: ParticipantState): boolean {
+interface WatchedNode {
+  readonly organizing: { readonly isOrganizer: boolean };
+  stateNow(): ParticipantState;
+}
+
+function hasQueue({ live, now }: ParticipantState, delayMs: number): boolean {
   if (live === null) return false;
   const { pending, submissions, administration } = live.ledger;
   let late = 0;
   for (const id of pending.keys()) {
     // Rejudging runs in the background, and its submissions are old by nature.
     if (administration.waiting.has(id) || administration.inWork.has(id)) continue;
-    if (now - (submissions.get(id)?.at ?? now) >= BACKLOG.waitMs) late += 1;
-    if (late === BACKLOG.submissions) return true;
+    if (now - (submissions.get(id)?.at ?? now) >= delayMs) late += 1;
+    if (late === QUEUE_LENGTH_MIN) return true;
   }
   return false;
 }
@@ -39,14 +46,15 @@ export class LoadWatch {
   #slowPagesMs = Number.NEGATIVE_INFINITY;
   #timer: NodeJS.Timeout | undefined;
 
-  /** `organizerState` returns null unless this machine organizes the contest. */
-  start(organizerState: () => ParticipantState | null, onChanged: (notice: LoadChanged) => void): void {
+  start(node: WatchedNode, onChanged: (notice: LoadChanged) => void): void {
     const look = (): void => {
-      const state = organizerState();
+      const state = node.stateNow();
+      const { isOrganizer } = node.organizing;
+      const delayMs = this.warnings.includes(WARNINGS.judges) ? DELAY_MS.caughtUp : DELAY_MS.behind;
       const warnings: string[] = [];
       if (performance.now() - this.#slowPagesMs < STAYS_SLOW_MS) warnings.push(WARNINGS.pages);
-      if (state?.line.isSlow === true) warnings.push(WARNINGS.peers);
-      if (state !== null && areJudgesBehind(state)) warnings.push(WARNINGS.judges);
+      if (isOrganizer && state.line.isSlow) warnings.push(WARNINGS.peers);
+      if (judgingDelayMs(state) >= delayMs || (isOrganizer && hasQueue(state, delayMs))) warnings.push(WARNINGS.judges);
       if (warnings.join() === this.warnings.join()) return;
       this.warnings = warnings;
       onChanged({ type: "load-changed", warnings });

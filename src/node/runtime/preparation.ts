@@ -7,8 +7,7 @@ import { type WarmingNode, warmUp } from "./warm-up.ts";
 import type { BatteryDuty, BatteryWatch } from "./battery-watch.ts";
 import type { LanguageLoader } from "./language-loader.ts";
 import { servesOthers, WorkForecast } from "./work-forecast.ts";
-import { judgingDelayMs, type ParticipantState } from "../../../sessions/index.ts";
-import { type BacklogNotice, BacklogWatch } from "./backlog-watch.ts";
+import type { ParticipantState } from "../../../sessions/index.ts";
 
 const FORECAST_INTERVAL_MS = 5_000;
 
@@ -17,7 +16,6 @@ interface PreparedNode extends WarmingNode, Pick<NodeMachine, "status"> {
   readonly languages: LanguageLoader;
   readonly battery: BatteryWatch;
   readonly state: ParticipantState;
-  emit(notice: BacklogNotice): void;
 }
 
 export class Preparation {
@@ -25,7 +23,6 @@ export class Preparation {
   readonly #sandbox: () => Promise<Sandbox>;
   readonly #logger: Logger;
   readonly #forecast = new WorkForecast();
-  readonly #backlog = new BacklogWatch();
   #timer: NodeJS.Timeout | undefined;
   #warmUp: AbortController | undefined;
 
@@ -55,14 +52,6 @@ export class Preparation {
     // Whatever may keep the machine awake has to notice a critical charge.
     const mayKeepAwake = isExpected || (isHost && !status.final);
     if (mayKeepAwake || battery.warning !== undefined) battery.check(Date.now(), duty).catch(onFailed);
-    this.#reportBacklog();
-  }
-
-  #reportBacklog(): void {
-    const notice = this.#backlog.poll(judgingDelayMs(this.#node.state));
-    if (notice === undefined) return;
-    this.#logger[notice.isBehind ? "warn" : "info"](notice.text);
-    this.#node.emit(notice);
   }
 
   get isWarmingUp(): boolean {

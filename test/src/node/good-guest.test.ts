@@ -10,7 +10,6 @@ import { isWorkExpected, WorkForecast } from "../../../src/node/runtime/work-for
 import { batteryInSysfs, batteryOfPmset, batteryOfPowerStatus } from "../../../system/platform/battery.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { writeTree } from "../../support/trees.ts";
-import { BacklogWatch } from "../../../src/node/runtime/backlog-watch.ts";
 import { openSandbox } from "../../../src/node/runtime/sandboxes.ts";
 
 const [MINUTE, HOUR, DAY, GIB] = [60_000, 3_600_000, 86_400_000, 2 ** 30];
@@ -196,14 +195,4 @@ test("priority: by default, only a machine that may judge alone has the normal o
     const opening = openSandbox(settings, (key) => Promise.reject(new Error(key)), mayJudgeAlone);
     await assert.rejects(opening, new RegExp(`"lowPriority":${isLow}`));
   }
-});
-
-test("backlog: a judge falls behind: it says so whenever the delay doubles, and once when it has caught up", () => {
-  const watch = new BacklogWatch();
-  const said = [59, 60, 100, 120, 40, 5, 0].flatMap((seconds) => watch.poll(1000 * seconds)?.text.split(";")[0] ?? []);
-  assert.deepEqual(said, [
-    "judging is 1 min behind",
-    "judging is 2 min behind",
-    "judging on this machine has caught up",
-  ]);
 });

@@ -18,4 +18,6 @@ test("load: the line, and then the judges fall behind: the organizer is told wha
   await host.pass(62_000);
   assert.match((await warnings()).join(), /^The judges are falling behind.*judges' invite\.$/);
   assert.deepEqual((await host.call("machines")).loadWarnings, await warnings());
+  await host.pass(150_000);
+  assert.equal(await warnings(), undefined);
 });
