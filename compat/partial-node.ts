@@ -20,7 +20,7 @@ type Others =
   | "connectivity"
   | "explain"
   | "forBrowsers"
-  | "uplink"
+  | "budget"
   | "isReadOnly"
   | "isWarmingUp"
   | "limits"

@@ -1,4 +1,5 @@
 /** The queues and windows between a node's state machine and its connections. The node and the simulator drive them. */
+export { Budget, type Sender, type Traffic } from "./budget.ts";
 export type { Place } from "./classifying.ts";
 export { slowAfterMs } from "./delays.ts";
 export {
@@ -12,4 +13,4 @@ export {
 export { Pacer } from "./pace.ts";
 export type { Compression } from "./part-cache.ts";
 export { Uplink } from "./uplink.ts";
-export type { PlainStreams, Via } from "./wire.ts";
+export type { PlainStreams, Via, Wire } from "./wire.ts";

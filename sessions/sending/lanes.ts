@@ -70,6 +70,11 @@ export class Lanes<Item extends Queued> {
     return next;
   }
 
+  /** Whether something in this lane waits for a peer that has room. */
+  has(lane: Lane): boolean {
+    return this.size > 0 && firstIn(this.#lanes[lane]) !== undefined;
+  }
+
   /** Ends the item's turn, in which it has sent this much. */
   charge(item: Item, bytes: number): void {
     const lane = this.#lanes[item.lane];

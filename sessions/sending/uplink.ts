@@ -4,12 +4,12 @@
  */
 import { type NodeId, type SignedMessage, unreachable } from "../../protocol/model/index.ts";
 import { BLOCK_COPIES_MAX, CONNECTION_IDLE_MS, SAGE_CONNECTIONS_MAX } from "../peering/limits.ts";
+import { Budget, type Sender, type Traffic } from "./budget.ts";
 import { isLarge, LARGE_BYTES, type Place } from "./classifying.ts";
 import { type Frame, type FrameOf, type Name, nameOfPrefix, PIECE_BYTES_MAX } from "./frames.ts";
 import { Lanes } from "./lanes.ts";
 import { type Item, type Line, Link, WAITING_BYTES_MAX } from "./link.ts";
 import { Offers } from "./offers.ts";
-import { Pacer } from "./pace.ts";
 import { PartCache, REMEMBERED_MS } from "./part-cache.ts";
 import { Receiver } from "./receiving.ts";
 import { Recent } from "./recent.ts";
@@ -31,6 +31,8 @@ const COSTLY_COPIES = 2;
 const CHEAP_BYTES = 256;
 
 export class Uplink {
+  readonly budget: Budget;
+  readonly #sender: Sender = { waiting: () => this.#waiting(), roundTripMs: () => this.#usualRoundTripMs };
   readonly #line: Line;
   readonly #links = new Map<NodeId, Link>();
   readonly #receivers = new Map<NodeId, Receiver>();
@@ -50,19 +52,16 @@ export class Uplink {
   #extraProbesMs = Number.NEGATIVE_INFINITY;
   #expiredMs = Number.NEGATIVE_INFINITY;
 
-  constructor(wire: Wire) {
+  constructor(wire: Wire, budget = new Budget()) {
     const cache = new PartCache(wire.compression);
-    this.#line = { wire, cache, pacer: new Pacer(), paced: new Lanes(), local: new Lanes(), serial: 0 };
+    this.#line = { wire, cache, pacer: budget.pacer, paced: new Lanes(), local: new Lanes(), serial: 0 };
+    this.budget = budget;
+    budget.join(this.#sender);
   }
 
-  /** What a host sends to browsers uses the same line, and is paid for from the same bucket. */
-  get pacer(): Pacer {
-    return this.#line.pacer;
-  }
-
-  /** Whether the next piece for a peer is more urgent than a download. */
-  get hasBacklog(): boolean {
-    return (this.#line.paced.next()?.lane ?? "bulk") !== "bulk";
+  /** Call this after the last `flush`, or the machine's other senders would wait for this one's turn. */
+  stop(): void {
+    this.budget.leave(this.#sender);
   }
 
   send(to: NodeId, message: SignedMessage, via: Via, nowMs: number): void {
@@ -234,7 +233,7 @@ export class Uplink {
     if (link === undefined || sample === undefined) return;
     if (link.connection?.path.isLocal === false) {
       const { pacer } = this.#line;
-      if (!this.#isNeighbour(link)) pacer.measure(from, sample, sample.sentMs - this.#busyMs < BUSY_MS, nowMs);
+      if (!this.#isNeighbour(link, nowMs)) pacer.measure(from, sample, sample.sentMs - this.#busyMs < BUSY_MS, nowMs);
       if (pacer.needsSecondSample) this.#probeOtherPeers(link, nowMs);
       this.#reporter.noteMeasurement();
     }
@@ -242,10 +241,12 @@ export class Uplink {
   }
 
   /** A teammate in the same home is never late, and would hide the queue on the way to everyone else. */
-  #isNeighbour({ connection }: Link): boolean {
+  #isNeighbour({ connection }: Link, nowMs: number): boolean {
     const fastestMs = connection?.window.fastestMs ?? Number.POSITIVE_INFINITY;
     const { roundTripMs, factor } = NEIGHBOUR;
-    return fastestMs < roundTripMs && this.#usualRoundTripMs > Math.max(roundTripMs, factor * fastestMs);
+    if (fastestMs >= roundTripMs) return false;
+    const usualMs = Math.max(this.#usualRoundTripMs, this.budget.roundTripMs(nowMs));
+    return usualMs > Math.max(roundTripMs, factor * fastestMs);
   }
 
   #probeOtherPeers(late: Link, nowMs: number): void {
@@ -255,7 +256,7 @@ export class Uplink {
     for (const link of this.#links.values()) {
       const { connection } = link;
       if (link === late || connection?.path.isLocal !== false || connection.window.isProbing) continue;
-      if (this.#isNeighbour(link)) continue;
+      if (this.#isNeighbour(link, nowMs)) continue;
       connection.wantsProbe = true;
       this.#touched.add(link);
       if (++asked === EXTRA_PROBES) return;
@@ -271,19 +272,27 @@ export class Uplink {
 
   #takeTurns(nowMs: number): void {
     const { local, paced, pacer } = this.#line;
-    while (this.#takeTurn(local, PIECE_BYTES_MAX, nowMs));
+    while (this.#writePiece(local, PIECE_BYTES_MAX, nowMs) !== undefined);
     pacer.refill(nowMs);
     const bytesBefore = pacer.lineBytes;
-    while (pacer.hasTokens && this.#takeTurn(paced, pacer.pieceBytes, nowMs));
+    while (this.budget.takeTurn(this.#sender, nowMs, () => this.#writePiece(paced, pacer.pieceBytes, nowMs) ?? 0));
     if (pacer.lineBytes > bytesBefore && (paced.size > 0 || !pacer.hasTokens)) this.#busyMs = nowMs;
   }
 
-  #takeTurn(lanes: Lanes<Item>, pieceBytes: number, nowMs: number): boolean {
+  #waiting(): Traffic | undefined {
+    const { paced } = this.#line;
+    if (paced.has("normal") || paced.has("sources")) return "messages";
+    return paced.has("bulk") ? "downloads" : undefined;
+  }
+
+  /** Returns its bytes, or undefined if nothing can be written. */
+  #writePiece(lanes: Lanes<Item>, pieceBytes: number, nowMs: number): number | undefined {
     const item = lanes.size === 0 ? undefined : lanes.next();
-    if (item === undefined) return false;
-    lanes.charge(item, item.link.advance(item, pieceBytes, nowMs));
+    if (item === undefined) return undefined;
+    const bytes = item.link.advance(item, pieceBytes, nowMs);
+    lanes.charge(item, bytes);
     this.#touched.add(item.link);
-    return true;
+    return bytes;
   }
 
   /** Writes what may be sent now. Returns when there may be more to do, or infinity. */
@@ -301,7 +310,8 @@ export class Uplink {
       if (link.needsConnection) wire.connect(link.peer, link.waiting.size > 0);
     }
     if (this.#reporter.dueMs <= nowMs) wire.report(this.#reporter.take(this.#links.values(), pacer, nowMs));
-    const turnMs = paced.size > 0 && !pacer.hasTokens ? nowMs + pacer.waitMs : Number.POSITIVE_INFINITY;
+    const isHeldBack = pacer.hasTokens ? this.#waiting() !== undefined : paced.size > 0;
+    const turnMs = isHeldBack ? nowMs + Math.max(1, pacer.waitMs) : Number.POSITIVE_INFINITY;
     return Math.min(retryMs, turnMs, this.#reporter.dueMs);
   }
 

@@ -54,10 +54,12 @@ export class CopyKeeper {
     });
   }
 
-  /** A host has no log to compare with until the contest starts. */
-  onPhase(phase: string): void {
-    if (phase !== this.#phase) this.compare();
+  /** A host has no log to compare with until the contest starts. All pages learn that at once, so a crowd waits. */
+  onPhase(phase: string, waitMs = 0): void {
+    if (phase === this.#phase) return;
     this.#phase = phase;
+    if (waitMs === 0) this.compare();
+    else setTimeout(() => this.compare(), waitMs);
   }
 
   async #run(host: HostConnection, serial: number): Promise<void> {

@@ -114,6 +114,8 @@ export interface Guest extends Transport {
   fetchDrafts(): Promise<readonly string[]>;
   /** Sends the drafts that wait. Returns false if one has been refused for good. @throws NodeError */
   sendDrafts(drafts: Drafts): Promise<boolean>;
+  /** A random further wait before drafts are sent, which grows with the crowd. It is zero in a class. */
+  draftSpreadMs(): number;
   /** @throws NodeError if no host has answered yet */
   saveConnection(): Promise<SavedConnection>;
   /** Returns the secret key as text, for a file or a QR code. */
@@ -133,6 +135,8 @@ const SEALED = /^sealed:((?:[0-9a-f]{2})*)$/;
 
 /** Every page reads these at the start, and a statement can be shown without them. */
 const CAN_WAIT: ReadonlySet<string> = new Set(["life", "rules", "run-kit", "standings"]);
+/** No one waits for the comparison of copies, so it is spread over a longer time than those. */
+const COMPARING_SPREAD = 3;
 
 /** A whole class registers at once, so a busy host is retried with backoff. */
 const REGISTER_MS_MAX = 60_000;
@@ -438,6 +442,11 @@ class BrowserGuest implements Guest {
     return await (this.#isPaged ? this.#replies.read(name, request, send) : send(request));
   }
 
+  draftSpreadMs(): number {
+    // A collected draft may be marked, so it must not arrive late.
+    return this.collectsDrafts.peek() ? 0 : this.#hosts.spreadMs();
+  }
+
   #drawTurn(): void {
     const waitMs = this.#hosts.spreadMs();
     if (waitMs > 0) this.#turn = new Promise((resolve) => setTimeout(resolve, waitMs));
@@ -556,7 +565,7 @@ class BrowserGuest implements Guest {
     if (event.type === "ended" && event.code === "DIKAST_LOGIN_REFUSED") throw new NodeError(event.code, event.message);
     this.#outbox.handle(event, host);
     this.statements.handle(event);
-    if (event.type === "status") this.#keeper.onPhase(event.status.phase);
+    if (event.type === "status") this.#keeper.onPhase(event.status.phase, COMPARING_SPREAD * this.#hosts.spreadMs());
     if (event.type === "ended" && event.code === "DIKAST_LOGIN_RESET") {
       this.isReset.value = true;
       this.name.value = null;

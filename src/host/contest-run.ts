@@ -19,7 +19,7 @@ import {
 } from "../node/config/index.ts";
 import { fastSigner, keepSpareKey } from "../node/identity/index.ts";
 import type { MdnsResponder } from "../node/nearby/index.ts";
-import type { SharedPorts } from "../node/network/index.ts";
+import type { Budget, SharedPorts } from "../node/network/index.ts";
 import type { OrganizedContest } from "../node/organizer/index.ts";
 import { isolationCheck } from "../node/readiness/index.ts";
 import { type Log, openLog, openSandbox, type RunningNode, startNode } from "../node/runtime/index.ts";
@@ -105,6 +105,7 @@ export interface Shared {
   /** The data directory, which holds the key. */
   readonly root: string;
   readonly sandboxes: SharedSandboxes;
+  readonly budget?: Budget;
   readonly ports?: SharedPorts;
   readonly meter?: ResourceMeter;
   readonly guestServers: () => Promise<GuestServers>;
@@ -289,6 +290,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
     sandbox,
     isReadOnly,
     onFatal,
+    budget: shared.budget,
     ports: shared.ports,
   });
   parts.node = node;

@@ -6,7 +6,7 @@ import process from "node:process";
 import { handledElsewhere, logRoutine, logToConsole, setFailureLog } from "../../system/errors/index.ts";
 import { InvariantError } from "../../protocol/model/index.ts";
 import { hasLeft, isFinished, type Settings } from "../node/config/index.ts";
-import { SharedPorts } from "../node/network/index.ts";
+import { Budget, SharedPorts } from "../node/network/index.ts";
 import { type Lock, LockError, lockDirectory } from "../node/store/index.ts";
 import type { GuestServers } from "../servers/guests/index.ts";
 import { type ContestPlan, ContestRun, type Shared } from "./contest-run.ts";
@@ -73,6 +73,7 @@ export class Host {
       hurried: options.hurried,
       meter: new ResourceMeter(options.root),
       sandboxes: new SharedSandboxes(),
+      budget: new Budget(),
       ports: new SharedPorts((name) => this.opener.onUnknownConnection(name)),
       guestServers: async () => await (this.#guestServers ??= this.#openGuestServers()),
       showPage: async (run) => {

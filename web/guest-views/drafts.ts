@@ -31,6 +31,8 @@ const PERSONAL: ReadonlySet<string> = new Set(["dikast/templates", "dikast/quest
 let drafts: Drafts | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
 let delayMs = SEND_DELAY_MS;
+/** A crowd sends its drafts less often, because its host writes them to disk one at a time. */
+let spreadMs = 0;
 let fetchedMs = Number.NEGATIVE_INFINITY;
 let isClosing = false;
 let isFetchDue = true;
@@ -43,7 +45,7 @@ export function ownWork(): readonly (readonly [name: string, text: string])[] {
 }
 
 export function areDraftsOverdue(): boolean {
-  return waitingSinceMs !== undefined && performance.now() - waitingSinceMs > OVERDUE_MS;
+  return waitingSinceMs !== undefined && performance.now() - waitingSinceMs > OVERDUE_MS + spreadMs;
 }
 
 /** Call once, when the guest has a name. */
@@ -136,10 +138,12 @@ function retry(guest: Guest, own: Drafts): void {
 }
 
 function sendSoon(guest: Guest, own: Drafts): void {
-  timer ??= setTimeout(() => {
+  if (timer !== undefined) return;
+  spreadMs = guest.draftSpreadMs();
+  timer = setTimeout(() => {
     timer = undefined;
     void (isFetchDue ? synchronize(guest, own) : send(guest, own));
-  }, delayMs);
+  }, delayMs + spreadMs);
 }
 
 /** Its time would not do, because two versions can be written in one millisecond. */

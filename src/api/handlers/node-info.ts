@@ -53,7 +53,7 @@ export type ServiceNode = Pick<
   | "reachability"
   | "withTests"
   | "forBrowsers"
-  | "uplink"
+  | "budget"
   | "load"
   | "practice"
   | "settings"

@@ -32,7 +32,7 @@ import { contextOf, type ProblemFile, problemFile } from "./service.ts";
 import { PagedStreams } from "./paged-streams.ts";
 import { LoginGate, type Purpose } from "./login-gate.ts";
 import { hasLimits, type Origin } from "../handlers/devices.ts";
-import type { SharedUplink } from "../../node/network/index.ts";
+import type { Budget } from "../../node/network/index.ts";
 import { withoutOthersReasons } from "./private-reasons.ts";
 import { ReplyVersions } from "./reply-versions.ts";
 import { SealedStatements } from "./sealed-statements.ts";
@@ -326,8 +326,8 @@ export class GuestService {
     return this.#statements.file(name);
   }
 
-  get uplink(): SharedUplink | undefined {
-    return this.#options.node.uplink;
+  get budget(): Budget | undefined {
+    return this.#options.node.budget;
   }
 
   /** Call this while pages or scoreboards wait long for the line. */

@@ -29,8 +29,10 @@ const WATCHED: ReadonlySet<string> = new Set<Name>([
   "board-filters",
   "board-part",
   "clarifications",
+  "classroom",
   "life",
   "peers",
+  "rules",
   "standings",
   "submissions",
 ]);

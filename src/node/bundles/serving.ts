@@ -5,7 +5,7 @@
  */
 import type { Connection, Stream } from "@libp2p/interface";
 import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
-import { uplinkOf, writeInTurn } from "../network/direct-messages.ts";
+import { budgetOf, writeInTurn } from "../network/direct-messages.ts";
 import { framePrefix, type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
@@ -110,7 +110,7 @@ class Serving {
     const { bundle, insist, wanted } = asked;
     if (insist || wanted.length === 0) return asked;
     if (holding === undefined || !this.#isLocked(bundle)) return asked;
-    const pacer = uplinkOf(this.#host)?.pacer;
+    const pacer = budgetOf(this.#host)?.pacer;
     if (pacer === undefined || isLocal(connection)) return { ...asked, insist: true };
     const nowMs = performance.now();
     const refused = { ...asked, wanted: [] };

@@ -4,6 +4,7 @@ import { logRoutine } from "../../../system/errors/index.ts";
 import { decodeMessage, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
 import type { LineReport } from "../../../protocol/model/machine.ts";
 import {
+  type Budget,
   decodePacket,
   encodePacket,
   PACKET_BYTES_MAX,
@@ -11,6 +12,7 @@ import {
   type PlainStreams,
   Uplink,
   type Via,
+  type Wire,
 } from "../../../sessions/sending/index.ts";
 import { DEFLATE } from "./compression.ts";
 import { framePrefix, framesOf } from "./frames.ts";
@@ -57,10 +59,8 @@ export async function writeInTurn(
   else await messages.pass(peer, stream, bytes, { lane, flow: `${peer}/${stream.id}` });
 }
 
-export type SharedUplink = Pick<Uplink, "pacer" | "hasBacklog">;
-
-export function uplinkOf(host: Host): SharedUplink | undefined {
-  return byHost.get(host)?.uplink;
+export function budgetOf(host: Host): Budget | undefined {
+  return byHost.get(host)?.budget;
 }
 
 export class DirectMessages {
@@ -73,14 +73,14 @@ export class DirectMessages {
   #alarm: { readonly atMs: number; readonly timer: NodeJS.Timeout } | undefined;
   #stopped = false;
 
-  constructor(host: Host, events: DirectMessageEvents) {
+  constructor(host: Host, events: DirectMessageEvents, budget?: Budget) {
     this.#host = host;
     this.#events = events;
     this.#outgoing = new OutgoingStreams(host, {
       onOpen: (peer, outgoing) => this.#onOpen(peer, outgoing),
       onClosed: (peer) => this.#use().close(peer),
     });
-    this.#uplink = new Uplink({
+    const wire: Wire = {
       connect: (peer, isWorthDialling) => {
         if (!this.#outgoing.open(peer) && isWorthDialling) events.onWanted(peer);
       },
@@ -90,12 +90,13 @@ export class DirectMessages {
       onDropped: () => events.onDropped(1),
       onFault: (peer) => this.#fault(peer),
       compression: DEFLATE,
-    });
+    };
+    this.#uplink = new Uplink(wire, budget);
     byHost.set(host, this);
   }
 
-  get uplink(): SharedUplink {
-    return this.#uplink;
+  get budget(): Budget {
+    return this.#uplink.budget;
   }
 
   async start(): Promise<void> {
@@ -106,6 +107,7 @@ export class DirectMessages {
   stop(): void {
     this.#flush();
     this.#stopped = true;
+    this.#uplink.stop();
     clearTimeout(this.#alarm?.timer);
   }
 

@@ -10,7 +10,7 @@
  */
 export { endpointOf, entryPoints, hostAddress, isPublic, isPublicUrl, scopeOf, withoutPeer } from "./addresses.ts";
 export { connectionNameOf } from "./connection-name.ts";
-export type { SharedUplink } from "./direct-messages.ts";
+export { Budget } from "../../../sessions/sending/index.ts";
 export { sharingOf } from "./host.ts";
 export { SharedPorts } from "./shared-ports.ts";
 export type { Connectivity } from "./connectivity.ts";

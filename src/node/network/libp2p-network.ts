@@ -16,7 +16,7 @@ import { AddressBook } from "./address-book.ts";
 import { type Connectivity, troubleOfFullSage } from "./connectivity.ts";
 import { endpointOf } from "./addresses.ts";
 import { connectionNameOf } from "./connection-name.ts";
-import { DirectMessages } from "./direct-messages.ts";
+import { type DirectMessageEvents, DirectMessages } from "./direct-messages.ts";
 import { Dht } from "./dht.ts";
 import { Discovery } from "./discovery.ts";
 import { Gossip } from "./gossip.ts";
@@ -28,6 +28,7 @@ import { nodeIdOf } from "./peer-ids.ts";
 import { type Needs, PeerManager } from "./peer-manager.ts";
 import { libp2pPrivateKey } from "./private-key.ts";
 import type { ReachStatus } from "./reach.ts";
+import type { Budget } from "../../../sessions/sending/index.ts";
 import type { PortSharing } from "./shared-ports.ts";
 import { closeStrangers } from "./strangers.ts";
 import { type ClockReading, readClockOf, serveTime } from "./time-exchange.ts";
@@ -39,6 +40,8 @@ export interface Libp2pNetworkOptions extends TraversalOptions {
   readonly contest: ContestId;
   /** The default is ports that serve only this contest. */
   readonly sharing?: PortSharing;
+  /** The default is an upload budget for this contest alone. */
+  readonly budget?: Budget | undefined;
   /** Peers remembered from earlier (`onPeerLearned`), to be dialled at once. */
   readonly remembered?: readonly { readonly id: NodeId; readonly addresses: readonly string[] }[];
   /** Called when a peer's addresses are new or changed, for the store. */
@@ -124,7 +127,7 @@ export class Libp2pNetwork implements Network {
       onPathsChanged: (peer) => this.#peers.onPathsChanged(peer),
       onAddressesChanged: () => this.#discovery.announce(),
     });
-    this.#direct = new DirectMessages(host, {
+    const events: DirectMessageEvents = {
       onMessage: (from, message, via) => {
         if (via === "gossip") return this.#gossip.receive(from, message);
         this.#counters.received += 1;
@@ -140,7 +143,8 @@ export class Libp2pNetwork implements Network {
       },
       onLineMeasured: (line) => this.#handlers?.onLineMeasured?.(line),
       publishTo: (peer, encoded) => this.#gossip.writeTo(peer, encoded),
-    });
+    };
+    this.#direct = new DirectMessages(host, events, options.budget);
     this.#peers = new PeerManager(host, id, this.#book, {
       gossip: this.#gossip,
       onBestPath: (peer) => this.#direct.onPathsChanged(peer),

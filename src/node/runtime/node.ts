@@ -11,7 +11,7 @@ import {
   type Signer,
 } from "../../../protocol/model/index.ts";
 import { Driver } from "../driver/index.ts";
-import type { Connectivity, Libp2pNetwork, PeerStatus, ReachStatus } from "../network/index.ts";
+import type { Budget, Connectivity, Libp2pNetwork, PeerStatus, ReachStatus } from "../network/index.ts";
 import { section } from "../store/index.ts";
 import { laneOf } from "./message-priority.ts";
 import type { Logger } from "./logging.ts";
@@ -52,7 +52,7 @@ import { connectivityOf, currentSages, reachabilityOf, rememberSages } from "./c
 import { Preparation } from "./preparation.ts";
 import { updateProblems } from "./problem-notices.ts";
 import { type LimitChanges, type Limits, ResourceLimits } from "./resource-limits.ts";
-import { type SharedUplink, uplinkOf } from "../network/direct-messages.ts";
+import { budgetOf } from "../network/direct-messages.ts";
 import { LoadWatch } from "./load-watch.ts";
 
 export type { NodeCounters, NodeNotice, NodeOptions, NoticeListener };
@@ -245,10 +245,10 @@ export class RunningNode {
     this.#driver.start();
     if (this.settings.warmUp === "on") void this.#preparation.warmUp();
     this.#disk.start();
-    this.load.start(
-      () => (this.organizing.isOrganizer ? this.stateNow() : null),
-      (notice) => this.emit(notice),
-    );
+    this.load.start(this, (notice) => {
+      for (const warning of notice.warnings) this.#logger.warn(warning);
+      this.emit(notice);
+    });
     this.#networkWatch.start((notice) => this.emit(notice));
     await this.#network.start({
       onMessage: (from, message) => this.#onMessage(from, message),
@@ -408,8 +408,8 @@ export class RunningNode {
   }
 
   /** Guests' browsers share it with this node's peers. */
-  get uplink(): SharedUplink | undefined {
-    return uplinkOf(this.#network.host);
+  get budget(): Budget | undefined {
+    return budgetOf(this.#network.host);
   }
 
   subscribe(listener: NoticeListener): () => void {

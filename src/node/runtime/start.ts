@@ -48,6 +48,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
       hasOlderNodes: (): boolean => versionOf(machine.manifest() ?? {}) <= UNNAMED_PROTOCOL_MAX,
       enrolls: () => Boolean(settings.judgeSecretFile || settings.standbySecretFile),
     }),
+    budget: options.budget,
     listen: listenOf(options),
     announce: settings.announce,
     remembered,

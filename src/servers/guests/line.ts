@@ -1,21 +1,23 @@
 /**
- * Decides which response to a browser is written next. It spends the tokens of the node's own pacer, so browsers and
- * peers have one budget. The queue then forms here, where a receipt can pass it, and not in the router.
+ * Decides which response to a browser is written next. It takes its turns from the machine's budget, which it shares
+ * with the nodes. The queue then forms here, where a receipt can pass it, and not in the router.
  */
 import type { ServerResponse } from "node:http";
-import type { SharedUplink } from "../../node/network/index.ts";
+import type { Budget, Sender, Traffic } from "../../../sessions/sending/index.ts";
 import { Probes } from "./probes.ts";
 
 /** Each lane gets what those before it leave. Within a lane, one response is finished before the next begins. */
-const LANES = ["statements", "page", "scoreboards", "pictures", "bulk"] as const;
+const LANES = ["statements", "page", "scoreboards", "extras", "pictures", "large pictures", "bulk"] as const;
 export type Lane = "urgent" | (typeof LANES)[number];
 
 /** The headers of TCP/IP, and the acknowledgement of a request. */
 const WRITE_OVERHEAD_BYTES = 100;
 /** A queue that this host has caused can outlast its own backlog by this long. */
 const BUSY_MS = 500;
+const PAUSED_POLL_MS = 10;
 /** The organizer is told if a page or a scoreboard has waited so long. */
 const SLOW_MS = 5_000;
+const AWAITED: ReadonlySet<Lane> = new Set(["statements", "page", "scoreboards"]);
 
 interface Transfer {
   readonly response: ServerResponse;
@@ -24,31 +26,35 @@ interface Transfer {
   rest: Uint8Array;
   /** Its own reader has held it up, so its age says nothing about this line. */
   wasBlocked: boolean;
+  readonly onSlow: () => void;
   readonly end: () => void;
 }
 
 export class Line {
   readonly probes: Probes;
-  readonly #uplink: SharedUplink;
-  readonly #onSlow: () => void;
+  readonly #budget: Budget;
+  readonly #sender: Sender = {
+    waiting: () => (this.probes.areOverdue ? undefined : trafficOf(this.#next())),
+    roundTripMs: () => this.probes.roundTripMs,
+  };
   /** The server's limit on connections bounds these. */
   readonly #waiting = new Map<Lane, Set<Transfer>>(LANES.map((lane) => [lane, new Set()]));
   #busyMs = Number.NEGATIVE_INFINITY;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(uplink: SharedUplink, onSlow: () => void = () => {}) {
-    this.#uplink = uplink;
-    this.#onSlow = onSlow;
-    this.probes = new Probes(uplink.pacer);
+  constructor(budget: Budget) {
+    this.#budget = budget;
+    this.probes = new Probes(budget.pacer);
+    budget.join(this.#sender);
   }
 
   /** Pays for bytes that were written without waiting. */
   count(bytes: number): void {
-    this.#uplink.pacer.spend(bytes + WRITE_OVERHEAD_BYTES, true);
+    this.#budget.pacer.spend(bytes + WRITE_OVERHEAD_BYTES, true);
   }
 
   /** Resolves when everything is written, or the client has left. */
-  async write(response: ServerResponse, bytes: Uint8Array, lane: Lane): Promise<void> {
+  async write(response: ServerResponse, bytes: Uint8Array, lane: Lane, onSlow: () => void): Promise<void> {
     if (response.destroyed) return;
     const queue = this.#waiting.get(lane);
     if (queue === undefined) {
@@ -62,7 +68,7 @@ export class Line {
       response.off("close", end).off("drain", resume);
       resolve();
     };
-    const transfer = { response, lane, sinceMs: performance.now(), rest: bytes, wasBlocked: false, end };
+    const transfer = { response, lane, sinceMs: performance.now(), rest: bytes, wasBlocked: false, onSlow, end };
     response.on("close", end).on("drain", resume);
     queue.add(transfer);
     this.#takeTurns();
@@ -70,26 +76,36 @@ export class Line {
   }
 
   #takeTurns(): void {
-    const { pacer } = this.#uplink;
+    const { pacer } = this.#budget;
     const nowMs = performance.now();
     pacer.refill(nowMs);
+    for (let transfer = this.#next(); transfer !== undefined; transfer = this.#next()) {
+      if (this.#takeTurn(transfer, nowMs)) continue;
+      this.#busyMs = nowMs;
+      this.#wakeIn(this.probes.areOverdue ? PAUSED_POLL_MS : pacer.waitMs);
+      break;
+    }
+    this.probes.probeIfDue(nowMs - this.#busyMs < BUSY_MS);
+  }
+
+  #takeTurn(transfer: Transfer, nowMs: number): boolean {
+    const { pacer } = this.#budget;
     // A pace that no page confirms would stay at its first guess.
     const isPaced = this.probes.canMeasure;
-    for (let transfer = this.#next(); transfer !== undefined; transfer = this.#next()) {
-      // Peers wait for blocks and results, which become receipts and verdicts.
-      if (isPaced && (!pacer.hasTokens || this.#uplink.hasBacklog)) {
-        this.#busyMs = nowMs;
-        this.#wakeIn(pacer.waitMs);
-        break;
-      }
+    const write = (): number => {
       const piece = transfer.rest.subarray(0, isPaced ? pacer.pieceBytes : undefined);
       transfer.rest = transfer.rest.subarray(piece.length);
       pacer.spend(piece.length + WRITE_OVERHEAD_BYTES, !isPaced);
       transfer.response.write(piece);
-      if (isOverdue(transfer, nowMs)) this.#onSlow();
+      if (isOverdue(transfer, nowMs)) transfer.onSlow();
       if (transfer.rest.length === 0) transfer.end();
-    }
-    this.probes.probeIfDue(nowMs - this.#busyMs < BUSY_MS);
+      // Otherwise a pace far above the line's rate would never count as the cause of its own queue.
+      else this.#busyMs = nowMs;
+      return piece.length + WRITE_OVERHEAD_BYTES;
+    };
+    if (isPaced) return this.#budget.takeTurn(this.#sender, nowMs, write);
+    write();
+    return true;
   }
 
   #next(): Transfer | undefined {
@@ -97,8 +113,6 @@ export class Line {
       for (const transfer of queue) {
         if (!transfer.response.writableNeedDrain) return transfer;
         transfer.wasBlocked = true;
-        // Otherwise a pace far above the line's rate would never count as the cause of its own queue.
-        this.#busyMs = performance.now();
       }
     }
     return undefined;
@@ -113,7 +127,12 @@ export class Line {
   }
 }
 
+function trafficOf(transfer: Transfer | undefined): Traffic | undefined {
+  if (transfer === undefined) return undefined;
+  return transfer.lane === "bulk" ? "compilers" : "pages";
+}
+
 function isOverdue({ lane, sinceMs, wasBlocked }: Transfer, nowMs: number): boolean {
-  if (wasBlocked || lane === "pictures" || lane === "bulk") return false;
+  if (wasBlocked || !AWAITED.has(lane)) return false;
   return nowMs - sinceMs >= SLOW_MS;
 }

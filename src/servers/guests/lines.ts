@@ -1,6 +1,7 @@
 /** Finds the line over which a guest is reached: the machine's uplink, the local network, or none. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { Pacer } from "../../../sessions/sending/index.ts";
+import { PICTURE_BYTES_MAX } from "../../../protocol/model/sealed-page.ts";
+import { Budget } from "../../../sessions/sending/index.ts";
 import { scopeOf } from "../../node/network/index.ts";
 import type { TrustedProxies } from "../http/proxies.ts";
 import { setBodyWriter } from "../http/responses.ts";
@@ -8,12 +9,14 @@ import type { Desk } from "./contests.ts";
 import { type Lane, Line } from "./line.ts";
 
 const HEADER_BYTES = 200;
+const SMALL_BYTES_MAX = 32 * 1024;
+/** Contests on different ports have different servers, and still one line. */
+const uplinks = new WeakMap<Budget, Line>();
 
 export class Lines {
   readonly #proxies: TrustedProxies;
-  readonly #uplinks = new WeakMap<Desk, Line>();
   /** Guests in the room are never late, and would hide the queue on the way to everyone else. */
-  readonly #room = new Line({ pacer: new Pacer(), hasBacklog: false });
+  readonly #room = new Line(new Budget());
 
   constructor(proxies: TrustedProxies) {
     this.#proxies = proxies;
@@ -26,9 +29,9 @@ export class Lines {
     if (scope === "local" || (!isProxy && request.socket.localAddress?.replace("::ffff:", "") === address))
       return undefined;
     if (scope === "private") return this.#room;
-    if (desk?.uplink === undefined) return undefined;
-    const line = this.#uplinks.get(desk) ?? new Line(desk.uplink, () => desk.noteSlowLine?.());
-    this.#uplinks.set(desk, line);
+    if (desk?.budget === undefined) return undefined;
+    const line = uplinks.get(desk.budget) ?? new Line(desk.budget);
+    uplinks.set(desk.budget, line);
     return line;
   }
 
@@ -38,8 +41,18 @@ export class Lines {
     if (line === undefined) return;
     line.count(HEADER_BYTES);
     const used = line === this.#room && lane !== "bulk" ? "urgent" : lane;
-    setBodyWriter(response, async (bytes) => await line.write(response, bytes, used));
+    setBodyWriter(
+      response,
+      async (bytes) => await line.write(response, bytes, laneBySize(used, bytes.length), () => desk?.noteSlowLine?.()),
+    );
   }
+}
+
+/** One photograph for a hundred guests takes minutes, and a diagram or a short reply must not wait for that. */
+function laneBySize(lane: Lane, bytes: number): Lane {
+  if (lane !== "pictures") return lane;
+  if (bytes <= SMALL_BYTES_MAX) return "extras";
+  return bytes <= PICTURE_BYTES_MAX ? "pictures" : "large pictures";
 }
 
 /** Any other operation is urgent. */
@@ -60,5 +73,6 @@ export function laneOfOperation(name: string): Lane {
 export function laneOfPath(pathname: string): Lane {
   if (/^\/(install|toolchains)\//.test(pathname)) return pathname.endsWith(".json") ? "pictures" : "bulk";
   if (pathname.startsWith("/sealed/")) return pathname.endsWith(".text") ? "statements" : "pictures";
-  return pathname.startsWith("/files/") || pathname.endsWith(".woff2") ? "pictures" : "page";
+  if (pathname.endsWith(".woff2")) return "extras";
+  return pathname.startsWith("/files/") ? "pictures" : "page";
 }

@@ -1,6 +1,8 @@
 /**
  * Measures the queue on the way to browsers. A successful write says nothing about it, least of all behind a reverse
- * proxy, so a few open pages are asked to confirm a probe. Those are chosen at random, so that no guest sets the pace.
+ * proxy, so a few open pages are asked to confirm a probe. They form a panel, which slowly changes at random, so that
+ * no guest sets the pace. A fresh choice for each probe would not do: a page that has only seen a full line takes
+ * that delay for its distance, and reports that there is room for more.
  */
 import { randomBytes, randomInt } from "node:crypto";
 import type { NodeId } from "../../../protocol/model/index.ts";
@@ -8,6 +10,12 @@ import type { Pacer } from "../../../sessions/sending/index.ts";
 
 /** The pacer believes a delay only if two pages report it. */
 const PAGES_PER_ROUND = 2;
+const PANEL = { pages: 6, roundsPerChange: 50 };
+/**
+ * Sending pauses while the answers are this late, which drains the queue even if the pace is wrong. A longer silence
+ * means that the pages are asleep.
+ */
+const PAUSE = { fromMs: 200, untilMs: 3000 };
 /** A round is due when both have passed, so an idle host sends no probes. */
 const ROUND = { ms: 100, bytes: 16 * 1024 };
 /** The time in queues that still counts as a free line. A page's script is less punctual than a node. */
@@ -30,9 +38,18 @@ interface Probe {
 
 const randomName = (): string => randomBytes(9).toString("base64url");
 
+function fillAtRandom(chosen: Set<Page>, from: readonly Page[], count: number): void {
+  while (chosen.size < Math.min(count, from.length)) chosen.add(from[randomInt(from.length)] as Page);
+}
+
 export class Probes {
   readonly #pacer: Pacer;
   readonly #pages: Page[] = [];
+  /** The longest-serving first. */
+  readonly #panel = new Set<Page>();
+  #rounds = 0;
+  /** When the oldest probe was sent that no answer has overtaken. */
+  #awaitedMs: number | undefined;
   /** Oldest first. */
   readonly #open = new Map<string, Probe>();
   #lastRound = { ms: Number.NEGATIVE_INFINITY, bytes: 0 };
@@ -45,23 +62,44 @@ export class Probes {
     return this.#pages.length >= PAGES_PER_ROUND;
   }
 
+  get areOverdue(): boolean {
+    if (!this.canMeasure || this.#awaitedMs === undefined) return false;
+    const lateMs = performance.now() - this.#awaitedMs - this.roundTripMs;
+    return lateMs > PAUSE.fromMs && lateMs < PAUSE.untilMs;
+  }
+
+  /** The shortest round trip that two pages of the panel have reached. */
+  get roundTripMs(): number {
+    const known = [...this.#panel].flatMap(({ fastest }) => fastest?.roundTripMs ?? []);
+    return known.sort((a, b) => a - b)[1] ?? 0;
+  }
+
   /** Probes a page from time to time, until the returned function is called. */
   add(send: Page["send"]): () => void {
     const page: Page = { name: randomName() as NodeId, send, fastest: undefined };
     this.#pages.push(page);
-    this.#probe(page, false);
-    return () => void this.#pages.splice(this.#pages.indexOf(page), 1);
+    this.#probe(page, false, performance.now());
+    return () => {
+      this.#pages.splice(this.#pages.indexOf(page), 1);
+      this.#panel.delete(page);
+    };
   }
 
   /** Call this after writing. `wasBusy` says that a delay would be this host's own doing. */
   probeIfDue(wasBusy: boolean): void {
     const now = { ms: performance.now(), bytes: this.#pacer.lineBytes };
     if (!this.canMeasure) return;
-    if (now.ms - this.#lastRound.ms < ROUND.ms || now.bytes - this.#lastRound.bytes < ROUND.bytes) return;
+    if (now.ms - this.#lastRound.ms < ROUND.ms) return;
+    // During a pause, another page may answer for one that is asleep.
+    if (now.bytes - this.#lastRound.bytes < ROUND.bytes && !this.areOverdue) return;
+    this.#awaitedMs ??= now.ms;
     this.#lastRound = now;
+    this.#rounds += 1;
+    if (this.#rounds % PANEL.roundsPerChange === 0) this.#panel.delete([...this.#panel][0] as Page);
+    fillAtRandom(this.#panel, this.#pages, PANEL.pages);
     const chosen = new Set<Page>();
-    while (chosen.size < PAGES_PER_ROUND) chosen.add(this.#pages[randomInt(this.#pages.length)] as Page);
-    for (const page of chosen) this.#probe(page, wasBusy);
+    fillAtRandom(chosen, [...this.#panel], PAGES_PER_ROUND);
+    for (const page of chosen) this.#probe(page, wasBusy, now.ms);
   }
 
   /** `arrivedMs` is on the page's clock. */
@@ -71,6 +109,8 @@ export class Probes {
     this.#open.delete(id);
     const { page, sentMs, lineBytes, wasBusy } = probe;
     const nowMs = performance.now();
+    if (sentMs >= (this.#awaitedMs ?? Number.POSITIVE_INFINITY))
+      this.#awaitedMs = [...this.#open.values()].find((each) => each.sentMs > sentMs)?.sentMs;
     const took = { roundTripMs: nowMs - sentMs, oneWayMs: arrivedMs - sentMs };
     const before = page.fastest;
     page.fastest = {
@@ -81,14 +121,16 @@ export class Probes {
     // The round trip includes a new connection and this host's own work. The one-way time includes the clocks' drift.
     const queueMs = Math.min(took.roundTripMs - page.fastest.roundTripMs, took.oneWayMs - page.fastest.oneWayMs);
     const isLate = queueMs > QUEUE_MS + this.#pacer.burstMs;
+    // What looks like its distance may be a queue.
+    if (!isLate && page.fastest.roundTripMs > this.roundTripMs + QUEUE_MS) return;
     this.#pacer.measure(page.name, { serial: 0, peerBytes: 0, sentMs, lineBytes, queueMs, isLate }, wasBusy, nowMs);
   }
 
-  #probe(page: Page, wasBusy: boolean): void {
-    const sentMs = performance.now();
+  #probe(page: Page, wasBusy: boolean, sentMs: number): void {
     for (const [id, probe] of this.#open) {
       if (sentMs - probe.sentMs < ANSWER_MS_MAX) break;
       this.#open.delete(id);
+      this.#panel.delete(probe.page);
     }
     const id = randomName();
     this.#open.set(id, { page, sentMs, lineBytes: this.#pacer.lineBytes, wasBusy });

@@ -309,7 +309,7 @@ export class GuestServer {
     }
     if (served === undefined && base !== HOME_PATH) throw notOnline();
     const nonce = randomBytes(16).toString("base64url");
-    const html = pageHtml(await this.#assets.files(), nonce, pathname, true, prefix + base, served?.desk.contest);
+    const html = pageHtml(await this.#assets.recentFiles(), nonce, pathname, true, prefix + base, served?.desk.contest);
     const headers = { ...pageHeaders(nonce, CONNECT) };
     // Browsers warn about this header over plain HTTP.
     if (this.#options.tls === undefined && this.#url?.origin.startsWith("https:") !== true)

@@ -10,6 +10,7 @@ import type { Client, ClientFiles } from "./client-build.ts";
 import { pageHeaders } from "../http/headers.ts";
 import { typeOf } from "./page-html.ts";
 
+const RECENT_MS = 5_000;
 const HASHED_SCRIPT = /^[\w-]+-[A-Z2-7]{8}\.js$/;
 /**
  * Stands in for a script of another version, which a page asks for if it stayed open during an upgrade. The server
@@ -31,6 +32,7 @@ export class Assets {
   readonly #directories = new Map<string, string>();
   /** Guests on Wi-Fi get compressed files. Each is compressed once. */
   readonly #compressed = new Map<string, Promise<Uint8Array>>();
+  #recent: { readonly files: ClientFiles; readonly atMs: number } | undefined;
 
   constructor(client: Pick<Client, "files">) {
     this.#client = client;
@@ -40,7 +42,14 @@ export class Assets {
   async files(): Promise<ClientFiles> {
     const files = await this.#client.files();
     for (const file of files.files) this.#directories.set(file, files.directory);
+    this.#recent = { files, atMs: performance.now() };
     return files;
+  }
+
+  /** In a checkout, {@link files} looks at a thousand sources, which is too much for each guest of a crowd. */
+  async recentFiles(): Promise<ClientFiles> {
+    const recent = this.#recent;
+    return recent !== undefined && performance.now() - recent.atMs < RECENT_MS ? recent.files : await this.files();
   }
 
   async send(name: string, response: ServerResponse, isCompressed = false): Promise<void> {

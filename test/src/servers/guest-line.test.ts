@@ -5,7 +5,7 @@ import { EventEmitter } from "node:events";
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { Pacer } from "../../../sessions/sending/index.ts";
+import { Budget, Uplink } from "../../../sessions/sending/index.ts";
 import { downloadRest } from "../../../src/guest-client/download.ts";
 import { serveGuests } from "../../../src/servers/guests/index.ts";
 import { Line } from "../../../src/servers/guests/line.ts";
@@ -16,9 +16,9 @@ import { virtualTime } from "../../support/virtual-time.ts";
 /** A router with an endless buffer, and three open pages behind it. */
 function lineOf(t, bytesPerMs) {
   const clock = virtualTime(t);
-  const uplink = { pacer: new Pacer(), hasBacklog: false };
+  const budget = new Budget();
   const onSlow = t.mock.fn();
-  const line = new Line(uplink, onSlow);
+  const line = new Line(budget);
   let freeAtMs = 0;
   const carry = (bytes) => (freeAtMs = Math.max(freeAtMs, clock.elapsedMs()) + bytes / bytesPerMs);
   const echo = (id) => setTimeout(() => line.probes.confirm(id, Date.now()), carry(50) - clock.elapsedMs() + 20);
@@ -30,13 +30,39 @@ function lineOf(t, bytesPerMs) {
       const arrivalMs = carry(length);
       if ((response.bytes += length) === bytes) response.tookMs = arrivalMs - fromMs;
     };
-    void line.write(response, new Uint8Array(bytes), lane);
+    void line.write(response, new Uint8Array(bytes), lane, onSlow);
     return response;
+  }
+  /** The node of a contest on the same machine, which has this much for its peers. */
+  async function nodeWith(lane, bytes) {
+    const transfer = { bytes: 0, stop: () => [uplink.stop(), clearInterval(flushing)] };
+    const wire = {
+      connect: (peer) => uplink.open(peer, { isLocal: false }),
+      write(peer, packet) {
+        for (const { serial } of packet.filter(({ type }) => type === "probe")) {
+          const confirm = () => uplink.receive(peer, [{ type: "confirm", serial, at: Date.now() }], performance.now());
+          setTimeout(confirm, carry(50) - clock.elapsedMs() + 20);
+        }
+      },
+      report() {},
+    };
+    const uplink = new Uplink(wire, budget);
+    const write = ({ length }) => carry(length) && (transfer.bytes += length) > 0;
+    const flushing = setInterval(() => uplink.flush(performance.now()), 5);
+    function sendEach(length) {
+      for (const peer of "abcde")
+        uplink.pass(peer, { bytes: new Uint8Array(length), write, end() {} }, { lane, flow: peer }, performance.now());
+    }
+    // The peers first measure the empty line.
+    sendEach(1);
+    await pass(500);
+    transfer.start = () => sendEach(bytes / 5) ?? transfer;
+    return transfer;
   }
   async function pass(ms) {
     for (let left = ms; left > 0; left -= 10) await clock.pass(10);
   }
-  return { uplink, send, pass, slowCount: () => onSlow.mock.callCount() };
+  return { arrive: () => line.probes.add(echo), nodeWith, send, pass, slowCount: () => onSlow.mock.callCount() };
 }
 
 for (const mbit of [1, 10]) {
@@ -52,15 +78,24 @@ for (const mbit of [1, 10]) {
   });
 }
 
-test("line: it is full: peers go first, then each lane in its order, and the organizer is told", async (t) => {
-  const { uplink, send, pass, slowCount } = lineOf(t, 125);
-  uplink.hasBacklog = true;
+test("line: a crowd arrives while it is full: the newcomers do not hide the queue", async (t) => {
+  const { arrive, send, pass } = lineOf(t, 1250);
+  send("bulk", 40e6);
+  await pass(5000);
+  send("urgent", 1e6);
+  for (let page = 0; page < 500; page += 1) arrive();
+  await pass(8000);
+  const receipts = [];
+  for (; receipts.length < 10; await pass(500)) receipts.push(send("urgent", 500).tookMs);
+  assert.ok(Math.max(...receipts) < 1500, receipts.join());
+});
+
+test("line: it is full: each lane goes in its order, and the organizer is told", async (t) => {
+  const { send, pass, slowCount } = lineOf(t, 125);
   const sent = ["bulk", "pictures", "scoreboards", "page", "statements"].map((lane) => send(lane, 300_000));
   const abandoned = send("statements", 300_000);
   await pass(100);
-  assert.ok(sent.every(({ bytes }) => bytes === 0));
   abandoned.emit("close");
-  uplink.hasBacklog = false;
   await pass(20_000);
   const times = sent.map(({ tookMs }) => tookMs);
   assert.deepEqual(
@@ -68,6 +103,28 @@ test("line: it is full: peers go first, then each lane in its order, and the org
     times,
   );
   assert.deepEqual([abandoned.bytes, slowCount() > 0], [0, true]);
+});
+
+test("line: two contests and their browsers: messages, pages, tests and compilers go in that order", async (t) => {
+  const { nodeWith, send, pass } = lineOf(t, 125);
+  const size = 500_000;
+  const [tests, messages] = [await nodeWith("bulk", size), await nodeWith("normal", size)];
+  const all = [send("bulk", size), tests.start(), send("page", size), messages.start()];
+  for (let first = all.pop(); all.length > 0; first = all.pop()) {
+    while (first.bytes < size) await pass(50);
+    for (const { bytes } of all) assert.ok(bytes > 0 && bytes < 0.4 * size, `${all.length}: ${bytes}`);
+    assert.ok(send("urgent", 500).tookMs < 600);
+  }
+});
+
+test("line: a contest stops while its messages wait: the others continue", async (t) => {
+  const { nodeWith, send, pass } = lineOf(t, 1250);
+  const stopped = (await nodeWith("normal", 500_000)).start();
+  const page = send("page", 500_000);
+  await pass(10);
+  stopped.stop();
+  await pass(3000);
+  assert.equal(page.bytes, 500_000);
 });
 
 const standings = (hiddenFrom, teams) => ({ type: "whole", reply: { packed: { hiddenFrom, teams } } });

@@ -81,6 +81,7 @@ class Tab {
     this.page.keepDrafts({
       drafts: () => this.drafts,
       fetchDrafts: async () => (device.isOffline ? undefined : device.host.drafts.map(({ signed }) => signed)),
+      draftSpreadMs: () => 0,
       sendDrafts: async () => device.isOffline || this.#send(device.host),
       leave: () => {},
     });
