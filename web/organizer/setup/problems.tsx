@@ -16,6 +16,8 @@ import { setupTexts } from "../../texts/en/organizer/setup.ts";
 
 const MIB = 1024 * 1024;
 const OPEN_HINTS_MAX = 2;
+/** The organizer must see a statement's doubtful places before registration opens, so these are never folded away. */
+const DOUBTS = new Set(["statement-incomplete", "image-missing", "solution-handed-out"]);
 const NO_COLOR = "#b0b7bf";
 
 export function Problems({ making }: { readonly making: Setup }) {
@@ -126,7 +128,7 @@ function Problem({
       <Found problem={problem} />
       {errors.length > 0 && <Findings problem={id} findings={errors} />}
       {hints.length > 0 && (
-        <details open={hints.length <= OPEN_HINTS_MAX}>
+        <details open={hints.length <= OPEN_HINTS_MAX || hints.some(({ rule }) => DOUBTS.has(rule))}>
           <summary>{text.hints(hints.length)}</summary>
           <Findings problem={id} findings={hints} />
         </details>
