@@ -67,7 +67,7 @@ export async function findPackages(
 
 function isAboutImport(warning: string): boolean {
   return (
-    / was renamed|\bletters?\b| applies to | prints a |\bbooklet\b|is handed out|beside the statement| has the title /.test(
+    / was renamed|\bletters?\b| applies to | prints a |\bbooklet\b|is handed out|beside the statement| has the title |no interactor/.test(
       warning,
     ) || warning.includes(MAY_DIFFER)
   );

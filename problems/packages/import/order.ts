@@ -1,4 +1,5 @@
 /** Reads what a contest says about its problems: their order, letters, titles and limits. */
+import { readdir } from "node:fs/promises";
 import { readEntries } from "../contest.ts";
 import { readContestFile } from "../contest-files.ts";
 import { type ProblemEntry, readProblemset } from "../contest-yaml/index.ts";
@@ -100,15 +101,16 @@ function ignore(): void {}
 
 /** Polygon's contest.xml, the tasks in CMS's contest.yaml, or a list in our own format. */
 async function listIn(folder: string): Promise<Stated | undefined> {
-  const xml = await settingsText(folder, "contest.xml");
-  const listed = xml === "" ? [] : children(parseXml(xml, "contest.xml", { fail: badValue }), "problems", "problem");
+  const xmlFile = (await readdir(folder)).find((name) => /^contest\.xml$/i.test(name)) ?? "contest.xml";
+  const xml = await settingsText(folder, xmlFile);
+  const listed = xml === "" ? [] : children(parseXml(xml, xmlFile, { fail: badValue }), "problems", "problem");
   if (listed.length > 0) {
     const labels = listed.map(({ attributes: { url = "", index = "" }, line }) => {
       if (!/^[A-Za-z0-9]{1,8}$/.test(index))
-        badValue(`"${index}" cannot be a problem's letter`, { file: "contest.xml", line });
+        badValue(`"${index}" cannot be a problem's letter`, { file: xmlFile, line });
       return [url.slice(url.lastIndexOf("/") + 1), index.toUpperCase()] as const;
     });
-    return { file: "contest.xml", labels: new Map(labels) };
+    return { file: xmlFile, labels: new Map(labels) };
   }
   const { text, file } = (await readContestFile(folder, "contest", ignore)) ?? { text: "{}", file: "contest.yaml" };
   const tasks = parseYaml(text, file, badValue).get("tasks", "problemi");

@@ -11,6 +11,7 @@ import { titleOf } from "../statements.ts";
 import { type PackageTree, scanPackage } from "../tree.ts";
 import type { Draft } from "./draft.ts";
 import { CALLED_STATEMENTS } from "./pdf/booklets.ts";
+import { hasInteractor, missingInteractor } from "./plausibility.ts";
 import { printedLimitConflicts } from "./printed-limits.ts";
 import { withoutSamples } from "./samples.ts";
 import { summaryOf } from "./summary.ts";
@@ -74,6 +75,9 @@ export async function doubtsAbout(read: ProblemPackage): Promise<string[]> {
   for (const { file, type, language, name } of read.statements) {
     const text = type === "pdf" ? "" : ((await textOf(tree, file)) ?? "");
     doubts.push(...printedLimitConflicts(file, text, summaryOf(read, undefined)));
+    if (type !== "pdf" && tree.sizeOf(file) === 0) doubts.push(`${file} is empty`);
+    // A grader can take the interactor's part.
+    if (!hasInteractor(read.problem) && !tree.hasDirectory("include")) doubts.push(...missingInteractor(file, text));
     const title = type === "tex" ? titleOf(text) : undefined;
     // A title with commands cannot be compared letter by letter.
     if (title === undefined || /[\\$~]/.test(title)) continue;

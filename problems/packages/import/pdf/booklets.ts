@@ -11,6 +11,7 @@ import { readPackage } from "../../package.ts";
 import { shownFiles } from "../../shown/index.ts";
 import type { PackageTree } from "../../tree.ts";
 import type { Draft } from "../draft.ts";
+import { hasInteractor, missingInteractor } from "../plausibility.ts";
 import { type Limits, printedLimitConflicts } from "../printed-limits.ts";
 import { summaryOf } from "../summary.ts";
 import { bytesOf } from "../write.ts";
@@ -30,6 +31,7 @@ interface Need {
   readonly title: string;
   readonly sample: string | undefined;
   readonly limits: Limits | undefined;
+  readonly canInteract: boolean;
   /** The path of the PDF in the package. */
   readonly path: string;
   /** The doubtful statement that it accompanies. */
@@ -56,6 +58,8 @@ export class Booklets {
       title: draft.name ?? basename(home),
       sample: first && (await bytesOf(first.input)).toString("utf8", 0, SAMPLE_BYTES_MAX),
       limits: memoryMiB === undefined ? undefined : { timeMs, memoryMiB },
+      canInteract:
+        draft.communication !== undefined || draft.checker?.isInteractor === true || draft.graderLanguages.size > 0,
       path,
     });
     if (isAdded) for (const other of others) draft.files.delete(other);
@@ -103,6 +107,7 @@ export class Booklets {
     draft.warn(`contestants get ${pages} of the booklet ${name}; check ${need.path} before the contest`);
     if (need.limits !== undefined)
       for (const conflict of printedLimitConflicts(name, section.text, need.limits)) draft.warn(conflict);
+    if (!need.canInteract) for (const doubt of missingInteractor(name, section.text)) draft.warn(doubt);
     return true;
   }
 }
@@ -129,7 +134,12 @@ async function needOf(tree: PackageTree): Promise<Need | undefined> {
   if (other !== undefined) return undefined;
   const first = testsOf(read.problem.root).find(({ id }) => id.startsWith("sample/"));
   const sample = first && (await tree.readHead(first.inputFile, SAMPLE_BYTES_MAX));
-  const known = { title: read.problem.name, sample, limits: summaryOf(read, undefined) };
+  const known = {
+    title: read.problem.name,
+    sample,
+    canInteract: hasInteractor(read.problem),
+    limits: summaryOf(read, undefined),
+  };
   if (statement === undefined) {
     const folder = tree.hasDirectory("problem_statement") ? "problem_statement" : "statement";
     return { ...known, path: `${folder}/problem.en.pdf` };

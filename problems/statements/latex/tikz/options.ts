@@ -55,6 +55,8 @@ export const DEFAULTS: Options = {
 /** Styles can use each other in a circle. */
 const KEYS_MAX = 100;
 const STYLES_MAX = 100;
+/** Every path of a scope repeats its pattern. */
+const DASHES_MAX = 8;
 const FONT_SIZES = new Map(
   Object.entries({ tiny: 5, scriptsize: 7, footnotesize: 8, small: 9, normalsize: 10, large: 12, Large: 14.4 }),
 );
@@ -89,7 +91,7 @@ const SETTINGS: Readonly<Record<string, (value: string, options: Options) => Par
   "dash pattern": (value) => ({
     dashes: value
       .split(/on|off/)
-      .slice(1)
+      .slice(1, 1 + DASHES_MAX)
       .map((each) => lengthOf(each)),
   }),
   step: (value) => ({ gridStep: value }),

@@ -73,7 +73,12 @@ const packageOf = (name) => ({
 
 test("booklet: a missing, doubtful or placeholder statement gets only its own pages", async (t) => {
   const { directory, imported, unused } = await importTree(t, {
-    "problems.pdf": pdfOf([`${SUM}|Memory limit: 7 MB`, MAX, `#Min|${BODY}`, `#Map|${BODY}|See the figure.`]),
+    "problems.pdf": pdfOf([
+      `${SUM}|Memory limit: 7 MB|This is an interactive problem.`,
+      MAX,
+      `#Min|${BODY}`,
+      `#Map|${BODY}|See the figure.`,
+    ]),
     ...packageOf("sum"),
     ...packageOf("map"),
     ...packageOf("max"),
@@ -92,6 +97,7 @@ test("booklet: a missing, doubtful or placeholder statement gets only its own pa
   assert.match(warnings, /page 4 contains figures that it does not show/);
   assert.match(warnings, /problems\.pdf prints a memory limit of 7 MiB/);
   assert.match(warnings, /contestants see problem_statement\/problem\.pdf first/);
+  assert.match(warnings, /problems\.pdf says that the problem is interactive/);
   assert.deepEqual(unused, []);
 });
 

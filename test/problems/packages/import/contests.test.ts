@@ -276,3 +276,19 @@ test("import: a statement or booklet that prints other limits is named", async (
   assert.equal(conflicts.length, 2);
   assert.match(conflicts.join(), /problem\.md prints a memory limit of 64 .*main\.tex .* 1 s, but .* 5 s/);
 });
+
+test("import: a very short time limit and an attached booklet are named", async (t) => {
+  const settings = CMS["task.yaml"].replace(/time_limit:.*/, "time_limit: 0.1");
+  const { warnings } = await importTree(t, { ...CMS, "task.yaml": settings, "att/problems.pdf": "%PDF-" });
+  assert.match(warnings, /short time limit of 100 ms.*attachments\/problems\.pdf is handed out/s);
+});
+
+test("import: contest.XML gives the letters, and statements that cannot be right are named", async (t) => {
+  const { imported } = await importTree(t, {
+    "contest.XML":
+      '<contest><problems><problem index="a" url="p/zebra"/><problem index="c" url="p/apple"/></problems></contest>',
+    ...both((letter) => ({ ...TESTS, "statement.md": letter === "A" ? "" : "This is an interactive problem." })),
+  });
+  assert.equal(lettersOf({ problems: imported }), "A zebra, C apple");
+  assert.match(imported.map(({ warnings }) => warnings).join("\n"), /md is empty.*\n.*has no interactor/);
+});
