@@ -6,17 +6,15 @@ import { type Caveat, caveatsOf } from "../protocol/ledger/administration/caveat
 import { displayNameOf, teamOf } from "../protocol/ledger/clusters/history.ts";
 import { blockersAt, logOf, type ResultsReview, reviewOf } from "../sessions/index.ts";
 import { nameOf } from "../src/api/handlers/jury.ts";
-import { outdatedMarksAt } from "../src/api/handlers/marks.ts";
 import type { ServiceNode } from "../src/api/handlers/node-info.ts";
-import { holdsFinalTests } from "../src/api/handlers/open-items/final-tests.ts";
-import { openItemsAt } from "../src/api/handlers/open-items/list.ts";
-import { outageReportAt } from "../src/api/handlers/outages.ts";
+import { openItemsAt, situationAt } from "../src/api/handlers/open-items/list.ts";
 import { pupilsAt } from "../src/api/handlers/pupils.ts";
 import { claimsAt, LISTED_MAX } from "../src/api/handlers/results-review.ts";
 import type { Context } from "../src/api/live/context.ts";
 import type { Handlers } from "../src/api/operations/router.ts";
 import type { OPERATIONS } from "../src/api/operations/table.ts";
 import type { OpenKind } from "../src/api/views/index.ts";
+import { missingItems } from "../src/api/views/open/index.ts";
 
 type OlderList = "blockers" | "caveats" | "grade-caveats" | "results-review";
 
@@ -49,12 +47,16 @@ export const OLDER_LIST_HANDLERS: Handlers<Pick<typeof OPERATIONS, OlderList>, C
     const logged = log === null ? [] : caveatsOf(log.ledger, state.now);
     return { type: "caveats", caveats: logged.filter(({ type }) => KINDS[type].some((kind) => open.has(kind))) };
   },
-  "grade-caveats": ({ node }) => ({
-    type: "grade-caveats",
-    outage: outageReportAt(node),
-    holdsFinalTests: holdsFinalTests(node),
-    outdatedMarks: outdatedMarksAt(node).length,
-  }),
+  "grade-caveats": async ({ node }) => {
+    const situation = await situationAt(node);
+    const hasStarted = "ledger" in situation;
+    return {
+      type: "grade-caveats",
+      outage: hasStarted ? situation.outage : null,
+      holdsFinalTests: hasStarted && missingItems(situation).some((item) => item.holdsTestsUntil !== undefined),
+      outdatedMarks: hasStarted ? (situation.marks.outdated?.length ?? 0) : 0,
+    };
+  },
   "results-review": ({ node, state }) => {
     const { seats } = state.joining;
     const machines = [...(seats?.holders() ?? []), ...(seats?.formerHolders() ?? [])];

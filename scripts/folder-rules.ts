@@ -137,6 +137,19 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
     packages: [],
     pure: true,
   },
+  // What is open. It reads the ledger, which the page must not load with the other views.
+  "src/api/views/open": {
+    folders: [
+      "src/api/views",
+      "src/classroom/rules",
+      "protocol/model",
+      "protocol/contest",
+      "protocol/ledger",
+      "sessions",
+    ],
+    packages: [],
+    pure: true,
+  },
   "src/node": {
     folders: NODE_FOLDERS,
     packages: "any",

@@ -54,7 +54,7 @@ export {
 export { isRegistered } from "./joining/joining.ts";
 export { compareCopies, wantedSources, type HeldCopy, type IssuedVoucher } from "./guests/vouchers.ts";
 export { openLetter } from "./administration/requests.ts";
-export { blockerText, CANNOT_FINALIZE } from "./administration/blocker-text.ts";
+export { CANNOT_FINALIZE } from "./administration/blocker-text.ts";
 export {
   type ConfirmationProgress,
   confirmationProgress,
@@ -62,6 +62,7 @@ export {
   leftOnOldTests,
 } from "./confirmation/progress.ts";
 export { askingOrder } from "./evaluation/task.ts";
+export { lastHeardAt } from "./effects.ts";
 export { blockersAt, settlingCommands } from "./administration/finishing.ts";
 export { failureOf } from "./administration/legacy/held.ts";
 export { standingDoubts } from "./guard/doubts.ts";

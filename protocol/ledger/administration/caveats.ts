@@ -11,6 +11,7 @@ import type { LedgerSubmission } from "../submission.ts";
 import { unfinished } from "./orders.ts";
 import { followsTests, isErased } from "./rejudging.ts";
 import { hasBecomePunctual } from "../grading.ts";
+import type { Rejudging } from "./state.ts";
 
 export type Caveat =
   | { readonly type: "running" }
@@ -29,19 +30,18 @@ export type Caveat =
   | { readonly type: "replaced-tests" | "stale-late-work"; readonly problem: string; readonly count: number }
   | { readonly type: "final-tests"; readonly problem: string };
 
+type OutdatedVerdicts = Extract<Caveat, { readonly problem: string; readonly count: number }>;
+
+/** For an archive, which has only the log. A node also knows the organizer's answers, and lists its open items. */
 export function caveatsOf(ledger: Ledger, at: number): readonly Caveat[] {
   const { administration } = ledger;
   const late = hasLateFacts(ledger) ? [{ type: "late-facts" } as const] : [];
   if (administration.finalized !== null) {
     const { length: count } = claimsSinceFinalizing(ledger);
     const claims = count === 0 ? [] : [{ type: "delayed", count } as const];
-    return [...late, ...claims, ...outdatedVerdicts(ledger, new Set())];
+    return [...late, ...claims, ...outdatedVerdicts(ledger)];
   }
   const { deadLetters, disputes } = unfinished(ledger, at);
-  const open = [...administration.rejudgings.values()].filter(
-    ({ status }) => status === "judging" || status === "judged",
-  );
-  const rejudged = new Set(open.flatMap(({ submissions }) => submissions.map(({ id }) => id)));
   const unjudged = [...ledger.pending.values()].filter(
     (each) => each.verdict === null && (!each.practice || hasBecomePunctual(ledger, each)),
   ).length;
@@ -63,17 +63,21 @@ export function caveatsOf(ledger: Ledger, at: number): readonly Caveat[] {
   return [
     ...(isOver ? [] : [{ type: "running" } as const]),
     ...counts.filter(({ count }) => count > 0),
-    ...open
+    ...openRejudgings(ledger)
       .filter(({ id }) => !ledger.secrecy.finalRuns.has(id))
       .map(({ id, submissions, results }): Caveat => {
         const [problem = null, other] = new Set(submissions.map((each) => each.problem));
         const counted = { count: submissions.length, judged: results.size };
         return { type: "rejudging", rejudging: id, problem: other === undefined ? problem : null, ...counted };
       }),
-    ...outdatedVerdicts(ledger, rejudged),
+    ...outdatedVerdicts(ledger),
     // Until the end, it is normal that the final tests have not run.
     ...(isOver ? problemsWithPretests(ledger) : []).map((problem) => ({ type: "final-tests", problem }) as const),
   ];
+}
+
+function openRejudgings({ administration }: Ledger): readonly Rejudging[] {
+  return [...administration.rejudgings.values()].filter(({ status }) => status === "judging" || status === "judged");
 }
 
 /** A team that was cut off alone at the end has only its own word for the time, so its work is practice. */
@@ -93,8 +97,10 @@ export const claimsSinceFinalizing = rule((ledger: Ledger): readonly LedgerSubmi
 });
 
 /** Verdicts that count and come from tests that have been replaced since. An override is the jury's last word. */
-function outdatedVerdicts(ledger: Ledger, rejudged: ReadonlySet<Hash>): readonly Caveat[] {
+export function outdatedVerdicts(ledger: Ledger): readonly OutdatedVerdicts[] {
   const { administration, submissions } = ledger;
+  const open = administration.finalized === null ? openRejudgings(ledger) : [];
+  const rejudged = new Set(open.flatMap((each) => each.submissions.map(({ id }) => id)));
   const harmless = new Set(
     administration.orders.flatMap(({ action }) =>
       action.type === "replace" && action.reason === STATEMENT_ONLY ? [action.sealedBundle] : [],

@@ -16,7 +16,7 @@ import type { Hash } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { DownloadKind } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
-import { namedAt, type ServiceNode, type ServiceOptions } from "./node-info.ts";
+import type { ServiceNode, ServiceOptions } from "./node-info.ts";
 import { confirmationCounts } from "../../../protocol/ledger/confirmation/status.ts";
 import { resultsAgeOf } from "../../../protocol/ledger/results-age.ts";
 import { notesFor } from "./results-review.ts";
@@ -100,11 +100,11 @@ async function write(
     const { live } = node.state;
     const confirmations = board.frozen || live === null ? undefined : confirmationCounts(live.ledger);
     const age = live === null ? undefined : resultsAgeOf(live.ledger);
-    const notes = namedAt(node, notesFor(node.state, node.organizing.isOrganizer));
+    const notes = node.named(notesFor(node.state, node.organizing.isOrganizer));
     // A web page is made to be published.
     const shown =
       what === "html" ? board : addExternalIds(board, (team) => node.organizing.roster.recordOf(team)?.externalId);
-    const text = STANDINGS[what]({ contestName, board: namedAt(node, shown), confirmations, age, notes });
+    const text = STANDINGS[what]({ contestName, board: node.named(shown), confirmations, age, notes });
     await writeAtomic(target, text, { mode: 0o600 });
     return { bytes: Buffer.byteLength(text), missing: [], isFrozen: board.frozen };
   }
@@ -133,7 +133,7 @@ export async function writeArchive(
   const source = { ...node.archived, onMissing };
   const bytes =
     parts === null
-      ? await exportSubmissions(source, target, (_team, name) => namedAt(node, name))
+      ? await exportSubmissions(source, target, (_team, name) => node.named(name))
       : await exportArchive(source, target, parts);
   return { bytes, missing, erased };
 }

@@ -8,20 +8,9 @@ import { collectedDraftsOf, judgeDraft } from "./collected-drafts.ts";
 import { draftsVersionOf } from "./guest-drafts.ts";
 import { startedContest } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
+import type { DraftScore } from "../views/open/index.ts";
 
 export const DRAFT_PREFIX = "draft/";
-
-export interface DraftScore {
-  readonly team: NodeId;
-  readonly problem: string;
-  /** Changes with the draft's text. */
-  readonly id: string;
-  /** When it was typed. */
-  readonly at: number;
-  readonly isLate: boolean;
-  /** Absent until it is judged, and null if it has no fixed points or judging failed. */
-  readonly micros?: number | null;
-}
 
 interface Stored extends DraftScore {
   readonly host: NodeId;

@@ -14,7 +14,7 @@ import { judged, type LedgerSubmission } from "../../../protocol/ledger/submissi
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { judgeHere, loggedSubmissions } from "./jury.ts";
-import { namedAt, type ServiceNode } from "./node-info.ts";
+import type { ServiceNode } from "./node-info.ts";
 import {
   type ContestResults,
   contestGradesOf,
@@ -92,7 +92,7 @@ export async function resultsAt(node: ServiceNode, open: readonly OpenItem[] = [
   return {
     ...results,
     board: addExternalIds(results.board, (team) => ids.get(team)),
-    rules: { ...results.rules, problems: namedAt(node, results.rules.problems) },
+    rules: { ...results.rules, problems: node.named(results.rules.problems) },
     classList,
     usernames: new Map(teams.flatMap(({ name, login }) => (login === null ? [] : [[name, login.username] as const]))),
     marks: marksAt(node),

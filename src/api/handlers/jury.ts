@@ -9,7 +9,7 @@ import type { Hash, Language, NodeId, Verdict } from "../../../protocol/model/in
 import { testsOf } from "../../../protocol/model/problem.ts";
 import { inspectTest, type TestDetail } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
-import { namedAt, type ServiceNode } from "./node-info.ts";
+import type { ServiceNode } from "./node-info.ts";
 import { sourceFiles, sourceOf, type SourceReply, waitForSource } from "./source.ts";
 
 export interface JurySubmission extends SubmissionView {
@@ -226,7 +226,7 @@ export function logged({ state }: ServiceNode, id: Hash): LedgerSubmission {
 
 export function nameOf(node: ServiceNode, team: NodeId): string {
   const { live } = node.state;
-  return namedAt(node, (live && displayNameOf(live.ledger.maps, team)) ?? "");
+  return node.named((live && displayNameOf(live.ledger.maps, team)) ?? "");
 }
 
 export function viewOf(node: ServiceNode, { id, submitter, at }: LedgerSubmission): JurySubmission {

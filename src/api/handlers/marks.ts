@@ -10,7 +10,7 @@ import { lastOutageEnd, OUTAGE_PREFIX } from "./outages.ts";
 import { VISITS_PREFIX } from "./presence.ts";
 import { DRAFT_PREFIX } from "./draft-scores.ts";
 import { CLOSED_PREFIX } from "./open-items/closed.ts";
-import { type Phrase, say } from "../views/index.ts";
+import { say } from "../views/index.ts";
 
 const PREFIX = "mark/";
 const LATE_KEY = "late-work";
@@ -43,7 +43,7 @@ export function marksAt(node: ServiceNode): Marks {
 }
 
 /** The marks that were given before their problem's tests last changed, by `decisionKey`. */
-export function outdatedMarksAt({ organizing: { desk }, state: { live } }: ServiceNode): readonly string[] {
+function outdatedMarksAt({ organizing: { desk }, state: { live } }: ServiceNode): readonly string[] {
   if (live === null) return [];
   const changedAt = new Map<string, number>();
   for (const { action, at } of live.ledger.administration.orders)
@@ -57,20 +57,6 @@ export function outdatedMarksAt({ organizing: { desk }, state: { live } }: Servi
 
 function decisionIn(value: string): Decision | null {
   return value === "" ? null : (JSON.parse(value) as Decision);
-}
-
-export function decisionPhrase(decision: Decision | null): Phrase {
-  if (decision === null) return say("noMark");
-  switch (decision.type) {
-    case "mark":
-      return say("markOf", decision.points);
-    case "excused":
-      return say("excuse");
-    case "late":
-      return say("lateRule", decision.deduction);
-    case "override":
-      return say("submission", decision.submission.slice(0, 8));
-  }
 }
 
 /** A null `problem` means the whole contest. @throws ApiError */

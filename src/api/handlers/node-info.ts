@@ -133,11 +133,6 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
   };
 }
 
-/** Puts the names of a class in place of the log's pseudonyms. */
-export function namedAt<T>(node: Pick<ServiceNode, "named">, value: T): T {
-  return node.named(value);
-}
-
 export function pointsOf(manifest: Manifest | null): NodeInfo["points"] {
   if (manifest?.rules.type !== "ioi") return null;
   const last = manifest.rules.compileErrorPenalty ? "submitted" : "compiled";

@@ -1,12 +1,6 @@
 /** Sends an organizer's command, with the waits before it and the warnings after it. */
 import { logFailure } from "../../../system/errors/index.ts";
-import {
-  type AdminCommand,
-  blockersAt,
-  blockerText,
-  CANNOT_FINALIZE,
-  settlingCommands,
-} from "../../../sessions/index.ts";
+import { type AdminCommand, blockersAt, CANNOT_FINALIZE, settlingCommands } from "../../../sessions/index.ts";
 import { withOvertime } from "../../../protocol/contest/index.ts";
 import type { SettledType } from "../../../protocol/model/blocker-types.ts";
 import type { Overruling } from "../../../protocol/model/doubts.ts";
@@ -88,11 +82,11 @@ export async function settle(context: Caller, kind: SettledType, decision: Overr
   const blocker = blockersAt(state, state.live).find(({ type }) => type === kind);
   if (blocker === undefined)
     throw new ApiError("DIKAST_CANNOT_SETTLE", "there is nothing of that kind to settle now; see `dikast decide`");
-  if (!blocker.canSettle)
-    throw new ApiError(
-      "DIKAST_CANNOT_SETTLE",
-      `a contest from before dikast 0.5.0 cannot skip this: ${blockerText(blocker)}`,
-    );
+  if (!blocker.canSettle) {
+    const texts = (await openItemsAt(context.node)).flatMap((item) => (item.kind === kind ? [item.text] : []));
+    const reason = `a contest from before dikast 0.5.0 cannot skip this: ${texts.join("; ")}`;
+    throw new ApiError("DIKAST_CANNOT_SETTLE", reason);
+  }
   for (const command of settlingCommands(state, state.live, blocker)) {
     try {
       await withMachineNames(context.node, askMachine(context, { ...orderOf(command), ...decision }));

@@ -1,5 +1,5 @@
 /** Collects what the log and the organizers' desk know of each contestant, for `pupilStateOf`. */
-import { logOf, unheardMembers } from "../../../sessions/index.ts";
+import { logOf, unheardMembers, lastHeardAt } from "../../../sessions/index.ts";
 import { isOverFor } from "../../../protocol/contest/index.ts";
 import { rankedOf, teamOf } from "../../../protocol/ledger/clusters/history.ts";
 import { problemsWithPretests } from "../../../protocol/ledger/secrecy/final-tests.ts";
@@ -15,7 +15,6 @@ import { startedContest } from "./machine.ts";
 import { marksAt } from "./marks.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { closedAt } from "./open-items/closed.ts";
-import { isErased } from "./open-items/item.ts";
 import { outageReportAt } from "./outages.ts";
 import { isAttendance, visitsOf } from "./presence.ts";
 import { silentGuests } from "./unheard-guests.ts";
@@ -37,7 +36,7 @@ export function pupilsAt(node: ServiceNode, which: "all" | "silent" = "all"): re
   const personOf = (team: NodeId): string => node.organizing.roster.recordOf(team)?.person ?? team;
   const attendees = new Set(teams.filter((team) => hasAttended(node, ledger, team)).map(personOf));
   return teams
-    .filter((team) => !isErased(node, team))
+    .filter((team) => node.organizing.roster.recordOf(team)?.isErased !== true)
     .map((team) => ({
       team,
       ...pupilStateOf({
@@ -77,8 +76,11 @@ function silentTeams(node: ServiceNode): ReadonlyMap<NodeId, LastContact> {
     const givenUpAt = closedAt(node, team);
     return givenUpAt === undefined || submissionsBy(ledger, team).some(({ at }) => at > givenUpAt);
   };
-  const members = unheardMembers(state, live).map((member) => teamOf(ledger.maps, member));
-  return new Map([...members.filter(isAwaited).map((team) => [team, {}] as const), ...silentGuests(node)]);
+  const members = unheardMembers(state, live).map((member) => {
+    const heardAt = lastHeardAt(state, member);
+    return [teamOf(ledger.maps, member), heardAt === null ? {} : { heardAt }] as const;
+  });
+  return new Map([...members.filter(([team]) => isAwaited(team)), ...silentGuests(node)]);
 }
 
 function teamsWithNothingToGain(node: ServiceNode): readonly NodeId[] {

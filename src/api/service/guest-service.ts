@@ -14,7 +14,7 @@ import type { OperationHooks } from "../client/wire.ts";
 import { otherHosts } from "../handlers/guests.ts";
 import { hasLoginsAt } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
-import { namedAt, type ServiceOptions } from "../handlers/node-info.ts";
+import type { ServiceOptions } from "../handlers/node-info.ts";
 import { noteSeen, noteVisit } from "../handlers/presence.ts";
 import { guestFolderOf, personalFolderOf } from "../handlers/problem-page.ts";
 import type { Context, Hosting } from "../live/context.ts";
@@ -188,7 +188,7 @@ export class GuestService {
           throw new ApiError("DIKAST_NOT_STARTED", "your time has not started; press Start first");
         const reply = await (isCached === true ? this.#cached(JSON.stringify([name, parsed]), run) : run());
         if (name === "problem-page") return this.#withOwnFolder(reply as ReplyOf<"problem-page">, guest, origin);
-        return namedAt(this.#options.node, withoutOthersReasons(name, reply, guest));
+        return this.#options.node.named(withoutOthersReasons(name, reply, guest));
       },
     });
     const { since } = (request ?? {}) as { readonly since?: unknown };
@@ -205,7 +205,7 @@ export class GuestService {
     return async () => {
       const target = contextOf(this.#options, guest);
       const reply = await route(LIVE_ROUTES, name, request, { roles: ["guest"], target });
-      return namedAt(target.node, withoutOthersReasons(name, reply, guest)) as object;
+      return target.node.named(withoutOthersReasons(name, reply, guest)) as object;
     };
   }
 
@@ -264,7 +264,7 @@ export class GuestService {
       listener(
         hasEnded
           ? { type: "ended", code: "DIKAST_LOGIN_RESET", message: LOGIN_RESET }
-          : namedAt(this.#options.node, event),
+          : this.#options.node.named(event),
       );
     };
     const origin = { device: this.#sessions.deviceOf(session), address };

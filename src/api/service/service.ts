@@ -3,7 +3,7 @@ import { seenBy } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import { assertComplete, assertOnline } from "../handlers/machine.ts";
-import { namedAt, type ServiceNode, type ServiceOptions } from "../handlers/node-info.ts";
+import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
 import type { Context } from "../live/context.ts";
 import { LIVE_ROUTES } from "../live/index.ts";
 import type { Role } from "../operations/operation.ts";
@@ -35,7 +35,7 @@ export class NodeService {
   listen(listener: (event: PageEvent) => void): () => void {
     const { node, teamLogin } = this.#options;
     const own = (each: typeof listener): (() => void) =>
-      this.#events.listen(node.id, (event) => each(namedAt(node, event)));
+      this.#events.listen(node.id, (event) => each(node.named(event)));
     return teamLogin === undefined ? own(listener) : listenAsTeam(teamLogin, own, listener);
   }
 
@@ -71,7 +71,7 @@ export class NodeService {
       roles: hooks.roles ?? [...ownerRoles(node), ...(extraRole === undefined ? [] : [extraRole])],
       target: contextOf(this.#options, null),
       around: async (run, contract) => {
-        if (team === null) return namedAt(node, await run());
+        if (team === null) return node.named(await run());
         const reply = await (isForTeam(contract, node) ? callAsTeam(team, name, request, hooks) : run());
         if (name === "node") return infoAsTeam(reply as NodeInfo, team);
         if (name !== "status") return reply;

@@ -15,10 +15,19 @@ import { answerOutages } from "../outages.ts";
 import { writeOffVisits } from "../presence.ts";
 import { rejudgeAndApply } from "../rejudging.ts";
 import { close } from "./closed.ts";
-import { type Item, idOf, type Plan, publicIdOf, type Situation, type Step } from "./item.ts";
+import {
+  type Item,
+  idOf,
+  type Plan,
+  publicIdOf,
+  type Situation,
+  type Snapshot,
+  type Step,
+  itemsIn,
+  previewOf,
+} from "../../views/open/index.ts";
 import { mayFinalizeAgain } from "../result-check.ts";
-import { itemsIn, situationAt } from "./list.ts";
-import { previewOf } from "./preview.ts";
+import { situationAt } from "./list.ts";
 import { blockersOf } from "../../../../protocol/ledger/administration/blockers.ts";
 
 /** The other steps need the log, and so a contest that is open. */
@@ -48,13 +57,12 @@ function planOf(item: Item, answer: Answer, teams: Particulars["teams"]): Plan {
 }
 
 function stepsFor(
-  node: ServiceNode,
-  situation: Situation | null,
+  situation: Snapshot | Situation,
   ids: readonly string[],
   answer: Answer,
   { teams, input = "" }: Particulars,
 ): readonly Step[] {
-  const items = new Map(itemsIn(node, situation).map((item) => [publicIdOf(node, item), item]));
+  const items = new Map(itemsIn(situation).map((item) => [publicIdOf(situation, item), item]));
   const steps = [...new Set(ids)].flatMap((id): readonly Step[] => {
     const item = items.get(id);
     if (item === undefined)
@@ -62,7 +70,9 @@ function stepsFor(
     const plan = planOf(item, answer, teams);
     if (plan.input !== undefined) {
       if (input.trim() === "") throw malformed(`this answer needs its ${plan.input.type}`);
-      return [...plan.steps, ...plan.input.stepsOf(input.trim())];
+      const further = plan.input.stepsOf(input.trim());
+      if ("fault" in further) throw malformed(further.fault);
+      return [...plan.steps, ...further];
     }
     if (input !== "") throw malformed(`this takes no text or points: ${phraseText(item.text)}`);
     return plan.steps.length === 0 ? [{ type: "close", subjects: [idOf(item)] }] : plan.steps;
@@ -85,8 +95,8 @@ export async function previewAnswer(
   particulars: Particulars = {},
 ): Promise<Preview> {
   const situation = await situationAt(node);
-  const steps = stepsFor(node, situation, ids, answer, particulars);
-  return (situation && previewOf(situation, steps)) ?? { changes: [], more: 0, needsJudging: false };
+  const steps = stepsFor(situation, ids, answer, particulars);
+  return ("ledger" in situation && previewOf(situation, steps)) || { changes: [], more: 0, needsJudging: false };
 }
 
 /** @throws ApiError */
@@ -101,7 +111,7 @@ export async function answerItems(
   locks.set(node, lock);
   // Two presses at once must not both find the item open.
   const steps = await lock.withLock(async () => {
-    const planned = stepsFor(node, await situationAt(node), ids, answer, { teams, input });
+    const planned = stepsFor(await situationAt(node), ids, answer, { teams, input });
     if (planned.some(({ type }) => !DESK_STEPS.has(type))) assertOnline(node);
     for (const step of planned) await take({ node, signal }, step, overruling);
     return planned;

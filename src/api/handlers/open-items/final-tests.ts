@@ -6,14 +6,16 @@ import { problemsWithPretests } from "../../../../protocol/ledger/secrecy/final-
 import { startedContest } from "../machine.ts";
 import type { ServiceNode } from "../node-info.ts";
 import { isOverNow } from "../outages.ts";
-import { missingItems, RELEASED_KEY } from "./missing.ts";
+import { missingItems } from "../../views/open/index.ts";
+import { attendanceAt, RELEASED_KEY } from "./list.ts";
 
 /** After this time a finalization fails, and says what it still lacks. */
 const FINAL_TESTS_MS_MAX = 10 * 60_000;
 const POLL_MS = 200;
 
 export function holdsFinalTests(node: ServiceNode): boolean {
-  return missingItems(node).some(({ holdsTestsUntil }) => holdsTestsUntil !== undefined);
+  if (node.state.live === null || !node.organizing.isOrganizer) return false;
+  return missingItems(attendanceAt(node)).some(({ holdsTestsUntil }) => holdsTestsUntil !== undefined);
 }
 
 /** Whether the contest is over, its final tests have yet to begin, and no open item holds them. */

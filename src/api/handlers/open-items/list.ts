@@ -1,102 +1,94 @@
-/** The one list of everything that could still change a rank or a grade. No view has a list of its own. */
-import { logOf, reviewOf } from "../../../../sessions/index.ts";
-import { type Choice, type OpenItem, type OpenKind, phraseText, UNFOLDED_ITEMS_MAX } from "../../views/index.ts";
-import { classroomOf } from "../classroom.ts";
-import { marksAt } from "../marks.ts";
-import type { ServiceNode } from "../node-info.ts";
-import { outdatedResults } from "../result-check.ts";
-import { isClosed } from "./closed.ts";
+/** Collects what a node knows for the view of what is open. */
+import { logOf, standingDoubts } from "../../../../sessions/index.ts";
+import { formatTime } from "../../../../system/platform/index.ts";
+import type { OpenItem } from "../../views/index.ts";
 import {
-  clockItems,
-  decisionItems,
-  lateFactItems,
-  machineItems,
-  markItems,
-  splitItems,
-  timeItems,
-} from "./conflicts.ts";
-import { type Item, idOf, type Plan, publicIdOf, type Situation } from "./item.ts";
-import { judgingItems } from "./judging.ts";
-import { missingItems } from "./missing.ts";
-import { previewOf } from "./preview.ts";
-import { workItems } from "./work.ts";
+  type Attendance,
+  type ListOptions,
+  type Lookup,
+  openItemsOf,
+  type Situation,
+  type Snapshot,
+} from "../../views/open/index.ts";
+import { classroomOf } from "../classroom.ts";
+import { draftScoresOf } from "../draft-scores.ts";
+import { namedDoubts } from "../guarded.ts";
 import { nameOf } from "../jury.ts";
-import { absenceItems } from "./absences.ts";
+import { startedContest } from "../machine.ts";
+import { nameOf as machineNameOf } from "../machines.ts";
+import { hasLateRule, marksAt } from "../marks.ts";
+import type { ServiceNode } from "../node-info.ts";
+import { canGiveBack, claimsOfOutages, lastOutageEnd, outageReportAt } from "../outages.ts";
+import { absentPupils, givesGrades, pupilsAt } from "../pupils.ts";
+import { outdatedResults } from "../result-check.ts";
+import { openClaims } from "./claims.ts";
+import { isClosed } from "./closed.ts";
 
-/** Each preview ranks everyone again. A list goes through no more submissions and teams than this for all of them. */
-const PREVIEW_WORK_MAX = 20_000;
-/** The page folds away all but the first items of each kind, so the others get a smaller share of that work. */
-const FOLDED_WORK_MAX = 2_000;
+/** Holds the time of the last command that asked for the final results. */
+export const RELEASED_KEY = "final-tests-released";
 
-/** Null before the start. */
-export async function situationAt(node: ServiceNode): Promise<Situation | null> {
-  if (node.state.live === null) return null;
+export async function openItemsAt(node: ServiceNode, options: ListOptions = {}): Promise<readonly OpenItem[]> {
+  return openItemsOf(await situationAt(node), options);
+}
+
+export async function situationAt(node: ServiceNode): Promise<Snapshot | Situation> {
+  if (node.state.live === null) return snapshotAt(node);
   const { isClass } = await classroomOf({ node, dataDirectory: node.settings.dataDirectory });
   const outdated = await outdatedResults(node.state.live.ledger);
-  const state = node.stateNow();
-  const [{ live }, log] = [state, logOf(state)];
-  return live && log && { node, state, live, ledger: log.ledger, marks: marksAt(node), outdated, isClass };
-}
-
-/** In the order in which they are best answered. Before the start, only the clock can be in doubt. */
-export function itemsIn(node: ServiceNode, situation: Situation | null): readonly Item[] {
-  if (situation === null) return clockItems(node);
-  const review = reviewOf(situation.state);
-  const items = [
-    ...clockItems(node),
-    ...machineItems(situation, review),
-    ...decisionItems(situation, review),
-    ...missingItems(node),
-    ...splitItems(situation),
-    ...timeItems(situation, review),
-    ...workItems(situation),
-    ...absenceItems(situation),
-    ...markItems(situation),
-    ...judgingItems(situation),
-    ...lateFactItems(situation, review),
-  ];
-  return items.filter((item) => !isClosed(node, idOf(item)));
-}
-
-export async function openItemsAt(
-  node: ServiceNode,
-  { previews = false, phrases = false } = {},
-): Promise<readonly OpenItem[]> {
-  const situation = await situationAt(node);
-  const size = situation === null ? 0 : situation.ledger.submissions.size + situation.ledger.standings.teams.size;
-  let work = 0;
-  const choiceOf = ({ steps, label, text, input }: Plan, workMax: number): Choice => {
-    const choice = {
-      label: phraseText(label),
-      text: phraseText(text),
-      ...(input && { needs: input.type }),
-      ...(phrases && { phrases: { label, text } }),
-    };
-    const preview = previews && situation !== null && work + size <= workMax ? previewOf(situation, steps) : undefined;
-    if (preview === undefined) return choice;
-    work += size;
-    return { ...choice, preview };
+  const snapshot = snapshotAt(node);
+  const { state } = snapshot;
+  const ledger = logOf(state)?.ledger;
+  if (state.live === null || ledger === undefined) return snapshot;
+  return {
+    ...attendanceAt(node),
+    ...snapshot,
+    ledger,
+    outdated,
+    isClass,
+    marks: marksAt(node),
+    hasLateRule: hasLateRule(node),
+    absentFromExam: ledger.basis.manifest.registration.exam === true ? absentPupils(node) : [],
+    claims: openClaims(node, ledger),
+    drafts: draftScoresOf(node),
+    doubts: namedDoubts(node, standingDoubts(state, state.live)),
   };
-  const counts = new Map<OpenKind, number>();
-  return itemsIn(node, situation).map((item) => {
-    const { subject: _subject, text, advice, planFor, accept, decline, teams = [], isWaiting = false, ...shown } = item;
-    const position = counts.get(item.kind) ?? 0;
-    counts.set(item.kind, position + 1);
-    const workMax = position < UNFOLDED_ITEMS_MAX ? PREVIEW_WORK_MAX : FOLDED_WORK_MAX;
-    const answers = {
-      ...(accept && { accept: choiceOf(accept, workMax) }),
-      ...(decline && { decline: choiceOf(decline, workMax) }),
-    };
-    return {
-      id: publicIdOf(node, item),
-      ...shown,
-      text: phraseText(text),
-      ...(advice && { advice: phraseText(advice) }),
-      ...(phrases && { phrases: { text, ...(advice && { advice }) } }),
-      teams,
-      ...(planFor && { separable: teams.map((id) => ({ id, name: nameOf(node, id) })) }),
-      isWaiting,
-      ...answers,
-    };
-  });
+}
+
+/** @throws ApiError before the start */
+export function attendanceAt(node: ServiceNode): Attendance {
+  const state = node.stateNow();
+  const live = startedContest(state);
+  const outage = outageReportAt(node);
+  return {
+    state,
+    live,
+    lookup: lookupAt(node),
+    silent: pupilsAt(node, "silent"),
+    givesGrades: givesGrades(live.basis.manifest),
+    outage,
+    outageClaims: outage === null ? [] : claimsOfOutages(node, outage),
+    lastOutageEnd: lastOutageEnd(node),
+    canGiveBack: canGiveBack(node),
+    releasedAt: Number(node.organizing.desk.get(RELEASED_KEY)?.value ?? 0),
+  };
+}
+
+function snapshotAt(node: ServiceNode): Snapshot {
+  const { contest, isReadOnly } = node;
+  const { clockWarning } = node.status();
+  return { contest, isReadOnly, clockWarning, state: node.stateNow(), lookup: lookupAt(node) };
+}
+
+function lookupAt(node: ServiceNode): Lookup {
+  const { roster, classLink } = node.organizing;
+  return {
+    teamName: (team) => nameOf(node, team),
+    machineName: (machine) => machineNameOf(node, machine),
+    named: (value) => node.named(value),
+    personOf: (team) => roster.recordOf(team)?.person ?? team,
+    hasLeftClass: (person) => classLink.departureOf(person) !== undefined,
+    isErased: (team) => roster.recordOf(team)?.isErased === true,
+    isClosed: (subject) => isClosed(node, subject),
+    formatTime,
+  };
 }

@@ -1,17 +1,14 @@
 /** The open items that the log shows: time that is left, verdicts, questions, disputes, rejudgings and final tests. */
-import { blockersAt, openLetter, settlingCommands, standingDoubts } from "../../../../sessions/index.ts";
+import { blockersAt, openLetter, settlingCommands } from "../../../../sessions/index.ts";
 import { type Blocker, openWork } from "../../../../protocol/ledger/administration/blockers.ts";
-import { caveatsOf } from "../../../../protocol/ledger/administration/caveats.ts";
+import { outdatedVerdicts } from "../../../../protocol/ledger/administration/caveats.ts";
 import { hasLateFacts } from "../../../../protocol/ledger/facts/finalizing.ts";
 import { hasBecomePunctual } from "../../../../protocol/ledger/grading.ts";
 import type { SettledType } from "../../../../protocol/model/blocker-types.ts";
 import type { Hash, NodeId } from "../../../../protocol/model/index.ts";
-import { namedDoubts } from "../guarded.ts";
-import { hasLateRule } from "../marks.ts";
-import { isClosed } from "./closed.ts";
-import { type Item, labelOf, leaving, namesOf, order, type Plan, type Situation, type Step } from "./item.ts";
-import { type Phrase, say } from "../../views/index.ts";
-import { formatTime } from "../../../../system/platform/index.ts";
+import { type Item, labelOf, leaving, namesOf, order, type Plan, type Step } from "./item.ts";
+import { type Phrase, say } from "../index.ts";
+import type { Situation } from "./situation.ts";
 
 export function judgingItems(situation: Situation): readonly Item[] {
   const { state, live } = situation;
@@ -40,9 +37,9 @@ function authorsOf({ ledger }: Situation, ids: readonly string[]): readonly Node
 }
 
 function blockerItems(situation: Situation, { type: kind, ids, canSettle, heardAt }: Blocker): readonly Item[] {
-  const { node, ledger } = situation;
+  const { lookup, ledger } = situation;
   const teams = kind === "extra-time" ? (ids as readonly NodeId[]) : authorsOf(situation, ids);
-  const names = namesOf(node, teams);
+  const names = namesOf(lookup, teams);
   const item = { kind, subject: ids.join(), teams, isWaiting: true };
   const declining = (label: Phrase, text: Phrase): Pick<Item, "decline"> =>
     canSettle && kind !== "delivering" ? { decline: settling(kind, label, text) } : {};
@@ -68,7 +65,7 @@ function blockerItems(situation: Situation, { type: kind, ids, canSettle, heardA
       return ids.flatMap((id) => rejudgingItems(situation, id as Hash, canSettle));
     case "disputes": {
       const text = say("disputed", ids.length, names);
-      const advice = heardAt === undefined ? say("hearingHasBegun") : say("hearingBegins", formatTime(heardAt));
+      const advice = heardAt === undefined ? say("hearingHasBegun") : say("hearingBegins", lookup.formatTime(heardAt));
       const closing = declining(say("closeDisputes"), say("verdictsAreFinal"));
       return [{ ...item, text, advice, ...closing }];
     }
@@ -83,11 +80,11 @@ function blockerItems(situation: Situation, { type: kind, ids, canSettle, heardA
 }
 
 function finalTestErrorItem(situation: Situation, submission: Hash, canSettle: boolean): Item {
-  const { node, state, live, ledger } = situation;
+  const { lookup, state, live, ledger } = situation;
   const kind = "final-test-errors";
   const teams = authorsOf(situation, [submission]);
   const problem = labelOf(ledger, ledger.submissions.get(submission)?.problem ?? "");
-  const text = say("finalTestError", namesOf(node, teams), problem, testsIn(situation));
+  const text = say("finalTestError", namesOf(lookup, teams), problem, testsIn(situation));
   const item = { kind, subject: submission, submission, teams, text } as const;
   const [kept] = canSettle ? settlingCommands(state, live, { type: kind, ids: [submission], canSettle }) : [];
   if (kept?.type !== "override") return { ...item, advice: say("repairJudge") };
@@ -99,15 +96,14 @@ function finalTestErrorItem(situation: Situation, submission: Hash, canSettle: b
   };
 }
 
-function withholding({ node, state, live }: Situation): Pick<Item, "advice" | "isWaiting"> {
+function withholding({ state, doubts }: Situation): Pick<Item, "advice" | "isWaiting"> {
   if (!state.guard.withholdsFinalTests) return {};
-  const doubts = namedDoubts(node, standingDoubts(state, live));
   const advice = say("testsWithheld", doubts.length > 0 ? say("doubts", ...doubts) : say("mayBeExtended"));
   return { isWaiting: false, advice };
 }
 
 function judgeErrorItem(situation: Situation, submission: Hash): Item {
-  const { node, ledger } = situation;
+  const { lookup, ledger } = situation;
   const teams = authorsOf(situation, [submission]);
   const problem = labelOf(ledger, ledger.submissions.get(submission)?.problem ?? "");
   return {
@@ -115,7 +111,7 @@ function judgeErrorItem(situation: Situation, submission: Hash): Item {
     subject: submission,
     submission,
     teams,
-    text: say("judgeError", namesOf(node, teams), problem),
+    text: say("judgeError", namesOf(lookup, teams), problem),
     accept: {
       label: say("judgeAgain"),
       text: say("isQueued"),
@@ -129,7 +125,7 @@ function judgeErrorItem(situation: Situation, submission: Hash): Item {
   };
 }
 
-function questionItem({ node, state, ledger }: Situation, question: Hash): Item {
+function questionItem({ lookup, state, ledger }: Situation, question: Hash): Item {
   const asked = ledger.administration.questions.get(question);
   const teams = [asked?.asker ?? []].flat();
   const wording = asked && openLetter(state, asked.content);
@@ -140,7 +136,7 @@ function questionItem({ node, state, ledger }: Situation, question: Hash): Item 
     kind: "questions",
     subject: question,
     teams,
-    text: say("question", namesOf(node, teams)),
+    text: say("question", namesOf(lookup, teams)),
     ...(wording != null && { advice: say("quote", wording) }),
     accept: { label: say("writeAnswer"), text: say("isPrivate"), steps: [], input: { type: "text", stepsOf } },
     decline: { label: say("noComment"), text: say("isPrivate"), steps: stepsOf("No comment.") },
@@ -175,16 +171,16 @@ function verdictSubject(submission: Hash): string {
 
 /** These do not block finalizing, because they can change only a grade. */
 function unjudgedLateItems(situation: Situation): readonly Item[] {
-  const { node, ledger, isClass } = situation;
-  const mayCount = isClass && !hasLateRule(node);
+  const { lookup, ledger, isClass } = situation;
+  const mayCount = isClass && !situation.hasLateRule;
   const ids = [...ledger.pending.values(), ...ledger.administration.deadLetters.values()]
     .filter(({ practice, verdict, heldOut }) => practice && verdict === null && !heldOut)
-    .filter(({ id }) => !isClosed(node, verdictSubject(id)))
+    .filter(({ id }) => !lookup.isClosed(verdictSubject(id)))
     .filter((each) => mayCount || hasBecomePunctual(ledger, each))
     .map(({ id }) => id);
   if (ids.length === 0) return [];
   const teams = authorsOf(situation, ids);
-  const text = say("unjudgedLate", ids.length, namesOf(node, teams));
+  const text = say("unjudgedLate", ids.length, namesOf(lookup, teams));
   const decline: Plan = {
     ...leaving(say("stopWaiting")),
     steps: [{ type: "close", subjects: ids.map(verdictSubject) }],
@@ -192,25 +188,21 @@ function unjudgedLateItems(situation: Situation): readonly Item[] {
   return [{ kind: "unjudged", subject: ids.join(), teams, text, isWaiting: true, decline }];
 }
 
-function replacedItems({ state, ledger, isClass }: Situation): readonly Item[] {
+function replacedItems({ ledger, isClass }: Situation): readonly Item[] {
   const { finalized, revisions } = ledger.administration;
   // Final verdicts cannot be rejudged, so only a teacher's mark could still follow from new tests.
   if (revisions.size === 0 || (finalized !== null && !isClass && !hasLateFacts(ledger))) return [];
-  return caveatsOf(ledger, state.now).flatMap((caveat): readonly Item[] => {
-    if (caveat.type !== "replaced-tests" && caveat.type !== "stale-late-work") return [];
-    const { type, problem, count } = caveat;
+  return outdatedVerdicts(ledger).map(({ type, problem, count }) => {
     const tests = revisions.get(problem)?.findLast(({ sealedBundle }) => sealedBundle !== null)?.sealedBundle;
     const text = say("isRejudged");
     const accept: Plan = { label: say("rejudge"), text, steps: [{ type: "rejudge", problem }] };
     const canRejudge = type === "replaced-tests" && finalized === null;
-    return [
-      {
-        kind: "replaced-tests",
-        subject: `${type}/${problem}/${tests}`,
-        text: say("replacedTests", count, labelOf(ledger, problem)),
-        ...(canRejudge ? { accept } : { advice: say("cannotRejudge") }),
-        decline: leaving(say("keepVerdicts")),
-      },
-    ];
+    return {
+      kind: "replaced-tests",
+      subject: `${type}/${problem}/${tests}`,
+      text: say("replacedTests", count, labelOf(ledger, problem)),
+      ...(canRejudge ? { accept } : { advice: say("cannotRejudge") }),
+      decline: leaving(say("keepVerdicts")),
+    };
   });
 }

@@ -14,16 +14,11 @@ import {
   type ProblemGrade,
 } from "../../../classroom/rules/grades/index.ts";
 import { resultsIn } from "../../../classroom/rules/results/index.ts";
-import { draftScoresOf } from "../draft-scores.ts";
-import { nameOf } from "../jury.ts";
-import { hasLateRule } from "../marks.ts";
-import { openClaims } from "./claims.ts";
-import { isClosed } from "./closed.ts";
-import { type Item, isErased, labelOf, leaving, namesOf, order, type Plan, type Situation, type Step } from "./item.ts";
+import { type Item, labelOf, leaving, namesOf, order, type Plan, type Step } from "./item.ts";
 import { acceptanceOf, type Claim, claimsMatter } from "../../../../protocol/ledger/claims.ts";
 import { validateAdminCommand } from "../../../../protocol/ledger/administration/orders.ts";
-import { say } from "../../views/index.ts";
-import { malformed } from "../../client/errors.ts";
+import { say } from "../index.ts";
+import type { Situation } from "./situation.ts";
 
 interface Cell extends ProblemGrade {
   readonly team: NodeId;
@@ -32,21 +27,21 @@ interface Cell extends ProblemGrade {
 }
 
 export function workItems(situation: Situation): readonly Item[] {
-  const { node, ledger, marks, isClass } = situation;
+  const { lookup, ledger, marks, isClass } = situation;
   // A team must not get the time of its solution without that of its earlier attempts, so they are decided together.
-  const groups = Map.groupBy(openClaims(node, ledger), ({ submission }) =>
+  const groups = Map.groupBy(situation.claims, ({ submission }) =>
     decisionKey(submission.submitter, submission.problem),
   );
   const claimed = [...groups.values()].filter((claims) => {
     const team = (claims[0] as Claim).submission.submitter;
-    return !isErased(node, team) && claimsMatter(ledger, team, claims, situation.state.now);
+    return !lookup.isErased(team) && claimsMatter(ledger, team, claims, situation.state.now);
   });
   const items = claimed.map((claims) => claimItem(situation, claims));
   const hasMarks = marks.lateDeduction !== null || Object.keys(marks.decisions).length > 0;
   if (!isClass && !hasMarks && ledger.basis.manifest.registration.collectDrafts !== true) return items;
   const results = { ...resultsIn(ledger), marks };
   const cells = openCells(situation, results);
-  const isUndecided = isClass && !hasLateRule(node);
+  const isUndecided = isClass && !situation.hasLateRule;
   return [
     ...items,
     ...(isUndecided ? lateItems(situation, results, cells, claimed.flat()) : []),
@@ -63,7 +58,7 @@ export function workItems(situation: Situation): readonly Item[] {
   ];
 }
 
-function claimItem({ node, state, ledger }: Situation, claims: readonly Claim[]): Item {
+function claimItem({ lookup, state, ledger, isReadOnly }: Situation, claims: readonly Claim[]): Item {
   const { submission, at, isOvertaken } = claims.at(-1) as Claim;
   const { submitter: team, problem } = submission;
   const ids = claims.map((each) => each.submission.id);
@@ -76,15 +71,15 @@ function claimItem({ node, state, ledger }: Situation, claims: readonly Claim[])
     return order({ ...envelope, message: declineMessageId(id), text });
   });
   const empty = { ...envelope, message: submission.id, content: { type: "open", text: "" } } as const;
-  const canTell = !node.isReadOnly && validateAdminCommand(ledger, empty, state.now) === undefined;
+  const canTell = !isReadOnly && validateAdminCommand(ledger, empty, state.now) === undefined;
   return {
     kind: "claimed-times",
     subject: ids.join(),
     teams: [team],
     submission: submission.id,
     text: isOvertaken
-      ? say("swapped", nameOf(node, team), labelOf(ledger, problem))
-      : say("claim", claims.length, nameOf(node, team), labelOf(ledger, problem), delay, submission.practice),
+      ? say("swapped", lookup.teamName(team), labelOf(ledger, problem))
+      : say("claim", claims.length, lookup.teamName(team), labelOf(ledger, problem), delay, submission.practice),
     advice: say("ownWord"),
     accept: {
       label: say("acceptTime"),
@@ -100,10 +95,10 @@ function claimItem({ node, state, ledger }: Situation, claims: readonly Claim[])
 }
 
 /** The cells that count, that the teacher has not marked, and whose tests have run. The key is `decisionKey`. */
-function openCells({ node }: Situation, results: ContestResults): ReadonlyMap<string, Cell> {
+function openCells({ lookup }: Situation, results: ContestResults): ReadonlyMap<string, Cell> {
   const { teams, problems } = contestGradesOf("", results);
   const cells = new Map<string, Cell>();
-  for (const { team, cells: own } of teams.filter((each) => !isErased(node, each.team))) {
+  for (const { team, cells: own } of teams.filter((each) => !lookup.isErased(each.team))) {
     for (const [index, { id: problem, weight, maxMicros }] of problems.entries()) {
       const cell = own[index];
       if (cell === undefined || weight === 0 || cell.awaits === "tests" || isMarked(cell)) continue;
@@ -119,13 +114,13 @@ function raise({ team, problem }: Cell, micros: number): Step {
 }
 
 function marking(cell: Cell, draft: string): Plan {
-  const stepsOf = (typed: string): readonly Step[] => {
+  const stepsOf = (typed: string): readonly Step[] | { readonly fault: string } => {
     const micros = /^\d{1,9}(?:[.,]\d{1,2})?$/.test(typed)
       ? Math.round(Number(typed.replace(",", ".")) * MICROS)
       : null;
-    if (micros === null) throw malformed("a mark is a number of points, such as 7.5");
+    if (micros === null) return { fault: "a mark is a number of points, such as 7.5" };
     if (cell.maxMicros !== null && micros > cell.maxMicros)
-      throw malformed(`the mark must be between 0 and ${cell.maxMicros / MICROS}`);
+      return { fault: `the mark must be between 0 and ${cell.maxMicros / MICROS}` };
     return [...(micros > cell.micros ? [raise(cell, micros)] : []), { type: "close", subjects: [draft] }];
   };
   return { label: say("giveMark"), text: say("becomesMark"), steps: [], input: { type: "points", stepsOf } };
@@ -137,9 +132,9 @@ function lateItems(
   cells: ReadonlyMap<string, Cell>,
   claims: readonly Claim[],
 ): readonly Item[] {
-  const { node, ledger } = situation;
+  const { lookup, ledger } = situation;
   const claimed = new Set<string>(claims.map(({ submission }) => submission.id));
-  const undecided = (results.late ?? []).filter(({ id }) => !claimed.has(id) && !isClosed(node, id));
+  const undecided = (results.late ?? []).filter(({ id }) => !claimed.has(id) && !lookup.isClosed(id));
   if (undecided.length === 0) return [];
   const byCell = Map.groupBy(undecided, ({ submitter, problem }) => decisionKey(submitter, problem));
   return [...openCells(situation, { ...results, late: undecided })].flatMap(([key, { late }]): readonly Item[] => {
@@ -155,7 +150,12 @@ function lateItems(
         subject: ids.join(),
         teams: [team],
         submission: late.submission,
-        text: say("lateWork", nameOf(node, team), labelOf(ledger, problem), lateMs > 0 ? formatDuration(lateMs) : ""),
+        text: say(
+          "lateWork",
+          lookup.teamName(team),
+          labelOf(ledger, problem),
+          lateMs > 0 ? formatDuration(lateMs) : "",
+        ),
         accept: {
           label: say("countIt"),
           text: say("becomesMark"),
@@ -167,18 +167,21 @@ function lateItems(
   });
 }
 
-function draftItems({ node, ledger }: Situation, cells: ReadonlyMap<string, Cell>): readonly Item[] {
+function draftItems(
+  { lookup, ledger, drafts, isReadOnly }: Situation,
+  cells: ReadonlyMap<string, Cell>,
+): readonly Item[] {
   const items: Item[] = [];
   const unjudged: { readonly team: NodeId; readonly id: string }[] = [];
-  for (const { team, problem, id, micros, isLate } of draftScoresOf(node)) {
+  for (const { team, problem, id, micros, isLate } of drafts) {
     const cell = cells.get(decisionKey(team, problem));
-    if (cell === undefined || isClosed(node, id)) continue;
+    if (cell === undefined || lookup.isClosed(id)) continue;
     if ((micros ?? cell.maxMicros ?? Number.POSITIVE_INFINITY) <= cell.micros) continue;
     if (micros === undefined) {
       unjudged.push({ team, id });
       continue;
     }
-    const [name, label] = [nameOf(node, team), labelOf(ledger, problem)];
+    const [name, label] = [lookup.teamName(team), labelOf(ledger, problem)];
     items.push({
       kind: "drafts",
       subject: `${id}/${micros}`,
@@ -197,8 +200,8 @@ function draftItems({ node, ledger }: Situation, cells: ReadonlyMap<string, Cell
     kind: "drafts",
     subject: subjects.join(),
     teams,
-    text: say("untestedDrafts", unjudged.length, namesOf(node, teams)),
-    ...(node.isReadOnly && { advice: say("openToTest") }),
+    text: say("untestedDrafts", unjudged.length, namesOf(lookup, teams)),
+    ...(isReadOnly && { advice: say("openToTest") }),
     isWaiting: true,
     decline: { ...leaving(say("ignoreThem")), steps: [{ type: "close", subjects }] },
   };

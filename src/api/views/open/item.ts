@@ -1,13 +1,11 @@
 /** An open item as the host knows it. Its answers are lists of steps, which both the preview and the answer follow. */
-import type { AdminCommand, ParticipantState } from "../../../../sessions/index.ts";
-import type { Difference } from "../../../../protocol/contest/index.ts";
+import type { AdminCommand } from "../../../../sessions/index.ts";
 import type { Ledger } from "../../../../protocol/ledger/state.ts";
 import type { SettledType } from "../../../../protocol/model/blocker-types.ts";
 import { type Hash, hashOfText, type NodeId } from "../../../../protocol/model/index.ts";
-import { compareNames, type Decision, type Marks } from "../../../classroom/rules/grades/index.ts";
-import { type Choice, type OpenItem, type Phrase, say } from "../../views/index.ts";
-import { nameOf } from "../jury.ts";
-import type { ServiceNode } from "../node-info.ts";
+import { compareNames, type Decision } from "../../../classroom/rules/grades/index.ts";
+import { type Choice, type OpenItem, type Phrase, say } from "../index.ts";
+import type { Lookup, Snapshot } from "./situation.ts";
 
 export type Step =
   | { readonly type: "order"; readonly command: AdminCommand }
@@ -30,7 +28,7 @@ export interface Plan {
   /** Further steps, which depend on what the organizer types. */
   readonly input?: {
     readonly type: NonNullable<Choice["needs"]>;
-    readonly stepsOf: (typed: string) => readonly Step[];
+    readonly stepsOf: (typed: string) => readonly Step[] | { readonly fault: string };
   };
 }
 
@@ -47,20 +45,6 @@ export interface Item extends Pick<OpenItem, "kind" | "holdsTestsUntil" | "submi
   readonly planFor?: (teams: readonly NodeId[]) => Plan;
 }
 
-/** What the list is made from. */
-export interface Situation {
-  readonly node: ServiceNode;
-  readonly state: ParticipantState;
-  readonly live: NonNullable<ParticipantState["live"]>;
-  /** With the verdicts decrypted. */
-  readonly ledger: Ledger;
-  readonly marks: Marks;
-  /** Where the final results differ from the log, if that changes a rank. */
-  readonly outdated: readonly Difference[];
-  /** Work after the end is late work in a class, and only practice elsewhere. */
-  readonly isClass: boolean;
-}
-
 const ID_CHARACTERS = 16;
 /** A warning is one line. */
 export const NAMES_MAX = 40;
@@ -70,7 +54,7 @@ export function idOf({ kind, subject }: Item): string {
 }
 
 /** The id that people see. It selects its contest, so it differs even if the same team is unheard in two rounds. */
-export function publicIdOf({ contest }: ServiceNode, item: Item): string {
+export function publicIdOf({ contest }: Snapshot, item: Item): string {
   return hashOfText(`${contest}/${idOf(item)}`).slice(0, ID_CHARACTERS);
 }
 
@@ -88,16 +72,12 @@ export function eitherAnswer(plan: Plan): Pick<Item, "accept" | "decline"> {
   return { accept: plan, decline: plan };
 }
 
-export function namesOf(node: ServiceNode, teams: readonly NodeId[]): Phrase {
+export function namesOf(lookup: Lookup, teams: readonly NodeId[]): Phrase {
   const all = [...new Set(teams)];
-  const names = all.slice(0, NAMES_MAX).map((team) => nameOf(node, team));
+  const names = all.slice(0, NAMES_MAX).map((team) => lookup.teamName(team));
   return say("names", names.sort(compareNames).join(", "), all.length - names.length);
 }
 
 export function labelOf({ basis }: Ledger, problem: string): string {
   return basis.manifest.problems.find(({ id }) => id === problem)?.label ?? problem;
-}
-
-export function isErased(node: ServiceNode, team: NodeId): boolean {
-  return node.organizing.roster.recordOf(team)?.isErased === true;
 }

@@ -4,43 +4,26 @@ import {
   administrationView,
   heldCommandsOf,
   type ResultsReview,
-  standingDoubts,
 } from "../../../../sessions/index.ts";
 import { reasonOf } from "../../../../protocol/model/doubts.ts";
 import { formatDuration } from "../../../../protocol/model/format.ts";
 import type { NodeId } from "../../../../protocol/model/index.ts";
 import { letterText } from "../../../../protocol/model/swapped-problems.ts";
-import { namedDoubts } from "../guarded.ts";
-import { nameOf } from "../jury.ts";
-import { nameOf as machineNameOf } from "../machines.ts";
-import { decisionPhrase } from "../marks.ts";
-import { namedAt, type ServiceNode } from "../node-info.ts";
-import {
-  eitherAnswer,
-  type Item,
-  idOf,
-  labelOf,
-  leaving,
-  namesOf,
-  order,
-  type Plan,
-  type Situation,
-  type Step,
-} from "./item.ts";
+import { eitherAnswer, type Item, idOf, labelOf, leaving, namesOf, order, type Plan, type Step } from "./item.ts";
 import { changesScoreOf } from "./preview.ts";
-import { isClosed } from "./closed.ts";
 import { TIME_GIVEN_BACK } from "../../../../protocol/ledger/administration/announced.ts";
-import { type Phrase, say } from "../../views/index.ts";
-import { formatTime } from "../../../../system/platform/index.ts";
+import { type Phrase, say } from "../index.ts";
+import type { Lookup, Situation, Snapshot } from "./situation.ts";
+import type { Decision } from "../../../classroom/rules/grades/index.ts";
 
 const FINALIZE_AGAIN: Step = { type: "finalize-again" };
 
-export function machineItems({ node, state, live }: Situation, review: ResultsReview | null): readonly Item[] {
-  if (node.isReadOnly || (review === null && live.ledger.administration.finalized !== null)) return [];
+export function machineItems({ live, doubts, isReadOnly }: Situation, review: ResultsReview | null): readonly Item[] {
+  if (isReadOnly || (review === null && live.ledger.administration.finalized !== null)) return [];
   // Held commands and unheard contestants have their own items.
   const covered = review === null ? ["held"] : ["held", "members", "council"];
-  const doubts = namedDoubts(node, standingDoubts(state, live)).filter(({ type }) => !covered.includes(type));
-  return doubts.map((doubt) => ({
+  const others = doubts.filter(({ type }) => !covered.includes(type));
+  return others.map((doubt) => ({
     kind: "machines",
     subject: `${reasonOf(doubt)}/${"at" in doubt ? doubt.at : ""}`,
     text: say("doubts", doubt),
@@ -49,17 +32,17 @@ export function machineItems({ node, state, live }: Situation, review: ResultsRe
   }));
 }
 
-function machineName(node: ServiceNode, machine: NodeId): Phrase {
-  return say("machine", machineNameOf(node, machine));
+function machineName(lookup: Lookup, machine: NodeId): Phrase {
+  return say("machine", lookup.machineName(machine));
 }
 
-function commandText(node: ServiceNode, command: AdminCommandView): Phrase {
-  const { order: type, flag, team, problem, byMs, override, text, by } = namedAt(node, command);
+function commandText({ lookup, state }: Situation, command: AdminCommandView): Phrase {
+  const { order: type, flag, team, problem, byMs, override, text, by } = lookup.named(command);
   const isReversal = !flag && ["disqualify", "judge", "withdraw", "reject-outage"].includes(type);
   const offset = byMs === null ? null : `${byMs < 0 ? "-" : "+"}${formatDuration(Math.abs(byMs))}`;
-  const about = problem && letterText(node.state.manifest?.problems ?? [], problem);
+  const about = problem && letterText(state.manifest?.problems ?? [], problem);
   const words = [isReversal && "undo", type.replaceAll("-", " "), team, about, offset, override?.verdict, text];
-  return say("command", words.filter(Boolean).join(" "), machineName(node, by));
+  return say("command", words.filter(Boolean).join(" "), machineName(lookup, by));
 }
 
 function discarding(label: Phrase, commands: readonly AdminCommandView[]): Plan {
@@ -69,7 +52,8 @@ function discarding(label: Phrase, commands: readonly AdminCommandView[]): Plan 
   };
 }
 
-export function decisionItems({ node, state, ledger }: Situation, review: ResultsReview | null): readonly Item[] {
+export function decisionItems(situation: Situation, review: ResultsReview | null): readonly Item[] {
+  const { lookup, state, ledger } = situation;
   const confirming = (label: Phrase, { id }: AdminCommandView): Plan => ({
     label,
     text: say("takesEffect"),
@@ -77,11 +61,11 @@ export function decisionItems({ node, state, ledger }: Situation, review: Result
   });
   const conflicts = (review?.conflicts ?? []).map(({ inForce, overruled }): Item => {
     const other = overruled.findLast(({ canConfirm }) => canConfirm);
-    const others = overruled.map((each) => commandText(node, each));
+    const others = overruled.map((each) => commandText(situation, each));
     return {
       kind: "conflicts",
       subject: [inForce, ...overruled].map(({ id }) => id).join(),
-      text: say("conflict", commandText(node, inForce), ...others),
+      text: say("conflict", commandText(situation, inForce), ...others),
       ...(other && { accept: confirming(say("useOverruled"), other) }),
       decline: discarding(say("keep"), overruled),
     };
@@ -90,19 +74,19 @@ export function decisionItems({ node, state, ledger }: Situation, review: Result
     (command): Item => ({
       kind: "held",
       subject: command.id,
-      text: say("held", commandText(node, command)),
+      text: say("held", commandText(situation, command)),
       accept: confirming(say("confirm"), command),
       decline: discarding(say("discard"), [command]),
     }),
   );
-  return [...conflicts, ...lateFreezeItems(node, ledger), ...held];
+  return [...conflicts, ...lateFreezeItems(lookup, ledger), ...held];
 }
 
 /**
  * A machine that was cut off can freeze results that are final and public. The log cannot tell that from a deliberate
  * freeze, and what unfreezing reveals cannot be hidden again, so the organizer decides.
  */
-function lateFreezeItems(node: ServiceNode, { facts }: Situation["ledger"]): readonly Item[] {
+function lateFreezeItems(lookup: Lookup, { facts }: Situation["ledger"]): readonly Item[] {
   const { inForce, freeze, finalizations } = facts.result.decided;
   const [decision, finalization] = [inForce.get("freeze"), finalizations[0]];
   if (finalization === undefined || freeze.type !== "on" || decision?.at !== freeze.from) return [];
@@ -111,7 +95,7 @@ function lateFreezeItems(node: ServiceNode, { facts }: Situation["ledger"]): rea
     {
       kind: "conflicts",
       subject: decision.id,
-      text: say("lateFreeze", machineName(node, decision.by)),
+      text: say("lateFreeze", machineName(lookup, decision.by)),
       accept: { label: say("unfreeze"), text: say("takesEffect"), steps: [order({ type: "unfreeze" })] },
       decline: leaving(say("keep")),
     },
@@ -119,14 +103,14 @@ function lateFreezeItems(node: ServiceNode, { facts }: Situation["ledger"]): rea
 }
 
 export function lateFactItems(situation: Situation, review: ResultsReview | null): readonly Item[] {
-  const { node, ledger } = situation;
+  const { lookup, ledger } = situation;
   const decisions = review?.late.decisions ?? [];
   const submissions = [...ledger.facts.late];
   if (decisions.length + submissions.length === 0) return outdatedRankItems(situation);
   const teams = [...new Set(submissions.flatMap((id) => ledger.submissions.get(id)?.submitter ?? []))];
   const parts = [
-    ...(teams.length > 0 ? [say("submissionsOf", submissions.length, namesOf(node, teams))] : []),
-    ...decisions.map((each) => commandText(node, each)),
+    ...(teams.length > 0 ? [say("submissionsOf", submissions.length, namesOf(lookup, teams))] : []),
+    ...decisions.map((each) => commandText(situation, each)),
   ];
   const text = say("isRevised");
   return [
@@ -159,7 +143,7 @@ function outdatedRankItems({ ledger, outdated }: Situation): readonly Item[] {
 
 /** Finalizing accepts the times as they are. */
 export function timeItems(situation: Situation, review: ResultsReview | null): readonly Item[] {
-  const { node, ledger } = situation;
+  const { lookup, ledger } = situation;
   if (review === null || ledger.administration.finalized !== null) return [];
   const reason = "";
   const teamsIn = ({ items }: ResultsReview["outages"][number]["submissions"]): readonly NodeId[] =>
@@ -171,7 +155,7 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
         kind: "vouched-times",
         subject: `${id}/${submissions.total}`,
         teams: teamsIn(submissions),
-        text: say("vouched", machineName(node, machine), submissions.total, namesOf(node, teamsIn(submissions))),
+        text: say("vouched", machineName(lookup, machine), submissions.total, namesOf(lookup, teamsIn(submissions))),
         accept: leaving(say("keepTimes")),
         decline: {
           label: say("rejectTimes"),
@@ -187,11 +171,11 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
       teams: teamsIn(submissions),
       text: say(
         "otherTimes",
-        machineName(node, machine),
+        machineName(lookup, machine),
         submissions.total,
         formatDuration(Math.abs(byMs)),
         byMs < 0,
-        namesOf(node, teamsIn(submissions)),
+        namesOf(lookup, teamsIn(submissions)),
       ),
       accept: {
         label: say("correctClock"),
@@ -205,7 +189,7 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
     const steps = [...(accept?.steps ?? []), ...(decline?.steps ?? [])];
     return [...new Set(teams)].some((team) => changesScoreOf(situation, team, steps));
   };
-  return [...vouched, ...clocks].filter((item) => !isClosed(node, idOf(item)) && matters(item));
+  return [...vouched, ...clocks].filter((item) => !lookup.isClosed(idOf(item)) && matters(item));
 }
 
 function trusting(clock: "contest" | "own", label: Phrase): Plan {
@@ -216,15 +200,14 @@ function trusting(clock: "contest" | "own", label: Phrase): Plan {
   };
 }
 
-export function clockItems(node: ServiceNode): readonly Item[] {
-  const warning = node.status().clockWarning;
-  if (warning === undefined || warning.cause === "corrected" || node.isReadOnly) return [];
+export function clockItems({ lookup, state, isReadOnly, clockWarning: warning }: Snapshot): readonly Item[] {
+  if (warning === undefined || warning.cause === "corrected" || isReadOnly) return [];
   return [
     {
       kind: "clocks",
       subject: warning.cause,
       text: say("clockInDoubt", formatDuration(Math.abs(warning.aheadMs))),
-      advice: say("contestTime", formatTime(node.state.now)),
+      advice: say("contestTime", lookup.formatTime(state.now)),
       accept: trusting("contest", say("trustContest")),
       ...(warning.cause === "outvoted" && { decline: trusting("own", say("trustOwn")) }),
     },
@@ -258,11 +241,11 @@ export function splitItems({ state, live }: Situation): readonly Item[] {
   return items;
 }
 
-export function markItems({ node, ledger, marks }: Situation): readonly Item[] {
+export function markItems({ lookup, ledger, marks }: Situation): readonly Item[] {
   const { decisions, conflicts = {}, outdated = [] } = marks;
   return [...new Set([...Object.keys(conflicts), ...outdated])].map((key) => {
     const [team, problem] = key.split("/") as [NodeId, string];
-    const [name, letter] = [nameOf(node, team), labelOf(ledger, problem)];
+    const [name, letter] = [lookup.teamName(team), labelOf(ledger, problem)];
     const [kept, other] = [decisions[key] ?? null, conflicts[key]?.at(-1)];
     const saving = (label: Phrase, decision: typeof kept): Plan => ({
       label,
@@ -281,4 +264,18 @@ export function markItems({ node, ledger, marks }: Situation): readonly Item[] {
       decline: saving(say("keepMark"), kept),
     };
   });
+}
+
+function decisionPhrase(decision: Decision | null): Phrase {
+  if (decision === null) return say("noMark");
+  switch (decision.type) {
+    case "mark":
+      return say("markOf", decision.points);
+    case "excused":
+      return say("excuse");
+    case "late":
+      return say("lateRule", decision.deduction);
+    case "override":
+      return say("submission", decision.submission.slice(0, 8));
+  }
 }

@@ -14,9 +14,9 @@ import {
   weightedTotal,
 } from "../../../classroom/rules/grades/index.ts";
 import { resultsIn } from "../../../classroom/rules/results/index.ts";
-import type { Preview, Standing } from "../../views/index.ts";
-import { nameOf } from "../jury.ts";
-import type { Situation, Step } from "./item.ts";
+import type { Preview, Standing } from "../index.ts";
+import type { Step } from "./item.ts";
+import type { Situation } from "./situation.ts";
 
 /** A class fits, and a public round's reply stays small. */
 const CHANGES_MAX = 50;
@@ -25,7 +25,7 @@ const current = new WeakMap<Situation, ReadonlyMap<NodeId, Standing>>();
 
 /** Undefined if the steps touch no result. */
 export function previewOf(situation: Situation, steps: readonly Step[]): Preview | undefined {
-  const { node, state, ledger, marks } = situation;
+  const { lookup, state, ledger, marks } = situation;
   const actions = steps.flatMap((step) => actionsOf(ledger, step));
   const verdicts = new Map(steps.flatMap((step) => verdictsOf(situation, step)));
   const changesLog = actions.length + verdicts.size > 0 || steps.some(({ type }) => type === "finalize-again");
@@ -41,7 +41,7 @@ export function previewOf(situation: Situation, steps: readonly Step[]): Preview
     .filter(({ before, after }) => scoresDiffer(before, after) || before.rank !== after.rank)
     .sort((a, b) => Number(scoresDiffer(b.before, b.after)) - Number(scoresDiffer(a.before, a.after)));
   return {
-    changes: changes.slice(0, CHANGES_MAX).map((each) => ({ ...each, name: nameOf(node, each.team) })),
+    changes: changes.slice(0, CHANGES_MAX).map((each) => ({ ...each, name: lookup.teamName(each.team) })),
     more: Math.max(0, changes.length - CHANGES_MAX),
     needsJudging,
   };
@@ -59,11 +59,11 @@ function scoresDiffer(before: Standing, after: Standing): boolean {
 }
 
 /** A class is graded and not ranked. Someone who took part twice has one grade. */
-function standingsIn({ node, isClass }: Situation, ledger: Ledger, marks: Marks): ReadonlyMap<NodeId, Standing> {
+function standingsIn({ lookup, isClass }: Situation, ledger: Ledger, marks: Marks): ReadonlyMap<NodeId, Standing> {
   const results = { ...resultsIn(ledger), marks };
   const { teams, problems } = contestGradesOf("", results);
   const ranks = new Map(isClass ? [] : results.board.rows.map(({ team, rank }) => [team, rank]));
-  const personOf = (team: NodeId): string => (isClass && node.organizing.roster.recordOf(team)?.person) || team;
+  const personOf = (team: NodeId): string => (isClass && lookup.personOf(team)) || team;
   const inFixedOrder = isClass ? teams.toSorted((a, b) => (a.team < b.team ? -1 : 1)) : teams;
   return new Map(
     mergedBy(inFixedOrder, ({ team }) => personOf(team)).map((grade) => {

@@ -1,0 +1,89 @@
+/** The one list of everything that could still change a rank or a grade. No view has a list of its own. */
+import { reviewOf } from "../../../../sessions/index.ts";
+import { type Choice, type OpenItem, type OpenKind, phraseText, UNFOLDED_ITEMS_MAX } from "../index.ts";
+import {
+  clockItems,
+  decisionItems,
+  lateFactItems,
+  machineItems,
+  markItems,
+  splitItems,
+  timeItems,
+} from "./conflicts.ts";
+import { type Item, idOf, type Plan, publicIdOf } from "./item.ts";
+import { judgingItems } from "./judging.ts";
+import { missingItems } from "./missing.ts";
+import { previewOf } from "./preview.ts";
+import { workItems } from "./work.ts";
+import { absenceItems } from "./absences.ts";
+import type { Situation, Snapshot } from "./situation.ts";
+
+/** Each preview ranks everyone again. A list goes through no more submissions and teams than this for all of them. */
+const PREVIEW_WORK_MAX = 20_000;
+/** The page folds away all but the first items of each kind, so the others get a smaller share of that work. */
+const FOLDED_WORK_MAX = 2_000;
+
+/** In the order in which they are best answered. Before the start, only the clock can be in doubt. */
+export function itemsIn(situation: Snapshot | Situation): readonly Item[] {
+  if (!("ledger" in situation)) return clockItems(situation);
+  const review = reviewOf(situation.state);
+  const items = [
+    ...clockItems(situation),
+    ...machineItems(situation, review),
+    ...decisionItems(situation, review),
+    ...missingItems(situation),
+    ...splitItems(situation),
+    ...timeItems(situation, review),
+    ...workItems(situation),
+    ...absenceItems(situation),
+    ...markItems(situation),
+    ...judgingItems(situation),
+    ...lateFactItems(situation, review),
+  ];
+  return items.filter((item) => !situation.lookup.isClosed(idOf(item)));
+}
+
+export interface ListOptions {
+  readonly previews?: boolean | undefined;
+  readonly phrases?: boolean | undefined;
+}
+
+export function openItemsOf(situation: Snapshot | Situation, { previews, phrases }: ListOptions): readonly OpenItem[] {
+  const hasStarted = "ledger" in situation;
+  const size = hasStarted ? situation.ledger.submissions.size + situation.ledger.standings.teams.size : 0;
+  let work = 0;
+  const choiceOf = ({ steps, label, text, input }: Plan, workMax: number): Choice => {
+    const choice = {
+      label: phraseText(label),
+      text: phraseText(text),
+      ...(input && { needs: input.type }),
+      ...(phrases && { phrases: { label, text } }),
+    };
+    const preview = previews && hasStarted && work + size <= workMax ? previewOf(situation, steps) : undefined;
+    if (preview === undefined) return choice;
+    work += size;
+    return { ...choice, preview };
+  };
+  const counts = new Map<OpenKind, number>();
+  return itemsIn(situation).map((item) => {
+    const { subject: _subject, text, advice, planFor, accept, decline, teams = [], isWaiting = false, ...shown } = item;
+    const position = counts.get(item.kind) ?? 0;
+    counts.set(item.kind, position + 1);
+    const workMax = position < UNFOLDED_ITEMS_MAX ? PREVIEW_WORK_MAX : FOLDED_WORK_MAX;
+    const answers = {
+      ...(accept && { accept: choiceOf(accept, workMax) }),
+      ...(decline && { decline: choiceOf(decline, workMax) }),
+    };
+    return {
+      id: publicIdOf(situation, item),
+      ...shown,
+      text: phraseText(text),
+      ...(advice && { advice: phraseText(advice) }),
+      ...(phrases && { phrases: { text, ...(advice && { advice }) } }),
+      teams,
+      ...(planFor && { separable: teams.map((id) => ({ id, name: situation.lookup.teamName(id) })) }),
+      isWaiting,
+      ...answers,
+    };
+  });
+}
