@@ -3,6 +3,7 @@
  * cookie alone is not enough, because browsers send it to every port of this machine.
  * In a helper's encrypted link, a dot and the link's secret follow it. That part is never sent.
  */
+import { logRoutine } from "../system/errors/index.ts";
 const NAME = "dikast-key";
 
 let known = fromAddress() ?? fromStorage();
@@ -20,8 +21,9 @@ function fromAddress(): string | undefined {
   history.replaceState(null, "", location.pathname + location.search);
   try {
     localStorage.setItem(NAME, key);
-  } catch {
+  } catch (error) {
     // Without storage, the key lasts as long as this tab.
+    logRoutine("write to the browser's storage")(error);
   }
   return key;
 }
@@ -29,7 +31,8 @@ function fromAddress(): string | undefined {
 function fromStorage(): string | undefined {
   try {
     return localStorage.getItem(NAME) ?? undefined;
-  } catch {
+  } catch (error) {
+    logRoutine("read the browser's storage")(error);
     return undefined;
   }
 }

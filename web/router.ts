@@ -6,6 +6,7 @@ import { computed, signal } from "@preact/signals";
 import { options } from "preact";
 import { BASE, withBase, withoutBase } from "./base.ts";
 import { pathAt } from "./site/addresses.ts";
+import { percentDecoded } from "../protocol/model/decoding.ts";
 
 const location_ = signal(pathOf(location.href));
 
@@ -19,7 +20,7 @@ export const route = computed<readonly string[]>(() =>
     .replace(RENAMED, "/dashboard")
     .split("/")
     .filter((part) => part !== "")
-    .map(decoded),
+    .map(percentDecoded),
 );
 
 export function go(path: string, how: "push" | "replace" = "push"): void {
@@ -61,12 +62,4 @@ function prefixLinks(): void {
 
 function pathOf(address: string): string {
   return import.meta.site ? pathAt(new URL(address)) : withoutBase(new URL(address).pathname);
-}
-
-function decoded(part: string): string {
-  try {
-    return decodeURIComponent(part);
-  } catch {
-    return part;
-  }
 }

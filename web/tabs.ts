@@ -2,6 +2,7 @@
  * Elects one tab to work for all tabs, with a lease in localStorage. Web Locks would not do: plain HTTP has none, and
  * phones suspend a background tab without releasing its locks. A suspended, closed or crashed tab just stops renewing.
  */
+import { logRoutine } from "../system/errors/index.ts";
 
 /** A hidden tab's timers may fire only once a second. */
 const LEASE_MS = 4_000;
@@ -76,7 +77,8 @@ class Lease {
   #read(): readonly string[] {
     try {
       return (localStorage.getItem(this.key) ?? "").split(" ");
-    } catch {
+    } catch (error) {
+      logRoutine("read the browser's storage")(error);
       return [];
     }
   }
@@ -85,7 +87,8 @@ class Lease {
     try {
       localStorage.setItem(this.key, text);
       return true;
-    } catch {
+    } catch (error) {
+      logRoutine("write to the browser's storage")(error);
       return false;
     }
   }

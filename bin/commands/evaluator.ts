@@ -12,6 +12,7 @@ import {
   removeRecord,
 } from "../evaluator/registry.ts";
 import { counted, print, printable, printJson, styled, table } from "../support/output.ts";
+import { logRoutine } from "../../system/errors/index.ts";
 
 interface Options {
   readonly json?: true;
@@ -112,7 +113,8 @@ async function stop({ file, record }: Running): Promise<void> {
 function signal(pid: number, name: NodeJS.Signals): void {
   try {
     process.kill(pid, name);
-  } catch {
+  } catch (error) {
     // It has just exited.
+    logRoutine("signal an evaluator")(error);
   }
 }

@@ -6,6 +6,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import process from "node:process";
 import { isAlive } from "../../system/platform/index.ts";
+import { expectSystemError } from "../../system/errors/index.ts";
 
 export interface ProcessFacts {
   readonly parent: number;
@@ -30,7 +31,8 @@ export function factsOf(pid: number): ProcessFacts | undefined {
       if (fields[0] === "Z") return undefined;
       const command = readFileSync(`/proc/${pid}/cmdline`, "utf8").replaceAll("\0", " ");
       return { parent: Number(fields[1]), started: fields[19] ?? "", command };
-    } catch {
+    } catch (error) {
+      expectSystemError(error);
       return undefined;
     }
   }

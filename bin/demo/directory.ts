@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { isAlive } from "../../system/platform/index.ts";
+import { logRoutine } from "../../system/errors/index.ts";
 
 const PREFIX = "dikast-demo-";
 
@@ -25,8 +26,9 @@ function removeLeftovers(): void {
     try {
       const pid = Number(readFileSync(path.join(directory, "pid"), "utf8"));
       if (!isAlive(pid)) removeDirectory(directory);
-    } catch {
+    } catch (error) {
       // It is not ours, or another demo is creating or removing it.
+      logRoutine("remove an earlier demo's folder")(error);
     }
   }
 }

@@ -9,7 +9,7 @@ import { flushCompileCache } from "node:module";
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import process from "node:process";
-import { logRoutine } from "../../system/errors/index.ts";
+import { logRoutine, expectSystemError } from "../../system/errors/index.ts";
 import { serveEvaluator } from "../../sandbox/wasm/evaluator/index.ts";
 import { stampOf } from "../../system/files/build-cache/index.ts";
 import { version } from "../../src/host/version.ts";
@@ -84,7 +84,8 @@ function register(): boolean {
     writeFileSync(temporary, JSON.stringify(record), { mode: 0o600 });
     linkSync(temporary, file);
     return true;
-  } catch {
+  } catch (error) {
+    expectSystemError(error);
     return false;
   } finally {
     rmSync(temporary, { force: true });

@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { CommandError, EXIT_USAGE } from "../support/output.ts";
+import { expectSystemError } from "../../system/errors/index.ts";
 
 export interface EvaluatorRecord {
   readonly pid: number;
@@ -39,7 +40,8 @@ export function registryDirectory(): string | undefined {
     const found = lstatSync(directory);
     const isPrivate = uid === undefined || (found.uid === uid && (found.mode & 0o077) === 0);
     return found.isDirectory() && isPrivate ? directory : undefined;
-  } catch {
+  } catch (error) {
+    expectSystemError(error);
     return undefined;
   }
 }
@@ -62,7 +64,8 @@ export function readRecord(file: string): EvaluatorRecord | undefined {
   try {
     const record = JSON.parse(readFileSync(file, "utf8")) as EvaluatorRecord;
     return typeof record.socket === "string" && record.pid > 0 ? record : undefined;
-  } catch {
+  } catch (error) {
+    expectSystemError(error, "SyntaxError", "TypeError");
     return undefined;
   }
 }

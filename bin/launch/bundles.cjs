@@ -98,7 +98,8 @@ function runBundle(root, directory, name) {
   try {
     // The bundle is ASCII, and Latin-1 is the fastest way to decode that.
     source = readFileSync(filename, "latin1");
-  } catch {
+  } catch (error) {
+    if (!(error instanceof Error && "code" in error)) throw error;
     return false;
   }
   const id = source.slice(2, source.indexOf("\n"));
@@ -136,7 +137,8 @@ function readCodeCache(file, id) {
   try {
     const bytes = readFileSync(file);
     return bytes.toString("latin1", 0, id.length) === id ? bytes.subarray(id.length) : undefined;
-  } catch {
+  } catch (error) {
+    if (!(error instanceof Error && "code" in error)) throw error;
     return undefined;
   }
 }
@@ -147,8 +149,9 @@ function writeCodeCache(file, id, script) {
     // V8 does not verify the contents, so a crash must not leave a partly written file under the final name.
     writeFileSync(`${file}.${process.pid}`, Buffer.concat([Buffer.from(id), script.createCachedData()]), { flush: true });
     renameSync(`${file}.${process.pid}`, file);
-  } catch {
+  } catch (error) {
     // A full or read-only disk only costs time.
+    if (!(error instanceof Error && "code" in error)) throw error;
   }
 }
 

@@ -17,8 +17,9 @@ process.on("exit", (code) => {
   try {
     writeSync(1, "\nPress Enter to close this window.");
     readSync(process.platform === "win32" ? 0 : openSync("/dev/tty", "r"), Buffer.alloc(16));
-  } catch {
+  } catch (error) {
     // The window is closed already.
+    if (!(error instanceof Error && "code" in error)) throw error;
   }
 });
 // oxlint-disable-next-line import/no-unassigned-import -- loading it starts dikast

@@ -51,7 +51,8 @@ function sharedNodeDirectory(environment = process.env) {
 function readJson(file) {
   try {
     return JSON.parse(readFileSync(file, "utf8"));
-  } catch {
+  } catch (error) {
+    if (!(error instanceof SyntaxError || (error instanceof Error && "code" in error))) throw error;
     return undefined;
   }
 }

@@ -1,6 +1,7 @@
 /** Formats lines of a node's log for people. */
 import { noticeLine, plainNames } from "./notices.ts";
 import { printable, styled } from "./output.ts";
+import { jsonIn, unlessMalformed } from "../../protocol/model/decoding.ts";
 
 /** As pino numbers them. */
 const LEVELS = { trace: 10, debug: 20, info: 30, warn: 40, error: 50, fatal: 60 } as const;
@@ -10,12 +11,8 @@ export const LEVEL_NAMES = Object.keys(LEVELS) as Level[];
 
 /** Undefined if the line is not a log entry, or was truncated by a full disk. */
 export function readLogLine(text: string): LogLine | undefined {
-  try {
-    const line = JSON.parse(text) as unknown;
-    return typeof line === "object" && line !== null ? (line as LogLine) : undefined;
-  } catch {
-    return undefined;
-  }
+  const line = jsonIn(text);
+  return typeof line === "object" && line !== null ? (line as LogLine) : undefined;
 }
 
 export function isAtLeast({ level }: LogLine, wanted: Level): boolean {
@@ -49,12 +46,8 @@ function messageOf(line: LogLine): string {
 }
 
 function inWords(line: LogLine): string | undefined {
-  try {
-    return noticeLine(line as unknown as Parameters<typeof noticeLine>[0], plainNames);
-  } catch {
-    // Another version wrote it, with other fields.
-    return undefined;
-  }
+  // Another version may have written it, with other fields.
+  return unlessMalformed(() => noticeLine(line as unknown as Parameters<typeof noticeLine>[0], plainNames));
 }
 
 function errorOf({ err }: LogLine): string {

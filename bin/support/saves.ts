@@ -2,6 +2,7 @@
 import { type FSWatcher, watch } from "node:fs";
 import path from "node:path";
 import { filesIn, statOf } from "../solution/files.ts";
+import { logRoutine } from "../../system/errors/index.ts";
 
 /** Editors save in several steps: truncate and write, or write a copy and rename it. */
 const DEBOUNCE_MS = 40;
@@ -69,8 +70,9 @@ function stateOf({ files, folders }: Watched): ReadonlyMap<string, string> {
 function watchFolder(folder: string, onChange: () => void): FSWatcher | undefined {
   try {
     return watch(folder, onChange).on("error", () => undefined);
-  } catch {
+  } catch (error) {
     // Polling still notices the change.
+    logRoutine("watch a folder")(error);
     return undefined;
   }
 }

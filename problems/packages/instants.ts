@@ -1,5 +1,6 @@
 /** Dates and times as people type them. */
 import { numberWithoutUnit, parseDurationMs } from "../../protocol/model/duration-text.ts";
+import { expectError } from "../../system/errors/index.ts";
 
 export type ParsedInstant =
   | { readonly type: "instant"; readonly epochMs: number }
@@ -229,7 +230,8 @@ function inNamedZone(wallMs: number, timeZone: string, mustBeUnique = false): Pa
   let format: Intl.DateTimeFormat;
   try {
     format = new Intl.DateTimeFormat("sv-SE", { timeZone, hourCycle: "h23", dateStyle: "short", timeStyle: "medium" });
-  } catch {
+  } catch (error) {
+    expectError(error, "RangeError");
     return refused(`there is no time zone "${timeZone}"`);
   }
   const shownMs = (at: number): number =>

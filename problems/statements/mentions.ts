@@ -1,6 +1,6 @@
 /** Finds the files that a statement refers to in ways that the page cannot show. They still belong to its download. */
 import type { StatementType } from "../../protocol/model/statement-files.ts";
-import { decodePath } from "./sanitize.ts";
+import { percentDecoded } from "../../protocol/model/decoding.ts";
 
 const ATTRIBUTE = /\s(?:href|src|data)\s?=\s?(?:"([^"#?]{1,300})|'([^'#?]{1,300})|([^\s"'>#?]{1,300}))/gi;
 const LATEX_FILE =
@@ -18,5 +18,5 @@ export function mentionedFiles(text: string, type: StatementType): string[] {
 }
 
 function namesIn(text: string, pattern: RegExp): string[] {
-  return Array.from(text.matchAll(pattern), (match) => decodePath(match.slice(1).join("").replaceAll("\\_", "_")));
+  return Array.from(text.matchAll(pattern), (match) => percentDecoded(match.slice(1).join("").replaceAll("\\_", "_")));
 }

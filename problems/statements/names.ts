@@ -3,6 +3,7 @@ import { parse } from "yaml";
 import { yamlExcess } from "../../system/yaml/index.ts";
 import type { PackageFile } from "./model.ts";
 import { decodeStatementFile } from "./text.ts";
+import { unlessMalformed } from "../../protocol/model/decoding.ts";
 
 const BYTES_MAX = 256 * 1024;
 
@@ -10,15 +11,15 @@ const BYTES_MAX = 256 * 1024;
 export function metadataOf(files: readonly PackageFile[]): Readonly<Record<string, unknown>> {
   const file = files.find(({ path }) => path === "problem.yaml");
   if (file === undefined || file.bytes.length > BYTES_MAX) return {};
-  try {
-    const text = decodeStatementFile(file.bytes);
-    if (yamlExcess(text) !== undefined) return {};
-    const document: unknown = parse(text, { logLevel: "silent", uniqueKeys: false });
-    return typeof document === "object" ? { ...document } : {};
-  } catch {
-    // The package was read earlier, so the caller has already reported any error.
-    return {};
-  }
+  // The package was read earlier, so the caller has already reported any error.
+  return (
+    unlessMalformed(() => {
+      const text = decodeStatementFile(file.bytes);
+      if (yamlExcess(text) !== undefined) return {};
+      const document: unknown = parse(text, { logLevel: "silent", uniqueKeys: false });
+      return typeof document === "object" ? { ...document } : {};
+    }) ?? {}
+  );
 }
 
 export function namesOf(files: readonly PackageFile[]): ReadonlyMap<string, string> {

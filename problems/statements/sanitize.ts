@@ -8,6 +8,7 @@ import { element, type Html, plainText } from "./html.ts";
 import type { Images } from "./images.ts";
 import { linkTo } from "./links.ts";
 import { formula, MATHML_TAGS } from "./math.ts";
+import { percentDecoded } from "../../protocol/model/decoding.ts";
 
 type Attributes = Readonly<Record<string, string>>;
 
@@ -143,7 +144,7 @@ function build(open: OpenElement, headingShift: number, options: SanitizeOptions
   if (!KEPT.has(tag)) return children;
   const { href, src = "", alt = "", width } = attributes;
   if (tag === "a") return href === undefined || href.startsWith("#") ? children : [linkTo(href, children, budget)];
-  if (tag === "img") return [options.images.image(decodePath(src), alt, widthOf(width))];
+  if (tag === "img") return [options.images.image(percentDecoded(src), alt, widthOf(width))];
   if (tag === "p" && children.every((node) => typeof node === "string" && node.trim() === "")) return [];
   const node = element(tag, children, attributesOf(name, attributes));
   return [tag === "table" ? element("div", [node], { class: "table-scroll" }) : node];
@@ -172,12 +173,4 @@ export function widthOf(written: string | undefined): Attributes {
   if (amount === undefined || Number(amount) === 0) return {};
   if (unit !== "%") return { width: amount };
   return { class: `wide-${Math.min(100, Math.max(5, Math.round(Number(amount) / 5) * 5))}` };
-}
-
-export function decodePath(address: string): string {
-  try {
-    return decodeURIComponent(address);
-  } catch {
-    return address;
-  }
 }

@@ -2,6 +2,7 @@
  * Constants of a problem (format 2025-09, "Constants"): `{{name}}` in the package's programs and texts stands for a
  * value of problem.yaml.
  */
+import { utf8In } from "./decoding.ts";
 
 /** The values by name, as written in problem.yaml. Variants are stored as `name.variant`. */
 export type Constants = Readonly<Record<string, string>>;
@@ -25,12 +26,8 @@ export function constantsInText(text: string, constants: Constants | undefined):
 /** Does the same in a file. A file that is not valid UTF-8 stays as it is. */
 export function constantsInFile(bytes: Uint8Array, constants: Constants | undefined): Uint8Array {
   if (constants === undefined) return bytes;
-  let text: string;
-  try {
-    text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return bytes;
-  }
+  const text = utf8In(bytes, { keepsBom: true });
+  if (text === undefined) return bytes;
   const replaced = constantsInText(text, constants);
   return replaced === text ? bytes : new TextEncoder().encode(replaced);
 }

@@ -7,6 +7,7 @@ import { fromBase64 } from "./base64.ts";
 import { bytes, decode, integer, list, optional, type ShapeOf, struct, text } from "./codec.ts";
 import { countersignature } from "./messages/countersignature.ts";
 import { decodeMessage, MESSAGE_BYTES_MAX, type SignedMessage } from "./signing.ts";
+import { unlessMalformed } from "./decoding.ts";
 
 export const GUEST_DRAFT_KIND = "guest-draft";
 /** More browsers than anyone edits one draft in. Beyond it, a host keeps old versions as if they were in conflict. */
@@ -38,14 +39,12 @@ export type Edits = GuestDraft["edits"];
 
 /** It does not check the signature. Undefined if the text is not a draft in base64. */
 export function parseDraft(signed: string): { readonly message: SignedMessage; readonly body: GuestDraft } | undefined {
-  try {
+  return unlessMalformed(() => {
     const message = decodeMessage(fromBase64(signed));
     if (message?.kind !== GUEST_DRAFT_KIND) return undefined;
     const body = decode(guestDraft, message.body, MESSAGE_BYTES_MAX);
     return body && { message, body };
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 /** Whether `later` is the same version as `earlier`, or was written on top of it. */

@@ -24,7 +24,8 @@ function isUtf8(bytes: Uint8Array): boolean {
     for (let at = 0; at < bytes.length; at += PIECE_BYTES)
       decoder.decode(bytes.subarray(at, at + PIECE_BYTES), { stream: at + PIECE_BYTES < bytes.length });
     return true;
-  } catch {
+  } catch (error) {
+    if ((error as Error).name !== "TypeError") throw error;
     return false;
   }
 }

@@ -10,6 +10,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import * as secp from "@noble/secp256k1";
 import { concat, equalBytes } from "./bytes.ts";
 import { type NodeId, publicKeyOf } from "./ids.ts";
+import { unlessMalformed } from "./decoding.ts";
 
 const VERSION = 1;
 const KEY_BYTES = 32;
@@ -51,15 +52,13 @@ export function sealedBox(
       if (parsed === undefined) return undefined;
       const { oneTime, wrapped, head, sealed } = parsed;
       const ownPublic = (known ??= secp.getPublicKey(secretKey, true));
-      try {
+      return unlessMalformed(() => {
         const found = wrapped.find(({ tag }) => equalBytes(tag, tagOf(oneTime, ownPublic)));
         if (found === undefined) return undefined;
         const wrapping = wrappingKey(oneTime, ownPublic, sharedPoint(secretKey, oneTime));
         const key = xchacha20poly1305(wrapping, NONCE).decrypt(found.key);
         return xchacha20poly1305(key, NONCE, head).decrypt(sealed);
-      } catch {
-        return undefined; // Not for us after all, damaged, or no point of the curve.
-      }
+      });
     },
   };
 }
@@ -132,9 +131,5 @@ const LETTER_BYTES = HEAD_BYTES + TAG_BYTES + WRAPPED_BYTES + KEY_BYTES + 16;
 export function openPayload({ open }: Pick<SealingBox, "open">, parcel: Uint8Array): Uint8Array | undefined {
   const letter = parcel.subarray(0, LETTER_BYTES);
   const key = letter.length < LETTER_BYTES ? undefined : open(letter);
-  try {
-    return key && xchacha20poly1305(key, NONCE, letter).decrypt(parcel.subarray(LETTER_BYTES));
-  } catch {
-    return undefined;
-  }
+  return unlessMalformed(() => key && xchacha20poly1305(key, NONCE, letter).decrypt(parcel.subarray(LETTER_BYTES)));
 }

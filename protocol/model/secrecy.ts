@@ -26,6 +26,7 @@ import { type Manifest, type ProblemEntry, type SourceKey, SPARE_SOURCE_KEYS } f
 import type { SharedPoint } from "./sealed-box.ts";
 import { invariant } from "./errors.ts";
 import { withholdsStatements } from "./messages/manifest.ts";
+import { unlessMalformed } from "./decoding.ts";
 
 const encoder = new TextEncoder();
 
@@ -147,11 +148,7 @@ export function encryptOnce(key: Uint8Array, plain: Uint8Array): Uint8Array {
 
 /** Undefined if the key is wrong or the bytes were changed. */
 export function decryptOnce(key: Uint8Array, box: Uint8Array): Uint8Array | undefined {
-  try {
-    return xchacha20poly1305(key, NONCE).decrypt(box);
-  } catch {
-    return undefined;
-  }
+  return unlessMalformed(() => xchacha20poly1305(key, NONCE).decrypt(box));
 }
 
 const TAG_BYTES = 16;

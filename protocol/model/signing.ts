@@ -14,6 +14,7 @@ import { type ContestId, type NodeId, nodeIdOfPublicKey, publicKeyOf } from "./i
 import { PrivateFieldHost } from "./memo.ts";
 import { BATCH_SIGNATURE_BYTES_MAX, SIGNATURE_BYTES, signedRootOf } from "./batch-signature.ts";
 import { MESSAGE_BYTES_MAX } from "./limits.ts";
+import { unlessMalformed } from "./decoding.ts";
 
 secp.hashes.sha256 = sha256;
 secp.hashes.hmacSha256 = (key, message) => hmac(sha256, key, message);
@@ -194,11 +195,11 @@ export function rememberOwn(verifier: Verifier, contest: ContestId | undefined, 
 /** The reference implementation; every faster one accepts and rejects exactly what this does. */
 export const nobleVerifier: Verifier = {
   verify(digest, signature, signer) {
-    try {
-      return secp.verify(signature, digest, publicKeyOf(signer), { prehash: false, lowS: true, format: "compact" });
-    } catch {
-      return false;
-    }
+    return (
+      unlessMalformed(() =>
+        secp.verify(signature, digest, publicKeyOf(signer), { prehash: false, lowS: true, format: "compact" }),
+      ) ?? false
+    );
   },
 };
 

@@ -3,6 +3,7 @@
  * (settings, statements, samples, sources) is read here. Other encodings are refused, because a code page cannot be
  * identified with certainty; the message names the likely one and the position.
  */
+import { unlessMalformed } from "./decoding.ts";
 
 export type Encoding = "utf-8" | "utf-16le" | "utf-16be" | "utf-32le" | "utf-32be";
 
@@ -79,12 +80,10 @@ export function plainText(text: string): string {
 
 function decodeAs(bytes: Uint8Array, encoding: Encoding, cut: boolean): string | undefined {
   if (encoding === "utf-32le" || encoding === "utf-32be") return decodeUtf32(bytes, encoding === "utf-32le", cut);
-  try {
-    // The byte order mark is already removed, so another one is part of the text.
-    return new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes, { stream: cut });
-  } catch {
-    return undefined;
-  }
+  // The byte order mark is already removed, so another one is part of the text.
+  return unlessMalformed(() =>
+    new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(bytes, { stream: cut }),
+  );
 }
 
 function decodeUtf32(bytes: Uint8Array, little: boolean, cut: boolean): string | undefined {

@@ -27,6 +27,7 @@ import {
   type SealedLayout,
   TAG_BYTES,
 } from "./layout.ts";
+import { unlessMalformed } from "../../protocol/model/decoding.ts";
 
 export const SEALING_KEY_BYTES = 32;
 const NONCE_BYTES = 24;
@@ -137,11 +138,7 @@ function decrypt(
   sealed: Uint8Array,
   aad?: Uint8Array,
 ): Uint8Array | undefined {
-  try {
-    return aead(key, nonce, aad).decrypt(sealed);
-  } catch {
-    return undefined;
-  }
+  return unlessMalformed(() => aead(key, nonce, aad).decrypt(sealed));
 }
 
 function commitmentOf(key: Uint8Array, noncePrefix: Uint8Array): Uint8Array {

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import type Docker from "dockerode";
-import { logRoutine } from "../../system/errors/index.ts";
+import { logRoutine, expectSystemError } from "../../system/errors/index.ts";
 import { isAlive } from "../../system/platform/index.ts";
 import type { Language } from "../../protocol/model/language.ts";
 import { SandboxError } from "../sandbox.ts";
@@ -130,8 +130,9 @@ function machineName(): string {
   let id = "";
   try {
     id = readFileSync("/etc/machine-id", "utf8");
-  } catch {
+  } catch (error) {
     // Not Linux, or without systemd.
+    expectSystemError(error);
   }
   return createHash("sha256").update(`${hostname()}\n${id}`).digest("hex").slice(0, 16);
 }

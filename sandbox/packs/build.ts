@@ -16,6 +16,7 @@ import type { Host, Recipe, RecipeContext, RunOptions } from "./recipe.ts";
 import { RECIPES } from "./recipes/index.ts";
 import { buildCacheDirectory } from "./store.ts";
 import { unpack } from "./unpack.ts";
+import { logRoutine } from "../../system/errors/index.ts";
 
 /** Several checkouts or versions may share the cache. */
 const BUILDS_OF_A_LANGUAGE_MAX = 6;
@@ -51,8 +52,9 @@ export async function buildPack(recipe: Recipe, options: BuildOptions = {}): Pro
   const file = path.join(cacheDirectory, `${inputsHash(recipe)}${PACK_EXTENSION}`);
   try {
     return openPack(file);
-  } catch {
+  } catch (error) {
     // It was not built yet, or it is damaged.
+    logRoutine("reuse a language pack")(error);
   }
   await mkdir(cacheDirectory, { recursive: true });
   const workDirectory = await mkdtemp(path.join(cacheDirectory, "work-"));

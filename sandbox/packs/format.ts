@@ -11,6 +11,7 @@ import { constants, zstdCompressSync, zstdDecompressSync } from "node:zlib";
 import { type FilePart, readPart } from "../../system/files/index.ts";
 import { PACK_LANGUAGES, type PackLanguageId } from "../../protocol/model/language-table.ts";
 import { SandboxError } from "../sandbox.ts";
+import { unlessMalformed } from "../../protocol/model/decoding.ts";
 
 export const PACK_EXTENSION = ".dikast-pack";
 const MIB = 1024 * 1024;
@@ -127,13 +128,11 @@ function decodePack(label: string, sizeBytes: number, readAt: (at: number, lengt
 }
 
 function decompress(packed: Buffer, [, sizeBytes, hash]: Entry): Uint8Array | undefined {
-  try {
-    // With one chunk of the whole size, the output is not copied again.
+  // With one chunk of the whole size, the output is not copied again.
+  return unlessMalformed(() => {
     const bytes = zstdDecompressSync(packed, { maxOutputLength: sizeBytes + 1, chunkSize: sizeBytes + 64 });
     return bytes.length === sizeBytes && sha256(bytes) === hash ? bytes : undefined;
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 function parseIndex(encoded: Buffer, label: string): Index {

@@ -8,6 +8,7 @@ import { fileURLToPath } from "node:url";
 import { replaceFile, replaceFileSync } from "../../system/files/index.ts";
 import { PACK_LANGUAGES, type PackLanguageId } from "../../protocol/model/language-table.ts";
 import { openPack, PACK_EXTENSION, type PackFile, verifyPack } from "./format.ts";
+import { expectSystemError, logRoutine } from "../../system/errors/index.ts";
 
 function userCache(): string {
   return path.join(process.env["XDG_CACHE_HOME"] || path.join(homedir(), ".cache"), "dikast");
@@ -38,7 +39,8 @@ function movePacks(from: string, to: string): boolean {
         replaceFileSync(partial, target);
       }
       rmSync(old, { force: true });
-    } catch {
+    } catch (error) {
+      expectSystemError(error);
       if (existsSync(partial)) rmSync(partial);
       // Another process may have moved it meanwhile.
       if (!existsSync(target)) return false;
@@ -70,7 +72,8 @@ function packIn(directory: string, language: PackLanguageId): PackFile | undefin
   try {
     const pack = openPack(fileOf(language, directory));
     return pack.language === language ? pack : undefined;
-  } catch {
+  } catch (error) {
+    logRoutine("open a language pack")(error);
     return undefined;
   }
 }

@@ -10,7 +10,7 @@ function isUsed(parameter: { readonly type: string; readonly name?: string } | n
   return parameter != null && parameter.name?.startsWith("_") !== true;
 }
 
-/** Asynchronous work can fail in many ways, so its handler has to look at the error. */
+/** A handler has to look at its error, or throw another. */
 const noSwallowedError: Rule = {
   create: (context) => ({
     CallExpression({ callee, arguments: [first, second] }) {
@@ -24,10 +24,9 @@ const noSwallowedError: Rule = {
       if (handler.body?.type === "BlockStatement" && handler.body.body[0]?.type === "ThrowStatement") return;
       context.report({ node: handler, message: SWALLOWED });
     },
-    TryStatement({ block, handler }) {
-      if (handler === null || isUsed(handler.param) || handler.body.body[0]?.type === "ThrowStatement") return;
-      if (context.sourceCode.getTokens(block).some(({ value }) => value === "await"))
-        context.report({ node: handler, message: SWALLOWED });
+    CatchClause(node) {
+      if (isUsed(node.param) || node.body.body.at(-1)?.type === "ThrowStatement") return;
+      context.report({ node, message: SWALLOWED });
     },
   }),
 };

@@ -3,6 +3,7 @@ import { sealedBox, type SealingBox } from "../../protocol/model/sealed-box.ts";
 import { nobleSigner, type Signer } from "../../protocol/model/signing.ts";
 import { NodeError } from "./transport.ts";
 import { fromHex } from "../../protocol/model/bytes.ts";
+import { unlessMalformed } from "../../protocol/model/decoding.ts";
 
 export interface GuestKey {
   /** The secret key in hex. After a reset, a dot and the login key follow. */
@@ -41,15 +42,11 @@ export function knownKey(text: string): GuestKey {
 
 function keyFrom(text: string): GuestKey | undefined {
   const [secret, login] = text.split(".").map(fromHex) as [Uint8Array, Uint8Array?];
-  try {
-    return {
-      text,
-      secret,
-      login: login && nobleSigner(login),
-      signer: nobleSigner(secret),
-      box: sealedBox(secret, secretBytes),
-    };
-  } catch {
-    return undefined;
-  }
+  return unlessMalformed(() => ({
+    text,
+    secret,
+    login: login && nobleSigner(login),
+    signer: nobleSigner(secret),
+    box: sealedBox(secret, secretBytes),
+  }));
 }

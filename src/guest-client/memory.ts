@@ -7,6 +7,8 @@ import type { Hash, NodeId } from "../../protocol/model/ids.ts";
 import { asGeneratedPassword, usernameKey } from "../../protocol/model/login.ts";
 import { keyIn, secretBytes } from "./key.ts";
 import { toHex } from "../../protocol/model/bytes.ts";
+import { jsonIn } from "../../protocol/model/decoding.ts";
+import { logRoutine } from "../../system/errors/index.ts";
 
 /** The part of a browser's `Storage` that the client uses. */
 export interface GuestStorage {
@@ -155,8 +157,9 @@ export class GuestMemory {
     const names = new Set(this.#unsaved.keys());
     try {
       for (const name of this.#storage.names?.() ?? Object.keys(this.#storage)) names.add(name);
-    } catch {
+    } catch (error) {
       // The storage is blocked.
+      logRoutine("list a guest's storage")(error);
     }
     return [...names].filter((name) => name.startsWith(prefix));
   }
@@ -170,17 +173,14 @@ export class GuestMemory {
   }
 
   parsed(name: string): unknown {
-    try {
-      return JSON.parse(this.read(name) ?? "null") as unknown;
-    } catch {
-      return null;
-    }
+    return jsonIn(this.read(name) ?? "null") ?? null;
   }
 
   read(name: string): string | null {
     try {
       return this.#unsaved.get(name) ?? this.#storage.getItem(name);
-    } catch {
+    } catch (error) {
+      logRoutine("read a guest's storage")(error);
       return null;
     }
   }
@@ -191,7 +191,8 @@ export class GuestMemory {
       if (text === null) this.#storage.removeItem(name);
       else this.#storage.setItem(name, text);
       this.#unsaved.delete(name);
-    } catch {
+    } catch (error) {
+      logRoutine("write to a guest's storage")(error);
       if (text === null) this.#unsaved.delete(name);
       else this.#unsaved.set(name, text);
     }

@@ -10,6 +10,7 @@ import { DEFAULT_LIMITS, type ProblemPackage, scanPackage } from "../../problems
 import { SetupError } from "./errors.ts";
 import { RESULT_ORDERS } from "../../protocol/model/functions/comparison.ts";
 import { formatSignature } from "../../protocol/model/functions/signature.ts";
+import { utf8In } from "../../protocol/model/decoding.ts";
 
 export type Comparison = Pick<ProblemForm, "tolerance" | "isCaseSensitive" | "comparesLines" | "order">;
 
@@ -158,9 +159,5 @@ export async function formOf(read: ProblemPackage): Promise<Omit<ProblemForm, "n
 /** Null if the data is too large for a text field, or is not text. */
 export function shownText(bytes: Uint8Array): string | null {
   if (bytes.length > TYPED_BYTES_MAX || bytes.includes(0)) return null;
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return null;
-  }
+  return utf8In(bytes) ?? null;
 }

@@ -18,6 +18,18 @@ export function ifError(kinds: readonly string[], fallback?: unknown): Handler<u
   };
 }
 
+/** For a `catch` block: throws the error again unless it is of one of these kinds. */
+export function expectError(error: unknown, ...kinds: readonly string[]): void {
+  if (!isError(error, ...kinds)) throw error;
+}
+
+/** Like `expectError`, but also takes any refusal by the operating system or by Node's permission model. */
+export function expectSystemError(error: unknown, ...kinds: readonly string[]): void {
+  const { code, syscall } = (error ?? {}) as { readonly code?: unknown; readonly syscall?: unknown };
+  if (syscall !== undefined || /^E[A-Z]+$/.test(String(code))) return;
+  expectError(error, "ERR_ACCESS_DENIED", ...kinds);
+}
+
 /** For a wait that a signal may cut short. */
 export const ifAborted: Handler<undefined> = ifError(["AbortError"]);
 

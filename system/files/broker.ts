@@ -9,6 +9,7 @@ import { closeSync, constants, fstatSync, openSync, read, readSync, writeSync } 
 import process from "node:process";
 import type { Duplex } from "node:stream";
 import { promisify } from "node:util";
+import { expectError } from "../errors/index.ts";
 
 /** Names the socket's descriptor in a confined process. */
 export const BROKER_VARIABLE = "DIKAST_FILE_BROKER";
@@ -194,7 +195,8 @@ function parseRequests(bytes: Buffer): readonly Request[] | undefined {
     const isValid = requests.every(([file, at, length]) => typeof file === "string" && isCount(at) && isCount(length));
     const total = requests.reduce((sum, [, , length]) => sum + length, 0);
     return isValid && requests.length <= BATCH_FILES && total <= REPLY_BYTES_MAX ? requests : undefined;
-  } catch {
+  } catch (error) {
+    expectError(error, "SyntaxError", "TypeError");
     return undefined;
   }
 }

@@ -1,6 +1,7 @@
 /** Reads `HTTPS_PROXY`, `HTTP_PROXY`, `ALL_PROXY` and `NO_PROXY`. */
 import { BlockList, isIP } from "node:net";
 import process from "node:process";
+import { expectError } from "../errors/index.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -66,7 +67,8 @@ export function decoded(text: string): string {
   return text.toWellFormed().replaceAll(/(?:%[\da-f]{2})+/gi, (encoded) => {
     try {
       return decodeURIComponent(encoded);
-    } catch {
+    } catch (error) {
+      expectError(error, "URIError");
       return encoded;
     }
   });

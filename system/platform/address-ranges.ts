@@ -1,5 +1,6 @@
 /** Lists of IP addresses, as in `10.1.0.0/16, 192.168.1.20-192.168.1.60, 2001:db8::7`. */
 import { BlockList, isIP } from "node:net";
+import { expectError } from "../errors/index.ts";
 
 export const ADDRESS_RANGES_SYNTAX = "addresses and ranges such as 10.1.0.0/16 or 192.168.1.20-192.168.1.60";
 
@@ -29,8 +30,9 @@ export class AddressRanges {
       if (prefix === undefined) this.#list.addRange(first, last, familyOf(first));
       else this.#list.addSubnet(first, Number(prefix), familyOf(first));
       return true;
-    } catch {
+    } catch (error) {
       // The prefix is too long, or the range runs backwards.
+      expectError(error, "ERR_OUT_OF_RANGE", "ERR_INVALID_ARG_VALUE", "ERR_INVALID_ARG_TYPE", "ERR_INVALID_ADDRESS");
       return false;
     }
   }

@@ -1,6 +1,7 @@
 /** Finds the file descriptors that a child process would inherit unasked. */
 import { readdirSync, readFileSync } from "node:fs";
 import process from "node:process";
+import { expectSystemError } from "../errors/index.ts";
 
 const O_CLOEXEC = 0o2_000_000;
 
@@ -14,8 +15,9 @@ function isInherited(descriptor: string): boolean {
   try {
     const [, flags = "0"] = /^flags:\s+(\d+)/m.exec(readFileSync(`/proc/self/fdinfo/${descriptor}`, "latin1")) ?? [];
     return (Number.parseInt(flags, 8) & O_CLOEXEC) === 0;
-  } catch {
+  } catch (error) {
     // It has been closed since it was listed.
+    expectSystemError(error);
     return false;
   }
 }

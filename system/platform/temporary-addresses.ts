@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { SocketAddress } from "node:net";
 import process from "node:process";
+import { expectSystemError } from "../errors/index.ts";
 
 /** IFA_F_TEMPORARY and IFA_F_DEPRECATED. */
 const EXPIRING_FLAGS = 0x01 | 0x20;
@@ -22,8 +23,9 @@ export function temporaryAddresses(
         ([, digits = ""]) =>
           new SocketAddress({ address: digits.replaceAll(/.{4}\B/g, "$&:"), family: "ipv6" }).address,
       );
-  } catch {
+  } catch (error) {
     // The table is absent without IPv6, and closed to apps on Android.
+    expectSystemError(error);
     return [];
   }
 }

@@ -1,6 +1,7 @@
 /** Stacks and priorities of threads. */
 import { readdirSync, readFileSync } from "node:fs";
 import { constants, getPriority, setPriority } from "node:os";
+import { expectSystemError } from "../errors/index.ts";
 
 /** Windows commits a thread's whole stack at its start, and many laptops cannot spare three stacks of a GiB. */
 const WINDOWS_STACK_MIB_MAX = 256;
@@ -32,8 +33,9 @@ export function lowerBackgroundPriority(platform: NodeJS.Platform = process.plat
       const name = readFileSync(`/proc/self/task/${thread}/comm`, "utf8");
       if (name.includes("V8Worker")) setPriority(Number(thread), BACKGROUND_NICENESS);
     }
-  } catch {
+  } catch (error) {
     // There is no /proc, or the priority is already lower. Only speed is affected.
+    expectSystemError(error);
   }
 }
 
@@ -44,7 +46,8 @@ export function lowerProcessPriority(platform: NodeJS.Platform = process.platfor
     // On Linux each thread has its own priority.
     for (const id of platform === "linux" ? readdirSync("/proc/self/task").map(Number) : [0])
       if (getPriority(id) < PRIORITY_BELOW_NORMAL) setPriority(id, PRIORITY_BELOW_NORMAL);
-  } catch {
+  } catch (error) {
     // Only speed depends on it.
+    expectSystemError(error);
   }
 }

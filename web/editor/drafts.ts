@@ -7,6 +7,7 @@ import { isSame, type SourceFile } from "./files.ts";
 import { TEMPLATES } from "./templates.ts";
 import type { Progress } from "./unsubmitted.ts";
 import { status } from "../state/contest.ts";
+import { expectError } from "../../system/errors/index.ts";
 
 const PREFIX = "dikast/draft/";
 
@@ -130,7 +131,8 @@ function parse(text: string | null): StoredDraft | undefined {
     const { at, files, progress, isUntouched } = JSON.parse(text) as Partial<StoredDraft>;
     if (typeof at !== "number" || !Array.isArray(files) || files.length === 0) return undefined;
     return files.every(isFile) ? { at, files, progress, isUntouched } : undefined;
-  } catch {
+  } catch (error) {
+    expectError(error, "SyntaxError", "TypeError");
     return undefined;
   }
 }

@@ -1,5 +1,6 @@
 /** Reads source files that are dropped or pasted. */
 import { isLanguage, type Language, languageOfFile } from "../../protocol/model/language.ts";
+import { decodeLeniently } from "../../protocol/model/decoding.ts";
 
 export interface SourceFile {
   readonly name: string;
@@ -24,18 +25,8 @@ export function plainName(name: string): string {
 
 /** Decodes UTF-8, UTF-16 with a BOM, or else Windows-1252. Returns null for binary data. */
 export function decodeDroppedFile(bytes: Uint8Array): string | null {
-  const text = decoded(bytes);
-  return text === null || text.includes("\0") ? null : text.replace(/\r\n?/g, "\n");
-}
-
-function decoded(bytes: Uint8Array): string | null {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder("utf-16le").decode(bytes);
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder("utf-16be").decode(bytes);
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder("windows-1252").decode(bytes);
-  }
+  const text = decodeLeniently(bytes);
+  return text.includes("\0") ? null : text.replace(/\r\n?/g, "\n");
 }
 
 /** Detects the language from the file extensions, preferring an allowed one. */

@@ -4,6 +4,7 @@ import { customTestsOf } from "../run/custom-tests.tsx";
 import type { CustomTest } from "../run/runner.ts";
 import { keepStoredVersion, keepVersion, type Version, VERSIONS_MAX, versionsOf } from "./drafts.ts";
 import { TEMPLATES } from "./templates.ts";
+import { jsonIn } from "../../protocol/model/decoding.ts";
 
 /**
  * `text` was stored under `key`. A program becomes an earlier version, and lists that are in conflict are joined.
@@ -13,7 +14,7 @@ export function keepReplaced(key: string, text: string, isConflict: boolean): bo
   const [, kind, contest = "", problem = ""] = key.split("/");
   const versions = versionsOf(contest, problem);
   const before = new Set(versions.peek().map(contentOf));
-  const value = isConflict ? parsed(text) : undefined;
+  const value = isConflict ? jsonIn(text) : undefined;
   if (kind === "versions" && Array.isArray(value)) {
     const added = (value as Version[]).filter((each) => !before.has(contentOf(each)));
     versions.value = [...versions.peek(), ...added].toSorted((a, b) => b.at - a.at).slice(0, VERSIONS_MAX);
@@ -33,12 +34,4 @@ export function keepReplaced(key: string, text: string, isConflict: boolean): bo
 
 function contentOf({ language, files }: Version): string {
   return JSON.stringify([language, files]);
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

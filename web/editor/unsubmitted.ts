@@ -1,5 +1,6 @@
 /** Finds work that was never submitted. Each draft records this itself, so it follows a login to other devices. */
 import { LANGUAGES } from "../../protocol/model/language.ts";
+import { jsonIn } from "../../protocol/model/decoding.ts";
 
 /** A draft has none if it is empty, is still the template, or was saved by an earlier release. */
 export type Progress = "submitted" | "unsubmitted";
@@ -18,9 +19,5 @@ export function isUnsubmitted(read: (key: string) => string | null, contest: str
 }
 
 function parse(text: string | null): Draft {
-  try {
-    return (JSON.parse(text ?? "{}") as Draft | null) ?? {};
-  } catch {
-    return {};
-  }
+  return (jsonIn(text ?? "{}") as Draft | null | undefined) ?? {};
 }

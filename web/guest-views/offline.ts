@@ -3,7 +3,7 @@
  * remembers what the host last said. That is gone when the tab closes, so a shared computer keeps no exam's problems.
  */
 import { signal } from "@preact/signals";
-import { logFailure } from "../../system/errors/index.ts";
+import { logFailure, logRoutine } from "../../system/errors/index.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
 import { type Guest, keyIn, type SavedConnection } from "../../src/guest-client/index.ts";
 import { BASE, GUEST_CONTEST, PROXY_BASE } from "../base.ts";
@@ -34,7 +34,8 @@ function remember(name: string, value: unknown): void {
   if (hasLeft.peek() || !navigator.serviceWorker) return;
   try {
     sessionStorage.setItem(OWN_PREFIX + name, JSON.stringify(value));
-  } catch {
+  } catch (error) {
+    logRoutine("write to the browser's storage")(error);
     isFull = true;
     survivesReload.value = false;
   }

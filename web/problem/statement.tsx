@@ -1,7 +1,7 @@
 /** A problem as contestants read it. */
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { logFailure } from "../../system/errors/index.ts";
+import { logFailure, expectError } from "../../system/errors/index.ts";
 import type { ProblemPage } from "../../src/api/operations/index.ts";
 import { withBase } from "../base.ts";
 import { bytes, milliseconds } from "../parts/quantity.ts";
@@ -202,7 +202,8 @@ export function fileAddress(problem: string, file: string): string {
 function languageName(code: string): string {
   try {
     return new Intl.DisplayNames(code, { type: "language" }).of(code) ?? code;
-  } catch {
+  } catch (error) {
+    expectError(error, "RangeError", "TypeError");
     return code;
   }
 }

@@ -7,6 +7,7 @@ import { keepStoredVersion } from "../editor/drafts.ts";
 import { read, write } from "../state/settings.ts";
 import { siteTexts } from "../texts/en/site.ts";
 import type { BrowserStore } from "./store.ts";
+import { jsonIn } from "../../protocol/model/decoding.ts";
 
 /** Thousands of submissions with the results of all their tests. */
 const FILE_BYTES_MAX = 100 * 1024 * 1024;
@@ -77,13 +78,5 @@ export async function importProgress(contest: string, store: BrowserStore, file:
     // A draft that differs from this browser's becomes one of its earlier versions.
     if (read(key) !== null) keepStoredVersion(key, text);
     else if (!write(key, text)) throw new Error(siteTexts().notStored);
-  }
-}
-
-function jsonIn(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
   }
 }

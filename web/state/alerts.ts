@@ -3,7 +3,7 @@
  * If the user turned on desktop notifications, one tab shows them.
  */
 import { effect, signal } from "@preact/signals";
-import { logFailure } from "../../system/errors/index.ts";
+import { logFailure, expectError } from "../../system/errors/index.ts";
 import type { Notice, SubmissionView } from "../../sessions/index.ts";
 import { isListeningTab, onEvent } from "../events.ts";
 import { toast } from "../parts/announce.tsx";
@@ -48,8 +48,9 @@ function showOnDesktop({ id, title, text, href }: Alert): void {
       go(href);
       notification.close();
     });
-  } catch {
+  } catch (error) {
     // Chrome for Android grants the permission, but its constructor always throws.
+    expectError(error, "TypeError");
     permission.value = "unsupported";
   }
 }

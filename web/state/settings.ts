@@ -1,6 +1,6 @@
 /** Settings that are stored in the browser. */
 import { effect, signal, type Signal } from "@preact/signals";
-import { logRoutine } from "../../system/errors/index.ts";
+import { logRoutine, expectError } from "../../system/errors/index.ts";
 import { scoped } from "../base.ts";
 
 export type Theme = "system" | "light" | "dark";
@@ -32,7 +32,8 @@ export function stored<T>(key: string, initial: T, isAllowed: (value: unknown) =
     try {
       const value: unknown = text === null ? undefined : JSON.parse(text);
       return isAllowed(value) ? (value as T) : initial;
-    } catch {
+    } catch (error) {
+      expectError(error, "SyntaxError", "TypeError");
       return initial;
     }
   };
@@ -55,7 +56,8 @@ export function read(name: string): string | null {
   if (work?.has(name) === true) return work.read(name);
   try {
     return localStorage.getItem(scoped(name));
-  } catch {
+  } catch (error) {
+    logRoutine("read the browser's storage")(error);
     return null;
   }
 }
@@ -84,7 +86,8 @@ export function write(name: string, text: string | null, at?: number): boolean {
       if (at === undefined) listener?.(name);
     }
     return true;
-  } catch {
+  } catch (error) {
+    logRoutine("write to the browser's storage")(error);
     return false;
   }
 }
@@ -92,7 +95,8 @@ export function write(name: string, text: string | null, at?: number): boolean {
 export function isStorageBlocked(): boolean {
   try {
     return localStorage === null || sessionStorage === null;
-  } catch {
+  } catch (error) {
+    logRoutine("read the browser's storage")(error);
     return true;
   }
 }

@@ -24,6 +24,7 @@ import {
 import { cannotGenerate, filesNamedBy, folderOf, type GeneratorProgram, readGenerator } from "./programs.ts";
 import { Generation, type GenerationOptions, type ModelSolution } from "./runs.ts";
 import { packageIgnoresPrompts } from "../ignored-prompts.ts";
+import { expectError } from "../../../system/errors/index.ts";
 
 export const GENERATION_RECORD = "generators/generated.json";
 const PLAN_BYTES_MAX = 4 * 1024 * 1024;
@@ -89,7 +90,8 @@ async function readRecord(tree: PackageTree): Promise<Written> {
   try {
     const entries = Object.entries(JSON.parse(text) as Record<string, string>);
     return new Map(entries.map(([path, hashes]) => [path, hashes.split(" ") as [string, string]]));
-  } catch {
+  } catch (error) {
+    expectError(error, "SyntaxError", "TypeError");
     return cannotGenerate("is damaged; remove it together with the generated tests", { file: GENERATION_RECORD });
   }
 }

@@ -1,6 +1,7 @@
 /** Runs a package's own regular expressions, which are written for Python and may backtrack forever. */
 import { runInNewContext } from "node:vm";
 import type { YamlValue } from "../yaml.ts";
+import { logRoutine } from "../../../system/errors/index.ts";
 
 const TIME_MS_MAX = 2_000;
 
@@ -15,7 +16,8 @@ export function matchEach(pattern: YamlValue, texts: readonly string[], flags = 
     const expression = new RegExp(`^(?:${source})`, flags);
     const match = (): (RegExpExecArray | null)[] => texts.map((text) => expression.exec(text));
     return runInNewContext("match()", { match }, { timeout: TIME_MS_MAX }) as ReturnType<typeof match>;
-  } catch {
+  } catch (error) {
+    logRoutine("match a pattern")(error);
     return pattern.expected("a regular expression that matches quickly");
   }
 }

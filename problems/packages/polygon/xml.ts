@@ -2,6 +2,7 @@
 import { SaxesParser } from "saxes";
 import type { Fail } from "../errors.ts";
 import { PolygonError } from "./errors.ts";
+import { expectError } from "../../../system/errors/index.ts";
 
 export interface XmlElement {
   readonly name: string;
@@ -35,7 +36,8 @@ export function textInDeclaredPage(bytes: Uint8Array): string | undefined {
   if (page === undefined || /^utf-?\d/i.test(page)) return undefined;
   try {
     return new TextDecoder(page, { fatal: true }).decode(bytes);
-  } catch {
+  } catch (error) {
+    expectError(error, "RangeError", "TypeError");
     return undefined;
   }
 }

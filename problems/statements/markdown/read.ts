@@ -11,7 +11,7 @@ import { Latex } from "../latex/latex.ts";
 import { commandsIn } from "../latex/tokens.ts";
 import { linkTo } from "../links.ts";
 import type { SamplePlaces } from "../sample-places.ts";
-import { decodePath, PLACEHOLDER_TAG, sanitize, widthOf } from "../sanitize.ts";
+import { PLACEHOLDER_TAG, sanitize, widthOf } from "../sanitize.ts";
 import { reportRawMarkup } from "../raw-markup.ts";
 import { type Words, wordsOf } from "../words.ts";
 import { comments, emptyComments } from "./comments.ts";
@@ -20,6 +20,7 @@ import { latexPieces, readPiece } from "./latex.ts";
 import { samplePlaces } from "./samples.ts";
 import { protectTableCells } from "./tables.ts";
 import { imageWidths, tags } from "./tags.ts";
+import { percentDecoded } from "../../../protocol/model/decoding.ts";
 
 export const NESTING_MAX = 40;
 /** markdown-it takes more than linear time on nested brackets. */
@@ -79,13 +80,13 @@ export function readMarkdown(source: string, { images, samples, budget, words = 
   rules["image"] = (tokens, index) => {
     const token = tokens[index];
     const [name, width] = [String(token?.attrGet("src") ?? ""), widthOf(String(token?.attrGet("width") ?? ""))];
-    return budget.address(name.length) ? write([images.image(decodePath(name), token?.content ?? "", width)]) : "";
+    return budget.address(name.length) ? write([images.image(percentDecoded(name), token?.content ?? "", width)]) : "";
   };
   rules["link_open"] = (tokens, index) => {
     const address = String(tokens[index]?.attrGet("href") ?? "");
     return open((children) => {
       if (!budget.address(address.length)) return [...children];
-      images.mention(decodePath(address.replace(/[#?].*/, "")));
+      images.mention(percentDecoded(address.replace(/[#?].*/, "")));
       return [linkTo(address, children, budget)];
     });
   };

@@ -18,6 +18,7 @@ import { TOOLCHAIN_FILE_NAME, type ToolchainFile, type ToolchainManifest } from 
 import { collect } from "./collect.ts";
 import type { PrepareRequest } from "./index.ts";
 import { workerScript } from "./worker-script.ts";
+import { expectSystemError } from "../../../system/errors/index.ts";
 
 /** The compiler recurses deeply while it builds its header. */
 const STACK_MIB = 256;
@@ -31,8 +32,9 @@ const UNUSED_MS_MIN = 3_600_000;
 if (isMainThread) {
   try {
     setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
-  } catch {
+  } catch (error) {
     // The priority is low already.
+    expectSystemError(error);
   }
   const options = { workerData: JSON.parse(process.argv[2] ?? ""), resourceLimits: { stackSizeMb: STACK_MIB } };
   new Worker(new URL(import.meta.url), options).on("error", (error: Error) => {
@@ -98,7 +100,8 @@ function isIntact(directory: string, { name, sha256: hash }: ToolchainFile): boo
 function filesIn(list: string): readonly ToolchainFile[] | undefined {
   try {
     return JSON.parse(readFileSync(list, "utf8")) as ToolchainFile[];
-  } catch {
+  } catch (error) {
+    expectSystemError(error, "SyntaxError");
     return undefined;
   }
 }

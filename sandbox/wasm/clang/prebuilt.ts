@@ -12,6 +12,7 @@
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import type { OpenCall } from "./resumable.ts";
 import { compilerFile, createSha256, installedFile } from "../host/index.ts";
+import { logRoutine } from "../../../system/errors/index.ts";
 
 export const RUNTIME_FILE = "clang/prebuilt/runtime.br";
 export const SITES_FILE = "clang/prebuilt/sites.br";
@@ -38,8 +39,9 @@ export function prebuiltRuntime(profile: string): ReadonlyMap<string, Uint8Array
       at += sizeBytes;
     }
     return objects;
-  } catch {
+  } catch (error) {
     // The caller builds the objects instead.
+    logRoutine("read the prebuilt runtime")(error);
     return new Map();
   }
 }
@@ -53,7 +55,8 @@ function stamped(read: () => Buffer, madeOf: string): Uint8Array | undefined {
   try {
     const bytes = read();
     return bytes.subarray(0, STAMP_BYTES).equals(stampOf(madeOf)) ? bytes.subarray(STAMP_BYTES) : undefined;
-  } catch {
+  } catch (error) {
+    logRoutine("read a prebuilt file")(error);
     return undefined;
   }
 }

@@ -8,6 +8,7 @@ import { BROKER_VARIABLE, serveFiles } from "../../../system/files/index.ts";
 import { confinedNodeArguments, inheritedDescriptors, STACK_VARIABLE } from "../../../system/platform/index.ts";
 import { SandboxError } from "../../sandbox.ts";
 import { confinedPaths, sandboxConfinement } from "./confined.ts";
+import { expectSystemError } from "../../../system/errors/index.ts";
 
 /** How much of a child's final error output is kept for the message about its death. */
 const STDERR_BYTES_KEPT = 4096;
@@ -220,7 +221,8 @@ function reportedPid(info: Socket): Promise<number | undefined> {
 function killIfAlive(pid: number): void {
   try {
     process.kill(pid, "SIGKILL");
-  } catch {
+  } catch (error) {
     // It has ended already.
+    expectSystemError(error);
   }
 }

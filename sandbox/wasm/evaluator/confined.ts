@@ -4,6 +4,7 @@ import path from "node:path";
 import { type Confinement, confinement, type Visible } from "../../../system/platform/index.ts";
 import type { PackReference } from "../../sandbox.ts";
 import type { Job } from "./messages.ts";
+import { expectSystemError } from "../../../system/errors/index.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..", "..", "..");
 
@@ -33,8 +34,9 @@ export function confinedPaths(
   for (const folder of writable) {
     try {
       mkdirSync(folder, { recursive: true });
-    } catch {
+    } catch (error) {
       // Without a cache, only speed is lost.
+      expectSystemError(error);
     }
   }
   return { readable: codePaths(), writable, modules };

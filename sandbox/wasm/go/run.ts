@@ -6,6 +6,7 @@ import { ERRNO } from "../wasi/errno.ts";
 import { GuestMemory, RunMeter, type SystemOptions, WASI_MODULE, WasiSystem } from "../wasi/index.ts";
 import { endOf, type Segment } from "./link/memory.ts";
 import { ENTRY, PROGRAM_MODULE } from "./link/wasm-module.ts";
+import { expectError } from "../../../system/errors/index.ts";
 
 export interface GoModule {
   /** Metered. */
@@ -81,7 +82,8 @@ function environmentCalls(environment: GoRun["environment"], guest: () => GuestM
       try {
         write(guest() as GuestMemory, first >>> 0, second >>> 0);
         return ERRNO.success;
-      } catch {
+      } catch (error) {
+        expectError(error, "BadPointer");
         return ERRNO.fault;
       }
     };

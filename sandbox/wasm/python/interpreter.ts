@@ -7,6 +7,7 @@ import { GuestMemory } from "../interpreter/guest-memory.ts";
 import { PAGE_BYTES } from "../wasi/index.ts";
 import type { Machine } from "./compiler/machine.ts";
 import type { Host } from "./host.ts";
+import { expectError } from "../../../system/errors/index.ts";
 
 type IntegerFunction = (...args: readonly number[]) => number;
 
@@ -85,7 +86,8 @@ export class Interpreter {
     try {
       this.memory.grow(pages);
       return true;
-    } catch {
+    } catch (error) {
+      expectError(error, "RangeError");
       return false;
     }
   }

@@ -17,6 +17,7 @@ import {
 import { codeHash } from "./code-hash.ts";
 import { csvLine } from "./csv.ts";
 import { digestsOf, identityOf, type Inputs, keepInputs } from "./inputs.ts";
+import { jsonIn } from "../../../protocol/model/decoding.ts";
 
 export interface RunRecord {
   readonly run: number;
@@ -143,7 +144,7 @@ export class Results {
     if (!existsSync(file)) return;
     const text = readFileSync(file, "utf8");
     for (const line of text.split("\n")) {
-      const record = parsed(line) as RunRecord | null | undefined;
+      const record = jsonIn(line) as RunRecord | null | undefined;
       if (typeof record?.run === "number") this.#records.set(record.run, record);
     }
     if (text !== "" && !text.endsWith("\n")) appendFileSync(file, "\n");
@@ -181,16 +182,8 @@ function changedFiles({ inputs: before }: Manifest, inputs: Inputs): readonly st
 
 export function readManifest(file: string): Manifest | undefined {
   if (!existsSync(file)) return undefined;
-  const manifest = parsed(readFileSync(file, "utf8")) as Manifest | null | undefined;
+  const manifest = jsonIn(readFileSync(file, "utf8")) as Manifest | null | undefined;
   return manifest?.type === "study" ? manifest : undefined;
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text) as unknown;
-  } catch {
-    return undefined;
-  }
 }
 
 /** In the order of `runs.csv`: run, seed, the value on each axis, measures, trace, caveats. */

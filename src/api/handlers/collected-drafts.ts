@@ -11,6 +11,7 @@ import { ApiError } from "../client/errors.ts";
 import { storedDraftsOf } from "./guest-drafts.ts";
 import { startedContest } from "./machine.ts";
 import type { ServiceOptions } from "./node-info.ts";
+import { unlessMalformed } from "../../../protocol/model/decoding.ts";
 
 export interface CollectedDraft {
   readonly problem: string;
@@ -68,11 +69,7 @@ export function collectedDraftsOf(
 
 /** The pupil's browser chose the key and the content, so neither need be valid. */
 function parseContent(key: Uint8Array, box: Uint8Array): v.InferOutput<typeof content> | undefined {
-  try {
-    return v.parse(content, JSON.parse(new TextDecoder().decode(decryptDeterministic(key, box))));
-  } catch {
-    return undefined;
-  }
+  return unlessMalformed(() => v.parse(content, JSON.parse(new TextDecoder().decode(decryptDeterministic(key, box)))));
 }
 
 export interface DraftResult {

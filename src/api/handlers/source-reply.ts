@@ -1,6 +1,7 @@
 /** The files of a submission as the page shows them. Browsers load this file too. */
 import type { SourceFile } from "../../../protocol/model/index.ts";
 import { previewOfAnswers } from "../../../protocol/model/answers.ts";
+import { utf8In } from "../../../protocol/model/decoding.ts";
 
 export interface SourceReply {
   readonly type: "source";
@@ -15,15 +16,7 @@ export function sourceReply(files: readonly SourceFile[]): SourceReply {
     type: "source",
     files: files.flatMap(
       ({ filename, source }) =>
-        previewOfAnswers(source) ?? { filename, text: decodeSource(source), bytes: source.length },
+        previewOfAnswers(source) ?? { filename, text: utf8In(source) ?? null, bytes: source.length },
     ),
   };
-}
-
-function decodeSource(source: Uint8Array): string | null {
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(source);
-  } catch {
-    return null;
-  }
 }

@@ -93,7 +93,8 @@ function delimiterOf(text: string): string {
 function sampleOf(text: string, delimiter: string): readonly Line[] {
   try {
     return linesOf(text, delimiter, SAMPLE_LINES);
-  } catch {
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error;
     return [];
   }
 }

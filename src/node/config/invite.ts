@@ -18,6 +18,7 @@ import {
 } from "../../../protocol/model/index.ts";
 import { supports } from "../../../protocol/model/protocol-versions.ts";
 import { ADDRESS_CHARACTERS_MAX } from "../network/limits.ts";
+import { expectError } from "../../../system/errors/index.ts";
 
 export interface Invite {
   readonly contest: ContestId;
@@ -165,7 +166,8 @@ function split(part: string): [string, string] {
   const value = part.slice(at + 1);
   try {
     return [part.slice(0, Math.max(0, at)), decodeURIComponent(value)];
-  } catch {
+  } catch (error) {
+    expectError(error, "URIError");
     return ["", value];
   }
 }

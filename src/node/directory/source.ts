@@ -4,6 +4,7 @@ import { reasonOf, request } from "../../../system/http-client/index.ts";
 import { type AnnouncementEntry, isAnnouncement } from "./announcement.ts";
 import type { DirectoryEntry } from "./entry.ts";
 import { DIRECTORY_BYTES_MAX, DirectoryError } from "./file.ts";
+import { jsonIn } from "../../../protocol/model/decoding.ts";
 
 const DOWNLOAD_TIMEOUT_MS = 20_000;
 
@@ -68,11 +69,7 @@ export async function postEntry(
 function replyIn(
   bytes: Uint8Array,
 ): { readonly type?: unknown; readonly error?: { readonly message?: unknown } } | null {
-  try {
-    return JSON.parse(Buffer.from(bytes).toString()) as object | null;
-  } catch {
-    return null;
-  }
+  return jsonIn(Buffer.from(bytes).toString()) ?? null;
 }
 
 async function download(

@@ -3,6 +3,7 @@
  * binary.
  */
 import { createRequire } from "node:module";
+import { logRoutine } from "../../../system/errors/index.ts";
 
 /** The interface of the package `secp256k1`. */
 export interface Binding {
@@ -23,7 +24,8 @@ const load = createRequire(import.meta.url);
 export function nativeBinding(): Binding | undefined {
   try {
     return load("secp256k1/bindings.js") as Binding;
-  } catch {
+  } catch (error) {
+    logRoutine("load the native signature library")(error);
     return undefined;
   }
 }
@@ -42,7 +44,8 @@ export function wasmBinding(): Binding | undefined {
       publicKeyTweakMul: (publicKey, scalar, compressed) =>
         existing(library.pointMultiply(publicKey, scalar, compressed)),
     };
-  } catch {
+  } catch (error) {
+    logRoutine("load the WebAssembly signature library")(error);
     return undefined;
   }
 }

@@ -14,6 +14,7 @@ import {
   type Verifier,
 } from "../../../protocol/model/index.ts";
 import { type Binding, nativeBinding, wasmBinding } from "./crypto-bindings.ts";
+import { unlessMalformed } from "../../../protocol/model/decoding.ts";
 
 const native = nativeBinding();
 
@@ -50,22 +51,16 @@ export function cryptoOver(binding: Binding | undefined): FastCrypto {
   const pointOf = (id: NodeId): Uint8Array | undefined => {
     const known = points.get(id);
     if (known !== undefined) return known;
-    try {
-      const point = binding.publicKeyConvert(publicKeyOf(id), false);
-      if (points.size >= POINTS_CACHED_MAX) points.clear();
-      points.set(id, point);
-      return point;
-    } catch {
-      return undefined;
-    }
+    const point = unlessMalformed(() => binding.publicKeyConvert(publicKeyOf(id), false));
+    if (point === undefined) return undefined;
+    if (points.size >= POINTS_CACHED_MAX) points.clear();
+    points.set(id, point);
+    return point;
   };
 
   const verify: Verify = (digest, signature, publicKey) => {
-    try {
-      return binding.ecdsaVerify(signature, digest, publicKey);
-    } catch {
-      return false; // r or s beyond the group's order, or no point of the curve.
-    }
+    // The library throws if r or s is beyond the group's order, or the key is not on the curve.
+    return unlessMalformed(() => binding.ecdsaVerify(signature, digest, publicKey)) ?? false;
   };
 
   const verifier: Verifier = {

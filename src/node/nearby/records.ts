@@ -5,6 +5,7 @@
 import { type Answer, AUTHORITATIVE_ANSWER, decode, encode, type Packet, type Question } from "dns-packet";
 import { type ContestId, type NodeId, parseHash } from "../../../protocol/model/index.ts";
 import { formatInvite, parseInvite } from "../config/index.ts";
+import { unlessMalformed } from "../../../protocol/model/decoding.ts";
 
 export const MDNS_PORT = 5353;
 
@@ -163,11 +164,7 @@ function decoded(message: Uint8Array): Packet | undefined {
   const bytes = Buffer.from(message.buffer, message.byteOffset, message.length);
   const records = [4, 6, 8, 10].reduce((sum, at) => sum + bytes.readUInt16BE(at), 0);
   if (records > RECORDS_MAX || !/dikast|_services/i.test(bytes.toString("latin1"))) return undefined;
-  try {
-    return decode(bytes);
-  } catch {
-    return undefined;
-  }
+  return unlessMalformed(() => decode(bytes));
 }
 
 /** Returns one line without control or formatting characters. */

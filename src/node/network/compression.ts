@@ -1,6 +1,7 @@
 /** Deflate for the parts of long messages. It runs on the main thread, so megabytes get the fastest level. */
 import { constants, deflateRawSync, inflateRawSync } from "node:zlib";
 import type { Compression } from "../../../sessions/sending/index.ts";
+import { unlessMalformed } from "../../../protocol/model/decoding.ts";
 
 const THOROUGH_BYTES_MAX = 128 * 1024;
 
@@ -11,10 +12,6 @@ export const DEFLATE: Compression = {
     return new Uint8Array(deflateRawSync(bytes, { level }));
   },
   decompress(packed, bytesMax) {
-    try {
-      return new Uint8Array(inflateRawSync(packed, { maxOutputLength: bytesMax }));
-    } catch {
-      return undefined;
-    }
+    return unlessMalformed(() => new Uint8Array(inflateRawSync(packed, { maxOutputLength: bytesMax })));
   },
 };

@@ -13,6 +13,7 @@ import { type AddressBook, positionOfKey } from "./address-book.ts";
 import { bounded, type DhtRequest, RequestFilter } from "./dht-bounds.ts";
 import type { Host, HostComponents } from "./host.ts";
 import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
+import { unlessMalformed } from "../../../protocol/model/decoding.ts";
 
 const PROTOCOL = "/dikast/kad/1.0.0";
 const QUERY_TIMEOUT_MS = 15_000;
@@ -187,12 +188,7 @@ export class Dht {
   #addressesOf(peer: PeerId): readonly Multiaddr[] {
     if (peer.equals(this.#host.peerId)) return this.#host.getMultiaddrs();
     return (this.#book.get(peer.toString() as NodeId)?.addresses ?? []).flatMap((address) => {
-      try {
-        return [multiaddr(address)];
-      } catch {
-        // A peer has announced nonsense.
-        return [];
-      }
+      return unlessMalformed(() => [multiaddr(address)]) ?? [];
     });
   }
 

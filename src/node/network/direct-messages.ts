@@ -132,7 +132,8 @@ export class DirectMessages {
         stream.send(slice);
         stall.refresh();
         return true;
-      } catch {
+      } catch (error) {
+        logRoutine("write to a stream")(error);
         return false;
       }
     };

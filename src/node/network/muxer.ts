@@ -8,6 +8,7 @@ import type { Ping } from "@libp2p/ping";
 import { yamux } from "@libp2p/yamux";
 import type { Pieces } from "./encryption.ts";
 import { STREAM_READ_BUFFER_BYTES_MAX, STREAM_WRITE_BUFFER_BYTES_MAX } from "./limits.ts";
+import { logRoutine } from "../../../system/errors/index.ts";
 
 type Muxer = ReturnType<ReturnType<ReturnType<typeof yamux>>["createStreamMuxer"]>;
 type MuxedStream = ReturnType<Muxer["onCreateStream"]>;
@@ -101,8 +102,9 @@ function withQuietEnd(muxer: Muxer): Muxer {
   muxer.abort = (reason) => {
     try {
       abort(reason);
-    } catch {
+    } catch (error) {
       // The close frame comes last, when all streams have ended.
+      logRoutine("send a close frame")(error);
     }
   };
   muxer.onCreateStream = () => {

@@ -69,7 +69,8 @@ export class OutgoingStreams {
     if (outgoing === undefined) return;
     try {
       outgoing.streams[stream]?.send(bytes);
-    } catch {
+    } catch (error) {
+      logRoutine("write to a stream")(error);
       this.#breakOff(peer, outgoing);
     }
   }

@@ -4,6 +4,7 @@
  */
 import { closeSync, existsSync, fstatSync, openSync, write, writeSync } from "node:fs";
 import { attempt, ifUnreadable, replaceFileNow } from "../../../system/files/index.ts";
+import { expectSystemError } from "../../../system/errors/index.ts";
 
 /** The limit on lines that are waiting to be written. Older ones are dropped. */
 const WAITING_CHARACTERS_MAX = 1024 * 1024;
@@ -41,8 +42,9 @@ export class LogFile {
     if (text === "") return;
     try {
       writeSync(this.#fd, text);
-    } catch {
+    } catch (error) {
       // The text is lost.
+      expectSystemError(error);
     }
   }
 

@@ -6,6 +6,7 @@ import path from "node:path";
 import type { Checksums } from "../../../sandbox/index.ts";
 import { ifUnreadable } from "../../../system/files/index.ts";
 import { toHex } from "../../../protocol/model/index.ts";
+import { jsonIn } from "../../../protocol/model/decoding.ts";
 
 const CHECKSUM_FILE = ".dikast/checksum";
 /** 0.5.0 stored one hash of the whole folder without this prefix, and verified it only at startup. */
@@ -52,11 +53,7 @@ export async function isUnchanged(folder: string, checksums: Checksums): Promise
 
 function parseRecord(record: string): Checksums | undefined {
   if (!record.startsWith(`${PREFIX}{`)) return undefined;
-  try {
-    return JSON.parse(record.slice(PREFIX.length)) as Checksums;
-  } catch {
-    return undefined;
-  }
+  return jsonIn(record.slice(PREFIX.length)) as Checksums | undefined;
 }
 
 async function hashOfFile(file: string): Promise<string> {

@@ -9,9 +9,10 @@ import { connect, createServer, type Server } from "node:net";
 import { uptime } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { logRoutine } from "../../../system/errors/index.ts";
+import { logRoutine, expectSystemError } from "../../../system/errors/index.ts";
 import { ifMissing, statOf } from "../../../system/files/index.ts";
 import { isPipe, socketIn } from "../../../system/platform/index.ts";
+import { jsonIn } from "../../../protocol/model/decoding.ts";
 
 export const LOCK_FILE = "lock";
 
@@ -187,27 +188,24 @@ function lockAt(file: string, text: string, server: Server | undefined): Lock {
     server?.close();
     try {
       if (readFileSync(file, "utf8") === text) unlinkSync(file);
-    } catch {
+    } catch (error) {
       // Gone already: the directory was removed.
+      expectSystemError(error);
     }
   };
   return { releaseSync, release: async () => releaseSync() };
 }
 
 function parseHolder(text: string): Holder | undefined {
-  try {
-    const value = JSON.parse(text) as Partial<Holder>;
-    if (!Number.isSafeInteger(value.pid) || typeof value.since !== "string") return undefined;
-    return {
-      pid: value.pid as number,
-      since: value.since,
-      started: value.started ?? "",
-      boot: value.boot ?? "",
-      answers: nameOf(value.answers),
-    };
-  } catch {
-    return undefined;
-  }
+  const value = (jsonIn(text) ?? {}) as Partial<Holder>;
+  if (!Number.isSafeInteger(value.pid) || typeof value.since !== "string") return undefined;
+  return {
+    pid: value.pid as number,
+    since: value.since,
+    started: value.started ?? "",
+    boot: value.boot ?? "",
+    answers: nameOf(value.answers),
+  };
 }
 
 async function isAlive(holder: Holder, directory: string, system: LockSystem): Promise<boolean> {
@@ -267,7 +265,8 @@ function startOf(pid: number, { processes }: LockSystem): string | undefined {
     // The second field, the command, may contain anything but ends at the last parenthesis; a zombie is dead.
     const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
     return fields[0] === "Z" ? "zombie" : fields[19];
-  } catch {
+  } catch (error) {
+    expectSystemError(error);
     return undefined;
   }
 }
@@ -275,7 +274,8 @@ function startOf(pid: number, { processes }: LockSystem): string | undefined {
 function bootId({ processes }: LockSystem): string {
   try {
     return readFileSync(`${processes}/sys/kernel/random/boot_id`, "utf8").trim();
-  } catch {
+  } catch (error) {
+    expectSystemError(error);
     return "";
   }
 }

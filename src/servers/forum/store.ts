@@ -14,6 +14,7 @@ import { fastVerifier } from "../../node/identity/index.ts";
 import { RateLimiter } from "../http/rate-limiter.ts";
 import { httpError, tooManyRequests } from "../http/responses.ts";
 import { type ForumRules, mayPost, readRules, versionOfRules } from "./rules.ts";
+import { jsonIn } from "../../../protocol/model/decoding.ts";
 
 /** A century of weekly contests. They are all held in memory. */
 const ENTRIES_MAX = 5_000;
@@ -50,7 +51,7 @@ export class ForumStore {
     for (const name of names.filter((each) => each.endsWith(".json"))) {
       const file = path.join(folder, "entries", name);
       const text = await readFile(file, "utf8");
-      const opened = store.#open(parsed(text));
+      const opened = store.#open(jsonIn(text));
       if (typeof opened === "string") onDamaged(file, opened);
       else store.#entries.set(summaryOf(opened).id, { ...opened, bytes: Buffer.byteLength(text) });
     }
@@ -157,12 +158,4 @@ function checkDate(opened: Posted, known: Posted | undefined, nowMs: number): vo
   // A successor outranks the machine that it has replaced, whatever their clocks say.
   if (known === undefined || ("listed" in opened && "listed" in known && !opened.isInCharge(known.signer))) return;
   if (at <= (summaryOf(known).at ?? 0)) throw httpError(400, "it already has a later entry of this contest");
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }

@@ -17,7 +17,7 @@ function currentBuild(root, name) {
   try {
     const { id, inputs, stamp } = JSON.parse(readFileSync(path.join(folder, "current.json"), "utf8"));
     return stampOf(root, inputs) === stamp && statSync(path.join(folder, id)) ? path.join(folder, id) : undefined;
-    // tidy-allow: a cache that cannot be read is built again.
+    // oxlint-disable-next-line dikast/no-swallowed-error -- tidy-allow: a cache that cannot be read is built again.
   } catch {
     return undefined;
   }

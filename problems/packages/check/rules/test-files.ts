@@ -8,6 +8,7 @@ import { decodeText } from "../../../../protocol/model/text.ts";
 import type { Report } from "../finding.ts";
 import { howToGenerate } from "../../test-data.ts";
 import type { PackageSubject } from "../subject.ts";
+import { expectError } from "../../../../system/errors/index.ts";
 
 const CR = 13;
 const LF = 10;
@@ -149,7 +150,8 @@ function foreignIn(piece: Uint8Array, decoder: TextDecoder, line: number): FileF
   try {
     decoder.decode(piece, { stream: true });
     return undefined;
-  } catch {
+  } catch (error) {
+    expectError(error, "TypeError");
     const decoded = decodeText(piece, { cut: true });
     return decoded.type === "text" ? undefined : { reason: decoded.reason, line: line + (decoded.line ?? 1) - 1 };
   }

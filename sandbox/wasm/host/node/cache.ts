@@ -7,6 +7,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync }
 import { join } from "node:path";
 import { replaceFileSync } from "../../../../system/files/index.ts";
 import type { Host } from "../host.ts";
+import { expectSystemError } from "../../../../system/errors/index.ts";
 
 const HASH_BYTES = 32;
 /** Keys have the form `kind-hash`. This many of the newest entries of each kind are kept. */
@@ -16,7 +17,8 @@ export const readCached: Host["readCached"] = (directory, key) => {
   let stored: Buffer;
   try {
     stored = readFileSync(pathOf(directory, key));
-  } catch {
+  } catch (error) {
+    expectSystemError(error);
     return undefined;
   }
   const content = stored.subarray(HASH_BYTES);
@@ -32,7 +34,8 @@ export const writeCached: Host["writeCached"] = (directory, key, content) => {
     writeFileSync(aside, Buffer.concat([sha256(key, content), content]), { flag: "wx" });
     replaceFileSync(aside, path);
     prune(directory, key);
-  } catch {
+  } catch (error) {
+    expectSystemError(error);
     discard(aside);
   }
 };
@@ -58,8 +61,9 @@ function pathOf(directory: string, key: string): string {
 function discard(path: string): void {
   try {
     rmSync(path, { force: true });
-  } catch {
+  } catch (error) {
     // The next caller tries again.
+    expectSystemError(error);
   }
 }
 

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import type { Host } from "../host.ts";
+import { logRoutine } from "../../../../system/errors/index.ts";
 
 export const createSha256: Host["createSha256"] = () => createHash("sha256");
 
@@ -38,7 +39,8 @@ export const callEngineInternal: Host["callEngineInternal"] = (name, ...args) =>
     setFlagsFromString("--allow-natives-syntax");
     // oxlint-disable-next-line typescript/no-implied-eval -- one of four constants, which no other syntax reaches
     return (new Function(parameters, `return %${name}(${parameters})`) as (...args: unknown[]) => unknown)(...args);
-  } catch {
+  } catch (error) {
+    logRoutine("call the engine")(error);
     return undefined;
   } finally {
     setFlagsFromString("--no-allow-natives-syntax");

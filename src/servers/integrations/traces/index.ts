@@ -9,6 +9,7 @@ import { reasonOf, request } from "../../../../system/http-client/index.ts";
 import type { Hash, NodeId } from "../../../../protocol/model/index.ts";
 import type { NodeNotice } from "../../../node/runtime/index.ts";
 import { type OtlpIdentity, otlpOf } from "./otlp.ts";
+import { percentDecoded } from "../../../../protocol/model/decoding.ts";
 
 export interface Collector extends Omit<OtlpIdentity, "version"> {
   readonly url: string;
@@ -33,20 +34,12 @@ export function collectorIn(environment: Environment): Collector | string | unde
   const pairs = (read("EXPORTER_OTLP_TRACES_HEADERS") ?? read("EXPORTER_OTLP_HEADERS") ?? "")
     .split(",")
     .filter((pair) => pair.includes("="))
-    .map((pair) => [pair.slice(0, pair.indexOf("=")).trim(), decoded(pair.slice(pair.indexOf("=") + 1).trim())]);
+    .map((pair) => [pair.slice(0, pair.indexOf("=")).trim(), percentDecoded(pair.slice(pair.indexOf("=") + 1).trim())]);
   return {
     url: url.href,
     headers: Object.fromEntries(pairs) as Readonly<Record<string, string>>,
     serviceName: read("SERVICE_NAME") ?? "dikast",
   };
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }
 
 export interface TraceExportOptions {
