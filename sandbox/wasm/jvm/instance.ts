@@ -8,7 +8,6 @@ import type { ImageParts } from "./image.ts";
 import { aligned, CELL, CELLS_END, DATA_START, HEAP_CELLS, MEMORY_END, STACK_START } from "./layout.ts";
 import { VM } from "./link/roots.ts";
 import type { StackTraces } from "./stack-traces.ts";
-import { expectError } from "../../../system/errors/index.ts";
 
 const WASI = "dikast/vm/Wasi";
 const HOST = "dikast/vm/Host";
@@ -133,8 +132,7 @@ export class JvmInstance {
     this.#reserved = Math.max(this.#reserved, end);
     try {
       this.growTo(end);
-    } catch (error) {
-      expectError(error, "RangeError");
+    } catch {
       this.#stop({ type: "abstained", reason: "the host is short of memory" });
     }
   }

@@ -13,7 +13,8 @@ test("pupils: all go silent: only those who can still gain are unheard, each wit
   ada.sign();
   ada.deliver();
   exam.wait(5);
-  // A visit is stored at most once a second by the machine's clock, which stops while it is ahead of the world's.
+  // A visit is stored at most once a second by the machine's clock. A slow start puts that clock seconds ahead of the
+  // world's, and it then stands still until the world has caught up.
   t.mock.timers.setTime(Date.now() + 2_000);
   await ben.report({ hasEdits: true });
   await cleo.report({ hasEdits: false });
@@ -62,4 +63,15 @@ test("released lists: they follow the one list, and drop what was answered there
   assert.deepEqual((await exam.call("caveats", {})).caveats, [{ type: "delayed", count: 1 }]);
   await exam.answer("claimed-times", "decline");
   assert.deepEqual((await exam.call("caveats", {})).caveats, []);
+});
+
+test("pupils: a pupil's node goes silent: the list says when it was last heard", async (t) => {
+  const exam = await openExam(t, { pupils: 0 });
+  exam.s.world.crash(1);
+  const crashedAt = exam.now();
+  exam.wait(60);
+  const [{ state, heardAt }] = (await exam.call("presence", {})).pupils;
+  assert.equal(state, "unheard");
+  assert.ok(crashedAt - 10_000 < heardAt && heardAt < crashedAt + 1_000, `${crashedAt - heardAt} ms before the crash`);
+  assert.match((await exam.list())[0].advice, /was last heard at [^,]*\.$/m);
 });
