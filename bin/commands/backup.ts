@@ -9,7 +9,16 @@ import { askProcess } from "../../src/host/control-client.ts";
 import { isRestored } from "../../src/host/restored.ts";
 import { contestsIn, type KnownContest } from "../../src/node/config/index.ts";
 import { rootDirectory, type SharedOptions, withDirectoryOptions } from "../support/options.ts";
-import { CommandError, counted, EXIT_USAGE, print, printable, printJson, printNote } from "../support/output.ts";
+import {
+  CommandError,
+  counted,
+  EXIT_USAGE,
+  print,
+  printable,
+  printJson,
+  printNote,
+  usageError,
+} from "../support/output.ts";
 import { readSecret } from "../support/secret.ts";
 import { checkKeptBackup, keepBackup, showKeptBackup } from "./backup-folder.ts";
 import { backupSource, bringBack, listGenerations } from "./backup-generations.ts";
@@ -82,7 +91,7 @@ function warnOf({ kept = null, damage = [], unreadable = [] }: Partial<BackupRes
 async function keep(root: string, file: string | undefined, options: BackupOptions): Promise<void> {
   const folder = typeof options.keep === "string" ? options.keep : null;
   if (file !== undefined || options.move === true || folder === "" || (folder === null && options.passphrase === true))
-    throw new CommandError("DIKAST_USAGE", "use --keep FOLDER [--passphrase], --keep or --no-keep", EXIT_USAGE);
+    throw usageError("use --keep FOLDER [--passphrase], --keep or --no-keep");
   if (options.keep !== true) await keepBackup(root, folder, options.passphrase === true ? await newPassphrase() : null);
   else await checkKeptBackup(root);
   await showKeptBackup(root, options.json === true);
@@ -135,7 +144,7 @@ Examples:
       const root = rootDirectory(options);
       if (options.list === true) {
         if ((options.continue ?? options.generation ?? options.contest) !== undefined)
-          throw new CommandError("DIKAST_USAGE", "--list restores nothing, so use it alone", EXIT_USAGE);
+          throw usageError("--list restores nothing, so use it alone");
         return await listGenerations(await backupSource(root, file), options.json === true);
       }
       const restored = await restore(root, file, options);
@@ -173,7 +182,7 @@ async function restore(
   if (given === undefined) {
     const waiting = contestsIn(root).filter(({ directory }) => isRestored(directory));
     if (options.continue === true && generation === undefined && waiting.length > 0) return waiting;
-    throw new CommandError("DIKAST_USAGE", "name the backup file to restore", EXIT_USAGE);
+    throw usageError("name the backup file to restore");
   }
   const { file, passphrase } = await backupSource(root, given);
   let renamed: readonly Renamed[] = [];

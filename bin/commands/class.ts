@@ -2,7 +2,7 @@
 import { type Command, InvalidArgumentError } from "commander";
 import type { ListChange, PersonView } from "../../src/api/operations/index.ts";
 import { type SharedOptions, withDirectoryOptions } from "../support/options.ts";
-import { CommandError, counted, EXIT_USAGE, print, printable, printJson, styled } from "../support/output.ts";
+import { counted, print, printable, printJson, styled, usageError } from "../support/output.ts";
 import { callClasses } from "./class/call.ts";
 import { type ImportOptions, printTable, uploadOf, withListOptions } from "./roster.ts";
 import { answersTo } from "./roster/questions.ts";
@@ -119,7 +119,7 @@ function addPersonCommands(command: NewCommand): void {
     .option(...SET)
     .action(async (person: string, options: Options) => {
       const { rename: name, username, set: cells } = options;
-      if ((name ?? username ?? cells) === undefined) throw usage("give --rename, --username or --set");
+      if ((name ?? username ?? cells) === undefined) throw usageError("give --rename, --username or --set");
       const reply = await callClasses(options, "edit-person", { person, name, username, cells });
       report(options, reply, `Changed ${reply.person.name}.`);
     });
@@ -135,7 +135,7 @@ function addPersonCommands(command: NewCommand): void {
     .option("--to <class>", "the class that they join")
     .action(async (person: string, options: Options) => {
       const { from, to } = options;
-      if ((from ?? to) === undefined) throw usage("give --from, --to or both");
+      if ((from ?? to) === undefined) throw usageError("give --from, --to or both");
       const reply = await callClasses(options, "move-person", { person, from, to });
       const done = [from && `left ${from}`, to && `joined ${to}`].filter(Boolean).join(" and ");
       report(options, reply, `${reply.person.name} has ${done}.`);
@@ -151,10 +151,6 @@ function addPersonCommands(command: NewCommand): void {
     .argument(...PERSON)
     .option("-y, --yes", "do it, which cannot be undone (default: show a preview)")
     .action(erase);
-}
-
-function usage(message: string): CommandError {
-  return new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
 }
 
 function withCell(text: string, cells: Options["set"]): Options["set"] {
@@ -238,7 +234,7 @@ async function importList(given: string, files: readonly string[], options: Opti
 
 async function group(contest: string | undefined, options: Options): Promise<void> {
   const { to, club, yes = false } = options;
-  if ((contest === undefined) !== (to === undefined)) throw usage("give both a contest and --to, or neither");
+  if ((contest === undefined) !== (to === undefined)) throw usageError("give both a contest and --to, or neither");
   const only = contest === undefined || to === undefined ? undefined : { contest, class: to };
   const reply = await callClasses(options, "group-contests", { only, kind: club ? "club" : "class", isPreview: !yes });
   const lines = reply.groups.flatMap(({ name, isNew, members, contests, notes }) => [

@@ -4,7 +4,7 @@ import type { AdministrationView } from "../../sessions/index.ts";
 import { ask, checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver } from "../support/admin-commands.ts";
-import { CommandError, counted, EXIT_USAGE, print, printable, printJson, table } from "../support/output.ts";
+import { counted, print, printable, printJson, table, usageError } from "../support/output.ts";
 import { orderOf } from "../../protocol/model/order-request.ts";
 import { formatTimeOfDay } from "../../system/platform/index.ts";
 import { titlesAt } from "../support/problem-names.ts";
@@ -32,7 +32,7 @@ export function registerDeadLetters(program: Command): void {
     .option("--all", "retry all of them")
     .action(async (prefix: string | undefined, options: SharedOptions & { readonly all?: true }) => {
       if ((prefix === undefined) !== (options.all === true)) {
-        throw new CommandError("DIKAST_USAGE", "name one submission, or use --all", EXIT_USAGE);
+        throw usageError("name one submission, or use --all");
       }
       await withApi(options, async (api) => {
         const { life } = checked(await api.request({ type: "life" }));

@@ -7,7 +7,7 @@ import { withReading } from "../support/api.ts";
 import { confirm } from "../support/confirm.ts";
 import { ANSWERS, openItemsText } from "../support/open-items.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
+import { CommandError, print, printable, printJson, usageError } from "../support/output.ts";
 import { printEarlyState } from "./contest/before-start.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { commandScope } from "../support/command-scope.ts";
@@ -78,7 +78,7 @@ function isKind(name: string): boolean {
 async function decide(api: ApiClient, options: DecideOptions): Promise<void> {
   const answer = ANSWERS.find((each) => options[each] !== undefined);
   if (answer === undefined && (options.dryRun ?? options.team ?? options.with) !== undefined)
-    throw new CommandError("DIKAST_USAGE", "--dry-run, --team and --with need --accept or --decline", EXIT_USAGE);
+    throw usageError("--dry-run, --team and --with need --accept or --decline");
   if (answer !== undefined) await giveAnswer(api, options, answer);
   if (options.dryRun === true) return;
   const reply = await api.call("open-items", { previews: true });
@@ -94,7 +94,7 @@ async function giveAnswer(api: ApiClient, options: DecideOptions, answer: Answer
   const chosen = (options[answer] ?? []).flatMap((name) => itemsNamed(items, name, answer, options.with));
   const needs = chosen.map((item) => item[answer]?.needs).find(Boolean);
   if (needs !== undefined && options.with === undefined)
-    throw new CommandError("DIKAST_USAGE", `this answer needs --with ${needs.toUpperCase()}`, EXIT_USAGE);
+    throw usageError(`this answer needs --with ${needs.toUpperCase()}`);
   const unheard = chosen.flatMap(({ separable = [] }) => separable);
   const teams = options.team?.map((name) => oneNamed(unheard, name, "unheard team"));
   const request = {
@@ -120,7 +120,7 @@ async function giveAnswer(api: ApiClient, options: DecideOptions, answer: Answer
 }
 
 function itemsNamed(items: readonly OpenItem[], name: string, answer: Answer, input?: string): readonly OpenItem[] {
-  if (name === "") throw new CommandError("DIKAST_USAGE", `--${answer} needs an id or a kind`, EXIT_USAGE);
+  if (name === "") throw usageError(`--${answer} needs an id or a kind`);
   if (!isKind(name)) return [byPrefix(items, ({ id }) => id, name, "open item or kind")];
   const ofKind = items.filter(({ kind }) => kind === name);
   const answerable = ofKind.filter(

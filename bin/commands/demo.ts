@@ -6,7 +6,7 @@ import { checkClusterSize } from "../demo/cluster-size.ts";
 import { makeDirectory, removeDirectory } from "../demo/directory.ts";
 import type { DemoPage } from "../demo/page.ts";
 import type { DemoOptions } from "../demo/run.ts";
-import { CommandError, EXIT_USAGE, print, printJson, styled } from "../support/output.ts";
+import { CommandError, EXIT_USAGE, print, printJson, styled, usageError } from "../support/output.ts";
 import { readWebPort } from "../support/options.ts";
 
 /** A verdict needs a majority of a cluster of 3, and the submitter's own result does not count. */
@@ -76,12 +76,9 @@ async function begin(options: DemoOptions): Promise<void> {
     const message = `--nodes is ${options.nodes}; a contest needs ${range} participants to judge each other's submissions`;
     throw new CommandError("DIKAST_TOO_FEW_NODES", message, EXIT_USAGE);
   }
-  if (options.archive !== undefined && options.once !== true)
-    throw new CommandError("DIKAST_USAGE", "--archive needs --once", EXIT_USAGE);
-  if (options.all === true && options.once !== true)
-    throw new CommandError("DIKAST_USAGE", "--all needs --once", EXIT_USAGE);
-  if (options.kill === false && options.once !== true)
-    throw new CommandError("DIKAST_USAGE", "--no-kill needs --once", EXIT_USAGE);
+  if (options.archive !== undefined && options.once !== true) throw usageError("--archive needs --once");
+  if (options.all === true && options.once !== true) throw usageError("--all needs --once");
+  if (options.kill === false && options.once !== true) throw usageError("--no-kill needs --once");
   if (options.clusterSize !== undefined) checkClusterSize(options.clusterSize, options.nodes);
   const interrupted = Promise.withResolvers<NodeJS.Signals>();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, interrupted.resolve);

@@ -33,6 +33,7 @@ import {
   printNote,
   printVerbatimNote,
   styled,
+  usageError,
 } from "../support/output.ts";
 import { REPLACE_OPTION } from "../support/replacing.ts";
 import { ageLines, noteLines, notesAt } from "../support/results-age.ts";
@@ -349,11 +350,7 @@ function formatOf({ format, out }: ExportOptions): Format {
   const ending = path.extname(out).slice(1).toLowerCase();
   const found = NAMES.find((name) => name === ending || (name === "html" && ending === "htm"));
   if (found !== undefined) return found;
-  throw new CommandError(
-    "DIKAST_USAGE",
-    `the extension of "${out}" is not a known format; choose one with --format: ${NAMES.join(", ")}`,
-    2,
-  );
+  throw usageError(`the extension of "${out}" is not a known format; choose one with --format: ${NAMES.join(", ")}`);
 }
 
 /** The node must be running, because only then can it tell that no organizer's machine answers. */

@@ -7,7 +7,7 @@ import { isFolder, statOf } from "../../system/files/index.ts";
 import { withApi } from "../support/api.ts";
 import { forumText } from "../support/forum-text.ts";
 import { rootDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, EXIT_FAILURE, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
+import { EXIT_FAILURE, print, printable, printJson, usageError } from "../support/output.ts";
 import { registerOwnerCommands } from "./forum/owner.ts";
 import { registerServe } from "./forum/serve.ts";
 import { contestsNamed } from "../../src/node/config/index.ts";
@@ -51,8 +51,7 @@ Examples:
 
 async function post(given: string | undefined, options: PostOptions): Promise<void> {
   const { descriptionFile, organizer, stop } = options;
-  if (stop === true && given !== undefined)
-    throw new CommandError("DIKAST_USAGE", "--stop takes no address", EXIT_USAGE);
+  if (stop === true && given !== undefined) throw usageError("--stop takes no address");
   const description = descriptionFile === undefined ? options.description : await textIn(descriptionFile);
   const url = stop === true ? "" : given;
   const request = {
@@ -71,7 +70,7 @@ async function post(given: string | undefined, options: PostOptions): Promise<vo
 }
 
 async function textIn(file: string): Promise<string> {
-  const refuse = (reason: string): Error => new CommandError("DIKAST_USAGE", `${file} ${reason}`, EXIT_USAGE);
+  const refuse = (reason: string): Error => usageError(`${file} ${reason}`);
   const found = await statOf(file);
   if (found?.isFile() !== true) throw refuse("is not a file");
   if (found.size > FILE_BYTES_MAX) throw refuse("is too large for a description");

@@ -8,7 +8,7 @@ import type { Platform } from "../../src/classroom/rules/grades/index.ts";
 import { writeAtomic } from "../../system/files/index.ts";
 import { withReading } from "../support/api.ts";
 import { rootDirectory, type SharedOptions, withDirectoryOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson, printNote, styled, table } from "../support/output.ts";
+import { print, printable, printJson, printNote, styled, table, usageError } from "../support/output.ts";
 import { REPLACE_OPTION } from "../support/replacing.ts";
 import { callClasses } from "./class/call.ts";
 
@@ -132,11 +132,7 @@ function forPlatform(): Option {
 
 function platformOf({ for: platform, out }: Options): Platform | undefined {
   if (platform !== undefined && /\.xlsx$/i.test(out ?? ""))
-    throw new CommandError(
-      "DIKAST_USAGE",
-      "Canvas and Moodle import CSV; give the file the extension .csv",
-      EXIT_USAGE,
-    );
+    throw usageError("Canvas and Moodle import CSV; give the file the extension .csv");
   return platform;
 }
 

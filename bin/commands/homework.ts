@@ -7,7 +7,7 @@ import { deliver } from "../support/admin-commands.ts";
 import { withApi } from "../support/api.ts";
 import { positiveDuration } from "../support/durations.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson, table } from "../support/output.ts";
+import { print, printable, printJson, table, usageError } from "../support/output.ts";
 import { formatTime } from "../../system/platform/index.ts";
 
 export function registerBegin(program: Command): void {
@@ -42,7 +42,7 @@ export function registerExtraTime(parent: Command): void {
     )
     .action(async (named: string | undefined, text: string | undefined, options: ExtraTimeOptions) => {
       if (named !== undefined && text === undefined)
-        throw new CommandError("DIKAST_USAGE", "give the extra time after the team, such as 30m", EXIT_USAGE);
+        throw usageError("give the extra time after the team, such as 30m");
       const extraMs = text === undefined || text === "0" ? 0 : positiveDuration(text);
       await withApi(options, async (api) => {
         if (named === undefined) return await listTimes(api, options);
@@ -88,7 +88,7 @@ async function refuseTimeInThePast(api: ApiClient, team: string, extraMs: number
   const time = (await api.call("team-times", {})).teams.find((each) => each.team === team);
   if (time?.endsAt == null || extraMs <= time.extraMs || time.endsAt + extraMs - time.extraMs > Date.now()) return;
   const message = `this team's time ended at ${formatTime(time.endsAt)}, so it would still be over; add --from-now`;
-  throw new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
+  throw usageError(message);
 }
 
 async function listTimes(api: ApiClient, { json }: SharedOptions): Promise<void> {

@@ -6,7 +6,7 @@ import { handledElsewhere } from "../../system/errors/index.ts";
 import { contestsIn, type Membership } from "../../src/node/config/index.ts";
 import { inviteText, openInvite } from "../support/invites.ts";
 import { RESET_OPTIONS, rootDirectory, settingsOf, withDaemonOptions } from "../support/options.ts";
-import { CommandError, EXIT_USAGE, printNote } from "../support/output.ts";
+import { CommandError, EXIT_USAGE, printNote, usageError } from "../support/output.ts";
 import { hostContest } from "./hosting/index.ts";
 import type { JoinOptions } from "./join/plan.ts";
 import { standbyProofIn } from "../../protocol/model/recovery-key.ts";
@@ -57,8 +57,7 @@ Examples:
     .action(async (text: string | undefined, options: JoinOptions & { readonly role: string }) => {
       const settings = await settingsOf(options);
       if (options.from !== undefined || options.secretFile !== undefined) {
-        if (text !== undefined)
-          throw new CommandError("DIKAST_USAGE", "give either an invite, or --from and --secret-file", EXIT_USAGE);
+        if (text !== undefined) throw usageError("give either an invite, or --from and --secret-file");
         const { enroll } = await import("./join/enroll.ts");
         return await hostContest(await enroll(options, settings));
       }
@@ -92,7 +91,7 @@ function ownDirectoryFor(text: string | undefined, options: JoinOptions): string
 
 function roleOf(text: string): Membership["role"] {
   if (text === "participant" || text === "juror" || text === "observer") return text;
-  throw new CommandError("DIKAST_USAGE", `--role must be participant, juror or observer, not "${text}"`, EXIT_USAGE);
+  throw usageError(`--role must be participant, juror or observer, not "${text}"`);
 }
 
 async function firstLine(): Promise<string> {

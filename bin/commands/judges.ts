@@ -7,7 +7,7 @@ import { ask, withApi } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { sendAdminCommand } from "../support/admin-commands.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson, shortId, styled, table } from "../support/output.ts";
+import { CommandError, print, printable, printJson, shortId, styled, table, usageError } from "../support/output.ts";
 import { titlesAt } from "../support/problem-names.ts";
 
 const STATES: Readonly<Record<JudgeView["state"], string>> = {
@@ -78,8 +78,7 @@ async function setTrust(options: SharedOptions, named: string, trusted: boolean)
   // A machine can be trusted by its id before it has joined.
   const node = parseNodeId(named) ?? oneNamed(machines, named, "judge-only machine").id;
   const known = judges.find((each) => each.node === node);
-  if (known?.state === "sage")
-    throw new CommandError("DIKAST_USAGE", "a sage is always a trusted judge; see dikast sage transfer", EXIT_USAGE);
+  if (known?.state === "sage") throw usageError("a sage is always a trusted judge; see dikast sage transfer");
   const name = known?.name ?? `judge ${shortId(node)}`;
   const done = `${printable(name)} is ${trusted ? "now" : "no longer"} a trusted judge`;
   await sendAdminCommand(options, { type: "judge", node, trusted, name }, done);

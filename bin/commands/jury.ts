@@ -10,8 +10,6 @@ import { withReading } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver } from "../support/admin-commands.ts";
 import {
-  CommandError,
-  EXIT_USAGE,
   print,
   printable,
   printJson,
@@ -21,6 +19,7 @@ import {
   styled,
   table,
   verdictText,
+  usageError,
 } from "../support/output.ts";
 import { phaseText, pointsText } from "../support/submissions.ts";
 import { showProblem, showSimilar, showTeam } from "./jury-summaries.ts";
@@ -105,23 +104,20 @@ function parsePoints(text: string): number {
   return Number(text);
 }
 
-function usage(message: string): CommandError {
-  return new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
-}
-
 function isOverriding({ override, points, removeOverride }: Options): boolean {
   return (override ?? points ?? removeOverride) !== undefined;
 }
 
 async function list(api: ApiClient, options: Options): Promise<void> {
   const { team, problem, json = false } = options;
-  if (isOverriding(options) || options.rejudge === true) throw usage("name the submission whose result should change");
+  if (isOverriding(options) || options.rejudge === true)
+    throw usageError("name the submission whose result should change");
   if (options.similar === true) {
-    if (problem === undefined) throw usage("--similar needs a submission or --problem");
+    if (problem === undefined) throw usageError("--similar needs a submission or --problem");
     return await showSimilar(api, { problem }, json);
   }
   if (options.summary === true) {
-    if (team === undefined && problem === undefined) throw usage("--summary needs --team or --problem");
+    if (team === undefined && problem === undefined) throw usageError("--summary needs --team or --problem");
     if (team !== undefined) await showTeam(api, team, json);
     if (problem !== undefined) await showProblem(api, problem, json);
     return;
@@ -205,7 +201,7 @@ async function change(api: ApiClient, submission: Listed["submission"], options:
     await deliver(api, options, orderOf({ type: "rejudge", selection, reason }), done);
     return;
   }
-  if (reason.trim() === "") throw usage("an override needs --reason; the contestant and the audit will show it");
+  if (reason.trim() === "") throw usageError("an override needs --reason; the contestant and the audit will show it");
   const pointsMicros = points === undefined ? null : Math.round(points * 1_000_000);
   const command = { type: "override", submission, verdict, pointsMicros, reason } as const;
   const done = options.removeOverride === true ? "the judges' result counts again" : "the result is overridden";

@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import { withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
+import { print, printable, printJson, usageError } from "../support/output.ts";
 import { noteIfSlow } from "../support/slow.ts";
 import { readSecret } from "../support/secret.ts";
 import { MANDATE_TEXTS } from "../support/mandate.ts";
@@ -39,7 +39,7 @@ Example:
     )
     .action(async (username: string | undefined, options: SharedOptions & { readonly signOut?: true }) => {
       if ((username === undefined) !== (options.signOut === true))
-        throw new CommandError("DIKAST_USAGE", "give either a username or --sign-out", EXIT_USAGE);
+        throw usageError("give either a username or --sign-out");
       if (username === undefined) return await signOut(options);
       const reply = await withApi(
         options,

@@ -6,7 +6,7 @@ import type { RequestOf } from "../../src/api/operations/index.ts";
 import { withReading } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson } from "../support/output.ts";
+import { print, printable, printJson, usageError } from "../support/output.ts";
 import { hinted } from "../support/command-scope.ts";
 
 interface Options extends SharedOptions {
@@ -50,8 +50,7 @@ async function mark(
   options: Options,
 ): Promise<void> {
   const decision = decisionOf(points, options);
-  if (person === undefined && decision?.type === "excused")
-    throw new CommandError("DIKAST_USAGE", "say whom to excuse", EXIT_USAGE);
+  if (person === undefined && decision?.type === "excused") throw usageError("say whom to excuse");
   let contest = "";
   await withReading(options, async (api) => {
     contest = (await api.call("status", {})).status.name ?? "";
@@ -76,11 +75,7 @@ function decisionOf(points: number | undefined, { countLate, deduct, excuse, cle
   if (excuse === true) given.push({ type: "excused" });
   if (clear === true) given.push(null);
   if (given.length === 1) return given[0] ?? null;
-  throw new CommandError(
-    "DIKAST_USAGE",
-    "give one of these: a problem and its points, --count-late, --excuse or --clear",
-    EXIT_USAGE,
-  );
+  throw usageError("give one of these: a problem and its points, --count-late, --excuse or --clear");
 }
 
 function parsePoints(text: string): number {

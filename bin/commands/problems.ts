@@ -16,7 +16,6 @@ import {
   columns,
   CommandError,
   counted,
-  EXIT_USAGE,
   print,
   printable,
   printJson,
@@ -24,6 +23,7 @@ import {
   Progress,
   styled,
   table,
+  usageError,
 } from "../support/output.ts";
 import { limitsText, problemText, type SerializedStatement, stateText } from "../support/print-statement.ts";
 import { assertFolderIsFor, withFolderOptions } from "../support/problem-folder.ts";
@@ -72,7 +72,7 @@ Examples:
       if (directory !== undefined)
         return await keepingReplaced(rootDirectory(options), directory, () => download(directory, options));
       if ((template ?? wait ?? allTests) !== undefined)
-        throw new CommandError("DIKAST_USAGE", "--template, --wait and --all-tests need --download DIR", EXIT_USAGE);
+        throw usageError("--template, --wait and --all-tests need --download DIR");
       const { problems } = await ask(options, { type: "problems" });
       if (options.json === true) return printJson({ type: "problems", problems });
       const limits = await limitsOf(problems, options);
@@ -193,8 +193,7 @@ Examples:
     .action(async (named: string | undefined, given: StatementOptions) => {
       const options = named === undefined ? withFolderOptions(given, "statement") : { ...given, problem: named };
       const { problem } = options;
-      if (problem === undefined)
-        throw new CommandError("DIKAST_USAGE", "name the problem, as in `dikast statement A`", EXIT_USAGE);
+      if (problem === undefined) throw usageError("name the problem, as in `dikast statement A`");
       if (options.out === undefined && options.json !== true) {
         const { page } = await withApi(options, (api) => api.call("problem-page", { problem }));
         const here = named === undefined && { pathOf: pathHere };

@@ -17,9 +17,7 @@ import { checked, withApi } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver } from "../support/admin-commands.ts";
 import {
-  CommandError,
   counted,
-  EXIT_USAGE,
   print,
   printable,
   printJson,
@@ -27,6 +25,7 @@ import {
   Progress,
   table,
   verdictText,
+  usageError,
 } from "../support/output.ts";
 import { formatTimeOfDay } from "../../system/platform/index.ts";
 import { type TitleOf, titlesAt } from "../support/problem-names.ts";
@@ -169,12 +168,12 @@ async function selectionOf(api: ApiClient, options: RejudgeOptions): Promise<Sel
     verdict === undefined &&
     options.all !== true
   ) {
-    throw usage("choose what to rejudge with --submission, --problem, --language, --verdict or --all");
+    throw usageError("choose what to rejudge with --submission, --problem, --language, --verdict or --all");
   }
   if (language !== undefined && language !== "text" && !isLanguage(language))
-    throw usage(`unknown language ${language}; expected one of ${LANGUAGES.join(", ")}`);
+    throw usageError(`unknown language ${language}; expected one of ${LANGUAGES.join(", ")}`);
   if (verdict !== undefined && !VERDICTS.includes(verdict as Verdict))
-    throw usage(`unknown verdict ${verdict}; expected one of ${VERDICTS.join(", ")}`);
+    throw usageError(`unknown verdict ${verdict}; expected one of ${VERDICTS.join(", ")}`);
   if (problem !== undefined) await mustBeKnown(api, problem);
   return {
     submission: submission === undefined ? null : await submissionId(api, submission),
@@ -187,7 +186,7 @@ async function selectionOf(api: ApiClient, options: RejudgeOptions): Promise<Sel
 async function mustBeKnown(api: ApiClient, problem: string): Promise<void> {
   const { problems } = await api.request({ type: "problems" });
   if (problemNamed(problems, problem) === undefined)
-    throw usage(
+    throw usageError(
       `unknown problem ${problem}; expected one of ${problems.map(({ id, label, shortName = id }) => `${label} (${shortName})`).join(", ")}`,
     );
 }
@@ -199,17 +198,13 @@ async function submissionId(api: ApiClient, given: string): Promise<NonNullable<
   return byPrefix(submissions, (each) => each.submission, given, "submission").submission;
 }
 
-function usage(message: string): CommandError {
-  return new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
-}
-
 async function rejudgingsOf(api: ApiClient): Promise<readonly RejudgingView[]> {
   return checked(await api.request({ type: "rejudgings" })).rejudgings;
 }
 
 async function previewOf(api: ApiClient, rejudging: string): Promise<RejudgingPreview> {
   const id = parseHash(rejudging);
-  if (id === undefined) throw usage(`${rejudging} is not a valid id`);
+  if (id === undefined) throw usageError(`${rejudging} is not a valid id`);
   return checked(await api.request({ type: "rejudging", rejudging: id })).rejudging;
 }
 

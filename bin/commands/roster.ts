@@ -18,7 +18,17 @@ import { statOf, writeAtomic } from "../../system/files/index.ts";
 import { withApi } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, counted, EXIT_USAGE, print, printable, printJson, styled, table } from "../support/output.ts";
+import {
+  CommandError,
+  counted,
+  EXIT_USAGE,
+  print,
+  printable,
+  printJson,
+  styled,
+  table,
+  usageError,
+} from "../support/output.ts";
 import { REPLACE_OPTION } from "../support/replacing.ts";
 import { type AnswerOptions, answersTo, withMatch } from "./roster/questions.ts";
 import { hinted } from "../support/command-scope.ts";
@@ -74,8 +84,7 @@ export function addRosterCommands(parent: Command): void {
     .option("--no-hidden", "show the team on the scoreboard again")
     .action(async (named: readonly string[], options: TeamOptions) => {
       const change = changeOf(options);
-      if (Object.keys(change).length === 0)
-        throw new CommandError("DIKAST_USAGE", "say what to change, such as --rename or --category", EXIT_USAGE);
+      if (Object.keys(change).length === 0) throw usageError("say what to change, such as --rename or --category");
       await withTeams(options, named, async (api, teams) => {
         await api.call("roster-edit", { teams: teams.map(({ id }) => id), ...change });
         report(options, `updated ${counted(teams.length, "team")}`);

@@ -8,7 +8,7 @@ import { CHECKED_LANGUAGES, explainRun, PROFILED_LANGUAGES, questionOf } from ".
 import type { ExplainRequest } from "../../src/api/views/index.ts";
 import type { Language } from "../../protocol/model/language.ts";
 import type { LibraryFile } from "../../protocol/model/problem.ts";
-import { CommandError, EXIT_NOT_ACCEPTED, EXIT_USAGE, printJson } from "../support/output.ts";
+import { CommandError, EXIT_NOT_ACCEPTED, EXIT_USAGE, printJson, usageError } from "../support/output.ts";
 import {
   languageOption,
   positiveNumber,
@@ -96,7 +96,7 @@ Examples:
 type Explain = (request: ExplainRequest) => Promise<Findings>;
 type Show = (result: RunResult, explain: Explain) => Promise<void>;
 
-const usage = (message: string): CommandError => new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
+const usage = (message: string): CommandError => usageError(message);
 
 /** @throws CommandError */
 function checkInstruments(language: Language, { check, profile, sandbox }: RunOptions): void {

@@ -9,7 +9,7 @@ import { hostContest } from "./hosting/index.ts";
 import { registerCard } from "./sage/card.ts";
 import { LEAD_MS, type SageOptions } from "./sage/plan.ts";
 import { registerTransfer } from "./sage/transfer.ts";
-import { CommandError, EXIT_USAGE } from "../support/output.ts";
+import { usageError } from "../support/output.ts";
 import { asReplacement } from "./sage/replace.ts";
 
 export function registerSage(program: Command): void {
@@ -67,8 +67,7 @@ Examples:
 `,
     )
     .action(async (folder: string | undefined, options: SageOptions) => {
-      if (folder !== undefined && options.contest !== undefined)
-        throw new CommandError("DIKAST_USAGE", "give either a folder or --contest", EXIT_USAGE);
+      if (folder !== undefined && options.contest !== undefined) throw usageError("give either a folder or --contest");
       const settings = await settingsOf(options);
       // The process that runs the contest may have another working directory.
       const { contest = folder, keys, join } = options;

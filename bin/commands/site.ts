@@ -27,7 +27,6 @@ import {
   SOURCE_CHOICES,
   writeSite,
 } from "../../src/site/index.ts";
-import type { ApiClient } from "../../src/api/client/index.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
 import { withApiAt } from "../support/api.ts";
 import { confirm } from "../support/confirm.ts";
@@ -43,10 +42,12 @@ import {
   printJson,
   Progress,
   styled,
+  usageError,
 } from "../support/output.ts";
 import { LATE_FACTS_TEXT } from "../../protocol/model/results-age.ts";
 import { withTimeLimits } from "./contest/pack.ts";
 import { warnUnknown } from "../support/unknown.ts";
+import { openItemsOf } from "../support/other-contests.ts";
 
 interface SiteOptions {
   readonly out: string;
@@ -112,7 +113,7 @@ Examples:
 }
 
 async function site(inputs: readonly string[], options: SiteOptions): Promise<void> {
-  if (inputs.length > INPUTS_MAX) throw usage(`a site can have at most ${INPUTS_MAX} archives and folders`);
+  if (inputs.length > INPUTS_MAX) throw usageError(`a site can have at most ${INPUTS_MAX} archives and folders`);
   const { directory: work } = await auditDirectory();
   process.once("exit", () => rmSync(work, { recursive: true, force: true }));
   process.once("SIGINT", () => process.exit(EXIT_INTERRUPTED));
@@ -143,7 +144,7 @@ async function read(inputs: readonly string[], work: string, options: SiteOption
   const isAnonymous = options.anonymous === true;
   const sources = options.sources ?? (isAnonymous ? "none" : "accepted");
   const isProblemsOnly = options.problemsOnly === true;
-  if (options.keys !== undefined && !isProblemsOnly) throw usage("--keys needs --problems-only");
+  if (options.keys !== undefined && !isProblemsOnly) throw usageError("--keys needs --problems-only");
   const keys = await keysIn(options.keys);
   // The archive of a class has only pseudonyms.
   const people = isAnonymous || isProblemsOnly ? everyoneIn(readRegistry(rootDirectory(options))) : [];
@@ -186,16 +187,13 @@ async function read(inputs: readonly string[], work: string, options: SiteOption
     publications.push(
       await practiceSet(joinPackages([first, ...others], options.name ?? "Practice"), path.join(work, "packages")),
     );
-  else if (options.name !== undefined) throw usage("--name needs single problem packages; a contest has its own name");
+  else if (options.name !== undefined)
+    throw usageError("--name needs single problem packages; a contest has its own name");
   if (options.solutions === true && publications.every(({ kind }) => kind === "archive"))
-    throw usage(
+    throw usageError(
       "--solutions is for practice sets; add solutions to an archive with `dikast export --archive FILE --solutions FOLDER`",
     );
   return publications;
-}
-
-async function openItemsAt(api: ApiClient): Promise<readonly unknown[]> {
-  return (await api.call("open-items", {})).items;
 }
 
 /** Zero unless the contest was hosted from this data directory. A closed contest has saved its list with its grades. */
@@ -204,13 +202,9 @@ async function countOpenItems(root: string, id: string): Promise<number> {
   if (known === undefined) return 0;
   // A contestant's node refuses, and one of an earlier release does not know the operation.
   const items = known.isRunning
-    ? await withApiAt(known.directory, openItemsAt).catch(warnUnknown("what is still open"))
+    ? await withApiAt(known.directory, openItemsOf).catch(warnUnknown("what is still open"))
     : undefined;
   return (items ?? GRADES_FILE.read(known.directory)?.grades.warnings ?? []).length;
-}
-
-function usage(message: string): CommandError {
-  return new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
 }
 
 function printSummary(summary: ContestSummary): void {

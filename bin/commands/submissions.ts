@@ -9,8 +9,6 @@ import { checked, withContestOf, withReading } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix } from "../support/admin-commands.ts";
 import {
-  CommandError,
-  EXIT_USAGE,
   isTerminal,
   print,
   printable,
@@ -18,6 +16,7 @@ import {
   printNote,
   table,
   verdictText,
+  usageError,
 } from "../support/output.ts";
 import { problemTitle } from "../support/problem-names.ts";
 import { printForUpsolving, printSource, printTestDetail } from "../support/upsolving.ts";
@@ -65,8 +64,7 @@ Examples:
     )
     .action(async (prefix: string | undefined, options: SubmissionsOptions) => {
       const wantsPart = options.source === true || options.test !== undefined;
-      if (wantsPart && prefix === undefined)
-        throw new CommandError("DIKAST_USAGE", "--source and --test need a submission's id", EXIT_USAGE);
+      if (wantsPart && prefix === undefined) throw usageError("--source and --test need a submission's id");
       await withReading(await withContestOf(prefix, options), async (api) => {
         const info = await api.request({ type: "node" });
         const request = api.request({ type: "submissions", of: info.node, countMax: SHOWN_MAX });

@@ -17,6 +17,7 @@ import {
   printable,
   printJson,
   printNote,
+  usageError,
 } from "../support/output.ts";
 import { noteIfSlow, SLOW_MS } from "../support/slow.ts";
 import { withFolderOptions } from "../support/problem-folder.ts";
@@ -114,8 +115,7 @@ Examples:
 
 async function solutionToSubmit(): Promise<string> {
   const file = await mainFileHere("submit");
-  if (await isTemplate(file, DISK))
-    throw new CommandError("DIKAST_USAGE", `${file} is still your template; save your solution first`, EXIT_USAGE);
+  if (await isTemplate(file, DISK)) throw usageError(`${file} is still your template; save your solution first`);
   return file;
 }
 
@@ -149,7 +149,7 @@ function asUsage(error: unknown): never {
   if (!(error instanceof CommandError)) throw error;
   switch (error.code) {
     case "DIKAST_NO_LANGUAGE":
-      throw new CommandError("DIKAST_USAGE", error.message, EXIT_USAGE);
+      throw usageError(error.message);
     case "DIKAST_NO_FILE":
       throw new CommandError(error.code, error.message, EXIT_USAGE);
     case "DIKAST_FILE_TOO_LARGE":

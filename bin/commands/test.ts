@@ -15,13 +15,13 @@ import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import {
   CommandError,
   EXIT_NOT_ACCEPTED,
-  EXIT_USAGE,
   print,
   printable,
   printJson,
   printNote,
   printVerbatimNote,
   Progress,
+  usageError,
 } from "../support/output.ts";
 import {
   languageOption,
@@ -109,13 +109,9 @@ Examples:
       const folder = ownFolderOf(files[0], options.problem);
       const { problem, jury, watch } = options;
       if (problem === undefined && jury === undefined)
-        throw new CommandError("DIKAST_USAGE", "name the problem with --problem A or --problem DIR", EXIT_USAGE);
+        throw usageError("name the problem with --problem A or --problem DIR");
       if (watch === true && jury === true)
-        throw new CommandError(
-          "DIKAST_USAGE",
-          "--watch needs the interactor's lines in a file: --jury FILE",
-          EXIT_USAGE,
-        );
+        throw usageError("--watch needs the interactor's lines in a file: --jury FILE");
       const mayUseNode = command.getOptionValueSource("sandbox") === "default";
       const run = async (signal: AbortSignal): Promise<void> => {
         const program = await readProgramOf(files, options.language, { macros: options });

@@ -10,7 +10,7 @@ import { type MacroOptions, withMacroOptions } from "../solution/macros.ts";
 import { withApi } from "../support/api.ts";
 import { TEMPLATE_OPTION, templateOf } from "../support/download.ts";
 import { rootDirectory, runningDirectory, type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, EXIT_USAGE, printNote } from "../support/output.ts";
+import { printNote, usageError } from "../support/output.ts";
 import { assertFolderIsFor, markerIn, withRunningFolderOptions } from "../support/problem-folder.ts";
 import { folderOf } from "../support/sample-files.ts";
 import { Screen } from "../tui/screen.ts";
@@ -34,10 +34,8 @@ Each problem gets a folder at the start. Whenever you save a solution there, its
     .addHelpText("after", "\nExamples:\n  dikast tui\n  dikast tui round-3 --template ~/template.cpp\n")
     .action(async (given: string | undefined, flags: TuiOptions) => {
       if (flags.json === true || !process.stdin.isTTY || !process.stdout.isTTY || process.env["TERM"] === "dumb")
-        throw new CommandError(
-          "DIKAST_USAGE",
+        throw usageError(
           "this command needs an interactive terminal (over SSH, use ssh -t); scripts can use `dikast status --json`",
-          EXIT_USAGE,
         );
       const here = given ?? (markerIn(".") === undefined ? "." : "..");
       const [inside, ...others] = given === undefined && here === ".." ? ["."] : problemFoldersIn(here);

@@ -6,7 +6,7 @@ import { lstatSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
-import { CommandError, EXIT_USAGE } from "../support/output.ts";
+import { usageError } from "../support/output.ts";
 import { expectSystemError } from "../../system/errors/index.ts";
 
 export interface EvaluatorRecord {
@@ -27,7 +27,7 @@ export function keepWarmMs(text = process.env["DIKAST_KEEP_WARM"] ?? ""): number
   const minutes = text === "" ? KEEP_WARM_MINUTES : text.toLowerCase() === "off" ? 0 : Number(text);
   if (minutes >= 0 && minutes <= KEEP_WARM_MINUTES_MAX) return minutes * 60_000;
   const message = `DIKAST_KEEP_WARM must be off or a number of minutes up to ${KEEP_WARM_MINUTES_MAX}, not "${text}"`;
-  throw new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
+  throw usageError(message);
 }
 
 /** Creates the folder if necessary. Undefined if that fails, or if another user could get into it. */

@@ -13,7 +13,7 @@ import { partsOf } from "../solution/imports.ts";
 import { checked } from "./api.ts";
 import { choiceIn } from "./folder-programs.ts";
 import { settingsOf, type SharedOptions } from "./options.ts";
-import { CommandError, EXIT_USAGE } from "./output.ts";
+import { usageError } from "./output.ts";
 import { fingerprintOf, markerIn, markProblemFolder, TEST_FOLDER } from "./problem-folder.ts";
 import type { SerializedStatement } from "./print-statement.ts";
 import { folderOf, writePlainStatements, writeSamples, writeStatement } from "./sample-files.ts";
@@ -40,8 +40,7 @@ export async function templateOf(
   const file = options.template ?? (await settingsOf(dataDir === undefined ? {} : { dataDir })).template;
   if (file === "") return undefined;
   const language = languageOfFile(file) ?? "text";
-  if (language === "text")
-    throw new CommandError("DIKAST_USAGE", `the template "${file}" needs a language's file extension`, EXIT_USAGE);
+  if (language === "text") throw usageError(`the template "${file}" needs a language's file extension`);
   const name = `${language === "java" ? "Main" : "main"}${path.extname(file)}`;
   const [main, ...imported] = await partsOf([file], DISK, SOURCE_BYTES_MAX);
   const companions = imported

@@ -1,7 +1,7 @@
 /** Durations on the command line, in milliseconds. */
 import { InvalidArgumentError } from "commander";
 import { expectedDuration, numberWithoutUnit, parseDurationMs } from "../../protocol/model/duration-text.ts";
-import { CommandError, EXIT_USAGE } from "./output.ts";
+import { usageError } from "./output.ts";
 
 /** For options where a plain number means seconds. */
 export function secondsOrDuration(text: string): number {
@@ -21,8 +21,7 @@ export function positiveDuration(text: string): number {
 export function signedDuration(text: string): number {
   const [, sign, rest = ""] = /^([-+]?)(.*)$/s.exec(text.trim()) ?? [];
   const ms = withUnit(rest);
-  if (ms === undefined)
-    throw new CommandError("DIKAST_USAGE", `"${text}" is not ${expectedDuration(rest)}`, EXIT_USAGE);
+  if (ms === undefined) throw usageError(`"${text}" is not ${expectedDuration(rest)}`);
   return sign === "-" ? -ms : ms;
 }
 

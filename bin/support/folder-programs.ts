@@ -3,7 +3,7 @@ import path from "node:path";
 import { type Choice, choose } from "../solution/choice.ts";
 import { DISK, filesIn, statOf } from "../solution/files.ts";
 import { type HelperRole, helperRoleOf, isProgramName, type ProblemNames } from "../solution/names.ts";
-import { CommandError, EXIT_USAGE, printable, printNote } from "./output.ts";
+import { CommandError, printable, printNote, usageError } from "./output.ts";
 import { markerIn } from "./problem-folder.ts";
 
 export { filesIn };
@@ -40,7 +40,7 @@ export async function newerSolutionThan(file: string): Promise<string | undefine
   return newestFirst(newer).find((other) => candidates.includes(other));
 }
 
-const usage = (message: string): CommandError => new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
+const usage = (message: string): CommandError => usageError(message);
 
 /**
  * The main file of the solution in the working directory.

@@ -11,7 +11,7 @@ import {
   webPort,
 } from "../../src/node/config/index.ts";
 import { contestNamed, labelOf, onlyContest } from "./contests.ts";
-import { CommandError, EXIT_USAGE } from "./output.ts";
+import { usageError } from "./output.ts";
 import { commandScope } from "./command-scope.ts";
 
 export interface SharedOptions {
@@ -142,13 +142,9 @@ export async function settingsOf(options: DaemonOptions): Promise<Settings> {
 
 function listenOf({ port, listen }: DaemonOptions): string | undefined {
   if (port === undefined) return listen;
-  if (listen !== undefined) throw usage("--port and --listen cannot be used together");
-  if (webPort(port) !== Number(port)) throw usage(`--port must be a number from 0 to 65535, not "${port}"`);
+  if (listen !== undefined) throw usageError("--port and --listen cannot be used together");
+  if (webPort(port) !== Number(port)) throw usageError(`--port must be a number from 0 to 65535, not "${port}"`);
   return port;
-}
-
-function usage(message: string): CommandError {
-  return new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
 }
 
 /** The chosen contest's folder. @throws CommandError if there is no such contest, or several could be meant. */

@@ -25,6 +25,10 @@ export class CommandError extends Error {
   }
 }
 
+export function usageError(message: string): CommandError {
+  return new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
+}
+
 export function reportError(thrown: unknown, json: boolean): void {
   const error = realCause(thrown);
   const full = isDiskFull(error);

@@ -7,7 +7,7 @@ import { stateFile } from "../../system/files/index.ts";
 import { contestsIn, hasLeft, isFinished } from "../../src/node/config/index.ts";
 import { contestNamed, titleOf } from "./contests.ts";
 import { rootDirectory, type SharedOptions } from "./options.ts";
-import { CommandError, EXIT_USAGE } from "./output.ts";
+import { CommandError, usageError } from "./output.ts";
 
 export const TEST_FOLDER = "test";
 
@@ -77,11 +77,7 @@ export function withFolderOptions<Options extends SharedOptions & { readonly pro
   if (options.problem !== undefined) return options;
   if (contestNamed(rootDirectory(place), options.contest).contest === marker.contest)
     return { problem: marker.problem, ...place };
-  throw new CommandError(
-    "DIKAST_USAGE",
-    "this folder belongs to another contest; name the problem with --problem",
-    EXIT_USAGE,
-  );
+  throw usageError("this folder belongs to another contest; name the problem with --problem");
 }
 
 /** For commands that also work without a node. Undefined if the folder's contest is not running. */

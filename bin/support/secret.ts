@@ -2,7 +2,7 @@
 import process from "node:process";
 import { createInterface } from "node:readline";
 import { Writable } from "node:stream";
-import { CommandError, EXIT_INTERRUPTED, EXIT_USAGE } from "./output.ts";
+import { EXIT_INTERRUPTED, usageError } from "./output.ts";
 
 /** What is typed is not shown. */
 export async function readSecret(what: string): Promise<string> {
@@ -14,6 +14,6 @@ export async function readSecret(what: string): Promise<string> {
   const { value } = (await lines[Symbol.asyncIterator]().next()) as { readonly value?: string };
   lines.close();
   if (terminal) process.stderr.write("\n");
-  if (value === undefined) throw new CommandError("DIKAST_USAGE", `no ${what.toLowerCase()} was given`, EXIT_USAGE);
+  if (value === undefined) throw usageError(`no ${what.toLowerCase()} was given`);
   return value;
 }

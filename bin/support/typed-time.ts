@@ -1,7 +1,7 @@
 /** Times on the command line. */
 import { existsSync, realpathSync } from "node:fs";
 import { parseTypedInstant } from "../../problems/packages/index.ts";
-import { CommandError, EXIT_USAGE, printable } from "./output.ts";
+import { printable, usageError } from "./output.ts";
 
 export const TIME_EXAMPLES = "18:30, tomorrow 6pm or 2027-03-14 18:00";
 
@@ -10,7 +10,7 @@ export function typedTime(text: string, { looksBack = false } = {}): number {
   const parsed = parseTypedInstant(text, Date.now(), ownTimeZone(), looksBack);
   if (parsed.type === "instant") return parsed.epochMs;
   const reason = parsed.reason === undefined ? ` is not a time such as ${TIME_EXAMPLES}` : `: ${parsed.reason}`;
-  throw new CommandError("DIKAST_USAGE", printable(`"${text}"${reason}`), EXIT_USAGE);
+  throw usageError(printable(`"${text}"${reason}`));
 }
 
 /** Node does not know the zone's name if TZ names a file, as in `TZ=:/etc/localtime`. */

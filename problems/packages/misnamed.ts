@@ -26,7 +26,7 @@ const STATEMENT = /^problem((?:\.[a-z]{2,3}(?:-[a-z]{2})?)?)\.(tex|md|pdf)(?:\.t
 /** Finds a misnamed `problem.yaml` among a folder's names. */
 export function misnamedSettings(names: readonly string[]): string | undefined {
   if (names.includes("problem.yaml")) return undefined;
-  return names.find((name) => plain(name) === "problem.yaml");
+  return names.find((name) => usualForm(name) === "problem.yaml");
 }
 
 /** A misnamed file is an error if judging needs it, and otherwise a warning. */
@@ -42,12 +42,12 @@ export function checkNames(tree: PackageTree, fail: Fail, warn: (warning: Warnin
       warn({ file: path, message });
     }
   };
-  look("", (name) => TOP.find((each) => each === plain(name)), "warn");
+  look("", (name) => TOP.find((each) => each === usualForm(name)), "warn");
   look("data", (name) => ["sample", "secret"].find((each) => each === name.toLowerCase()), "fail");
   for (const folder of ["data/sample", "data/secret"])
     for (const directory of [folder, ...foldersBelow(tree, folder)]) look(directory, testName, "fail");
   for (const folder of ["statement", "problem_statement"]) look(folder, statementName, "warn");
-  look("submissions", (name) => (plain(name) === "submissions.yaml" ? "submissions.yaml" : undefined), "warn");
+  look("submissions", (name) => (usualForm(name) === "submissions.yaml" ? "submissions.yaml" : undefined), "warn");
 }
 
 /** Excludes the folders that hold a test's own files. */
@@ -74,7 +74,7 @@ function statementName(name: string): string | undefined {
 }
 
 /** Windows hides the last extension, and people write `.yml`. */
-function plain(name: string): string {
+export function usualForm(name: string): string {
   return name
     .toLowerCase()
     .replace(/\.txt$/, "")

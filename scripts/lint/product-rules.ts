@@ -59,4 +59,6 @@ export const PRODUCT_RULES: OxlintOverride[] = [
     rules: { ...purityRules(rule), ...packageRules(folder, rule) },
   })),
   { files: ["src/node/network/frames.ts"], rules: { "no-restricted-imports": "off" } },
+  // Its one handler abstains from judging. Any edit there makes every machine build its Java pack again.
+  { files: ["sandbox/wasm/jvm/instance.ts"], rules: { "dikast/no-swallowed-error": "off" } },
 ];

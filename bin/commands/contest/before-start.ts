@@ -9,7 +9,7 @@ import { sendAdminCommand } from "../../support/admin-commands.ts";
 import { ask } from "../../support/api.ts";
 import { signedDuration } from "../../support/durations.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson, styled, table } from "../../support/output.ts";
+import { print, printable, printJson, styled, table, usageError } from "../../support/output.ts";
 import { formatTime } from "../../../system/platform/index.ts";
 import { TIME_EXAMPLES, typedTime } from "../../support/typed-time.ts";
 import { warnUnknown } from "../../support/unknown.ts";
@@ -28,11 +28,7 @@ export function registerSchedule(contest: Command): void {
       const byMs = signedDuration(text);
       const { startsAt } = (await ask(options, { type: "status" })).status;
       if (startsAt === null)
-        throw new CommandError(
-          "DIKAST_USAGE",
-          "this contest has no start time; set one with `dikast contest schedule TIME`",
-          EXIT_USAGE,
-        );
+        throw usageError("this contest has no start time; set one with `dikast contest schedule TIME`");
       await schedule(options, startsAt + byMs);
     });
   withSharedOptions(contest.command("schedule"))
@@ -44,8 +40,7 @@ export function registerSchedule(contest: Command): void {
 }
 
 async function schedule(options: SharedOptions, startsAt: number): Promise<void> {
-  if (startsAt < Date.now())
-    throw new CommandError("DIKAST_USAGE", `${formatTime(startsAt)} is in the past`, EXIT_USAGE);
+  if (startsAt < Date.now()) throw usageError(`${formatTime(startsAt)} is in the past`);
   await sendAdminCommand(options, { type: "schedule", startsAt }, scheduledText(startsAt));
 }
 

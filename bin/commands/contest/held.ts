@@ -4,7 +4,7 @@ import type { AdminCommandView, ResultsReview } from "../../../sessions/index.ts
 import { byPrefix } from "../../support/admin-commands.ts";
 import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
-import { CommandError, counted, EXIT_USAGE, print, printJson, table } from "../../support/output.ts";
+import { counted, print, printJson, table, usageError } from "../../support/output.ts";
 import { commandRow, conflictLines, type Reviewed, reviewAt } from "./review.ts";
 import { hinted } from "../../support/command-scope.ts";
 import { ifUnavailable } from "../../../src/api/client/index.ts";
@@ -55,10 +55,8 @@ async function run(options: HeldOptions): Promise<void> {
 function assertCanConfirm([loser]: ResultsReview["conflicts"][number]["overruled"], named: string): void {
   if (loser === undefined) return;
   // Several of them may be about the same thing, and only one can be in force.
-  if (named === "all")
-    throw new CommandError("DIKAST_USAGE", "some decisions conflict, so confirm each by its id", EXIT_USAGE);
-  if (!loser.canConfirm)
-    throw new CommandError("DIKAST_USAGE", `to repeat that now, run: dikast contest ${loser.order}`, EXIT_USAGE);
+  if (named === "all") throw usageError("some decisions conflict, so confirm each by its id");
+  if (!loser.canConfirm) throw usageError(`to repeat that now, run: dikast contest ${loser.order}`);
 }
 
 function list(commands: readonly AdminCommandView[], reviewed: Reviewed | undefined, { json }: SharedOptions): void {

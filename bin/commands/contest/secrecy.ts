@@ -6,7 +6,7 @@ import type { Contest, ContestProblem } from "../../../problems/packages/index.t
 import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { FORCE_HELP, sendIrreversibleCommand } from "../../support/admin-commands.ts";
-import { CommandError, EXIT_USAGE, print, printJson } from "../../support/output.ts";
+import { CommandError, print, printJson, usageError } from "../../support/output.ts";
 import { REPLACE_OPTION } from "../../support/replacing.ts";
 import { contestLoadOf } from "../../../problems/packages/load/index.ts";
 
@@ -61,8 +61,7 @@ Example:
     .action(
       async (options: SharedOptions & { readonly out?: string; readonly publish?: true; readonly force?: true }) => {
         const { out, publish } = options;
-        if ((out === undefined) === (publish === undefined))
-          throw new CommandError("DIKAST_USAGE", "give either --out FILE or --publish", EXIT_USAGE);
+        if ((out === undefined) === (publish === undefined)) throw usageError("give either --out FILE or --publish");
         if (out === undefined) {
           await sendIrreversibleCommand(
             options,

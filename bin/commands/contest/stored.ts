@@ -26,6 +26,7 @@ import {
   printNote,
   styled,
   table,
+  usageError,
 } from "../../support/output.ts";
 import { warningsAbout } from "../stop.ts";
 import { formatTime } from "../../../system/platform/index.ts";
@@ -90,8 +91,7 @@ async function leave(named: string | undefined, options: Options): Promise<void>
 
 async function remove(named: string | undefined, options: Options): Promise<void> {
   const known = chosen(named, options);
-  if (known === undefined)
-    throw new CommandError("DIKAST_USAGE", "name the contest to delete; see dikast contest list", EXIT_USAGE);
+  if (known === undefined) throw usageError("name the contest to delete; see dikast contest list");
   const losses = await lossesOf(known);
   const root = rootDirectory(options);
   const warnings = [...(await warningsOf(known, losses, options)), ...backupWarnings(root)];
@@ -121,7 +121,7 @@ function chosen(named: string | undefined, options: Options): KnownContest | und
   // If several contests have the name, we advise adding --contest.
   const known = contestNamed(root, text);
   if (named === undefined || contestsNamed(root, named).some(({ contest }) => contest === known.contest)) return known;
-  throw new CommandError("DIKAST_USAGE", "these are two different contests; name only one", EXIT_USAGE);
+  throw usageError("these are two different contests; name only one");
 }
 
 function lossLines(known: KnownContest, { organizes, submissions, hasDrafts, keptSource }: ContestLosses): string[] {

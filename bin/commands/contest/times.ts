@@ -5,7 +5,7 @@ import { INSTANT_MAX } from "../../../protocol/model/messages/manifest.ts";
 import { byPrefix, sendAdminCommand } from "../../support/admin-commands.ts";
 import { signedDuration } from "../../support/durations.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson } from "../../support/output.ts";
+import { CommandError, EXIT_USAGE, print, printable, printJson, usageError } from "../../support/output.ts";
 import { offsetText, type Reviewed, reviewAt, timeLines } from "./review.ts";
 import { typedTime } from "../../support/typed-time.ts";
 import { formatTime } from "../../../system/platform/index.ts";
@@ -52,7 +52,7 @@ async function run(options: TimesOptions): Promise<void> {
     text === undefined ? text : typedTime(text, { looksBack: true }),
   );
   if (options.correct === undefined && (options.by ?? options.from ?? options.until) !== undefined)
-    throw new CommandError("DIKAST_USAGE", "--by, --from and --until need --correct", EXIT_USAGE);
+    throw usageError("--by, --from and --until need --correct");
   const reviewed = await reviewAt(options);
   if (reviewed === undefined)
     throw new CommandError("DIKAST_NEEDS_PROTOCOL_7", "the contest has not started, or is from before dikast 0.7.0");
@@ -110,13 +110,12 @@ function correction({ review, machines, nameOf }: Reviewed, named: string, optio
     throw new CommandError("DIKAST_NOT_FOUND", text, EXIT_USAGE);
   }
   const byMs = options.by === undefined ? listed?.byMs : signedDuration(options.by);
-  if (byMs === undefined || byMs === 0)
-    throw new CommandError("DIKAST_USAGE", "say what to add to its times, such as --by=-1h", EXIT_USAGE);
+  if (byMs === undefined || byMs === 0) throw usageError("say what to add to its times, such as --by=-1h");
   const [from = listed?.from ?? 0, until = listed?.until ?? INSTANT_MAX] = span;
   const understood = span.map((at, index) =>
     at === undefined ? "" : ` ${index === 0 ? "from" : "until"} ${formatTime(at)}`,
   );
-  if (until < from) throw new CommandError("DIKAST_USAGE", "--until is before --from", EXIT_USAGE);
+  if (until < from) throw usageError("--until is before --from");
   const isOpen = until === INSTANT_MAX ? ", including those that it records from now on" : "";
   return {
     command: { type: "correct-clock", machine, from, until, byMs, reason: options.reason },

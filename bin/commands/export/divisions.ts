@@ -8,7 +8,7 @@ import {
   unknownDivisionText,
   unusedMedalNotes,
 } from "../../../protocol/contest/index.ts";
-import { CommandError, counted, EXIT_USAGE, printable, printNote } from "../../support/output.ts";
+import { counted, printable, printNote, usageError } from "../../support/output.ts";
 
 const TEAMS_NAMED_MAX = 5;
 
@@ -19,8 +19,7 @@ export function forFormat(standings: ExportedStandings, format: string, name: st
   if (name === undefined && !hasOneRanking) return standings;
   const [first, ...others] = divisionsOf(whole);
   const division = name === undefined ? first : divisionNamed(whole, name);
-  if (name !== undefined && division === undefined)
-    throw new CommandError("DIKAST_USAGE", printable(unknownDivisionText(whole, name)), EXIT_USAGE);
+  if (name !== undefined && division === undefined) throw usageError(printable(unknownDivisionText(whole, name)));
   if (name === undefined && others.length > 0)
     warn(`this file has ${first ?? "the teams without a division"}; export the others with --division`);
   for (const note of unusedMedalNotes(standings.medals, whole.rows)) warn(note);
@@ -30,8 +29,7 @@ export function forFormat(standings: ExportedStandings, format: string, name: st
 }
 
 function checkForIcpc({ rules, rows }: Board): void {
-  if (rules !== "icpc")
-    throw new CommandError("DIKAST_USAGE", "the ICPC's results file has no place for points; use csv", EXIT_USAGE);
+  if (rules !== "icpc") throw usageError("the ICPC's results file has no place for points; use csv");
   const names = rows.filter((row) => !row.unofficial && row.externalId === undefined).map((row) => row.displayName);
   if (names.length === 0) return;
   const some = names.slice(0, TEAMS_NAMED_MAX).join(", ") + (names.length > TEAMS_NAMED_MAX ? ", …" : "");

@@ -8,12 +8,12 @@ import { ANNOUNCED_FILE, checkedPosting, postEntry, signAnnouncement } from "../
 import { fastSigner, loadKey } from "../../../src/node/identity/index.ts";
 import { commandLine, formatTime } from "../../../system/platform/index.ts";
 import { rootDirectory, type SharedOptions } from "../../support/options.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson } from "../../support/output.ts";
+import { print, printable, printJson, usageError } from "../../support/output.ts";
 
 const POST_TIMEOUT_MS = 15_000;
 const RULES = { "pass-fail": "icpc", score: "ioi" } as const;
 
-const usage = (message: string): Error => new CommandError("DIKAST_USAGE", message, EXIT_USAGE);
+const usage = (message: string): Error => usageError(message);
 
 export async function announce(
   folder: string,

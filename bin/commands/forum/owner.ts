@@ -9,12 +9,12 @@ import { contestAmong } from "../../support/listed-contest.ts";
 import {
   CommandError,
   counted,
-  EXIT_USAGE,
   print,
   printable,
   printJson,
   printNote,
   table,
+  usageError,
 } from "../../support/output.ts";
 
 const ANYONE = "anyone";
@@ -57,16 +57,12 @@ export async function loadForum(folder: string): Promise<ForumStore> {
 
 async function requireForum(folder: string): Promise<void> {
   if (await exists(path.join(folder, "forum.json"))) return;
-  throw new CommandError(
-    "DIKAST_USAGE",
-    `${folder} is not a forum's folder; \`dikast forum serve\` creates one`,
-    EXIT_USAGE,
-  );
+  throw usageError(`${folder} is not a forum's folder; \`dikast forum serve\` creates one`);
 }
 
 function organizerIn(text: string): string {
   if (text === ANYONE || parseNodeId(text) !== undefined) return text;
-  throw new CommandError("DIKAST_USAGE", `"${printable(text)}" is neither a node id nor "${ANYONE}"`, EXIT_USAGE);
+  throw usageError(`"${printable(text)}" is neither a node id nor "${ANYONE}"`);
 }
 
 async function allow(folder: string, given: string, note: string | undefined, { json }: Output): Promise<void> {

@@ -6,7 +6,7 @@ import { type Command, InvalidArgumentError } from "commander";
 import { SETTINGS } from "../../../src/node/config/index.ts";
 import { lockDirectory } from "../../../src/node/store/index.ts";
 import { changeRules, type ForumOptions, serveForum } from "../../../src/servers/forum/index.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson, printNote } from "../../support/output.ts";
+import { CommandError, print, printable, printJson, printNote, usageError } from "../../support/output.ts";
 import { loadForum } from "./owner.ts";
 import { preventSleep } from "../../../system/platform/index.ts";
 
@@ -88,7 +88,7 @@ function listenFailed(error: NodeJS.ErrnoException): never {
 async function tlsOf({ tlsCert, tlsKey }: ServeOptions): Promise<ForumOptions["tls"]> {
   if (tlsCert !== undefined)
     return { cert: await readFile(tlsCert, "utf8"), key: await readFile(tlsKey ?? tlsCert, "utf8") };
-  if (tlsKey !== undefined) throw new CommandError("DIKAST_USAGE", "--tls-key needs --tls-cert", EXIT_USAGE);
+  if (tlsKey !== undefined) throw usageError("--tls-key needs --tls-cert");
   return undefined;
 }
 

@@ -11,7 +11,7 @@ import {
   SETTINGS,
   type Settings,
 } from "../../../src/node/config/index.ts";
-import { CommandError, EXIT_USAGE, printNote } from "../../support/output.ts";
+import { printNote, usageError } from "../../support/output.ts";
 import { type ContestCommand, resuming } from "../hosting/plans.ts";
 import { contestToResume } from "../../support/contests.ts";
 import type { JoinOptions } from "./plan.ts";
@@ -23,10 +23,9 @@ const NAME_LENGTH_MAX = 60;
 export async function enroll(options: JoinOptions, given: Settings): Promise<ContestCommand> {
   const { from, secretFile } = options;
   if (from === undefined || secretFile === undefined)
-    throw new CommandError("DIKAST_USAGE", "--from and --secret-file must be used together", EXIT_USAGE);
+    throw usageError("--from and --secret-file must be used together");
   const addresses = SETTINGS.announce.read(from) ?? [];
-  if (addresses.length === 0)
-    throw new CommandError("DIKAST_USAGE", `--from needs addresses such as sage:9000, not "${from}"`, EXIT_USAGE);
+  if (addresses.length === 0) throw usageError(`--from needs addresses such as sage:9000, not "${from}"`);
   // In a container, the host name is the one that the engine lists.
   const settings = { ...given, name: given.name || hostname().slice(-NAME_LENGTH_MAX) };
   const reasons = {

@@ -14,7 +14,7 @@ import { exists, isFile, statOf } from "../../../system/files/index.ts";
 import { keepCopy } from "../../../system/files/replaced/index.ts";
 import { checked, withReading } from "../../support/api.ts";
 import { titleOf } from "../../support/contests.ts";
-import { CommandError, EXIT_USAGE, printable, printNote } from "../../support/output.ts";
+import { CommandError, printable, printNote, usageError } from "../../support/output.ts";
 import { checkFolder } from "../contest/folder-check.ts";
 import { stopContest } from "../contest/stored.ts";
 import type { SageOptions } from "./options.ts";
@@ -29,8 +29,7 @@ interface SageCommand {
 /** Stops the folder's contest, and returns the command that creates its successor. @throws CommandError */
 export async function asReplacement({ options, settings }: SageCommand): Promise<SageCommand> {
   const { contest: folder } = options;
-  if (folder === undefined || !(await exists(folder)))
-    throw new CommandError("DIKAST_USAGE", "--replace needs the contest's folder", EXIT_USAGE);
+  if (folder === undefined || !(await exists(folder))) throw usageError("--replace needs the contest's folder");
   const [old] = await contestsFrom(rootOf(settings.dataDirectory), folder, options.keys);
   if (old === undefined) return { options, settings };
   // A typo should not even take the old contest offline.

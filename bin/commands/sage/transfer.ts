@@ -4,7 +4,7 @@ import { commandLine } from "../../../system/platform/index.ts";
 import { ask } from "../../support/api.ts";
 import { nodeOrSageNamed } from "../../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson } from "../../support/output.ts";
+import { print, printable, printJson, usageError } from "../../support/output.ts";
 
 interface TransferOptions extends SharedOptions {
   readonly back?: true;
@@ -40,7 +40,7 @@ Examples:
     .action(async (name: string | undefined, options: TransferOptions) => {
       const takesBack = options.back === true || options.reclaim === true;
       if ((name === undefined) !== takesBack)
-        throw new CommandError("DIKAST_USAGE", "name the node that takes over, or use --back or --reclaim", EXIT_USAGE);
+        throw usageError("name the node that takes over, or use --back or --reclaim");
       const to = name === undefined ? null : await nodeOrSageNamed(options, name);
       const reply = await ask(options, {
         type: "transfer-authority",

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Command } from "commander";
 import type { Inputs, Problem } from "../../../sim/laboratory/index.ts";
-import { CommandError, counted, EXIT_USAGE, print, printable, printJson } from "../../support/output.ts";
+import { CommandError, counted, EXIT_USAGE, print, printable, printJson, usageError } from "../../support/output.ts";
 
 interface Options {
   readonly json?: true;
@@ -22,11 +22,7 @@ export function registerScenario(sim: Command): void {
       const { newScenario, studyNames, studyText } = await import("../../../sim/laboratory/index.ts");
       const { from } = options;
       if (from !== undefined && !studyNames().includes(from))
-        throw new CommandError(
-          "DIKAST_USAGE",
-          `unknown study "${from}"; expected one of ${studyNames().join(", ")}`,
-          EXIT_USAGE,
-        );
+        throw usageError(`unknown study "${from}"; expected one of ${studyNames().join(", ")}`);
       mkdirSync(path.dirname(file), { recursive: true });
       writeFileSync(file, from === undefined ? newScenario() : studyText(from));
       if (options.json === true) printJson({ type: "scenario-created", file });

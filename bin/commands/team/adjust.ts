@@ -6,7 +6,7 @@ import { orderOf } from "../../../protocol/model/order-request.ts";
 import { deliver } from "../../support/admin-commands.ts";
 import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
-import { CommandError, EXIT_USAGE, printable } from "../../support/output.ts";
+import { printable, usageError } from "../../support/output.ts";
 
 interface AdjustOptions extends SharedOptions {
   readonly points?: number;
@@ -41,7 +41,7 @@ Examples:
     .action(async (named: string, options: AdjustOptions) => {
       const { points, penalty, reason } = options;
       if ((points ?? penalty) === undefined || reason.trim() === "")
-        throw new CommandError("DIKAST_USAGE", "give --points or --penalty, and a reason", EXIT_USAGE);
+        throw usageError("give --points or --penalty, and a reason");
       const amounts = { pointsMicros: Math.round((points ?? 0) * 1e6) || 0, penaltyMinutes: penalty || 0 };
       await withApi(options, async (api) => {
         const { team: node, displayName } = await api.call("jury-team", { team: named });

@@ -4,7 +4,7 @@ import { deviceLabel, type Visit } from "../../../src/api/views/index.ts";
 import { withApi } from "../../support/api.ts";
 import { oneNamed } from "../../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
-import { CommandError, EXIT_USAGE, print, printable, printJson, styled, table } from "../../support/output.ts";
+import { print, printable, printJson, styled, table, usageError } from "../../support/output.ts";
 import { formatTime } from "../../../system/platform/index.ts";
 
 const REASONS = {
@@ -56,11 +56,7 @@ async function move(
 ): Promise<void> {
   const { to, release } = options;
   if ((to ?? release) === undefined)
-    throw new CommandError(
-      "DIKAST_USAGE",
-      "give --to with a device that dikast team devices lists, or --release",
-      EXIT_USAGE,
-    );
+    throw usageError("give --to with a device that dikast team devices lists, or --release");
   await withApi(options, async (api) => {
     const { id: team, name } = oneNamed((await api.call("roster", {})).teams, named, "team");
     const { refusals = [] } = (await api.call("devices", {})).teams.find((each) => each.team === team) ?? {};

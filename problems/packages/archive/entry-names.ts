@@ -19,7 +19,7 @@ export function entryNameOf(entry: Entry): EntryName {
   const name = asUtf8 ?? getFileNameLowLevel(entry.generalPurposeBitFlag, raw, [], true);
   for (const field of entry.extraFields) {
     if (field.id !== UNICODE_PATH_FIELD) continue;
-    if (decodeUtf8(field.data.subarray(5)) !== name) return { fault: "has two different names" };
+    if (utf8In(field.data.subarray(5), { keepsBom: true }) !== name) return { fault: "has two different names" };
   }
   return { name };
 }

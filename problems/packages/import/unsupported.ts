@@ -1,6 +1,7 @@
 /** Explains files that were meant as a package but cannot be read as one. */
 import { basename } from "node:path";
 import { headOf } from "./formats.ts";
+import { usualForm } from "../misnamed.ts";
 
 /** The magic bytes of other archives, and their offset. */
 const ARCHIVES: readonly (readonly [name: string, at: number, mark: string])[] = [
@@ -19,13 +20,6 @@ export function whyMisnamed(name: string): string | undefined {
   const meant = SETTINGS.find((each) => usualForm(each) === usualForm(name));
   if (meant === undefined || meant === name) return undefined;
   return `must be named ${meant}, in lower case and without another extension`;
-}
-
-function usualForm(name: string): string {
-  return name
-    .toLowerCase()
-    .replace(/\.txt$/, "")
-    .replace(/\.yml$/, ".yaml");
 }
 
 /** Returns undefined if the file does not look like a package. */

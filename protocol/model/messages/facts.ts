@@ -55,7 +55,6 @@ export const stamp = struct({
   inTouchAt: optional(instant),
   items: list(stampItem, STAMP_ITEMS_MAX),
 });
-export type Stamp = ShapeOf<typeof stamp>;
 
 /** The part of a verdict that can decide a rank. */
 export const figures = struct({

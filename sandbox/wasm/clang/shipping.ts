@@ -10,17 +10,7 @@ import { fileAt } from "./trees.ts";
 import { PRICES_FILE } from "./fixed-prices.ts";
 import { openInstallation } from "./installation.ts";
 import { countedVersion, Llvm } from "./llvm.ts";
-import {
-  CALLS_FILE,
-  type Contents,
-  hashOf,
-  prebuiltCalls,
-  prebuiltRuntime,
-  prebuiltSites,
-  RUNTIME_FILE,
-  SITES_FILE,
-  stampOf,
-} from "./prebuilt.ts";
+import { CALLS_FILE, type Contents, hashOf, prebuiltRuntime, RUNTIME_FILE, SITES_FILE, stampOf } from "./prebuilt.ts";
 import type { OpenCall } from "./resumable.ts";
 import { openingOf, SNAPSHOT_FILE, storedSnapshot } from "./snapshot.ts";
 import { HEADER_FILE, RUNTIME_OBJECTS, sysroot } from "./sysroot.ts";
@@ -78,14 +68,6 @@ export function buildRuntime(cacheDirectory: string): {
   const objects = RUNTIME_OBJECTS.map((name) => [name, fileAt(directory, name) ?? new Uint8Array(0)] as const);
   const calls = llvm.callsAt(openingOf({ usr, kit: directory }));
   return { profile: runtimeVersion(installation), objects: new Map(objects), calls };
-}
-
-/** Whether the repository's prebuilt files match this version. If not, the first compile builds them. */
-export function hasPrebuiltRuntime(cacheDirectory: string): boolean {
-  const installation = openInstallation(new DiskCache(cacheDirectory));
-  const version = countedVersion(installation.llvmHash);
-  const hasSites = prebuiltSites(version) !== undefined && prebuiltCalls(version) !== undefined;
-  return hasSites && prebuiltRuntime(runtimeVersion(installation)).size === RUNTIME_OBJECTS.length;
 }
 
 export function writeFixedPrices(prices: readonly FixedPrice[]): void {

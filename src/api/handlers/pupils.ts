@@ -76,9 +76,9 @@ function silentTeams(node: ServiceNode): ReadonlyMap<NodeId, LastContact> {
     const givenUpAt = closedAt(node, team);
     return givenUpAt === undefined || submissionsBy(ledger, team).some(({ at }) => at > givenUpAt);
   };
-  const members = unheardMembers(state, live).map((member) => {
+  const members = unheardMembers(state, live).map((member): readonly [NodeId, LastContact] => {
     const heardAt = lastHeardAt(state, member);
-    return [teamOf(ledger.maps, member), heardAt === null ? {} : { heardAt }] as const;
+    return [teamOf(ledger.maps, member), heardAt === null ? {} : { heardAt }];
   });
   return new Map([...members.filter(([team]) => isAwaited(team)), ...silentGuests(node)]);
 }

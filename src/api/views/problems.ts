@@ -26,11 +26,8 @@ export interface ProblemView {
   readonly fault: string | null;
 }
 
-/** A problem as a contestant reads it, ready to display. */
-export interface ProblemPage {
+export interface ProblemFacts {
   readonly id: string;
-  /** The problem's folder below `/files/`, if that is not its id. */
-  readonly folder?: string;
   readonly label: string;
   readonly name: string;
   readonly scoring: boolean;
@@ -46,6 +43,12 @@ export interface ProblemPage {
   readonly answers?: readonly string[];
   /** Optimization problems: which values are better. */
   readonly optimization?: "max" | "min";
+}
+
+/** A problem as a contestant reads it, ready to display. */
+export interface ProblemPage extends ProblemFacts {
+  /** The problem's folder below `/files/`, if that is not its id. */
+  readonly folder?: string;
   /** The languages allowed for this problem. In an output-only problem, programs can be run but not submitted. */
   readonly languages: readonly Language[];
   /** One statement for each human language of the package (`en`, `sv`, …). */

@@ -17,7 +17,6 @@ export const PEERS_PROTOCOL = "/dikast/peers/1";
 
 const addressList = codec.list(codec.text(ADDRESS_CHARACTERS_MAX), ADDRESSES_PER_PEER_MAX);
 const peerList = codec.list(codec.struct({ id: codec.nodeId, addresses: addressList }), PEER_LIST_MAX);
-export type PeerList = codec.ShapeOf<typeof peerList>;
 
 const question = codec.struct({
   own: addressList,

@@ -1,7 +1,7 @@
 /** A running node, assembled from its network, store, machines, sandbox and problems. */
-import type { JudgeProfile, Sandbox } from "../../../sandbox/index.ts";
+import type { JudgeProfile } from "../../../sandbox/index.ts";
 import type { SageConfig } from "../../../sage/index.ts";
-import { mayJudgeSoon, type ParticipantState } from "../../../sessions/index.ts";
+import type { ParticipantState } from "../../../sessions/index.ts";
 import {
   type ContestId,
   instant,
@@ -44,8 +44,8 @@ import type { Tracing } from "../tracing/index.ts";
 import { DamageReport } from "./damage.ts";
 import { storedProfile } from "./judge-record.ts";
 import { ForumPoster } from "./forum-poster.ts";
-import { BatteryWatch } from "./battery-watch.ts";
-import { LanguageLoader } from "./language-loader.ts";
+import type { BatteryWatch } from "./battery-watch.ts";
+import type { LanguageLoader } from "./language-loader.ts";
 import { CopyWatch } from "./copy-watch.ts";
 import { withTitles } from "../../../protocol/model/hidden-titles.ts";
 import { connectivityOf, currentSages, reachabilityOf, rememberSages } from "./contacts.ts";
@@ -87,7 +87,6 @@ export class RunningNode {
   readonly #results: StoredResults;
   readonly #driver: Driver;
   readonly #network: Libp2pNetwork;
-  readonly #sandbox: () => Promise<Sandbox>;
   readonly #problems: ContestProblems;
   readonly #packs: ContestPacks;
   readonly #access: ProblemAccess;
@@ -127,7 +126,6 @@ export class RunningNode {
       logger: options.logger,
     });
     const { sandbox } = this.#packs;
-    this.#sandbox = sandbox;
     const { dataDirectory } = options.settings;
     this.damage = new DamageReport(dataDirectory, machine, () => this.emit({ type: "damage-changed" }));
     this.practice = practiceOn({ id: this.id, dataDirectory, machine, library, sandbox });
@@ -185,29 +183,9 @@ export class RunningNode {
         this.emit({ type: "disk-changed", level, text } as NodeNotice);
       },
     });
-    // A shared evaluator loads its languages itself.
-    const preloads = slots > 0 && profile.sandbox === "wasm" && this.settings.evaluator === "";
-    this.languages = new LanguageLoader({
-      sandbox,
-      languages: () =>
-        preloads && this.settings.warmUp !== "off"
-          ? (this.manifest()?.languages ?? []).filter((each) => this.#packs.isHere(each) && this.#packs.canJudge(each))
-          : [],
-      readyIn: () => {
-        if (mayJudgeSoon(this.state) || this.settings.warmUp === "on") return "memory";
-        return machine.status().phase === "waiting" ? "disk" : "nowhere";
-      },
-      onFailed: (error) => this.#logger.warn({ err: error }, "the languages could not be loaded ahead of time"),
-    });
-    this.battery = new BatteryWatch({
-      node: this,
-      lowPercent: this.settings.lowBattery,
-      onChange: (isLow, text) => {
-        this.#logger.info({ isLow }, text);
-        this.emit({ type: "battery-changed", isLow, text } as NodeNotice);
-      },
-    });
-    this.#preparation = new Preparation(this, sandbox, options.logger);
+    this.#preparation = new Preparation(this, this.#packs, slots, options.logger);
+    this.languages = this.#preparation.languages;
+    this.battery = this.#preparation.battery;
     const parts = { machine, network, signer, slots, sageConfig, problems: this.#problems, files: this.archived.files };
     const emit = (notice: NodeNotice): void => this.emit(notice);
     const services = organizerServices(options, { ...parts, driver: this.#driver, disk: this.#disk, emit });
@@ -517,7 +495,7 @@ export class RunningNode {
     this.library.close();
     await this.#driver.stop();
     await this.#network.stop();
-    await (await this.#sandbox()).close();
+    await (await this.#packs.sandbox()).close();
   }
 
   #onMessage(from: NodeId, message: SignedMessage): void {

@@ -1,24 +1,28 @@
 /** Keeps a node ready to judge while work is expected: its warm-up, its loaded languages and its battery. */
-import type { Sandbox } from "../../../sandbox/index.ts";
+import type { JudgeProfile, Sandbox } from "../../../sandbox/index.ts";
 import type { Logger } from "./logging.ts";
 import { type NodeMachine } from "../../../sessions/core/index.ts";
 import type { Settings } from "../config/index.ts";
 import { type WarmingNode, warmUp } from "./warm-up.ts";
-import type { BatteryDuty, BatteryWatch } from "./battery-watch.ts";
-import type { LanguageLoader } from "./language-loader.ts";
+import { type BatteryDuty, BatteryWatch } from "./battery-watch.ts";
+import { LanguageLoader } from "./language-loader.ts";
 import { servesOthers, WorkForecast } from "./work-forecast.ts";
-import type { ParticipantState } from "../../../sessions/index.ts";
+import { mayJudgeSoon, type ParticipantState } from "../../../sessions/index.ts";
+import type { ContestPacks } from "./contest-packs.ts";
+import type { NodeNotice } from "./options.ts";
 
 const FORECAST_INTERVAL_MS = 5_000;
 
 interface PreparedNode extends WarmingNode, Pick<NodeMachine, "status"> {
   readonly settings: Settings;
-  readonly languages: LanguageLoader;
-  readonly battery: BatteryWatch;
+  readonly profile: JudgeProfile;
   readonly state: ParticipantState;
+  emit(notice: NodeNotice): void;
 }
 
 export class Preparation {
+  readonly languages: LanguageLoader;
+  readonly battery: BatteryWatch;
   readonly #node: PreparedNode;
   readonly #sandbox: () => Promise<Sandbox>;
   readonly #logger: Logger;
@@ -26,10 +30,32 @@ export class Preparation {
   #timer: NodeJS.Timeout | undefined;
   #warmUp: AbortController | undefined;
 
-  constructor(node: PreparedNode, sandbox: () => Promise<Sandbox>, logger: Logger) {
+  constructor(node: PreparedNode, packs: ContestPacks, slots: number, logger: Logger) {
     this.#node = node;
-    this.#sandbox = sandbox;
+    this.#sandbox = packs.sandbox;
     this.#logger = logger;
+    // A shared evaluator loads its languages itself.
+    const preloads = slots > 0 && node.profile.sandbox === "wasm" && node.settings.evaluator === "";
+    this.languages = new LanguageLoader({
+      sandbox: packs.sandbox,
+      languages: () =>
+        preloads && node.settings.warmUp !== "off"
+          ? (node.manifest()?.languages ?? []).filter((each) => packs.isHere(each) && packs.canJudge(each))
+          : [],
+      readyIn: () => {
+        if (mayJudgeSoon(node.state) || node.settings.warmUp === "on") return "memory";
+        return node.status().phase === "waiting" ? "disk" : "nowhere";
+      },
+      onFailed: (error) => logger.warn({ err: error }, "the languages could not be loaded ahead of time"),
+    });
+    this.battery = new BatteryWatch({
+      node,
+      lowPercent: node.settings.lowBattery,
+      onChange: (isLow, text) => {
+        logger.info({ isLow }, text);
+        node.emit({ type: "battery-changed", isLow, text } as NodeNotice);
+      },
+    });
   }
 
   start(): void {
@@ -42,13 +68,13 @@ export class Preparation {
     // With `warm-up: on`, the machine is a dedicated judge.
     const isExpected = this.#forecast.isWorkExpected(status) || this.#node.settings.warmUp === "on";
     const onFailed = (error: unknown): void => this.#logger.warn({ err: error }, "the node could not adapt its work");
-    this.#node.languages.expectWork(isExpected).catch(onFailed);
+    this.languages.expectWork(isExpected).catch(onFailed);
     const isContestant = status.role === "participant" && !servesOthers(status) && !this.isWarmingUp;
     const isHost = servesOthers(status) || this.#node.state.guests.pages.length > 0;
     let duty: BatteryDuty = "none";
     if (isExpected && isContestant) duty = "contestant";
     else if (isHost && (isExpected || status.phase === "running")) duty = "host";
-    const { battery } = this.#node;
+    const { battery } = this;
     // Whatever may keep the machine awake has to notice a critical charge.
     const mayKeepAwake = isExpected || (isHost && !status.final);
     if (mayKeepAwake || battery.warning !== undefined) battery.check(Date.now(), duty).catch(onFailed);
@@ -73,6 +99,6 @@ export class Preparation {
   stop(): void {
     this.#warmUp?.abort();
     clearInterval(this.#timer);
-    this.#node.languages.stop();
+    this.languages.stop();
   }
 }

@@ -1,6 +1,6 @@
 /** What a contestant reads of an open problem: statements, limits, samples, attachments. */
-import type { Problem, ProblemLimits } from "../../../protocol/model/index.ts";
-import type { FunctionView, ProblemView } from "../../api/views/index.ts";
+import type { Problem } from "../../../protocol/model/index.ts";
+import type { ProblemView, ProblemFacts } from "../../api/views/index.ts";
 import { shownFilesOfBundle } from "../../../problems/packages/shown/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 import { StatementError } from "../statement-error.ts";
@@ -11,22 +11,7 @@ const READ_MS_MAX = 5_000;
 
 export { type ProblemView, StatementError };
 
-export interface ProblemText {
-  readonly id: string;
-  readonly label: string;
-  readonly name: string;
-  readonly scoring: boolean;
-  readonly interactive: boolean;
-  /** 1, except for multi-pass problems. */
-  readonly passes: number;
-  readonly limits: ProblemLimits;
-  readonly timeFactors?: Problem["timeFactors"];
-  readonly fileIo?: Problem["fileIo"];
-  readonly function?: FunctionView;
-  /** Output-only problems: the names of the tests. Their inputs are among the attachments. */
-  readonly answers?: readonly string[];
-  /** Optimization problems: which values are better. */
-  readonly optimization?: "max" | "min";
+export interface ProblemText extends ProblemFacts {
   /** By path inside the package: `statement/problem.en.md`, `data/sample/1.in`, `attachments/kit.zip`. */
   readonly files: readonly { readonly path: string; readonly bytes: Uint8Array }[];
 }

@@ -51,7 +51,7 @@ export class ForumStore {
     for (const name of names.filter((each) => each.endsWith(".json"))) {
       const file = path.join(folder, "entries", name);
       const text = await readFile(file, "utf8");
-      const opened = store.#open(jsonIn(text));
+      const opened = store.#open(jsonIn(text) ?? null);
       if (typeof opened === "string") onDamaged(file, opened);
       else store.#entries.set(summaryOf(opened).id, { ...opened, bytes: Buffer.byteLength(text) });
     }

@@ -1,7 +1,6 @@
 /** Starts and stops the guests' server, as the command line or the stored switch on the organizer's page says. */
 import { createSecureContext } from "node:tls";
 import { ApiError, malformed } from "../../api/client/index.ts";
-import type { TypesOf } from "../../api/operations/operation.ts";
 import { implement, type Routes } from "../../api/operations/router.ts";
 import { GUEST_SERVING_OPERATIONS, type GuestsReply } from "../../api/operations/serving.ts";
 import type { GuestService } from "../../api/service/index.ts";
@@ -31,8 +30,6 @@ export interface GuestsOptions
   /** True if the contest cannot take guests. */
   readonly isReadOnly?: boolean;
 }
-
-export type GuestServingOperations = TypesOf<typeof GUEST_SERVING_OPERATIONS>;
 
 /** Adds the switch to the node's page. Any machine can be a second host, so its owner need not be an organizer. */
 export class Guests extends OrganizerBackend {

@@ -1,6 +1,5 @@
 export { Guests, type GuestsOptions } from "./guests.ts";
 export { type GuestServer, type GuestServerOptions, serveGuests } from "./server.ts";
-export type { GuestServingOperations } from "./guests.ts";
 export type { ListedContest } from "./contests.ts";
 export { loadGuests, type SavedGuests, saveGuests } from "./saved.ts";
 export { GuestServers, type StoredContests } from "./servers.ts";

@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { idealKeys } from "../../../sim/index.ts";
-import { splitVote, wilson, wrongMajority, Z_999 } from "../../../sim/statistics/intervals.ts";
+import { splitVote, wrongMajority } from "../../../sim/statistics/intervals.ts";
 import { drawClusters } from "../../../protocol/ledger/clusters/cluster-map.ts";
 import { hashOf, type ListedMember } from "../../../protocol/model/index.ts";
+import { wilson, Z_999 } from "./wilson.ts";
 
 const NODES = 100;
 const BAD = 30;

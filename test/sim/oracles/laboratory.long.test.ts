@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { NO_EXTENSION, perform, pointOf, readStudy } from "../../../sim/laboratory/index.ts";
 import { estimate } from "../../../sim/laboratory/statistics/index.ts";
-import { wilson, Z_999 } from "../../../sim/statistics/intervals.ts";
+import { wilson, Z_999 } from "./wilson.ts";
 
 type Values = Readonly<Record<string, number>>;
 

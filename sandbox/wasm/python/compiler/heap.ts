@@ -1,6 +1,6 @@
 /** Reads CPython's objects from the host. A damaged object can make the results wrong, but not unbounded. */
 import type { GuestMemory } from "../../interpreter/guest-memory.ts";
-import { BYTES, CLASS, CODE, DICT, IMMORTAL, INT, KEYS, OBJECT, STRING, TUPLE, TYPE } from "./layout.ts";
+import { BYTES, CODE, DICT, IMMORTAL, INT, KEYS, OBJECT, STRING, TUPLE, TYPE } from "./layout.ts";
 import { DIGIT_BITS, INT_BITS } from "./objects.ts";
 import { OPCODES } from "./opcodes.ts";
 
@@ -94,10 +94,6 @@ export class Heap {
   text(string: number): string {
     const isAscii = (this.word(string, STRING.state) & STRING.compactAscii) === STRING.compactAscii;
     return isAscii ? this.cText(string + STRING.asciiData) : "";
-  }
-
-  nameOfType(type: number): string {
-    return this.cText(this.word(type, CLASS.name));
   }
 
   /** The addresses of a namespace's values, by those of their names. It is undefined if some name is not interned. */

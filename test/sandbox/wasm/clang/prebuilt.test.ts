@@ -4,13 +4,20 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { hashOfFile } from "../../../../sandbox/wasm/host/node/compiler-files.ts";
-import { prebuiltRuntime } from "../../../../sandbox/wasm/clang/prebuilt.ts";
-import { hasPrebuiltRuntime, packRuntime } from "../../../../sandbox/wasm/clang/shipping.ts";
+import { prebuiltRuntime, prebuiltSites, prebuiltCalls } from "../../../../sandbox/wasm/clang/prebuilt.ts";
+import { packRuntime } from "../../../../sandbox/wasm/clang/shipping.ts";
 import { DiskCache } from "../../../../sandbox/wasm/interpreter/disk-cache.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
+import { openInstallation } from "../../../../sandbox/wasm/clang/installation.ts";
+import { countedVersion } from "../../../../sandbox/wasm/clang/llvm.ts";
+import { runtimeVersion } from "../../../../sandbox/wasm/clang/toolchain.ts";
+import { RUNTIME_OBJECTS } from "../../../../sandbox/wasm/clang/sysroot.ts";
 
 test("clang: shipped objects of the runtime: are those of this version (else run scripts/prebuild-runtime.ts)", async (t) => {
-  assert.equal(hasPrebuiltRuntime(await temporaryDirectory(t)), true);
+  const installation = openInstallation(new DiskCache(await temporaryDirectory(t)));
+  const version = countedVersion(installation.llvmHash);
+  assert.ok(prebuiltSites(version) && prebuiltCalls(version));
+  assert.equal(prebuiltRuntime(runtimeVersion(installation)).size, RUNTIME_OBJECTS.length);
 });
 
 test("clang: shipped objects, another profile: none are used", () => {
