@@ -193,8 +193,9 @@ function parseRequests(bytes: Buffer): readonly Request[] | undefined {
       ([file, at, length]): Request => [file, at, length],
     );
     const isValid = requests.every(([file, at, length]) => typeof file === "string" && isCount(at) && isCount(length));
+    if (!isValid) return undefined;
     const total = requests.reduce((sum, [, , length]) => sum + length, 0);
-    return isValid && requests.length <= BATCH_FILES && total <= REPLY_BYTES_MAX ? requests : undefined;
+    return requests.length <= BATCH_FILES && total <= REPLY_BYTES_MAX ? requests : undefined;
   } catch (error) {
     expectError(error, "SyntaxError", "TypeError");
     return undefined;

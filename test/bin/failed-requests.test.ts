@@ -92,11 +92,15 @@ async function serve(t, { node, dataDirectory }, around) {
   const host = { options: { root }, opener: { withNode } };
   const control = createServer((socket) =>
     receiveLines(socket, 1024, ({ type, ...request }) => {
-      const reply = (value) => socket.end(`${JSON.stringify(value)}\n`);
-      around(type, () => callClassOperation(host, type, request)).then(
-        (result) => reply({ type: "done", result }),
-        (error) => reply({ type: "failed", ...errorBody(error) }),
-      );
+      void around(type, () => callClassOperation(host, type, request))
+        .then(
+          (result) => ({ type: "done", result }),
+          (error) => ({ type: "failed", ...errorBody(error) }),
+        )
+        .then((reply) =>
+          socket.end(`${JSON.stringify(reply)}
+`),
+        );
     }),
   );
   await mkdir(processFolder(root), { recursive: true });
@@ -127,7 +131,8 @@ async function failEachRequest(t, laptop, commands, words = {}) {
       faults.push(`${command} does not work without failures: ${text}`);
     for (const [index, name] of requests.entries()) {
       const failed = await run(args, index);
-      if (failed.text !== text && !failed.text.includes(REASON)) faults.push(`${command} hides the failure of ${name}`);
+      if (failed.text !== text && !failed.text.includes(REASON))
+        faults.push(`${command} hides the failure of ${String(name)}`);
     }
   }
   assert.deepEqual(faults, []);

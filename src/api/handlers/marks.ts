@@ -10,7 +10,6 @@ import { lastOutageEnd, OUTAGE_PREFIX } from "./outages.ts";
 import { VISITS_PREFIX } from "./presence.ts";
 import { DRAFT_PREFIX } from "./draft-scores.ts";
 import { CLOSED_PREFIX } from "./open-items/closed.ts";
-import { say } from "../views/index.ts";
 
 const PREFIX = "mark/";
 const LATE_KEY = "late-work";

@@ -14,7 +14,7 @@ test("pupils: all go silent: only those who can still gain are unheard, each wit
   ada.deliver();
   exam.wait(5);
   // A visit is stored at most once a second by the machine's clock. A slow start puts that clock seconds ahead of the
-  // world's, and it then stands still until the world has caught up.
+  // world's, and it is then paused until the world has caught up.
   t.mock.timers.setTime(Date.now() + 2_000);
   await ben.report({ hasEdits: true });
   await cleo.report({ hasEdits: false });
