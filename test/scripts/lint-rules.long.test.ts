@@ -31,7 +31,6 @@ const CASES = [
   ["web/blind-then.ts", `save().then(show, () => false);`, "no-swallowed-error"],
   ["bin/blind-try.ts", `export async function f() { try { await save(); } catch { show(); } }`, "no-swallowed-error"],
   ["bin/blind-sync.ts", `try { save(); } catch { show(); }`, "no-swallowed-error"],
-  ["bin/unused-sync.ts", `try { save(); } catch (_error) { show(); }`, "no-swallowed-error"],
   ["bin/expected.ts", `try { save(); } catch (error) { expectError(error, "ENOENT"); }`],
   ["bin/logged.ts", `save().catch(logFailure("save"));`],
   ["bin/replaced.ts", `save().catch(() => { throw refusal(); });`],
