@@ -5,7 +5,7 @@
 import { type Caveat, caveatsOf } from "../protocol/ledger/administration/caveats.ts";
 import { displayNameOf, teamOf } from "../protocol/ledger/clusters/history.ts";
 import { blockersAt, logOf, type ResultsReview, reviewOf } from "../sessions/index.ts";
-import { nameOf } from "../src/api/handlers/jury.ts";
+import { nameOf } from "../src/api/handlers/machines.ts";
 import type { ServiceNode } from "../src/api/handlers/node-info.ts";
 import { openItemsAt, situationAt } from "../src/api/handlers/open-items/list.ts";
 import { pupilsAt } from "../src/api/handlers/pupils.ts";

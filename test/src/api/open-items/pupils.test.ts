@@ -75,3 +75,9 @@ test("pupils: a pupil's node goes silent: the list says when it was last heard",
   assert.ok(crashedAt - 10_000 < heardAt && heardAt < crashedAt + 1_000, `${crashedAt - heardAt} ms before the crash`);
   assert.match((await exam.list())[0].advice, /was last heard at [^,]*\.$/m);
 });
+
+test("released lists: the review calls a machine by its own name", async (t) => {
+  const exam = await openExam(t, { pupils: 0 });
+  t.mock.method(exam.node.organizing, "nameOf", () => "Room 2");
+  assert.equal((await exam.call("results-review", {})).machines[0].name, "Room 2");
+});
