@@ -67,6 +67,7 @@ export class Container {
     | undefined;
   #lost: SandboxError | undefined;
   #errorOutput = "";
+  #usedNanos = 0;
   #removed: Promise<void> | undefined;
 
   private constructor(container: Docker.Container, stream: Duplex, timeoutMs: number) {
@@ -167,12 +168,15 @@ export class Container {
   }
 
   /** Sends one job at a time. @throws SandboxError if the container is gone or its engine has stalled. */
-  async ask(parts: readonly Part[]): Promise<readonly Buffer[]> {
+  async ask(parts: readonly Part[], onWorking?: () => void): Promise<readonly Buffer[]> {
     if (this.#lost !== undefined) throw this.#lost;
     const { promise, resolve, reject } = Promise.withResolvers<readonly Buffer[]>();
     this.#waiting = { resolve, reject };
     this.#stream.write(encodeMessage(parts));
-    const looking = setInterval(() => void this.#look(), this.#timeoutMs);
+    const looking = setInterval(() => {
+      void this.#look();
+      if (onWorking !== undefined) this.#reportWork(onWorking).catch(logRoutine("read a container's processor time"));
+    }, this.#timeoutMs);
     try {
       return await promise;
     } finally {
@@ -189,6 +193,17 @@ export class Container {
     } catch (error) {
       this.#fail(error instanceof Error ? error.message : String(error));
     }
+  }
+
+  /** A frozen container still exists, so only its processor time shows that it works. */
+  async #reportWork(onWorking: () => void): Promise<void> {
+    const stats = await answered(
+      (cancellation) => this.#container.stats({ stream: false, ...cancellation }),
+      this.#timeoutMs,
+    );
+    const usedNanos = stats.cpu_stats.cpu_usage.total_usage;
+    if (usedNanos > this.#usedNanos && this.#waiting !== undefined) onWorking();
+    this.#usedNanos = usedNanos;
   }
 
   /** Changes the container's memory limit. */

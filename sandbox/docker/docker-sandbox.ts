@@ -1,18 +1,17 @@
 /** A `Sandbox` of native programs in containers. */
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { join } from "node:path";
 import { handledElsewhere } from "../../system/errors/index.ts";
 import { profileHash } from "../../protocol/model/judge-profile.ts";
 import type { Language } from "../../protocol/model/language.ts";
 import type { JudgeResult } from "../../protocol/model/verdict.ts";
 import type { CompileLimits, CompileOutcome } from "../engine.ts";
-import type { Problem } from "../../protocol/model/problem.ts";
+import { type Problem, testsOf } from "../../protocol/model/problem.ts";
 import { judge, type JudgeEngine, JudgeError, prepare, runFreely } from "../judging/index.ts";
 import {
   type JudgeOptions,
   type JudgeProfile,
+  type JudgeProgress,
   type JudgeTask,
   type RunResult,
   type RunTask,
@@ -30,6 +29,11 @@ const DEFAULT_MEMORY_MIB = 2048;
 const CACHE_ENTRIES_MAX = 64;
 /** The runner of 0.4.0. With its image the judge profile stays the same, so a running contest survives an upgrade. */
 const OLD_RUNNER_HASH = "6a3ad1f2c52bac6268bf7fff5f5337a9351aa75776e0efb81873b21271f45384";
+/**
+ * The runner of 0.8.0. The image's id already covers the runner in it, so this stays when `runner.c` changes, and an
+ * existing image keeps its profile.
+ */
+const RUNNER_HASH = "1f99e5f4d440647f96ac5a8f5cde8f5988f54a52f378ae9054efb969e15f7b92";
 
 export interface DockerSandboxOptions {
   /** Default `DIKAST_DOCKER_IMAGE`, else `dikast-sandbox:1`, which `docker build` makes of this folder. */
@@ -62,10 +66,9 @@ export async function createDockerSandbox(options: DockerSandboxOptions = {}): P
 }
 
 function profileOf(image: Image): JudgeProfile {
-  const runner = readFileSync(join(import.meta.dirname, "runner.c"));
   const parts: Record<string, string> = {
     "docker.image": image.id,
-    "docker.runner": image.hasOldRunner ? OLD_RUNNER_HASH : createHash("sha256").update(runner).digest("hex"),
+    "docker.runner": image.hasOldRunner ? OLD_RUNNER_HASH : RUNNER_HASH,
     "docker.commands": createHash("sha256").update(commandsOf(image.languages)).digest("hex"),
   };
   const { languages } = image;
@@ -102,7 +105,16 @@ class DockerSandbox implements Sandbox {
   }
 
   async judge(task: JudgeTask, options: JudgeOptions = {}): Promise<JudgeResult> {
-    return await this.#withSession(options, async (session) => judge(task, this.#engine(session), options));
+    let last: JudgeProgress = { done: 0, total: testsOf(task.problem.root).length };
+    const onProgress = (progress: JudgeProgress): void => {
+      last = progress;
+      options.onProgress?.(progress);
+    };
+    return await this.#withSession(options, async (session) => {
+      // The node would take a long test for a hung one, and start it over.
+      session.onWorking = () => onProgress(last);
+      return await judge(task, this.#engine(session), { ...options, onProgress });
+    });
   }
 
   async run(task: RunTask, options: JudgeOptions = {}): Promise<RunResult> {

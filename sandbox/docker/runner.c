@@ -43,8 +43,9 @@
 #define TICK_MS 4
 #define ARGS_MAX 512
 #define COUNT_MAX 65536
-/* After so many times its wall-clock time a program that always waited for a processor is given up. */
+/* A program is given up if it gets less processor time than PROGRESS_US in so many times its wall-clock limit. */
 #define STARVED_TIMES 10
+#define PROGRESS_US 10000
 /* How often the runner checks whether the programs are asleep. */
 #define LOOK_MS 20
 /* After a longer gap the runner itself was held up, and does not know what the programs did meanwhile. */
@@ -534,7 +535,7 @@ static int carry_out(Run *runs, int count, const char *directory) {
     runs[i].err_fd = err[0];
     fcntl(err[0], F_SETFL, O_NONBLOCK);
   }
-  long long asleep_ms = 0, looked = begin;
+  long long asleep_ms = 0, looked = begin, progressed = begin, used_by_then = 0;
   for (int open = count; open > 0;) {
     /* The judge: it says nothing now, but may be gone. */
     struct pollfd fds[5] = {{.fd = 0, .events = 0}};
@@ -584,6 +585,7 @@ static int carry_out(Run *runs, int count, const char *directory) {
     /* The time that would have passed if the programs had never waited for a processor or the disk. */
     long long own_ms = all_used / 1000 + asleep_ms;
     if (own_ms > passed) own_ms = passed;
+    if (all_used - used_by_then >= PROGRESS_US) progressed = now, used_by_then = all_used;
     int over = 0;
     for (int i = 0; i < count; i++) {
       Run *r = &runs[i];
@@ -594,7 +596,7 @@ static int carry_out(Run *runs, int count, const char *directory) {
       if (written(r) > r->out_max) settle(r, "output", 0);
       if (used > r->cpu_max * (r->was_busy ? DOUBT_TIMES : 1)) settle(r, "cpu", 0);
       if (own_ms > r->wall_max) settle(r, "wall", 0);
-      if (passed > STARVED_TIMES * r->wall_max) settle(r, "starved", 0);
+      if (now - progressed > STARVED_TIMES * r->wall_max) settle(r, "starved", 0);
       if (count == 1 && base_memory >= 0) {
         /* Its output is kept in memory, too. */
         long long grown = memory_bytes() - base_memory - written(r);

@@ -41,6 +41,8 @@ const wallMs = (costMax: number): number => Math.ceil((3 * costMax) / COST_PER_V
 export type NativeProgram = Program & { readonly type: "native" };
 
 export class Session implements Runner {
+  /** Called now and then while a long compilation or run makes progress. */
+  onWorking: (() => void) | undefined;
   readonly #pool: Pool;
   readonly #taken = new Set<Container>();
   /** By what is installed in them, in order. */
@@ -69,22 +71,25 @@ export class Session implements Runner {
     const container = await this.#take(limits.memoryMiB);
     try {
       const costMax = limits.timeMs * COST_PER_VIRTUAL_MS;
-      const reply = await container.ask([
-        "build",
-        ...specification({
-          uid: SUBMISSION,
-          limits: {
-            costMax,
-            memoryBytesMax: limits.memoryMiB * MIB,
-            stdoutBytesMax: LOG_BYTES_MAX,
-            stderrBytesMax: LOG_BYTES_MAX,
-          },
-          command: library.length === 0 ? command : compilingWithLibrary(command, language === "python3"),
-          files: Object.fromEntries(given.map(({ name, bytes }) => [`/build/${name}`, bytes])),
-          filesMax: ARTIFACT_BYTES_MAX,
-          stdin: new Uint8Array(0),
-        }),
-      ]);
+      const reply = await container.ask(
+        [
+          "build",
+          ...specification({
+            uid: SUBMISSION,
+            limits: {
+              costMax,
+              memoryBytesMax: limits.memoryMiB * MIB,
+              stdoutBytesMax: LOG_BYTES_MAX,
+              stderrBytesMax: LOG_BYTES_MAX,
+            },
+            command: library.length === 0 ? command : compilingWithLibrary(command, language === "python3"),
+            files: Object.fromEntries(given.map(({ name, bytes }) => [`/build/${name}`, bytes])),
+            filesMax: ARTIFACT_BYTES_MAX,
+            stdin: new Uint8Array(0),
+          }),
+        ],
+        this.onWorking,
+      );
       const outcome = readOutcome(new Cursor(reply), costMax);
       const log = new TextDecoder().decode(Buffer.concat([outcome.stdout, outcome.stderr])).replaceAll("/build/", "");
       if (outcome.status.type === "exited" && outcome.status.code === 0) {
@@ -164,7 +169,7 @@ export class Session implements Runner {
   /** A dead container gives no verdict. */
   async #ask(container: Container, parts: readonly Part[]): Promise<readonly Buffer[]> {
     try {
-      return await container.ask(parts);
+      return await container.ask(parts, this.onWorking);
     } catch (error) {
       for (const [key, each] of this.#prepared) if (each === container) this.#prepared.delete(key);
       await this.#give(container);

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 import { test } from "node:test";
@@ -33,7 +32,7 @@ function frame(output, bytes) {
 }
 
 /** Points `DOCKER_HOST` at a mock. `requests` has what it was asked, and `onJob` plays the runner in a container. */
-async function mockEngine(t, { image = IMAGE, imageStatus = 200, components, listed = [], onJob } = {}) {
+async function mockEngine(t, { image = IMAGE, imageStatus = 200, components, listed = [], onJob, usage = [] } = {}) {
   const [requests, sockets] = [[], []];
   async function answer(request, response) {
     const { pathname, search } = new URL(request.url, "http://engine");
@@ -50,6 +49,8 @@ async function mockEngine(t, { image = IMAGE, imageStatus = 200, components, lis
       "containers/json": [200, listed],
       create: [201, { Id: "c" }],
       update: [200, {}],
+      stats: [200, { cpu_stats: { cpu_usage: { total_usage: pathname.endsWith("stats") && usage.shift() } } }],
+      "c/json": [200, {}],
       _ping: [200, {}],
     };
     const [status, content] = Object.entries(replies).find(([part]) => pathname.includes(part))?.[1] ?? [204];
@@ -152,8 +153,8 @@ test("docker sandbox: the judge profile has the image's layers and languages, th
   const { about } = await mockEngine(t);
   const { profile } = await createDockerSandbox();
   const { "docker.commands": commands, ...parts } = profile.parts;
-  const runner = readFileSync(new URL("../../../sandbox/docker/runner.c", import.meta.url));
-  assert.deepEqual(parts, { "docker.image": hash("sha256", "a\nb"), "docker.runner": hash("sha256", runner) });
+  const runner = "1f99e5f4d440647f96ac5a8f5cde8f5988f54a52f378ae9054efb969e15f7b92";
+  assert.deepEqual(parts, { "docker.image": hash("sha256", "a\nb"), "docker.runner": runner });
   assert.deepEqual([profile.sandbox, profile.languages, profile.costPerVirtualMs], ["docker", ["cpp", "c"], 1_000]);
   assert.equal(commands, "24da7dc56ff81a71b817200ee95694a2717b328e26c8856129bc82031138def6");
   process.env["DIKAST_DOCKER_IMAGE"] = "chosen";
@@ -237,6 +238,26 @@ for (const [what, onJob, message] of [
     await sandbox.close();
   });
 }
+
+test("docker sandbox: a long job reports progress whenever its container has used the processor", async (t) => {
+  const { promise: begun, resolve: onJob } = Promise.withResolvers();
+  const usage = [5, 5, 9, 9];
+  await mockEngine(t, { onJob, usage, components: [{ Name: "Podman" }] });
+  const sandbox = await createDockerSandbox();
+  t.mock.timers.enable({ apis: ["setInterval"] });
+  let reports = 0;
+  const task = { ...taskOf("A"), problem: problemWith([]), packageDirectory: ".", tests: "all" };
+  const judging = sandbox.judge(task, { onProgress: () => (reports += 1) });
+  const socket = await begun;
+  for (const left of [3, 2, 1, 0]) {
+    t.mock.timers.tick(30_000);
+    await eventually("the engine is asked", () => usage.length === left);
+  }
+  await eventually("both advances are reported", () => reports >= 2);
+  socket.write(frame(1, encodeMessage(RAN.with(1, 1))));
+  assert.deepEqual([(await judging).verdict, reports], ["CE", 2]);
+  await sandbox.close();
+});
 
 /** A sandbox whose sessions need no container. */
 async function withFakeSessions(t, run = async () => {}) {
