@@ -44,7 +44,7 @@ interface Access {
   readonly what: string;
 }
 
-export const secrecy: CheckerMaker = ({ contest, isHonest, model, history }): Checker => {
+export const secrecy: CheckerMaker = ({ contest, isHonest, model, history, log }): Checker => {
   const { scenario } = contest;
   if (!isSecretLevel(scenario)) return { name: NAME };
   const roots = rootKeysOf(scenario);
@@ -80,7 +80,6 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history }): Ch
   let accesses: Access[] = [];
   const blocksAt = (host: Host): number => (contest.stateOf(host)?.live?.chain.committed.head.index ?? -1) + 1;
   const headAt = (host: Host): Hash | undefined => contest.stateOf(host)?.live?.chain.committed.head.hash;
-  const hashes: string[] = [];
   const teamOf = (node: NodeId): NodeId => {
     const planned = scenario.teamNodes?.[contest.nodeOf.get(node) ?? -1];
     return planned === undefined ? node : contest.keys.signer(GUEST_KEYS_FROM + planned.guest).id;
@@ -166,15 +165,20 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history }): Ch
     encrypted.push({ key, blocks: blocksAt(host) });
   };
 
+  /** A machine that takes over forks the log, gets its seat and judges in one step, which the other branch sees too. */
+  const isSeatedBy = (head: Hash | undefined, node: NodeId): boolean => {
+    const logged = head === undefined ? [] : log.upTo(head).flatMap(({ block }) => block.entries);
+    return logged.some((entry) => newHoldersIn(entry).includes(node));
+  };
+
   const checkAccesses = (): void => {
     for (const [judge, index] of removed)
       if (encrypted.some(({ key, blocks: then }) => index < then && delivered.has(`${judge}/${key}`)))
         fail(`node ${contest.nodeOf.get(judge)} can decrypt a source that was submitted after its removal`);
     for (const { node, problem, blocks: then, head, what } of accesses.filter((each) => each.blocks <= blocks)) {
-      // A sage that takes over commits blocks and judges in one step, which it begins on the common part of the log.
-      if (then > 0 && hashes[then - 1] !== head) continue;
       const since = Math.min(entitled.get(`${node}/*`) ?? then, entitled.get(`${teamOf(node)}/${problem}`) ?? then);
-      if (since >= then) fail(`node ${contest.nodeOf.get(node)} ${what} of ${problem} without being entitled`);
+      if (since >= then && !isSeatedBy(head, node))
+        fail(`node ${contest.nodeOf.get(node)} ${what} of ${problem} without being entitled`);
     }
     accesses = accesses.filter((each) => each.blocks > blocks);
   };
@@ -205,8 +209,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history }): Ch
       if (kind === "problem-keys" && roots.some(({ key }) => Buffer.from(body).includes(Buffer.from(key))))
         fail(`node ${host.index} published a root key`);
     },
-    committed({ index, hash, block }) {
-      hashes[index] = hash;
+    committed({ index, block }) {
       for (const entry of block.entries) {
         for (const holder of newHoldersIn(entry)) {
           holders.add(holder);

@@ -10,6 +10,13 @@ export const SECRECY_MUTANTS: readonly (readonly [string, string, string, string
     "keysDueTo(m, live, m.self, problem)",
   ],
   [
+    "keys-after-takeover",
+    "on the branch of a takeover, a holder sends keys to any member that asks",
+    "sessions/secrecy/key-exchange.ts",
+    "keysDueTo(m, live, signer, problem)",
+    "keysDueTo(m, live, live.ledger.history.recoveries.length > 0 ? m.self : signer, problem)",
+  ],
+  [
     "root-key-published",
     "the sages publish the root keys at the start",
     "sage/registration.ts",

@@ -20,6 +20,7 @@ const OTHER_TESTS = ["secrecy", "guard"]
 /** See organized-cases.ts, and ../results/exemptions.ts. */
 const ONLY_ORGANIZED = new Set([
   ...[...UNLOGGED_MUTANTS, ...RESULT_MUTANTS].map(([name]) => name),
+  "keys-after-takeover",
   "late-freeze-readable",
   "frozen-verdict-logged",
   "verdict-beside-merge",

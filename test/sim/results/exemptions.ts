@@ -109,9 +109,19 @@ export const CASES = {
   cartel: ["penalty-forgotten", usual({ plot: plotOf({ type: "invent", atMs: 6000 }) }), "scores"],
 };
 
-/** With the checks of a receipt's time, which have no exemption of their own. */
-const ALL_CASES = {
+/** With the checks of a receipt's time and of secrecy, which have no exemption of their own. */
+export const ALL_CASES = {
   ...CASES,
+  "seat-on-own-branch": [
+    "keys-after-takeover",
+    contest({
+      evaluators: "organizers",
+      prying: true,
+      faults: [{ type: "isolate-sages", atMs: 6000, seats: 1, members: 1, forMs: 35_000 }],
+      workload: everyone(8000),
+    }),
+    "secrecy",
+  ],
   "stalled-sage": [
     "outage-ignored",
     contest({
