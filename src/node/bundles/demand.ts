@@ -1,32 +1,62 @@
-/** Counts the peers that are downloading, so that a sage knows whether it has the capacity to serve them itself. */
+/**
+ * Decides when a sage stops leaving a downloader to its peers, whose lines may be much slower than its own.
+ *
+ * Suppose that one copy takes the sage 10 s. It could serve four nodes in 40 s, and thirty in 300 s. After the first
+ * copy it waits for a fifth of that time, and then serves those that still ask. Slow peers thus cost the four at most
+ * 8 s, and thirty equal nodes have finished long before their minute is over.
+ */
+import type { Hash } from "../../../protocol/model/index.ts";
 
 /** So many peers can share a sage's uplink, and still get more from it than from most contestants. */
 const SERVED_PEERS_MAX = 2;
+const WAITING_SHARE = 1 / 5;
+/** However small a bundle is, a crowd needs about this long for each of its nodes to pass it around. */
+const SPREADING_MS_PER_PEER = 300;
 /** A peer that still lacks chunks asks again within this time. */
 const ASKING_MS = 5_000;
 
-export class Demand {
-  /** The peers that asked last, oldest first. One more than can be served is enough to show a crowd. */
-  readonly #askedAtMs = new Map<string, number>();
-  /** The number of unfinished answers to each peer. */
-  readonly #answers = new Map<string, number>();
+interface Downloader {
+  readonly sinceMs: number;
+  answeredMs: number;
+  openRequests: number;
+  /** The most peers that it has downloaded with, itself included. */
+  crowd: number;
+  readonly bundleBytes: Map<Hash, number>;
+}
 
-  /** A peer asks for chunks. Call the returned function once it has its answer. */
-  begin(peer: string): () => void {
-    this.#answers.set(peer, (this.#answers.get(peer) ?? 0) + 1);
+export class Demand {
+  /** Bounded by the peers that were connected within `ASKING_MS`. */
+  readonly #downloaders = new Map<string, Downloader>();
+
+  /** A peer asks for chunks of a bundle that this node has. Call the returned function once it has its answer. */
+  begin(peer: string, bundle: { readonly id: Hash; readonly length: number }): () => void {
+    const nowMs = Date.now();
+    for (const [other, { openRequests, answeredMs }] of this.#downloaders)
+      if (openRequests === 0 && nowMs - answeredMs >= ASKING_MS) this.#downloaders.delete(other);
+    const downloader = this.#downloaders.get(peer) ?? {
+      sinceMs: nowMs,
+      answeredMs: nowMs,
+      openRequests: 0,
+      crowd: 0,
+      bundleBytes: new Map<Hash, number>(),
+    };
+    this.#downloaders.set(peer, downloader);
+    downloader.openRequests += 1;
+    downloader.crowd = Math.max(downloader.crowd, this.#downloaders.size);
+    downloader.bundleBytes.set(bundle.id, bundle.length);
     return () => {
-      const left = (this.#answers.get(peer) ?? 1) - 1;
-      if (left === 0) this.#answers.delete(peer);
-      else this.#answers.set(peer, left);
-      this.#askedAtMs.delete(peer);
-      this.#askedAtMs.set(peer, Date.now());
-      const [oldest = peer] = this.#askedAtMs.keys();
-      if (this.#askedAtMs.size > SERVED_PEERS_MAX + 1) this.#askedAtMs.delete(oldest);
+      downloader.openRequests -= 1;
+      downloader.answeredMs = Date.now();
     };
   }
 
-  get isLow(): boolean {
-    const recent = [...this.#askedAtMs].filter(([, atMs]) => Date.now() - atMs < ASKING_MS).map(([peer]) => peer);
-    return new Set([...this.#answers.keys(), ...recent]).size <= SERVED_PEERS_MAX;
+  /** Whether the peer also gets the chunks that others have. `bytesPerMs` is the rate of the sage's uplink. */
+  isServedInFull(peer: string, bytesPerMs: number): boolean {
+    const downloader = this.#downloaders.get(peer);
+    if (downloader === undefined) return false;
+    if (this.#downloaders.size <= SERVED_PEERS_MAX) return true;
+    const { sinceMs, crowd, bundleBytes } = downloader;
+    const copyMs = [...bundleBytes.values()].reduce((sum, bytes) => sum + bytes, 0) / bytesPerMs;
+    return Date.now() - sinceMs >= copyMs + crowd * Math.max(WAITING_SHARE * copyMs, SPREADING_MS_PER_PEER);
   }
 }

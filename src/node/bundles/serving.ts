@@ -1,7 +1,7 @@
 /**
  * Uploads bundles to peers, a bounded number of answers at a time and in the order of the requests. Of the chunks that
  * a peer wants, it gets those that were sent least often. A chunk that was sent recently is left to the peers that got
- * it, unless a peer insists. A sage serves a few peers in full, and gives a crowd each chunk once.
+ * it, unless a peer insists. A sage gives a crowd each chunk once, unless that takes too long (`demand.ts`).
  */
 import type { Connection, Stream } from "@libp2p/interface";
 import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
@@ -15,6 +15,7 @@ import { Demand } from "./demand.ts";
 import { Turns } from "./turns.ts";
 import { answer, bitsOf, BUNDLE_PROTOCOL, CHUNKS_PER_ANSWER, question, QUESTION_BYTES_MAX } from "./wire.ts";
 import { SpareCopies } from "./spare-copies.ts";
+import { SAGE_BYTES_PER_MS } from "./sparing.ts";
 
 /** The number of concurrent uploads, which keeps memory to a few MiB and waits short. */
 const UPLOADS_MAX = 6;
@@ -80,10 +81,11 @@ class Serving {
 
   async serve(stream: Stream, connection: Connection): Promise<void> {
     const frames = framesOf(stream, { maxDataLength: QUESTION_BYTES_MAX });
+    const peer = connection.remotePeer.toString() as NodeId;
     const upload = async (chunk: Uint8Array): Promise<void> => {
       if (isLocal(connection)) return await frames.write(chunk, limited());
       stream.send(framePrefix(chunk.length));
-      await writeInTurn(this.#host, connection.remotePeer.toString() as NodeId, stream, chunk, "bulk");
+      await writeInTurn(this.#host, peer, stream, chunk, "bulk");
     };
     try {
       for (;;) {
@@ -92,8 +94,9 @@ class Serving {
         if (asked === undefined) throw new Error("malformed question");
         const holding = await this.#files.holding(asked.bundle);
         const request = this.#rationed(asked, holding, connection);
-        const endRequest = request.wanted.length > 0 ? this.#demand.begin(connection.remotePeer.toString()) : undefined;
-        await this.#answer(frames, upload, request, holding).finally(endRequest);
+        const isDownload = holding !== undefined && request.wanted.length > 0;
+        const endRequest = isDownload ? this.#demand.begin(peer, holding.index) : undefined;
+        await this.#answer(frames, upload, request, holding, connection).finally(endRequest);
       }
     } catch (error) {
       // The end of the stream is expected.
@@ -125,6 +128,7 @@ class Serving {
     upload: (chunk: Uint8Array) => Promise<void>,
     asked: codec.ShapeOf<typeof question>,
     holding: Holding | undefined,
+    connection: Connection,
   ): Promise<void> {
     if (holding === undefined) {
       const nothing = { index: new Uint8Array(), have: new Uint8Array(), chunks: [] };
@@ -135,7 +139,7 @@ class Serving {
     const firstCopies = new Set<number>();
     try {
       // Chosen only when it is this peer's turn, to take account of what others have received meanwhile.
-      const chunks = release === undefined ? [] : this.#choose(asked, holding, given);
+      const chunks = release === undefined ? [] : this.#choose(asked, holding, given, connection);
       for (const chunk of chunks) if (given.times[chunk] === 1) firstCopies.add(chunk);
       for (const chunk of firstCopies) given.spreadingUntilMs[chunk] = Date.now() + FIRST_COPY_MS_MAX;
       const index = asked.index ? holding.encodedIndex : new Uint8Array();
@@ -156,16 +160,23 @@ class Serving {
     }
   }
 
-  #choose(asked: codec.ShapeOf<typeof question>, holding: Holding, given: Given): readonly number[] {
+  #choose(
+    asked: codec.ShapeOf<typeof question>,
+    holding: Holding,
+    given: Given,
+    connection: Connection,
+  ): readonly number[] {
     const nowMs = Date.now();
     const lately = (chunk: number): number => {
       const known = given.lately.get(chunk);
       return known === undefined || nowMs - known.sinceMs > GIVEN_WINDOW_MS ? 0 : known.count;
     };
-    const isIdle = this.#demand.isLow;
+    const pacer = isLocal(connection) ? undefined : uplinkOf(this.#host)?.pacer;
+    const bytesPerMs = pacer === undefined ? SAGE_BYTES_PER_MS : pacer.bytesPerSecond / 1000;
+    const isInFull = this.#demand.isServedInFull(connection.remotePeer.toString(), bytesPerMs);
     const mayGive = (chunk: number): boolean =>
       this.#isSage()
-        ? isIdle || given.times[chunk] === 0 || (asked.insist && nowMs >= (given.spreadingUntilMs[chunk] ?? 0))
+        ? isInFull || given.times[chunk] === 0 || (asked.insist && nowMs >= (given.spreadingUntilMs[chunk] ?? 0))
         : asked.insist || lately(chunk) < GIVEN_MAX;
     const chosen = [...new Set(asked.wanted)]
       .filter((chunk) => chunk < given.times.length && holding.has(chunk))

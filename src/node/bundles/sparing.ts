@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../protocol/model/index.ts";
 
 /** A home line of 10 Mbit/s. */
-const SAGE_BYTES_PER_MS = 1_250;
+export const SAGE_BYTES_PER_MS = 1_250;
 /** The holders of a chunk double in about this time. */
 const DOUBLING_MS = 1_000;
 /** A node that has no direct path to a contestant by then will probably get none. */

@@ -427,6 +427,22 @@ test("serving: a sage repeats itself for two peers, but not for a third until th
   assert.equal(await given("c"), 1);
 });
 
+for (const [crowd, seconds] of [
+  [4, 3],
+  [30, 11],
+])
+  test(`serving: ${crowd} peers keep asking, because the others are slow: a sage serves them after ${seconds} s`, async (t) => {
+    const { open, time } = await serving(t, { isSage: true });
+    const peers = await Promise.all(upTo(crowd).map((name) => open(`peer ${name}`)));
+    const served = [];
+    for (let second = 0; second <= seconds; second += 1) {
+      const answers = await Promise.all(peers.map((ask) => ask([0])));
+      served.push(answers.filter(({ chunks }) => chunks.length > 0).length);
+      await time.pass(1000);
+    }
+    assert.deepEqual(served.slice(1), [...Array(seconds - 1).fill(0), crowd]);
+  });
+
 test("serving: a sage gives a crowd each chunk once, and again only if a peer insists after it has had time to spread", async (t) => {
   const { open, time } = await serving(t, { isSage: true });
   async function given(wanted, more) {
