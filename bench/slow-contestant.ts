@@ -4,6 +4,10 @@
  *   node bench/slow-contestant.ts [WORLDS] [FIRST_SEED]
  */
 import { compareWithSlowContestant } from "../sim/index.ts";
+import { useSystemHash } from "../protocol/model/hashing.ts";
+import { systemHash } from "../src/node/identity/system-hash.ts";
+
+useSystemHash(systemHash);
 
 const [worlds = 300, firstSeed = 1] = process.argv.slice(2).map(Number);
 let [compared, held] = [0, 0];

@@ -18,6 +18,8 @@ import { majorityOf } from "../protocol/ledger/certificates/quorum.ts";
 /** The others hear of a queue before they take a late receipt for a lost one. */
 const QUEUE_MS = 500;
 const ANNOUNCE_EVERY_MS = RUSH_LASTS_MS / 3;
+/** A verdict waits in the leader's queue about five times. */
+const LATE_MS = 150;
 /** A leader steps down once its short messages have been late for this long. */
 const CONGESTED_MS_MAX = 3000;
 /** A voter complains after this long, which takes several probes, so that one stall deposes no one. */
@@ -26,7 +28,9 @@ const COMPLAIN_EVERY_MS = 1500;
 const COMPLAINT_LASTS_MS = 5000;
 const COMPLAINTS_MIN = 2;
 /** A successor first has its predecessor's backlog to clear. */
-const SETTLING_MS = 20_000;
+const SETTLING_MS = 10_000;
+/** The estimates of equal lines differ by less than this. */
+const FASTER_FACTOR = 2;
 
 export function onLineMeasured(m: Machine, line: LineReport): void {
   m.line = line;
@@ -87,7 +91,7 @@ export function onSlowLeader(m: Machine, live: Live, { at }: BodyOf<"slow-leader
 /** Updates the time spent congested. Only delays of short messages count, since they overtake bulk transfers. */
 function recordCongestion({ line, congestion, now }: Machine): void {
   const elapsedMs = Math.min(QUEUE_MS, Math.abs(now - congestion.measuredAt));
-  const isLate = line.isFull && line.delayMs >= QUEUE_MS;
+  const isLate = line.isFull && line.delayMs >= LATE_MS;
   const lateMs = congestion.lateMs + (isLate ? elapsedMs : -elapsedMs / 4);
   congestion.measuredAt = now;
   congestion.lateMs = Math.max(0, Math.min(CONGESTED_MS_MAX, lateMs));
@@ -114,10 +118,13 @@ function shouldStepDown(m: Machine, live: Live): boolean {
   // It has stepped down before, and no other node has done better.
   if (candidacyDelayMs(m) > 0) return false;
   // A sage leads only when no contestant can.
-  const election = leadsCluster(m, live) ? live.clusterElection : null;
+  const election = live.clusterElection;
   if (election === null || live.sessions[0]?.members.length === 1) return false;
+  // A central leader keeps that role when its cluster replaces it.
+  if (live.leading === null && !leadsCluster(m, live)) return false;
   if (isSlowForVoters(m, live)) return true;
-  // No one can measure what an idle link would carry, so another node is simply tried.
+  // On equal lines a successor would only have to send everything again.
+  if (m.line.peersRateRatio < FASTER_FACTOR) return false;
   if (m.congestion.lateMs < CONGESTED_MS_MAX) return false;
   const { leading } = live;
   if (leading !== null && leading.certificate.round > 0 && now - leading.openedAt < SETTLING_MS) return false;

@@ -6,6 +6,7 @@ import type { Machine } from "./state.ts";
 /** Until the first report, and on a node whose peers are all on its own machine. */
 export const UNLIMITED_LINE: LineReport = {
   bytesPerSecond: Number.POSITIVE_INFINITY,
+  peersRateRatio: 1,
   roundTripMs: 0,
   slowPeers: [],
   backlogMs: 0,
@@ -34,6 +35,14 @@ const SLOW_LINE_MS = 30 * 60_000;
 /** A node that has handed its role over stands only if no one else has won by then. */
 export function candidacyDelayMs({ congestion, timing, now }: Machine): number {
   return Math.abs(now - congestion.handedOverAt) < SLOW_LINE_MS ? 2 * timing.deadMs : 0;
+}
+
+/** Lines that differ by less than this are equally good. */
+const EQUAL_RATE_RATIO = 1.25;
+
+/** A candidate with a thin line lets the others stand first, because everything would cross that line. */
+export function handicapMs({ line, timing }: Machine): number {
+  return timing.suspectMs * Math.min(1, Math.max(0, line.peersRateRatio - EQUAL_RATE_RATIO));
 }
 
 /** Below 2 Mbit/s, a leader's heartbeats take more than a tenth of its line. */

@@ -44,6 +44,8 @@ export interface Command {
 export interface LineReport {
   /** The rate at which the node sends. The line may be faster, unless it is full. */
   readonly bytesPerSecond: number;
+  /** How many times faster the median peer's uplink is than this one. Each node measures its own. */
+  readonly peersRateRatio: number;
   /** The median over the peers, with the time in queues. */
   readonly roundTripMs: number;
   /** The peers whose round trips are much longer than that. */

@@ -10,7 +10,7 @@ import { buggify, randomWait } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { type Hash, type NodeId, ROUNDS_MAX } from "../../protocol/model/index.ts";
 import type { ElectionScope } from "../notices.ts";
-import { candidacyDelayMs } from "../line.ts";
+import { candidacyDelayMs, handicapMs } from "../line.ts";
 
 /** For `electionOrder: "random"`: the spread in round trips, so that two candidates rarely start within one of them. */
 const SPREAD_ROUND_TRIPS = 6;
@@ -47,7 +47,9 @@ export function candidacyWait(
   const own = lotOf(live, ballot, m.self);
   const before = candidates.filter((node) => node !== m.self && lotOf(live, ballot, node) < own).length;
   const step = stepOf(m, voters) * 2 ** Math.min(failures, WIDENINGS_MAX);
-  return Math.min(electionSpreadMaxMs, before * step) + randomWait(m, Math.min(electionSpreadMaxMs, step) / 2);
+  const hasRivals = candidates.some((node) => node !== m.self);
+  const turnMs = Math.min(electionSpreadMaxMs, before * step) + (hasRivals ? handicapMs(m) : 0);
+  return turnMs + randomWait(m, Math.min(electionSpreadMaxMs, step) / 2);
 }
 
 function drawWait(m: Machine, rangeMs: number): number {

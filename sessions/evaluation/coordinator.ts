@@ -42,7 +42,7 @@ import { openAssignment } from "./evaluator.ts";
 import { isStalled, markHungMembers, noteWork } from "./hung-judges.ts";
 import { failureReason } from "./no-verdict-reason.ts";
 import { dropDeputyTask, deputiesOf } from "./deputy.ts";
-import { hedgeDelayMs, isSlowJudge, markOutpaced } from "./slow-judges.ts";
+import { hedgeAfterMs, isSlowJudge, markOutpaced, mayBeOutpaced } from "./slow-judges.ts";
 import { askingOrder, canJudge, taskId } from "./task.ts";
 import { queueWaitMs } from "../submissions/retries.ts";
 import { slackMs } from "../line.ts";
@@ -234,18 +234,21 @@ export function onCommitment(
   held.abstained.delete(signer);
   held.fastestMs ??= m.now - asked.askedAt;
   noteWork(m, live, signer);
-  const hedgeMs = live.tasks.size < LONG_QUEUE ? hedgeDelayMs(m, held, m.now - asked.askedAt) : undefined;
-  if (hedgeMs !== undefined) setTimer(m, HEDGE_TIMER_PREFIX + taskId(body), hedgeMs);
+  if (held.allowedMs === undefined && live.tasks.size < LONG_QUEUE) {
+    const tookMs = m.now - asked.askedAt;
+    held.allowedMs = hedgeAfterMs(m, held, tookMs);
+    if (held.allowedMs !== undefined) setTimer(m, HEDGE_TIMER_PREFIX + taskId(body), held.allowedMs - tookMs);
+  }
   advance(m, live, held);
   return ACCEPT;
 }
 
 export function onHedgeTimer(m: Machine, live: Live, id: string): void {
   const held = live.tasks.get(id);
-  // The source may still be waiting for this node's own uplink, and a further copy would only join it there.
-  if (held === undefined || (m.line.isFull && m.line.backlogMs > 0)) return;
-  markOutpaced(m, live, held);
+  if (held?.allowedMs === undefined || live.tasks.size >= LONG_QUEUE) return;
+  markOutpaced(m, live, held, held.allowedMs);
   advance(m, live, held);
+  if (mayBeOutpaced(held)) setTimer(m, HEDGE_TIMER_PREFIX + id, held.allowedMs / 2);
 }
 
 /** A reveal. The signature was checked: it goes into the certificate. */

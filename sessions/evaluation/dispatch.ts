@@ -257,7 +257,8 @@ export function resumePending(m: Machine, live: Live): void {
       live.sessions.some((view) => view.session === last.session && view.leaders.has(last.cluster));
     if (known) sendAssignment(m, live, submission);
     // An older session's clusters may finish their tasks, but their members may all be gone.
-    if (last.session !== session || !known) {
+    if (!known && haveAllLeft(live, last)) setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, 0);
+    else if (last.session !== session || !known) {
       const wait = Math.min(timeLeft(m, live, submission), m.timing.suspectMs * OLD_SESSION_TIMEOUT_FACTOR);
       setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, wait);
     }
@@ -266,6 +267,11 @@ export function resumePending(m: Machine, live: Live): void {
 }
 
 const OLD_SESSION_TIMEOUT_FACTOR = 4;
+
+/** As after the end of a contest, when no one has answered the sage's roll call. */
+function haveAllLeft({ ledger }: Live, { members }: Assigned): boolean {
+  return members?.every((member) => ledger.attendance.absent.has(member)) === true;
+}
 
 export function onAssignmentTimer(m: Machine, live: Live, id: Hash): void {
   const submission = live.ledger.pending.get(id);

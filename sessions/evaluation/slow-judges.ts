@@ -6,6 +6,7 @@ import type { NodeId } from "../../protocol/model/index.ts";
 import { UNLIMITED_LINE } from "../line.ts";
 import { slowAfterMs } from "../sending/delays.ts";
 import type { CoordinatedTask, Live, Machine } from "../state.ts";
+import { isLarge } from "../sending/classifying.ts";
 
 /** A judge that is not asked cannot be timed, so it gets another chance after this long. */
 const ASKED_LAST_MS = 30_000;
@@ -20,15 +21,14 @@ function wasOutpaced({ now }: Machine, { evaluator }: Live, member: NodeId): boo
 }
 
 /**
- * Call this when a member has committed after `tookMs`. Returns how much longer the others may take, if this member is
- * the median. A minority that answers without judging can therefore make no one look slow.
+ * Call this when a member has committed after `tookMs`. Returns how long the others may take, if this member is the
+ * median. A minority that answers without judging can therefore make no one look slow.
  */
-export function hedgeDelayMs(m: Machine, { asked, commitments }: CoordinatedTask, tookMs: number): number | undefined {
+export function hedgeAfterMs(m: Machine, { asked, commitments }: CoordinatedTask, tookMs: number): number | undefined {
   // Peers on this machine share its processor, so a spare would be no faster.
   if (m.line === UNLIMITED_LINE) return undefined;
-  if (commitments.size !== Math.floor(asked.size / 2) + 1 && asked.size !== 2) return undefined;
-  if (commitments.size === asked.size) return undefined;
-  return slowAfterMs(Math.max(tookMs, m.line.roundTripMs)) - tookMs;
+  if (commitments.size < Math.ceil(asked.size / 2) || commitments.size === asked.size) return undefined;
+  return slowAfterMs(Math.max(tookMs, m.line.roundTripMs));
 }
 
 function owes({ certificate, asked, commitments, abstained }: CoordinatedTask, member: NodeId): boolean {
@@ -36,14 +36,26 @@ function owes({ certificate, asked, commitments, abstained }: CoordinatedTask, m
   return !commitments.has(member) && !abstained.has(member);
 }
 
-/** The time of {@link hedgeDelayMs} is over. */
-export function markOutpaced(m: Machine, { tasks, evaluator }: Live, held: CoordinatedTask): void {
+/** Marks the members that have had the task for longer than `allowedMs`. */
+export function markOutpaced(m: Machine, live: Live, held: CoordinatedTask, allowedMs: number): void {
+  // The task may still be waiting for this node's own uplink, and a further copy would only join it there.
+  const queuedMs = isLarge(held.message) ? m.line.backlogMs : m.line.delayMs;
   for (const [member, asked] of held.asked) {
-    if (!owes(held, member)) continue;
+    if (!owes(held, member) || asked.isOutpaced === true) continue;
+    if (m.now - asked.askedAt < allowedMs + 2 * queuedMs) continue;
     // A member that was asked for an older task first has a queue, which says nothing about its speed.
-    const oldest = [...tasks.values()].find((task) => owes(task, member));
-    if (oldest !== held) continue;
+    if (oldestTaskOf(live, member) !== held && !wasOutpaced(m, live, member)) continue;
     asked.isOutpaced = true;
-    evaluator.outpacedAt.set(member, m.now);
+    live.evaluator.outpacedAt.set(member, m.now);
   }
+}
+
+function oldestTaskOf({ tasks }: Live, member: NodeId): CoordinatedTask | undefined {
+  for (const task of tasks.values()) if (owes(task, member)) return task;
+  return undefined;
+}
+
+/** Whether a member may yet turn out to be slow. A spare can be, too. */
+export function mayBeOutpaced(held: CoordinatedTask): boolean {
+  return [...held.asked].some(([member, { isOutpaced }]) => isOutpaced !== true && owes(held, member));
 }

@@ -29,6 +29,8 @@ export interface CoordinatedTask {
   readonly asked: Map<NodeId, { readonly askedAt: Instant; heardAt: Instant; isOutpaced?: true }>;
   /** How long the first member to finish took. */
   fastestMs: number | null;
+  /** How long a member may take before a spare is asked. It is known once half of them have finished. */
+  allowedMs?: number | undefined;
   /** Commitments received; frozen once they were sent out in a set (§6.5). */
   readonly commitments: Map<NodeId, { readonly commitment: Hash; readonly signature: Uint8Array; frozen: boolean }>;
   /** Revealed results that match their commitments. */

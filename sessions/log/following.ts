@@ -30,6 +30,7 @@ import { storeAcknowledged } from "../election/promise.ts";
 import { forgetStray } from "../repair/state.ts";
 import { isOverruling } from "../recovery/councils.ts";
 import { isFutureAttempt, isFutureTerm } from "./future.ts";
+import { measureWait } from "../submissions/retries.ts";
 
 /** Names the groups of blocks that hold void entries. */
 export const VOID_KEY_PREFIX = STORED.void;
@@ -256,6 +257,7 @@ function settle(
   if (isBehindAcknowledged(live)) storeAcknowledged(m, live);
   m.effects.push({ type: "store", writes });
   remember(live, first.block.index, end.block.index, encoded);
+  for (const { block } of blocks) measureWait(m, block);
   for (const { effect, event } of reports) {
     if (m.config.isUnattended !== true) m.effects.push(effect);
     emit(m, event);

@@ -31,6 +31,8 @@ export class Connection {
   readonly repeatableMs = new Recent<string, number>(NAMES_MAX, REMEMBERED_MS);
   /** Whether someone waits for the next confirmation. */
   wantsProbe = false;
+  /** What the peer says that its own uplink carries. */
+  peerBytesPerSecond = 0;
   readonly #peer: NodeId;
   readonly #wire: Wire;
   readonly #pacer: Pacer;
@@ -85,6 +87,17 @@ export class Connection {
     if (this.path.plain === undefined) this.signal({ type: "probe", serial });
     else this.path.plain.ping(serial);
     this.window.probe(serial, this.#pacer.lineBytes, nowMs);
+  }
+
+  /** Puts the next packet between two probes, if it is a burst by which the line's capacity can be measured. */
+  timeBurst(line: { serial: number }, nowMs: number): void {
+    const { capacity } = this.#pacer;
+    if (this.path.isLocal || !capacity.wantsPair(this.#packetBytes, nowMs)) return;
+    const first: Frame = { type: "probe", serial: ++line.serial };
+    capacity.notePair(this.#peer, line.serial, this.#packetBytes, nowMs);
+    this.#pacer.spend(bytesOfFrame(first) + PACKET_OVERHEAD_BYTES, true);
+    this.#wire.write(this.#peer, [first]);
+    this.probe(++line.serial, nowMs);
   }
 
   flush(): void {

@@ -12,6 +12,7 @@
 import { invariant, type NodeId } from "../../protocol/model/index.ts";
 import { PIECE_BYTES_MAX } from "./frames.ts";
 import type { Sample } from "./window.ts";
+import { Capacity } from "./capacity.ts";
 
 /** From 256 kbit/s to 10 Gbit/s. An unknown line is assumed to carry 2 Mbit/s. */
 const BYTES_PER_MS = { min: 32, first: 250, max: 1_250_000 };
@@ -34,6 +35,7 @@ const GAIN = { draining: 0.85, near: 1.2, far: 2 };
 const SATURATED_MS = 10_000;
 
 export class Pacer {
+  readonly capacity = new Capacity();
   bytesPerMs = BYTES_PER_MS.first;
   /** Everything that was written so far. */
   lineBytes = 0;
@@ -51,7 +53,7 @@ export class Pacer {
     return Math.round(1000 * this.#meanBytesPerMs);
   }
 
-  /** The rate without the gain that is only a guess. Peers are told it, but only a leader of 0.8.0 acts on it. */
+  /** The rate without the gain that is only a guess. */
   get claimedBytesPerSecond(): number {
     const mean = this.#meanBytesPerMs;
     return Math.round(1000 * Math.min(mean, Math.max(BYTES_PER_MS.first, mean / GAIN.far)));
@@ -82,6 +84,15 @@ export class Pacer {
 
   isSaturated(nowMs: number): boolean {
     return nowMs - this.#limit.atMs < SATURATED_MS;
+  }
+
+  /** What the line would carry under load. Peers are told it. */
+  capacityBytesPerSecond(nowMs: number): number {
+    if (this.isSaturated(nowMs)) return this.bytesPerSecond;
+    const ofBursts = this.capacity.bytesPerSecond;
+    if (ofBursts === 0) return this.claimedBytesPerSecond;
+    const hasGrown = this.#meanBytesPerMs > GAIN.far * BYTES_PER_MS.first;
+    return Math.max(ofBursts, hasGrown ? this.claimedBytesPerSecond : 0);
   }
 
   /** Adds the tokens that have accrued since the last call, up to one burst. */

@@ -50,11 +50,13 @@ export class Reporter {
 
   take(links: Iterable<Link>, pacer: Pacer, nowMs: number): LineReport {
     const roundTrips = new Map<NodeId, number>();
+    const rates: number[] = [];
     let backlogMs = 0;
     let delayMs = 0;
     for (const { peer, connection, waiting, hasRoom } of links) {
       if (connection === undefined || connection.path.isLocal) continue;
       if (connection.window.roundTripMs > 0) roundTrips.set(peer, connection.window.roundTripMs);
+      if (connection.peerBytesPerSecond > 0) rates.push(connection.peerBytesPerSecond);
       // What waits for a full window is held up by its peer, and not by this line.
       if (!hasRoom) continue;
       for (const { lane, bytes, sinceMs } of waiting) {
@@ -67,6 +69,7 @@ export class Reporter {
     const usualMs = medianOf([...roundTrips.values()]);
     const report = {
       bytesPerSecond: pacer.bytesPerSecond,
+      peersRateRatio: medianOf(rates) / pacer.capacityBytesPerSecond(nowMs),
       roundTripMs: Math.round(usualMs),
       slowPeers: [...roundTrips].filter(([, ms]) => ms > slowAfterMs(usualMs)).map(([peer]) => peer),
       backlogMs: Math.round(backlogMs),

@@ -184,7 +184,7 @@ export class Uplink {
           type: "confirm",
           serial: frame.serial,
           at: Math.round(nowMs),
-          rate: this.#line.pacer.claimedBytesPerSecond,
+          rate: this.#line.pacer.capacityBytesPerSecond(nowMs),
         };
         return this.#linkTo(from)?.signal(receiver.confirmation);
       case "confirm":
@@ -227,12 +227,14 @@ export class Uplink {
     else this.#line.wire.onDropped?.();
   }
 
-  #onConfirm(from: NodeId, { serial, at }: FrameOf<"confirm">, nowMs: number): void {
+  #onConfirm(from: NodeId, { serial, at, rate }: FrameOf<"confirm">, nowMs: number): void {
     const link = this.#linkTo(from);
+    this.#line.pacer.capacity.confirm(from, serial, at);
     const sample = link?.connection?.window.confirm(serial, at, this.#line.pacer.burstMs, nowMs);
     if (link === undefined || sample === undefined) return;
     if (link.connection?.path.isLocal === false) {
       const { pacer } = this.#line;
+      link.connection.peerBytesPerSecond = rate;
       if (!this.#isNeighbour(link, nowMs)) pacer.measure(from, sample, sample.sentMs - this.#busyMs < BUSY_MS, nowMs);
       if (pacer.needsSecondSample) this.#probeOtherPeers(link, nowMs);
       this.#reporter.noteMeasurement();
@@ -304,6 +306,7 @@ export class Uplink {
     for (const link of this.#touched) {
       this.#touched.delete(link);
       const { connection } = link;
+      if (!this.#isNeighbour(link, nowMs)) connection?.timeBurst(this.#line, nowMs);
       if (connection?.isProbeDue(nowMs, nowMs - this.#busyMs < pacer.pieceBytes / pacer.bytesPerMs) === true)
         connection.probe(++this.#line.serial, nowMs);
       connection?.flush();

@@ -29,7 +29,7 @@ import type { Attested } from "./state.ts";
 import { isPracticeFull, validateSubmission } from "./admissible.ts";
 import { believedCouncils, isBeingMerged } from "../log/merging.ts";
 import { type CouncilProof, cutOffProof, cutOffTime, earliestProof, wasOnCutOffCouncil } from "./cut-off-council.ts";
-import { isRush, logShowsRush, sweepWithin } from "./rush.ts";
+import { logShowsRush, sweepWithin } from "./rush.ts";
 import { completeUpload } from "./uploads.ts";
 import { holdMsMax } from "./window.ts";
 import { takesAttestedTime } from "../../protocol/ledger/facts/entries.ts";
@@ -98,7 +98,7 @@ export function attest(m: Machine, live: Live, message: SignedMessage, sender?: 
   const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at });
   if (known?.submission == null || !known.attestations.has(m.self)) hold(m, live, id, [own, message]);
   // A message to a guest goes to every host.
-  if (sender === undefined || !isRush(m, live)) forward(m, message.signer, own);
+  if (sender === undefined || queueWaitMs(m, live) === 0) forward(m, message.signer, own);
   if (sender !== undefined) forward(m, sender, own);
 }
 

@@ -20,7 +20,7 @@ import { ACCEPT, type Validity } from "../routing.ts";
 import { hasRoomOverall, takeToken } from "./rate.ts";
 import { isOvertakenByPause, RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
 import { attest, attestedEntry, hasStamp, overtakesPractice } from "./attesting.ts";
-import { isRush } from "./rush.ts";
+import { queueWaitMs } from "./retries.ts";
 import { completeUpload } from "./uploads.ts";
 
 type Intake =
@@ -39,8 +39,8 @@ export function onSubmission(
   message: SignedMessage,
 ): Validity {
   const id = submissionIdOf(message);
-  const inRush = isRush(m, live);
-  const isForGuest = inRush && live.ledger.maps.guests.has(signer);
+  const hasQueue = queueWaitMs(m, live) > 0;
+  const isForGuest = hasQueue && live.ledger.maps.guests.has(signer);
   const sender = isForGuest || missesReplies(m, live, signer, from) ? from : undefined;
   const intake = admit(m, live, id, body, signer);
   if (mustWait(m, live, intake) || isOvertakenByPause(m, live, body, signer)) attest(m, live, message, sender);
@@ -55,7 +55,7 @@ export function onSubmission(
       break;
     case "logged":
       keepIfMissing(m, live, id, message);
-      if (hasMissedReceipt(live, inRush))
+      if (hasMissedReceipt(live, hasQueue))
         send(m, sender ?? signer, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
       break;
     case "refused":
@@ -64,8 +64,9 @@ export function onSubmission(
       break;
     case "not-leading":
       watchPresented(m, live, signer, message, intake.code !== undefined);
-      // An attestor delivers it later if need be, and the submitter's reminders find out who leads.
-      if (!inRush || !(live.attested.has(id) || live.ledger.submissions.has(id))) redirect(m, live, id, from, message);
+      // An attestor delivers it later if need be, and the submitter's retries find out who leads.
+      if (!hasQueue || !(live.attested.has(id) || live.ledger.submissions.has(id)))
+        redirect(m, live, id, from, message);
       break;
     default:
       unreachable(intake);
@@ -139,7 +140,7 @@ export function logAttestations(m: Machine, live: Live, id: Hash): void {
     enqueue(m, live, { type: "attested", id });
 }
 
-/** Why a submitter sends a logged submission again. In a rush, the copy has more likely been waiting in a queue. */
-export const hasMissedReceipt = rule((_live: Live, inRush: boolean): boolean => {
-  return !inRush;
+/** Why a submitter sends a logged submission again. Behind a queue, the copy has more likely been waiting. */
+export const hasMissedReceipt = rule((_live: Live, hasQueue: boolean): boolean => {
+  return !hasQueue;
 });

@@ -49,7 +49,7 @@ import { sweepWithin } from "./rush.ts";
 import { advanceWindow, countVerdict, enterWindow, LAST_MOMENTS_MS, passesWindow } from "./window.ts";
 import { signSubmission } from "../../protocol/model/submission-header.ts";
 import { secondText } from "../../protocol/model/time.ts";
-import { measureWait, queueWaitMs, retryDelayMs, sweepIntervalMs } from "./retries.ts";
+import { queueWaitMs, retryDelayMs, sweepIntervalMs } from "./retries.ts";
 import { awaitsOwnAdmission } from "../joining/late-joiner.ts";
 
 export { OUTBOX_TIMER };
@@ -287,7 +287,6 @@ export const endWait = rule((_live: Live, item: OutboxItem): void => {
 /** A submission has its receipt, so the next one may go. With a working leader, it needs no attestation yet. */
 export function releaseAfterReceipt(m: Machine, id: Hash): void {
   const item = m.outbox.get(id);
-  if (item !== undefined) measureWait(m, item);
   if (item?.isAwaited !== true) return;
   const queue = queueOf(item);
   for (const next of m.outbox.of(item.message.signer).values())

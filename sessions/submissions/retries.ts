@@ -2,31 +2,46 @@
  * The one schedule on which submissions and their attestations are sent again (load.md, "Retries"). Like TCP's
  * retransmission timeout, it starts above the measured wait and doubles.
  */
+import type { Block } from "../../protocol/model/index.ts";
 import { backOff } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
-import { isRush } from "./rush.ts";
-import type { OutboxItem } from "./state.ts";
+import { isUnderLoad } from "./rush.ts";
 
-/** The wait that is assumed for a queue until it is measured, and the most that a leader can make others expect. */
-const QUEUE_WAIT_MS = { min: 1200, max: 5000 };
-/** As in RFC 6298. */
-const SAMPLE_WEIGHT = 1 / 8;
+/** A shorter wait is no queue. The upper bound is the most that a leader can make others expect. */
+const QUEUE_WAIT_MS = { min: 600, max: 5000 };
+/** Under load, one stall makes thousands of receipts late before any of them can be measured. */
+const LOADED_WAIT_MS_MIN = 1200;
+const MEASUREMENT_LASTS_MS = 15_000;
 /** A sweep goes through all that a node holds, so behind a queue it runs at most this often. */
 const SWEEP_MS = 250;
 
-/** One of this node's submissions has its receipt. Earlier copies may have been lost, so the last one counts. */
-export function measureWait({ outbox, now }: Machine, { sent }: OutboxItem): void {
-  if (sent === undefined) return;
-  const waitedMs = Math.min(QUEUE_WAIT_MS.max, Math.max(0, now - sent.at));
-  outbox.receiptWaitMs += SAMPLE_WEIGHT * (waitedMs - outbox.receiptWaitMs);
+/** One late block follows any hiccup. As in CoDel (RFC 8289), only the delay that persists is a queue. */
+function measuredWaitMs({ outbox: { receiptWaits }, now }: Machine): number {
+  const { earlierMs, lastMs, at } = receiptWaits;
+  return Math.abs(now - at) < MEASUREMENT_LASTS_MS ? Math.min(earlierMs, lastMs, QUEUE_WAIT_MS.max) : 0;
 }
 
 /**
- * How long a submission is expected to queue for its receipt. Without any sign of a queue this is 0, because an earlier
- * long wait was then an outage, which says nothing about the next one.
+ * Notes the longest wait among a committed block's receipts: the time in the leader's queue, or for this node's own
+ * submission the time since its last copy. Earlier copies may have been lost in an outage.
  */
+export function measureWait({ outbox, now }: Machine, { at, entries }: Block): void {
+  let lastMs = -1;
+  for (const entry of entries) {
+    if (entry.type !== "receipt") continue;
+    const sentAt = outbox.get(entry.submission)?.sent?.at ?? now;
+    lastMs = Math.max(lastMs, at - entry.at, now - sentAt, 0);
+  }
+  if (lastMs < 0) return;
+  const before = outbox.receiptWaits;
+  const isRecent = Math.abs(at - before.at) < MEASUREMENT_LASTS_MS;
+  outbox.receiptWaits = { earlierMs: isRecent ? before.lastMs : 0, lastMs, at };
+}
+
+/** How long a submission is expected to queue for its receipt, or 0. */
 export function queueWaitMs(m: Machine, live: Live): number {
-  return isRush(m, live) ? Math.max(QUEUE_WAIT_MS.min, Math.round(m.outbox.receiptWaitMs)) : 0;
+  const waitMs = Math.max(measuredWaitMs(m), isUnderLoad(m, live) ? LOADED_WAIT_MS_MIN : 0);
+  return waitMs < QUEUE_WAIT_MS.min ? 0 : waitMs;
 }
 
 /** The pause after that many attempts. */

@@ -18,8 +18,8 @@ export function isLogBusy({ now }: Machine, { ledger }: Live): boolean {
   return now - arrivals.rushAt < RUSH_LASTS_MS || assigned.size >= TASKS_MIN;
 }
 
-export function isRush(m: Machine, live: Live): boolean {
-  return m.outbox.size >= BACKLOG_MIN || live.attested.size >= BACKLOG_MIN || logShowsRush(m, live);
+export function isUnderLoad(m: Machine, live: Live): boolean {
+  return m.outbox.size >= BACKLOG_MIN || live.attested.size >= BACKLOG_MIN || isLogBusy(m, live);
 }
 
 /** Such a node is not idle, even if its sandbox is. */

@@ -43,8 +43,8 @@ export interface SendWindow {
 export class Outbox extends Backlog<OutboxItem> {
   /** When a sage last attested one of these, and whether a request has gone unanswered since. */
   sage = { answeredAt: Number.NEGATIVE_INFINITY, isSilent: false };
-  /** The smoothed time from sending a submission to its receipt. */
-  receiptWaitMs = 0;
+  /** The longest wait in each of the last two blocks with receipts, and the time of the later block. */
+  receiptWaits = { earlierMs: 0, lastMs: 0, at: 0 };
   readonly window: SendWindow = { waiting: new Set(), underWay: new Map(), verdicts: 0, verdictAt: 0 };
 
   constructor() {

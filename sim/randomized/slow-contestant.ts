@@ -4,13 +4,14 @@
  */
 import type { Hash } from "../../protocol/model/index.ts";
 import type { Notice, ParticipantReply } from "../../sessions/index.ts";
-import type { CheckerMaker } from "../checkers/checker.ts";
-import type { ContestWorld } from "../contest/contest-world.ts";
+import { ContestWorld } from "../contest/contest-world.ts";
 import type { Scenario } from "../contest/scenario.ts";
 import { Randomness } from "../engine/random.ts";
 import type { Host } from "../world/host.ts";
 import { drawOrdinaryScenario } from "./generate-ordinary.ts";
-import { runScenario } from "./run.ts";
+import { idealKeys } from "../crypto/ideal.ts";
+import { withShortCuts } from "../crypto/short-cuts.ts";
+import { FaultInjector } from "../faults/injector.ts";
 
 const CONTESTANTS_MIN = 6;
 const WORSENS_MS = 6000;
@@ -56,8 +57,8 @@ export function compareWithSlowContestant(seed: number): SlowContestantResult | 
     node: 1 + (turn % drawn.participants),
   }));
   const scenario = { ...drawn, workload, durationMs: 2 * END_MS, safetyMs: END_MS };
-  const usualMs = medianWaitMs(scenario, role);
-  const worsenedMs = medianWaitMs(scenario, role, trouble);
+  const usualMs = withShortCuts({}, () => medianWaitMs(scenario, role));
+  const worsenedMs = withShortCuts({}, () => medianWaitMs(scenario, role, trouble));
   return { role, trouble, usualMs, worsenedMs, holds: worsenedMs <= ALLOWED.factor * usualMs + ALLOWED.extraMs };
 }
 
@@ -71,32 +72,36 @@ function hostIn(contest: ContestWorld, role: SlowContestantResult["role"]): Host
   return found ?? (contestants[0] as Host);
 }
 
+/** No checker runs, and the world stops as soon as no outstanding verdict can change the median. */
 function medianWaitMs(scenario: Scenario, role: SlowContestantResult["role"], trouble?: Trouble): number {
+  const contest = new ContestWorld(scenario, idealKeys(scenario.seed));
+  const { world } = contest;
   const waits = new Map<Hash, { readonly host: Host; readonly sinceMs: number; tookMs: number }>();
-  const timer: CheckerMaker = ({ contest }) => {
-    const { world } = contest;
-    let victim: Host | undefined;
-    world.at(1000 * WORSENS_MS, () => {
-      victim = hostIn(contest, role);
-      if (trouble !== undefined) TROUBLES[trouble](contest, victim);
-    });
-    return {
-      name: "24-slow-contestant",
-      survivesForks: true,
-      stepped(host, _event, effects) {
-        const nowMs = world.now / 1000;
-        if (host === victim || nowMs < MEASURED_FROM_MS) return;
-        for (const effect of effects) {
-          const reply = effect.type === "reply" ? (effect.body as ParticipantReply) : undefined;
-          if (reply?.type === "submitted") waits.set(reply.submission, { host, sinceMs: nowMs, tookMs: Infinity });
-          const notice = effect.type === "notify" ? (effect.notice as Notice) : undefined;
-          const wait = notice?.type === "verdict-settled" ? waits.get(notice.submission) : undefined;
-          if (wait?.host === host) wait.tookMs = Math.min(wait.tookMs, nowMs - wait.sinceMs);
-        }
-      },
-    };
-  };
-  runScenario(scenario, { checkers: [timer] });
-  const sorted = [...waits.values()].map(({ tookMs }) => tookMs).sort((a, b) => a - b);
-  return Math.round(sorted[sorted.length >> 1] ?? Number.NaN);
+  contest.begin();
+  // Ordinary faults name their nodes, so no leader is looked up.
+  new FaultInjector(world, () => undefined).schedule(scenario.faults);
+  world.runUntil(1000 * WORSENS_MS - 1);
+  const victim = hostIn(contest, role);
+  if (trouble !== undefined) TROUBLES[trouble](contest, victim);
+  world.observers.push({
+    stepped(host, _event, effects) {
+      const nowMs = world.now / 1000;
+      if (host === victim || nowMs < MEASURED_FROM_MS) return;
+      for (const effect of effects) {
+        const reply = effect.type === "reply" ? (effect.body as ParticipantReply) : undefined;
+        if (reply?.type === "submitted") waits.set(reply.submission, { host, sinceMs: nowMs, tookMs: Infinity });
+        const notice = effect.type === "notify" ? (effect.notice as Notice) : undefined;
+        const wait = notice?.type === "verdict-settled" ? waits.get(notice.submission) : undefined;
+        if (wait?.host === host) wait.tookMs = Math.min(wait.tookMs, nowMs - wait.sinceMs);
+      }
+    },
+  });
+  for (let nowMs = END_MS; nowMs < END_MS + scenario.livenessMs; nowMs += SUBMIT_EVERY_MS) {
+    world.runUntil(1000 * nowMs);
+    const sorted = [...waits.values()].sort((a, b) => a.tookMs - b.tookMs);
+    const medianMs = sorted[sorted.length >> 1]?.tookMs ?? Infinity;
+    const isFinal = sorted.every(({ sinceMs, tookMs }) => tookMs < Infinity || nowMs - sinceMs >= medianMs);
+    if (isFinal && medianMs < Infinity) return Math.round(medianMs);
+  }
+  return Number.NaN;
 }

@@ -24,7 +24,7 @@ for (const [evaluators, leaving] of [
     s.until(s.end + 0.1);
     for (const node of leaving) s.world.pause(node);
     // At the level all, the sage has yet to judge it.
-    s.until(s.end + (evaluators === "all" ? 12 : 7));
+    s.until(s.end + (evaluators === "all" ? 9 : 7));
     assert.equal(s.describe(s.last), `AC at ${s.end - 1} s`);
     assert.deepEqual(
       takeovers(s).map(({ isClosing }) => isClosing),

@@ -4,6 +4,8 @@ import { test } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";
 import { queueWaitMs, measureWait } from "../../../sessions/submissions/retries.ts";
 import { begin } from "../forks/script.ts";
+import { onSlowLeader } from "../../../sessions/congestion.ts";
+import { deposeClusterLeader } from "../../../sessions/election/cluster-election.ts";
 
 const LINE = { upBitsPerSecond: 20e6, downBitsPerSecond: 100e6, delayMicros: 10_000 };
 
@@ -27,6 +29,34 @@ test("slow machines: a judge's processor: a spare is asked once, and then the sl
   assert.equal(s.notices.filter(({ type, seenBy }) => type === "evaluation-started" && seenBy === slow).length, 1);
 });
 
+test("slow machines: a slow judge has several tasks at once: each of them gets a spare", () => {
+  const s = onLines();
+  const [slow, ...others] = s.others;
+  const host = s.world.hosts[slow];
+  host.evaluator = { ...host.evaluator, costMicros: () => 10e6 };
+  const ids = others.map((node) => s.submit(node));
+  s.wait(2);
+  for (const id of ids) assert.match(s.describe(id), /^AC/);
+});
+
+test("slow machines: the leader dies: the next in line does not succeed it if its own line is thin", () => {
+  function successor(thin) {
+    const s = onLines();
+    if (thin !== undefined) s.world.network.lines.change(thin, { upBitsPerSecond: 500_000 });
+    const source = new TextEncoder().encode("// AC 50 1");
+    for (const node of s.others) {
+      const companions = [{ filename: "more", source: new Uint8Array(4000).fill(node) }];
+      s.command(node, { type: "submit", problem: "p0", language: "cpp", filename: "a", source, companions });
+    }
+    s.wait(4);
+    s.world.crash(s.leader());
+    s.wait(4);
+    return s.leader();
+  }
+  const usual = successor();
+  assert.notEqual(successor(usual), usual);
+});
+
 test("slow machines: the leader's router fills up gradually: its voters have it step down", () => {
   const s = onLines();
   const slow = s.leader();
@@ -37,6 +67,15 @@ test("slow machines: the leader's router fills up gradually: its voters have it 
   s.wait(4);
   assert.notEqual(s.leader(), slow);
   assert.ok(s.isJudgedWithin(1, s.others[0]));
+});
+
+test("slow machines: only its cluster has replaced a slow leader: the council's complaints still depose it", () => {
+  const s = onLines();
+  const m = s.state(s.leader());
+  Object.assign(m, { effects: [], pending: [] });
+  deposeClusterLeader(m, m.live, m.self);
+  for (const voter of m.live.ledger.council) onSlowLeader(m, m.live, { at: m.now }, voter);
+  assert.ok(m.live.leading === null);
 });
 
 test("slow machines: voters call a fast leader slow: only a majority of them deposes it", () => {
@@ -67,13 +106,14 @@ test("slow machines: a late joiner submits before it has the log: the submission
   assert.match(s.describe(id, 4), /^AC at 2[56] s/);
 });
 
-test("retries: the expected wait follows the measured one, but only while there are signs of a queue", () => {
+test("retries: the expected wait is the measured one, if it persists, and no leader's claim changes it", () => {
   const m = begin({ participants: 3 }).state(1);
   const after = (waitMs) => {
-    for (let sample = 0; sample < 100; sample += 1) measureWait(m, { sent: { at: m.now - waitMs } });
+    measureWait(m, { at: m.now, entries: [{ type: "receipt", at: m.now - waitMs }] });
     return queueWaitMs(m, m.live);
   };
-  assert.equal(after(3000), 0);
   m.congestion.announcedAt = m.now;
-  assert.deepEqual([100, 3000, 60_000].map(after), [1200, 3000, 5000]);
+  assert.deepEqual([3000, 100, 2000, 3000, 60_000, 60_000].map(after), [0, 0, 0, 2000, 3000, 5000]);
+  m.now += 15_000;
+  assert.equal(queueWaitMs(m, m.live), 0);
 });

@@ -74,6 +74,11 @@ test("thin lines: only the leader's is thin: it hands over, and the others are j
   assert.deepEqual([isSameLeader, judged[18]], [false, 18]);
 });
 
+test("thin lines: the leader has 1 Mbit/s, and the others' faster lines are idle: it hands over", () => {
+  const { judged, elections } = run({ mbit: 20, leaderMbit: 1, sizes: programs(30, 10_000), everyMs: 500 });
+  assert.deepEqual([elections, judged.length <= 17], [1, true], judged.join());
+});
+
 test("thin lines: 4 MB of answers at 10 Mbit/s: short submissions pass them, and the leader stays", () => {
   const scoring = { rules: { type: "ioi" }, kinds: ["answers"] };
   const { judged, elections } = run({ mbit: 10, sizes: [4e6, ...programs(5)], everyMs: 2500, scoring });
@@ -84,7 +89,7 @@ test("thin lines: three times the load that they carry: verdicts keep coming at 
   const [full, over] = [1, 3].map((factor) =>
     run({ mbit: 1, sizes: programs(20 * factor, 10_000), everyMs: 900 / factor }),
   );
-  assert.ok(over.elections <= 2, "another leader is tried at most every 20 s");
+  assert.equal(over.elections, 0);
   assert.ok(over.ownCopies <= 30, `the leader sent its own ten programs ${over.ownCopies} times`);
   assert.ok(over.judged[18] >= 0.8 * full.judged[18], `${over.judged.join()} against ${full.judged.join()}`);
 });
