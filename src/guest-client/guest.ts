@@ -135,8 +135,8 @@ const SEALED = /^sealed:((?:[0-9a-f]{2})*)$/;
 
 /** Every page reads these at the start, and a statement can be shown without them. */
 const CAN_WAIT: ReadonlySet<string> = new Set(["life", "rules", "run-kit", "standings"]);
-/** No one waits for the comparison of copies, so it is spread over a longer time than those. */
-const COMPARING_SPREAD = 3;
+/** No one waits for these, so a crowd spreads them over a multiple of the usual time. */
+const SPREAD = { drafts: 2, copies: 5 };
 
 /** A whole class registers at once, so a busy host is retried with backoff. */
 const REGISTER_MS_MAX = 60_000;
@@ -444,7 +444,7 @@ class BrowserGuest implements Guest {
 
   draftSpreadMs(): number {
     // A collected draft may be marked, so it must not arrive late.
-    return this.collectsDrafts.peek() ? 0 : this.#hosts.spreadMs();
+    return this.collectsDrafts.peek() ? 0 : SPREAD.drafts * this.#hosts.spreadMs();
   }
 
   #drawTurn(): void {
@@ -565,7 +565,7 @@ class BrowserGuest implements Guest {
     if (event.type === "ended" && event.code === "DIKAST_LOGIN_REFUSED") throw new NodeError(event.code, event.message);
     this.#outbox.handle(event, host);
     this.statements.handle(event);
-    if (event.type === "status") this.#keeper.onPhase(event.status.phase, COMPARING_SPREAD * this.#hosts.spreadMs());
+    if (event.type === "status") this.#keeper.onPhase(event.status.phase, SPREAD.copies * this.#hosts.spreadMs());
     if (event.type === "ended" && event.code === "DIKAST_LOGIN_RESET") {
       this.isReset.value = true;
       this.name.value = null;

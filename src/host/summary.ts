@@ -17,6 +17,8 @@ const HISTORY_FILE = stateFile("history.json", v.array(pastSubmission), { hasSpa
 const SUBMISSIONS_MAX = 10_000;
 /** Changes come in bursts. The files are derived from the store, so a crash in between loses nothing. */
 const GATHER_MS = 1_000;
+/** Computing a crowd's grades holds up its receipts. */
+const GATHER_MS_PER_GUEST = 60;
 /** The next command of a script chooses its contest by the schedule that these notices change. */
 const URGENT: ReadonlySet<string> = new Set(["contest-known", "contest-changed", "authority-passed"]);
 /** A node that fails while it is asked for its teams never answers. */
@@ -45,7 +47,8 @@ export class SummaryKeeper {
     this.#service = service;
     this.#addedAt = (scheduleIn(node.settings.dataDirectory) ?? { addedAt: Date.now() }).addedAt;
     const soon = (): void => {
-      this.#timer ??= setTimeout(() => void this.save(), GATHER_MS).unref();
+      const waitMs = Math.max(GATHER_MS, GATHER_MS_PER_GUEST * (node.state.live?.ledger.maps.guests.size ?? 0));
+      this.#timer ??= setTimeout(() => void this.save(), waitMs).unref();
     };
     const onNotice = ({ type }: { readonly type: string }): void => {
       if (!URGENT.has(type)) return soon();

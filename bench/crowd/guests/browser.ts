@@ -48,9 +48,11 @@ export class Browser {
     return responseOf(await this.#request(url, options)) as Response;
   }
 
-  /** Downloads a script or a picture, which no one reads. */
-  async load(pathname: string): Promise<void> {
-    await finished((await this.#request(this.address + pathname, {})).resume());
+  /** Downloads a script or a picture, which no one reads. Returns false if the host refuses. */
+  async load(pathname: string): Promise<boolean> {
+    const incoming = await this.#request(this.address + pathname, {});
+    await finished(incoming.resume());
+    return incoming.statusCode === 200;
   }
 
   async #request(url: string, options: RequestInit): Promise<IncomingMessage> {
@@ -70,7 +72,8 @@ export class Browser {
     outgoing.on("socket", (socket) => this.#count(socket));
     outgoing.on("error", (error: NodeJS.ErrnoException) => {
       // A browser repeats a request if the server has just closed its idle connection.
-      if (outgoing.reusedSocket && !hasResponse && error.code === "ECONNRESET") resolve(this.#request(url, options));
+      if (outgoing.reusedSocket && !hasResponse && ["ECONNRESET", "EPIPE"].includes(error.code ?? ""))
+        resolve(this.#request(url, options));
       else reject(error);
     });
     outgoing.end(options.body);

@@ -218,7 +218,12 @@ export class ModelPage {
     if (this.#loaded.has(pathname)) return;
     this.#loaded.add(pathname);
     this.loading += 1;
-    await this.options.browser.load(pathname).catch((error: unknown) => this.errors.push(String(error)));
+    const onError = (error: unknown): void => void this.errors.push(String(error));
+    // At the start, the host may still be unpacking the problem.
+    while (!(await this.options.browser.load(pathname).catch(onError)) && pathname.startsWith("/files/")) {
+      if (this.#isClosed) return;
+      await delay(RETRY_MS);
+    }
     this.loading -= 1;
   }
 

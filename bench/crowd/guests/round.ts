@@ -51,6 +51,7 @@ export class GuestRound {
   readonly #real: RealPage[] = [];
   readonly #solved = new Set<string>();
   readonly #sent: Sent[] = [];
+  readonly #phases: { readonly name: string; readonly fromMs: number; readonly untilMs: number }[] = [];
   #turn = 0;
 
   constructor(options: GuestOptions, host: Host) {
@@ -77,7 +78,7 @@ export class GuestRound {
     });
     await this.#phase("steady", async () => await delay(1000 * seconds));
     await delay(SETTLE_MS);
-    this.#noteScoreboards();
+    for (const { name, fromMs, untilMs } of this.#phases) this.#noteScoreboards(name, fromMs, untilMs);
     await this.#phase("freeze", async () => await this.#freeze());
     const differences = this.#real.flatMap((real, index) =>
       real.differencesFrom(this.#pages[index]?.options.browser.requests ?? []),
@@ -108,6 +109,7 @@ export class GuestRound {
       });
       await work();
     }
+    this.#phases.push({ name, fromMs, untilMs: Date.now() });
     const [bytes, seconds] = [this.#host.sentBytes() - fromBytes, (Date.now() - fromMs) / 1000];
     this.#note(`${name}: its length, s`, seconds);
     this.#note(`${name}: the host's upload, Mbit/s`, (8 * bytes) / 1e6 / seconds);
@@ -201,13 +203,15 @@ export class GuestRound {
     return { page, id, at, expected: isRight ? "AC" : "WA" };
   }
 
-  #noteScoreboards(): void {
+  #noteScoreboards(phase: string, fromMs: number, untilMs: number): void {
     const accepted = this.#sent.filter(({ expected }) => expected === "AC");
     const times = accepted.map((each) => stateOf(each)?.view.settledAt ?? 0).sort((a, b) => a - b);
     const waits = this.#pages.flatMap(({ watchingSince = Infinity, solvesShownAt }) =>
-      times.flatMap((at, index) => (at < watchingSince ? [] : [(solvesShownAt[index] ?? Infinity) - at])),
+      times.flatMap((at, index) =>
+        at < Math.max(fromMs, watchingSince) || at > untilMs ? [] : [(solvesShownAt[index] ?? Infinity) - at],
+      ),
     );
-    this.#noteWaits("an accepted verdict on the scoreboards", 95, waits);
+    this.#noteWaits(`${phase}: a solve on the scoreboards`, 95, waits);
   }
 
   #noteWaits(what: string, percent: number, waitsMs: readonly number[]): void {

@@ -315,7 +315,9 @@ export class GuestService {
     else if (this.#gate.needsLogin) return undefined;
     else if (node.manifest()?.windowMs !== undefined && folder !== guestFolderOf(node, problem)) return undefined;
     const key = JSON.stringify([problem, path]);
-    const file = this.#files.get(key)?.deref() ?? (await problemFile(node, problem, path));
+    const read = this.#files.get(key)?.deref() ?? (await problemFile(node, problem, path));
+    // Another guest's read may have finished first.
+    const file = this.#files.get(key)?.deref() ?? read;
     if (this.#files.size >= CACHED_PAGES_MAX) this.#files.clear();
     if (file !== undefined) this.#files.set(key, new WeakRef(file));
     return file;

@@ -9,6 +9,8 @@ export interface QueueRate {
 }
 
 const TURN_MS = 100;
+/** A receipt takes several turns of the event loop, so none of them may be long. */
+const WORK_MS_MAX = 15;
 
 export class PacedQueue<Item> {
   readonly #rate: QueueRate;
@@ -41,11 +43,11 @@ export class PacedQueue<Item> {
     this.#tokens = Math.min(burst, this.#tokens + (perSecond * (nowMs - this.#refilledMs)) / 1000);
     this.#refilledMs = nowMs;
     for (const item of this.#due) {
-      if (this.#tokens <= 0) break;
+      if (this.#tokens <= 0 || performance.now() - nowMs > WORK_MS_MAX) break;
       this.#due.delete(item);
       this.#tokens -= await this.#visit(item);
     }
     this.#isScheduled = false;
-    this.#schedule(TURN_MS);
+    this.#schedule(this.#tokens > 0 ? WORK_MS_MAX : TURN_MS);
   }
 }

@@ -17,7 +17,7 @@ type Reread = () => Promise<object>;
 
 /** In pages that are told. A class fits into one burst. */
 const RATES = {
-  rows: { perSecond: 120, burst: 60, delayMs: 250 },
+  rows: { perSecond: 80, burst: 60, delayMs: 250 },
   /** The list of problems shows only how many have solved each. */
   totals: { perSecond: 30, burst: 60, delayMs: 250 },
   others: { perSecond: 50, burst: 60, delayMs: 0 },

@@ -31,14 +31,17 @@ const UNSHOWN: Readonly<Record<string, readonly string[]>> = {
 };
 
 const digestOf = (text: string): string => hash("sha256", text, "base64url").slice(0, 16);
-const cellDigests = new WeakMap<object, string>();
+const rowDigests = new WeakMap<object, string>();
 
-/** A row's cells never change, and are most of a scoreboard. They are hashed once for all who watch them. */
-function withHashedCells(field: string, value: unknown): unknown {
-  if (field !== "cells" || !Array.isArray(value)) return value;
-  const digest = cellDigests.get(value) ?? digestOf(JSON.stringify(value));
-  cellDigests.set(value, digest);
+/** A row is immutable, so it is hashed once for all who watch it. */
+function digestOfRow(row: object): string {
+  const digest = rowDigests.get(row) ?? digestOf(JSON.stringify(row));
+  rowDigests.set(row, digest);
   return digest;
+}
+
+function boardTextOf({ part }: ReplyOf<"board-part">): string {
+  return JSON.stringify(part && { ...part, board: { ...part.board, rows: part.board.rows.map(digestOfRow) } });
 }
 
 function summaryOf(name: string, reply: object): object {
@@ -54,7 +57,7 @@ function summaryOf(name: string, reply: object): object {
 }
 
 function textOf(name: string, summary: object, omitted: readonly string[] = []): string {
-  if (name === "board-part") return JSON.stringify(summary, withHashedCells);
+  if (name === "board-part") return boardTextOf(summary as ReplyOf<"board-part">);
   return JSON.stringify(summary, (field, value) => (omitted.includes(field) ? undefined : jsonable(field, value)));
 }
 

@@ -203,7 +203,8 @@ export class Escrow implements EscrowSource {
 
   async #deliverToAll(): Promise<void> {
     const { network, onError } = this.#options;
-    await this.#seal();
+    // Each guest who joins changes the notes, and encrypting them all is wasted if there is no node to take them.
+    if (network.peers().some(({ connected }) => connected)) await this.#seal();
     if (!this.#isHolder(network.id) || this.hasOutdatedKey) return;
     const peers = new Set(network.peers().flatMap(({ id, connected }) => (connected ? [id] : [])));
     for (const peer of this.#deliveries.keys()) if (!peers.has(peer)) this.#deliveries.delete(peer);

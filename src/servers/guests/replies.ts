@@ -34,7 +34,8 @@ export function mayCompress(operation: string, sent: unknown): boolean {
 }
 
 export async function sendReply(response: ServerResponse, operation: string, reply: unknown): Promise<void> {
-  const text = JSON.stringify(reply, jsonable);
+  // Scoreboards are the most frequent reply and are plain JSON, which is written several times faster.
+  const text = JSON.stringify(reply, operation === "board-part" ? undefined : jsonable);
   const isWorthwhile = text.length >= COMPRESSED_CHARACTERS_MIN && acceptsGzip(response);
   if (!isWorthwhile || !mayCompress(operation, reply)) return send(response, 200, "application/json", text, HEADERS);
   const body = text.length <= AT_ONCE_CHARACTERS_MAX ? gzipSync(text) : await promisify(gzip)(text);

@@ -219,7 +219,7 @@ export class GuestServer {
     this.#reserve(Math.min(Number(request.headers["content-length"] ?? bytesMax) || 0, bytesMax), response);
     await answerOperation(
       async (body, hooks) => {
-        if (!isUrgent) await this.#turns.wait();
+        if (!isUrgent) await this.#turns.wait(isMessage);
         return operation === "entry-code"
           ? codes.redeem(body, address, Date.now())
           : await desk.call(operation, body, { session, address: this.#addressOf(request), ...hooks });

@@ -9,17 +9,20 @@ export const REQUESTS_PER_TURN = 8;
 export class Turns {
   /** The limits on connections and requests bound this. */
   readonly #waiting: (() => void)[] = [];
+  readonly #preferred: (() => void)[] = [];
   #started = 0;
 
-  /** Requests run in the order in which they came. */
-  async wait(): Promise<void> {
-    if (this.#started === REQUESTS_PER_TURN) return await new Promise((resolve) => void this.#waiting.push(resolve));
+  /** Requests run in the order in which they came, but preferred ones get at least half of each turn. */
+  async wait(isPreferred = false): Promise<void> {
+    const queue = isPreferred ? this.#preferred : this.#waiting;
+    if (this.#started === REQUESTS_PER_TURN) return await new Promise((resolve) => void queue.push(resolve));
     if (this.#started === 0) setImmediate(() => this.#nextTurn());
     this.#started += 1;
   }
 
   #nextTurn(): void {
-    const next = this.#waiting.splice(0, REQUESTS_PER_TURN);
+    const next = this.#preferred.splice(0, REQUESTS_PER_TURN - Math.min(this.#waiting.length, REQUESTS_PER_TURN / 2));
+    next.push(...this.#waiting.splice(0, REQUESTS_PER_TURN - next.length));
     this.#started = next.length;
     if (next.length > 0) setImmediate(() => this.#nextTurn());
     for (const start of next) start();

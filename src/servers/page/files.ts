@@ -6,6 +6,9 @@ import type { PageBackend } from "./backend.ts";
 import { fileHeaders } from "../http/headers.ts";
 import { typeOf } from "./page-html.ts";
 
+/** A crowd asks for the same photograph at the start. */
+const etags = new WeakMap<Uint8Array, string>();
+
 export async function sendFile(
   backend: Pick<PageBackend, "file">,
   pathname: string,
@@ -15,7 +18,8 @@ export async function sendFile(
   const file = await backend.file(problem, rest.join("/"));
   if (file === undefined) throw notFound();
   const type = typeOf(file.path);
-  const etag = `"${hash("sha256", file.bytes, "base64url").slice(0, 22)}"`;
+  const etag = etags.get(file.bytes) ?? `"${hash("sha256", file.bytes, "base64url").slice(0, 22)}"`;
+  etags.set(file.bytes, etag);
   // A folder with a secret in its name is not for everyone, so the next person at this browser must not find its files.
   const caching = { etag, "cache-control": problem.includes("~") ? "no-store" : "private, no-cache" };
   if (response.req.headers["if-none-match"]?.includes(etag) === true) response.writeHead(304, caching).end();

@@ -10,12 +10,13 @@ const VERDICTS = { type: "standings", submissions: [{ submitter: "0" }, { submit
 
 function pagesOf(t, count) {
   const [clock, streams, board] = [virtualTime(t), new PagedStreams(), { solved: 0 }];
+  const reply = () => ({ part: { board: { rows: [{ ...board }] } } });
   const pages = Array.from({ length: count }, (_, index) => {
     const heard = [];
     const listener = (event) => event.type !== "hello" && heard.push(event.submissions ?? event.what[0]);
     const deliver = (event) => streams.deliver(`${index}`, listener, event);
     const read = () =>
-      streams.noteRead(`${index}`, "board-part", { count: 40 }, { reply: { ...board }, again: async () => board });
+      streams.noteRead(`${index}`, "board-part", { count: 40 }, { reply: reply(), again: async () => reply() });
     deliver({ type: "hello" });
     read();
     return { heard, deliver, read };
@@ -30,7 +31,7 @@ function pagesOf(t, count) {
 
 test("paged streams: verdicts never stop: pages are told in turn, and of no other team", async (t) => {
   const { pages, judge } = pagesOf(t, 120);
-  for (const told of [60, 90, 120]) {
+  for (const told of [60, 80, 100, 120]) {
     await judge(told);
     assert.equal(pages.filter(({ heard }) => heard.includes("board-part")).length, told);
   }

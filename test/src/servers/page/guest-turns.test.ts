@@ -11,3 +11,10 @@ test("guests' turns: a crowd of requests: they run in order, and other work runs
   assert.equal(await ranBeforeOtherWork, REQUESTS_PER_TURN);
   assert.deepEqual(ran, numbers);
 });
+
+test("guests' turns: a submission arrives behind a crowd of reads: it runs in the next turn", async () => {
+  const [turns, ran] = [new Turns(), []];
+  const names = [...Array(100).fill("read"), "submission"];
+  await Promise.all(names.map((name) => turns.wait(name === "submission").then(() => ran.push(name))));
+  assert.equal(ran.indexOf("submission"), REQUESTS_PER_TURN);
+});
