@@ -171,7 +171,7 @@ class Serving {
       const known = given.lately.get(chunk);
       return known === undefined || nowMs - known.sinceMs > GIVEN_WINDOW_MS ? 0 : known.count;
     };
-    const pacer = isLocal(connection) ? undefined : uplinkOf(this.#host)?.pacer;
+    const pacer = isLocal(connection) ? undefined : budgetOf(this.#host)?.pacer;
     const bytesPerMs = pacer === undefined ? SAGE_BYTES_PER_MS : pacer.bytesPerSecond / 1000;
     const isInFull = this.#demand.isServedInFull(connection.remotePeer.toString(), bytesPerMs);
     const mayGive = (chunk: number): boolean =>
