@@ -6,7 +6,7 @@ const SLOWDOWN_MAX = 5;
 const CHECK_MS = 500;
 
 /** Returns whether `ms` have passed. With three runnable threads for each core, time counts a third. */
-export function deadline(ms: number, load = (): number => loadavg()[0] / availableParallelism()): () => boolean {
+export function deadline(ms: number, load = (): number => (loadavg()[0] ?? 0) / availableParallelism()): () => boolean {
   let [leftMs, checkedMs] = [ms, Date.now()];
   return () => {
     leftMs -= (Date.now() - checkedMs) / Math.min(SLOWDOWN_MAX, Math.max(1, load()));

@@ -3,12 +3,12 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { serveEvaluator } from "../../sandbox/wasm/evaluator/index.ts";
-// Built here once, or the first files would each build the command.
-import "./main.ts";
 import { NO_BROWSER, serveBrowser } from "../web/browser.ts";
 
 /** Test processes find them through the environment. Returns a function that stops them. */
 export async function startSharedServices(workers: number): Promise<() => Promise<void>> {
+  // Built here once, or the first files would each build the command.
+  await import("./main.ts");
   const directory = await mkdtemp(path.join(tmpdir(), "dikast-shared-"));
   const socket = path.join(directory, "evaluator.sock");
   // With two compilers, one file's large checker does not hold up the others.

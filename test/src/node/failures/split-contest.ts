@@ -44,7 +44,7 @@ export async function openSplitContest(t: TestContext) {
   };
   const life = async (name: string) => (await ask({ dataDir: network.at(name) }, { type: "life" })).life;
   const command = async (...args: string[]) =>
-    await run(args[0] as string, args[1] as string, "--data-dir", network.at("sage"), ...args.slice(2));
+    await run(args[0], args[1], "--data-dir", network.at("sage"), ...args.slice(2));
   return {
     network,
     near: await guestAt("sage", "Near"),

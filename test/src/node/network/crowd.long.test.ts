@@ -62,8 +62,12 @@ test("crowd: forty nodes and a newcomer", async (t) => {
     assert.ok(listed < nodes.length, `it knew ${listed}`);
     // These are expected to dial, and never do.
     callers.push(...nodes.slice(0, 20).map(({ id }) => id));
-    for (const { id } of nodes) late.send(id, messageOf(10));
-    await until("all have it", () => nodes.every(({ heard }) => heard.messages.length > 0));
+    // A message is dropped if dialling takes ten seconds. A state machine then sends it again, and so does this.
+    const lacking = () => nodes.filter(({ heard }) => heard.messages.length === 0);
+    const send = () => lacking().forEach(({ id }) => late.send(id, messageOf(10)));
+    const repeating = setInterval(send, 10_000);
+    send();
+    await until("all have it", () => lacking().length === 0).finally(() => clearInterval(repeating));
   });
 
   await t.test("gossip leaves the sage a few times, and reaches everyone", async (inner) => {
