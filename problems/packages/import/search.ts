@@ -109,9 +109,11 @@ export async function findProblems(
   if (info === undefined) throw new ImportError("DIKAST_PACKAGE_MISSING", `${source} does not exist`);
   const search = new Search(await realpath(work), ignore, generation);
   const place = { path: source, shown: info.isDirectory() ? "" : basename(source), depth: 0 };
-  await (info.isDirectory() ? search.folder(place, name) : search.file(place)).finally(
-    async () => await search.booklets.close(),
-  );
+  try {
+    await (info.isDirectory() ? search.folder(place, name) : search.file(place));
+  } finally {
+    await search.booklets.close();
+  }
   if (search.problems.length > 0) return search;
   const formats = "Kattis, ICPC, DOMjudge, Polygon, CMS, TPS, DMOJ, Hydro or FPS";
   const expected = `expected tests such as 1.in and 1.out, or a package from ${formats}`;

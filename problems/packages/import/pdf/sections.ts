@@ -105,9 +105,12 @@ function saysTitle(heading: string, title: string): boolean {
   return [heading, heading.replace(LABEL, "")].some((each) => folded(each) === folded(title));
 }
 
+function keyOf({ text }: Line): string {
+  return text.replaceAll(/\d+/g, "");
+}
+
 /** Removes the lines that most pages begin with, such as the contest's name and the page number. */
 function withoutHeaders(booklet: readonly Page[], isTitle: (line: Line) => boolean): Page[] {
-  const keyOf = ({ text }: Line): string => text.replaceAll(/\d+/g, "");
   const tops = Map.groupBy(
     booklet.flatMap((lines) => lines.slice(0, HEADER_LINES_MAX)),
     keyOf,

@@ -29,7 +29,7 @@ for (const [situation, pages, expected, ifUnnamed = expected] of [
   ["the jury's cover", ["#Problems and solutions", SUM], /may introduce/],
   ["an unknown section", [`${SUM}|*Ducks`], /^0$/, /"Ducks"/],
   ["another sample", [SUM.replace("1 2 3", "4")], /^0$/, /first sample/],
-])
+] as const)
   test(`booklet: ${situation}`, () => {
     for (const isCalledStatements of [true, false]) {
       const section = sectionOf(pages.map(linesOf), { title: "Sum", sample: "1 2\n", isCalledStatements });
