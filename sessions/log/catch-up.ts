@@ -21,8 +21,8 @@ import { forward, notify, send, setTimer } from "../effects.ts";
 import { receiptsIn, sendBodies } from "../council/bodies.ts";
 import { announceMs } from "../council/announcing.ts";
 import type { Live, Machine, RecentLog } from "../state.ts";
-import { ACCEPT, type Validity } from "../routing.ts";
-import { arrivingAt, slackMs } from "../line.ts";
+import { ACCEPT, ignore, type Validity } from "../routing.ts";
+import { arrivingAt, slackMs, UNLIMITED_LINE } from "../line.ts";
 import { connectedMembers, isCrowd } from "../liveness/neighbours.ts";
 
 export const CATCH_UP_TIMER = "catch-up";
@@ -208,12 +208,27 @@ export function forgetRecent({ recent }: Live): void {
   recent.bytes = 0;
 }
 
+/**
+ * Every verdict crosses the leader's line, so it ignores a member's first request for a long part of the log. That
+ * member asks another peer a moment later, and is served here if it comes back.
+ */
+function leavesToOthers(m: Machine, { leading, ledger, chain, catchUp }: Live, peer: NodeId, from: number): boolean {
+  if (leading === null || m.line === UNLIMITED_LINE) return false;
+  // The next block may have to wait for a voter.
+  if (!ledger.maps.members.has(peer) || ledger.council.includes(peer)) return false;
+  return chain.committed.head.index - from > COMING_MAX && !catchUp.referred.has(peer);
+}
+
 export function onLogRequest(m: Machine, live: Live, body: codec.ShapeOf<typeof logRequest>, signer: NodeId): Validity {
   const { head } = live.chain.committed;
   const [oldest] = live.recent.groups;
   if (body.from > head.index) {
     if (body.tail) answer(m, live, signer, body.from, [], true);
     return ACCEPT;
+  }
+  if (!body.tail && leavesToOthers(m, live, signer, body.from)) {
+    live.catchUp.referred.add(signer);
+    return ignore("busy");
   }
   if (oldest !== undefined && oldest.first <= body.from) {
     const bodies = live.recent.groups.filter((each) => each.last >= body.from).map((each) => each.body);

@@ -16,6 +16,8 @@ export interface CatchUp {
   startedFrom: number;
   /** The last node that spoke of blocks that this one lacks. */
   claimant: NodeId | null;
+  /** The members whose first long request this node has left to others while it led. */
+  readonly referred: Set<NodeId>;
   attempts: number;
 }
 

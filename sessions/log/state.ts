@@ -13,6 +13,7 @@ export function newCatchUp(): CatchUp {
     early: new Map(),
     startedFrom: -1,
     claimant: null,
+    referred: new Set(),
     attempts: 0,
   };
 }
