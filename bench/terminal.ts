@@ -3,6 +3,7 @@
  *
  *     node bench/terminal.ts first-verdict           each language's first verdict against its second (target: 1.5×)
  *     node bench/terminal.ts memory                  a day before the start and ten minutes after the end (250 MiB)
+ *     node bench/terminal.ts contestant-memory .     a Python contestant who cannot judge yet, in that checkout
  *     node bench/terminal.ts screen                  a save against `dikast test` (1×), and the idle screen (1 %)
  *     node bench/terminal.ts commands CHECKOUT       `--help`, `status` and `submit` against another checkout (1.05×)
  */
@@ -12,7 +13,7 @@ import path from "node:path";
 import process from "node:process";
 import { Round } from "../test/bin/tui/round.ts";
 import { measureCommands } from "./terminal/commands.ts";
-import { measureFirstVerdicts, measureMemory } from "./terminal/node.ts";
+import { measureContestantMemory, measureFirstVerdicts, measureMemory } from "./terminal/node.ts";
 import { measureScreen } from "./terminal/screen.ts";
 
 const [part = "", checkout = ""] = process.argv.slice(2);
@@ -28,10 +29,12 @@ function newRound(main?: string): Round {
 try {
   if (part === "first-verdict") await measureFirstVerdicts(newRound, work);
   else if (part === "memory") await measureMemory(newRound(), newRound());
+  else if (part === "contestant-memory")
+    console.log(await measureContestantMemory(newRound(path.resolve(checkout, "bin", "dikast.cjs"))));
   else if (part === "screen") await measureScreen(newRound(), work);
   else if (part === "commands" && checkout !== "")
     await measureCommands([newRound(), newRound(path.resolve(checkout, "bin", "dikast.cjs"))], work);
-  else throw new Error("name a part: first-verdict, memory, screen, or commands CHECKOUT");
+  else throw new Error("name a part: first-verdict, memory, contestant-memory CHECKOUT, screen, or commands CHECKOUT");
 } finally {
   for (const round of rounds) await round.stop();
   rmSync(work, { recursive: true, force: true, maxRetries: 5 });

@@ -101,3 +101,15 @@ export async function measureMemory(tomorrow: Round, today: Round): Promise<void
     );
   }
 }
+
+/** A contestant of a secret contest who has only run Python, and has solved nothing. */
+export async function measureContestantMemory(round: Round): Promise<string> {
+  await round.host("duration: 2h\nevaluators: solvers\n", "--slots", "0");
+  const pid = (await round.join("Ada", [], WARMING)).process.pid ?? 0;
+  await round.begin("Ada");
+  for (const program of PROGRAMS.filter(([language]) => language === "python3")) await judge(round, program, 1);
+  await delay(10_000);
+  const memory = residentMib(pid);
+  await round.stop();
+  return memory;
+}
