@@ -39,20 +39,21 @@ test("slow machines: a slow judge has several tasks at once: each of them gets a
   for (const id of ids) assert.match(s.describe(id), /^AC/);
 });
 
-test("slow machines: the leader dies: the next in line does not succeed it if its own line is thin", () => {
-  function successor(thin) {
-    const s = onLines();
-    if (thin !== undefined) s.world.network.lines.change(thin, { upBitsPerSecond: 500_000 });
-    const source = new TextEncoder().encode("// AC 50 1");
-    for (const node of s.others) {
-      const companions = [{ filename: "more", source: new Uint8Array(4000).fill(node) }];
-      s.command(node, { type: "submit", problem: "p0", language: "cpp", filename: "a", source, companions });
-    }
-    s.wait(4);
-    s.world.crash(s.leader());
-    s.wait(4);
-    return s.leader();
+function successor(thin) {
+  const s = onLines();
+  if (thin !== undefined) s.world.network.lines.change(thin, { upBitsPerSecond: 500_000 });
+  const source = new TextEncoder().encode("// AC 50 1");
+  for (const node of s.others) {
+    const companions = [{ filename: "more", source: new Uint8Array(4000).fill(node) }];
+    s.command(node, { type: "submit", problem: "p0", language: "cpp", filename: "a", source, companions });
   }
+  s.wait(4);
+  s.world.crash(s.leader());
+  s.wait(4);
+  return s.leader();
+}
+
+test("slow machines: the leader dies: the next in line does not succeed it if its own line is thin", () => {
   const usual = successor();
   assert.notEqual(successor(usual), usual);
 });
