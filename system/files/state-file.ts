@@ -5,6 +5,7 @@
 import { hash } from "node:crypto";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { ifError } from "../errors/index.ts";
 import { writeAtomic } from "./atomic.ts";
 import { attempt, ifMissing } from "./missing.ts";
 import { replaceFileSync } from "./sync.ts";
@@ -92,7 +93,7 @@ export function encodeState(value: unknown): string {
 /** Undefined if the text is damaged. @throws if a newer release wrote it */
 export function decodeState(text: string, file: string): unknown {
   const parse = (): unknown => JSON.parse(text.replace(/^\uFEFF/, ""));
-  const parsed = attempt(parse, () => undefined) ?? undefined;
+  const parsed = attempt(parse, ifError(["SyntaxError"])) ?? undefined;
   const { fileChecksum, ...content } = (parsed ?? {}) as Record<string, unknown>;
   const { fileVersion, fileItems, ...fields } = content;
   if (fileChecksum === undefined && fileVersion === undefined) return parsed;

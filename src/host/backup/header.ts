@@ -6,7 +6,7 @@ import { buffer } from "node:stream/consumers";
 import { pipeline as runPipeline } from "node:stream/promises";
 import { createGunzip, createGzip } from "node:zlib";
 import { ApiError } from "../../api/client/index.ts";
-import { attempt } from "../../../system/files/index.ts";
+import { jsonIn } from "../../../protocol/model/decoding.ts";
 import { damaged, DATA_BYTES, decrypted, encrypted, FORMAT, type Header, keyFrom } from "./format.ts";
 
 const HEADER_BYTES_MAX = 256;
@@ -27,10 +27,7 @@ export async function headerOf(file: string): Promise<ReadHeader> {
     throw new ApiError("DIKAST_NOT_FOUND", `${file} cannot be read`, { cause });
   });
   const [line = ""] = bytes.toString("latin1").split("\n");
-  const header = attempt(
-    () => JSON.parse(line) as Header | null,
-    () => null,
-  );
+  const header = jsonIn(line) as Header | null | undefined;
   if (header?.format !== FORMAT) throw new ApiError("DIKAST_BACKUP", "this file is not a backup of dikast");
   if (![1, 2].includes(header.version))
     throw new ApiError("DIKAST_BACKUP", "this backup needs a newer version of dikast");

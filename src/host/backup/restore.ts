@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { appendFile, mkdir, mkdtemp, open, readdir, rm } from "node:fs/promises";
 import path from "node:path";
-import { ifError } from "../../../system/errors/index.ts";
+import { logFailure } from "../../../system/errors/index.ts";
 import { DRAFTS_FILE } from "../../setup/drafts/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { move, replaceFile } from "../../../system/files/index.ts";
@@ -51,8 +51,8 @@ export async function restoreBackup(
     // The key comes last. Otherwise an interrupted restore would leave a machine that signs with half of its data.
     const inOrder = [...names.filter((name) => name !== "key"), ...names.filter((name) => name === "key")];
     for (const name of inOrder) await replaceFile(path.join(work, name), path.join(root, name));
-    // A file on a read-only disk cannot be marked.
-    if (about.isMove && usedAt !== undefined) await markUsed(file, usedAt).catch(ifError(["EROFS", "EACCES", "EPERM"]));
+    // The restore is complete, even if the file is read-only or another program holds it.
+    if (about.isMove && usedAt !== undefined) await markUsed(file, usedAt).catch(logFailure("mark the backup as used"));
   } finally {
     await rm(work, { recursive: true, force: true });
   }

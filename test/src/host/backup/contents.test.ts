@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import {
   existsSync,
   mkdirSync,
+  promises,
   readdirSync,
   readFileSync,
   rmSync,
@@ -11,6 +12,7 @@ import {
   utimesSync,
   writeFileSync,
 } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import path from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
@@ -312,4 +314,22 @@ test("restoring one contest: only under its own key, never over itself, and eras
     [[...readRegistry(root).erasing], readdirSync(root).filter((name) => name.startsWith("."))],
     [[known.contest], []],
   );
+});
+
+test("move: another program holds the file, as on Windows: the restore succeeds, with a warning", async (t) => {
+  const { at, file, save } = await scene(t);
+  await save({ isMove: true });
+  const { open } = promises;
+  const warn = t.mock.method(console, "warn", () => {});
+  const held = t.mock.method(promises, "open", async (name, flags, mode) => {
+    if (name === file && flags === "r+") throw Object.assign(new Error("busy"), { code: "EBUSY" });
+    return await open(name, flags, mode);
+  });
+  syncBuiltinESMExports();
+  t.after(() => {
+    held.mock.restore();
+    syncBuiltinESMExports();
+  });
+  assert.deepEqual(readOnly(await restoreBackup(file, at("first"))), [false]);
+  assert.match(warn.mock.calls[0].arguments[0], /could not mark the backup as used/);
 });
