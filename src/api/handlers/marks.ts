@@ -42,7 +42,7 @@ export function marksAt(node: ServiceNode): Marks {
 }
 
 /** The marks that were given before their problem's tests last changed, by `decisionKey`. */
-function outdatedMarksAt({ organizing: { desk }, state: { live } }: ServiceNode): readonly string[] {
+export function outdatedMarksAt({ organizing: { desk }, state: { live } }: ServiceNode): readonly string[] {
   if (live === null) return [];
   const changedAt = new Map<string, number>();
   for (const { action, at } of live.ledger.administration.orders)

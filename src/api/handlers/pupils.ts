@@ -8,6 +8,7 @@ import { submissionsBy } from "../../../protocol/ledger/submission-index.ts";
 import { isHiddenFreeze } from "../../../protocol/model/hidden-scoreboard.ts";
 import { type Manifest, type NodeId, supports } from "../../../protocol/model/index.ts";
 import { contestGradesOf, isMarked } from "../../classroom/rules/grades/index.ts";
+import type { OutageReport } from "../../classroom/rules/outages/index.ts";
 import { resultsIn } from "../../classroom/rules/results/index.ts";
 import { type LastContact, type Pupil, pupilStateOf } from "../views/index.ts";
 import { timeOf } from "./jury-summaries.ts";
@@ -55,9 +56,24 @@ export function absentPupils(node: ServiceNode): ReadonlySet<NodeId> {
   return new Set(pupilsAt(node).flatMap(({ team, state }) => (state === "absent" ? [team] : [])));
 }
 
+/** The outage's report, in which no work is missing from a pupil who has finished. */
+export function outageOfPupils(node: ServiceNode): OutageReport | null {
+  const report = outageReportAt(node);
+  if (report === null) return null;
+  const states = new Map(pupilsAt(node).map(({ team, state }) => [team, state]));
+  const teams = report.teams.flatMap((affected) => {
+    const { team, name, lostMs } = affected;
+    if (states.get(team) !== "finished") return [affected];
+    return lostMs > 0 ? [{ team, name, lostMs }] : [];
+  });
+  return teams.length === 0 ? null : { ...report, teams };
+}
+
 function hasAttended(node: ServiceNode, ledger: Ledger, team: NodeId): boolean {
   const { timeline } = ledger.administration;
-  if (submissionsBy(ledger, team).length > 0) return true;
+  // Homework can be submitted late, but practicing on an exam afterwards does not undo an absence.
+  const isExam = ledger.basis.manifest.registration.exam === true;
+  if (submissionsBy(ledger, team).some(({ practice }) => !practice || !isExam)) return true;
   if (timeline.windowMs !== undefined) return timeOf(timeline, team).startedAt !== null;
   if (!ledger.maps.guests.has(team)) return ledger.attendance.absent.get(team) !== -1;
   return visitsOf(node, team).some((visit) => isAttendance(visit, ledger.basis.startsAt));

@@ -1,7 +1,7 @@
 /** The dashboard of a class: a live grid of pupils by problems. A cell opens the pupil's latest program. */
 import { computed, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { type BoardCell, boardOf, isOverFor, type JudgedSubmission } from "../../../protocol/contest/index.ts";
+import { type BoardCell, boardOf, type JudgedSubmission } from "../../../protocol/contest/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
@@ -74,7 +74,7 @@ const pupils = computed((): readonly Pupil[] => {
   const present = board.value.rows.filter(({ team }) => grades.get(team)?.isErased !== true);
   const rows = present.map((row): Pupil => {
     const own = byPupil.get(row.team) ?? [];
-    const isWorking = rules !== undefined && !isOverFor(rules, row.team, minute.value) && online.has(row.team);
+    const isWorking = states.value.get(row.team) === "working" && online.has(row.team);
     const cells = row.cells.map((cell, index) => {
       const made = own.filter(({ problem }) => problem === cell.problem);
       const problem = rules?.problems[index];

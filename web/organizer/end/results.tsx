@@ -30,7 +30,7 @@ import { websiteTexts } from "../../texts/en/organizer/website.ts";
 import { ConfirmationProgress, confirmations } from "./confirmations.tsx";
 import { confirmationTexts } from "../../texts/en/organizer/confirmations.ts";
 import { reviewTexts } from "../../texts/en/organizer/review.ts";
-import { hasLateWork, reviewReply, TimeRecords } from "./times.tsx";
+import { reviewReply, TimeRecords } from "./times.tsx";
 
 const doubtsReply = resource("doubts", {});
 
@@ -109,6 +109,11 @@ function Step({ title, isDone = false, children }: StepProps) {
       {children}
     </li>
   );
+}
+
+/** Work that the organizer has left out is no longer an open item, but can still be included. */
+function hasLateWork(): boolean {
+  return status.value?.hasLateFacts === true || (openItems.value ?? []).some(({ kind }) => kind === "late-facts");
 }
 
 function Finalize() {

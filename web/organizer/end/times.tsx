@@ -16,11 +16,6 @@ export const reviewReply = resource("results-review", {});
 /** Longer lists are folded. */
 const OPEN_MAX = 5;
 
-export function hasLateWork(): boolean {
-  const late = reviewReply.value?.review?.late;
-  return late !== undefined && late.submissions.total + late.decisions.length > 0;
-}
-
 function machineName(machine: NodeId): string {
   return reviewReply.value?.machines.find(({ node }) => node === machine)?.name || machine.slice(-6);
 }

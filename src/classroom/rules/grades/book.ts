@@ -143,11 +143,12 @@ function flagsOf(grade: EntrantGrade, total: WeightedTotal, now: number | undefi
   if (total.isExcused) return ["excused"];
   if (total.open !== undefined) return [total.open];
   if (total.isLate) return ["late"];
+  const isAbsent = wasAbsent(grade, now);
   // A teacher can give points for work on paper.
-  const hasWork = grade.submissions > 0 || total.micros !== 0;
+  const hasWork = (grade.submissions > 0 && !isAbsent) || total.micros !== 0;
   const wasExpected = total.possibleMicros !== 0 && isDue(grade, now);
   if (!wasExpected || hasWork) return [];
-  return wasAbsent(grade, now) ? ["missing", "absent"] : ["missing"];
+  return isAbsent ? ["missing", "absent"] : ["missing"];
 }
 
 function pointsOrNull(micros: number | null): number | null {

@@ -22,7 +22,9 @@ export function isDue({ dueAt }: Pick<TeamGrade, "dueAt">, now: number | undefin
 }
 
 export function wasAbsent(grade: TeamGrade & Pick<Entrant, "isAbsent">, now: number | undefined): boolean {
-  return grade.isAbsent === true && grade.submissions === 0 && isDue(grade, now);
+  if (grade.isAbsent !== true || !isDue(grade, now)) return false;
+  // The grade may include another login's work. Practice after an exam does not undo the absence.
+  return grade.submissions === 0 || grade.cells.every(({ awaits, late }) => awaits === "work" || late !== undefined);
 }
 
 /** False if the cell's 0 is not a result. */

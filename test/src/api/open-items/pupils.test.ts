@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { wasAbsent } from "../../../../src/classroom/rules/grades/index.ts";
 import { openExam, STRICT_EXAM } from "./exam.ts";
 
 async function statesIn(exam) {
@@ -80,4 +81,42 @@ test("released lists: the review calls a machine by its own name", async (t) => 
   const exam = await openExam(t, { pupils: 0 });
   t.mock.method(exam.node.organizing, "nameOf", () => "Room 2");
   assert.equal((await exam.call("results-review", {})).machines[0].name, "Room 2");
+});
+
+test("pupils: an absence: the grades still say so after the pupil has practiced on the final exam", async (t) => {
+  const exam = await openExam(t, { ...STRICT_EXAM, pupils: 1, absent: 1 });
+  const [ada] = exam.pupils;
+  exam.wait(60);
+  await exam.finalize();
+  await ada.visit();
+  const id = ada.sign("WA");
+  ada.deliver();
+  exam.wait(10);
+  assert.equal(exam.s.ledger().submissions.get(id).practice, true);
+  assert.deepEqual([await exam.kinds(), await statesIn(exam)], [["absent"], ["absent"]]);
+  const { grades } = await exam.call("marks", {});
+  assert.ok(
+    wasAbsent(
+      grades.teams.find(({ team }) => team === ada.id),
+      exam.now(),
+    ),
+  );
+});
+
+test("pupils: no one is back after an outage: its report misses work only from the unheard", async (t) => {
+  const exam = await openExam(t, { pupils: 2 });
+  const [ada] = exam.pupils;
+  ada.sign();
+  ada.deliver();
+  exam.wait(20);
+  exam.s.world.crash(0);
+  exam.wait(60);
+  await exam.restart();
+  exam.wait(15);
+  assert.deepEqual(await statesIn(exam), ["finished", "unheard"]);
+  const { teams } = (await exam.call("grade-caveats", {})).outage;
+  assert.deepEqual(
+    exam.pupils.map(({ id }) => teams.find(({ team }) => team === id).absence),
+    [undefined, "not-back"],
+  );
 });
