@@ -37,6 +37,8 @@ export interface CompileServiceOptions {
   readonly lowPriority: boolean;
   /** A compilation that fails with this stack is repeated with the full one. */
   readonly stackMibMax?: number | undefined;
+  /** Called now and then while a long request makes progress. */
+  readonly onWorking?: () => void;
 }
 
 export class CompileService {
@@ -134,7 +136,7 @@ export class CompileService {
     );
     if (child === undefined) return undefined;
     try {
-      return await exchange(child, { type: "compile", request }, wallMs);
+      return await exchange(child, { type: "compile", request }, wallMs, this.#options.onWorking);
     } finally {
       this.#all.delete(child);
       void child.kill();
@@ -181,7 +183,7 @@ export class CompileService {
       void this.#next();
       return;
     }
-    const answer = await exchange(child, waiting.message, waiting.wallMs);
+    const answer = await exchange(child, waiting.message, waiting.wallMs, this.#options.onWorking);
     if (answer === undefined || this.#all.size > this.#processes) {
       this.#all.delete(child);
       await child.kill();
@@ -230,6 +232,7 @@ async function exchange(
   child: Child<ToCompileProcess, FromCompileProcess>,
   message: ToCompileProcess,
   wallMs: number,
+  onWorking: (() => void) | undefined,
 ): Promise<FromCompileProcess | undefined> {
   child.hold(true);
   child.mayRead = filesOf(undefined, message.type === "warm" ? message.packs : [message.request.pack ?? []].flat());
@@ -243,8 +246,9 @@ async function exchange(
       timer = setTimeout(onTimeout, Math.min(ms, 0x7fff_ffff)).unref();
     };
     const onMessage = (reply: FromCompileProcess): void => {
-      if (reply.type === "delayed") delayedMs += reply.byMs;
-      else resolve(reply);
+      if (reply.type !== "delayed") return resolve(reply);
+      delayedMs += reply.byMs;
+      onWorking?.();
     };
     child.listen(onMessage, () => resolve(undefined));
     wait(wallMs);

@@ -78,6 +78,8 @@ type RunChild = Child<ToRunProcess, FromRunProcess>;
 export class Evaluator {
   readonly #options: EvaluatorOptions;
   readonly #compiler: CompileService;
+  /** The jobs that wait for a compiler. A node would take their silence for a hang, and start them over. */
+  readonly #compiling = new Set<{ readonly progress: JobProgress }>();
   readonly #queue = new FairQueue<Waiting>(QUEUE_MAX);
   /** Test runs, which use only free processes and never one that an evaluation needs. */
   readonly #testRuns = new FairQueue<Waiting>(TEST_RUNS_WAITING_MAX);
@@ -117,6 +119,9 @@ export class Evaluator {
       shortLived: options.shortLived,
       lowPriority: options.lowPriority,
       stackMibMax: options.stackMibMax,
+      onWorking: () => {
+        for (const { progress } of this.#compiling) progress.repeat();
+      },
     });
     this.#scheduleRelease();
   }
@@ -470,7 +475,7 @@ export class Evaluator {
                 waiting.options.onTest?.(message.report);
                 return;
               case "compile":
-                void this.#compile(child, message, packs);
+                void this.#compile(child, message, packs, waiting.progress);
                 return;
               case "finished":
                 if (!isUndecided(message.result)) shared?.end();
@@ -496,10 +501,14 @@ export class Evaluator {
     child: RunChild,
     message: FromRunProcess & { readonly type: "compile" },
     packs: readonly PackReference[],
+    progress: JobProgress,
   ): Promise<void> {
     // The pack is chosen here, because a run process could name any file and have the compiler read it.
     const pack = packs.find(({ language }) => language === message.request.language);
+    const compilation = { progress };
+    this.#compiling.add(compilation);
     const reply = await this.#compiler.compile({ ...message.request, pack });
+    this.#compiling.delete(compilation);
     child.send({ type: "compiled", id: message.id, reply });
   }
 

@@ -191,6 +191,18 @@ test("evaluator: a compilation gets the job's own pack, whichever one the run pr
   assert.deepEqual(lastOf(all[0]), { type: "compiled", id: 7, reply: { type: "failed", reason: "no" } });
 });
 
+test("evaluator: a compiler is slow but working: the jobs that wait for it report that they are alive", async (t) => {
+  const { all, give } = await evaluatorWith(t, { workers: 2 });
+  const heard = [];
+  for (const name of ["a", "b"]) await give(judging(name), { onProgress: () => heard.push(name) });
+  await all[1].say({ type: "compile", request: { language: "c", sources: [], limits: { timeMs: 1 } } });
+  await all[0].say({ type: "compile", request: { language: "cpp", sources: [], limits: { timeMs: 1 } } });
+  await all[2].say({ type: "delayed", byMs: 15_000 });
+  await all[2].say({ type: "compiled", reply: { type: "failed", reason: "no" } });
+  await all[2].say({ type: "delayed", byMs: 15_000 });
+  assert.deepEqual(heard, ["a", "b", "b"]);
+});
+
 test("evaluator: a judge error with a small stack is repeated with the full one, and no test is reported twice", async (t) => {
   const { all, give, work } = await evaluatorWith(t, { stackMibMax: 64 });
   const heard = [];
