@@ -11,7 +11,7 @@ const READ_INTERVAL_MS = 2 * 60_000;
 const CRITICAL_PERCENT = 10;
 
 /** What the machine does for the contest now. Others depend on a host. */
-export type BatteryDuty = "contestant" | "host" | "none";
+export type BatteryDuty = "contestant" | "host" | "both" | "none";
 
 export interface BatteryWatchOptions {
   readonly node: { readonly slots: number; setSlots(slots: number): Promise<void> };
@@ -61,9 +61,11 @@ export class BatteryWatch {
     this.#isCritical = percent <= CRITICAL_PERCENT;
     if (lowPercent === 0) return;
     const wasLow = this.isLow;
-    await this.#setLow(percent <= lowPercent && (wasLow || duty === "contestant"));
+    const isContestant = duty === "contestant" || duty === "both";
+    const isHost = duty === "host" || duty === "both";
+    await this.#setLow(percent <= lowPercent && (wasLow || isContestant));
     let warning = this.isLow ? LOW : undefined;
-    if (duty === "host" && isUnplugged) warning ??= this.#isCritical ? CRITICAL : UNPLUGGED;
+    if (isHost && isUnplugged) warning ??= this.#isCritical ? CRITICAL : UNPLUGGED;
     if (warning === this.#warning) return;
     this.#warning = warning;
     onChange(warning !== undefined, warning ?? (wasLow ? JUDGES_AGAIN : "the battery warning no longer applies"));

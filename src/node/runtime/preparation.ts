@@ -72,8 +72,8 @@ export class Preparation {
     const isContestant = status.role === "participant" && !servesOthers(status) && !this.isWarmingUp;
     const isHost = servesOthers(status) || this.#node.state.guests.pages.length > 0;
     let duty: BatteryDuty = "none";
-    if (isExpected && isContestant) duty = "contestant";
-    else if (isHost && (isExpected || status.phase === "running")) duty = "host";
+    if (isExpected && isContestant) duty = isHost ? "both" : "contestant";
+    else if (isHost && (isExpected || status.phase === "waiting" || status.phase === "running")) duty = "host";
     const { battery } = this;
     // Whatever may keep the machine awake has to notice a critical charge.
     const mayKeepAwake = isExpected || (isHost && !status.final);

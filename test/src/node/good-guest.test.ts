@@ -1,11 +1,13 @@
 /** What a node asks of someone's laptop: memory, wakefulness and battery. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import { keptWhileIdle } from "../../../sandbox/wasm/evaluator/idle-memory.ts";
 import { mustStayAwake } from "../../../src/host/keep-awake.ts";
 import { SharedSandboxes } from "../../../src/host/shared-sandboxes.ts";
 import { BatteryWatch } from "../../../src/node/runtime/battery-watch.ts";
 import { LanguageLoader } from "../../../src/node/runtime/language-loader.ts";
+import { Preparation } from "../../../src/node/runtime/preparation.ts";
 import { isWorkExpected, WorkForecast } from "../../../src/node/runtime/work-forecast.ts";
 import { batteryInSysfs, batteryOfPmset, batteryOfPowerStatus } from "../../../system/platform/battery.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
@@ -169,6 +171,23 @@ test("battery: a host is unplugged: it warns and keeps judging, and may sleep on
   assert.deepEqual(awake, [true, true, false, true]);
   assert.match(said.join("\n"), /^.*on battery.*\n.*almost empty.*\n.*no longer applies$/);
 });
+
+for (const [who, fields, pages, warns] of [
+  ["a contestant", { role: "participant", phase: "running" }, [], false],
+  ["a contestant with guests", { role: "participant", phase: "running" }, ["page"], true],
+  ["a sage an hour before the start", { role: "sage", phase: "waiting", startsAt: Date.now() + HOUR }, [], true],
+  ["a sage after the last verdict", { role: "sage", phase: "ended" }, [], false],
+])
+  test(`battery: ${who} is ${warns ? "" : "not "}asked to plug the laptop in`, async () => {
+    const status = () => statusWith({ ...fields, clock: { offsetMs: 0 } });
+    const node = { settings: {}, state: { manifest: null, guests: { pages } }, status };
+    const preparation = new Preparation(node, { sandbox: async () => ({}) }, 0, { warn: assert.fail });
+    const battery = { percent: 80, isDischarging: true };
+    preparation.battery = new BatteryWatch({ node, lowPercent: 20, onChange() {}, read: async () => battery });
+    preparation.followForecast();
+    await setImmediate();
+    assert.equal(/plug it in/.test(preparation.battery.warning), warns);
+  });
 
 test("languages: a node cannot judge yet: it fills its disk cache once, and loads them when it may", async () => {
   const calls = [];
