@@ -55,6 +55,16 @@ test("status: each contest has its stage, what is open and the next command, fro
   assert.doesNotMatch(one.stdout, /round-1/);
 });
 
+test("status: --json keeps the fields that 0.8.0 printed for an organizer", async (t) => {
+  const { run } = await twoRounds(t);
+  const printed = JSON.parse((await run("status", "--json", "--contest", "round-2")).stdout);
+  const released = ["type", "status", "node", "network", "risk", "precautions", "inCharge", "doubts", "resources"];
+  assert.deepEqual(
+    released.filter((field) => !(field in printed)),
+    [],
+  );
+});
+
 test("decide: it names the other round that has open work, and an item's id selects that round", async (t) => {
   const { exam, run } = await twoRounds(t);
   assert.match((await run("decide")).stderr, /"Round 1" has 1 open item: dikast decide --contest round-1/);

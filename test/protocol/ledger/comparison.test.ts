@@ -14,7 +14,20 @@ import { compareResults, outdatedIn } from "../../../protocol/ledger/comparison/
 import { submissionOf } from "../../../sessions/index.ts";
 import { resultCheckFor } from "../../../src/api/handlers/result-check.ts";
 import { loggedNode } from "../../sessions/support/logged-node.ts";
-import { ANN, blockHash, BOB, CAT, MINUTE, minute, override, rulesWith, SAGE, sign } from "./support/log.ts";
+import {
+  ANN,
+  blockHash,
+  BOB,
+  CAT,
+  enrolled,
+  MINUTE,
+  minute,
+  override,
+  rulesWith,
+  SAGE,
+  sign,
+  STRANGER,
+} from "./support/log.ts";
 import { checkRiggedContests } from "./support/rigged-contests.ts";
 import { correct, signResults, stamp } from "./support/rigging.ts";
 
@@ -271,6 +284,14 @@ test("result check: a team is hidden after the start, but before it submits: it 
   log.at(55).judged(CAT, "AC");
   finalize(log);
   assert.match(checkText(await checkOf(CAT)), /^You are not ranked, but would have had rank 3\./);
+});
+
+test("comparison: the results leave out a team that joined late: nothing excuses that", () => {
+  const { log, listed } = contest();
+  log.order(enrolled(STRANGER));
+  log.at(55).judged(STRANGER, "AC");
+  finalize(log, (findings) => (findings.teams = findings.teams.filter(({ id }) => id !== STRANGER.id)));
+  assert.ok(listed().includes("team-omitted none"), listed().join());
 });
 
 test("result check: the results leave out the winner: the others read that first", async () => {

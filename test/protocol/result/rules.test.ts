@@ -65,6 +65,12 @@ for (const [what, councilAt, outcome] of [
   });
 }
 
+test("result, rule 3: the five seconds of several councils do not add up", () => {
+  const stamps = [3, 6, 9].map((seconds) => councilStamp("s", 10 - seconds * SECOND));
+  for (const ordered of [stamps, stamps.toReversed()])
+    assert.deepEqual(outcomesOf([submission("s", 1), ...ordered, stamp("s", 10)]), ["s counts 9.95"]);
+});
+
 test("result, rule 3: a council's time is provisional until an organizer's machine has seen the submission", () => {
   const facts = [submission("s", 1), councilStamp("s", 1)];
   assert.deepEqual(outcomesOf(facts), ["s counts 1"]);
@@ -92,6 +98,13 @@ test("result, rule 4: an outage makes the council's stamps that it names count, 
   assert.deepEqual(outcomesOf(facts), ["inside counts 25", "outside counts 40", "unnamed counts 50"]);
   const rejection = { type: "reject-outage", machine: "laptop", from: minute(20), out: true, reason: "" };
   assert.equal(outcomesOf([...facts, decision("no", 55, rejection)])[0], "inside counts 39.92");
+});
+
+test("result, rule 4: a submission keeps its time, whether the outage lasts minutes or a year", () => {
+  for (const until of [30, 3 * 60, 365 * 24 * 60]) {
+    const late = stamp("s", until, { councilAt: 25, outage: [20, until], open: true });
+    assert.deepEqual(outcomesOf([submission("s", 25), councilStamp("s", 25), late]), ["s counts 25"]);
+  }
 });
 
 test("result, rule 4: rejecting an outage keeps a draft before a solution from the outage's last seconds", () => {

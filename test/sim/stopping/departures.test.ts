@@ -18,6 +18,17 @@ test("departures: most of the council stops: verdicts continue, and a departure 
   assert.ok(!isDueDeparture(s.ledger(), departure));
 });
 
+test("departures: the judges stop during a long run: they finish it, so that it does not start over", () => {
+  const machines = Object.fromEntries(range(0, 4).map((node) => [node, { slots: 1, speed: 1 }]));
+  const s = stoppable({ ...fleet(2), machines });
+  const took = range(0, 2).map(() => s.timed(1, 10_000));
+  s.wait(7);
+  assert.ok([2, 3].some((judge) => s.state(judge).live.evaluator.running.size > 0));
+  s.stop([2, 3]);
+  s.wait(8);
+  for (const seconds of took) assert.ok(seconds() < 10 + 5, `${seconds()} s`);
+});
+
 test("departures: the sage has left: new judges soon learn from the standby that they are approved", () => {
   const judges = range(3, 3);
   const joins = Object.fromEntries(judges.map((judge) => [judge, 10_000 + 5000 * judge]));

@@ -116,7 +116,8 @@ test("erasing: in a contest, only erased and dropped teams lose their notes and 
   await saveEdit(root, (registry) => registry.erasing.add(hashOfText("Quiz")));
   const { node, enroll, call, settle, dataDirectory } = await memoryNode(t, "name: Quiz\n");
   const [his, dropped] = [await enroll("Al"), await enroll("Bo")];
-  await enroll("Cy");
+  const notes = [his, dropped, await enroll("Cy")].map(({ id }) => `refused/${id}`);
+  for (const key of notes) await settle(node.organizing.desk.write(key, "[]", ""));
   await call("roster-remove", { team: dropped.id });
   await GRADES_FILE.write(dataDirectory, GRADES_FILE.read(path.join(root, "contests", "Quiz")));
   const teams = new TeamStore(node.organizing.desk);
@@ -130,6 +131,10 @@ test("erasing: in a contest, only erased and dropped teams lose their notes and 
   assert.deepEqual(
     [new Set(searched.calls.map((each) => each.arguments[0])), erasing(), GRADES_FILE.read(dataDirectory)],
     [new Set([his.id, dropped.id]), ["Quiz"], undefined],
+  );
+  assert.deepEqual(
+    notes.map((key) => node.organizing.desk.get(key).value),
+    ["", "", "[]"],
   );
 });
 
