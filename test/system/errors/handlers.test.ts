@@ -1,7 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { InvariantError } from "../../../protocol/model/errors.ts";
-import { ifError, logFailure, logRoutine, logToConsole, setFailureLog } from "../../../system/errors/index.ts";
+import {
+  expectError,
+  expectSystemError,
+  ifError,
+  logFailure,
+  logRoutine,
+  logToConsole,
+  setFailureLog,
+} from "../../../system/errors/index.ts";
 
 const withCode = (code) => Object.assign(new Error(code), { code });
 
@@ -38,4 +46,13 @@ test("errors: without a log file: a warning is one line without control characte
     warn.mock.calls.map((call) => call.arguments),
     [["warning: could not save: a b [2J"]],
   );
+});
+
+test("errors: a catch block takes the system's refusals, including those of Windows, and passes a bug on", () => {
+  for (const code of ["ENOENT", "EBUSY", "ERR_ACCESS_DENIED"]) expectSystemError(withCode(code));
+  expectSystemError(Object.assign(withCode("UNKNOWN"), { syscall: "open" }));
+  for (const expect of [expectError, expectSystemError]) {
+    expect(new SyntaxError("bad input"), "SyntaxError");
+    assert.throws(() => expect(new TypeError("a bug"), "SyntaxError"), TypeError);
+  }
 });
