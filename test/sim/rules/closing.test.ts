@@ -58,3 +58,15 @@ test("closing: everyone stays, or the sage was cut off before the end: it leaves
     assert.deepEqual(takeovers(s), []);
   }
 });
+
+test("closing: the sage sleeps after the end, and wakes up without a network: it does not take over at once", () => {
+  const s = begin({ participants: 5, clusterSize: 5, durationMs: 28_000, timing: {} });
+  s.submit(1, "AC", 30_000);
+  s.until(s.end() + 1);
+  s.cutUntil(100, [0]);
+  s.world.pause(0);
+  s.until(s.end() + 13);
+  s.world.resume(0);
+  s.until(s.end() + 25);
+  assert.deepEqual(takeovers(s), []);
+});

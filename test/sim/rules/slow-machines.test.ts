@@ -118,3 +118,13 @@ test("retries: the expected wait is the measured one, if it persists, and no lea
   m.now += 15_000;
   assert.equal(queueWaitMs(m, m.live), 0);
 });
+
+test("slow machines: a leader has only one other voter: that one cannot depose it", () => {
+  const s = begin({ participants: 3 });
+  const m = s.state(s.leader());
+  Object.assign(m, { effects: [], pending: [] });
+  const liar = m.live.ledger.council.find((voter) => voter !== m.self);
+  m.live.sessions[0].members = [m.self, liar];
+  onSlowLeader(m, m.live, { at: m.now }, liar);
+  assert.ok(m.live.leading !== null);
+});

@@ -215,3 +215,21 @@ test("priority: by default, only a machine that may judge alone has the normal o
     await assert.rejects(opening, new RegExp(`"lowPriority":${isLow}`));
   }
 });
+
+test("languages: the tests are secret: a sage loads them ahead of time, and a new contestant does not", async () => {
+  const warmed = [];
+  for (const role of ["sage", "participant"]) {
+    const manifest = { evaluators: "solvers", languages: ["cpp"] };
+    const node = {
+      settings: { evaluator: "" },
+      profile: { sandbox: "wasm" },
+      state: { manifest, live: null, config: { role, token: null } },
+      manifest: () => manifest,
+      status: () => ({ phase: "running" }),
+    };
+    const sandbox = async () => ({ warm: async () => warmed.push(role) });
+    const packs = { sandbox, isHere: () => true, canJudge: () => true };
+    await new Preparation(node, packs, 1, { warn: assert.fail }).languages.load();
+  }
+  assert.deepEqual(warmed, ["sage"]);
+});
