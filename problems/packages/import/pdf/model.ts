@@ -4,6 +4,8 @@ export interface Line {
   readonly text: string;
   /** The font size of most of its characters, in points. */
   readonly size: number;
+  /** Whether all of it has a fixed-width font, as samples do. */
+  readonly isCode: boolean;
 }
 
 /** Its lines from top to bottom. */

@@ -6,7 +6,8 @@ import { type Refusal, refused, type Replies, type Request } from "./model.ts";
 
 /** A booklet takes a few seconds and a tenth of this memory. */
 const REQUEST_MS_MAX = 60_000;
-const HEAP_MIB_MAX = 1_024;
+const MEMORY_MIB_MAX = 1_024;
+const MEMORY_CHECK_MS = 50;
 
 /** It takes one request at a time. */
 export class PdfReader {
@@ -20,7 +21,7 @@ export class PdfReader {
       execArgv: [],
       stdout: true,
       stderr: true,
-      resourceLimits: { maxOldGenerationSizeMb: HEAP_MIB_MAX },
+      resourceLimits: { maxOldGenerationSizeMb: MEMORY_MIB_MAX },
     });
     this.#worker.stdout.resume();
     this.#worker.stderr.resume();
@@ -43,12 +44,22 @@ export class PdfReader {
   async #ask<Asked extends Request>(request: Asked): Promise<Replies[Asked["type"]] | Refusal> {
     if (this.#failure !== undefined) return this.#failure;
     this.#worker.postMessage(request, []);
-    const signal = AbortSignal.timeout(REQUEST_MS_MAX);
+    // Unpacked streams are outside the heap, so the thread's own limit does not count them.
+    const memory = new AbortController();
+    const bytesMax = process.memoryUsage.rss() + MEMORY_MIB_MAX * 2 ** 20;
+    const watch = setInterval(() => {
+      if (process.memoryUsage.rss() > bytesMax) memory.abort(new Error("it needs too much memory"));
+    }, MEMORY_CHECK_MS);
+    const deadline = AbortSignal.timeout(REQUEST_MS_MAX);
+    const signal = AbortSignal.any([deadline, memory.signal]);
     try {
       return (await once(this.#worker, "message", { signal }))[0] as Replies[Asked["type"]];
     } catch (error) {
       await this.close();
+      if (deadline.aborted) return this.#fail(new Error("it takes too long"));
       return this.#fail(signal.aborted ? signal.reason : error);
+    } finally {
+      clearInterval(watch);
     }
   }
 

@@ -1,4 +1,5 @@
 /** Finds the pages of a booklet that contain one problem's statement and nothing else. */
+import { isInputHeading, isStatementHeading } from "./headings.ts";
 import { type Line, type Page, type Refusal, refused, usualSize } from "./model.ts";
 
 /** Fonts of the same nominal size differ by less than this factor. */
@@ -8,16 +9,9 @@ const HEADER_LINES_MAX = 3;
 /** `Problem A.`, `Задача 1:` or `B)`. */
 const LABEL = /^(?:\p{L}{2,12} (?:\p{Lu}\d?|\d{1,2})(?: ?[.:)–—-]| |$)|(?:\p{Lu}|\d{1,2}) ?[.:)–—-])/u;
 const PROBLEM_HEADING = /^(?:Problem[ae]?|Task|Aufgabe|Задача) (?:\p{Lu}|\d{1,2})(?!\p{L})/u;
-const STATEMENT_WORDS = new Set(
-  `problem task description statement background input output format file sample example note constraint limit
-  technical specification interaction protocol scoring subtask time memory second megabyte mb mib standard and
-  eingabe ausgabe beispiel entrée sortie exemple entrada salida ejemplo формат входных выходных данных пример примеры
-  замечание 题目描述 输入格式 输出格式 样例 問題敘述 輸入說明 輸出說明 範例測資`.split(/\s+/),
-);
-const SOLUTION =
-  "(?:Solu[tczțţç]\\p{L}+|Editorial|Tutorial|Analysis|Lösung(?:en)?|Разбор|Решени[ея]|[题題]解|解[法答説])";
-const SOLUTION_HEADING = new RegExp(SOLUTION, "iu");
-const SOLUTION_PARAGRAPH = new RegExp(`^${SOLUTION}(?: \\p{L}+)? ?(?:[.:：]|$)`, "u");
+/** A heading in the text's own size: one or two words that stand alone, or begin a paragraph like `Note:`. */
+const SMALL_HEADING = /^\p{Lu}\p{L}{3,}(?: \p{L}{2,})?(?= ?[.:]|$)/u;
+const CASELESS_HEADING = /^(?:\p{Lo} ?){2,4}(?=[:：]|$)/u;
 
 export interface Wanted {
   readonly title: string;
@@ -55,24 +49,32 @@ export function sectionOf(booklet: readonly Page[], wanted: Wanted): Section | R
     if (lines[0] === undefined || beginsAnother(lines[0])) break;
     own.push([...lines]);
   }
+  const following = pages.slice(start.page + own.length).flat()[0];
+  if (following !== undefined && !beginsAnother(following))
+    return refused(`page ${start.page + own.length + 1} has no text, so the problem's end is unknown`);
   const shared = own.findIndex((lines) => lines.some(beginsAnother));
   if (shared >= 0) return sharedPage(start.page + shared);
 
   // The jury's edition of a booklet often has the same name and layout as the contestants'.
-  const headers = booklet[start.page]?.filter((line) => !start.lines.includes(line)) ?? [];
-  const cover = start.page === 0 ? [] : (booklet[0] ?? []).filter(isHeading);
   const body = own.flat();
-  const headings = body.filter(isHeading);
-  const solution =
-    [...cover, ...headers, ...above, ...headings].find(({ text }) => SOLUTION_HEADING.test(text)) ??
-    body.find(({ text }) => SOLUTION_PARAGRAPH.test(text));
-  if (solution !== undefined) return mayBeSolution(solution);
-  if (!wanted.isCalledStatements) {
-    const unknown = headings.find((line) => !isStatementHeading(line));
-    if (unknown !== undefined) return mayBeSolution(unknown);
-    if (headings.length < 2) return refused("its pages lack the sections of a statement");
-    if (!showsSample(body, wanted.sample)) return refused("its pages do not show the problem's first sample");
-  }
+  const headings = own.flatMap((lines) =>
+    lines.flatMap((line, at) => {
+      const isLarge = isHeading(line);
+      const text = isLarge ? line.text : smallHeadingOf(line, lines[at - 1]);
+      return text === undefined ? [] : [{ text, isLarge }];
+    }),
+  );
+  // "Input file:" may stand above the story in small type.
+  const large = headings.findIndex(({ text, isLarge }) => isLarge && isInputHeading(text));
+  const input = large >= 0 ? large : headings.findIndex(({ text }) => isInputHeading(text));
+  if (input < 0) return refused('its pages have no heading that is known to mean "Input"');
+  // A story has headings of its own, and labels in its figures.
+  const story = wanted.isCalledStatements ? [] : headings.slice(0, input).filter(({ isLarge }) => isLarge);
+  const unknown = [...story, ...headings.slice(input)].find(({ text }) => !isStatementHeading(text));
+  if (unknown !== undefined)
+    return refused(`the unfamiliar heading "${unknown.text.slice(0, 60)}" may introduce a solution`);
+  if (!wanted.isCalledStatements && !showsSample(body, wanted.sample))
+    return refused("its pages do not show the problem's first sample");
   const text = body.map((line) => line.text).join("\n");
   return { type: "section", pages: own.map((_, index) => start.page + index), text };
 }
@@ -87,10 +89,6 @@ function isInContents(lines: Page, at: number): boolean {
 
 function sharedPage(page: number): Refusal {
   return refused(`the problem shares page ${page + 1} with something else`);
-}
-
-function mayBeSolution({ text }: Line): Refusal {
-  return refused(`"${text.slice(0, 60)}" may introduce a solution`);
 }
 
 function folded(text: string): string {
@@ -127,13 +125,11 @@ function withoutHeaders(booklet: readonly Page[], isTitle: (line: Line) => boole
   });
 }
 
-function isStatementHeading({ text }: Line): boolean {
-  const words: string[] =
-    text
-      .normalize("NFKC")
-      .toLowerCase()
-      .match(/\p{L}{2,}/gu) ?? [];
-  return words.every((word) => STATEMENT_WORDS.has(word.replace(/s$/, "")));
+function smallHeadingOf(line: Line, previous: Line | undefined): string | undefined {
+  const continuesSentence = previous?.isCode !== true && /^.{30,}[\p{L},，]$/u.test(previous?.text ?? "");
+  if (continuesSentence) return undefined;
+  // Chinese and Japanese fonts have a fixed width too.
+  return (CASELESS_HEADING.exec(line.text) ?? (line.isCode ? null : SMALL_HEADING.exec(line.text)))?.[0];
 }
 
 /** The answer is often printed beside the input, so a line of the page only has to begin with the sample's. */

@@ -4,8 +4,9 @@ import { on } from "node:events";
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { parentPort, workerData } from "node:worker_threads";
-import { getDocument, OPS, version } from "pdfjs-dist/legacy/build/pdf.mjs";
+import { getDocument, version } from "pdfjs-dist/legacy/build/pdf.mjs";
 import "pdfjs-dist/legacy/build/pdf.worker.min.mjs";
+import { hiddenIn } from "./hidden.ts";
 import { type Line, type Page, refused, type Replies, type Request, usualSize } from "./model.ts";
 
 /** The booklet of a long contest has about 50 pages. */
@@ -14,7 +15,6 @@ const PAGES_MAX = 300;
 const CHARACTER_MAPS = import.meta.url.endsWith(".ts")
   ? new URL("cmaps", import.meta.resolve("pdfjs-dist/package.json"))
   : new URL(`../../../../web/pdfjs-${version}`, import.meta.url);
-const DRAWS_FIGURE = new Set([OPS.paintImageXObject, OPS.paintImageMaskXObject, OPS.paintFormXObjectBegin]);
 
 interface Run extends Line {
   readonly x: number;
@@ -31,10 +31,13 @@ async function read(): Promise<Replies["read"]> {
   if (pdf.numPages > PAGES_MAX) return refused(`it has more than ${PAGES_MAX} pages`);
   const pages: Page[] = [];
   for (let number = 1; number <= pdf.numPages; number += 1) {
-    const { items } = await (await pdf.getPage(number)).getTextContent();
+    const { items, styles } = await (await pdf.getPage(number)).getTextContent();
     const runs = items.flatMap((item) => {
       if (!("str" in item) || item.str.trim() === "") return [];
-      return [{ text: item.str, size: item.height, x: Number(item.transform[4]), y: Number(item.transform[5]) }];
+      const isCode = styles[item.fontName]?.fontFamily === "monospace";
+      return [
+        { text: item.str, size: item.height, isCode, x: Number(item.transform[4]), y: Number(item.transform[5]) },
+      ];
     });
     pages.push(linesOf(runs));
   }
@@ -50,33 +53,16 @@ function linesOf(runs: readonly Run[]): Line[] {
   }
   return rows.map((row) => {
     const texts = row.toSorted((a, b) => a.x - b.x).map(({ text }) => text);
-    return { text: texts.join(" "), size: usualSize(row) };
+    return { text: texts.join(" "), size: usualSize(row), isCode: row.every(({ isCode }) => isCode) };
   });
 }
 
-async function extract(pages: readonly number[]): Promise<Uint8Array> {
+async function cut(pages: readonly number[]): Promise<Replies["cut"]> {
+  if ((await pdf.getPermissions()) !== null) return refused("it is encrypted");
   const bytes = await pdf.extractPages([{ document: null, includePages: [...pages] }]);
   assert.ok(bytes instanceof Uint8Array, "its pages cannot be copied");
-  return bytes;
-}
-
-async function cut(pages: readonly number[]): Promise<Replies["cut"]> {
-  // pdf.js copies attachments, which may be the sources of the whole contest.
-  if ((await pdf.getAttachments()) !== null) return refused("it has attached files");
-  for (const page of pages)
-    if (await carriesOtherFigures(page)) return refused(`page ${page + 1} contains figures that it does not show`);
-  return { type: "pdf", bytes: await extract(pages) };
-}
-
-/** Some programs give all pages one list of figures, so a copy of one page would contain those of every problem. */
-async function carriesOtherFigures(page: number): Promise<boolean> {
-  // A figure is a stream, and the dictionary of a stream is never compressed.
-  const source = Buffer.from(await extract([page])).toString("latin1");
-  const masks = new Set(source.match(/\/S?Mask \d+ 0 R/g)).size;
-  const carried = (source.match(/\/Subtype \/(?:Image|Form)\b/g)?.length ?? 0) - masks;
-  if (carried === 0) return false;
-  const { fnArray } = await (await pdf.getPage(page + 1)).getOperatorList();
-  return carried > fnArray.filter((operator) => DRAWS_FIGURE.has(operator)).length;
+  const hidden = hiddenIn(bytes, pages.length);
+  return hidden === undefined ? { type: "pdf", bytes } : refused(`a copy of its pages would contain ${hidden}`);
 }
 
 assert.ok(parentPort !== null, "this file runs in a thread");

@@ -1,23 +1,29 @@
 /** A problem gets its own pages of a PDF booklet, and nothing else from it. */
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
 import { inflateSync } from "node:zlib";
+import { PdfReader } from "../../../../problems/packages/import/pdf/reader.ts";
 import { sectionOf } from "../../../../problems/packages/import/pdf/sections.ts";
 import { importTree, testsNamed } from "./imported.ts";
 import { CMS } from "./sources.ts";
 
 /** Bars separate lines. `#` marks a title, and `*` a smaller heading. */
 const linesOf = (page) =>
-  page.split("|").map((line) => ({ text: line.replace(/^[#*]/, ""), size: { "#": 20, "*": 14 }[line[0]] ?? 10 }));
+  page
+    .split("|")
+    .filter(Boolean)
+    .map((line) => ({ text: line.replace(/^[#*]/, ""), size: { "#": 20, "*": 14 }[line[0]] ?? 10 }));
 const BODY = "Read all of the numbers that are given, and print the result on one line.|*Input|*Sample Output 1|1 2 3";
 const SUM = `#Problem A. Sum|${BODY}`;
 const MAX = `#Problem B|#Max|${BODY}`;
 
 for (const [situation, pages, expected, ifUnnamed = expected] of [
-  ["a cover and a second page", ["#Round|*A: Sum|*B: Max", SUM, "*Notes|None.", MAX], /^1,2$/],
-  ["a header", [SUM, "More.", MAX].map((page, at) => `*Round, page ${at}|${page}`), /^0,1$/],
+  ["a cover and a second page", ["#Round|*A: Sum|*B: Max", SUM, "*Notes|There are none.", MAX], /^1,2$/],
+  ["a header", [SUM, "There is more.", MAX].map((page, at) => `*Round, page ${at}|${page}`), /^0,1$/],
+  ["a blank page", [SUM, "*This page is intentionally left blank.", MAX], /^0,1$/],
   ["an appendix", [MAX, SUM, "#Ideas|Add them."], /^1$/],
   ["a next problem in smaller type", [SUM, `*Problem B|${BODY}`], /^0$/],
   ["another problem below", [`${SUM}|${MAX}`], /shares page 1/],
@@ -26,8 +32,14 @@ for (const [situation, pages, expected, ifUnnamed = expected] of [
   ["the title twice", [SUM, MAX, "#Sum|Add them."], /more than once/],
   ["a section with the solution", [SUM, "*Model solution|Add them."], /may introduce/],
   ["a paragraph with the solution", [`${SUM}|Solution. Add them.`], /may introduce/],
-  ["the jury's cover", ["#Problems and solutions", SUM], /may introduce/],
-  ["an unknown section", [`${SUM}|*Ducks`], /^0$/, /"Ducks"/],
+  ...["*Rozwiązanie", "*풀이", "*思 路", "*解", "Ratkaisu: add them."].map((heading) => [
+    heading,
+    [`${SUM}|${heading}`],
+    /may introduce/,
+  ]),
+  ["only an editorial", ["#Sum|Add all of the numbers, from left to right."], /"Input"/],
+  ["a page without text in the middle", [SUM, "", "*Notes|There are none."], /end is unknown/],
+  ["a heading in the story", [`#Sum|*Ducks|${BODY}`], /^0$/, /"Ducks"/],
   ["another sample", [SUM.replace("1 2 3", "4")], /^0$/, /first sample/],
 ] as const)
   test(`booklet: ${situation}`, () => {
@@ -40,7 +52,7 @@ for (const [situation, pages, expected, ifUnnamed = expected] of [
 const stream = (text, keys = "") => `<<${keys}/Length ${text.length}>>stream\n${text}\nendstream`;
 
 /** A page that mentions a figure has one among its resources, but does not draw it. */
-function pdfOf(pages, catalog = "") {
+function pdfOf(pages, catalog = "", keys = []) {
   const objects = [
     `<</Type/Catalog/Pages 2 0 R${catalog}>>`,
     `<</Type/Pages/Kids[${pages.map((_, at) => `${5 + 2 * at} 0 R`).join(" ")}]/Count ${pages.length}>>`,
@@ -48,7 +60,7 @@ function pdfOf(pages, catalog = "") {
     stream("0 0 9 9 re f", "/Subtype/Form/BBox[0 0 9 9]"),
     ...pages.flatMap((page, at) => [
       `<</Type/Page/Parent 2 0 R/MediaBox[0 0 600 800]/Contents ${6 + 2 * at} 0 R
-        /Annots[<</Subtype/Link/Rect[0 0 9 9]/Dest[5 0 R/Fit]>>]
+        /Annots[<</Subtype/Link/Rect[0 0 9 9]/Dest[5 0 R/Fit]>>]${keys[at] ?? ""}
         /Resources<</Font<</F 3 0 R>>${page.includes("figure") ? "/XObject<</X 4 0 R>>" : ""}>>>>`,
       stream(
         linesOf(page)
@@ -94,7 +106,7 @@ test("booklet: a missing, doubtful or placeholder statement gets only its own pa
   ])
     assert.deepEqual((await streamsOf(path.join(directory, "..", file))).match(/Sum|Max|Min|Map/g), [title]);
   const warnings = imported.flatMap((problem) => problem.warnings).join("\n");
-  assert.match(warnings, /page 4 contains figures that it does not show/);
+  assert.match(warnings, /would contain figures that they do not show/);
   assert.match(warnings, /problems\.pdf prints a memory limit of 7 MiB/);
   assert.match(warnings, /contestants see problem_statement\/problem\.pdf first/);
   assert.match(warnings, /problems\.pdf says that the problem is interactive/);
@@ -111,3 +123,27 @@ for (const [name, content, reason] of [
     assert.match(warnings, reason);
     assert.deepEqual([imported[0].statementSources, unused], [[], [name]]);
   });
+
+test("booklet: a page that refers to something hidden is not copied", async (t) => {
+  const cases = [
+    ["/Annots[<</Subtype/Text/Rect[0 0 9 9]/Contents(Add them.)>>]", /comments/],
+    ["/Annots[<</Subtype/FileAttachment/Rect[0 0 9 9]/FS<</EF<</F 6 0 R>>>>>>]", /attached files/],
+    ["/PieceInfo<</Editor<</Private 6 0 R>>>>", /attached files/],
+    ["/B[<</N<</P 5 0 R>>>>]", /other pages/],
+    ["/OC<</Type/OCG/Name(Answers)>>", /layers/],
+  ];
+  const folder = await mkdtemp(path.join(tmpdir(), "dikast-booklet-"));
+  t.after(() => rm(folder, { recursive: true }));
+  const file = path.join(folder, "problems.pdf");
+  await writeFile(
+    file,
+    pdfOf(
+      cases.map(() => SUM),
+      "",
+      cases.map(([keys]) => keys),
+    ),
+  );
+  const reader = new PdfReader(file);
+  t.after(() => reader.close());
+  for (const [page, [, reason]] of cases.entries()) assert.match((await reader.cut([page])).reason, reason);
+});

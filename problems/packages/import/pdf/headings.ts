@@ -1,0 +1,34 @@
+/** The headings that a statement is known to have. Any other one could introduce a solution, in whatever language. */
+
+const INPUT = `input interaction eingabe entrée entrada ingresso invoer indata intrare wejście vstup bemenet
+  входные входных ввод ввода вхідні вхідних 输入 輸入 交互 互動 入力 입력`;
+const OTHERS = `problem task description statement background output format file data sample example test case note
+  explanation figure constraint limit technical specification protocol scoring subtask group point time memory second
+  megabyte mb mib standard and of for the s this page is intentionally left almost blank
+  ausgabe beispiel beispiele sortie exemple contrainte salida ejemplo restricciones saída exemplo restrições de
+  uscita esempio esempi assunzioni uitvoer voorbeeld utdata exempel date ieșire exemplu restricții wyjście przykład
+  výstup příklad kimenet példa формат выходные выходных данные данных вывод вывода пример примеры замечание примечание
+  система оценки стандартный вихідні вихідних дані даних приклад приклади
+  题目 描述 输出 格式 样例 说明 数据 范围 注意 問題 敘述 輸出 說明 範例 測資 限制 評分 出力 制約 例 출력 예제 제한`;
+
+/** A PDF's text has spaces and accents in unpredictable places. */
+function lettersOf(text: string): string {
+  return text.normalize("NFKD").toLowerCase().replaceAll(/\P{L}/gu, "");
+}
+
+function anyOf(words: string): string {
+  const folded = words.split(/\s+/).map(lettersOf);
+  return folded.toSorted((a, b) => b.length - a.length).join("|");
+}
+
+const INPUT_WORD = new RegExp(anyOf(INPUT));
+const KNOWN_WORD = new RegExp(anyOf(`${INPUT} ${OTHERS}`), "g");
+
+export function isStatementHeading(text: string): boolean {
+  // A single letter is a variable or a label.
+  return /^[a-z]?$/.test(lettersOf(text).replaceAll(KNOWN_WORD, ""));
+}
+
+export function isInputHeading(text: string): boolean {
+  return isStatementHeading(text) && INPUT_WORD.test(lettersOf(text));
+}
