@@ -341,7 +341,13 @@ export class Latex implements LatexParser {
   #environment(name: string, until: Terminators): Html[] {
     const bare = name.replace(/\*$/, "");
     const read = Object.hasOwn(environments, bare) ? environments[bare] : undefined;
-    if (read !== undefined) return read(this, name, until);
+    if (read !== undefined) {
+      // A figure's styles end with the figure.
+      const { drawingKeys } = this;
+      const nodes = read(this, name, until);
+      this.drawingKeys = drawingKeys;
+      return nodes;
+    }
     if (this.macros.has(`begin ${name}`)) {
       this.macros.expand(`begin ${name}`, this.reader);
       // The group keeps a font that the environment selects inside it.

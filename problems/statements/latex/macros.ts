@@ -36,6 +36,8 @@ const PARAMETERS_MAX = 9;
 export class Macros {
   readonly #macros = new Map<string, Macro>();
   readonly #budget: Budget;
+  /** For each open group of a drawing, the meanings that its definitions have replaced. */
+  readonly #groups: Map<string, Macro | undefined>[] = [];
 
   constructor(budget: Budget) {
     this.#budget = budget;
@@ -67,6 +69,8 @@ export class Macros {
       this.#budget.warn(`only ${MACROS_MAX} macros are supported`);
       return;
     }
+    const replaced = this.#groups.at(-1);
+    if (replaced?.has(name) === false) replaced.set(name, this.#macros.get(name));
     this.#macros.set(name, { parameters: Math.min(parameters, PARAMETERS_MAX), preset, body });
   }
 
@@ -160,6 +164,7 @@ export class Macros {
         continue;
       }
       const token = reader.token();
+      if (this.#groups.length > 0) this.#followGroups(token.type === "command" ? `\\${token.name}` : token.written);
       if (token.type !== "command") parts.push(token.written);
       else {
         const { name, operands } = token;
@@ -175,5 +180,25 @@ export class Macros {
       }
     }
     return parts.join("");
+  }
+
+  /** Drawings reuse short names such as `\n`, so here a definition ends with its group, as in TeX. */
+  inDrawing(source: string): string {
+    this.#groups.push(new Map());
+    const expanded = this.inFormula(source);
+    while (this.#groups.length > 0) this.#closeGroup();
+    return expanded;
+  }
+
+  #followGroups(token: string): void {
+    if (token === "{" || token === "\\begin") this.#groups.push(new Map());
+    else if ((token === "}" || token === "\\end") && this.#groups.length > 1) this.#closeGroup();
+  }
+
+  #closeGroup(): void {
+    for (const [name, macro] of this.#groups.pop() ?? []) {
+      if (macro === undefined) this.#macros.delete(name);
+      else this.#macros.set(name, macro);
+    }
   }
 }

@@ -8,7 +8,7 @@ import { protectTableCells } from "./tables.ts";
 const OPENING = "<!--";
 const CLOSING = "-->";
 /** `[//]: # (text)` is a link definition that people use as a comment. */
-const START = /<!--|^ {0,3}\[[^\]\n^]{1,100}(?=\]: *(?:#|<>))/gm;
+const START = /<!--|^(?: {0,3}>){0,9} {0,3}\[[^\]\n^]{1,100}(?=\]: *(?:#|<>))/gm;
 const DEFINITION =
   /([^\]]*\]: *(?:#|<>)) *(?:\((?:[^()\n]|\n(?![ \t]*\n)){0,5000}\)|"(?:[^"\n]|\n(?![ \t]*\n)){0,5000}"|["'(]).*/y;
 

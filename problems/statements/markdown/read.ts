@@ -45,7 +45,9 @@ export function markdownParser(writeFormula: WriteFormula = () => ""): Parser {
 }
 
 export function withoutMarkdownComments(text: string): string {
-  return emptyComments(text, markdownParser(), CHARACTERS_MAX);
+  const cleaned = emptyComments(text, markdownParser(), CHARACTERS_MAX);
+  // A fence inside a comment makes the later comments look like code until it is gone.
+  return cleaned === text ? text : emptyComments(cleaned, markdownParser(), CHARACTERS_MAX);
 }
 
 export function readMarkdown(source: string, { images, samples, budget, words = wordsOf("en") }: Surroundings): Html[] {

@@ -76,6 +76,11 @@ test("comments: Markdown hands out exactly the comments that it shows", () => {
   }
 });
 
+test("comments: neither a quotation nor a fence in an earlier comment keeps a note", () => {
+  for (const text of ["> [//]: # (note)", "a <!--\n\n~~~\n-->\n\n<!-- note -->"])
+    assert.doesNotMatch(withoutComments([{ type: "md", text }])[0], /note/);
+});
+
 test("comments: a preamble loses its notes however it begins", () => {
   for (const withKeywords of [
     (words) => tex`\input{../header}\keywords{${words}}\begin {document}Add.\end{document}`,

@@ -19,6 +19,10 @@ for (const [body, outlines] of [
   [tex`\foreach \x/\y in {1/2} \foreach \z in {3} { \fill (\x,\y) rectangle (\z,0); }`, "M16 -32L16 0L48 0L48 -32Z"],
   [tex`\draw[step=1] (0.5,0) grid (1,1);`, "M16 0L16 -16M8 0L16 0M8 -16L16 -16"],
   [tex`${NODES} \path (a) edge (b) edge (0,3); \draw (a.north) -- (b.center);`, "M16 0L64 0|M0 -16L0 -48|M0 -16L80 0"],
+  [
+    tex`\def\n{1} \begin{scope} \def\n{2} \end{scope} \foreach \i in {1} {\def\n{3}} \draw (0,0) -- (\n,0);`,
+    "M0 0L16 0",
+  ],
   [tex`\draw[<-, line width=2pt] (0,0) -- (5,0);`, "M0 0L80 0|M0 0L16 -6.4L16 6.4Z"],
 ])
   test(`tikz: ${body}`, () => {
@@ -31,8 +35,18 @@ test("tikz: a label is text with formulas, and the contest's styles apply", () =
   assert.match(html, /fill="rgb\(255,204,204\)".*&lt;b&gt; <math/);
 });
 
+test("tikz: a figure's styles and a drawing's macros end with them", () => {
+  const figure = tex`\begin{center}\tikzset{every node/.style={fill}}\end{center}`;
+  const html = latex(tex`\def\n{100}${figure}${picture(tex`\def\n{5}\node {\n};`)} At most \n`);
+  assert.match(html, />5<.*At most 100/);
+  assert.doesNotMatch(html, /<path/);
+});
+
 for (const [body, cause] of [
   [tex`\draw (0,0) arc (0:90:1);`, "arc"],
+  [tex`\foreach \i in {1,2} { \xdef\last{\i} }`, tex`\xdef`],
+  [tex`\foreach \i in {a1,a...,a3} \node {\i};`, "a1,a...,a3"],
+  [tex`\draw (0,0) -- (1,0) edge (5,5) -- (1,1) -- cycle;`, "an edge directly after a line"],
   [tex`\draw[rotate=30] (0,0) -- (1,0);`, "rotate=30"],
   [tex`\draw (0,0) -- (nowhere);`, "nowhere"],
   [tex`\fill[fill=url(x)] (0,0) circle (1);`, "url(x)"],

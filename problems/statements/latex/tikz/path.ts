@@ -111,6 +111,7 @@ export class Path {
 
   /** An edge is a path of its own, and leaves the current point where it is. */
   #edge(): void {
+    if (this.#endsWithLine) unsupported("an edge directly after a line");
     if (this.#endsWithNode) unsupported("an edge directly after a node");
     const options = this.#scene.withKeys({ ...this.#options, draws: true, fills: false }, this.#reader.option() ?? "");
     const edge = new Path(this.#reader, this.#scene, options);

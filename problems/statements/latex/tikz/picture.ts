@@ -12,6 +12,9 @@ const DEPTH_MAX = 20;
 
 /** @throws UnsupportedDrawing */
 export function tikzPicture(source: string, latex: LatexParser): Html {
+  // Macros are expanded before loops, so they cannot carry a value from one round to the next.
+  const carried = /\\[egx]def\b/.exec(source);
+  if (carried !== null) unsupported(carried[0]);
   const scene = new Scene(latex);
   const open = (text: string): Reader => {
     scene.spend(text.length + 1);
@@ -35,7 +38,7 @@ export function tikzPicture(source: string, latex: LatexParser): Html {
     return shapes.flat();
   };
 
-  const expanded = (text: string): string => latex.macros.inFormula(text).replaceAll(/\s+/g, " ");
+  const expanded = (text: string): string => latex.macros.inDrawing(text).replaceAll(/\s+/g, " ");
   const reader = open(expanded(source));
   const options = scene.withKeys(DEFAULTS, `${expanded(latex.drawingKeys)},${reader.option() ?? ""}`);
   const shapes = statements(reader, options, 0);

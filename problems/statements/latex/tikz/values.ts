@@ -76,6 +76,7 @@ export function listOf(source: string): string[] {
 export function rangeOf(source: string): string[] {
   const items = listOf(source);
   const dots = items.indexOf("...");
+  if (items.some((item, index) => index !== dots && item.includes("..."))) unsupported(source);
   if (dots < 0) return items.map(unbraced);
   if (dots !== items.length - 2) unsupported(source);
   const values = items.slice(0, dots);
