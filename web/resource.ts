@@ -59,8 +59,10 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
       } catch (error) {
         // A node that is still starting shows its own progress.
         setWaiting(read, (error as NodeError).code === UNREACHABLE && !closed.signal.aborted ? "data" : null);
-        if (isUnreachable(error)) retry = retryLater(reload, failures++);
-        else fault.value = (error as Error).message;
+        // A host does not report a change again while it waits for the page to read the last one.
+        const isTooEarly = (error as NodeError).code === "DIKAST_GUEST_PACE";
+        if (isUnreachable(error) || isTooEarly) retry = retryLater(reload, failures++);
+        if (!isUnreachable(error)) fault.value = (error as Error).message;
       }
     } while (isStale);
   };

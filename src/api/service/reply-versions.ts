@@ -24,6 +24,8 @@ const PATCHED: ReadonlySet<string> = new Set([
 /** A guest's replies take about 20,000 characters. The oldest are forgotten first. */
 const KEPT_CHARACTERS_MAX = 32e6;
 const REPLY_CHARACTERS_MAX = 1e6;
+/** A scoreboard's text has only the hashes of its rows, but the rows themselves are kept. */
+const ROW_CHARACTERS = 200;
 /** Counters that move with everyone's submissions and questions, and that no guest's page shows. */
 const UNSHOWN: Readonly<Record<string, readonly string[]>> = {
   standings: ["blocks"],
@@ -79,7 +81,8 @@ export class ReplyVersions {
     const isKept = PATCHED.has(name) && text.length <= REPLY_CHARACTERS_MAX;
     // A scoreboard is immutable, but other views may share objects with the ledger.
     const value: unknown = isKept && name !== "board-part" ? JSON.parse(text) : reply;
-    if (isKept) this.#keep(guest + version, value, text.length);
+    const rows = name === "board-part" ? (reply as ReplyOf<"board-part">).part?.board.rows : undefined;
+    if (isKept) this.#keep(guest + version, value, text.length + ROW_CHARACTERS * (rows?.length ?? 0));
     if (version === since) return { type: "patch", version };
     if (before === undefined || !isKept) return { type: "whole", version, reply };
     return { type: "patch", version, patch: patchBetween(before, value) };

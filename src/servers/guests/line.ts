@@ -18,8 +18,17 @@ const PAUSED_POLL_MS = 10;
 /** The organizer is told if a page or a scoreboard has waited so long. */
 const SLOW_MS = 5_000;
 const AWAITED: ReadonlySet<Lane> = new Set(["statements", "page", "scoreboards"]);
+/** More than a newcomer needs. An address that has had so much without a break leaves half of the line to the others. */
+const FAIR_BYTES = 1_000_000;
+
+/** The awaited responses to one address, since it last had none. */
+interface Backlog {
+  transfers: number;
+  sentBytes: number;
+}
 
 interface Transfer {
+  readonly backlog: Backlog | undefined;
   readonly response: ServerResponse;
   readonly lane: Lane;
   readonly sinceMs: number;
@@ -39,6 +48,9 @@ export class Line {
   };
   /** The server's limit on connections bounds these. */
   readonly #waiting = new Map<Lane, Set<Transfer>>(LANES.map((lane) => [lane, new Set()]));
+  readonly #backlogs = new Map<string, Backlog>();
+  /** What the others may have before an address that is over its share gets another piece. */
+  #owedBytes = 0;
   #busyMs = Number.NEGATIVE_INFINITY;
   #timer: NodeJS.Timeout | undefined;
 
@@ -54,7 +66,7 @@ export class Line {
   }
 
   /** Resolves when everything is written, or the client has left. */
-  async write(response: ServerResponse, bytes: Uint8Array, lane: Lane, onSlow: () => void): Promise<void> {
+  async write(response: ServerResponse, bytes: Uint8Array, lane: Lane, onSlow: () => void, client = ""): Promise<void> {
     if (response.destroyed) return;
     const queue = this.#waiting.get(lane);
     if (queue === undefined) {
@@ -63,16 +75,27 @@ export class Line {
     }
     const { promise, resolve } = Promise.withResolvers<void>();
     const resume = (): void => this.#takeTurns();
+    const backlog = AWAITED.has(lane) ? this.#addToBacklog(client) : undefined;
     const end = (): void => {
       queue.delete(transfer);
+      if (backlog !== undefined) backlog.transfers -= 1;
+      if (backlog?.transfers === 0) this.#backlogs.delete(client);
       response.off("close", end).off("drain", resume);
       resolve();
     };
-    const transfer = { response, lane, sinceMs: performance.now(), rest: bytes, wasBlocked: false, onSlow, end };
+    const sinceMs = performance.now();
+    const transfer = { response, lane, backlog, sinceMs, rest: bytes, wasBlocked: false, onSlow, end };
     response.on("close", end).on("drain", resume);
     queue.add(transfer);
     this.#takeTurns();
     await promise;
+  }
+
+  #addToBacklog(client: string): Backlog {
+    const backlog = this.#backlogs.get(client) ?? { transfers: 0, sentBytes: 0 };
+    backlog.transfers += 1;
+    this.#backlogs.set(client, backlog);
+    return backlog;
   }
 
   #takeTurns(): void {
@@ -97,6 +120,8 @@ export class Line {
       transfer.rest = transfer.rest.subarray(piece.length);
       pacer.spend(piece.length + WRITE_OVERHEAD_BYTES, !isPaced);
       transfer.response.write(piece);
+      this.#owedBytes = isOverShare(transfer) ? piece.length : Math.max(0, this.#owedBytes - piece.length);
+      if (transfer.backlog !== undefined) transfer.backlog.sentBytes += piece.length;
       if (isOverdue(transfer, nowMs)) transfer.onSlow();
       if (transfer.rest.length === 0) transfer.end();
       // Otherwise a pace far above the line's rate would never count as the cause of its own queue.
@@ -109,13 +134,16 @@ export class Line {
   }
 
   #next(): Transfer | undefined {
-    for (const queue of this.#waiting.values()) {
+    let skipped: Transfer | undefined;
+    for (const [lane, queue] of this.#waiting) {
+      if (skipped !== undefined && !AWAITED.has(lane)) break;
       for (const transfer of queue) {
-        if (!transfer.response.writableNeedDrain) return transfer;
-        transfer.wasBlocked = true;
+        if (transfer.response.writableNeedDrain) transfer.wasBlocked = true;
+        else if (this.#owedBytes > 0 && isOverShare(transfer)) skipped ??= transfer;
+        else return transfer;
       }
     }
-    return undefined;
+    return skipped;
   }
 
   #wakeIn(waitMs: number): void {
@@ -125,6 +153,10 @@ export class Line {
     };
     if (this.#timer === undefined) this.#timer = setTimeout(wake, Math.max(1, waitMs));
   }
+}
+
+function isOverShare({ backlog }: Transfer): boolean {
+  return backlog !== undefined && backlog.sentBytes > FAIR_BYTES;
 }
 
 function trafficOf(transfer: Transfer | undefined): Traffic | undefined {

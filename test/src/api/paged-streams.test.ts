@@ -48,6 +48,14 @@ test("paged streams: a page hears only of changes to its rows, and once a minute
   assert.equal(await toldAfter(4), 3);
 });
 
+test("reply versions: a guest reads a thousand long scoreboards: their rows count, so the first is dropped", () => {
+  const host = new ReplyVersions();
+  const rows = Array.from({ length: 400 }, (_, team) => ({ team }));
+  const read = (from, since = "") => host.answer("ann", "board-part", since, { part: { from, board: { rows } } });
+  const versions = Array.from({ length: 1000 }, (_, from) => read(from).version);
+  assert.deepEqual([read(1, versions[0]).type, read(1, versions.at(-1)).type], ["whole", "patch"]);
+});
+
 test("reply versions: the client always has the host's reply, also after a restart and at an older host", async () => {
   const client = new KnownReplies();
   const life = { type: "life", life: { paused: false, long: "text" } };

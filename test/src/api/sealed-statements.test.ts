@@ -37,7 +37,7 @@ async function lobbyOf(t, yaml = "") {
       assert.deepEqual([atob(await statements.picture(picture)), downloads.callCount()], ["a picture", before]);
       return page;
     }
-    return { ...browser, events, keys, open };
+    return { ...browser, statements, events, keys, open };
   }
   return { ...host, waitAs };
 }
@@ -82,4 +82,24 @@ test("sealed statements: an exam, and one login waits on two devices: only one g
   assert.equal(admitted.length, 1);
   const { id } = host.node.problems()[0];
   assert.deepEqual([admitted[0].events.at(-1).open[0][0], (await admitted[0].open()).name], [id, "Sum"]);
+});
+
+test("sealed statements: a problem is replaced during the contest: the page opens the new one", async (t) => {
+  const host = await lobbyOf(t);
+  const ann = await host.waitAs(await host.enroll("Ann"));
+  await host.start();
+  await ann.open();
+  const source = path.join(host.dataDirectory, "source");
+  writeFileSync(path.join(source, STATEMENT), "Add them up.\n");
+  await host.call("exchange-tests", { problem: "sum", folder: source, reason: "" });
+  await host.until("the new key arrives", () => new Set(ann.keys()).size === 2);
+  assert.match((await ann.statements.page("sum")).statements[0].html, /Add them up/);
+});
+
+test("sealed statements: a countdown: no key comes before its end", async (t) => {
+  const host = await lobbyOf(t);
+  const ann = await host.waitAs(await host.enroll("Ann"));
+  await host.call("open-contest", { inMs: 10_000 });
+  await host.until("the key arrives", () => ann.keys().length > 0, 100);
+  assert.ok(Date.now() >= host.node.status().startsAt);
 });

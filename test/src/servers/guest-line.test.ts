@@ -21,16 +21,17 @@ function lineOf(t, bytesPerMs) {
   const line = new Line(budget);
   let freeAtMs = 0;
   const carry = (bytes) => (freeAtMs = Math.max(freeAtMs, clock.elapsedMs()) + bytes / bytesPerMs);
-  const echo = (id) => setTimeout(() => line.probes.confirm(id, Date.now()), carry(50) - clock.elapsedMs() + 20);
+  const echo = (id, ownMs = 0) =>
+    setTimeout(() => line.probes.confirm(id, Date.now()), carry(50) - clock.elapsedMs() + 20 + ownMs);
   for (let page = 0; page < 3; page += 1) line.probes.add(echo);
-  function send(lane, bytes) {
+  function send(lane, bytes, client) {
     const fromMs = clock.elapsedMs();
     const response = Object.assign(new EventEmitter(), { bytes: 0, tookMs: Infinity });
     response.write = ({ length }) => {
       const arrivalMs = carry(length);
       if ((response.bytes += length) === bytes) response.tookMs = arrivalMs - fromMs;
     };
-    void line.write(response, new Uint8Array(bytes), lane, onSlow);
+    void line.write(response, new Uint8Array(bytes), lane, onSlow, client);
     return response;
   }
   /** The node of a contest on the same machine, which has this much for its peers. */
@@ -62,7 +63,8 @@ function lineOf(t, bytesPerMs) {
   async function pass(ms) {
     for (let left = ms; left > 0; left -= 10) await clock.pass(10);
   }
-  return { arrive: () => line.probes.add(echo), nodeWith, send, pass, slowCount: () => onSlow.mock.callCount() };
+  const arrive = (client, ownMs) => line.probes.add((id) => echo(id, ownMs?.()), client);
+  return { arrive, nodeWith, send, pass, slowCount: () => onSlow.mock.callCount() };
 }
 
 for (const mbit of [1, 10]) {
@@ -105,6 +107,15 @@ test("line: it is full: each lane goes in its order, and the organizer is told",
   assert.deepEqual([abandoned.bytes, slowCount() > 0], [0, true]);
 });
 
+test("line: one address asks for a large file again and again: the others do not wait for all of it", async (t) => {
+  const { send, pass } = lineOf(t, 1250);
+  const greedy = Array.from({ length: 40 }, () => send("statements", 500_000, "greedy"));
+  const others = ["statements", "page", "scoreboards"].map((lane) => send(lane, 5000, "ann"));
+  await pass(25_000);
+  for (const { tookMs } of others) assert.ok(tookMs < 4000, `${tookMs}`);
+  assert.ok(greedy.every(({ bytes }) => bytes === 500_000));
+});
+
 test("line: two contests and their browsers: messages, pages, tests and compilers go in that order", async (t) => {
   const { nodeWith, send, pass } = lineOf(t, 125);
   const size = 500_000;
@@ -145,6 +156,7 @@ test("files: nothing is sent twice", async (outer) => {
   const desk = {
     contest: "c".repeat(64),
     others: () => [],
+    call: async () => ({ text: "long ".repeat(100) }),
     toolchain: async () => ({ manifest: {}, paths: new Map([["a.bin", file]]) }),
     file: async (_problem, name) => ({ path: name, bytes: Buffer.from("picture") }),
   };
@@ -177,6 +189,16 @@ test("files: nothing is sent twice", async (outer) => {
   await outer.test("a range beyond the end is refused, and one of another version gets the whole file", async () => {
     assert.equal((await get("/toolchains/a.bin", { range: "bytes=200000-" })).status, 416);
     assert.equal((await get("/toolchains/a.bin", { range: "bytes=5-", "if-range": '"old"' })).size, compiler.length);
+  });
+
+  await outer.test("a scoreboard is compressed, and the clarifications are not", async () => {
+    async function encodingOf(name) {
+      const request = { method: "POST", headers: { "content-type": "application/json" }, body: "{}" };
+      const response = await fetch(`${address}/guest/${name}`, request);
+      assert.match((await response.json()).text, /^long/);
+      return response.headers.get("content-encoding");
+    }
+    assert.deepEqual([await encodingOf("board-part"), await encodingOf("clarifications")], ["gzip", null]);
   });
 
   await outer.test("a picture is validated, and an exam's is not stored", async () => {
