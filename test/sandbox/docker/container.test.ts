@@ -8,6 +8,7 @@ import Docker from "dockerode";
 import { Container } from "../../../sandbox/docker/container.ts";
 import { Pool } from "../../../sandbox/docker/pool.ts";
 import { eventually } from "../../support/eventually.ts";
+import { freePort } from "../../support/ports.ts";
 
 /** Frames of an attached stream, of a few bytes each. */
 function framed(said: Buffer, bytes: number): Buffer {
@@ -128,11 +129,7 @@ test("docker: an engine that stalls at any moment: an error after the timeout, a
 
 test("docker: an engine that restarts: the next container waits for it", async (t) => {
   const { docker } = await engine(t);
-  const away = createServer().listen(0, "127.0.0.1");
-  await once(away, "listening");
-  const { port } = away.address() as AddressInfo;
-  away.close();
-  await once(away, "close");
+  const port = await freePort();
   const modem = docker.modem as unknown as { port: number };
   const back = modem.port;
   modem.port = port;

@@ -8,6 +8,7 @@ import { test } from "node:test";
 import { sendToEditors } from "../../../src/api/handlers/editor.ts";
 import type { ProblemPage } from "../../../src/api/views/index.ts";
 import { eventually } from "../../support/eventually.ts";
+import { freePort } from "../../support/ports.ts";
 
 const page = {
   label: "B",
@@ -64,7 +65,6 @@ test("editor: every listening editor gets the problem, also one that hangs up wi
 });
 
 test("editor: none is running: the error says what to start", async () => {
-  const { port, close } = await editor(true);
-  await close();
+  const port = await freePort();
   await assert.rejects(sendToEditors(request, [port]), { code: "DIKAST_NO_EDITOR", message: /start cph, CP Editor/ });
 });
