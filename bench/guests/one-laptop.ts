@@ -54,7 +54,7 @@ const tests = Array.from({ length: TESTS }, (_, at): readonly [string, string][]
 ]);
 const contest = await writeTree(path.join(directory, "contest"), {
   "contest.yaml": SETTINGS,
-  "sum/problem.yaml": `name: Sum\nlimits: { time_limit: ${values.runs ? 20 : 1} }\n`,
+  "sum/problem.yaml": `name: Sum\nlimits: { time_limit: ${values.runs ? 60 : 1} }\n`,
   ...(values.runs && { "sum/data/sample/1.in": "1 2\n", "sum/data/sample/1.ans": "3\n" }),
   "sum/problem_statement/problem.en.md": "Print the sum of two integers.\n",
   ...Object.fromEntries(tests.flat()),
@@ -125,7 +125,7 @@ async function measureRuns(browser: Browser): Promise<Waits> {
   await wait(1000);
   const waits = await series();
   if ((await browser.submissions()).every(({ verdict }) => verdict !== null))
-    throw new Error("the loop ended too early");
+    throw new Error(`the loop ended before these runs did: ${waits.map(Math.round).join(", ")} ms`);
   return { idle, waits };
 }
 

@@ -136,7 +136,7 @@ const SEALED = /^sealed:((?:[0-9a-f]{2})*)$/;
 /** Every page reads these at the start, and a statement can be shown without them. */
 const CAN_WAIT: ReadonlySet<string> = new Set(["life", "rules", "run-kit", "standings"]);
 /** No one waits for these, so a crowd spreads them over a multiple of the usual time. */
-const SPREAD = { drafts: 2, copies: 5 };
+const SPREAD = { drafts: 2, pictures: 2, copies: 5 };
 
 /** A whole class registers at once, so a busy host is retried with backoff. */
 const REGISTER_MS_MAX = 60_000;
@@ -564,7 +564,7 @@ class BrowserGuest implements Guest {
     // This ends the stream, and entering again brings the reason.
     if (event.type === "ended" && event.code === "DIKAST_LOGIN_REFUSED") throw new NodeError(event.code, event.message);
     this.#outbox.handle(event, host);
-    this.statements.handle(event);
+    this.statements.handle(event, SPREAD.pictures * this.#hosts.spreadMs());
     if (event.type === "status") this.#keeper.onPhase(event.status.phase, SPREAD.copies * this.#hosts.spreadMs());
     if (event.type === "ended" && event.code === "DIKAST_LOGIN_RESET") {
       this.isReset.value = true;

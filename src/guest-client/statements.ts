@@ -26,15 +26,17 @@ export class Statements {
     this.#urlOf = urlOf;
   }
 
-  /** Handling an event twice is harmless. */
-  handle(event: PageEvent): void {
+  /** Handling an event twice is harmless. With `spreadMs`, a crowd's downloads do not all break off at once. */
+  handle(event: PageEvent, spreadMs = 0): void {
     if (event.type === "hello" && event.sealsStatements !== true) this.forget();
     if (event.type !== "statements") return;
     const isSameList = event.sealed.join() === this.#announced.sealed.join();
     this.#announced = event;
     if (isSameList) return;
     // After the start, only the pictures that someone looks at are worth the line.
-    this.#ahead.abort();
+    const outdated = this.#ahead;
+    if (spreadMs === 0) outdated.abort();
+    else setTimeout(() => outdated.abort(), spreadMs);
     this.#ahead = new AbortController();
     void this.#downloadAhead(event.sealed, this.#ahead.signal);
   }

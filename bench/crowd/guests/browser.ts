@@ -49,8 +49,8 @@ export class Browser {
   }
 
   /** Downloads a script or a picture, which no one reads. Returns false if the host refuses. */
-  async load(pathname: string): Promise<boolean> {
-    const incoming = await this.#request(this.address + pathname, {});
+  async load(pathname: string, options: RequestInit): Promise<boolean> {
+    const incoming = await this.#request(this.address + pathname, options);
     await finished(incoming.resume());
     return incoming.statusCode === 200;
   }
@@ -68,7 +68,7 @@ export class Browser {
         this.pollBytes += incoming.rawHeaders.join("\r\n").length + Number(incoming.headers["content-length"]);
       resolve(incoming);
     });
-    if (kindOf(url) === "/toolchains") this.#download = outgoing;
+    if (kindOf(url) === "/toolchains" && !url.endsWith(".json")) this.#download = outgoing;
     outgoing.on("socket", (socket) => this.#count(socket));
     outgoing.on("error", (error: NodeJS.ErrnoException) => {
       // A browser repeats a request if the server has just closed its idle connection.

@@ -17,6 +17,8 @@ export const GUEST_DEFAULTS = {
   seconds: 120,
   /** Everyone wants a compiler for this long, or until all have one. */
   compilerSeconds: 120,
+  /** After that, the pictures that are still on their way get this long. Their guests then give up. */
+  pictureSeconds: 900,
   /** Every download's connection is dropped this often. With 0 it never is. */
   dropSeconds: 0,
   /** Submissions in a second. */

@@ -59,6 +59,7 @@ export class ModelPage {
   hasCompiler = false;
   readonly #guest: Guest;
   readonly #resources = new Map<string, Resource>();
+  readonly #pictures = new AbortController();
   readonly #loaded = new Set<string>();
   #problems: readonly string[] = [];
   #contest = "";
@@ -105,6 +106,10 @@ export class ModelPage {
     const request = { problem, language: "python3", filename: "main.py", source: btoa(source) };
     this.pressKey();
     return ((await this.#ask("submit", request)) as ReplyOf<"submit">).submission;
+  }
+
+  giveUpPictures(): void {
+    this.#pictures.abort();
   }
 
   pressKey(): void {
@@ -218,9 +223,10 @@ export class ModelPage {
     if (this.#loaded.has(pathname)) return;
     this.#loaded.add(pathname);
     this.loading += 1;
-    const onError = (error: unknown): void => void this.errors.push(String(error));
+    const signal = pathname.startsWith("/files/") ? this.#pictures.signal : null;
+    const onError = (error: unknown): void => void (signal?.aborted || this.errors.push(String(error)));
     // At the start, the host may still be unpacking the problem.
-    while (!(await this.options.browser.load(pathname).catch(onError)) && pathname.startsWith("/files/")) {
+    while (!(await this.options.browser.load(pathname, { signal }).catch(onError)) && signal?.aborted === false) {
       if (this.#isClosed) return;
       await delay(RETRY_MS);
     }

@@ -74,7 +74,12 @@ export class GuestRound {
     });
     await this.#phase("compilers", async () => await this.#downloadCompilers());
     await this.#phase("pictures", async () => {
-      await until("the pictures", () => this.#pages.every(({ loading }) => loading === 0));
+      const endAt = Date.now() + 1000 * this.#options.pictureSeconds;
+      const waiting = (): readonly ModelPage[] => this.#pages.filter(({ loading }) => loading > 0);
+      while (waiting().length > 0 && Date.now() < endAt) await delay(100);
+      this.#note("guests who gave up on a picture", waiting().length);
+      for (const page of waiting()) page.giveUpPictures();
+      await delay(SETTLE_MS);
     });
     await this.#phase("steady", async () => await delay(1000 * seconds));
     await delay(SETTLE_MS);

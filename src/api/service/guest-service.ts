@@ -84,7 +84,7 @@ export class GuestService {
   /** A statement is rendered once for a whole class that opens it at the same moment. */
   readonly #pages = new Map<string, Promise<unknown>>();
   /** The responses that wait for the line share one copy of a picture. */
-  readonly #files = new Map<string, WeakRef<ProblemFile>>();
+  readonly #files = new Map<string, WeakRef<ProblemFile["bytes"]>>();
   readonly #versions = new ReplyVersions();
   readonly #statements: SealedStatements;
   readonly #readLock = new Mutex();
@@ -315,12 +315,13 @@ export class GuestService {
     else if (this.#gate.needsLogin) return undefined;
     else if (node.manifest()?.windowMs !== undefined && folder !== guestFolderOf(node, problem)) return undefined;
     const key = JSON.stringify([problem, path]);
-    const read = this.#files.get(key)?.deref() ?? (await problemFile(node, problem, path));
+    const read = this.#files.get(key)?.deref() ?? (await problemFile(node, problem, path))?.bytes;
     // Another guest's read may have finished first.
-    const file = this.#files.get(key)?.deref() ?? read;
+    const bytes = this.#files.get(key)?.deref() ?? read;
+    if (bytes === undefined) return undefined;
     if (this.#files.size >= CACHED_PAGES_MAX) this.#files.clear();
-    if (file !== undefined) this.#files.set(key, new WeakRef(file));
-    return file;
+    this.#files.set(key, new WeakRef(bytes));
+    return { path, bytes };
   }
 
   /** An encrypted statement. Anyone who knows its name may have it. */

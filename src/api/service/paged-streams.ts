@@ -20,7 +20,7 @@ const RATES = {
   rows: { perSecond: 80, burst: 60, delayMs: 250 },
   /** The list of problems shows only how many have solved each. */
   totals: { perSecond: 30, burst: 60, delayMs: 250 },
-  others: { perSecond: 50, burst: 60, delayMs: 0 },
+  others: { perSecond: 35, burst: 60, delayMs: 0 },
 };
 /** The cost of finding that nothing has changed for a page. */
 const CHECK_COST = 0.15;

@@ -52,6 +52,8 @@ export const GUEST_LIMITS: GuestLimits = {
   bodyBytes: 64 * 1024 * 1024,
   toolchainTransfers: 3,
   toolchainBytesPerSecond: 6_000_000,
+  // Longer than the pause between two polls, so that a submission finds an open connection.
+  idleMs: 50_000,
   headersMs: 10_000,
   requestMs: 60_000,
 };

@@ -6,6 +6,7 @@ import { scopeOf } from "../../node/network/index.ts";
 import type { TrustedProxies } from "../http/proxies.ts";
 import { setBodyWriter } from "../http/responses.ts";
 import type { Desk } from "./contests.ts";
+import { GUEST_LIMITS } from "./limits.ts";
 import { type Lane, Line } from "./line.ts";
 
 const HEADER_BYTES = 200;
@@ -13,10 +14,17 @@ const SMALL_BYTES_MAX = 32 * 1024;
 /** Contests on different ports have different servers, and still one line. */
 const uplinks = new WeakMap<Budget, Line>();
 
+/** A local network is assumed to carry all that compilers may take, until its pages report a queue. */
+function roomBudget(): Budget {
+  const budget = new Budget();
+  budget.pacer.bytesPerMs = GUEST_LIMITS.toolchainBytesPerSecond / 1000;
+  return budget;
+}
+
 export class Lines {
   readonly #proxies: TrustedProxies;
   /** Guests in the room are never late, and would hide the queue on the way to everyone else. */
-  readonly #room = new Line(new Budget());
+  readonly #room = new Line(roomBudget());
 
   constructor(proxies: TrustedProxies) {
     this.#proxies = proxies;

@@ -16,6 +16,11 @@ const PANEL = { pages: 6, roundsPerChange: 50 };
  * means that the pages are asleep.
  */
 const PAUSE = { fromMs: 200, untilMs: 3000 };
+/**
+ * The sockets of many browsers absorb megabytes before any probe is late. After a queue, the pace therefore grows
+ * only slowly beyond the mean rate of the last while.
+ */
+const CAUTION = { forMs: 30_000, meanMs: 20_000, aboveMean: 1.3, pagesMin: 50, growthPerMs: 0.07 / 1000 };
 /** A round is due when both have passed, so an idle host sends no probes. */
 const ROUND = { ms: 100, bytes: 16 * 1024 };
 /** The time in queues that still counts as a free line. A page's script is less punctual than a node. */
@@ -48,6 +53,8 @@ export class Probes {
   /** The longest-serving first. */
   readonly #panel = new Set<Page>();
   #rounds = 0;
+  #mean = { bytesPerMs: 0, atMs: Number.NEGATIVE_INFINITY, lineBytes: 0 };
+  #slowedMs = Number.NEGATIVE_INFINITY;
   /** When the oldest probe was sent that no answer has overtaken. */
   #awaitedMs: number | undefined;
   /** Oldest first. */
@@ -123,7 +130,20 @@ export class Probes {
     const isLate = queueMs > QUEUE_MS + this.#pacer.burstMs;
     // What looks like its distance may be a queue.
     if (!isLate && page.fastest.roundTripMs > this.roundTripMs + QUEUE_MS) return;
+    const paceBefore = this.#pacer.bytesPerMs;
     this.#pacer.measure(page.name, { serial: 0, peerBytes: 0, sentMs, lineBytes, queueMs, isLate }, wasBusy, nowMs);
+    if (this.#pacer.bytesPerMs !== paceBefore) this.#limitGrowth(paceBefore, nowMs);
+  }
+
+  #limitGrowth(paceBefore: number, nowMs: number): void {
+    const pacer = this.#pacer;
+    const sinceMs = nowMs - this.#mean.atMs;
+    const bytes = this.#mean.bytesPerMs * CAUTION.meanMs + pacer.lineBytes - this.#mean.lineBytes;
+    this.#mean = { bytesPerMs: bytes / (CAUTION.meanMs + sinceMs), atMs: nowMs, lineBytes: pacer.lineBytes };
+    if (pacer.bytesPerMs < paceBefore) this.#slowedMs = nowMs;
+    if (nowMs - this.#slowedMs > CAUTION.forMs || this.#pages.length < CAUTION.pagesMin) return;
+    const grown = paceBefore * (1 + CAUTION.growthPerMs * sinceMs);
+    pacer.bytesPerMs = Math.min(pacer.bytesPerMs, Math.max(grown, CAUTION.aboveMean * this.#mean.bytesPerMs));
   }
 
   #probe(page: Page, wasBusy: boolean, sentMs: number): void {

@@ -134,6 +134,7 @@ export class GuestServer {
       tls,
       limits: this.#limits,
       isProxy: (remote) => this.#proxies.has(remote),
+      onConnection: () => this.#turns.noteConnection(),
       sendError: sendErrorOrPage,
       handle: async (url, request, response) => {
         this.#limit("ofAddress", this.#clientOf(request));

@@ -6,6 +6,8 @@ import { clientOf, Counts } from "./rate-limiter.ts";
 import { notFound, sendError } from "./responses.ts";
 
 export interface HttpLimits {
+  /** How long an idle connection stays open, while less than half of the allowed ones are in use. */
+  readonly idleMs?: number;
   readonly connections: number;
   readonly connectionsOfAddress?: number;
   readonly headerBytes?: number;
@@ -15,6 +17,7 @@ export interface HttpLimits {
 }
 
 export interface HttpServerOptions {
+  readonly onConnection?: () => void;
   /** An IP address. Undefined listens on all of them. */
   readonly address: string | undefined;
   /** 0 picks a free port. */
@@ -33,6 +36,11 @@ const HEADER_BYTES_MAX = 16 * 1024;
 /** Gives the last responses time to reach their clients. */
 const SHUTDOWN_GRACE_MS = 200;
 
+/** Node's default. */
+const SHORT_IDLE_MS = 5_000;
+/** Connections that the kernel holds until they are accepted. A crowd exceeds Node's default of 511. */
+const BACKLOG = 4096;
+
 export class HttpServer {
   readonly #options: HttpServerOptions;
   readonly #server: Server;
@@ -44,16 +52,27 @@ export class HttpServer {
       maxHeaderSize: limits.headerBytes ?? HEADER_BYTES_MAX,
       headersTimeout: limits.headersMs,
       requestTimeout: limits.requestMs,
+      keepAliveTimeout: limits.idleMs ?? SHORT_IDLE_MS,
       // By default Node checks the timeouts only every 30 seconds.
       connectionsCheckingInterval: Math.min(1_000, limits.headersMs),
     };
     this.#server = tls
       ? process.getBuiltinModule("node:https").createServer({ ...settings, ...tls })
       : createServer(settings);
-    this.#server.on("request", (request, response) => void this.#handle(request, response));
     this.#server.maxConnections = limits.connections;
     const connections = new Counts();
+    let total = 0;
+    this.#server.on("request", (request, response) => {
+      const { socket } = request;
+      const ofAddress = connections.of(clientOf(socket.remoteAddress));
+      const isCrowded = 2 * total > limits.connections || 2 * ofAddress > (limits.connectionsOfAddress ?? Infinity);
+      if (isCrowded) response.on("finish", () => socket.setTimeout(SHORT_IDLE_MS));
+      void this.#handle(request, response);
+    });
     this.#server.on("connection", (socket) => {
+      options.onConnection?.();
+      total += 1;
+      socket.on("close", () => (total -= 1));
       if (options.isProxy?.(socket.remoteAddress) === true) return;
       const client = clientOf(socket.remoteAddress);
       if (connections.of(client) >= (limits.connectionsOfAddress ?? Infinity)) return void socket.destroy();
@@ -70,7 +89,7 @@ export class HttpServer {
   async listen(): Promise<void> {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     this.#server.once("error", reject);
-    this.#server.listen(this.#options.port, this.#options.address, resolve);
+    this.#server.listen(this.#options.port, this.#options.address, BACKLOG, resolve);
     await promise;
     this.#server.removeListener("error", reject);
   }

@@ -18,3 +18,13 @@ test("guests' turns: a submission arrives behind a crowd of reads: it runs in th
   await Promise.all(names.map((name) => turns.wait(name === "submission").then(() => ran.push(name))));
   assert.equal(ran.indexOf("submission"), REQUESTS_PER_TURN);
 });
+
+test("guests' turns: connections keep arriving: they are accepted first, but requests still run", async () => {
+  const [turns, ran] = [new Turns(), []];
+  for (let request = 0; request < 100; request += 1) void turns.wait().then(() => ran.push(request));
+  for (let turn = 0; turn < 20; turn += 1) {
+    turns.noteConnection();
+    await nextTurn();
+  }
+  assert.equal(ran.length, 2 * REQUESTS_PER_TURN);
+});
