@@ -18,7 +18,7 @@ const PAUSED_POLL_MS = 10;
 /** The organizer is told if a page or a scoreboard has waited so long. */
 const SLOW_MS = 5_000;
 const AWAITED: ReadonlySet<Lane> = new Set(["statements", "page", "scoreboards"]);
-/** More than a newcomer needs. An address that has had so much without a break leaves half of the line to the others. */
+/** More than a newcomer needs. After so much without a break, an address leaves half of the line to the others. */
 const FAIR_BYTES = 1_000_000;
 
 /** The awaited responses to one address, since it last had none. */
