@@ -79,8 +79,9 @@ test(`demo: ${PRESSES} presses with seed ${SEED}: every sentence agrees with the
       );
   };
   const checkAll = async () => {
-    const outcomes = await page.locator(".outcome:not(.outcome-awaited)").evaluateAll((all) =>
-      all.map((each) => ({
+    // One step finds and reads them, because a new press turns its control's outcome into an awaited one.
+    const outcomes = await page.evaluate(() =>
+      Array.from(document.querySelectorAll(".outcome:not(.outcome-awaited)"), (each) => ({
         text: each.querySelector("span").textContent,
         submission: each.querySelector("a")?.href.slice(-64),
       })),
