@@ -68,14 +68,17 @@ async function runTests(): Promise<void> {
   const { heavy = [], usual = [] } = Object.groupBy(files, (file) =>
     BEFORE_RELEASE.includes(file) ? "heavy" : "usual",
   );
-  await runFiles(inTime(usual), jobs, options.isolate ?? false);
+  const leftOut: string[] = [];
+  await runFiles(inTime(usual, leftOut), jobs, options.isolate ?? false);
   await runFiles(heavy.values(), options.jobs ?? 1, true);
   await stopServices?.();
   if (!options.coverage && options.name === undefined) recordCosts(report.costs);
 
   if (options.again) await retry(report.failedFiles.filter(isLong));
   hideProgress();
+  for (const file of leftOut) print(`Left out, because time ran out: ${file}`);
   report.printSummary();
+  if (leftOut.length > 0) print(`${leftOut.length} of ${files.length} files did not run, because time ran out.`);
   process.exitCode = report.failedFiles.length > 0 ? 1 : 0;
   if (options.name !== undefined && report.isEmpty) {
     console.error(`No test's name contains "${options.name}".`);
@@ -90,9 +93,9 @@ async function startServices(jobs: number): Promise<(() => Promise<void>) | unde
   return await startSharedServices(jobs);
 }
 
-function* inTime(chosen: readonly string[]): Generator<string> {
+function* inTime(chosen: readonly string[], leftOut: string[]): Generator<string> {
   for (const file of chosen) {
-    if (process.uptime() > (options["start-within"] ?? Infinity)) print(`Left out, because time ran out: ${file}`);
+    if (process.uptime() > (options["start-within"] ?? Infinity)) leftOut.push(file);
     else yield file;
   }
 }

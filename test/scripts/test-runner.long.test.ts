@@ -126,7 +126,10 @@ test("test runner: CI: every file runs, changed and promised ones first, and it 
   write("z/source.ts", "// changed");
   commitAll(start, "2026-02-01");
   assert.deepEqual(run("--ci", "--list").stdout.trim().split("\n"), files);
-  assert.match(run("--ci", "--jobs=1", "--isolate", "--start-within=1").stdout, /time ran out: test\/a\.long/);
+  assert.match(
+    run("--ci", "--jobs=1", "--isolate", "--start-within=1").stdout,
+    /time ran out: test\/a\.long.*[45] of 5 files did not run/s,
+  );
   assert.match(run("soak").stderr, /npm run test:release/);
   assert.equal(run("--lnog").status, 2);
 });
