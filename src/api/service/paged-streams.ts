@@ -50,6 +50,8 @@ interface Page {
   readonly held: Map<string, Map<string, Reread> | null>;
   /** When the page was told of each operation that it has not read since. */
   readonly toldMs: Map<string, number>;
+  /** For the operations that have changed again since then. */
+  readonly reminders: Map<string, NodeJS.Timeout>;
   showsRows: boolean;
 }
 
@@ -95,7 +97,7 @@ export class PagedStreams {
     // Two searches that find no one have the same reply, and each has to be repeated.
     const key = known === undefined ? "" : fingerprintOf(name, known.reply) + JSON.stringify(request);
     for (const page of pages) {
-      page.toldMs.delete(name);
+      forgetTold(page, name);
       if (name === "board-part" && count !== 0) page.showsRows = true;
       const held = page.held.has(name) ? page.held.get(name) : new Map<string, Reread>();
       const fits = held != null && held.size < HELD_MAX && key.length <= REQUEST_CHARACTERS_MAX;
@@ -108,13 +110,22 @@ export class PagedStreams {
     if (page === undefined) return;
     this.#pages.delete(listener);
     page.stale.clear();
+    for (const timer of page.reminders.values()) clearTimeout(timer);
     const pages = this.#ofGuest.get(page.guest);
     pages?.delete(page);
     if (pages?.size === 0) this.#ofGuest.delete(page.guest);
   }
 
   #add(guest: NodeId, listener: Listener): Page {
-    const page: Page = { guest, listener, stale: new Set(), held: new Map(), toldMs: new Map(), showsRows: false };
+    const page: Page = {
+      guest,
+      listener,
+      stale: new Set(),
+      held: new Map(),
+      toldMs: new Map(),
+      reminders: new Map(),
+      showsRows: false,
+    };
     this.#pages.set(listener, page);
     this.#ofGuest.set(guest, (this.#ofGuest.get(guest) ?? new Set<Page>()).add(page));
     return page;
@@ -123,11 +134,24 @@ export class PagedStreams {
   #markStale(page: Page, names: readonly Name[]): void {
     for (const name of names) {
       const toldMs = page.toldMs.get(name);
-      if (toldMs !== undefined && performance.now() - toldMs < REMINDER_MS) continue;
+      const waitMs = toldMs === undefined ? 0 : toldMs + REMINDER_MS - performance.now();
+      if (waitMs > 0) {
+        this.#remindIn(waitMs, page, name);
+        continue;
+      }
       page.stale.add(name);
       if (name !== "board-part") this.#others.add(page);
       else (page.showsRows ? this.#rows : this.#totals).add(page);
     }
+  }
+
+  /** This change may be the last one, so the reminder cannot wait for another. */
+  #remindIn(waitMs: number, page: Page, name: Name): void {
+    const remind = (): void => {
+      forgetTold(page, name);
+      this.#markStale(page, [name]);
+    };
+    if (!page.reminders.has(name)) page.reminders.set(name, setTimeout(remind, waitMs).unref());
   }
 
   async #tell(page: Page, isScoreboard: boolean): Promise<number> {
@@ -145,6 +169,12 @@ export class PagedStreams {
     if (what.length > 0) page.listener({ type: "changed", what });
     return cost;
   }
+}
+
+function forgetTold({ toldMs, reminders }: Page, name: string): void {
+  toldMs.delete(name);
+  clearTimeout(reminders.get(name));
+  reminders.delete(name);
 }
 
 async function isCurrent(page: Page, name: string): Promise<boolean> {

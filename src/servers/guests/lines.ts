@@ -4,6 +4,7 @@ import { PICTURE_BYTES_MAX } from "../../../protocol/model/sealed-page.ts";
 import { Budget } from "../../../sessions/sending/index.ts";
 import { scopeOf } from "../../node/network/index.ts";
 import type { TrustedProxies } from "../http/proxies.ts";
+import { clientOf } from "../http/rate-limiter.ts";
 import { setBodyWriter } from "../http/responses.ts";
 import type { Desk } from "./contests.ts";
 import { GUEST_LIMITS } from "./limits.ts";
@@ -49,9 +50,11 @@ export class Lines {
     if (line === undefined) return;
     line.count(HEADER_BYTES);
     const used = line === this.#room && lane !== "bulk" ? "urgent" : lane;
+    const client = clientOf(this.#proxies.clientOf(response.req).address);
+    const onSlow = (): void => desk?.noteSlowLine?.();
     setBodyWriter(
       response,
-      async (bytes) => await line.write(response, bytes, laneBySize(used, bytes.length), () => desk?.noteSlowLine?.()),
+      async (bytes) => await line.write(response, bytes, laneBySize(used, bytes.length), onSlow, client),
     );
   }
 }

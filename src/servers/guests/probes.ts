@@ -30,6 +30,7 @@ const ANSWER_MS_MAX = 10_000;
 
 interface Page {
   readonly name: NodeId;
+  readonly address: string;
   readonly send: (id: string) => void;
   fastest: { readonly roundTripMs: number; readonly oneWayMs: number } | undefined;
 }
@@ -43,8 +44,14 @@ interface Probe {
 
 const randomName = (): string => randomBytes(9).toString("base64url");
 
+/** Pages at one address share a line, or an owner, so they cannot confirm each other's delay. Others are preferred. */
 function fillAtRandom(chosen: Set<Page>, from: readonly Page[], count: number): void {
-  while (chosen.size < Math.min(count, from.length)) chosen.add(from[randomInt(from.length)] as Page);
+  while (chosen.size < Math.min(count, from.length)) {
+    const addresses = new Set([...chosen].map(({ address }) => address));
+    const elsewhere = from.filter(({ address }) => !addresses.has(address));
+    const candidates = elsewhere.length > 0 ? elsewhere : from;
+    chosen.add(candidates[randomInt(candidates.length)] as Page);
+  }
 }
 
 export class Probes {
@@ -82,8 +89,8 @@ export class Probes {
   }
 
   /** Probes a page from time to time, until the returned function is called. */
-  add(send: Page["send"]): () => void {
-    const page: Page = { name: randomName() as NodeId, send, fastest: undefined };
+  add(send: Page["send"], address = ""): () => void {
+    const page: Page = { name: randomName() as NodeId, address, send, fastest: undefined };
     this.#pages.push(page);
     this.#probe(page, false, performance.now());
     return () => {

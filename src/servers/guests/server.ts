@@ -255,7 +255,7 @@ export class GuestServer {
     const from = this.#addressOf(response.req);
     const withPatches = query.has("patches") ? desk.listenWithPatches?.(session, emit, from) : undefined;
     const unsubscribe = withPatches ?? desk.listen(session, emit, query.has("paged"), from);
-    const stopProbing = withPatches && line?.probes.add((id) => emit({ type: "probe", id }));
+    const stopProbing = withPatches && line?.probes.add((id) => emit({ type: "probe", id }), address);
     const release = this.#streamsOfAddress.add(address);
     this.#streams.set(response, { session, desk });
     response.on("close", () => {

@@ -48,6 +48,14 @@ test("paged streams: a page hears only of changes to its rows, and once a minute
   assert.equal(await toldAfter(4), 3);
 });
 
+test("paged streams: a page's read does not arrive, and the last verdict follows: it is still told", async (t) => {
+  const { pages, judge, clock } = pagesOf(t, 3);
+  await judge(1);
+  await judge(2);
+  for (const ms of [60_000, 1000, 120_000, 1000]) await clock.pass(ms);
+  assert.equal(pages[2].heard.length, 2);
+});
+
 test("reply versions: a guest reads a thousand long scoreboards: their rows count, so the first is dropped", () => {
   const host = new ReplyVersions();
   const rows = Array.from({ length: 400 }, (_, team) => ({ team }));

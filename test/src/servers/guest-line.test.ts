@@ -116,6 +116,16 @@ test("line: one address asks for a large file again and again: the others do not
   assert.ok(greedy.every(({ bytes }) => bytes === 500_000));
 });
 
+test("line: most pages are behind one address, and answer late: they do not set the pace", async (t) => {
+  const { arrive, send, pass } = lineOf(t, 1250);
+  let lateMs = 0;
+  for (let page = 0; page < 200; page += 1) arrive("school", () => lateMs);
+  await pass(100);
+  const download = send("bulk", 20e6);
+  for (lateMs = 500; lateMs < 2500; lateMs += 20) await pass(100);
+  assert.ok(download.bytes > 0.5 * 1250 * 10_000, `${download.bytes}`);
+});
+
 test("line: two contests and their browsers: messages, pages, tests and compilers go in that order", async (t) => {
   const { nodeWith, send, pass } = lineOf(t, 125);
   const size = 500_000;
