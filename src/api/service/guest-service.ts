@@ -85,6 +85,7 @@ export class GuestService {
   readonly #pages = new Map<string, Promise<unknown>>();
   /** The responses that wait for the line share one copy of a picture. */
   readonly #files = new Map<string, WeakRef<ProblemFile["bytes"]>>();
+  readonly #reads = new Map<string, Promise<ProblemFile | undefined>>();
   readonly #versions = new ReplyVersions();
   readonly #statements: SealedStatements;
   readonly #readLock = new Mutex();
@@ -104,7 +105,7 @@ export class GuestService {
   open(addresses: readonly string[]): void {
     this.#unsubscribe ??= this.#options.node.subscribe(({ type }) => {
       const isStale = STALE_AFTER.get(type)?.some((name) => ROUTES[name]?.isCached) === true;
-      if (isStale) for (const cache of [this.#pages, this.#files]) cache.clear();
+      if (isStale) for (const cache of [this.#pages, this.#files, this.#reads]) cache.clear();
       if (isStale || type === "lobby-changed") this.#statements.refresh();
     });
     this.#announce(addresses);
@@ -315,13 +316,18 @@ export class GuestService {
     else if (this.#gate.needsLogin) return undefined;
     else if (node.manifest()?.windowMs !== undefined && folder !== guestFolderOf(node, problem)) return undefined;
     const key = JSON.stringify([problem, path]);
-    const read = this.#files.get(key)?.deref() ?? (await problemFile(node, problem, path))?.bytes;
-    // Another guest's read may have finished first.
-    const bytes = this.#files.get(key)?.deref() ?? read;
+    const bytes = this.#files.get(key)?.deref() ?? (await this.#readOnce(key, problem, path))?.bytes;
     if (bytes === undefined) return undefined;
     if (this.#files.size >= CACHED_PAGES_MAX) this.#files.clear();
     this.#files.set(key, new WeakRef(bytes));
     return { path, bytes };
+  }
+
+  /** At the start, a hundred guests ask for a picture before its first read has finished. */
+  async #readOnce(key: string, problem: string, path: string): Promise<ProblemFile | undefined> {
+    const reading = this.#reads.get(key) ?? problemFile(this.#options.node, problem, path);
+    this.#reads.set(key, reading);
+    return await reading.finally(() => this.#reads.delete(key));
   }
 
   /** An encrypted statement. Anyone who knows its name may have it. */

@@ -79,7 +79,11 @@ test("setup: from the first page to the start in a few clicks", { skip: NO_BROWS
   await steps.setDuration(user, 0, 45);
   await user.click(page.getByRole("radio", { name: /who have solved the problem/ }));
   await page.getByText(/Keep this machine, or another trusted judge, online/).waitFor();
+  await page.getByLabel("Expected turnout").selectOption("1000");
+  await page.getByRole("row", { name: /in a browser 10 Mbit/ }).waitFor();
   const invite = await steps.openRegistration(user);
+  // No one has asked for the link for browsers.
+  await page.locator(".guests-address").waitFor();
   await page.getByRole("heading", { name: "Trusted judges" }).waitFor();
   assert.match(invite, /^dikast:\/\//);
 
