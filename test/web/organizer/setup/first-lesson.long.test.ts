@@ -31,6 +31,7 @@ test("a first lesson with shipped exercises", { skip: NO_BROWSER }, async (t) =>
   await teacher.press("New lesson");
   await teacher.press("Add Greeting");
   await page.getByRole("heading", { name: "A. Greeting" }).waitFor();
+  await page.getByText(/^30 pupils need about 1 core, and \d Mbit/).waitFor();
   await fitsLaptop(page, "new-lesson");
   await teacher.press("Invite the class");
   await page.locator(".guests-address").waitFor();
