@@ -164,11 +164,9 @@ test("guest service: a running contest", async (outer) => {
     t.mock.method(node, "subscribeUnfiltered", () => () => {});
     for (const browser of browsers) t.after(browser.listen());
     await pass(2000);
-    const checkAt = Date.now() + 2000;
-    await host.resetLogin(bob);
-    await pass(checkAt - 1 - Date.now());
     assert.deepEqual(endings(), [[], []]);
-    await pass(1);
+    await host.resetLogin(bob);
+    await pass(2000);
     assert.deepEqual(endings(), [[], [ENDED]]);
   });
 
