@@ -121,7 +121,8 @@ async function measureRuns(browser: Browser): Promise<Waits> {
   };
   await waitOf(browser);
   const idle = await series();
-  await browser.submit("while True: pass\n");
+  // The sandbox would end a loop that changes nothing.
+  await browser.submit("n = 0\nwhile n >= 0: n += 1\n");
   await wait(1000);
   const waits = await series();
   if ((await browser.submissions()).every(({ verdict }) => verdict !== null))

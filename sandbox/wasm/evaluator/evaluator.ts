@@ -21,6 +21,8 @@ import { COMPILE_PROCESS_FLAGS, RUN_PROCESS_FLAGS, SHORT_LIVED_COMPILE_PROCESS_F
 
 /** The maximum number of one client's waiting jobs. A node's scheduler queues far fewer. */
 const QUEUE_MAX = 256;
+/** After a test run, another one is expected for this long. */
+const TEST_RUN_EXPECTED_MS = 60_000;
 /** A host has one for each guest who has pressed Run. */
 const TEST_RUNS_WAITING_MAX = 512;
 /** Test runs yield to evaluations for this long. After that, one of them runs alongside the evaluations. */
@@ -89,12 +91,13 @@ export class Evaluator {
   #isQuickLaneBusy = false;
   #hasUsedQuickLane = false;
   readonly #helpers = new Helpers({
-    idleCount: () => (this.#closed || !this.#queue.isEmpty ? 0 : this.#freeWorkers),
+    idleCount: () => (this.#closed || !this.#queue.isEmpty ? 0 : this.#lendableWorkers),
     isJobBlocked: () => !this.#queue.isEmpty && this.#working + this.#helpers.count > this.#workers,
     onHelperEnded: () => this.#next(),
   });
   #workers: number;
   #trying = 0;
+  #lastTestRunMs = Number.NEGATIVE_INFINITY;
   /** Since when a test run has been waiting without any being started. */
   #testRunWaitsFromMs: number | undefined;
   #testRunTimer: NodeJS.Timeout | undefined;
@@ -134,6 +137,12 @@ export class Evaluator {
   /** Negative if helpers have to make room. */
   get #freeWorkers(): number {
     return this.#workers - this.#working - this.#trying - this.#helpers.count;
+  }
+
+  /** If helpers took every warm process, the next test run would wait seconds for a new one. */
+  get #lendableWorkers(): number {
+    const isTestRunExpected = performance.now() - this.#lastTestRunMs < TEST_RUN_EXPECTED_MS;
+    return this.#freeWorkers - (isTestRunExpected ? 1 : 0);
   }
 
   /** The processes that stay while nothing runs. */
@@ -317,6 +326,7 @@ export class Evaluator {
       const waiting = this.#testRuns.shift();
       if (waiting === undefined) break;
       this.#testRunWaitsFromMs = undefined;
+      this.#lastTestRunMs = performance.now();
       this.#trying++;
       void this.#carryOut(waiting).finally(() => {
         this.#trying--;

@@ -344,6 +344,22 @@ test("helpers: an idle worker takes later tests, and delivers the result if it h
   assert.deepEqual(work(), ["a", "(a)", ""]);
 });
 
+test("helpers: for a minute after a test run, they leave a worker for the next one", async (t) => {
+  const { machine, all, give, work } = await evaluatorWith(t, { workers: 2 });
+  await give(judging("t"), TEST_RUN);
+  await finish(all[1]);
+  await give(judging("a"));
+  await ask(all[1], 0);
+  await machine.pass(50);
+  assert.deepEqual(work(), ["", "t a"]);
+  await machine.pass(60_000);
+  await finish(all[1]);
+  await give(judging("b"));
+  await ask(all[1], 0);
+  await machine.pass(50);
+  assert.deepEqual(work(), ["b", "t a b"]);
+});
+
 test("helpers: once the job has ended, a helper is told to stop, and is killed if its test takes another second", async (t) => {
   const { machine, all, job, owner, helper, work } = await withHelpers(t, 3);
   await finish(owner);
