@@ -226,7 +226,8 @@ export class ModelPage {
     const signal = pathname.startsWith("/files/") ? this.#pictures.signal : null;
     const onError = (error: unknown): void => void (signal?.aborted || this.errors.push(String(error)));
     // At the start, the host may still be unpacking the problem.
-    while (!(await this.options.browser.load(pathname, { signal }).catch(onError)) && signal?.aborted === false) {
+    while (!(await this.options.browser.load(pathname, { signal }).catch(onError))) {
+      if (signal === null || signal.aborted) break;
       if (this.#isClosed) return;
       await delay(RETRY_MS);
     }

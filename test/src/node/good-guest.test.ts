@@ -177,10 +177,10 @@ for (const [who, fields, pages, warns] of [
   ["a contestant with guests", { role: "participant", phase: "running" }, ["page"], true],
   ["a sage an hour before the start", { role: "sage", phase: "waiting", startsAt: Date.now() + HOUR }, [], true],
   ["a sage after the last verdict", { role: "sage", phase: "ended" }, [], false],
-])
+] as const)
   test(`battery: ${who} is ${warns ? "" : "not "}asked to plug the laptop in`, async () => {
-    const status = () => statusWith({ ...fields, clock: { offsetMs: 0 } });
-    const node = { settings: {}, state: { manifest: null, guests: { pages } }, status };
+    const status = statusWith({ ...fields, clock: { offsetMs: 0 } });
+    const node = { settings: {}, state: { manifest: null, guests: { pages } }, status: () => status };
     const preparation = new Preparation(node, { sandbox: async () => ({}) }, 0, { warn: assert.fail });
     const battery = { percent: 80, isDischarging: true };
     preparation.battery = new BatteryWatch({ node, lowPercent: 20, onChange() {}, read: async () => battery });

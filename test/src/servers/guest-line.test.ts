@@ -201,13 +201,14 @@ test("files: nothing is sent twice", async (outer) => {
     assert.equal((await get("/toolchains/a.bin", { range: "bytes=5-", "if-range": '"old"' })).size, compiler.length);
   });
 
+  async function encodingOf(name) {
+    const request = { method: "POST", headers: { "content-type": "application/json" }, body: "{}" };
+    const response = await fetch(`${address}/guest/${name}`, request);
+    assert.match((await response.json()).text, /^long/);
+    return response.headers.get("content-encoding");
+  }
+
   await outer.test("a scoreboard is compressed, and the clarifications are not", async () => {
-    async function encodingOf(name) {
-      const request = { method: "POST", headers: { "content-type": "application/json" }, body: "{}" };
-      const response = await fetch(`${address}/guest/${name}`, request);
-      assert.match((await response.json()).text, /^long/);
-      return response.headers.get("content-encoding");
-    }
     assert.deepEqual([await encodingOf("board-part"), await encodingOf("clarifications")], ["gzip", null]);
   });
 

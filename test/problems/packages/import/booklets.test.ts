@@ -42,7 +42,7 @@ for (const [situation, pages, expected, ifUnnamed = expected] of [
   ["a heading in the story", [`#Sum|*Ducks|${BODY}`], /^0$/, /"Ducks"/],
   ["another sample", [SUM.replace("1 2 3", "4")], /^0$/, /first sample/],
 ] as const)
-  test(`booklet: ${situation}`, () => {
+  test(`booklet: ${String(situation)}`, () => {
     for (const isCalledStatements of [true, false]) {
       const section = sectionOf(pages.map(linesOf), { title: "Sum", sample: "1 2\n", isCalledStatements });
       assert.match(section.reason ?? section.pages.join(), isCalledStatements ? expected : ifUnnamed);
