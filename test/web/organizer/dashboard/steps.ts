@@ -60,6 +60,8 @@ export async function bringBalloon(user: User, team: string, problem: string): P
 export async function printFor(user: User, team: string): Promise<string> {
   await go(user, "Printing");
   const row = entry(user.page, team);
+  // Without a dialog, printing would end before the paper could be read.
+  await user.page.evaluate("void (window.print = () => {})");
   await user.press("Print", row);
   const paper = user.page.locator(".paper");
   await paper.waitFor({ state: "attached" });
