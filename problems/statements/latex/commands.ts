@@ -7,6 +7,7 @@ import { imageAttributes, share, widthAttributes } from "./sizes.ts";
 import { CONDITION } from "./tokens.ts";
 import { checkListingOptions } from "./verbatim.ts";
 import { styleDefinition } from "./tikz/picture.ts";
+import { keyForDefinedColour } from "./tikz/values.ts";
 
 type Command = (latex: LatexParser, until: Terminators) => Html[];
 
@@ -27,7 +28,6 @@ export const IGNORED: Readonly<Record<string, number>> = {
     geometry hypersetup setstretch selectlanguage urlstyle`,
   ),
   ...counted(2, "setlength addtolength fontsize lstdefinestyle"),
-  ...counted(3, "definecolor"),
 };
 
 function counted(count: number, names: string): Record<string, number> {
@@ -180,6 +180,12 @@ const structure: Readonly<Record<string, Command>> = {
   lstset: (latex) => (checkListingOptions(latex.reader.argument(), latex.budget), []),
   tikzset: (latex) => {
     latex.drawingKeys += `,${latex.reader.argument()}`;
+    return [];
+  },
+  definecolor: (latex) => {
+    latex.reader.option();
+    const [name] = [latex.reader.argument(), latex.reader.argument(), latex.reader.argument()];
+    latex.drawingKeys += `,${keyForDefinedColour(name)}`;
     return [];
   },
   tikzstyle: (latex) => {

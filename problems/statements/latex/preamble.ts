@@ -6,6 +6,7 @@ import { environments } from "./environments.ts";
 import { Macros } from "./macros.ts";
 import { Reader } from "./reader.ts";
 import { styleDefinition } from "./tikz/picture.ts";
+import { keyForDefinedColour } from "./tikz/values.ts";
 import { commandsIn, CONDITION } from "./tokens.ts";
 
 /** Pandoc fills in a template's `$title$` or `$for(rows)$`, which would pass for a formula here. */
@@ -21,7 +22,7 @@ export function definitionsFor(statement: string, preambles: readonly string[]):
   const presets = new Macros(new Budget());
   const needed = new Set(commandsIn(statement));
   const styles = needed.has("begin tikzpicture") ? sources.flatMap(({ drawingKeys }) => drawingKeys) : [];
-  const definitions = styles.map((keys) => `\\tikzset{${keys}}`);
+  const definitions = styles.filter((keys) => keys !== "").map((keys) => `\\tikzset{${keys}}`);
   for (const name of needed) {
     if (isBuiltIn(name) || own.has(name.replace("begin ", ""))) continue;
     const meanings = sources.flatMap(({ macros, isTemplate }) => {
@@ -65,6 +66,7 @@ function macrosIn(preamble: string): { readonly macros: Macros; readonly drawing
     const isCertain = conditions.length < 10 && conditions.every((name) => name === "iftrue" || name === "iffalse");
     (isCertain ? macros : uncertain).define(token.name, reader);
     if (isCertain && token.name === "tikzset") drawingKeys.push(reader.argument());
+    if (isCertain && token.name === "definecolor") drawingKeys.push(keyForDefinedColour(reader.argument()));
     if (isCertain && token.name === "tikzstyle") drawingKeys.push(styleDefinition(reader));
   }
   return { macros, drawingKeys };

@@ -42,7 +42,15 @@ test("tikz: a figure's styles and a drawing's macros end with them", () => {
   assert.doesNotMatch(html, /<path/);
 });
 
+test("tikz: a redefined standard colour is reported, and a new one does no harm", () => {
+  const dot = picture(tex`\fill[red] (0,0) circle (1);`);
+  const after = (name) => statement({ "statement/problem.tex": tex`\definecolor{${name}}{rgb}{0,0,1}${dot}` });
+  assert.match(JSON.stringify(after("red").warnings), /a redefined red/);
+  assert.match(after("sky").html, /<svg/);
+});
+
 for (const [body, cause] of [
+  [tex`\draw[->] (0,0) -- (1,0) -- (1,0);`, "an arrow without a direction"],
   [tex`\draw (0,0) arc (0:90:1);`, "arc"],
   [tex`\foreach \i in {1,2} { \xdef\last{\i} }`, tex`\xdef`],
   [tex`\foreach \i in {a1,a...,a3} \node {\i};`, "a1,a...,a3"],

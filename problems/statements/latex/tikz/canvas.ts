@@ -41,6 +41,7 @@ export class Canvas {
   }
 
   arrowTip(from: Point, to: Point, { lineWidth, stroke }: Options): Html {
+    if (from[0] === to[0] && from[1] === to[1]) unsupported("an arrow without a direction");
     const [x, y] = direction(from, to);
     const length = 4 + 3 * lineWidth;
     const wings = [-0.4, 0.4].map((side) => plus(plus(to, [x, y], -length), [-y, x], side * length));

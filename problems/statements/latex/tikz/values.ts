@@ -117,3 +117,8 @@ export function direction(from: Point, to: Point): Point {
   const [x, y] = plus(to, from, -1);
   return plus([0, 0], [x, y], 1 / (Math.hypot(x, y) || 1));
 }
+
+/** Drawings know only the standard colours. Redefining one gives an option that they report as unsupported. */
+export function keyForDefinedColour(name: string): string {
+  return COLOURS.has(name.trim()) ? `a redefined ${name.trim()}` : "";
+}
