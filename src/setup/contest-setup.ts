@@ -34,7 +34,7 @@ import { viewOf } from "./view.ts";
 import { freeId } from "./write-problem.ts";
 import { contestIgnoresPrompts, lostLabels, readPackage } from "../../problems/packages/index.ts";
 import { formatSignature } from "../../protocol/model/functions/signature.ts";
-import type { Preset } from "../../protocol/contest/settings/index.ts";
+import { type Preset, presetOf } from "../../protocol/contest/settings/index.ts";
 import { settingsIn } from "./settings.ts";
 import { requireUsableCheckers } from "../../problems/packages/check/index.ts";
 
@@ -160,7 +160,9 @@ export class ContestSetup implements EditorTarget {
         if (present.length > 0 && !replaces) return { added: [], remarks: [], present };
         const remarks = [...found.remarks];
         if (found.contest !== undefined) {
-          const isNew = here.length === 0 && namedProblems(reading.text) === undefined;
+          // A lesson or an exam must not lose its class and its rules.
+          const preset = presetOf(settingsIn(reading.text)?.settings ?? {});
+          const isNew = here.length === 0 && namedProblems(reading.text) === undefined && preset === undefined;
           if (isNew) await adoptSettings(found.contest, folder, reading.text);
           remarks.push(
             isNew

@@ -11,7 +11,7 @@ import { findProblems, ImportError } from "../../problems/packages/import/index.
 import { type AddedProblem, CONTEST_PROBLEMS_MAX } from "../../problems/packages/index.ts";
 import { SetupError } from "./errors.ts";
 import { keepCopyOf } from "./replaced.ts";
-import { editSettings } from "./settings.ts";
+import { editSettings, settingsIn } from "./settings.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
 
 /** The contest's own settings, beside its packages. */
@@ -104,8 +104,8 @@ export async function adoptRoster(from: string, contest: string): Promise<readon
 }
 
 /**
- * Gives a new contest the uploaded settings. It keeps its name, which is taken from `before`, the text of its
- * contest.yaml.
+ * Gives a new contest the uploaded settings. It keeps its name, and its secret level unless the upload chooses one.
+ * `before` is the text of its contest.yaml.
  */
 export async function adoptSettings(from: string, contest: string, before: string): Promise<void> {
   for (const name of CONTEST_FILES) {
@@ -115,4 +115,14 @@ export async function adoptSettings(from: string, contest: string, before: strin
   }
   const given = writtenIn(before, CONTEST_KEYS.name);
   if (given !== undefined) await editSettings(contest, (text) => withValue(text, CONTEST_KEYS.name, given));
+  const level = writtenIn(before, CONTEST_KEYS.evaluators);
+  if (level !== undefined) await editSettings(contest, (text) => withDefaultLevel(text, level));
+}
+
+/** Another system's contest.yaml never has a level, and without one every contestant could read the tests. */
+function withDefaultLevel(text: string, level: unknown): string {
+  if (writtenIn(text, CONTEST_KEYS.evaluators) !== undefined) return text;
+  // An exam or an individual window implies a level.
+  if (settingsIn(text)?.settings.evaluators !== "all") return text;
+  return withValue(text, CONTEST_KEYS.evaluators, level);
 }

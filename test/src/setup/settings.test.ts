@@ -110,3 +110,18 @@ test("settings: the form shows an individual window, and 0:00 turns it off", asy
   await ask("set-setting", { key: "individual_window", value: "0:00:00" });
   assert.equal((await making()).settings["individual_window"], undefined);
 });
+
+for (const [preset, uploaded, level] of [
+  [undefined, "duration: 2h", "solvers"],
+  [undefined, "evaluators: all", "all"],
+  [undefined, "individual_window: 1h", "organizers"],
+  ["exam", "evaluators: all", "organizers"],
+])
+  test(`setup: settings: "${uploaded}" is dropped on a new ${preset ?? "contest"}: the level is ${level}`, async (t) => {
+    const { ask, drop, making } = await setupRig(t);
+    await ask("make", { name: "Ours", ...(preset && { preset }) });
+    const files = Object.entries(packageFiles("name: Sum\n")).map(([name, text]) => [`old/sum/${name}`, text]);
+    await drop({ "old/contest.yaml": `${uploaded}\n`, ...Object.fromEntries(files) });
+    const { effective, problems } = await making();
+    assert.deepEqual([effective.evaluators, problems.length], [level, 1]);
+  });
