@@ -282,11 +282,13 @@ class Fetch {
     const isHedge = overdue.length > 0;
     const wanted = isHedge ? overdue.slice(0, WANTED_PER_QUESTION) : unasked;
     const requested = isHedge ? this.#hedged : this.#asked;
-    for (const chunk of wanted) requested.add(chunk);
+    const marked = new Set(wanted.filter((chunk) => !requested.has(chunk)));
+    for (const chunk of marked) requested.add(chunk);
     // Each chunk is released only once, because another peer may have been asked for it since.
     const reserved = new Set(wanted);
     const release = (chunk: number): void => {
-      if (reserved.delete(chunk)) requested.delete(chunk);
+      reserved.delete(chunk);
+      if (marked.delete(chunk)) requested.delete(chunk);
     };
     try {
       this.#awaited.set(peer, { chunks: reserved, sinceMs: Date.now() });
@@ -324,10 +326,13 @@ class Fetch {
   /** The chunks that wait for a much slower peer. A sage counts as fast at first, since it declines if it is busy. */
   #overdueFor(peer: NodeId): readonly number[] {
     const limitMs = slowAfterMs(this.#chunkMs.get(peer) ?? (this.#isSage(peer) ? 0 : UNMEASURED_CHUNK_MS));
-    return [...this.#awaited]
+    // The second peer may be as slow as the first, so a sage can still be the third.
+    const mayAsk = (chunk: number): boolean => this.#isSage(peer) || !this.#hedged.has(chunk);
+    const overdue = [...this.#awaited]
       .filter(([other, { sinceMs }]) => Math.max(Date.now() - sinceMs, this.#chunkMs.get(other) ?? 0) > limitMs)
       .flatMap(([, { chunks }]) => [...chunks])
-      .filter((chunk) => this.#partial.missing.has(chunk) && !this.#hedged.has(chunk));
+      .filter((chunk) => this.#partial.missing.has(chunk) && mayAsk(chunk));
+    return [...new Set(overdue)];
   }
 
   #canGive(peer: NodeId, chunk: number): boolean {
