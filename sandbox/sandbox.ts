@@ -248,6 +248,8 @@ export interface Sandbox {
   resize?(workers: number): void;
   /** Says whether work is expected. Idle compilers stay loaded while it is, and are otherwise unloaded within minutes. */
   expectWork?(isExpected: boolean): void;
+  /** Runs further jobs at normal priority, in new processes. Returns false if the priority was not low. */
+  raisePriority?(): boolean;
   /** Unloads idle compilers and interpreters now instead of within minutes, unless work is expected. */
   unload?(): Promise<void>;
   /** Ends every process and file of the sandbox; idempotent. */

@@ -48,6 +48,7 @@ export function withPacks(sandbox: Sandbox, offered: readonly PackReference[]): 
     prepare: (problem, directory, options) => sandbox.prepare(problem, directory, { packs, ...options }),
     warm: (languages, options) => sandbox.warm(languages, { packs, ...options }),
     resize: (workers) => sandbox.resize?.(workers),
+    raisePriority: () => sandbox.raisePriority?.() === true,
     expectWork: (isExpected) => sandbox.expectWork?.(isExpected),
     unload: async () => await sandbox.unload?.(),
     close: () => sandbox.close(),

@@ -150,4 +150,4 @@ export {
   unloggedRevisionsOf,
 } from "./lobby/ledger.ts";
 export { isWithheldByTeam } from "./confirmation/withheld.ts";
-export { judgingDelayMs, mayJudgeSoon } from "./evaluation/outlook.ts";
+export { judgingDelayMs, mayJudgeAlone, mayJudgeSoon } from "./evaluation/outlook.ts";

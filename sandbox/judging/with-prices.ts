@@ -17,6 +17,7 @@ export function withPrices(sandbox: Sandbox, prices: EarlierPrices): Sandbox {
     prepare: (problem, directory, options) => sandbox.prepare(problem, directory, options),
     warm: (languages, options) => sandbox.warm(languages, { ...options, prices }),
     resize: (workers) => sandbox.resize?.(workers),
+    raisePriority: () => sandbox.raisePriority?.() === true,
     expectWork: (isExpected) => sandbox.expectWork?.(isExpected),
     unload: async () => await sandbox.unload?.(),
     close: () => sandbox.close(),

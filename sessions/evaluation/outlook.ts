@@ -20,6 +20,11 @@ export function mayJudgeSoon({ manifest, live, config, self }: Machine): boolean
   );
 }
 
+/** Whether everyone may have to wait for this machine's verdicts. */
+export function mayJudgeAlone({ live, config, self }: Machine): boolean {
+  return isJudgeToken(config.token) || (live !== null && isTrustedJudge(live.ledger, self));
+}
+
 /** At a trusted judge that is at work: how long the oldest live submission has waited for the trusted judges. */
 export function judgingDelayMs({ live, self, now }: Machine): number {
   if (live === null || live.evaluator.running.size === 0 || !isTrustedJudge(live.ledger, self)) return 0;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgingDelayMs, mayJudgeSoon } from "../../sessions/index.ts";
+import { judgingDelayMs, mayJudgeAlone, mayJudgeSoon } from "../../sessions/index.ts";
 import { begin } from "../sim/forks/script.ts";
 
 test("outlook: at the level solvers: a contestant expects to judge once a problem that it solved nearly has a pool", () => {
@@ -22,4 +22,11 @@ test("outlook: a submission waits for the only judge: only that judge is behind,
   assert.equal(judgingDelayMs(s.state(1)), 0);
   s.until(70);
   assert.equal(judgingDelayMs(s.state(0)), 0);
+});
+
+test("outlook: a machine is trusted during the contest: from then on it may judge alone", () => {
+  const s = begin({ evaluators: "organizers", participants: 3, jurors: 1 });
+  const outlook = () => [0, 1, 4].map((node) => mayJudgeAlone(s.state(node)));
+  s.order({ type: "judge", node: s.id(4), trusted: true, name: "Judge" });
+  assert.deepEqual(outlook(), [true, false, true]);
 });

@@ -42,13 +42,15 @@ export interface CompileServiceOptions {
 }
 
 export class CompileService {
-  readonly #options: CompileServiceOptions;
+  #options: CompileServiceOptions;
   readonly #idle: Child<ToCompileProcess, FromCompileProcess>[] = [];
   readonly #all = new Set<Child<ToCompileProcess, FromCompileProcess>>();
   readonly #waiting: Waiting[] = [];
   readonly #inFlight = new Map<string, Promise<CompileReply>>();
   /** An LRU cache. */
   readonly #cache = new Map<string, { readonly reply: CompileReply; readonly sizeBytes: number }>();
+  /** Processes with a former priority, which take no further request. */
+  #outdated = new WeakSet<object>();
   #cacheBytes = 0;
   #processes: number;
   #closed = false;
@@ -62,6 +64,12 @@ export class CompileService {
   resize(processes: number): void {
     this.#processes = processes;
     if (this.#all.size > processes) void this.release();
+  }
+
+  raisePriority(): void {
+    this.#options = { ...this.#options, lowPriority: false };
+    this.#outdated = new WeakSet(this.#all);
+    void this.release();
   }
 
   async compile(request: CompileRequest): Promise<CompileReply> {
@@ -184,7 +192,7 @@ export class CompileService {
       return;
     }
     const answer = await exchange(child, waiting.message, waiting.wallMs, this.#options.onWorking);
-    if (answer === undefined || this.#all.size > this.#processes) {
+    if (answer === undefined || this.#all.size > this.#processes || this.#outdated.has(child)) {
       this.#all.delete(child);
       await child.kill();
     } else this.#idle.push(child);

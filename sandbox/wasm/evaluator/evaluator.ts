@@ -78,7 +78,7 @@ interface Waiting {
 type RunChild = Child<ToRunProcess, FromRunProcess>;
 
 export class Evaluator {
-  readonly #options: EvaluatorOptions;
+  #options: EvaluatorOptions;
   readonly #compiler: CompileService;
   /** The jobs that wait for a compiler. A node would take their silence for a hang, and start them over. */
   readonly #compiling = new Set<{ readonly progress: JobProgress }>();
@@ -103,6 +103,8 @@ export class Evaluator {
   #testRunTimer: NodeJS.Timeout | undefined;
   readonly #idle: RunChild[] = [];
   readonly #children = new Set<RunChild>();
+  /** Processes with a former priority, which take no further job. */
+  #outdated = new WeakSet<RunChild>();
   /** Processes that will be idle in a moment. */
   #starting = 0;
   #working = 0;
@@ -155,6 +157,16 @@ export class Evaluator {
     this.#workers = workers;
     this.#compiler.resize(Math.max(this.#options.compileWorkers, Math.floor(workers / WORKERS_PER_COMPILER)));
     this.#dispatch();
+  }
+
+  /** Only an administrator may raise a running process's priority, so the processes are replaced. */
+  raisePriority(): boolean {
+    if (!this.#options.lowPriority) return false;
+    this.#options = { ...this.#options, lowPriority: false };
+    this.#outdated = new WeakSet(this.#children);
+    for (const child of this.#idle.splice(0)) void this.#discard(child);
+    this.#compiler.raisePriority();
+    return true;
   }
 
   expectWork(isExpected: boolean): void {
@@ -392,7 +404,7 @@ export class Evaluator {
     this.#starting++;
     try {
       const child = await this.#spawn();
-      if (this.#closed) void this.#discard(child);
+      if (this.#closed || this.#outdated.has(child)) void this.#discard(child);
       else this.#idle.push(child);
     } finally {
       this.#starting--;
@@ -408,7 +420,7 @@ export class Evaluator {
       child = this.#takeIdle(waiting.child) ?? (await this.#spawn());
       const { result, residentBytes } = await this.#converse(child, waiting);
       const isOneTooMany = this.#children.size > this.#workers + this.#testRunsMax + Number(this.#hasUsedQuickLane);
-      if (residentBytes > RECYCLE_BYTES || isOneTooMany) void this.#discard(child);
+      if (residentBytes > RECYCLE_BYTES || isOneTooMany || this.#outdated.has(child)) void this.#discard(child);
       else this.#idle.push(child);
       child = undefined;
       // A helper has the result, and delivers it.

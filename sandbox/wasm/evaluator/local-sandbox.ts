@@ -72,6 +72,10 @@ export class LocalSandbox implements Sandbox {
     this.#evaluator.resize(workers);
   }
 
+  raisePriority(): boolean {
+    return this.#evaluator.raisePriority();
+  }
+
   expectWork(isExpected: boolean): void {
     this.#evaluator.expectWork(isExpected);
   }

@@ -115,6 +115,7 @@ export class ContestPacks {
         await own.prepare(problem, directory, await needing(programLanguagesOf(problem), options)),
       warm: async (languages, options) => await own.warm(languages, await needing(languages, options)),
       resize: (workers) => own.resize?.(workers),
+      raisePriority: () => own.raisePriority?.() === true,
       expectWork: (isExpected) => own.expectWork?.(isExpected),
       unload: async () => await own.unload?.(),
       close: () => own.close(),

@@ -4,7 +4,7 @@ import type { Sandbox } from "../../../sandbox/index.ts";
 import { isMemoryShort } from "../../../system/platform/index.ts";
 
 export interface LanguageLoaderOptions {
-  readonly sandbox: () => Promise<Pick<Sandbox, "warm" | "expectWork" | "unload">>;
+  readonly sandbox: () => Promise<Pick<Sandbox, "warm" | "expectWork" | "unload" | "raisePriority">>;
   /** The contest's languages that this node judges. A language pack is listed once it has arrived. */
   readonly languages: () => readonly Language[];
   /**
@@ -12,6 +12,8 @@ export interface LanguageLoaderOptions {
    * Its owner's own language then loads quickly at its first use, and stays. The default is "memory".
    */
   readonly readyIn?: () => "memory" | "disk" | "nowhere";
+  /** Whether the node has a role by now that must not wait for its owner's programs. */
+  readonly needsPriority?: () => boolean;
   /** The first submission in such a language reports the error to its author. */
   readonly onFailed: (error: unknown) => void;
   readonly isMemoryShort?: () => boolean;
@@ -23,6 +25,7 @@ export class LanguageLoader {
   readonly #requested = new Set<Language>();
   readonly #cached = new Set<Language>();
   #loading: Promise<void> = Promise.resolve();
+  #hasPriority = false;
   #isWorkExpected: boolean | undefined;
 
   constructor(options: LanguageLoaderOptions) {
@@ -31,6 +34,11 @@ export class LanguageLoader {
 
   /** Call it regularly, because languages can arrive later. */
   async expectWork(isExpected: boolean): Promise<void> {
+    if (!this.#hasPriority && this.#options.needsPriority?.() === true) {
+      this.#hasPriority = true;
+      // New processes have nothing loaded.
+      if ((await this.#options.sandbox()).raisePriority?.() === true) this.#requested.clear();
+    }
     if (isExpected !== this.#isWorkExpected) {
       // The sandbox may have unloaded everything while no work was expected.
       if (this.#isWorkExpected === false) this.#requested.clear();

@@ -7,7 +7,7 @@ import { type WarmingNode, warmUp } from "./warm-up.ts";
 import { type BatteryDuty, BatteryWatch } from "./battery-watch.ts";
 import { LanguageLoader } from "./language-loader.ts";
 import { servesOthers, WorkForecast } from "./work-forecast.ts";
-import { mayJudgeSoon, type ParticipantState } from "../../../sessions/index.ts";
+import { mayJudgeAlone, mayJudgeSoon, type ParticipantState } from "../../../sessions/index.ts";
 import type { ContestPacks } from "./contest-packs.ts";
 import type { NodeNotice } from "./options.ts";
 
@@ -46,6 +46,7 @@ export class Preparation {
         if (mayJudgeSoon(node.state) || node.settings.warmUp === "on") return "memory";
         return node.status().phase === "waiting" ? "disk" : "nowhere";
       },
+      needsPriority: () => node.settings.priority === "auto" && mayJudgeAlone(node.state),
       onFailed: (error) => logger.warn({ err: error }, "the languages could not be loaded ahead of time"),
     });
     this.battery = new BatteryWatch({

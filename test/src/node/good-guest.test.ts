@@ -233,3 +233,17 @@ test("languages: the tests are secret: a sage loads them ahead of time, and a ne
   }
   assert.deepEqual(warmed, ["sage"]);
 });
+
+test("priority: a machine becomes a judge later: it is raised once, and the languages are loaded again", async () => {
+  const calls = [];
+  const sandbox = { warm: async () => calls.push("warm"), raisePriority: () => calls.push("raise") > 0 };
+  let isJudge = false;
+  const loader = new LanguageLoader({
+    sandbox: async () => sandbox,
+    languages: () => ["cpp"],
+    needsPriority: () => isJudge,
+    onFailed: assert.ifError,
+  });
+  for (isJudge of [false, false, true, true]) await loader.expectWork(true);
+  assert.deepEqual(calls, ["warm", "raise", "warm"]);
+});

@@ -77,6 +77,15 @@ test("evaluator: its processes start once, with its options, and hold this proce
   assert.deepEqual([job, all[1].isHeld], [{ value: { type: "prepare" } }, false]);
 });
 
+test("evaluator: its priority is raised: the running job finishes, and the next one gets a new process", async (t) => {
+  const { evaluator, all, give, work } = await evaluatorWith(t, { lowPriority: true });
+  const job = await give(running("a"));
+  await give(running("b"));
+  assert.deepEqual([evaluator.raisePriority(), evaluator.raisePriority()], [true, false]);
+  await finish(all[0], { type: "prepare" });
+  assert.deepEqual([job, work(), all[1].args.at(-1)], [{ value: { type: "prepare" } }, ["(a)", "b"], "normal"]);
+});
+
 test("evaluator: each worker has one job at a time, and clients take turns", async (t) => {
   const { all, give, work } = await evaluatorWith(t, { workers: 2 });
   for (const name of ["a1", "a2", "a3", "a4", "b1"]) await give(running(name), {}, name[0]);

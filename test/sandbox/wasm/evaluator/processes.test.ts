@@ -290,6 +290,19 @@ test("compilers: in a short life one step of warming is enough, and a compiler i
   );
 });
 
+test("compilers: the priority is raised: a busy compiler is replaced after its work", async (t) => {
+  const { all, service, compile } = await compilers(t, { processes: 1, lowPriority: true });
+  service.preload("c");
+  await settle();
+  service.raisePriority();
+  await warmed(all[0], false);
+  await compile("a");
+  assert.deepEqual(
+    all.map(({ args }) => args[1]),
+    ["low", "normal"],
+  );
+});
+
 test("compilers: after resizing, idle ones beyond the number end at once, and busy ones after their work", async (t) => {
   const { machine, all, service, compile, work } = await compilers(t, { processes: 3 });
   for (const name of "abcd") await compile(name);
