@@ -3,6 +3,7 @@
  * seconds, where it would otherwise wait out an outage (protocol.md §5, "Recovery").
  */
 import { endOf, withOvertime } from "../../protocol/contest/index.ts";
+import { hasFallback } from "../../protocol/ledger/clusters/attendance.ts";
 import { LIVING_MAX, type NodeId, rule } from "../../protocol/model/index.ts";
 import { lastHeardAt, setTimer } from "../effects.ts";
 import { slackMs } from "../line.ts";
@@ -15,14 +16,15 @@ import { lastBlockTime } from "../council/block-time.ts";
 
 export const CLOSING_TIMER = "closing";
 const CHECKS_PER_TIMEOUT = 5;
-/** The sage polls the council every two seconds, so one that left at the end was heard this shortly before. */
-const LAST_POLL_MS = 2500;
+/** People who have nothing more to submit leave during the countdown. */
+const LEAVING_EARLY_MS = 30_000;
 /** A laptop that has just woken up may need this long to find its network. */
 const RECONNECTING_MS = 15_000;
 
-/** When the last team's time is over. */
-function lastEnd({ ledger }: Live): number {
-  return endOf(withOvertime(ledger.administration.timeline)) ?? Number.POSITIVE_INFINITY;
+/** Most teams leave at the common end. The sage carries on for those with extra time, if it may run the contest. */
+function closingAt({ ledger, basis }: Live): number {
+  const { timeline } = ledger.administration;
+  return endOf(hasFallback(basis.manifest) ? timeline : withOvertime(timeline)) ?? Number.POSITIVE_INFINITY;
 }
 
 /** Only the first of the organizer's machines does this, or a standby that is cut off would fork the log. */
@@ -33,17 +35,20 @@ export const closesContest = rule(({ joining: { seats }, self }: Machine, live: 
 
 /** Call it at least once in each of the sage's usual checks of the council. */
 export function scheduleClosing(m: Machine, live: Live): void {
-  const leftMs = lastEnd(live) - m.now;
+  const leftMs = closingAt(live) - m.now;
   if (leftMs > checkIntervalMs(m) || !closesContest(m, live)) return;
   setTimer(m, CLOSING_TIMER, Math.max(leftMs, m.timing.deadMs / CHECKS_PER_TIMEOUT));
 }
 
 function mayClose(m: Machine, live: Live): boolean {
-  if (m.now < lastEnd(live) || !closesContest(m, live)) return false;
+  if (m.now < closingAt(live) || !closesContest(m, live)) return false;
   if (m.repair !== null || m.stopping !== null || mayBeAhead(m)) return false;
-  // A council that went silent earlier may be at work behind a partition, with submissions that count.
-  if (councilHeardAt(m, live) < lastEnd(live) - LAST_POLL_MS) return false;
-  const { lookedAt, wokeAt } = live.recovery;
+  const heardAt = councilHeardAt(m, live);
+  // A council that went silent earlier is more likely at work behind a partition.
+  if (Math.max(heardAt, lastBlockTime(m, live)) < closingAt(live) - LEAVING_EARLY_MS) return false;
+  const { lookedAt, wokeAt, watchedSince } = live.recovery;
+  // This sage has restarted, and has yet to find its peers.
+  if (heardAt <= 0 && m.now - watchedSince < RECONNECTING_MS) return false;
   if (m.now - lookedAt > 2 * checkIntervalMs(m) || m.now - wokeAt < RECONNECTING_MS) return false;
   return isNeeded(m, live);
 }

@@ -34,7 +34,7 @@ import { checkForTakeover, checkIntervalMs, type RecoveryProposal, takeoverCause
 import { stopFollowing } from "../council/watches.ts";
 import { isFutureAttempt, leaveFutureBlocks } from "../log/future.ts";
 import { retryDeadLetters } from "../confirmation/retrying.ts";
-import { isOverForAll } from "../../protocol/contest/index.ts";
+import { isOver } from "../../protocol/contest/index.ts";
 import { checkForClosing, scheduleClosing } from "./closing.ts";
 
 /** A sage signs another statement for the same head after this many timeouts. */
@@ -206,8 +206,7 @@ function accept(m: Machine, live: Live, found: Recovery): boolean {
   if (found.statement.byMembers !== true || !isSage(m, m.self)) live.recovery.watchedSince = m.now;
   store(m, { key: RECOVERY_KEY, value: codec.encode(recoveryShape, found) });
   const { attempt, council, overrules, byMembers } = found.statement;
-  const isClosing =
-    overrules !== true && byMembers !== true && isOverForAll(live.ledger.administration.timeline, m.now);
+  const isClosing = overrules !== true && byMembers !== true && isOver(live.ledger.administration.timeline, m.now);
   notify(m, { type: "recovery", attempt, council, ...(isClosing && { isClosing }) });
   // A leader that has outlived its council still sends heartbeats, but only a new term can log the recovery.
   if (isInForce(live, found) && found.statement.council.includes(m.self)) {
