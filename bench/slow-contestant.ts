@@ -13,7 +13,8 @@ const [worlds = 300, firstSeed = 1] = process.argv.slice(2).map(Number);
 let [compared, held] = [0, 0];
 for (let seed = firstSeed; compared < worlds; seed += 1) {
   const result = compareWithSlowContestant(seed);
-  if (result === undefined) continue;
+  if (result === "no contestant has the role") console.log(`seed ${seed} is skipped: ${result}`);
+  if (typeof result === "string") continue;
   const { role, trouble, usualMs, worsenedMs, holds } = result;
   compared += 1;
   if (holds) held += 1;

@@ -6,7 +6,8 @@ import type { Machine } from "./state.ts";
 /** Until the first report, and on a node whose peers are all on its own machine. */
 export const UNLIMITED_LINE: LineReport = {
   bytesPerSecond: Number.POSITIVE_INFINITY,
-  peersRateRatio: 1,
+  capacity: Number.POSITIVE_INFINITY,
+  peerCapacities: new Map(),
   roundTripMs: 0,
   slowPeers: [],
   backlogMs: 0,
@@ -37,12 +38,33 @@ export function candidacyDelayMs({ congestion, timing, now }: Machine): number {
   return Math.abs(now - congestion.handedOverAt) < SLOW_LINE_MS ? 2 * timing.deadMs : 0;
 }
 
-/** Lines that differ by less than this are equally good. */
-const EQUAL_RATE_RATIO = 1.25;
+/** Whether most voters have just found this leader slow. They neither follow nor elect it until others have stood. */
+export function isVotedOut({ congestion, timing, now }: Machine, node: NodeId): boolean {
+  const at = congestion.votedOutAt.get(node);
+  return at !== undefined && Math.abs(now - at) < 2 * timing.deadMs;
+}
 
-/** A candidate with a thin line lets the others stand first, because everything would cross that line. */
-export function handicapMs({ line, timing }: Machine): number {
-  return timing.suspectMs * Math.min(1, Math.max(0, line.peersRateRatio - EQUAL_RATE_RATIO));
+/** About what a leader sends for one submission. */
+const TASK_BYTES = 32_000;
+/** The estimates of equal lines differ by less than this. */
+const EQUAL_UPLOAD_MS = 50;
+const NEAR_ROUND_TRIP_MS = 100;
+/** These weights let a clear difference outweigh a few places in the lot. */
+const HANDICAP_WEIGHT = { upload: 6, roundTrip: 4 };
+
+/**
+ * A candidate lets rivals with better lines stand first, because everything would cross its own. A rival that
+ * overstates its line gains nothing that standing at once would not give it.
+ */
+export function handicapMs({ line, timing }: Machine, rivals: readonly NodeId[], round: number): number {
+  const prompt = rivals.filter((rival) => !line.slowPeers.includes(rival));
+  if (prompt.length === 0) return 0;
+  const best = Math.max(line.capacity, ...prompt.map((rival) => line.peerCapacities.get(rival) ?? 0));
+  const uploadMs = Math.max(0, 1000 * (TASK_BYTES / line.capacity - TASK_BYTES / best) - EQUAL_UPLOAD_MS);
+  // The rivals may be just as far away, so distance does not delay the replacement of a lost leader.
+  const distanceMs = round === 0 ? Math.max(0, line.roundTripMs - NEAR_ROUND_TRIP_MS) : 0;
+  const { upload, roundTrip } = HANDICAP_WEIGHT;
+  return Math.min(timing.electionSpreadMaxMs, upload * uploadMs + roundTrip * distanceMs);
 }
 
 /** Below 2 Mbit/s, a leader's heartbeats take more than a tenth of its line. */

@@ -105,11 +105,11 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     watches: new Map(),
     line: UNLIMITED_LINE,
     congestion: {
-      announcedAt: Number.NEGATIVE_INFINITY,
       handedOverAt: Number.NEGATIVE_INFINITY,
       lateMs: 0,
       measuredAt: 0,
       slowLeaders: new Map(),
+      votedOutAt: new Map(),
       complaints: new Map(),
     },
     details: new Map(),

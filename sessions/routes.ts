@@ -68,7 +68,7 @@ import { onRecovery, onRecoveryVote } from "./recovery/recovery.ts";
 import { heardDetail, noteProgress } from "./submissions/details.ts";
 import { logAttestations, onSubmission } from "./submissions/intake.ts";
 import { deliverNext, onRefusal } from "./submissions/outbox.ts";
-import { onReminder } from "./submissions/reminders.ts";
+import { onCongested, onReminder } from "./submissions/reminders.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
 import { isTrustedJudge } from "../protocol/ledger/secrecy/judges.ts";
 import { onAbsence, onPresence, onSuspects } from "./liveness/attendance.ts";
@@ -85,7 +85,7 @@ import { onSandboxReport } from "./upgrades/switching.ts";
 import { onSyncReport, onSyncRequest } from "./guard/reports.ts";
 import { onSignOff } from "./guard/signing-off.ts";
 import { onFence } from "./repair/passing.ts";
-import { onCongested, onSlowLeader } from "./congestion.ts";
+import { onSlowLeader } from "./congestion.ts";
 
 interface LiveRoute<T> {
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;

@@ -175,8 +175,6 @@ export interface Machine {
 }
 
 interface Congestion {
-  /** When the central leader last said that work is queueing for its line. */
-  announcedAt: number;
   /** When this node last gave up leading because of its own line. */
   handedOverAt: number;
   /** For how long its short messages have been late, as of `measuredAt`. This fades while they are not. */
@@ -184,8 +182,10 @@ interface Congestion {
   measuredAt: number;
   /** At a voter: its leaders that are slow now, and when it next tells each one. */
   readonly slowLeaders: Map<NodeId, number>;
-  /** At a leader: when each member last found it slow. */
-  readonly complaints: Map<NodeId, number>;
+  /** For each of this node's leaders: when each voter last found it slow. */
+  readonly complaints: Map<NodeId, Map<NodeId, number>>;
+  /** The leaders that were lately replaced for being slow. */
+  readonly votedOutAt: Map<NodeId, number>;
 }
 
 export interface Peer {

@@ -44,11 +44,12 @@ export interface Command {
 export interface LineReport {
   /** The rate at which the node sends. The line may be faster, unless it is full. */
   readonly bytesPerSecond: number;
-  /** How many times faster the median peer's uplink is than this one. Each node measures its own. */
-  readonly peersRateRatio: number;
+  /** What this uplink would carry under load, and what each peer says of its own. No peer is judged by its word. */
+  readonly capacity: number;
+  readonly peerCapacities: ReadonlyMap<NodeId, number>;
   /** The median over the peers, with the time in queues. */
   readonly roundTripMs: number;
-  /** The peers whose round trips are much longer than that. */
+  /** The peers whose round trips are much longer than that, the slowest last. */
   readonly slowPeers: readonly NodeId[];
   /** How long the oldest message has waited for the line, and the oldest short one. Bulk traffic does not count. */
   readonly backlogMs: number;

@@ -4,7 +4,7 @@ import { rule } from "../../protocol/model/index.ts";
 import { collect } from "../administration/collecting.ts";
 import { sendAll } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
-import { isUnderLoad } from "../submissions/rush.ts";
+import { isLogBusy } from "../submissions/rush.ts";
 
 export const deliverSources = rule((m: Machine, live: Live, changes: readonly LedgerChange[]): void => {
   if (m.outbox.size + live.uncollected.size === 0) return;
@@ -13,7 +13,7 @@ export const deliverSources = rule((m: Machine, live: Live, changes: readonly Le
   const early = received.flatMap((id) => (live.uncollected.has(id) && live.bodies.get(id)) || []);
   collect(m, live, early);
   // In a rush it costs the sage less to ask the council for many sources at once, and the submitter if that fails.
-  if (!live.ledger.maps.members.has(m.self) || isUnderLoad(m, live)) return;
+  if (!live.ledger.maps.members.has(m.self) || isLogBusy(m, live)) return;
   const sages = live.ledger.administration.seats.holders().filter((sage) => sage !== m.self);
   for (const id of received) {
     const message = m.outbox.get(id)?.message;

@@ -9,6 +9,7 @@ import { forward, setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { giveUpLeader } from "./distrust.ts";
 import { logShowsRush } from "../submissions/rush.ts";
+import { arrivingAt } from "../line.ts";
 
 export const CENSORSHIP_TIMER = "censorship";
 /**
@@ -19,7 +20,9 @@ const REMINDERS_BEFORE_ELECTION = 3;
 const RUSH_TIMEOUT_FACTOR = 6;
 
 function timeoutMs(m: Machine, live: Live): number {
-  return m.timing.censorshipMs * (logShowsRush(m, live) ? RUSH_TIMEOUT_FACTOR : 1);
+  // A receipt has to wait until the council has its source.
+  const isUploading = live.leader !== null && m.now - arrivingAt(m, live.leader.leader) < m.timing.deadMs;
+  return m.timing.censorshipMs * (isUploading || logShowsRush(m, live) ? RUSH_TIMEOUT_FACTOR : 1);
 }
 
 /**

@@ -10,6 +10,7 @@ import { ballotOf, castFor, CLUSTER_ELECTION_TIMER, mayVote } from "./cluster-sc
 import { clusterTiming } from "./first-clusters.ts";
 import { announcementWait, electionTimeout, goesBefore, roundBound } from "./intervals.ts";
 import { hearsLeader } from "./timeouts.ts";
+import { isVotedOut } from "../line.ts";
 
 export function onClusterVoteRequest(m: Machine, live: Live, body: VoteRequest, signer: NodeId): Validity {
   const election = live.clusterElection;
@@ -18,7 +19,7 @@ export function onClusterVoteRequest(m: Machine, live: Live, body: VoteRequest, 
   if (view.cluster !== body.cluster) return ignore("other-cluster");
   if (!view.members.includes(signer)) return reject("not-a-member");
   if (isDistrusted(live, signer)) return ignore("excluded");
-  if (isAbandoned(live, signer)) return ignore("abandoned");
+  if (isAbandoned(live, signer) || isVotedOut(m, signer)) return ignore("abandoned");
   const { role } = election;
   if (role.type === "settled" && role.certificate.leader !== signer && isHeard(m, live, election)) {
     // The leader is alive, so a member that cannot hear it learns who it is.

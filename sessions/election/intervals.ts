@@ -47,8 +47,8 @@ export function candidacyWait(
   const own = lotOf(live, ballot, m.self);
   const before = candidates.filter((node) => node !== m.self && lotOf(live, ballot, node) < own).length;
   const step = stepOf(m, voters) * 2 ** Math.min(failures, WIDENINGS_MAX);
-  const hasRivals = candidates.some((node) => node !== m.self);
-  const turnMs = Math.min(electionSpreadMaxMs, before * step) + (hasRivals ? handicapMs(m) : 0);
+  const rivals = candidates.filter((node) => node !== m.self);
+  const turnMs = Math.min(electionSpreadMaxMs, before * step) + handicapMs(m, rivals, ballot.round);
   return turnMs + randomWait(m, Math.min(electionSpreadMaxMs, step) / 2);
 }
 

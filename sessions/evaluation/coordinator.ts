@@ -42,7 +42,7 @@ import { openAssignment } from "./evaluator.ts";
 import { isStalled, markHungMembers, noteWork } from "./hung-judges.ts";
 import { failureReason } from "./no-verdict-reason.ts";
 import { dropDeputyTask, deputiesOf } from "./deputy.ts";
-import { hedgeAfterMs, isSlowJudge, markOutpaced, mayBeOutpaced } from "./slow-judges.ts";
+import { hedgeAfterMs, markOutpaced, mayBeOutpaced, slownessOf } from "./slow-judges.ts";
 import { askingOrder, canJudge, taskId } from "./task.ts";
 import { queueWaitMs } from "../submissions/retries.ts";
 import { slackMs } from "../line.ts";
@@ -199,7 +199,7 @@ function askMore(m: Machine, live: Live, held: CoordinatedTask, count: number, e
   );
   const isLast = (member: NodeId): boolean =>
     live.suspects.has(member) || live.ledger.excluded.has(member) || departedBefore(live, held.task, member);
-  const rankOf = (member: NodeId): number => (isLast(member) ? 2 : Number(isSlowJudge(m, live, member)));
+  const rankOf = (member: NodeId): number => (isLast(member) ? 2 : slownessOf(m, live, member));
   const fresh = able
     .sort((a, b) => rankOf(a) - rankOf(b))
     .filter((member) => !held.asked.has(member))
@@ -383,12 +383,12 @@ function conclude(
   const votes = agreed.map(([evaluator, { signature }]) => ({ evaluator, signature }));
   held.certificate = { statement: first[1].statement, votes };
   sendVerdict(m, live, held.certificate);
-  setTimer(m, TASK_TIMER_PREFIX + taskId(held.task), verdictRetryMs(m, live, 0));
+  setTimer(m, TASK_TIMER_PREFIX + taskId(held.task), verdictRetryMs(m, 0));
 }
 
-function verdictRetryMs(m: Machine, live: Live, retries: number): number {
+function verdictRetryMs(m: Machine, retries: number): number {
   return (
-    Math.min(m.timing.retryMaxMs, Math.max(m.timing.retryMinMs, queueWaitMs(m, live)) * 2 ** Math.min(retries, 10)) +
+    Math.min(m.timing.retryMaxMs, Math.max(m.timing.retryMinMs, queueWaitMs(m)) * 2 ** Math.min(retries, 10)) +
     slackMs(m)
   );
 }
@@ -424,7 +424,7 @@ export function onTaskTimer(m: Machine, live: Live, id: string): void {
   held.retries += 1;
   if (held.certificate !== null) {
     sendVerdict(m, live, held.certificate);
-    setTimer(m, TASK_TIMER_PREFIX + id, verdictRetryMs(m, live, held.retries));
+    setTimer(m, TASK_TIMER_PREFIX + id, verdictRetryMs(m, held.retries));
     return;
   }
   if ((held.task.cluster === DISPUTE_PANEL || held.task.cluster === PANEL) && live.leader?.leader !== m.self) {

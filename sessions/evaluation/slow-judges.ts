@@ -11,8 +11,10 @@ import { isLarge } from "../sending/classifying.ts";
 /** A judge that is not asked cannot be timed, so it gets another chance after this long. */
 const ASKED_LAST_MS = 30_000;
 
-export function isSlowJudge(m: Machine, live: Live, member: NodeId): boolean {
-  return m.line.slowPeers.includes(member) || wasOutpaced(m, live, member);
+/** 0 for a judge that is not slow, and always below 2. A majority may need the least slow of the others. */
+export function slownessOf(m: Machine, live: Live, member: NodeId): number {
+  const { slowPeers } = m.line;
+  return Number(wasOutpaced(m, live, member)) + (1 + slowPeers.indexOf(member)) / (1 + slowPeers.length);
 }
 
 function wasOutpaced({ now }: Machine, { evaluator }: Live, member: NodeId): boolean {

@@ -42,7 +42,7 @@ import { greet } from "./greeting.ts";
 import { showFence } from "../repair/passing.ts";
 import { noteLeaderHeard, setResting } from "../election/changes.ts";
 import { noteGreeting } from "../recovery/state.ts";
-import { heartbeatMsMin, slackMs } from "../line.ts";
+import { heartbeatMsMin, isVotedOut, slackMs } from "../line.ts";
 import { connectedMembers, isCrowd } from "./neighbours.ts";
 import { quietForMs, quietIntervalMs } from "./quiet.ts";
 
@@ -222,7 +222,7 @@ function hearCluster(m: Machine, live: Live, body: Heartbeat, signer: NodeId): b
   if (view === undefined || view.session > body.session) return true;
   if (view.session !== body.session || view.cluster !== body.cluster || election === null) return false;
   // The leader was abandoned, so its cluster elects another one whatever it sends.
-  if (isAbandoned(live, signer)) return true;
+  if (isAbandoned(live, signer) || isVotedOut(m, signer)) return true;
   if (election.role.type !== "settled") return returnToLeader(m, live, view, signer, body.round);
   const { leader, round } = election.role.certificate;
   if (leader !== signer || round !== body.round) return false;

@@ -8,6 +8,7 @@ import {
   nameOfPrefix,
   PACKET_FRAMES_MAX,
   PACKET_OVERHEAD_BYTES,
+  PADDING,
   PIECE_BYTES_MAX,
 } from "./frames.ts";
 import type { Pacer } from "./pace.ts";
@@ -92,7 +93,12 @@ export class Connection {
   /** Puts the next packet between two probes, if it is a burst by which the line's capacity can be measured. */
   timeBurst(line: { serial: number }, nowMs: number): void {
     const { capacity } = this.#pacer;
-    if (this.path.isLocal || !capacity.wantsPair(this.#packetBytes, nowMs)) return;
+    if (this.path.isLocal || this.#packet.length === 0) return;
+    if (!capacity.wantsPair(this.#packetBytes, nowMs)) {
+      // While the connection is still opening, both probes would wait and then leave together.
+      if (this.window.fastestMs === undefined || !capacity.wantsPadding(this.#peer, nowMs)) return;
+      this.signal(PADDING);
+    }
     const first: Frame = { type: "probe", serial: ++line.serial };
     capacity.notePair(this.#peer, line.serial, this.#packetBytes, nowMs);
     this.#pacer.spend(bytesOfFrame(first) + PACKET_OVERHEAD_BYTES, true);

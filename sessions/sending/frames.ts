@@ -105,9 +105,12 @@ const NAMING_BYTES = 36;
 /** Estimates the encoded length. */
 export function bytesOfFrame(given: Frame): number {
   if (given.type === "piece") return FRAME_BYTES + NAMING_BYTES + given.bytes.length;
-  if (given.type === "lack") return FRAME_BYTES + NAMING_BYTES * given.names.length;
+  if (given.type === "lack") return FRAME_BYTES + (1 + NAME_BYTES) * given.names.length;
   if (given.type !== "direct" && given.type !== "gossip" && given.type !== "outline") return FRAME_BYTES;
   const { body, signature } = given.type === "outline" ? given.outline.message : given.message;
   const names = given.type === "outline" ? given.outline.holes.length + 1 : 0;
   return FRAME_BYTES + ENVELOPE_BYTES + body.length + signature.length + NAMING_BYTES * names;
 }
+
+/** About 4 kB that every release ignores, because serial numbers start at 1. */
+export const PADDING: Frame = { type: "lack", serial: 0, names: Array<Name>(200).fill("00".repeat(NAME_BYTES)) };

@@ -50,13 +50,13 @@ export class Reporter {
 
   take(links: Iterable<Link>, pacer: Pacer, nowMs: number): LineReport {
     const roundTrips = new Map<NodeId, number>();
-    const rates: number[] = [];
+    const peerCapacities = new Map<NodeId, number>();
     let backlogMs = 0;
     let delayMs = 0;
     for (const { peer, connection, waiting, hasRoom } of links) {
       if (connection === undefined || connection.path.isLocal) continue;
       if (connection.window.roundTripMs > 0) roundTrips.set(peer, connection.window.roundTripMs);
-      if (connection.peerBytesPerSecond > 0) rates.push(connection.peerBytesPerSecond);
+      if (connection.peerBytesPerSecond > 0) peerCapacities.set(peer, connection.peerBytesPerSecond);
       // What waits for a full window is held up by its peer, and not by this line.
       if (!hasRoom) continue;
       for (const { lane, bytes, sinceMs } of waiting) {
@@ -67,11 +67,18 @@ export class Reporter {
     }
     if (pacer.isSaturated(nowMs) && backlogMs >= SLOW_MS) this.#slowAtMs = nowMs;
     const usualMs = medianOf([...roundTrips.values()]);
+    // This node's own line is part of every round trip, and would hide the differences between its peers.
+    const sharedMs = Math.min(usualMs, ...roundTrips.values());
+    const allowedMs = sharedMs + slowAfterMs(usualMs - sharedMs);
     const report = {
       bytesPerSecond: pacer.bytesPerSecond,
-      peersRateRatio: medianOf(rates) / pacer.capacityBytesPerSecond(nowMs),
+      capacity: pacer.capacityBytesPerSecond(nowMs),
+      peerCapacities,
       roundTripMs: Math.round(usualMs),
-      slowPeers: [...roundTrips].filter(([, ms]) => ms > slowAfterMs(usualMs)).map(([peer]) => peer),
+      slowPeers: [...roundTrips]
+        .filter(([, ms]) => ms > allowedMs)
+        .sort(([, a], [, b]) => a - b)
+        .map(([peer]) => peer),
       backlogMs: Math.round(backlogMs),
       delayMs: Math.round(delayMs),
       isFull: pacer.isSaturated(nowMs),

@@ -36,7 +36,7 @@ import { takesAttestedTime } from "../../protocol/ledger/facts/entries.ts";
 import { submissionIn } from "../../protocol/result/reading.ts";
 import { bookToStamp, stampArrival, stampInOutage } from "../stamps/stamping.ts";
 import { isBeingStamped } from "../stamps/state.ts";
-import { queueWaitMs, retryDelayMs, sweepIntervalMs } from "./retries.ts";
+import { measureOpenWait, queueWaitMs, retryDelayMs, sweepIntervalMs } from "./retries.ts";
 
 export const ATTESTED_TIMER = "attested";
 
@@ -98,7 +98,7 @@ export function attest(m: Machine, live: Live, message: SignedMessage, sender?: 
   const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at });
   if (known?.submission == null || !known.attestations.has(m.self)) hold(m, live, id, [own, message]);
   // A message to a guest goes to every host.
-  if (sender === undefined || queueWaitMs(m, live) === 0) forward(m, message.signer, own);
+  if (sender === undefined || queueWaitMs(m) === 0) forward(m, message.signer, own);
   if (sender !== undefined) forward(m, sender, own);
 }
 
@@ -193,7 +193,7 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   if (at < (ledger.submissions.get(submission)?.at ?? Infinity))
     notify(m, { type: "submission-attested", submission, at });
   // Sharing takes twenty messages, so behind a queue it waits for the first offer.
-  if (queueWaitMs(m, live) === 0) shareProof(m, live, live.attested.get(submission) as Attested);
+  if (queueWaitMs(m) === 0) shareProof(m, live, live.attested.get(submission) as Attested);
   return ACCEPT;
 }
 
@@ -271,6 +271,7 @@ export function attestedEntry(live: Live, id: Hash, loggedAt: number, now: Insta
 /** Sends what is due to the leader, and forgets what the log has. `atOnce`: there is a new leader. */
 export function deliverAttested(m: Machine, live: Live, atOnce = false): void {
   live.attested.timerAt = Number.POSITIVE_INFINITY;
+  measureOpenWait(m, live, "attested");
   const sweepMs = sweepIntervalMs(m, live);
   let soonest = Number.POSITIVE_INFINITY;
   for (const [id, held] of live.attested) {
@@ -303,7 +304,7 @@ function firstOfferAt(m: Machine, live: Live, id: Hash): Instant {
   const { submissions, administration } = live.ledger;
   const isSage = administration.seats.isHolder(m.self);
   if (submissions.has(id) && (isSage || provenTime(m, live, id) !== undefined)) return m.now;
-  const waitMs = FIRST_OFFER_WAITS[isSage ? "sage" : "council"] * queueWaitMs(m, live);
+  const waitMs = FIRST_OFFER_WAITS[isSage ? "sage" : "council"] * queueWaitMs(m);
   return waitMs === 0 ? m.now : later(m.now, Math.min(m.timing.retryMaxMs, waitMs));
 }
 
@@ -317,7 +318,7 @@ function isLeftToHost(m: Machine, live: Live, id: Hash, { submission, since }: A
 function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
   const isLogged = live.ledger.submissions.has(id);
   // Later attestations add nothing to a proof, and every node of a busy contest would have to verify them.
-  const until = (queueWaitMs(m, live) > 0 ? provenTime(m, live, id) : undefined) ?? Number.POSITIVE_INFINITY;
+  const until = (queueWaitMs(m) > 0 ? provenTime(m, live, id) : undefined) ?? Number.POSITIVE_INFINITY;
   const proof = [...held.attestations.values()].filter((message) => timeOf(message) <= until);
   const messages = [...proof, ...(isLogged || held.submission === null ? [] : [held.submission])];
   if (live.leader !== null) for (const message of messages) forward(m, live.leader.leader, message);
@@ -327,7 +328,7 @@ function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
   offerToSages(m, live, id, held);
   held.attempts += 1;
   if (isLogged || held.submission === null) held.offers += 1;
-  held.retryAt = later(m.now, retryDelayMs(m, live, held.attempts));
+  held.retryAt = later(m.now, retryDelayMs(m, held.attempts));
 }
 
 export const showToSages = rule((m: Machine, { ledger }: Live, { submission }: Attested): void => {

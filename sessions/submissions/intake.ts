@@ -39,7 +39,7 @@ export function onSubmission(
   message: SignedMessage,
 ): Validity {
   const id = submissionIdOf(message);
-  const hasQueue = queueWaitMs(m, live) > 0;
+  const hasQueue = queueWaitMs(m) > 0;
   const isForGuest = hasQueue && live.ledger.maps.guests.has(signer);
   const sender = isForGuest || missesReplies(m, live, signer, from) ? from : undefined;
   const intake = admit(m, live, id, body, signer);

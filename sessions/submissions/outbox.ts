@@ -49,7 +49,7 @@ import { sweepWithin } from "./rush.ts";
 import { advanceWindow, countVerdict, enterWindow, LAST_MOMENTS_MS, passesWindow } from "./window.ts";
 import { signSubmission } from "../../protocol/model/submission-header.ts";
 import { secondText } from "../../protocol/model/time.ts";
-import { queueWaitMs, retryDelayMs, sweepIntervalMs } from "./retries.ts";
+import { ATTEST_AFTER_MS, measureOpenWait, queueWaitMs, retryDelayMs, sweepIntervalMs } from "./retries.ts";
 import { awaitsOwnAdmission } from "../joining/late-joiner.ts";
 
 export { OUTBOX_TIMER };
@@ -227,6 +227,7 @@ export function deliver(m: Machine, submitter?: NodeId): void {
   const sweepMs = sweepIntervalMs(m, live);
   const isPartial = sweepMs > 0 && submitter !== undefined;
   if (!isPartial) outbox.timerAt = Number.POSITIVE_INFINITY;
+  if (!isPartial) measureOpenWait(m, live, "own");
   if (!isPartial) advanceWindow(m, live);
   let soonest = Number.POSITIVE_INFINITY;
   for (const each of isPartial ? [submitter] : outbox.submitters()) {
@@ -253,7 +254,7 @@ function retry(m: Machine, live: Live, id: Hash, item: OutboxItem, maySend: bool
   if (wantsProof) noteSilentSage(m, item);
   const asksCouncil = wantsProof && needsCouncil(m, live, id, item);
   const hasTime = live.ledger.submissions.has(id) || isStampPromised(m, live, id);
-  const hasQueue = queueWaitMs(m, live) > 0;
+  const hasQueue = queueWaitMs(m) > 0;
   const leader = live.leader?.leader;
   // The last copy is probably still in the leader's queue.
   const queuedUntil = hasQueue && item.refusal === null && item.sent?.to === leader ? (item.sent?.dueAt ?? 0) : 0;
@@ -272,7 +273,7 @@ function retry(m: Machine, live: Live, id: Hash, item: OutboxItem, maySend: bool
 
   endWait(live, item);
   if (isDue) item.attempts += 1;
-  item.retryAt = later(m.now, isDue ? retryDelayMs(m, live, item.attempts) : queuedUntil - m.now);
+  item.retryAt = later(m.now, isDue ? retryDelayMs(m, item.attempts) : queuedUntil - m.now);
   if (asksLeader) item.sent = { to: leader, at: m.now, dueAt: item.retryAt };
   // However long the queue is, the submission's time must not wait for it.
   const attestAt = later(wantsProof && !asksCouncil ? m.now : item.since, ATTEST_AFTER_MS);
@@ -305,7 +306,7 @@ export function deliverNext(m: Machine, id: Hash): void {
 /** After a few failed attempts the whole council gets the submission, and then watches the leader (§9). */
 function isIgnored(m: Machine, live: Live, id: Hash, { attempts, refusal }: OutboxItem): boolean {
   // A leader's own submission is in its own queue, and copies would only take the line from those ahead of it.
-  if (live.leader?.leader === m.self && queueWaitMs(m, live) > 0) return false;
+  if (live.leader?.leader === m.self && queueWaitMs(m) > 0) return false;
   return attempts >= PRESENT_ATTEMPTS && refusal === null && !live.ledger.submissions.has(id);
 }
 
@@ -324,7 +325,7 @@ function noteSilentSage(m: Machine, item: OutboxItem): void {
 
 /** One sage's signature proves as much as a whole council's, so the longer the queue, the longer the sages may take. */
 function needsCouncil(m: Machine, live: Live, id: Hash, item: OutboxItem): boolean {
-  const waitMs = SAGE_WAITS * queueWaitMs(m, live);
+  const waitMs = SAGE_WAITS * queueWaitMs(m);
   if (waitMs === 0) return true;
   if (provenTime(m, live, id) !== undefined) return false;
   if (m.outbox.sage.isSilent || shownForMs(m, item) >= waitMs) return true;
@@ -336,8 +337,6 @@ function needsCouncil(m: Machine, live: Live, id: Hash, item: OutboxItem): boole
 /** A sage that keeps answering gets this many times the expected wait. */
 const SAGE_WAITS = 4;
 const PRESENT_ATTEMPTS = 3;
-/** Almost every receipt comes sooner. */
-const ATTEST_AFTER_MS = 1000;
 /** A third of the shortest time for which a header counts. */
 const QUEUED_MS_MAX = 5000;
 

@@ -5,15 +5,20 @@
 import type { Block } from "../../protocol/model/index.ts";
 import { backOff } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
-import { isUnderLoad } from "./rush.ts";
 
 /** A shorter wait is no queue. The upper bound is the most that a leader can make others expect. */
 const QUEUE_WAIT_MS = { min: 600, max: 5000 };
-/** Under load, one stall makes thousands of receipts late before any of them can be measured. */
-const LOADED_WAIT_MS_MIN = 1200;
+/** A few late submissions may have been lost. When this many are late together, they are queueing. */
+const QUEUED_MIN = { own: 4, attested: 16 };
+/** A longer wait without a receipt may be an outage, which must not slow the retries that end it. */
+const OPEN_WAIT_MS_MAX = 1200;
+/** Almost every receipt comes sooner. */
+export const ATTEST_AFTER_MS = 1000;
 const MEASUREMENT_LASTS_MS = 15_000;
 /** A sweep goes through all that a node holds, so behind a queue it runs at most this often. */
 const SWEEP_MS = 250;
+/** So does a sweep through this many submissions, or their cost would grow with the square of their number. */
+const COSTLY_SWEEP = 64;
 
 /** One late block follows any hiccup. As in CoDel (RFC 8289), only the delay that persists is a queue. */
 function measuredWaitMs({ outbox: { receiptWaits }, now }: Machine): number {
@@ -38,17 +43,37 @@ export function measureWait({ outbox, now }: Machine, { at, entries }: Block): v
   outbox.receiptWaits = { earlierMs: isRecent ? before.lastMs : 0, lastMs, at };
 }
 
+/** During a stall no receipt can be timed, but the submissions that still lack one show the wait so far. */
+export function measureOpenWait({ outbox, now }: Machine, { ledger, attested }: Live, kind: "own" | "attested"): void {
+  const waitsMs: number[] = [];
+  for (const [id, item] of kind === "own" ? outbox : attested) {
+    if (ledger.submissions.has(id)) continue;
+    // An attestor is asked only after a while. A submission that is refused or held back is in no queue.
+    if (!("refusal" in item)) waitsMs.push(now - item.since + ATTEST_AFTER_MS);
+    else if (item.refusal === null && item.attempts > 0) waitsMs.push(now - item.since);
+    if (waitsMs.length === QUEUED_MIN[kind]) break;
+  }
+  outbox.openWaitsMs[kind] = waitsMs.length < QUEUED_MIN[kind] ? 0 : Math.min(OPEN_WAIT_MS_MAX, Math.max(...waitsMs));
+}
+
+/** Whether the log shows that receipts are late. A leader that logs none gains nothing here. */
+export function areReceiptsLate(m: Machine): boolean {
+  return measuredWaitMs(m) >= QUEUE_WAIT_MS.min;
+}
+
 /** How long a submission is expected to queue for its receipt, or 0. */
-export function queueWaitMs(m: Machine, live: Live): number {
-  const waitMs = Math.max(measuredWaitMs(m), isUnderLoad(m, live) ? LOADED_WAIT_MS_MIN : 0);
+export function queueWaitMs(m: Machine): number {
+  const { own, attested } = m.outbox.openWaitsMs;
+  const waitMs = Math.max(measuredWaitMs(m), own, attested);
   return waitMs < QUEUE_WAIT_MS.min ? 0 : waitMs;
 }
 
 /** The pause after that many attempts. */
-export function retryDelayMs(m: Machine, live: Live, attempts: number): number {
-  return backOff(m, attempts, Math.max(m.timing.retryMinMs, queueWaitMs(m, live)));
+export function retryDelayMs(m: Machine, attempts: number): number {
+  return backOff(m, attempts, Math.max(m.timing.retryMinMs, queueWaitMs(m)));
 }
 
 export function sweepIntervalMs(m: Machine, live: Live): number {
-  return Math.min(SWEEP_MS, queueWaitMs(m, live));
+  if (m.outbox.size + live.attested.size >= COSTLY_SWEEP) return SWEEP_MS;
+  return Math.min(SWEEP_MS, queueWaitMs(m));
 }

@@ -2,24 +2,21 @@
 import { RUSH_LASTS_MS } from "../batching/load.ts";
 import { setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
+import { areReceiptsLate } from "./retries.ts";
 
-/** A node that holds this many submissions is in a rush, even if the log has stalled before it could show one. */
+/** A host that holds this many submissions has its share of a rush. */
 const BACKLOG_MIN = 64;
 /** Full outboxes stop the arrivals, but the rush lasts while the clusters have this many tasks. */
 const TASKS_MIN = 256;
 
-/** Whether the whole contest is in a rush: by its log, or because the leader's line is full. */
+/** Whether the whole contest is in a rush: its log has many receipts, or late ones. */
 export function logShowsRush(m: Machine, live: Live): boolean {
-  return Math.abs(m.now - m.congestion.announcedAt) < RUSH_LASTS_MS || isLogBusy(m, live);
+  return areReceiptsLate(m) || isLogBusy(m, live);
 }
 
 export function isLogBusy({ now }: Machine, { ledger }: Live): boolean {
   const { arrivals, assigned } = ledger.scheduler;
   return now - arrivals.rushAt < RUSH_LASTS_MS || assigned.size >= TASKS_MIN;
-}
-
-export function isUnderLoad(m: Machine, live: Live): boolean {
-  return m.outbox.size >= BACKLOG_MIN || live.attested.size >= BACKLOG_MIN || isLogBusy(m, live);
 }
 
 /** Such a node is not idle, even if its sandbox is. */

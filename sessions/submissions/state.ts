@@ -45,6 +45,10 @@ export class Outbox extends Backlog<OutboxItem> {
   sage = { answeredAt: Number.NEGATIVE_INFINITY, isSilent: false };
   /** The longest wait in each of the last two blocks with receipts, and the time of the later block. */
   receiptWaits = { earlierMs: 0, lastMs: 0, at: 0 };
+  /** How long this node's submissions, and those that it has attested, had waited for receipts at the last sweep. */
+  readonly openWaitsMs = { own: 0, attested: 0 };
+  /** When the leader last sent `congested`. */
+  queueAnnouncedAt = Number.NEGATIVE_INFINITY;
   readonly window: SendWindow = { waiting: new Set(), underWay: new Map(), verdicts: 0, verdictAt: 0 };
 
   constructor() {

@@ -43,10 +43,12 @@ export interface SlowContestantResult {
   readonly holds: boolean;
 }
 
-/** Returns undefined if the seed's world has too few contestants to do without one. */
-export function compareWithSlowContestant(seed: number): SlowContestantResult | undefined {
+/** Why a seed's world cannot be used. */
+export type Unsuitable = "too few contestants" | "no contestant has the role";
+
+export function compareWithSlowContestant(seed: number): SlowContestantResult | Unsuitable {
   const drawn = drawOrdinaryScenario(seed);
-  if (drawn.participants < CONTESTANTS_MIN) return undefined;
+  if (drawn.participants < CONTESTANTS_MIN) return "too few contestants";
   const random = new Randomness(seed).stream(-1, "draw/slow-contestant");
   const role = random.pick(ROLES);
   const trouble = random.pick(Object.keys(TROUBLES) as Trouble[]);
@@ -59,21 +61,21 @@ export function compareWithSlowContestant(seed: number): SlowContestantResult | 
   const scenario = { ...drawn, workload, durationMs: 2 * END_MS, safetyMs: END_MS };
   const usualMs = withShortCuts({}, () => medianWaitMs(scenario, role));
   const worsenedMs = withShortCuts({}, () => medianWaitMs(scenario, role, trouble));
+  if (usualMs === undefined || worsenedMs === undefined) return "no contestant has the role";
   return { role, trouble, usualMs, worsenedMs, holds: worsenedMs <= ALLOWED.factor * usualMs + ALLOWED.extraMs };
 }
 
-function hostIn(contest: ContestWorld, role: SlowContestantResult["role"]): Host {
+function hostIn(contest: ContestWorld, role: SlowContestantResult["role"]): Host | undefined {
   const contestants = contest.world.hosts.slice(contest.scenario.sages);
-  const found = contestants.find((host) => {
+  return contestants.find((host) => {
     const live = contest.stateOf(host)?.live;
     if (live?.leading != null) return role === "leader";
     return role === (live?.ledger.council.includes(host.id) === true ? "council member" : "contestant");
   });
-  return found ?? (contestants[0] as Host);
 }
 
 /** No checker runs, and the world stops as soon as no outstanding verdict can change the median. */
-function medianWaitMs(scenario: Scenario, role: SlowContestantResult["role"], trouble?: Trouble): number {
+function medianWaitMs(scenario: Scenario, role: SlowContestantResult["role"], trouble?: Trouble): number | undefined {
   const contest = new ContestWorld(scenario, idealKeys(scenario.seed));
   const { world } = contest;
   const waits = new Map<Hash, { readonly host: Host; readonly sinceMs: number; tookMs: number }>();
@@ -82,6 +84,7 @@ function medianWaitMs(scenario: Scenario, role: SlowContestantResult["role"], tr
   new FaultInjector(world, () => undefined).schedule(scenario.faults);
   world.runUntil(1000 * WORSENS_MS - 1);
   const victim = hostIn(contest, role);
+  if (victim === undefined) return undefined;
   if (trouble !== undefined) TROUBLES[trouble](contest, victim);
   world.observers.push({
     stepped(host, _event, effects) {

@@ -92,6 +92,7 @@ export class Uplinks {
           ...report,
           arriving: report.arriving.map(idOf),
           slowPeers: report.slowPeers.map(idOf),
+          peerCapacities: new Map([...report.peerCapacities].map(([peer, rate]) => [idOf(peer), rate])),
           delivered,
         };
         host.handle(() => ({ type: "line-measured", at: host.clock.read(this.#world.now), line }));

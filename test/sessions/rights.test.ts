@@ -59,7 +59,7 @@ const RIGHTS = [
   ["time-request", "follower", ANYONE, "ok"],
   ["time-answer", "follower", SERVING, "ok"],
   ["clock-report", "organizer", ["sage"], "ok"],
-  ["slow-leader", "leader", SERVING, "ok"],
+  ["slow-leader", "follower", COUNCIL, "ok"],
   ["sightings", "organizer", COUNCIL, "ok"],
   ["suspects", "follower", ["leader"], "ok"],
   ["absence", "leader", COUNCIL, "ok"],

@@ -322,7 +322,7 @@ export const MESSAGES = {
   "time-answer": row(timeAnswer, 64, "urgent", "any node", "any node", "tells it"),
   "clock-report": row(clockReport, 128, "urgent", "sage", "sage", "the time, and whether it has been confirmed"),
   header: row(submissionHeader, HEADER_BYTES_MAX, "urgent", "member", "council", "goes ahead of a slow source"),
-  "slow-leader": row(slowLeader, 64, "urgent", "member", "its leader", "other peers answer much sooner"),
+  "slow-leader": row(slowLeader, 128, "urgent", "member", "leader, voters", "other peers answer much sooner"),
   sightings: row(sightings, SIGHTINGS_BYTES_MAX, "urgent", "member", "sage", "names the facts that are on their way"),
   append: row(append, MESSAGE_BYTES_MAX, "urgent", "central leader", "council", "a block to be acknowledged", {
     ...ONLY_NEWEST,

@@ -4,6 +4,7 @@ import { encodeBody, nobleSigner } from "../../../protocol/model/index.ts";
 import { decodePacket, encodePacket, PACKET_OVERHEAD_BYTES, Uplink } from "../../../sessions/sending/index.ts";
 import { DEFLATE } from "../../../src/node/network/compression.ts";
 import { secretKeyFor } from "../../support/keys.ts";
+import { PADDED_PAIRS } from "../../../sessions/sending/capacity.ts";
 
 export const [ANN, BOB] = ["ann", "bob"].map((name) => nobleSigner(secretKeyFor(name)).id);
 
@@ -40,7 +41,12 @@ export function homes(count, { mbit = 2, delayMs = 10, neighbour = "", path = (_
       node.freeMs = Math.max(net.now, node.freeMs) + (bytes + PACKET_OVERHEAD_BYTES) / (125 * mbit);
       return node.freeMs + delayMs;
     };
-    node.restart = () => (node.uplink = new Uplink(wire));
+    node.restart = () => {
+      node.uplink = new Uplink(wire);
+      // The padding of a node's first packets would be counted against the messages under test.
+      for (let pair = 0; pair < PADDED_PAIRS; pair += 1)
+        node.uplink.budget.pacer.capacity.notePair("", -1, 0, -Infinity);
+    };
     const wire = {
       connect: (peer) => node.uplink.open(peer, { isLocal: false, ...path(name, peer) }),
       write(peer, packet) {

@@ -75,7 +75,7 @@ export function sampleBodies(network, state, source, signer) {
     "time-request": { at },
     "time-answer": { at, clock: at },
     header: { problem: basis.manifest.problems[0].id, language: "cpp", at, source: hash },
-    "slow-leader": { at },
+    "slow-leader": { leader: leader.leader, at },
     sightings: { facts: [], poll: null },
     "clock-report": { at, clock: at, own: at, uncheckedMs: null },
     append: { term, blocks: committed.blocks, bodies: [] },

@@ -9,8 +9,9 @@ import { deposeClusterLeader } from "../../../sessions/election/cluster-election
 
 const LINE = { upBitsPerSecond: 20e6, downBitsPerSecond: 100e6, delayMicros: 10_000 };
 
-function onLines() {
-  const s = begin({ participants: 6, clusterSize: 5, timing: {}, lines: Array.from({ length: 7 }, () => LINE) });
+function onLines(thin) {
+  const lines = Array.from({ length: 7 }, (_, node) => (node === thin ? { ...LINE, upBitsPerSecond: 500_000 } : LINE));
+  const s = begin({ participants: 6, clusterSize: 5, timing: {}, lines });
   const wait = (seconds) => s.until(s.world.now / 1e6 + seconds);
   function isJudgedWithin(seconds, node) {
     const id = s.submit(node);
@@ -40,14 +41,7 @@ test("slow machines: a slow judge has several tasks at once: each of them gets a
 });
 
 function successor(thin) {
-  const s = onLines();
-  if (thin !== undefined) s.world.network.lines.change(thin, { upBitsPerSecond: 500_000 });
-  const source = new TextEncoder().encode("// AC 50 1");
-  for (const node of s.others) {
-    const companions = [{ filename: "more", source: new Uint8Array(4000).fill(node) }];
-    s.command(node, { type: "submit", problem: "p0", language: "cpp", filename: "a", source, companions });
-  }
-  s.wait(4);
+  const s = onLines(thin);
   s.world.crash(s.leader());
   s.wait(4);
   return s.leader();
@@ -58,24 +52,31 @@ test("slow machines: the leader dies: the next in line does not succeed it if it
   assert.notEqual(successor(usual), usual);
 });
 
-test("slow machines: the leader's router fills up gradually: its voters have it step down", () => {
-  const s = onLines();
-  const slow = s.leader();
-  for (let step = 1; step <= 12; step += 1) {
-    s.world.network.lines.fillQueue(slow, 50_000 * step, Infinity);
-    s.isJudgedWithin(1, s.others[step % 5]);
-  }
-  s.wait(4);
-  assert.notEqual(s.leader(), slow);
-  assert.ok(s.isJudgedWithin(1, s.others[0]));
-});
+for (const isStubborn of [false, true])
+  test(`slow machines: the leader's router fills up gradually: it is replaced${isStubborn ? " against its will" : ""}`, () => {
+    const s = onLines();
+    const slow = s.leader();
+    const isComplaint = ({ type, message }) =>
+      type === "line-measured" || ["slow-leader", "distrust"].includes(message?.kind);
+    if (isStubborn)
+      s.world.hosts[slow].interceptors = [
+        { name: "stubborn", inbound: (event) => (isComplaint(event) ? undefined : event) },
+      ];
+    for (let step = 1; step <= 12; step += 1) {
+      s.world.network.lines.fillQueue(slow, 50_000 * step, Infinity);
+      s.isJudgedWithin(1, s.others[step % 5]);
+    }
+    s.wait(4);
+    assert.notEqual(s.leader(), slow);
+    assert.ok(s.isJudgedWithin(1, s.others[0]));
+  });
 
 test("slow machines: only its cluster has replaced a slow leader: the council's complaints still depose it", () => {
   const s = onLines();
   const m = s.state(s.leader());
   Object.assign(m, { effects: [], pending: [] });
   deposeClusterLeader(m, m.live, m.self);
-  for (const voter of m.live.ledger.council) onSlowLeader(m, m.live, { at: m.now }, voter);
+  for (const voter of m.live.ledger.council) onSlowLeader(m, m.live, { leader: m.self, at: m.now }, voter);
   assert.ok(m.live.leading === null);
 });
 
@@ -84,7 +85,12 @@ test("slow machines: voters call a fast leader slow: only a majority of them dep
   const leader = s.leader();
   const stays = [2, 3].map((count) => {
     for (const node of s.others.slice(0, count))
-      s.world.send(s.world.hosts[node], s.id(leader), s.sign(node, "slow-leader", { at: s.state(node).now }));
+      for (const to of [leader, ...s.others].filter((each) => each !== node))
+        s.world.send(
+          s.world.hosts[node],
+          s.id(to),
+          s.sign(node, "slow-leader", { leader: s.id(leader), at: s.state(node).now }),
+        );
     s.wait(3);
     return s.leader() === leader;
   });
@@ -111,12 +117,12 @@ test("retries: the expected wait is the measured one, if it persists, and no lea
   const m = begin({ participants: 3 }).state(1);
   const after = (waitMs) => {
     measureWait(m, { at: m.now, entries: [{ type: "receipt", at: m.now - waitMs }] });
-    return queueWaitMs(m, m.live);
+    return queueWaitMs(m);
   };
-  m.congestion.announcedAt = m.now;
+  m.outbox.queueAnnouncedAt = m.now;
   assert.deepEqual([3000, 100, 2000, 3000, 60_000, 60_000].map(after), [0, 0, 0, 2000, 3000, 5000]);
   m.now += 15_000;
-  assert.equal(queueWaitMs(m, m.live), 0);
+  assert.equal(queueWaitMs(m), 0);
 });
 
 test("slow machines: a leader has only one other voter: that one cannot depose it", () => {
@@ -124,7 +130,7 @@ test("slow machines: a leader has only one other voter: that one cannot depose i
   const m = s.state(s.leader());
   Object.assign(m, { effects: [], pending: [] });
   const liar = m.live.ledger.council.find((voter) => voter !== m.self);
-  m.live.sessions[0].members = [m.self, liar];
-  onSlowLeader(m, m.live, { at: m.now }, liar);
+  m.live.ledger.council = [m.self, liar];
+  onSlowLeader(m, m.live, { leader: m.self, at: m.now }, liar);
   assert.ok(m.live.leading !== null);
 });
