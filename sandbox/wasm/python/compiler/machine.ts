@@ -30,8 +30,19 @@ const MODULES_KEPT = 32;
 /** Ending idle loops changes no cost, so it is not among the options in the judge profile. */
 const METERING: MeterOptions = { ...METER_OPTIONS, idleLoops: { tally: STATE.saved } };
 
-const compile = (bytes: Uint8Array): WebAssembly.Module =>
-  new WebAssembly.Module(meterModule(bytes, METERING).bytes as Uint8Array<ArrayBuffer>);
+/**
+ * An invalid unit is left to the interpreter, which changes the run's cost. If an engine refuses a valid one, another
+ * machine would not, so that counts as a failure of the host, and the judge abstains.
+ */
+function compile(bytes: Uint8Array): WebAssembly.Module {
+  const metered = meterModule(bytes, METERING).bytes as Uint8Array<ArrayBuffer>;
+  try {
+    return new WebAssembly.Module(metered);
+  } catch (error) {
+    if (!WebAssembly.validate(metered)) throw error;
+    throw new RangeError(`the engine refused valid code: ${String(error)}`, { cause: error });
+  }
+}
 
 const ALL_HOOKS = { ...HOOKS, ...ENTRY_HOOKS };
 

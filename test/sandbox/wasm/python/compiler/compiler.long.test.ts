@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { COST_PER_VIRTUAL_MS } from "../../../../../sandbox/wasm/meter/index.ts";
+import { defaultCacheDirectory } from "../../../../../sandbox/wasm/evaluator/options.ts";
+import { createPythonEngine } from "../../../../../sandbox/wasm/python/index.ts";
 import { InterpreterWorker } from "../../interpreter/harness.ts";
 
 const python = new InterpreterWorker();
@@ -19,6 +21,22 @@ test("python compiler: a hot loop costs less than a quarter, and the same every 
   assert.ok(first.cost < interpreted.cost / 4, `${first.cost} against ${interpreted.cost}`);
   // The second run finds the instance and the compiled modules of the first.
   assert.deepEqual(await python.run({ source: KNAPSACK }), first);
+});
+
+test("python compiler: the engine refuses a valid unit: the judge abstains, instead of charging more", (t) => {
+  const engine = createPythonEngine({ cacheDirectory: defaultCacheDirectory() });
+  const limits = { costMax: 1e12, memoryBytesMax: 2 ** 28, stdoutBytesMax: 100, stderrBytesMax: 100 };
+  const run = (source) => {
+    const sources = [{ name: "main.py", bytes: Buffer.from(source) }];
+    return engine.run({ type: "python", sources }, { args: [], stdin: Buffer.alloc(0) }, limits).status.type;
+  };
+  assert.equal(run("print(1)"), "exited");
+  t.mock.method(WebAssembly, "Module", function () {
+    throw new WebAssembly.CompileError("out of executable memory");
+  });
+  assert.equal(run(KNAPSACK), "abstained");
+  t.mock.restoreAll();
+  assert.equal(run(KNAPSACK), "exited");
 });
 
 test("python compiler: an older contest's Python has the cost of release 0.3.0", async () => {
