@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { BEFORE_RELEASE, EXPECTED_SKIPS } from "../.ci/tiers.ts";
 import { COST_TABLE, readCosts, recordCosts, ROOT } from "./testing/costs.ts";
+import { staysIdle } from "./testing/idle.ts";
 import { print, showProgress } from "./testing/progress.ts";
 import { Report } from "./testing/report.ts";
 import { FILES_AT_ONCE, isLong } from "./testing/schedule.ts";
@@ -18,6 +19,8 @@ const CI_FILE_TIMEOUT_MS = 25 * 60_000;
 const AGAIN_MAX = 4;
 /** Quick tests wait less than long ones, and each of their processes has to load the product. */
 const QUICK_FILES_AT_ONCE = 3;
+/** So many more long files may start while the others wait. */
+const SPARE_FILES_MAX = 2;
 
 process.chdir(ROOT);
 // The reader has gone, as in `npm test | head`.
@@ -69,7 +72,10 @@ async function runTests(): Promise<void> {
     BEFORE_RELEASE.includes(file) ? "heavy" : "usual",
   );
   const leftOut: string[] = [];
-  await runFiles(inTime(usual, leftOut), jobs, options.isolate ?? false);
+  const queue = inTime(usual, leftOut);
+  const running = runFiles(queue, jobs, options.isolate ?? false);
+  if (options.jobs === undefined && usual.every(isLong)) await fillPauses(queue, running);
+  await running;
   await runFiles(heavy.values(), options.jobs ?? 1, true);
   await stopServices?.();
   if (!options.coverage && options.name === undefined) recordCosts(report.costs);
@@ -113,6 +119,21 @@ async function retry(failed: readonly string[]): Promise<void> {
     if (!report.failedFiles.includes(file)) print(`FLAKY ${file}: it failed, and passed on retry`);
 }
 
+async function fillPauses(queue: IteratorObject<string>, running: Promise<void>): Promise<void> {
+  const spare = new Set<Promise<void>>();
+  const ended = running.then(() => "ended" as const);
+  for (;;) {
+    const isIdle = await Promise.race([ended, staysIdle()]);
+    if (isIdle === "ended") break;
+    if (!isIdle || spare.size === SPARE_FILES_MAX) continue;
+    const next = queue.next();
+    if (next.done) break;
+    const run: Promise<void> = runFiles([next.value].values(), 1, true).finally(() => spare.delete(run));
+    spare.add(run);
+  }
+  await Promise.all(spare);
+}
+
 function timeoutMsOf(file: string): number {
   if (!isLong(file)) return FILE_TIMEOUT_MS;
   if (!options.ci) return LONG_FILE_TIMEOUT_MS;
@@ -126,7 +147,8 @@ async function runFiles(queue: IteratorObject<string>, jobs: number, isIsolated:
     for (const file of queue) {
       if (isIsolated || isLong(file) || !current?.isReusable) {
         await current?.close();
-        const flags = [...(isLong(file) ? [] : QUICK_FLAGS), ...flagsForName(options.name)];
+        const isInMemory = !isLong(file) || file.startsWith("test/sim/");
+        const flags = [...(isInMemory ? QUICK_FLAGS : []), ...flagsForName(options.name)];
         current = new TestProcess((from, message) => report.add(from, message), flags);
       }
       report.beginFile(file);

@@ -1,6 +1,6 @@
 /** Which test files matter most: those behind a promise, and those near a recent change. */
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { ROOT } from "./costs.ts";
 
@@ -40,4 +40,18 @@ export function nearestTestsOf(source: string, tests: readonly string[]): string
 export function testsNear(changed: readonly string[], tests: readonly string[]): readonly string[] {
   const prefixes = [...new Set(changed.flatMap((file) => nearestTestsOf(file.replace(/^test\//, ""), tests) ?? []))];
   return tests.filter((file) => prefixes.some((prefix) => file.startsWith(prefix)));
+}
+
+/** The files in `test/` that import a changed file, themselves or through the tests' helpers. */
+export function testsImporting(changed: readonly string[]): readonly string[] {
+  const imports = globSync("test/**/*.ts", { cwd: ROOT }).flatMap((name) => {
+    const file = name.replaceAll(path.sep, "/");
+    const found = readFileSync(path.join(ROOT, file), "utf8").match(/(?<=")\.\.?\/[^"\n]+\.tsx?(?=")/g) ?? [];
+    return found.map((target) => ({ file, target: path.posix.join(file, "..", target) }));
+  });
+  const importsOf = Map.groupBy(imports, ({ target }) => target);
+  // A folder is usually imported through its index.
+  const reached = new Set(changed.flatMap((file) => [file, path.posix.join(file, "../index.ts")]));
+  for (const target of reached) for (const { file } of importsOf.get(target) ?? []) reached.add(file);
+  return [...reached].filter((file) => file.startsWith("test/"));
 }

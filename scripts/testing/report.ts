@@ -15,7 +15,7 @@ interface Result {
 }
 
 export interface ReportOptions {
-  /** Prints a line for every file, and the output of tests that pass. */
+  /** Prints a line for every file and every slow test, and the output of tests that pass. */
   readonly isVerbose: boolean;
   /** Any other skip counts as a failure. */
   readonly isExpectedSkip: (reason: string) => boolean;
@@ -81,6 +81,8 @@ export class Report {
     else if (message.type === "failed") fail(result, message.name, message.details);
     else if (message.type === "note") {
       if (result.notes.push(message.text) > NOTES_MAX) result.notes.shift();
+    } else if (message.type === "slow") {
+      if (this.#options.isVerbose) result.notes.push(`${message.seconds} s: ${message.name}`);
     } else if (message.type === "skipped") {
       const reason = message.reason || "it gives no reason";
       const advice = "Install what the test needs, or list the reason in .ci/tiers.ts.";

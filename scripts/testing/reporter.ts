@@ -6,6 +6,7 @@ export type Message =
   | { readonly type: "passed" }
   | { readonly type: "skipped"; readonly name: string; readonly reason: string }
   | { readonly type: "failed"; readonly name: string; readonly details: string }
+  | { readonly type: "slow"; readonly name: string; readonly seconds: number }
   | { readonly type: "note"; readonly text: string }
   | { readonly type: "file-ended" };
 
@@ -14,6 +15,7 @@ export const MARK = "\u001edikast-test:";
 export const FILE_SUITE = "the file's top level";
 /** Node reports nothing of a suite whose tests are all filtered out. A test of this name is never filtered out. */
 export const PLACEHOLDER = "the runner's placeholder";
+const SLOW_MS = 10_000;
 const NODE_SUMMARY = /^(tests|suites|pass|fail|cancelled|skipped|todo|duration_ms) [\d.]+$/;
 
 /** Leaves out Node's own stack frames. */
@@ -34,6 +36,8 @@ function* messagesOf({ type, data }: TestEvent): Generator<Message> {
       yield { type: "failed", name, details: place + describe(error.cause ?? error) };
   } else if (skip !== false) yield { type: "skipped", name, reason: skip === true ? "" : skip };
   else if (data.details.type !== "suite") yield { type: "passed" };
+  const { type: kind, duration_ms: durationMs } = data.details;
+  if (kind !== "suite" && durationMs > SLOW_MS) yield { type: "slow", name, seconds: Math.round(durationMs / 1000) };
   if (name === FILE_SUITE) yield { type: "file-ended" };
 }
 

@@ -4,7 +4,14 @@ import path from "node:path";
 import { parseArgs } from "node:util";
 import { BEFORE_RELEASE, FOUNDATIONS } from "../../.ci/tiers.ts";
 import { type Costs, ROOT } from "./costs.ts";
-import { nearestTestsOf, promisedTests, recentlyChangedFiles, testsNear, uncommittedFiles } from "./priorities.ts";
+import {
+  nearestTestsOf,
+  promisedTests,
+  recentlyChangedFiles,
+  testsImporting,
+  testsNear,
+  uncommittedFiles,
+} from "./priorities.ts";
 import { isLong, orderForDeadline, slowestFirst } from "./schedule.ts";
 
 export const USAGE = `Usage: npm test -- [OPTION …] [PART …]
@@ -29,7 +36,7 @@ or the integration tests if it has only those.
   --again           retry a few failed long files once, and report those that pass as flaky
   --record          rewrite the golden files of the chosen tests, such as the transcripts
   --coverage        report the product code that the tests did not run
-  --verbose         print a line for every file, and the output of tests that pass`;
+  --verbose         print a line for every file and every slow test, and the output of tests that pass`;
 
 const STARTED_IN = process.cwd();
 
@@ -155,7 +162,8 @@ function outsideDefaultRun(quick: readonly string[]): readonly string[] {
 /** If a slow machine runs out of time, it leaves out the last group first. */
 function byImportance(files: readonly string[]): readonly (readonly string[])[] {
   const promised = promisedTests();
-  const affected = testsNear(recentlyChangedFiles(), files);
+  const changed = recentlyChangedFiles();
+  const affected = [...testsNear(changed, files), ...testsImporting(changed)];
   const rankOf = (file: string): number => (affected.includes(file) ? 0 : 2) + (promised.includes(file) ? 0 : 1);
   return [0, 1, 2, 3].map((rank) => files.filter((file) => rankOf(file) === rank));
 }

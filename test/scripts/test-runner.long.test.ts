@@ -134,6 +134,35 @@ test("test runner: CI: every file runs, changed and promised ones first, and it 
   assert.equal(run("--lnog").status, 2);
 });
 
+test("test runner: CI: a file whose helper imports a changed source starts first", async (t) => {
+  const { run, start, write } = await project(t, {
+    ".ci/costs.txt": "test/a.long.test.ts: 1 s processor, 1 s elapsed\n",
+    "test/a.long.test.ts": PASSES,
+    "test/b.long.test.ts": 'import "./support/helper.ts";',
+    "test/support/helper.ts": 'import "../../z/index.ts";',
+    "z/source.ts": "",
+  });
+  commitAll(start, "2026-01-01");
+  write("z/source.ts", "// changed");
+  commitAll(start, "2026-02-01");
+  assert.equal(run("--ci", "--list").stdout, "test/b.long.test.ts\ntest/a.long.test.ts\n");
+});
+
+test("test runner: four long files only wait: a fifth starts", async (t) => {
+  const waiting = `${PASSES} import { existsSync } from "node:fs";
+    while (!existsSync("started")) {
+      assert.ok(process.uptime() < 120);
+      await new Promise((resolve) => setTimeout(resolve, 50));
+    }`;
+  const { run, write } = await project(t, {
+    ...Object.fromEntries(["a", "b", "c", "d"].map((name) => [`test/${name}.long.test.ts`, waiting])),
+    "test/e.long.test.ts": `${PASSES} import { writeFileSync } from "node:fs"; writeFileSync("started", "");`,
+  });
+  // The machine that runs this test is rarely idle.
+  write("scripts/testing/idle.ts", "export const staysIdle = async () => true;");
+  assert.match(run("--long", "--isolate").stdout, /^5 passed, 0 failed/m);
+});
+
 test("test runner: a file's cost includes its child processes, and refreshes the table", {
   skip: process.platform !== "linux" && "processor time is read from /proc",
 }, async (t) => {
