@@ -1,6 +1,7 @@
 /** What every pack language must pass: the sandbox's compliance suite, and problems with programs in that language. */
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
+import { sharedSandbox } from "../support/sandbox.ts";
 import { createWasmSandbox } from "../../sandbox/index.ts";
 import { readPackage } from "../../problems/packages/index.ts";
 import { testPack } from "../sandbox/packs/test-pack.ts";
@@ -9,7 +10,7 @@ import { PACK_PROGRAMS } from "./pack-programs.ts";
 import { PROGRAMS } from "./programs.ts";
 import { testSandbox } from "./sandbox.ts";
 
-const open = async (language) => await createWasmSandbox({ workers: 1, packs: [(await testPack(language)).path] });
+const open = async (language) => await sharedSandbox({ packs: [(await testPack(language)).path] });
 
 export function testPackLanguage(language) {
   testSandbox(`wasm with ${language}`, () => open(language), { exact: true, languages: [language] });

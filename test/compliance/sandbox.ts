@@ -76,7 +76,10 @@ export function testSandbox(name: string, open: () => Promise<Sandbox>, options:
     }
 
     async function taskFor(source: string, language: Language, files: Record<string, string> = {}): Promise<JudgeTask> {
-      const folder = await writeFolder({ "problem.yaml": LIMITS, ...DATA, ...files });
+      // An endless loop uses its whole limit. Where time is counted, a short one shows as much.
+      const isEndless = [PROGRAMS.loop, PROGRAMS["wrong-then-loop"]].some((each) => each[language] === source);
+      const limit = isEndless && options.exact ? { ".timelimit": "0.1" } : {};
+      const folder = await writeFolder({ "problem.yaml": LIMITS, ...DATA, ...limit, ...files });
       folders.push(folder);
       const { problem } = await readPackage(folder.directory);
       const sources = [{ name: FILES[language], bytes: Buffer.from(source) }];

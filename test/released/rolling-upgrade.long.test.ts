@@ -69,6 +69,24 @@ async function stop(node) {
   await node?.ended;
 }
 
+const environments = new Map([[MAIN, Promise.resolve(SHARED_EVALUATOR)]]);
+const evaluators = [];
+after(async () => {
+  for (const evaluator of evaluators) evaluator.process.stdin.end();
+  for (const evaluator of evaluators) await evaluator.ended;
+});
+
+/** The nodes of one version share that version's evaluator, and the modules that Node has compiled for it. */
+async function prepare(program) {
+  const socket = path.join(path.dirname(program), "evaluator.sock");
+  const evaluator = start([socket, "1", "once"], {}, 30 * WAIT_MS, [], path.join(program, "../demo/evaluator.ts"));
+  evaluators.push(evaluator);
+  // Node saves its compile cache only when a process exits.
+  await start(["sage", "--help"], {}, WAIT_MS, [], program).ended;
+  await lineOf(evaluator, "ready", WAIT_MS);
+  return { DIKAST_EVALUATOR: socket };
+}
+
 const verdictsAt = (node) => node.stdout().match(/^.*"verdict-settled".*\n/gm) ?? [];
 
 /** A sage and three teams, all of which start with the program `main` and can be upgraded to `next`. */
@@ -78,7 +96,8 @@ async function contestOf(t, name, main, next = NEXT) {
   const at = (who) => ["--data-dir", file(name, who)];
   const launch = async (who, args, program) => {
     await stop(nodes.get(who));
-    const environment = program === MAIN ? SHARED_EVALUATOR : {};
+    if (!environments.has(program)) environments.set(program, prepare(program));
+    const environment = await environments.get(program);
     nodes.set(who, start([...args, ...at(who), ...LOCAL], environment, 5 * WAIT_MS, [], program));
     started.push(nodes.get(who));
     const ready = await lineOf(nodes.get(who), "ready", WAIT_MS);

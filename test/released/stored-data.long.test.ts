@@ -18,6 +18,12 @@ function onceDue(row: Record<string, string>): Record<string, string> {
   return { ...row, "A. Sum": "0", Solved: "0", Percent: "0", Note: "No submissions" };
 }
 
+async function runWithInput(args: string[], input: string) {
+  const running = start(args);
+  running.process.stdin?.end(input);
+  return await running.ended;
+}
+
 const OUTAGE_NOTE = /^(?:Lost time in an outage|Work may be missing|Absent)/;
 
 /** The samples were stopped during their contests. From 0.7.0 on, the time since then is noted as an outage. */
@@ -140,9 +146,8 @@ for (const release of RELEASED_COMMITS.slice(4)) {
     const file = (name: string) => path.join(sample.directory, "class", name);
     const rowsOf = (name: string) => rowsIn(release, readFileSync(file(name), "utf8"));
     const succeed = async (directory: string, args: string[], input?: string) => {
-      const running = start([...args, "--data-dir", file(directory)]);
-      running.process.stdin?.end(input);
-      const { code, stdout, stderr } = await running.ended;
+      const all = [...args, "--data-dir", file(directory)];
+      const { code, stdout, stderr } = await (input === undefined ? run(...all) : runWithInput(all, input));
       assert.equal(code, 0, stderr);
       return stdout;
     };

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { sharedSandbox } from "../../support/sandbox.ts";
 import { createWasmSandbox } from "../../../sandbox/index.ts";
 import { testPack } from "../packs/test-pack.ts";
 
@@ -11,9 +12,8 @@ const fixture = (name) => readFileSync(new URL(`programs/${name}`, import.meta.u
 /** Opens a sandbox for the enclosing `describe`. Returns a function that runs a text, or files by name. */
 export function useLanguage(language, file) {
   let sandbox;
-  const open = async () =>
-    await createWasmSandbox({ workers: 1, lazy: true, packs: [(await testPack(language)).path] });
-  before(async () => (sandbox = await open()));
+  const open = async (create) => await create({ workers: 1, lazy: true, packs: [(await testPack(language)).path] });
+  before(async () => (sandbox = await open(sharedSandbox)));
   after(() => sandbox.close());
 
   async function run(program, options = {}, where = sandbox) {
@@ -24,7 +24,7 @@ export function useLanguage(language, file) {
   }
 
   run.inNewSandbox = async (program) => {
-    const other = await open();
+    const other = await open(createWasmSandbox);
     try {
       return await run(program, {}, other);
     } finally {

@@ -29,7 +29,10 @@ for (const release of RELEASED_COMMITS) {
     assert.match(ran.stdout, new RegExp(`bit-for-bit comparison, run this audit with dikast .*${release}`));
     assert.match(ran.stdout, /4 verdicts re-executed: all equal\n/);
   });
+}
 
+// test/released/rolling-upgrade.long.test.ts upgrades running contests of the releases in between.
+for (const release of [...RELEASED_COMMITS.slice(0, 3), RELEASED_COMMITS.at(-1)]) {
   test(`upgrade: a contest that ${release} started: its upgraded nodes judge a new submission`, async () => {
     using sample = releasedSample(release);
     const at = (name: string) => ["--data-dir", path.join(sample.directory, name), "--json"];

@@ -170,7 +170,7 @@ export class Machine {
 
   /** Starts a contest that this machine organizes. */
   async open(contest) {
-    await this.ok("open", "--contest", contest);
+    await command(this, "open", "--contest", contest);
     await until("the contest runs", async () => (await this.call(contest, "status")).status.phase === "running");
   }
 }

@@ -1,4 +1,4 @@
-/** The first starts of today's dikast on each data directory of each release, killed at random moments. */
+/** The first starts of today's dikast on the data directories of releases, killed at random moments. */
 import assert from "node:assert/strict";
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import path from "node:path";
@@ -10,9 +10,12 @@ import { RELEASED_COMMITS, releasedSample } from "../../support/released.ts";
 import { command, Machine, until } from "./machine.ts";
 
 const SEED = Number(process.env["SEED"] ?? 1);
-const DIRECTORIES = ["sage", "ada", "bob", "cleo", "secret/sage", "secret/ada"];
+const DIRECTORIES = ["sage", "ada", "secret/sage", "secret/ada"];
 /** The stored contest is opened and summarized within this time after the process has locked its folder. */
 const MIGRATION_MS = 300;
+
+/** The first three have one contest in each directory. test/released/stored-data.long.test.ts opens every release. */
+const COMMITS = [...RELEASED_COMMITS.slice(0, 3), RELEASED_COMMITS.at(-1)];
 
 const rowsOf = ({ rows }) => rows.map(({ displayName, rank, solved, penalty }) => [displayName, rank, solved, penalty]);
 
@@ -23,7 +26,7 @@ async function contentOf(machine) {
   return { key: readFileSync(path.join(machine.root, "key")), rows: rowsOf(board), submissions };
 }
 
-for (const [index, commit] of RELEASED_COMMITS.entries()) {
+for (const [index, commit] of COMMITS.entries()) {
   test(`${commit}: killed during the first starts (seed ${SEED}): nothing is lost`, async (t) => {
     using sample = releasedSample(commit);
     const waits = fc.sample(fc.nat(MIGRATION_MS), { seed: SEED + index, numRuns: DIRECTORIES.length, unbiased: true });

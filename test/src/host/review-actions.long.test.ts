@@ -6,7 +6,7 @@ import { describe, test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 import { openGuest } from "../../../src/guest-client/index.ts";
 import { audit } from "../../../src/library/audit.ts";
-import { run } from "../../support/command.ts";
+import { run } from "../../support/in-process.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
 import { enter, newPage, write } from "../../web/guests/actions.ts";

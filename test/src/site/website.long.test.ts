@@ -4,7 +4,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { unpackZip } from "../../../problems/packages/archive/index.ts";
-import { run } from "../../support/command.ts";
+import { run } from "../../support/in-process.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
 import { PageContest, READER, RIGHT, WRONG } from "../../support/page-contest.ts";

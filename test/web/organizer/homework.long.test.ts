@@ -8,7 +8,7 @@ import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { run } from "../../support/command.ts";
+import { run } from "../../support/in-process.ts";
 import { writeTree } from "../../support/trees.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { write } from "../guests/actions.ts";

@@ -1,7 +1,7 @@
 /** Browsers give the same results as Node, bit for bit, or none. */
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { createWasmSandbox } from "../../../sandbox/index.ts";
+import { sharedSandbox } from "../../support/sandbox.ts";
 import { explainRun } from "../../../sandbox/judging/index.ts";
 import { PACK_LANGUAGES } from "../../../protocol/model/language-table.ts";
 import { readPackage } from "../../../problems/packages/index.ts";
@@ -26,7 +26,7 @@ const FILES = {
 const DOWNLOAD_BYTES_MAX = { python3: 15e6, cpp: 60e6 };
 
 const packs = await Promise.all(PACK_LANGUAGES.map(async (language) => (await testPack(language)).path));
-const node = await createWasmSandbox({ workers: 1, packs });
+const node = await sharedSandbox({ packs });
 after(() => node.close());
 
 function programOf(kind, text) {

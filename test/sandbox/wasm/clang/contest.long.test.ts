@@ -2,35 +2,34 @@ import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { ClangWorker } from "./harness.ts";
+import { sharedSandbox } from "../../../support/sandbox.ts";
 
 /** Programs as contestants write them, with what `g++` and `gcc` make them print (where those can compile them). */
 const FOLDER = join(import.meta.dirname, "contest");
+const LIMITS = { timeLimitMs: 60_000, memoryLimitMiB: 512, outputLimitMiB: 16 };
 
 const streams = (end: string) =>
   `#include <iostream>\nint main() { std::cout << "wrong" << ${end}; __builtin_trap(); }\n`;
 
 describe("clang, programs of contests", () => {
-  let worker: ClangWorker;
-  before(() => {
-    worker = new ClangWorker();
-  });
-  after(() => worker.close());
+  let sandbox;
+  before(async () => (sandbox = await sharedSandbox()));
+  after(() => sandbox.close());
+
+  async function run(language, source, stdin = "") {
+    const sources = [{ name: language === "c" ? "a.c" : "a.cc", bytes: Buffer.from(source) }];
+    const ran = await sandbox.run({ language, sources, stdin: Buffer.from(stdin), ...LIMITS });
+    return { ...ran, stdout: Buffer.from(ran.stdout).toString(), stderr: Buffer.from(ran.stderr).toString() };
+  }
 
   const sources = readdirSync(FOLDER).filter((name) => /\.cc?$/.test(name));
   assert.ok(sources.length >= 20);
   for (const name of sources) {
     const path = (ending: string) => join(FOLDER, name.replace(/\.\w+$/, ending));
     test(`clang: ${name}: prints what it prints natively`, async () => {
-      const ran = await worker.run({
-        language: name.endsWith(".c") ? "c" : "cpp",
-        files: { [name]: readFileSync(join(FOLDER, name)) },
-        stdin: existsSync(path(".in")) ? readFileSync(path(".in")) : "",
-        compileLimits: { timeMs: 60_000, memoryMiB: 2048 },
-      });
-      assert.equal(ran.type, "ran", ran.log);
-      if (ran.type !== "ran") return;
-      assert.deepEqual(ran.status, { type: "exited", code: 0 }, ran.stderr);
+      const stdin = existsSync(path(".in")) ? readFileSync(path(".in")) : "";
+      const ran = await run(name.endsWith(".c") ? "c" : "cpp", readFileSync(join(FOLDER, name)), stdin);
+      assert.equal(ran.verdict, "AC", ran.compileLog + ran.stderr);
       assert.equal(ran.stdout, readFileSync(path(".out"), "utf8"));
     });
   }
@@ -51,8 +50,8 @@ describe("clang, programs of contests", () => {
   ];
   for (const [name, language, source, stdout] of UNFLUSHED)
     test(`clang: output before a crash, ${name}: what was flushed is seen, as with glibc`, async () => {
-      const ran = await worker.run({ language, files: { [language === "c" ? "a.c" : "a.cc"]: source } });
-      assert.deepEqual(ran.type === "ran" ? [ran.status.type, ran.stdout] : ran.log, ["trapped", stdout]);
+      const ran = await run(language, source);
+      assert.deepEqual([ran.verdict, ran.stdout], ["RE", stdout], ran.compileLog);
     });
 
   const LARGE: readonly (readonly [string, "c" | "cpp", string])[] = [
@@ -67,24 +66,22 @@ describe("clang, programs of contests", () => {
   ];
   for (const [name, language, source] of LARGE)
     test(`clang: a static array of ${name}: compiles, and has too little memory`, async () => {
-      const ran = await worker.run({ language, files: { [language === "c" ? "a.c" : "a.cc"]: source } });
-      assert.equal(ran.type === "ran" ? ran.status.type : ran.log, "memory-exceeded");
+      const ran = await run(language, source);
+      assert.equal(ran.verdict, "MLE", ran.compileLog);
     });
 
-  test("clang: 50 MB through cin, synchronized or not, and mixed with the C library: a few virtual seconds", async () => {
-    const line = "123456789 -5\n";
-    const stdin = Buffer.from(line.repeat(4_000_000));
+  test("clang: 5 MB of input, through cin, synchronized or not, and mixed with the C library: less than a virtual second", async () => {
+    const stdin = "123456789 -5\n".repeat(400_000);
     const read = "long long s = 0; int x; while (cin >> x) s += x;";
     const readers = {
-      "sync off": { body: `ios::sync_with_stdio(false); ${read} cout << s;`, msMax: 4000 },
-      "sync on": { body: `${read} cout << s;`, msMax: 4000 },
-      mixed: { body: `${read} getchar(); printf("%lld", s);`, msMax: 10_000 },
+      "sync off": { body: `ios::sync_with_stdio(false); ${read} cout << s;`, msMax: 400 },
+      "sync on": { body: `${read} cout << s;`, msMax: 400 },
+      mixed: { body: `${read} getchar(); printf("%lld", s);`, msMax: 1000 },
     };
     for (const [id, { body, msMax }] of Object.entries(readers)) {
-      const files = { "main.cc": `#include <bits/stdc++.h>\nusing namespace std;\nint main() { ${body} }\n` };
-      const ran = await worker.run({ files, stdin });
-      assert.equal(ran.type === "ran" ? ran.stdout : ran.log, String(4_000_000n * (123_456_789n - 5n)), id);
-      assert.ok(ran.type === "ran" && ran.virtualMs < msMax, id);
+      const ran = await run("cpp", `#include <bits/stdc++.h>\nusing namespace std;\nint main() { ${body} }\n`, stdin);
+      assert.equal(ran.stdout, String(400_000 * (123_456_789 - 5)), id + ran.compileLog);
+      assert.ok(ran.virtualMs < msMax, id);
     }
   });
 });

@@ -1,13 +1,14 @@
 /** Go programs that lean on the linker and the runtime, hostile ones, and the sameness of their runs. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { sharedSandbox } from "../../../support/sandbox.ts";
 import { createWasmSandbox } from "../../../../sandbox/index.ts";
 import { GO_PACKAGES } from "../../../../sandbox/packs/recipes/go/index.ts";
 import { testPack } from "../../packs/test-pack.ts";
 
-const open = async () => await createWasmSandbox({ workers: 1, packs: [(await testPack("go")).path] });
+const open = async (create) => await create({ workers: 1, packs: [(await testPack("go")).path] });
 let sandbox;
-before(async () => (sandbox = await open()));
+before(async () => (sandbox = await open(sharedSandbox)));
 after(() => sandbox.close());
 
 /** Imports the packages that the text names. */
@@ -209,7 +210,7 @@ test("go: map order, random numbers, the scheduler and the clock repeat exactly,
     for i := range 9 { go func() { a <- i; b <- -i }() }
     for range 18 { select { case x := <-a: fmt.Print(x); case x := <-b: fmt.Print(x) } }
     fmt.Printf("%p %v %x\\n", new([9]int), time.Now().UnixNano(), math.Float64bits(math.Sqrt(float64(-len(m)))))`);
-  const other = await open();
+  const other = await open(createWasmSandbox);
   t.after(() => other.close());
   const first = await run(source);
   assert.equal(first.verdict, "AC", first.compileLog);

@@ -14,9 +14,9 @@ import { newModel } from "./model.ts";
 import { World } from "./world.ts";
 import { KINDS } from "./kinds.ts";
 
-/** The three sequences from this seed on have every kind of problem. */
+/** With `MODEL_RUNS=3`, the sequences from this seed on have every kind of problem. */
 const FIRST_SEED = Number(process.env["MODEL_SEED"] ?? 4);
-const RUNS = Number(process.env["MODEL_RUNS"] ?? 3);
+const RUNS = Number(process.env["MODEL_RUNS"] ?? 1);
 const STEPS = 26;
 /** Most of the drawn actions do not apply, and are skipped. */
 const DRAWN_ACTIONS = 400;

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { test } from "node:test";
 import type { Status } from "../../../../sessions/index.ts";
 import { ContestNetwork } from "../../../support/contest-network.ts";
-import { run } from "../../../support/command.ts";
+import { run } from "../../../support/in-process.ts";
 import { eventually } from "../../../support/eventually.ts";
 
 test("real processes: a contest outlives all its contestants, and the organizer finalizes it alone", async (t) => {

@@ -4,7 +4,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { fromHex } from "../../../../protocol/model/index.ts";
 import { parseInvite } from "../../../../src/node/config/index.ts";
-import { run } from "../../../support/command.ts";
+import { run } from "../../../support/in-process.ts";
 import { ANSWERS, problemFiles, RIGHT, startContest, WRONG } from "./contest.ts";
 import { snoop } from "./snoop.ts";
 

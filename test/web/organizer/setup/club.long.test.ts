@@ -4,7 +4,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { rosterIn } from "../../../../src/host/hosted-roster.ts";
 import { contestsIn } from "../../../../src/node/config/index.ts";
-import { run } from "../../../support/command.ts";
+import { run } from "../../../support/in-process.ts";
 import { writeTree } from "../../../support/trees.ts";
 import { NO_BROWSER } from "../../browser.ts";
 import { openContest } from "../dashboard/steps.ts";
