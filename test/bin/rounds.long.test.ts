@@ -44,6 +44,8 @@ test("rounds: two on one port, with a forum, a postponement and a transfer", { s
   const folderOf = (round, yaml = "") =>
     writeTree(at(`round-${round}`), {
       ...Object.fromEntries(Object.entries(PACKAGE).map(([name, content]) => [`hello/${name}`, content])),
+      "hello/statement/problem.en.tex":
+        "\\problemname{Hello}\nPrint the word hello on a line of its own, whatever the input says.\n",
       "contest.yaml": `name: Round ${round}\nduration: 2:00:00\nproblems: [hello]\n${yaml}`,
     });
 

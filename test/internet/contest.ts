@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import type { TestContext } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
+import { deadline } from "../support/deadline.ts";
 import type { Status } from "../../sessions/index.ts";
 import { ask, withApi } from "../../bin/support/api.ts";
 import type { PeerStatus } from "../../src/node/network/index.ts";
@@ -31,9 +32,9 @@ export function missing(...programs: readonly string[]): string | false {
 
 /** Like `eventually`, but it looks only twice a second, because each look costs the nodes processor time. */
 export async function until(what: string, holds: () => boolean | Promise<boolean>, ms = TIMEOUT_MS): Promise<number> {
-  const startedMs = Date.now();
+  const [startedMs, hasPassed] = [Date.now(), deadline(ms)];
   while (!(await holds())) {
-    assert.ok(Date.now() - startedMs < ms, `not within ${ms} ms: ${what}`);
+    assert.ok(!hasPassed(), `not within ${ms} ms: ${what}`);
     await delay(500);
   }
   return Date.now() - startedMs;

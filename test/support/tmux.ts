@@ -4,6 +4,7 @@ import path from "node:path";
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
 import { promisify } from "node:util";
+import { deadline } from "./deadline.ts";
 
 export const WITHOUT_TMUX: string | false = spawnSync("tmux", ["-V"]).status === 0 ? false : "needs tmux";
 
@@ -46,10 +47,10 @@ export class Tmux {
 
   /** Waits until the screen matches, and returns it. */
   async sees(pattern: RegExp, msMax: number = WAIT_MS): Promise<string> {
-    for (const endMs = Date.now() + msMax; ; await delay(100)) {
+    for (const hasPassed = deadline(msMax); ; await delay(100)) {
       const screen = await this.screen();
       if (pattern.test(screen)) return screen;
-      if (Date.now() > endMs) throw new Error(`the screen does not show ${pattern}:\n${screen}`);
+      if (hasPassed()) throw new Error(`the screen does not show ${pattern}:\n${screen}`);
     }
   }
 

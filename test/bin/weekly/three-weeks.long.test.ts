@@ -190,7 +190,9 @@ test("three weeks of rounds: no command goes astray, and every hint works", { sk
     await finish(round);
   }
   assert.equal(ports.size, 1);
-  assert.doesNotMatch(olga.output, /warning:|keep a backup with/);
+  // The public packages do have these flaws.
+  const said = olga.output.replaceAll(/^.*\[(?:stray-file|sample-missing|input-empty|package)\]$/gm, "");
+  assert.doesNotMatch(said, /warning:|keep a backup with/);
   for (const person of people) {
     assert.deepEqual([...person.hints(), ...person.failedHints], []);
     assert.doesNotMatch(person.output, /^ +at .*:\d+|keeps trying|has stopped:/m);

@@ -80,9 +80,13 @@ export async function openRemoteSandbox(browser) {
     const message = decode(String(data));
     listeners[message.id](message);
   });
+  socket.on("close", () => {
+    for (const listener of listeners) listener({ error: "the page has crashed or closed" });
+  });
 
   const call = (method, args, { signal, onProgress, onTest } = {}) =>
     new Promise((resolve, reject) => {
+      if (socket.readyState !== socket.OPEN) throw new Error("the page has gone");
       const id = listeners.length;
       listeners.push(({ progress, report, result, profile, error }) => {
         if (progress) return onProgress?.(progress);

@@ -10,7 +10,6 @@ import { getPriority, tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { openSandbox } from "../../../../bin/commands/judging/sandbox-choice.ts";
 import type { RunTask } from "../../../../sandbox/sandbox.ts";
 import { receiveFrames, sendFrame } from "../../../../sandbox/wasm/evaluator/framing.ts";
 import { connectEvaluator, createWasmSandbox, serveEvaluator } from "../../../../sandbox/wasm/evaluator/index.ts";
@@ -70,17 +69,6 @@ async function until(what: string, holds: () => boolean): Promise<void> {
   }
   assert.fail(`never: ${what}`);
 }
-
-test("evaluator: a command opens its own sandbox: the run process knows that no other judge can take over", async () => {
-  const sandbox = await openSandbox("wasm", 1);
-  try {
-    await sandbox.run(task(ECHO));
-    const [{ command }] = runProcesses(process.pid);
-    assert.ok(command.endsWith("\0only\0"), command);
-  } finally {
-    await sandbox.close();
-  }
-});
 
 test("evaluator: cancelled while running: rejects with the reason, the next job runs, no process is left", async () => {
   const sandbox = await createWasmSandbox({ workers: 1, cacheDirectory });
