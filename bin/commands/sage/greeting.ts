@@ -31,7 +31,7 @@ export function printGreeting(node: RunningNode, { page, api, guests }: Served, 
   const invite = inviteOf(node);
   if (invite !== null) {
     print(`Participants join with:\n\n  ${commandLine(["dikast", "join", invite])}\n`);
-    if (guests.length === 0) print("For contestants who only have a browser, add --guests.");
+    if (guests.length === 0) print(guestsHint(page));
     const { state, text, fix } = node.reachability();
     print(styled(state === "fail" ? "red" : "dim", printable(`Note: ${text}${fix === "" ? "" : `; ${fix}`}.`)));
   }
@@ -67,4 +67,10 @@ function nextSteps(node: RunningNode, hasGuests: boolean): readonly string[] {
   if (startsAt === null && phase !== "running" && phase !== "ended")
     steps.push(`${when}, start the contest with:\n  ${command("contest", "start")}`);
   return steps;
+}
+
+/** The setup page turns guest access on only after this greeting. */
+function guestsHint(page: string | null): string {
+  const how = page === null ? "add --guests" : "see Invite in the page, or use --guests";
+  return `For contestants who only have a browser, ${how}.`;
 }

@@ -7,7 +7,7 @@ import { Dialog } from "../../parts/dialog.tsx";
 import { stored } from "../../state/settings.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { Choice } from "./choice.tsx";
-import { outcomeOf, untilChanged, WANTS_GUESTS } from "./state.ts";
+import { afterSaves, outcomeOf, untilChanged, WANTS_GUESTS } from "./state.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import type { Preset } from "../../../protocol/contest/settings/index.ts";
@@ -64,20 +64,20 @@ export function Registration({ making }: { readonly making: Setup }) {
   const text = setupTexts().opening;
   const [isOpen, setOpen] = useState(false);
   const errors = errorsIn(making);
+  const open = async (): Promise<void> => {
+    // The dialog must not sum up rules that are about to change.
+    await afterSaves();
+    setOpen(true);
+  };
   return (
     <section class="card padded setup-section">
       <h2>{text.title}</h2>
       <p class="muted">{text.lead}</p>
       {errors > 0 && <p class="message tone-bad">{text.errors(errors)}</p>}
       <div class="setup-buttons">
-        <button
-          type="button"
-          class="button primary"
-          disabled={making.problems.length === 0}
-          onClick={() => setOpen(true)}
-        >
+        <ActionButton class="primary" disabled={making.problems.length === 0} onAction={open}>
           {text.open}
-        </button>
+        </ActionButton>
         {making.problems.length === 0 && <span class="muted">{text.needsProblems}</span>}
       </div>
       {isOpen && <Where making={making} errors={errors} onClose={() => setOpen(false)} />}

@@ -32,6 +32,15 @@ test("setup: clicks during a slow save all count, and the rules are summed up", 
   await checkView(page, "setup-summary");
 
   await page.keyboard.press("Escape");
+  const saving = Promise.withResolvers();
+  await page.route(/set-setting/, async (route) => await saving.promise.then(() => route.continue()));
+  await page.getByLabel("Duration: hours").fill("2");
+  await user.press("Open registration");
+  assert.equal(await rules.count(), 0, "the old duration is not offered for confirmation");
+  saving.resolve();
+  await rules.getByText("2 h", { exact: true }).waitFor();
+
+  await page.keyboard.press("Escape");
   await page.locator("select:has([value=allow-list])").selectOption("allow-list");
   await user.press("Open registration");
   await page.getByRole("dialog").getByRole("button", { name: "Open registration" }).click();

@@ -74,7 +74,7 @@ export const setupTexts = translated<SetupTexts>("organizer/setup", {
     fixAllMore: "Fixes line endings, missing time limits, duplicate colours and similar issues.",
     choose: "Choose…",
     file: "Add a file",
-    alsoIn: (count) => `and in ${counted(count, "more place")}`,
+    alsoIn: (count) => `Also in ${counted(count, "more place")}.`,
     ofContest: "Contest issues",
   },
   settings: {

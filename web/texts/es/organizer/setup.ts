@@ -78,7 +78,7 @@ export const setup: Translation<typeof setupTexts> = {
     fixAllMore: "Corrige finales de línea, límites de tiempo que faltan, colores repetidos y problemas similares.",
     choose: "Elegir…",
     file: "Añadir un archivo",
-    alsoIn: (count) => `y en ${counted(count, "lugar más", "lugares más")}`,
+    alsoIn: (count) => `También en ${counted(count, "lugar más", "lugares más")}.`,
     ofContest: "Incidencias del concurso",
   },
   settings: {
