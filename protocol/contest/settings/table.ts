@@ -124,7 +124,7 @@ export const CONTEST_SETTINGS = {
       type: "choice",
       choices: {
         token: "anyone who has the invite, which contains a secret",
-        open: "anyone who has the invite or finds the contest on the local network",
+        open: "anyone with the invite, or on the local network",
         "allow-list": "only the machines on a list",
       },
     },

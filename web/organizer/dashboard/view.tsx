@@ -118,11 +118,7 @@ export function DashboardView() {
         <h1>{isClass.value ? t().frame.class : words.title}</h1>
         <ClockControls />
       </div>
-      <nav
-        class={`tabs dashboard-tabs${shown.length > CONTEST_TABS.length ? " crowded" : ""}`}
-        aria-label={words.title}
-        ref={tabs}
-      >
+      <nav class="tabs dashboard-tabs" aria-label={words.title} ref={tabs}>
         {shown.map((each) => (
           <a key={each} class="tab" {...linkTo(each, first)} aria-current={each === current ? "page" : undefined}>
             {nameOf(each)}
