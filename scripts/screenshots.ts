@@ -29,6 +29,7 @@ const SIZES = [
 
 /** Far enough to show both revealed and hidden cells. */
 const CEREMONY_STEPS = 12;
+const HEADER_PIXELS = 80;
 
 type Shot = readonly [name: string, address: string, prepare?: (page: Page) => Promise<void>];
 
@@ -66,7 +67,6 @@ const END_SHOTS: readonly Shot[] = [
 /** Maps a screenshot to its name in the docs. */
 const IN_DOCS: Readonly<Record<string, string>> = {
   "problem-1280-light": "problem",
-  "board-1280-light": "board",
   "submission-1280-light": "submission",
   "network-1280-light": "network",
   "board-390-dark": "board-phone",
@@ -122,10 +122,11 @@ async function makeContest(page: Page): Promise<void> {
     await page.getByLabel("Choose a folder").setInputFiles(path.join(ROOT, "examples", "demo"));
   }
   await page.getByText("All solutions get the expected verdict").nth(4).waitFor();
-  // The manual shows the usual data directory instead of this temporary one.
-  await page.getByText(/^Saved automatically in /).evaluate((line: { textContent: string | null }) => {
-    line.textContent = "Saved automatically in ~/.dikast/made/spring-contest-2027";
-  });
+  await page
+    .getByText("Who can see tests and solutions")
+    .first()
+    .evaluate((heading: { scrollIntoView(): void }) => heading.scrollIntoView());
+  await page.mouse.wheel(0, -HEADER_PIXELS);
 }
 
 async function shoot(browser: Browser, address: string, shots: readonly Shot[]): Promise<void> {

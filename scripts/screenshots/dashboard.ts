@@ -18,7 +18,7 @@ function placeOf(index: number): string {
 }
 
 export async function openDashboard(more: Answers = {}): Promise<Stage & { readonly status: object }> {
-  const made = fakeContest({ teams: TEAMS, problems: 9, minutesOver: 130 });
+  const made = fakeContest({ teams: TEAMS, problems: 9, minutesOver: 130, pendingShare: 0 });
   const { answers, rules, submissions } = made;
   const [organizer, second] = [nodeOf(TEAMS), nodeOf(TEAMS + 1)];
   const { status } = answers["status"] as { readonly status: object };

@@ -39,6 +39,7 @@ interface ContestOptions {
   /** The contest lasts five hours. */
   readonly minutesOver?: number;
   readonly isFrozen?: boolean;
+  readonly pendingShare?: number;
 }
 
 export function generator(seed: number): () => number {
@@ -98,7 +99,7 @@ export function fakeContest(options: ContestOptions): FakeContest {
       problem: problems[problem]?.id ?? "",
       at: at as Instant,
       index: count,
-      ...(random() < 0.01 ? {} : { verdict, scoreMicros }),
+      ...(random() < (options.pendingShare ?? 0.01) ? {} : { verdict, scoreMicros }),
     };
   };
   const total = options.teams * Math.min(15, options.problems + 2);
