@@ -118,10 +118,11 @@ export function shortageMessage(
 
 export function shortageText({ there, needed, trusted }: Shortage): string {
   if (trusted === true)
-    return "no trusted judge is online; the submission keeps its time and is judged when one is back";
+    return "no trusted judge can be reached; the submission keeps its time and is judged when one is back";
   const here = there === 0 ? "none is there" : there === 1 ? "1 is there" : `${there} are there`;
   return `too few machines: it takes ${needed} others to judge it, and ${here}; it is judged as soon as there are enough`;
 }
 
 /** Why a submission without a receipt waits. */
-export const LEADERLESS = "too few machines are online; the submission is received as soon as enough of them are back";
+export const LEADERLESS =
+  "too few machines are answering; the submission is received as soon as enough of them are back";

@@ -124,5 +124,5 @@ test("shortage: the submitter is told when the numbers change, and shows the lea
   );
   const isShownAfter = (ms) => shortageMessage({ now: m.now + ms }, m.details.get("own").shortage) !== null;
   assert.deepEqual([19_999, 20_000].map(isShownAfter), [true, false]);
-  assert.match(shortageText({ trusted: true }), /^no trusted judge is online; the submission keeps its time/);
+  assert.match(shortageText({ trusted: true }), /^no trusted judge can be reached; the submission keeps its time/);
 });

@@ -22,5 +22,5 @@ function packedLoadOf({ settings, entries }: Packed): ContestLoad {
 export function capacityLine(contest: Contest | Packed): string {
   const load = "entries" in contest ? packedLoadOf(contest) : contestLoadOf(contest);
   const { uploadMbit, cores } = capacitiesFor(load, TEAMS).browsers;
-  return `${TEAMS} browsers need about ${uploadMbit} Mbit/s of upload and ${counted(cores, "core")} on this machine.`;
+  return `${TEAMS} browsers need about ${uploadMbit} Mbit/s of upload and, going by the time limits, up to ${counted(cores, "core")} in a rush.`;
 }

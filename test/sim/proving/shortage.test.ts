@@ -119,7 +119,7 @@ describe("simulator: too few machines", () => {
       contest.world.crash(2);
       contest.world.crash(3);
       contest.world.runUntil(60 * SECOND);
-      assert.match(viewOf(contest).waits ?? "", /too few machines are online/);
+      assert.match(viewOf(contest).waits ?? "", /too few machines are answering/);
       contest.world.start(2);
       contest.world.start(3);
       contest.world.runUntil(75 * SECOND);
