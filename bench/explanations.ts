@@ -17,6 +17,7 @@ import { pathToFileURL } from "node:url";
 import { createWasmSandbox, type RunTask, type StressProgram } from "../sandbox/index.ts";
 import { explainRun, questionOf } from "../sandbox/judging/index.ts";
 import type { Language } from "../protocol/model/language.ts";
+import { treeMs } from "./support/processes.ts";
 import { median, round3 } from "./support/statistics.ts";
 
 const [part, folder = "."] = process.argv.slice(2);
@@ -25,17 +26,6 @@ const sandbox = await createWasmSandbox({ workers: 1 });
 const SANITIZERS = "-g -fsanitize=address,undefined";
 /** A version manager's wrapper would start many times slower. */
 const PYTHON = "/usr/bin/python3";
-const TICK_MS = 10;
-
-/** The processor time of a process and of all its descendants, living or ended. */
-function treeMs(pid: number | string = process.pid): number {
-  const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1]!.split(" ");
-  const children = globSync(`/proc/${pid}/task/*/children`).flatMap(
-    (file) => readFileSync(file, "utf8").match(/\d+/g) ?? [],
-  );
-  const ticks = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0);
-  return children.reduce((sum, child) => sum + treeMs(child), ticks * TICK_MS);
-}
 
 async function timed(body: () => unknown): Promise<{ wall: number; cpu: number }> {
   const [cpu, wall] = [treeMs(), performance.now()];

@@ -46,3 +46,13 @@ export function watchProcessorMs(pid: number): () => number {
     return [...ticks.values()].reduce((sum, each) => sum + each * TICK_MS, 0);
   };
 }
+
+/** The processor time of a process and of all its descendants, living or ended. */
+export function treeMs(pid: number | string = process.pid): number {
+  const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1]!.split(" ");
+  const children = globSync(`/proc/${pid}/task/*/children`).flatMap(
+    (file) => readFileSync(file, "utf8").match(/\d+/g) ?? [],
+  );
+  const ticks = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0);
+  return children.reduce((sum, child) => sum + treeMs(child), ticks * TICK_MS);
+}
