@@ -49,7 +49,10 @@ export async function startBrowser(...more: readonly string[]): Promise<Browser>
   return patient(await chromium.launch(launchOptions(more)));
 }
 
-/** For what the headless shell lacks, such as the permission to reach the local network. */
+/**
+ * For what the headless shell lacks: the permission to reach the local network, and the handler that turns an access
+ * beyond a WebAssembly memory into an error. Without that, the page crashes.
+ */
 export async function startFullBrowser(...more: readonly string[]): Promise<Browser> {
   await buildPage();
   return patient(await chromium.launch({ ...launchOptions(more), executablePath: LAUNCHER }));

@@ -10,13 +10,13 @@ import { toolchainFiles } from "../../../sandbox/index.ts";
 import { PACK_LANGUAGES } from "../../../protocol/model/language-table.ts";
 import { pageHeaders } from "../../../src/servers/http/headers.ts";
 import { testPack } from "../../sandbox/packs/test-pack.ts";
-import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { NO_BROWSER, startFullBrowser } from "../browser.ts";
 import { ENGINES } from "../engines/drivers.ts";
 import { decode, encode } from "./wire.ts";
 
 /** Under a name, the page is not a secure context, like one from a classroom's host. */
 async function startChromium(t) {
-  const browser = await startBrowser("--host-resolver-rules=MAP classroom.test 127.0.0.1");
+  const browser = await startFullBrowser("--host-resolver-rules=MAP classroom.test 127.0.0.1");
   t.after(() => browser.close());
   const page = await browser.newPage();
   return { goto: (url) => page.goto(url.replace("127.0.0.1", "classroom.test")) };
