@@ -68,8 +68,9 @@ function laneBySize(lane: Lane, bytes: number): Lane {
 
 /** Any other operation is urgent. */
 const OPERATIONS_BY_LANE = {
-  statements: ["problem-page", "statement", "problems", "submission", "sealed-source", "own-drafts"],
-  page: ["invitation", "node", "rules", "test-detail", "failed-test"],
+  // No one can join or reconnect without the invitation. Behind a crowd's scripts it would time out again and again.
+  statements: ["invitation", "problem-page", "statement", "problems", "submission", "sealed-source", "own-drafts"],
+  page: ["node", "rules", "test-detail", "failed-test"],
   scoreboards: ["board", "board-part", "board-filters", "standings", "verdict-proof", "result-check", "result-notes"],
   pictures: ["file", "run-kit", "peers", "network", "proof", "log"],
 };

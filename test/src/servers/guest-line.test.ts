@@ -9,6 +9,7 @@ import { Budget, Uplink } from "../../../sessions/sending/index.ts";
 import { downloadRest } from "../../../src/guest-client/download.ts";
 import { serveGuests } from "../../../src/servers/guests/index.ts";
 import { Line } from "../../../src/servers/guests/line.ts";
+import { laneOfOperation, laneOfPath } from "../../../src/servers/guests/lines.ts";
 import { mayCompress } from "../../../src/servers/guests/replies.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { virtualTime } from "../../support/virtual-time.ts";
@@ -66,6 +67,15 @@ function lineOf(t, bytesPerMs) {
   const arrive = (client, ownMs) => line.probes.add((id) => echo(id, ownMs?.()), client);
   return { arrive, nodeWith, send, pass, slowCount: () => onSlow.mock.callCount() };
 }
+
+test("line: a crowd's scripts fill it for minutes: a guest who has the page can still connect", async (t) => {
+  const { send, pass } = lineOf(t, 125);
+  for (let guest = 0; guest < 50; guest += 1) send(laneOfPath("/assets/main.js"), 400_000, `guest ${guest}`);
+  await pass(5_000);
+  const invitation = send(laneOfOperation("invitation"), 5_000, "Ada");
+  await pass(2_000);
+  assert.ok(invitation.tookMs < 2_000, `${invitation.tookMs} ms`);
+});
 
 for (const mbit of [1, 10]) {
   test(`line: a download fills ${mbit} Mbit/s: it gets most of that, and a receipt hardly waits`, async (t) => {
