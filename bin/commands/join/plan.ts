@@ -161,21 +161,26 @@ function onReady(
 /** A sage that is connected but silent is busy, or does not know this contest. Silence cannot tell which. */
 function unansweredText(node: RunningNode, sages: Membership["sages"]): string {
   const asked = addressesOf(sages).join(", ");
-  const isReached = node.peers().some(({ id, connected }) => connected && sages.some((sage) => sage.id === id));
-  return isReached
+  return isReached(node, sages)
     ? `the organizer's machine at ${asked} is reachable, but has not answered yet; still trying. It may be busy. If this lasts more than a minute, check that the invite is the current one and complete.`
     : `no answer from ${asked} yet; still trying. Check that the organizer's node is running, that no firewall or VPN blocks the address, and that the invite is complete. If the organizer's address has changed, ask for a new invite.`;
 }
 
-/** How long a reachable sage may take to answer. */
-const ANSWER_MS_MAX = 4_000;
+function isReached(node: RunningNode, sages: Membership["sages"]): boolean {
+  return node.peers().some(({ id, connected }) => connected && sages.some((sage) => sage.id === id));
+}
+
+const CONNECT_MS_MAX = 4_000;
+/** A reachable sage gets this much longer, because many nodes may be joining at once. */
+const ANSWER_MS_MAX = 8_000;
 
 async function reportIfUnanswered(
   node: RunningNode,
   report: (asked: readonly string[]) => void,
   sages: Membership["sages"],
 ): Promise<void> {
-  await delay(ANSWER_MS_MAX, undefined, { ref: false });
+  await delay(CONNECT_MS_MAX, undefined, { ref: false });
+  if (isReached(node, sages)) await delay(ANSWER_MS_MAX, undefined, { ref: false });
   if (!isAnswered(node)) report(addressesOf(sages));
 }
 

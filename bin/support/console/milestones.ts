@@ -49,7 +49,7 @@ export function milestones(
     lines.push(styled("cyan", `the scoreboard is ${concealment}; you still see your own verdicts here`));
   if (!now.frozen && before?.frozen === true)
     lines.push(styled("cyan", `the scoreboard is ${concealment === "frozen" ? "unfrozen" : "revealed"}`));
-  if (last !== undefined) lines.push(...timeLeft(last, now, atMs));
+  if (last !== undefined && !begins) lines.push(...timeLeft(last, now, atMs));
   if (now.phase === "ended" && before?.phase !== "ended")
     lines.push(styled("bold", `${name} is over; new submissions count as practice`));
   if (now.final && before?.final !== true) lines.push(styled("bold", hinted("the results are final: dikast board")));

@@ -360,8 +360,8 @@ export class ProblemLibrary {
 
   async #restWhile(isSpare: () => boolean): Promise<void> {
     const untilMs = performance.now() + spareRetryMs(this.#options.swarm?.knownContestants ?? 0, Math.random());
-    while (isSpare() && performance.now() < untilMs) {
-      await this.#pauses.wait(Math.min(SPARE_CHECK_MS, untilMs - performance.now()));
+    for (let nowMs = performance.now(); isSpare() && nowMs < untilMs; nowMs = performance.now()) {
+      await this.#pauses.wait(Math.min(SPARE_CHECK_MS, untilMs - nowMs));
       this.#abort.signal.throwIfAborted();
     }
   }
