@@ -44,6 +44,8 @@ export interface ClangToolchain {
    * To hand to the worker that replaces this one (`postMessage` shares it, machine code included). Loads it if needed.
    */
   compilerModule(): WebAssembly.Module;
+  /** Reads or builds the precompiled header, which otherwise waits for the first program in C++. */
+  loadHeader(): void;
 }
 
 /**
@@ -118,7 +120,12 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
     },
     warmPart: async (step) => warmPart(language, step),
   });
-  return { c: toolchain("c"), cpp: toolchain("cpp"), compilerModule: () => loaded().module };
+  return {
+    c: toolchain("c"),
+    cpp: toolchain("cpp"),
+    compilerModule: () => loaded().module,
+    loadHeader: () => void ready("cpp"),
+  };
 }
 
 function prebuiltParts(installation: Installation, cache: DiskCache): ReadonlyMap<string, Uint8Array> {

@@ -23,7 +23,8 @@ const FILES = {
   KOTLIN: ["kotlin", "main.kt"],
   GO: ["go", "main.go"],
 };
-const DOWNLOAD_BYTES_MAX = { python3: 15e6, cpp: 60e6 };
+/** Without its precompiled header, C++ would have 28 MB, and every browser would have to build that. */
+const DOWNLOAD_BYTES = { python3: [5e6, 15e6], cpp: [40e6, 60e6] };
 
 const packs = await Promise.all(PACK_LANGUAGES.map(async (language) => (await testPack(language)).path));
 const node = await sharedSandbox({ packs });
@@ -161,9 +162,10 @@ export function testDeterminism(browser) {
       });
     }
     assert.equal(sandbox.profile.hash, node.profile.hash);
-    for (const [language, bytesMax] of Object.entries(DOWNLOAD_BYTES_MAX)) {
+    for (const [language, [min, max]] of Object.entries(DOWNLOAD_BYTES)) {
       const [{ files }] = await sandbox.call("download", [[language]]);
-      assert.ok(files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) <= bytesMax, language);
+      const bytes = files.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+      assert.ok(bytes >= min && bytes <= max, `${language}: ${bytes} bytes`);
     }
   });
 }
