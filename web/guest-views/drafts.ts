@@ -31,6 +31,8 @@ const PERSONAL: ReadonlySet<string> = new Set(["dikast/templates", "dikast/quest
 let drafts: Drafts | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
 let delayMs = SEND_DELAY_MS;
+/** The delay counts from the last request. A host that was slow ten minutes ago must not hold up the next draft. */
+let backOffUntilMs = 0;
 /** A crowd sends its drafts less often, because its host writes them to disk one at a time. */
 let spreadMs = 0;
 let fetchedMs = Number.NEGATIVE_INFINITY;
@@ -125,25 +127,31 @@ async function send(guest: Guest, own: Drafts): Promise<void> {
     if (!isAccepted && draftState.peek() !== "refused") toast(loginTexts().drafts.refused, { tone: "slow" });
     draftState.value = !isAccepted ? "refused" : own.isWaiting() ? "waiting" : "saved";
     // A slow host gets fewer requests.
-    delayMs = Math.min(Math.max(SEND_DELAY_MS, 5 * (performance.now() - startedMs)), SEND_DELAY_MS_MAX);
+    backOff(5 * (performance.now() - startedMs));
   } catch (error) {
     logFailure("send the drafts")(error);
     retry(guest, own);
   }
 }
 
+function backOff(wantedMs: number): void {
+  delayMs = Math.min(Math.max(SEND_DELAY_MS, wantedMs), SEND_DELAY_MS_MAX);
+  backOffUntilMs = performance.now() + delayMs;
+}
+
 function retry(guest: Guest, own: Drafts): void {
-  delayMs = Math.min(2 * delayMs, SEND_DELAY_MS_MAX);
+  backOff(2 * delayMs);
   sendSoon(guest, own);
 }
 
 function sendSoon(guest: Guest, own: Drafts): void {
   if (timer !== undefined) return;
   spreadMs = guest.draftSpreadMs();
+  const waitMs = Math.max(SEND_DELAY_MS, backOffUntilMs - performance.now());
   timer = setTimeout(() => {
     timer = undefined;
     void (isFetchDue ? synchronize(guest, own) : send(guest, own));
-  }, delayMs + spreadMs);
+  }, waitMs + spreadMs);
 }
 
 /** Its time would not do, because two versions can be written in one millisecond. */

@@ -107,3 +107,29 @@ test("an upgraded host: a page whose scripts are gone reloads once, and keeps it
   await ada.locator(".editor-pane").getByText("my draft").waitFor();
   assert.equal(loads, 1);
 });
+
+test("drafts: the host was slow ten minutes ago: the next one is not held back", { skip: NO_BROWSER }, async (t) => {
+  const room = await Room.open();
+  t.after(async () => await room.close());
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const ada = await newPage(browser);
+  await ada.goto(await room.serveGuests("sage"));
+  await enter(ada, "Ada");
+  await ada.getByText("The problems will appear here when the contest starts.").waitFor();
+  await room.service("sage").ask("open-contest", {});
+  await ada.getByRole("link", { name: "Sum" }).click();
+  // Playwright's clock would also fire the timers, and a page that reconnects sends its drafts anyway.
+  const skip = async (skippedMs) =>
+    await ada.evaluate((ms) => {
+      const now = performance.now.bind(performance);
+      performance.now = () => now() + ms;
+    }, skippedMs);
+  await ada.route(/save-drafts/, async (route) => await skip(10_000).then(() => route.continue()), { times: 1 });
+  await ada.locator(".editor-pane .cm-content").click();
+  await Promise.all([ada.waitForResponse(/save-drafts/), ada.keyboard.insertText("a")]);
+  await ada.waitForFunction(() => Object.values(localStorage).some((text) => text.includes('"state":"saved"')));
+
+  await skip(600_000);
+  await Promise.all([ada.waitForRequest(/save-drafts/, { timeout: 28_000 }), ada.keyboard.insertText("b")]);
+});
