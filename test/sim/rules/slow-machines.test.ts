@@ -52,12 +52,13 @@ test("slow machines: the leader dies: the next in line does not succeed it if it
   assert.notEqual(successor(usual), usual);
 });
 
+const isComplaint = ({ type, message }) =>
+  type === "line-measured" || ["slow-leader", "distrust"].includes(message?.kind);
+
 for (const isStubborn of [false, true])
   test(`slow machines: the leader's router fills up gradually: it is replaced${isStubborn ? " against its will" : ""}`, () => {
     const s = onLines();
     const slow = s.leader();
-    const isComplaint = ({ type, message }) =>
-      type === "line-measured" || ["slow-leader", "distrust"].includes(message?.kind);
     if (isStubborn)
       s.world.hosts[slow].interceptors = [
         { name: "stubborn", inbound: (event) => (isComplaint(event) ? undefined : event) },
