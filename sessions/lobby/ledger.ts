@@ -60,10 +60,17 @@ export const hasLobby = rule(({ live, manifest }: Machine): boolean => {
   return live === null && manifest !== null;
 });
 
-/** The ledger that has the announcements and questions: the lobby's, until the log has its first block. */
+/** The ledger that has the announcements and questions: the lobby's, until they reach the log. */
 export function clarificationLedger(m: Machine): Ledger | undefined {
   if (m.live === null) return lobbyLedger(m);
-  return m.lobby.facts.size > 0 && m.live.chain.committed.head.index < 0 ? lobbyLedger(m) : m.live.ledger;
+  const early = m.lobby.facts.size === 0 ? undefined : lobbyLedger(m);
+  if (early === undefined) return m.live.ledger;
+  if (m.live.chain.committed.head.index < 0) return early;
+  return hasClarifications(early) && !hasClarifications(m.live.ledger) ? early : m.live.ledger;
+}
+
+function hasClarifications({ administration }: Ledger): boolean {
+  return administration.notices.length + administration.questions.size > 0;
 }
 
 /** The start as it is planned now. Null if the organizer will start the contest by hand. */

@@ -19,6 +19,7 @@ import { doubtsAbout } from "../../../sessions/guard/doubts.ts";
 import {
   type AdminCommand,
   boardOf,
+  clarificationLedger,
   isRegistered,
   type Notice,
   type ParticipantCommand,
@@ -155,6 +156,17 @@ test("before the start: a contestant who returns gets every change from another 
   assert.match(round.decide({ type: "schedule", startsAt: LATER + 5 * MINUTE_MS }), /can no longer move/);
   assert.equal(round.decide({ type: "extend", byMs: MINUTE_MS }), "ordered");
   assert.deepEqual(round.schedule(ADA), ["running", LATER, 62 * MINUTE_MS]);
+});
+
+test("at the start: an announcement stays in view while it moves into the log", () => {
+  const round = new Round();
+  round.decide(notice("welcome"));
+  for (let at = STARTS_AT - 6000; at < STARTS_AT + 5000; at += 2) {
+    round.run(at);
+    for (const node of [ADA, BOB, CYD])
+      assert.equal(clarificationLedger(round.state(node))?.administration.notices.length, 1, `${at - STARTS_AT} ms`);
+  }
+  assert.equal(round.state(BOB).live?.ledger.administration.notices.length, 1);
 });
 
 test("before the start: a question waits for a sage that is offline", () => {
