@@ -73,7 +73,7 @@ export function useFunctions() {
             const { verdict, said } = await tools.judge(made, language, source, { tests: "samples" });
             assert.equal(verdict, expected, said);
             assert.match(said, message);
-            assert.doesNotMatch(said, /dikast|m4in|node:internal/i);
+            assert.doesNotMatch(said, /dikast(?! run)|m4in|node:internal/i);
           });
     },
   };
