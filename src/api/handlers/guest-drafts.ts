@@ -32,8 +32,16 @@ type StoredDraft = v.InferOutput<typeof storedDraft>;
 const CONTENT = v.object({ drafts: v.array(storedDraft), isErased: v.optional(v.boolean()) });
 const fileOf = (guest: NodeId) => stateFile(path.join(FOLDER, `${guest}.json`), CONTENT);
 
+/** What a guest sends while waiting for a turn is written together. A busy host could not keep up otherwise. */
+interface Batch {
+  readonly arrivals: { readonly signed: string; readonly now: number | undefined }[];
+  written?: Promise<void>;
+}
+
+const batches = new Map<string, Batch>();
 const bytesByDirectory = new Map<string, number>();
 const writeCounts = new Map<string, number>();
+/** One write at a time, so that a class that is typing cannot delay the log's writes. */
 const writeLock = new Mutex();
 let waiting = 0;
 
@@ -78,24 +86,38 @@ export async function saveDrafts(
   now?: number,
 ): Promise<void> {
   if (waiting >= WAITING_MAX) throw new ApiError("DIKAST_GUEST_PACE", "this host is busy with other drafts");
-  const save = async (): Promise<void> => {
-    const { drafts: before = [], isErased = false } = fileOf(guest).read(directory) ?? {};
-    if (isErased) throw new ApiError("DIKAST_NOT_A_GUEST", ERASED);
-    const drafts = added.reduce((all, signed) => withDraft(all, signed, now), before);
-    const growth = sizeOf(drafts) - sizeOf(before);
-    const total = (bytesByDirectory.get(directory) ?? (await bytesIn(directory))) + growth;
-    const isFull = drafts.length > GUEST_DRAFTS_MAX || sizeOf(drafts) > GUEST_CHARACTERS_MAX;
-    if (isFull || (growth > 0 && total > CONTEST_BYTES_MAX))
-      throw new ApiError("DIKAST_TOO_MANY", "the organizer's machine has no room for more drafts");
-    await write(directory, guest, { drafts });
-    bytesByDirectory.set(directory, total);
+  const key = path.join(directory, guest);
+  const batch: Batch = batches.get(key) ?? { arrivals: [] };
+  batches.set(key, batch);
+  batch.arrivals.push(...added.map((signed) => ({ signed, now })));
+  const close = (): void => {
+    if (batches.get(key) === batch) batches.delete(key);
   };
-  await writeIn(directory, async () => await inTurn(save));
+  const save = async (): Promise<void> => {
+    close();
+    await addDrafts(directory, guest, batch.arrivals);
+  };
+  batch.written ??= writeIn(directory, async () => await writeLock.withLock(save)).finally(close);
+  waiting += 1;
+  await batch.written.finally(() => (waiting -= 1));
+}
+
+async function addDrafts(directory: string, guest: NodeId, arrivals: Batch["arrivals"]): Promise<void> {
+  const { drafts: before = [], isErased = false } = fileOf(guest).read(directory) ?? {};
+  if (isErased) throw new ApiError("DIKAST_NOT_A_GUEST", ERASED);
+  const drafts = arrivals.reduce((all, { signed, now }) => withDraft(all, signed, now), before);
+  const growth = sizeOf(drafts) - sizeOf(before);
+  const total = (bytesByDirectory.get(directory) ?? (await bytesIn(directory))) + growth;
+  const isFull = drafts.length > GUEST_DRAFTS_MAX || sizeOf(drafts) > GUEST_CHARACTERS_MAX;
+  if (isFull || (growth > 0 && total > CONTEST_BYTES_MAX))
+    throw new ApiError("DIKAST_TOO_MANY", "the organizer's machine has no room for more drafts");
+  await write(directory, guest, { drafts });
+  bytesByDirectory.set(directory, total);
 }
 
 /** A marker stays, so that a browser cannot bring its copies back. The contest need not be open. */
 export async function eraseDrafts(directory: string, guest: NodeId): Promise<void> {
-  await inTurn(async () => {
+  await writeLock.withLock(async () => {
     await write(directory, guest, { drafts: [], isErased: true });
     bytesByDirectory.delete(directory);
   });
@@ -131,10 +153,4 @@ async function write(directory: string, guest: NodeId, content: v.InferOutput<ty
   await mkdir(path.join(directory, FOLDER), { recursive: true });
   await fileOf(guest).write(directory, content);
   writeCounts.set(path.join(directory, guest), draftsVersionOf(directory, guest) + 1);
-}
-
-/** One write at a time, so that a class that is typing cannot delay the log's writes. */
-async function inTurn(change: () => Promise<void>): Promise<void> {
-  waiting += 1;
-  await writeLock.withLock(change).finally(() => (waiting -= 1));
 }

@@ -1,7 +1,7 @@
 /** Drafts in browsers and at the organizer's host, and what the next person at a browser finds. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { draftsOf, eraseDrafts, saveDrafts } from "../../../src/api/handlers/guest-drafts.ts";
+import { draftsOf, draftsVersionOf, eraseDrafts, saveDrafts } from "../../../src/api/handlers/guest-drafts.ts";
 import { Drafts, migrateDrafts, recordIn } from "../../../src/guest-client/drafts.ts";
 import { newKey } from "../../../src/guest-client/key.ts";
 import { GuestMemory } from "../../../src/guest-client/memory.ts";
@@ -62,6 +62,20 @@ test("drafts: changed on two devices: a third gets both versions, and settles th
   assert.equal(draftsOf(directory, ADA.signer.id).length, 1);
   assert.equal(school.fetch()[0].isConflict, false);
   assert.equal(school.text(), "at home");
+});
+
+test("drafts: twenty versions arrive while the host is writing: they share the next write", async (t) => {
+  const { directory, school, home } = await twoDevices(t);
+  const before = draftsVersionOf(directory, ADA.signer.id);
+  const sent = [school.send()];
+  await new Promise(setImmediate);
+  for (let version = 1; version <= 20; version += 1) {
+    school.type(`version ${version}`, 100 + version);
+    sent.push(school.send());
+  }
+  await Promise.all(sent);
+  home.fetch();
+  assert.deepEqual([home.text(), draftsVersionOf(directory, ADA.signer.id) - before], ["version 20", 2]);
 });
 
 test("drafts: the host no longer has one: it waits to be sent again, but an erased person's is refused", async (t) => {
