@@ -42,16 +42,21 @@ export function testsNear(changed: readonly string[], tests: readonly string[]):
   return tests.filter((file) => prefixes.some((prefix) => file.startsWith(prefix)));
 }
 
-/** The files in `test/` that import a changed file, themselves or through the tests' helpers. */
+/** A module is usually imported through the index of its folder or of its layer. */
+function indexesAbove(file: string): readonly string[] {
+  const folder = path.posix.dirname(file);
+  return folder === "." ? [] : [`${folder}/index.ts`, ...indexesAbove(folder)];
+}
+
+/** The files in `test/` that import a changed file, themselves or through the tests' helpers or the simulator. */
 export function testsImporting(changed: readonly string[]): readonly string[] {
-  const imports = globSync("test/**/*.ts", { cwd: ROOT }).flatMap((name) => {
+  const imports = globSync("{test,sim}/**/*.ts", { cwd: ROOT }).flatMap((name) => {
     const file = name.replaceAll(path.sep, "/");
     const found = readFileSync(path.join(ROOT, file), "utf8").match(/(?<=")\.\.?\/[^"\n]+\.tsx?(?=")/g) ?? [];
     return found.map((target) => ({ file, target: path.posix.join(file, "..", target) }));
   });
   const importsOf = Map.groupBy(imports, ({ target }) => target);
-  // A folder is usually imported through its index.
-  const reached = new Set(changed.flatMap((file) => [file, path.posix.join(file, "../index.ts")]));
+  const reached = new Set(changed.flatMap((file) => [file, ...indexesAbove(file)]));
   for (const target of reached) for (const { file } of importsOf.get(target) ?? []) reached.add(file);
   return [...reached].filter((file) => file.startsWith("test/"));
 }
