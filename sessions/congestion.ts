@@ -26,6 +26,8 @@ const CONGESTED_MS_MAX = 3000;
 const SLOW_MS_MAX = 4500;
 /** If a replaced leader is elected again, no one else has done better, so it gets this long. */
 const SECOND_CHANCE_MS = 60_000;
+/** A few submissions fill a line below 400 kbit/s, and delay even its probes. */
+const EASILY_FULL_BYTES_PER_SECOND = 50_000;
 const COMPLAIN_EVERY_MS = 1500;
 const COMPLAINT_LASTS_MS = 5000;
 /** One peer is never enough: it may lie, or have the slow link itself. */
@@ -83,11 +85,18 @@ function complainOfSlowLeaders(m: Machine, live: Live): void {
     if (hasClockStepped || !slow.includes(node)) slowLeaders.delete(node);
   }
   for (const leader of slow) {
-    const dueAt = slowLeaders.get(leader) ?? m.now + (votedOutAt.has(leader) ? SECOND_CHANCE_MS : SLOW_MS_MAX);
+    const dueAt = slowLeaders.get(leader) ?? m.now + slowTimeoutMs(m, live, leader);
     slowLeaders.set(leader, m.now < dueAt ? dueAt : m.now + COMPLAIN_EVERY_MS);
     if (m.now < dueAt) continue;
     sendAll(m, new Set([leader, ...fellowVoters(m, live, leader)]), "slow-leader", { leader, at: m.now });
   }
+}
+
+/** If most lines are thin, leading makes each node slow in turn, and every successor has to send the backlog again. */
+function slowTimeoutMs({ congestion, line }: Machine, live: Live, leader: NodeId): number {
+  if (congestion.votedOutAt.has(leader)) return SECOND_CHANCE_MS;
+  const isSuccessor = (live.leader?.round ?? 0) > 0;
+  return isSuccessor && line.capacity < EASILY_FULL_BYTES_PER_SECOND ? SECOND_CHANCE_MS : SLOW_MS_MAX;
 }
 
 /** Every voter counts the complaints, so a slow leader is replaced with or without its consent. */
