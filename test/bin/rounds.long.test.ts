@@ -105,7 +105,6 @@ test("rounds: two on one port, with a forum, a postponement and a transfer", { s
   const browser = await startBrowser();
   t.after(() => browser.close());
   const page = await browser.newPage();
-  page.setDefaultTimeout(WAIT_MS);
   await page.goto(dashboard);
   await page.getByRole("link", { name: "Dashboard" }).first().click();
   await page.getByText("To go offline, first hand the contest over").waitFor();
