@@ -15,7 +15,9 @@ const DIRECTORIES = ["sage", "ada", "secret/sage", "secret/ada"];
 const MIGRATION_MS = 300;
 
 /** The first three have one contest in each directory. test/released/stored-data.long.test.ts opens every release. */
-const COMMITS = [...RELEASED_COMMITS.slice(0, 3), RELEASED_COMMITS.at(-1)];
+const COMMITS = process.env["ALL_RELEASES"]
+  ? RELEASED_COMMITS
+  : [...RELEASED_COMMITS.slice(0, 3), RELEASED_COMMITS.at(-1)];
 
 const rowsOf = ({ rows }) => rows.map(({ displayName, rank, solved, penalty }) => [displayName, rank, solved, penalty]);
 
