@@ -66,11 +66,11 @@ export function clarificationLedger(m: Machine): Ledger | undefined {
   const early = m.lobby.facts.size === 0 ? undefined : lobbyLedger(m);
   if (early === undefined) return m.live.ledger;
   if (m.live.chain.committed.head.index < 0) return early;
-  return hasClarifications(early) && !hasClarifications(m.live.ledger) ? early : m.live.ledger;
+  return countClarifications(m.live.ledger) < countClarifications(early) ? early : m.live.ledger;
 }
 
-function hasClarifications({ administration }: Ledger): boolean {
-  return administration.notices.length + administration.questions.size > 0;
+function countClarifications({ administration: { notices, questions } }: Ledger): number {
+  return [...questions.values()].reduce((count, { answers }) => count + 1 + answers.length, notices.length);
 }
 
 /** The start as it is planned now. Null if the organizer will start the contest by hand. */

@@ -160,6 +160,7 @@ test("before the start: a contestant who returns gets every change from another 
 
 test("at the start: an announcement stays in view while it moves into the log", () => {
   const round = new Round();
+  round.question(ADA, "This reaches the log first.");
   round.decide(notice("welcome"));
   for (let at = STARTS_AT - 6000; at < STARTS_AT + 5000; at += 2) {
     round.run(at);
