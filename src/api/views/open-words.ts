@@ -10,7 +10,7 @@ export const OPEN_WORDS = {
   unheard: (names: string) => `work may be missing from those not heard since before the end: ${names}`,
   lines: (...lines: string[]) => lines.join("\n"),
   lastHeard: (name: string, time: string, hadEdits: boolean | null) =>
-    `${name} was last heard at ${time}${hadEdits === null ? "" : `, with ${hadEdits ? "" : "no "}unsent edits`}.`,
+    `A device of ${name} was last heard at ${time}${hadEdits === null ? "" : `, with ${hadEdits ? "" : "no "}unsent edits`}.`,
   absent: (name: string) => `a pupil was absent from the exam: ${name}`,
   laterSitting:
     "You can also give a later sitting, on the pupil's page or with `dikast team extra-time NAME 90m --from-now`.",

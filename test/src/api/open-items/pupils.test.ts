@@ -23,8 +23,8 @@ test("pupils: all go silent: only those who can still gain are unheard, each wit
   exam.wait(60);
   assert.deepEqual(await statesIn(exam), ["finished", "unheard", "unheard"]);
   const [{ advice }] = await exam.list();
-  assert.match(advice, /^guest 1 was last heard at .*:2\d.*, with unsent edits\.$/m);
-  assert.match(advice, /^guest 2 was last heard at .*, with no unsent edits\.$/m);
+  assert.match(advice, /^A device of guest 1 was last heard at .*:2\d.*, with unsent edits\.$/m);
+  assert.match(advice, /^A device of guest 2 was last heard at .*, with no unsent edits\.$/m);
   exam.s.world.crash(0);
   await exam.restart();
   exam.wait(15);

@@ -11,7 +11,7 @@ const items: OpenWords = {
   unheard: (names) => `puede faltar trabajo de quienes no dan señales desde antes del final: ${names}`,
   lines: (...lines) => lines.join("\n"),
   lastHeard: (name, time, hadEdits) =>
-    `Última señal de ${name}: ${time}${hadEdits === null ? "" : `, ${hadEdits ? "con" : "sin"} cambios por enviar`}.`,
+    `Última señal de un dispositivo de ${name}: ${time}${hadEdits === null ? "" : `, ${hadEdits ? "con" : "sin"} cambios por enviar`}.`,
   absent: (name) => `no se presentó al examen: ${name}`,
   laterSitting:
     "También puedes darle otra convocatoria, en su página o con `dikast team extra-time NOMBRE 90m --from-now`.",
