@@ -4,6 +4,9 @@ import type { Socket } from "node:net";
 import { finished } from "node:stream/promises";
 import { gunzipSync } from "node:zlib";
 
+/** Node would probe every waiting connection once a second, and the answers alone can fill a slow line. */
+const KEEP_ALIVE_MS = 45_000;
+
 const browsers = new Map<string, Browser>();
 
 /** What a request is for, without the parts that differ from page to page. */
@@ -35,7 +38,7 @@ export class Browser {
 
   constructor(host: string, localAddress?: string) {
     this.#host = host;
-    this.#agent = new Agent({ keepAlive: true, maxSockets: 6, localAddress });
+    this.#agent = new Agent({ keepAlive: true, keepAliveMsecs: KEEP_ALIVE_MS, maxSockets: 6, localAddress });
     browsers.set(this.address, this);
   }
 
