@@ -66,11 +66,15 @@ export function clarificationLedger(m: Machine): Ledger | undefined {
   const early = m.lobby.facts.size === 0 ? undefined : lobbyLedger(m);
   if (early === undefined) return m.live.ledger;
   if (m.live.chain.committed.head.index < 0) return early;
-  return countClarifications(m.live.ledger) < countClarifications(early) ? early : m.live.ledger;
+  return hasClarificationsOf(m.live.ledger, early) ? m.live.ledger : early;
 }
 
-function countClarifications({ administration: { notices, questions } }: Ledger): number {
-  return [...questions.values()].reduce((count, { answers }) => count + 1 + answers.length, notices.length);
+function hasClarificationsOf({ administration: logged }: Ledger, { administration: early }: Ledger): boolean {
+  if (logged.notices.length < early.notices.length) return false;
+  return [...early.questions].every(([id, { answers }]) => {
+    const question = logged.questions.get(id);
+    return question !== undefined && question.answers.length >= answers.length;
+  });
 }
 
 /** The start as it is planned now. Null if the organizer will start the contest by hand. */

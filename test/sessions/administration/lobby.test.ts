@@ -159,10 +159,17 @@ test("before the start: a contestant who returns gets every change from another 
 });
 
 test("at the start: an announcement stays in view while it moves into the log", () => {
-  const round = new Round();
-  round.question(ADA, "This reaches the log first.");
+  const heirs = new Set<number>();
+  const round = new Round(1, {}, heirs);
   round.decide(notice("welcome"));
-  for (let at = STARTS_AT - 6000; at < STARTS_AT + 5000; at += 2) {
+  round.question(ADA, "This reaches the log first.");
+  round.ask(SAGE, { type: "transfer", to: round.state(CYD).self, addresses: [] });
+  heirs.add(CYD);
+  round.world.crash(CYD);
+  round.world.start(CYD);
+  round.wait(3000);
+  round.world.crash(SAGE);
+  for (let at = STARTS_AT - 6000; at < STARTS_AT + 2000; at += 5) {
     round.run(at);
     for (const node of [ADA, BOB, CYD])
       assert.equal(clarificationLedger(round.state(node))?.administration.notices.length, 1, `${at - STARTS_AT} ms`);
