@@ -35,12 +35,9 @@ test("real processes: two rooms are split, and the organizers decide in both: al
   // The second room has most of the council. The first one keeps its decisions until the link is back.
   hosts.part(["sage", "Ada"]);
   const cutAt = Date.now();
-  await Promise.all([
-    command("sage", "contest", "extend", "10m"),
-    command("sage", "notice", "Room 1 has no network."),
-    network.submit("Ada", "AC"),
-    network.submit("Bob", "AC"),
-  ]);
+  for (const name of ["Ada", "Bob"]) await network.submit(name, "AC");
+  await command("sage", "contest", "extend", "10m");
+  await command("sage", "notice", "Room 1 has no network.");
   await command("spare", "contest", "extend", "5m");
   await until("the second room has its extension", async () => (await life("Bob")).endsAt === planned + 5 * MINUTE_MS);
   const healedAt = Date.now();
