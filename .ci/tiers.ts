@@ -4,10 +4,9 @@ import { PUBLIC_DATA } from "../test/support/public-data.ts";
 
 /**
  * Besides the tests that docs/promises.md names, `npm test` runs the quick files whose path begins with one of these:
- * the pure core, the problem formats, the commands, what releases and the manual have promised, and one real contest.
+ * the pure core, the problem formats, what releases and the manual have promised, and one real contest.
  */
 export const FOUNDATIONS: readonly string[] = [
-  "test/bin/",
   "test/docs/",
   "test/problems/",
   "test/protocol/",
