@@ -4,6 +4,7 @@
  */
 import { Agent, type IncomingMessage, request } from "node:http";
 import { registerHooks } from "node:module";
+import { arrayBuffer as readBytes } from "node:stream/consumers";
 
 /** The requests come from this many loopback addresses, because a host limits each one like a school. */
 const NETWORKS = 40;
@@ -25,17 +26,19 @@ function responseOf(incoming: IncomingMessage): object {
   const read = (): Promise<string> =>
     new Promise((resolve, reject) => {
       let text = "";
+      incoming.setEncoding("utf8");
       incoming.on("data", (part: string) => (text += part)).on("error", reject);
       incoming.on("end", () => resolve(text));
     });
   const json = async (): Promise<unknown> => JSON.parse(await read());
+  const arrayBuffer = async (): Promise<ArrayBuffer> => await readBytes(incoming);
   const getReader = (): object => {
-    const parts = incoming[Symbol.asyncIterator]();
+    const parts = incoming.setEncoding("utf8")[Symbol.asyncIterator]();
     return { read: () => parts.next() };
   };
-  const { statusCode: status, headers } = incoming.setEncoding("utf8");
+  const { statusCode: status, headers } = incoming;
   const body = { pipeThrough: () => ({ getReader }) };
-  return { status, ok: status === 200, headers: { get: (name: string) => headers[name] }, json, body };
+  return { status, ok: status === 200, headers: { get: (name: string) => headers[name] }, json, arrayBuffer, body };
 }
 
 /** Call this before the client is imported. */
