@@ -183,7 +183,7 @@ class BrowserGuest implements Guest {
   pageReport = (): WorkReport => ({});
   /** The machines that may read collected drafts. */
   #collectors: readonly NodeId[] = [];
-  /** Whether the drafts that waited for the current connection have been sent. */
+  /** Whether the drafts that waited for the current connection have been sent, and no save has failed since. */
   #hasSentDrafts = false;
   /** The session in which drafts are saved, for each session with a host. */
   readonly #draftHosts = new WeakMap<HostConnection, HostConnection>();
@@ -605,7 +605,16 @@ class BrowserGuest implements Guest {
 
   async sendDrafts(drafts: Drafts): Promise<boolean> {
     const [{ memory }, { prefix }] = [this.#store, drafts];
-    if (drafts.isWaiting()) await this.#atDraftHost(async (host) => await sendDrafts(host, memory, prefix));
+    const send = async (host: HostConnection): Promise<void> => {
+      try {
+        await sendDrafts(host, memory, prefix);
+      } catch (error) {
+        // A busy host still answers the polls, and must not conclude from them that it has everything.
+        this.#hasSentDrafts = false;
+        throw error;
+      }
+    };
+    if (drafts.isWaiting()) await this.#atDraftHost(send);
     this.#hasSentDrafts = true;
     return draftsIn(memory, prefix, "refused").length === 0;
   }

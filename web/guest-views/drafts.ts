@@ -37,6 +37,7 @@ let backOffUntilMs = 0;
 let spreadMs = 0;
 let fetchedMs = Number.NEGATIVE_INFINITY;
 let isClosing = false;
+let isSending = false;
 let isFetchDue = true;
 /** When the oldest edit that the host has not confirmed was made. */
 let waitingSinceMs: number | undefined;
@@ -121,6 +122,7 @@ async function synchronize(guest: Guest, own: Drafts): Promise<void> {
 async function send(guest: Guest, own: Drafts): Promise<void> {
   if (hasLeft.peek()) return;
   const startedMs = performance.now();
+  isSending = true;
   try {
     const isAccepted = await guest.sendDrafts(own);
     waitingSinceMs = own.isWaiting() ? startedMs : undefined;
@@ -131,6 +133,8 @@ async function send(guest: Guest, own: Drafts): Promise<void> {
   } catch (error) {
     logFailure("send the drafts")(error);
     retry(guest, own);
+  } finally {
+    isSending = false;
   }
 }
 
@@ -150,7 +154,9 @@ function sendSoon(guest: Guest, own: Drafts): void {
   const waitMs = Math.max(SEND_DELAY_MS, backOffUntilMs - performance.now());
   timer = setTimeout(() => {
     timer = undefined;
-    void (isFetchDue ? synchronize(guest, own) : send(guest, own));
+    // Unanswered saves would soon take all six of the browser's connections, and a submission would wait behind them.
+    if (isSending) sendSoon(guest, own);
+    else void (isFetchDue ? synchronize(guest, own) : send(guest, own));
   }, waitMs + spreadMs);
 }
 

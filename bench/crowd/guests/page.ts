@@ -65,6 +65,7 @@ export class ModelPage {
   #contest = "";
   #draftTimer: NodeJS.Timeout | undefined;
   #draftMs = DRAFT_MS.min;
+  #isSaving = false;
   #hasNotes = false;
   #isOpen = false;
   #isClosed = false;
@@ -115,7 +116,8 @@ export class ModelPage {
   pressKey(): void {
     this.#draftTimer ??= setTimeout(() => {
       this.#draftTimer = undefined;
-      this.saveDraft(sourceThatPrints(""));
+      if (this.#isSaving) this.pressKey();
+      else this.saveDraft(sourceThatPrints(""));
     }, this.#draftMs + this.#guest.draftSpreadMs());
   }
 
@@ -125,7 +127,8 @@ export class ModelPage {
     drafts.write(name, JSON.stringify({ files: [{ name: "main.py", text }] }), Date.now());
     const send = async (): Promise<void> => {
       const fromMs = Date.now();
-      await this.#guest.sendDrafts(drafts);
+      this.#isSaving = true;
+      await this.#guest.sendDrafts(drafts).finally(() => (this.#isSaving = false));
       this.#draftMs = Math.min(DRAFT_MS.max, Math.max(DRAFT_MS.min, DRAFT_MS.perWait * (Date.now() - fromMs)));
     };
     this.#inBackground(send());

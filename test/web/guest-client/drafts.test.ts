@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { draftsOf, draftsVersionOf, eraseDrafts, saveDrafts } from "../../../src/api/handlers/guest-drafts.ts";
 import { Drafts, migrateDrafts, recordIn } from "../../../src/guest-client/drafts.ts";
+import { openGuest } from "../../../src/guest-client/guest.ts";
 import { newKey } from "../../../src/guest-client/key.ts";
 import { GuestMemory } from "../../../src/guest-client/memory.ts";
 import { signOut, switchTo } from "../../../src/guest-client/sign-out.ts";
@@ -10,6 +11,8 @@ import { GuestStore } from "../../../src/guest-client/store.ts";
 import { newStorage } from "../../src/host/machine.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
+import { contest } from "../../support/signers.ts";
+import { hallOf } from "./hall.ts";
 
 const [HOMEWORK, LESSON] = ["a", "b"].map((digit) => digit.repeat(64));
 const NAME = `dikast/draft/${HOMEWORK}/sum/python3`;
@@ -86,6 +89,33 @@ test("drafts: the host no longer has one: it waits to be sent again, but an eras
   assert.equal(home.record().state, "waiting");
   await assert.rejects(home.send(), { code: "DIKAST_NOT_A_GUEST" });
   assert.deepEqual(draftsOf(directory, ADA.signer.id), []);
+});
+
+test("drafts: a save times out on a live connection: the host is told of missing work until it arrives", async (t) => {
+  const { home } = hallOf(t, "home");
+  home.invitation.keepsDrafts = true;
+  let isBusy = false;
+  home.answer = (name) => {
+    if (isBusy && name === "save-drafts") throw new DOMException("too slow", "TimeoutError");
+    return {};
+  };
+  const guest = await openGuest({ address: "home", contest, storage: newStorage(), checks: false });
+  const drafts = guest.drafts();
+  const save = async (text) => {
+    drafts.write(`dikast/draft/${contest}/sum/python3`, text);
+    await guest.sendDrafts(drafts);
+  };
+  const report = () => {
+    guest.report();
+    return home.asked.at(-1)[1];
+  };
+  await save("begun");
+  isBusy = true;
+  await assert.rejects(save("finished"), /too slow/);
+  assert.deepEqual([drafts.isWaiting(), report().hasUndelivered], [true, true]);
+  isBusy = false;
+  await guest.sendDrafts(drafts);
+  assert.deepEqual([drafts.isWaiting(), report().hasUndelivered], [false, false]);
 });
 
 test("drafts: something else is sent as one: it is refused", async (t) => {

@@ -108,7 +108,7 @@ test("an upgraded host: a page whose scripts are gone reloads once, and keeps it
   assert.equal(loads, 1);
 });
 
-test("drafts: the host was slow ten minutes ago: the next one is not held back", { skip: NO_BROWSER }, async (t) => {
+test("drafts: a slow host gets one save at a time, and none is held back later", { skip: NO_BROWSER }, async (t) => {
   const room = await Room.open();
   t.after(async () => await room.close());
   const browser = await startBrowser();
@@ -132,4 +132,24 @@ test("drafts: the host was slow ten minutes ago: the next one is not held back",
 
   await skip(600_000);
   await Promise.all([ada.waitForRequest(/save-drafts/, { timeout: 28_000 }), ada.keyboard.insertText("b")]);
+
+  const records = async () => await ada.evaluate(() => Object.values(localStorage).join());
+  const isSaved = async () => !(await records()).includes('"state":"waiting"');
+  await eventually("the draft is saved", isSaved);
+  const gate = Promise.withResolvers();
+  let requests = 0;
+  await ada.route(/save-drafts/, async (route) => {
+    requests += 1;
+    await gate.promise;
+    await route.abort("timedout");
+  });
+  await Promise.all([ada.waitForRequest(/save-drafts/), ada.keyboard.insertText("c")]);
+  await ada.keyboard.type("12345", { delay: 1_000 });
+  assert.equal(requests, 1);
+  gate.resolve();
+  // One save makes up to three attempts.
+  await eventually("the page keeps trying without another keystroke", () => requests > 3, 60_000);
+  assert.equal(await isSaved(), false);
+  await ada.unrouteAll({ behavior: "wait" });
+  await eventually("the draft is saved after all", isSaved, 60_000);
 });
