@@ -185,7 +185,7 @@ test("window: a sage and its standby both admit the node: it is reported once", 
   output.say = (text) => void lines.push(text);
   for (const by of ["sage", "standby"]) output.onNotice({ type: "registered", by, name: "Spring", registered: 1 });
   await new Promise((resolve) => setImmediate(resolve));
-  assert.deepEqual(lines, ["registered for Spring (1 registered so far)"]);
+  assert.deepEqual(lines, ["registered for Spring (1 so far, not counting guests)"]);
 });
 
 test("window: a program is accepted before the final tests: the line says which tests it passed", async () => {

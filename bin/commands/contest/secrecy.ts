@@ -36,7 +36,7 @@ export function secrecyReport(contest: Contest, teams: number, measured: Readonl
     trustedOnly === "" ? "" : `Only trusted judges take ${trustedOnly}, because a full score there is not final.`,
     ...Object.values(capacity).map(describeCapacity),
     capacity.browsers.cores > 1 && measured.size === 0
-      ? "The cores are a guess from the time limits. With --verify, they come from the accepted solutions."
+      ? "The cores are a high guess from the time limits. With --verify, they come from the accepted solutions."
       : "",
   ];
   return { level, teams, cores, capacity, notes: notes.filter((note) => note !== "") };

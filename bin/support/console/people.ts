@@ -49,7 +49,7 @@ const LINES: Lines = {
     return (await ownSubmission(node, notice.submission))?.claimedAt === undefined ? undefined : styled("yellow", own);
   },
   registered: (_node, _names, { name, registered }) =>
-    `registered for ${printable(name)} (${registered} registered so far)`,
+    `registered for ${printable(name)} (${registered} so far, not counting guests)`,
   "submission-accepted": (node, names, { submitter, problem }) =>
     submitter === node.id ? queuedLine(names, problem) : undefined,
   "submission-waits": (_node, names, notice) => noticeLine(notice, names),

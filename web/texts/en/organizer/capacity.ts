@@ -8,5 +8,5 @@ export const capacityTexts = translated("organizer/capacity", {
   kinds: { browsers: "in a browser", nodes: "with dikast", relayed: "with dikast, relayed by you" },
   ofClass: (pupils: number, cores: number, mbit: number) =>
     `${pupils} pupils need about ${cores} ${cores === 1 ? "core" : "cores"}, and ${mbit} Mbit/s of upload if they work from home.`,
-  more: "This is an estimate. The upload matters only if people join over the internet. Ask them to come early enough for the downloads.",
+  more: "This is an estimate. The cores are for the busiest minutes; with fewer, verdicts take longer. The upload matters only if people join over the internet. Ask them to come early enough for the downloads.",
 });
