@@ -1,6 +1,7 @@
 /** Notices a leader that is slow or congested, and replaces it (docs/internals/sending.md, "Slow machines"). */
 import type { BodyOf, NodeId } from "../protocol/model/index.ts";
-import type { LineReport } from "../protocol/model/machine.ts";
+import type { LineReport, PeerTiming } from "../protocol/model/machine.ts";
+import { commitTimeMs } from "./council/commit-times.ts";
 import { giveUpLeader } from "./council/distrust.ts";
 import { pump, standDown } from "./council/leading.ts";
 import { noteDeliveries } from "./council/spreading.ts";
@@ -11,7 +12,9 @@ import { leadsCluster } from "./liveness/heartbeats.ts";
 import { noteArrivals } from "./liveness/state.ts";
 import { ACCEPT, ignore, type Validity } from "./routing.ts";
 import type { Live, Machine } from "./state.ts";
-import { candidacyDelayMs, isVotedOut } from "./line.ts";
+import { candidacyDelayMs, isVotedOut, promptRatesOf } from "./line.ts";
+import { RECENT_MS, TIMED_BYTES_PER_SECOND_MAX } from "./sending/capacity.ts";
+import { allowedDelayMs, expectedDelayMs } from "./sending/delays.ts";
 import { announceQueue } from "./submissions/reminders.ts";
 import { isLogBusy } from "./submissions/rush.ts";
 import { majorityOf } from "../protocol/ledger/certificates/quorum.ts";
@@ -21,21 +24,17 @@ const REPORT_MS = 500;
 /** A verdict waits in the leader's queue about five times. */
 const LATE_MS = 150;
 /** A leader steps down once its short messages have been late for this long. */
-const CONGESTED_MS_MAX = 3000;
+const CONGESTED_MS_MAX = 2000;
 /** A voter complains after this long, which takes several probes, so that one stall deposes no one. */
-const SLOW_MS_MAX = 4500;
-/** If a replaced leader is elected again, no one else has done better, so it gets this long. */
-const SECOND_CHANCE_MS = 60_000;
-/** A few submissions fill a line below 400 kbit/s, and delay even its probes. */
-const EASILY_FULL_BYTES_PER_SECOND = 50_000;
+const SLOW_MS_MAX = 3000;
+/** If leading makes every node slow, replacing each in turn only adds to the backlog, so each successor gets longer. */
+const PATIENCE = { factor: 3, maxMs: 120_000, lastsMs: 600_000 };
 const COMPLAIN_EVERY_MS = 1500;
 const COMPLAINT_LASTS_MS = 5000;
 /** One peer is never enough: it may lie, or have the slow link itself. */
 const WITNESSES_MIN = 2;
 /** A successor first has its predecessor's backlog to clear. */
 const SETTLING_MS = 10_000;
-/** The estimates of equal lines differ by less than this. */
-const FASTER_FACTOR = 2;
 
 interface Electorates {
   readonly cluster: readonly NodeId[];
@@ -75,34 +74,62 @@ function fellowVoters({ self }: Machine, live: Live, leader: NodeId): readonly N
   return [cluster, council].filter((voters) => voters.includes(self) || leader === self).flat();
 }
 
+/**
+ * Whether the leader's delay for what it now has to send is much longer than a successor's would be. On equal lines a
+ * successor would only have to send everything again.
+ */
+function isSlowLeader(m: Machine, live: Live, leader: NodeId, timing: PeerTiming, bytes: number): boolean {
+  const others = new Set(fellowVoters(m, live, leader).filter((voter) => voter !== leader));
+  const own = leader === m.self ? [] : [Math.min(TIMED_BYTES_PER_SECOND_MAX, m.line.capacity)];
+  const rates = [...own, ...promptRatesOf(m, others)].sort((a, b) => b - a);
+  const successorRate = rates[WITNESSES_MIN - 1] ?? timing.bytesPerSecond ?? m.line.capacity;
+  const delayMs = expectedDelayMs(timing, bytes, commitTimeMs(m, live, leader));
+  return delayMs > allowedDelayMs(m.line, (1000 * bytes) / successorRate);
+}
+
+function slowLeadersOf(m: Machine, live: Live): readonly NodeId[] {
+  // Under such a load any leader answers late.
+  if (isLogBusy(m, live)) return [];
+  const [view] = live.sessions;
+  const leaders = [live.leader, view?.leaders.get(view.cluster ?? -1)].flatMap((each) => each?.leader ?? []);
+  return [...new Set(leaders)].filter((leader) => {
+    const timing = m.line.peers.get(leader);
+    // The leader sends each of its voters about as much as this one.
+    const copies = new Set(fellowVoters(m, live, leader)).size - 1;
+    return timing !== undefined && copies > 0 && isSlowLeader(m, live, leader, timing, copies * timing.recentBytes);
+  });
+}
+
 function complainOfSlowLeaders(m: Machine, live: Live): void {
   const { slowLeaders, votedOutAt } = m.congestion;
-  // Under such a load any leader answers late.
-  const slow = isLogBusy(m, live) ? [] : m.line.slowPeers.filter((peer) => fellowVoters(m, live, peer).length > 0);
-  for (const [node, at] of votedOutAt) if (Math.abs(m.now - at) >= SECOND_CHANCE_MS) votedOutAt.delete(node);
+  const slow = slowLeadersOf(m, live);
+  for (const [node, at] of votedOutAt) if (Math.abs(m.now - at) >= PATIENCE.lastsMs) votedOutAt.delete(node);
   for (const [node, dueAt] of slowLeaders) {
-    const hasClockStepped = dueAt > m.now + SECOND_CHANCE_MS;
+    const hasClockStepped = dueAt > m.now + PATIENCE.maxMs;
     if (hasClockStepped || !slow.includes(node)) slowLeaders.delete(node);
   }
   for (const leader of slow) {
-    const dueAt = slowLeaders.get(leader) ?? m.now + slowTimeoutMs(m, live, leader);
+    const dueAt = slowLeaders.get(leader) ?? m.now + slowTimeoutMs(m, leader);
     slowLeaders.set(leader, m.now < dueAt ? dueAt : m.now + COMPLAIN_EVERY_MS);
-    if (m.now < dueAt) continue;
-    sendAll(m, new Set([leader, ...fellowVoters(m, live, leader)]), "slow-leader", { leader, at: m.now });
+    if (m.now >= dueAt) complain(m, [leader, ...fellowVoters(m, live, leader)], leader);
   }
 }
 
-/** If most lines are thin, leading makes each node slow in turn, and every successor has to send the backlog again. */
-function slowTimeoutMs({ congestion, line }: Machine, live: Live, leader: NodeId): number {
-  if (congestion.votedOutAt.has(leader)) return SECOND_CHANCE_MS;
-  const isSuccessor = (live.leader?.round ?? 0) > 0;
-  return isSuccessor && line.capacity < EASILY_FULL_BYTES_PER_SECOND ? SECOND_CHANCE_MS : SLOW_MS_MAX;
+function complain(m: Machine, to: readonly NodeId[], leader: NodeId): void {
+  sendAll(m, new Set(to), "slow-leader", { leader, at: m.now });
+}
+
+function slowTimeoutMs({ congestion: { votedOutAt } }: Machine, leader: NodeId): number {
+  // It was elected again, so no one else has done better.
+  if (votedOutAt.has(leader)) return PATIENCE.maxMs;
+  return Math.min(PATIENCE.maxMs, SLOW_MS_MAX * PATIENCE.factor ** votedOutAt.size);
 }
 
 /** Every voter counts the complaints, so a slow leader is replaced with or without its consent. */
 export function onSlowLeader(m: Machine, live: Live, { leader, at }: BodyOf<"slow-leader">, signer: NodeId): Validity {
   if (Math.abs(m.now - at) >= COMPLAINT_LASTS_MS) return ignore("stale");
-  if (!fellowVoters(m, live, leader).includes(signer)) return ignore("not-a-member");
+  const voters = fellowVoters(m, live, leader);
+  if (!voters.includes(signer === leader ? m.self : signer)) return ignore("not-a-member");
   const { complaints, votedOutAt } = m.congestion;
   for (const node of complaints.keys()) if (fellowVoters(m, live, node).length === 0) complaints.delete(node);
   complaints.set(leader, (complaints.get(leader) ?? new Map<NodeId, number>()).set(signer, at));
@@ -115,17 +142,21 @@ export function onSlowLeader(m: Machine, live: Live, { leader, at }: BodyOf<"slo
     return ACCEPT;
   }
   // Further complaints do not prolong this, or a cluster that has no other candidate would stay without a leader.
-  if (!votedOutAt.has(leader)) votedOutAt.set(leader, m.now);
+  if (Math.abs(m.now - (votedOutAt.get(leader) ?? Number.NEGATIVE_INFINITY)) >= PATIENCE.maxMs)
+    votedOutAt.set(leader, m.now);
   if (isVotedOut(m, leader)) deposeClusterLeader(m, live, leader);
-  if (losesCouncil && council.includes(m.self)) giveUpLeader(m, live);
+  const hasJustObjected = Math.abs(m.now - live.distrust.givenUpAt) < COMPLAIN_EVERY_MS;
+  if (losesCouncil && council.includes(m.self) && !hasJustObjected) giveUpLeader(m, live);
   return ACCEPT;
 }
 
+/** A leader that calls itself slow has resigned. */
 function isSlowForMost({ congestion, now }: Machine, leader: NodeId, voters: readonly NodeId[]): boolean {
   const complaints = congestion.complaints.get(leader);
   const others = voters.filter((voter) => voter !== leader);
-  const complaining = others.filter((voter) => Math.abs(now - (complaints?.get(voter) ?? 0)) < COMPLAINT_LASTS_MS);
-  return complaining.length >= Math.max(WITNESSES_MIN, majorityOf(others.length));
+  const complains = (voter: NodeId): boolean => Math.abs(now - (complaints?.get(voter) ?? 0)) < COMPLAINT_LASTS_MS;
+  if (others.length > 0 && complains(leader)) return true;
+  return others.filter(complains).length >= Math.max(WITNESSES_MIN, majorityOf(others.length));
 }
 
 /** A central leader keeps that role when its cluster replaces it. */
@@ -151,16 +182,18 @@ function shouldStepDown(m: Machine, live: Live): boolean {
   const election = live.clusterElection;
   if (election === null || live.sessions[0]?.members.length === 1) return false;
   if (!holdsOffice(m, live) || m.congestion.lateMs < CONGESTED_MS_MAX) return false;
-  // On equal lines a successor would only have to send everything again.
-  const faster = [...m.line.peerCapacities.values()].filter((rate) => rate >= FASTER_FACTOR * m.line.capacity);
-  if (faster.length < Math.max(WITNESSES_MIN, m.line.peerCapacities.size / 4)) return false;
+  const { capacity, roundTripMs } = m.line;
+  const own = { roundTripMs, bytesPerSecond: capacity, recentBytes: (capacity * RECENT_MS) / 1000 };
+  if (!isSlowLeader(m, live, m.self, own, own.recentBytes)) return false;
   const { leading } = live;
   if (leading !== null && leading.certificate.round > 0 && now - leading.openedAt < SETTLING_MS) return false;
   return election.round === 0 || now - election.settledAt >= SETTLING_MS;
 }
 
-/** Its heartbeats stop, and it does not stand in the elections that follow. */
+/** Its voters need not wait for its timeout, and it does not stand in the elections that follow. */
 function handOver(m: Machine, live: Live): void {
+  const others = fellowVoters(m, live, m.self).filter((voter) => voter !== m.self);
+  complain(m, others, m.self);
   m.congestion.handedOverAt = m.now;
   m.congestion.lateMs = 0;
   m.congestion.complaints.clear();

@@ -40,17 +40,26 @@ export interface Command {
   readonly body: { readonly type: string };
 }
 
+/** What a node has timed of one peer. */
+export interface PeerTiming {
+  /** With the time in queues, and at least as long as a probe has gone unanswered. */
+  readonly roundTripMs: number;
+  /** The rate at which its bursts arrive, once one has. */
+  readonly bytesPerSecond: number | undefined;
+  /** What it has sent to this node in about the last two seconds. */
+  readonly recentBytes: number;
+}
+
 /** What a node's uplink has measured (docs/internals/sending.md). */
 export interface LineReport {
   /** The rate at which the node sends. The line may be faster, unless it is full. */
   readonly bytesPerSecond: number;
-  /** What this uplink would carry under load, and what each peer says of its own. No peer is judged by its word. */
+  /** What this uplink would carry under load. */
   readonly capacity: number;
-  readonly peerCapacities: ReadonlyMap<NodeId, number>;
-  /** The median over the peers, with the time in queues. */
+  readonly peers: ReadonlyMap<NodeId, PeerTiming>;
+  /** The median and the shortest of their completed round trips. */
   readonly roundTripMs: number;
-  /** The peers whose round trips are much longer than that, the slowest last. */
-  readonly slowPeers: readonly NodeId[];
+  readonly nearestMs: number;
   /** How long the oldest message has waited for the line, and the oldest short one. Bulk traffic does not count. */
   readonly backlogMs: number;
   readonly delayMs: number;

@@ -13,6 +13,7 @@ export interface Distrust {
   tenure: number;
   /** When this node last gave a leader up. */
   givenUpAt: number;
+  commits: CommitTimes | null;
   /** When to look for overdue verdicts next, and which leader was last given up over them, when and how often. */
   readonly verdicts: { tenure: number; lookAt: number; blamed: NodeId | null; blamedAt: number; objections: number };
   /** When the council was last the one that the lot gives, or this term began. */
@@ -28,4 +29,15 @@ export interface Presented {
   readonly after: number;
   readonly term: number;
   reminders: number;
+}
+
+export interface CommitTimes {
+  readonly leader: NodeId;
+  /** The newest block, when a heartbeat first found it here, and whether none has shown it committed yet. */
+  index: number;
+  since: number;
+  isOpen: boolean;
+  /** What the last commits took, and the least of that under the previous leader. */
+  tookMs: readonly number[];
+  readonly predecessorMs: number;
 }

@@ -16,6 +16,7 @@ import { deposeClusterLeader } from "../election/cluster-election.ts";
 import type { Live, Machine } from "../state.ts";
 import { councilsInForce } from "../recovery/councils.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
+import { timeCommits } from "./commit-times.ts";
 import { standDown } from "./leading.ts";
 
 /**
@@ -68,15 +69,16 @@ function count(m: Machine, live: Live, term: number, member: NodeId): void {
 }
 
 /** Checks that a leader that sends heartbeats also commits. Council members hold the blocks that it should commit. */
-export function watchProgress(m: Machine, live: Live, { head }: Heartbeat): void {
+export function watchProgress(m: Machine, live: Live, heartbeat: Heartbeat): void {
   const { distrust, leader, chain } = live;
   if (leader === null || !councilsInForce(live).some((council) => council.includes(m.self))) return;
   const term = termOfCertificate(leader);
   const { tenure, stuck } = distrust;
+  timeCommits(m, live, leader.leader, heartbeat);
   watchLot(m, live, tenure);
   watchVerdicts(m, live, tenure);
   const end = endOf(chain);
-  if (end.term === term && end.head.index <= head.index) {
+  if (end.term === term && end.head.index <= heartbeat.head.index) {
     distrust.stuck = null;
   } else if (stuck?.tenure !== tenure || (stuck.term === end.term && stuck.end !== end.head.hash)) {
     distrust.stuck = { tenure, term: end.term, end: end.head.hash, since: m.now };

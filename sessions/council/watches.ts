@@ -8,6 +8,7 @@ export function newDistrust(): Distrust {
     abandonedTerm: -1,
     tenure: -1,
     givenUpAt: 0,
+    commits: null,
     lot: { tenure: -1, followedAt: 0 as Instant },
     verdicts: { tenure: -1, lookAt: 0, blamed: null, blamedAt: 0, objections: 0 },
     stuck: null,

@@ -10,7 +10,8 @@ import { buggify, randomWait } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { type Hash, type NodeId, ROUNDS_MAX } from "../../protocol/model/index.ts";
 import type { ElectionScope } from "../notices.ts";
-import { candidacyDelayMs, handicapMs } from "../line.ts";
+import { candidacyDelayMs } from "../line.ts";
+import { givesWay, handicapMs } from "./handicap.ts";
 
 /** For `electionOrder: "random"`: the spread in round trips, so that two candidates rarely start within one of them. */
 const SPREAD_ROUND_TRIPS = 6;
@@ -45,9 +46,9 @@ export function candidacyWait(
   if (buggify(m, "stand-at-once")) return 0;
   if (electionOrder === "random") return m.timing.electionDelayMs + drawWait(m, spread(m, voters, failures));
   const own = lotOf(live, ballot, m.self);
-  const before = candidates.filter((node) => node !== m.self && lotOf(live, ballot, node) < own).length;
   const step = stepOf(m, voters) * 2 ** Math.min(failures, WIDENINGS_MAX);
   const rivals = candidates.filter((node) => node !== m.self);
+  const before = rivals.filter((node) => lotOf(live, ballot, node) < own && !givesWay(m, node, step)).length;
   const turnMs = Math.min(electionSpreadMaxMs, before * step) + handicapMs(m, rivals, ballot.round);
   return turnMs + randomWait(m, Math.min(electionSpreadMaxMs, step) / 2);
 }

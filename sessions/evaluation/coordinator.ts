@@ -42,7 +42,7 @@ import { openAssignment } from "./evaluator.ts";
 import { isStalled, markHungMembers, noteWork } from "./hung-judges.ts";
 import { failureReason } from "./no-verdict-reason.ts";
 import { dropDeputyTask, deputiesOf } from "./deputy.ts";
-import { hedgeAfterMs, markOutpaced, mayBeOutpaced, slownessOf } from "./slow-judges.ts";
+import { areFarBehind, hedgeAfterMs, markOutpaced, noteCommitted, slownessOf } from "./slow-judges.ts";
 import { askingOrder, canJudge, taskId } from "./task.ts";
 import { queueWaitMs } from "../submissions/retries.ts";
 import { slackMs } from "../line.ts";
@@ -199,7 +199,7 @@ function askMore(m: Machine, live: Live, held: CoordinatedTask, count: number, e
   );
   const isLast = (member: NodeId): boolean =>
     live.suspects.has(member) || live.ledger.excluded.has(member) || departedBefore(live, held.task, member);
-  const rankOf = (member: NodeId): number => (isLast(member) ? 2 : slownessOf(m, live, member));
+  const rankOf = (member: NodeId): number => (isLast(member) ? Number.MAX_SAFE_INTEGER : slownessOf(m, live, member));
   const fresh = able
     .sort((a, b) => rankOf(a) - rankOf(b))
     .filter((member) => !held.asked.has(member))
@@ -232,12 +232,14 @@ export function onCommitment(
   }
   held.commitments.set(signer, { commitment: body.commitment, signature, frozen: false });
   held.abstained.delete(signer);
-  held.fastestMs ??= m.now - asked.askedAt;
+  const tookMs = m.now - asked.askedAt;
+  held.fastestMs ??= tookMs;
   noteWork(m, live, signer);
+  noteCommitted(live, held, signer, tookMs);
   if (held.allowedMs === undefined && live.tasks.size < LONG_QUEUE) {
-    const tookMs = m.now - asked.askedAt;
     held.allowedMs = hedgeAfterMs(m, held, tookMs);
     if (held.allowedMs !== undefined) setTimer(m, HEDGE_TIMER_PREFIX + taskId(body), held.allowedMs - tookMs);
+    markOutpaced(m, live, held);
   }
   advance(m, live, held);
   return ACCEPT;
@@ -246,9 +248,11 @@ export function onCommitment(
 export function onHedgeTimer(m: Machine, live: Live, id: string): void {
   const held = live.tasks.get(id);
   if (held?.allowedMs === undefined || live.tasks.size >= LONG_QUEUE) return;
-  markOutpaced(m, live, held, held.allowedMs);
+  markOutpaced(m, live, held);
   advance(m, live, held);
-  if (mayBeOutpaced(held)) setTimer(m, HEDGE_TIMER_PREFIX + id, held.allowedMs / 2);
+  // The checks become rarer, because a task that lacks its majority may wait for minutes.
+  const waitedMs = m.now - Math.max(...[...held.asked.values()].map(({ askedAt }) => askedAt));
+  if (held.certificate === null) setTimer(m, HEDGE_TIMER_PREFIX + id, Math.max(held.allowedMs, waitedMs) / 4);
 }
 
 /** A reveal. The signature was checked: it goes into the certificate. */
@@ -339,8 +343,9 @@ function advance(m: Machine, live: Live, held: CoordinatedTask): void {
   else if (possible + working < needed) {
     const asked = held.asked.size;
     askMore(m, live, held, needed - possible - working, slow === 0);
-    // The vote is split, and no one is left to break the tie. Waiting for the task's timeout would change nothing.
-    if (held.asked.size === asked && slow === 0 && agreed.length < counted.length) reportStalled(m, live, held);
+    // No one is left to break a tie, or to stand in for a slow judge.
+    const needsHelp = slow === 0 ? agreed.length < counted.length : areFarBehind(m, live, held);
+    if (held.asked.size === asked && needsHelp) reportStalled(m, live, held);
   }
 }
 

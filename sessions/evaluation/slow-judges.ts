@@ -4,22 +4,28 @@
  */
 import type { NodeId } from "../../protocol/model/index.ts";
 import { UNLIMITED_LINE } from "../line.ts";
-import { slowAfterMs } from "../sending/delays.ts";
+import { allowedDelayMs, expectedDelayMs, slowAfterMs, WORK_COUNTS_MS } from "../sending/delays.ts";
 import type { CoordinatedTask, Live, Machine } from "../state.ts";
 import { isLarge } from "../sending/classifying.ts";
 
-/** A judge that is not asked cannot be timed, so it gets another chance after this long. */
-const ASKED_LAST_MS = 30_000;
+/** About what a judge sends for one task. */
+const ANSWER_BYTES = 1000;
+/** The organizer's machines need a further block and a run of their own, so they cannot make up a shorter delay. */
+const WORTH_FALLING_BACK_MS = 1000;
 
-/** 0 for a judge that is not slow, and always below 2. A majority may need the least slow of the others. */
+/** A slow judge's delay, and 0 for all others. A majority may need the least slow one. */
 export function slownessOf(m: Machine, live: Live, member: NodeId): number {
-  const { slowPeers } = m.line;
-  return Number(wasOutpaced(m, live, member)) + (1 + slowPeers.indexOf(member)) / (1 + slowPeers.length);
+  const delayMs = delayOf(m, live, member);
+  return delayMs > allowedDelayMs(m.line) ? delayMs : 0;
 }
 
-function wasOutpaced({ now }: Machine, { evaluator }: Live, member: NodeId): boolean {
-  const at = evaluator.outpacedAt.get(member);
-  return at !== undefined && Math.abs(now - at) < ASKED_LAST_MS;
+function delayOf(m: Machine, live: Live, member: NodeId): number {
+  return expectedDelayMs(m.line.peers.get(member), ANSWER_BYTES, outpacedMs(m, live, member));
+}
+
+function outpacedMs({ now }: Machine, { evaluator }: Live, member: NodeId): number {
+  const last = evaluator.outpaced.get(member);
+  return last !== undefined && Math.abs(now - last.at) < WORK_COUNTS_MS ? last.tookMs : 0;
 }
 
 /**
@@ -33,22 +39,37 @@ export function hedgeAfterMs(m: Machine, { asked, commitments }: CoordinatedTask
   return slowAfterMs(Math.max(tookMs, m.line.roundTripMs));
 }
 
+/** A judge that keeps up again counts as half as slow. The task may have been too short to show more. */
+export function noteCommitted(
+  { evaluator }: Live,
+  { allowedMs }: CoordinatedTask,
+  member: NodeId,
+  tookMs: number,
+): void {
+  const last = evaluator.outpaced.get(member);
+  if (last !== undefined && tookMs <= (allowedMs ?? tookMs)) last.tookMs /= 2;
+}
+
 function owes({ certificate, asked, commitments, abstained }: CoordinatedTask, member: NodeId): boolean {
   if (certificate !== null || !asked.has(member)) return false;
   return !commitments.has(member) && !abstained.has(member);
 }
 
-/** Marks the members that have had the task for longer than `allowedMs`. */
-export function markOutpaced(m: Machine, live: Live, held: CoordinatedTask, allowedMs: number): void {
-  // The task may still be waiting for this node's own uplink, and a further copy would only join it there.
-  const queuedMs = isLarge(held.message) ? m.line.backlogMs : m.line.delayMs;
+/** The task may still be waiting for this node's own uplink, and a further copy would only join it there. */
+function limitMs({ line }: Machine, { message, allowedMs = Number.POSITIVE_INFINITY }: CoordinatedTask): number {
+  return allowedMs + 2 * (isLarge(message) ? line.backlogMs : line.delayMs);
+}
+
+/** Marks the members whose delay is longer than the task allows. */
+export function markOutpaced(m: Machine, live: Live, held: CoordinatedTask): void {
   for (const [member, asked] of held.asked) {
-    if (!owes(held, member) || asked.isOutpaced === true) continue;
-    if (m.now - asked.askedAt < allowedMs + 2 * queuedMs) continue;
+    if (!owes(held, member)) continue;
+    const earlierMs = outpacedMs(m, live, member);
     // A member that was asked for an older task first has a queue, which says nothing about its speed.
-    if (oldestTaskOf(live, member) !== held && !wasOutpaced(m, live, member)) continue;
-    asked.isOutpaced = true;
-    live.evaluator.outpacedAt.set(member, m.now);
+    const tookMs = earlierMs > 0 || oldestTaskOf(live, member) === held ? m.now - asked.askedAt : 0;
+    if (tookMs >= limitMs(m, held))
+      live.evaluator.outpaced.set(member, { at: m.now, tookMs: Math.max(earlierMs, tookMs) });
+    if (delayOf(m, live, member) >= limitMs(m, held)) asked.isOutpaced = true;
   }
 }
 
@@ -57,7 +78,8 @@ function oldestTaskOf({ tasks }: Live, member: NodeId): CoordinatedTask | undefi
   return undefined;
 }
 
-/** Whether a member may yet turn out to be slow. A spare can be, too. */
-export function mayBeOutpaced(held: CoordinatedTask): boolean {
-  return [...held.asked].some(([member, { isOutpaced }]) => isOutpaced !== true && owes(held, member));
+/** Whether every judge that still owes its result is far behind the others. */
+export function areFarBehind(m: Machine, live: Live, held: CoordinatedTask): boolean {
+  const awaited = [...held.asked.keys()].filter((member) => owes(held, member) && !live.suspects.has(member));
+  return awaited.every((member) => delayOf(m, live, member) >= limitMs(m, held) + WORTH_FALLING_BACK_MS);
 }

@@ -80,8 +80,8 @@ export interface Evaluator {
   readonly finished: Map<string, UnsignedResult>;
   /** At a leader (hung-judges.ts): when each member last showed work, and those that are overdue. */
   readonly workedAt: Map<NodeId, Instant>;
-  /** When each member was last much slower than the others on the same task. */
-  readonly outpacedAt: Map<NodeId, number>;
+  /** When each member was last much slower than the others on the same task, and how long it took. */
+  readonly outpaced: Map<NodeId, { readonly at: number; tookMs: number }>;
   readonly hung: Set<NodeId>;
   /** How long trusted judges have lately taken, by problem and language. */
   readonly tookMs: Map<string, number>;

@@ -73,7 +73,7 @@ export function newLive(
       finished: new Map(),
       summons: new Map(),
       workedAt: new Map(),
-      outpacedAt: new Map(),
+      outpaced: new Map(),
       hung: new Set(),
       tookMs: new Map(),
       idle: new Map(),

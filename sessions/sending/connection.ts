@@ -1,5 +1,6 @@
 /** What a sender knows about one connection. A new connection starts afresh. */
 import type { NodeId } from "../../protocol/model/index.ts";
+import { PADDED_PAIRS } from "./capacity.ts";
 import {
   bytesOfFrame,
   type Frame,
@@ -32,13 +33,12 @@ export class Connection {
   readonly repeatableMs = new Recent<string, number>(NAMES_MAX, REMEMBERED_MS);
   /** Whether someone waits for the next confirmation. */
   wantsProbe = false;
-  /** What the peer says that its own uplink carries. */
-  peerBytesPerSecond = 0;
   readonly #peer: NodeId;
   readonly #wire: Wire;
   readonly #pacer: Pacer;
   #packet: Frame[] = [];
   #packetBytes = 0;
+  #pairs = 0;
 
   constructor(peer: NodeId, path: Path, wire: Wire, pacer: Pacer) {
     this.path = path;
@@ -95,10 +95,13 @@ export class Connection {
     const { capacity } = this.#pacer;
     if (this.path.isLocal || this.#packet.length === 0) return;
     if (!capacity.wantsPair(this.#packetBytes, nowMs)) {
+      if (this.#pairs >= PADDED_PAIRS.perConnection) return;
       // While the connection is still opening, both probes would wait and then leave together.
       if (this.window.fastestMs === undefined || !capacity.wantsPadding(this.#peer, nowMs)) return;
+      capacity.notePadding(nowMs);
       this.signal(PADDING);
     }
+    this.#pairs += 1;
     const first: Frame = { type: "probe", serial: ++line.serial };
     capacity.notePair(this.#peer, line.serial, this.#packetBytes, nowMs);
     this.#pacer.spend(bytesOfFrame(first) + PACKET_OVERHEAD_BYTES, true);

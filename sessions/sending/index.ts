@@ -1,7 +1,7 @@
 /** The queues and windows between a node's state machine and its connections. The node and the simulator drive them. */
 export { Budget, type Sender, type Traffic } from "./budget.ts";
 export type { Place } from "./classifying.ts";
-export { slowAfterMs } from "./delays.ts";
+export { expectedDelayMs, slowAfterMs } from "./delays.ts";
 export {
   bytesOfFrame,
   decodePacket,

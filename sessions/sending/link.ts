@@ -11,6 +11,8 @@ import {
   priorityOf,
   type SignedMessage,
 } from "../../protocol/model/index.ts";
+import type { PeerTiming } from "../../protocol/model/machine.ts";
+import { Arrivals } from "./capacity.ts";
 import { identityOf, isLarge, isUrgent, keyOf, type Place, placeOf } from "./classifying.ts";
 import { Connection } from "./connection.ts";
 import { type Frame, type FrameOf, type Name, PACKET_OVERHEAD_BYTES } from "./frames.ts";
@@ -68,6 +70,7 @@ export class Link {
   readonly peer: NodeId;
   connection: Connection | undefined;
   readonly waiting = new Set<Item>();
+  readonly arrivals = new Arrivals();
   readonly #line: Line;
   /** The newest waiting item with each key. */
   readonly #byKey = new Map<string, Item>();
@@ -94,6 +97,15 @@ export class Link {
 
   get #lanes(): Lanes<Item> | undefined {
     return this.connection && (this.connection.path.isLocal ? this.#line.local : this.#line.paced);
+  }
+
+  /** Undefined for a peer on this machine, and until the first round trip. */
+  timing(nowMs: number): PeerTiming | undefined {
+    const { connection, arrivals } = this;
+    if (connection?.path.isLocal !== false || connection.window.roundTripMs === 0) return undefined;
+    // A peer that has stalled or fallen asleep would otherwise keep its last good figure.
+    const roundTripMs = Math.max(connection.window.roundTripMs, connection.window.unansweredMs(nowMs));
+    return { roundTripMs, bytesPerSecond: arrivals.bytesPerSecond, recentBytes: arrivals.recentBytes(nowMs) };
   }
 
   open(path: Path): void {

@@ -86,11 +86,11 @@ export class Pacer {
     return nowMs - this.#limit.atMs < SATURATED_MS;
   }
 
-  /** What the line would carry under load. Peers are told it. */
+  /** What the line would carry under load. */
   capacityBytesPerSecond(nowMs: number): number {
     if (this.isSaturated(nowMs)) return this.bytesPerSecond;
     const ofBursts = this.capacity.bytesPerSecond;
-    if (ofBursts === 0) return this.claimedBytesPerSecond;
+    if (ofBursts === undefined) return this.claimedBytesPerSecond;
     const hasGrown = this.#meanBytesPerMs > GAIN.far * BYTES_PER_MS.first;
     return Math.max(ofBursts, hasGrown ? this.claimedBytesPerSecond : 0);
   }

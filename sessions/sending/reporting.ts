@@ -1,11 +1,11 @@
 /** Collects what the state machine should know about the line. A node whose peers are all local reports nothing. */
 import { type NodeId, type SignedMessage, submissionIdOf } from "../../protocol/model/index.ts";
-import type { LineReport } from "../../protocol/model/machine.ts";
+import type { LineReport, PeerTiming } from "../../protocol/model/machine.ts";
 import { sourcesIn } from "../../protocol/model/messages/table.ts";
 import { isLarge, LARGE_BYTES } from "./classifying.ts";
 import type { Link } from "./link.ts";
 import type { Pacer } from "./pace.ts";
-import { slowAfterMs } from "./delays.ts";
+import { allowedDelayMs, expectedDelayMs } from "./delays.ts";
 
 /** Arrivals are reported well within the shortest timeout. The figures change slowly. */
 const ARRIVALS_EVERY_MS = 100;
@@ -17,13 +17,17 @@ const STAYS_SLOW_MS = 8000;
 
 export class Reporter {
   dueMs = Number.POSITIVE_INFINITY;
-  /** As of the last report. */
-  slowPeers: readonly NodeId[] = [];
+  #last: LineReport | undefined;
   #reportedMs = Number.NEGATIVE_INFINITY;
   #slowAtMs = Number.NEGATIVE_INFINITY;
   #hasMeasured = false;
   readonly #arriving = new Set<NodeId>();
   #delivered: LineReport["delivered"][number][] = [];
+
+  isSlow(peer: NodeId): boolean {
+    const last = this.#last;
+    return last !== undefined && expectedDelayMs(last.peers.get(peer), 0) > allowedDelayMs(last);
+  }
 
   noteMeasurement(): void {
     this.#hasMeasured = true;
@@ -49,14 +53,18 @@ export class Reporter {
   }
 
   take(links: Iterable<Link>, pacer: Pacer, nowMs: number): LineReport {
-    const roundTrips = new Map<NodeId, number>();
-    const peerCapacities = new Map<NodeId, number>();
+    const peers = new Map<NodeId, PeerTiming>();
+    const roundTrips: number[] = [];
     let backlogMs = 0;
     let delayMs = 0;
-    for (const { peer, connection, waiting, hasRoom } of links) {
+    for (const link of links) {
+      const { peer, connection, waiting, hasRoom } = link;
       if (connection === undefined || connection.path.isLocal) continue;
-      if (connection.window.roundTripMs > 0) roundTrips.set(peer, connection.window.roundTripMs);
-      if (connection.peerBytesPerSecond > 0) peerCapacities.set(peer, connection.peerBytesPerSecond);
+      const timing = link.timing(nowMs);
+      if (timing !== undefined) {
+        peers.set(peer, timing);
+        roundTrips.push(Math.round(connection.window.roundTripMs));
+      }
       // What waits for a full window is held up by its peer, and not by this line.
       if (!hasRoom) continue;
       for (const { lane, bytes, sinceMs } of waiting) {
@@ -66,19 +74,13 @@ export class Reporter {
       }
     }
     if (pacer.isSaturated(nowMs) && backlogMs >= SLOW_MS) this.#slowAtMs = nowMs;
-    const usualMs = medianOf([...roundTrips.values()]);
-    // This node's own line is part of every round trip, and would hide the differences between its peers.
-    const sharedMs = Math.min(usualMs, ...roundTrips.values());
-    const allowedMs = sharedMs + slowAfterMs(usualMs - sharedMs);
+    const usualMs = medianOf(roundTrips);
     const report = {
       bytesPerSecond: pacer.bytesPerSecond,
       capacity: pacer.capacityBytesPerSecond(nowMs),
-      peerCapacities,
-      roundTripMs: Math.round(usualMs),
-      slowPeers: [...roundTrips]
-        .filter(([, ms]) => ms > allowedMs)
-        .sort(([, a], [, b]) => a - b)
-        .map(([peer]) => peer),
+      peers,
+      roundTripMs: usualMs,
+      nearestMs: Math.min(usualMs, ...roundTrips),
       backlogMs: Math.round(backlogMs),
       delayMs: Math.round(delayMs),
       isFull: pacer.isSaturated(nowMs),
@@ -86,7 +88,7 @@ export class Reporter {
       arriving: [...this.#arriving],
       delivered: this.#delivered,
     };
-    this.slowPeers = report.slowPeers;
+    this.#last = report;
     this.#arriving.clear();
     this.#delivered = [];
     this.#reportedMs = nowMs;

@@ -3,6 +3,7 @@
  * other call, and again at the time that `flush` returns. Times are milliseconds on a clock that never goes back.
  */
 import { type NodeId, type SignedMessage, unreachable } from "../../protocol/model/index.ts";
+import type { PeerTiming } from "../../protocol/model/machine.ts";
 import { BLOCK_COPIES_MAX, CONNECTION_IDLE_MS, SAGE_CONNECTIONS_MAX } from "../peering/limits.ts";
 import { Budget, type Sender, type Traffic } from "./budget.ts";
 import { isLarge, LARGE_BYTES, type Place } from "./classifying.ts";
@@ -81,7 +82,7 @@ export class Uplink {
     // Verdicts wait for blocks, so those are rationed further only on a saturated uplink.
     const isBulky = isLarge(message) && !isBlock;
     const isCostly = isBulky || (this.#line.pacer.isSaturated(nowMs) && message.body.length >= CHEAP_BYTES);
-    const isBehind = this.#links.get(to)?.hasRoom === false || this.#reporter.slowPeers.includes(to);
+    const isBehind = this.#links.get(to)?.hasRoom === false || this.#reporter.isSlow(to);
     if (isCostly && (holders.size >= COSTLY_COPIES || isBehind)) return this.offer(to, message, nowMs, true);
     holders.add(to);
     this.send(to, message, "gossip", nowMs);
@@ -143,6 +144,10 @@ export class Uplink {
     return (this.#links.get(peer)?.waiting.size ?? 0) > 0 || nowMs - arrivingMs < CONNECTION_IDLE_MS;
   }
 
+  timingOf(peer: NodeId, nowMs: number): PeerTiming | undefined {
+    return this.#links.get(peer)?.timing(nowMs);
+  }
+
   /** Part of a long message has arrived from an older release. */
   noteArriving(peer: NodeId): void {
     this.#reporter.noteArriving(peer);
@@ -156,6 +161,7 @@ export class Uplink {
     this.#interrupted.delete(from);
     this.#receivers.set(from, receiver);
     receiver.heardMs = nowMs;
+    this.#links.get(from)?.arrivals.note(packet, nowMs);
     for (const frame of packet) this.#onFrame(from, receiver, frame, nowMs);
   }
 
@@ -227,14 +233,13 @@ export class Uplink {
     else this.#line.wire.onDropped?.();
   }
 
-  #onConfirm(from: NodeId, { serial, at, rate }: FrameOf<"confirm">, nowMs: number): void {
+  #onConfirm(from: NodeId, { serial, at }: FrameOf<"confirm">, nowMs: number): void {
     const link = this.#linkTo(from);
     this.#line.pacer.capacity.confirm(from, serial, at);
     const sample = link?.connection?.window.confirm(serial, at, this.#line.pacer.burstMs, nowMs);
     if (link === undefined || sample === undefined) return;
     if (link.connection?.path.isLocal === false) {
       const { pacer } = this.#line;
-      link.connection.peerBytesPerSecond = rate;
       if (!this.#isNeighbour(link, nowMs)) pacer.measure(from, sample, sample.sentMs - this.#busyMs < BUSY_MS, nowMs);
       if (pacer.needsSecondSample) this.#probeOtherPeers(link, nowMs);
       this.#reporter.noteMeasurement();

@@ -90,6 +90,11 @@ export class Window {
     return this.#probes.length > 0;
   }
 
+  /** How long the oldest unanswered probe has been under way, or 0. */
+  unansweredMs(nowMs: number): number {
+    return nowMs - (this.#probes[0]?.sentMs ?? nowMs);
+  }
+
   isQuiet(nowMs: number): boolean {
     return nowMs - this.#probedMs >= PROBE_EVERY_MS;
   }

@@ -91,8 +91,7 @@ export class Uplinks {
         const line = {
           ...report,
           arriving: report.arriving.map(idOf),
-          slowPeers: report.slowPeers.map(idOf),
-          peerCapacities: new Map([...report.peerCapacities].map(([peer, rate]) => [idOf(peer), rate])),
+          peers: new Map([...report.peers].map(([peer, timing]) => [idOf(peer), timing])),
           delivered,
         };
         host.handle(() => ({ type: "line-measured", at: host.clock.read(this.#world.now), line }));

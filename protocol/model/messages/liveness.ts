@@ -77,5 +77,5 @@ export const syncReport = struct({
 /** sage → sage: it is stopping after the end, and holds nothing beside its log (§10). */
 export const signOff = struct({ head: logHead, at: integer(0, INSTANT_MAX) });
 
-/** voter → its leader and the other voters: the leader answers it much more slowly than its other peers do. */
+/** voter → its leader and the other voters: a successor would be much faster. From the leader, it is a resignation. */
 export const slowLeader = struct({ leader: nodeId, at: integer(0, INSTANT_MAX) });

@@ -1,5 +1,5 @@
 /**
- * Downloads a bundle from all peers that have any of it, several at once and in random order. Each chunk is verified on
+ * Downloads a bundle from all peers that have any of it, several at once and the slow ones last. Each chunk is verified on
  * its own and offered to others at once. Peers that have only a part are preferred, because everybody needs those that
  * have it all. A chunk is never fetched through a relay that has it, because the relay would carry it twice.
  *
@@ -9,6 +9,8 @@ import type { Stream } from "@libp2p/interface";
 import { setTimeout as delay } from "node:timers/promises";
 import { logRoutine } from "../../../system/errors/index.ts";
 import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
+import type { PeerTiming } from "../../../protocol/model/machine.ts";
+import { timingOf } from "../network/direct-messages.ts";
 import { type Frames, framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
 import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
@@ -18,7 +20,7 @@ import { type BundleFiles, openIndex, type PartialBundle } from "./bundle-files.
 import { sparingMs, type Swarm } from "./sparing.ts";
 import { Turns } from "./turns.ts";
 import { answer, ANSWER_BYTES_MAX, BUNDLE_PROTOCOL, CHUNKS_WANTED_MAX, hasBit, question } from "./wire.ts";
-import { slowAfterMs } from "../../../sessions/sending/index.ts";
+import { expectedDelayMs, slowAfterMs } from "../../../sessions/sending/index.ts";
 
 /** Peers asked at the same time for one bundle. */
 const SOURCES_MAX = 6;
@@ -41,7 +43,7 @@ const STALLED_MS = 8_000;
 const FAILED_MS = 3_000;
 /** Less than this is no progress, so a peer that trickles bytes is given up. */
 const PROGRESS_BYTES = 8 * 1024;
-/** What a chunk is assumed to take from a contestant that has sent none yet. That is about 2 Mbit/s. */
+/** What a chunk is assumed to take from a contestant that has not been timed yet. That is about 2 Mbit/s. */
 const UNMEASURED_CHUNK_MS = 1_000;
 const TICK_MS = 100;
 const NOTHING = new Uint8Array();
@@ -55,6 +57,8 @@ export interface FetchOptions {
   readonly swarm?: Swarm | undefined;
   /** While it holds, the bundle is not needed yet, and peers send it only if they have capacity to spare. */
   readonly isSpare?: () => boolean;
+  /** The default is what the host's uplink has timed. */
+  readonly timingOf?: (peer: NodeId) => PeerTiming | undefined;
   readonly signal: AbortSignal;
   readonly onProgress?: (chunksDone: number, chunksTotal: number) => void;
 }
@@ -153,7 +157,7 @@ class Fetch {
       );
       if (this.#first !== undefined && free.includes(this.#first)) free.unshift(this.#first);
       this.#first = undefined;
-      const chosen = new Set(free.slice(0, Math.max(0, this.#sourcesMax() - this.#active.size)));
+      const chosen = new Set(this.#slowLast(free).slice(0, Math.max(0, this.#sourcesMax() - this.#active.size)));
       // Slow peers may hold all the places.
       for (const peer of free) if (this.#isSage(peer) && this.#overdueFor(peer).length > 0) chosen.add(peer);
       for (const peer of chosen) {
@@ -171,6 +175,25 @@ class Fetch {
     if (this.#partial.missing.size === 0) for (const source of this.#open) source.close();
     await Promise.all(working);
     if (this.#failure !== undefined) throw this.#failure;
+  }
+
+  /** How long a chunk from the peer is expected to take. An untimed sage counts as fast: it declines if it is busy. */
+  #delayOf(peer: NodeId, untimedMs = UNMEASURED_CHUNK_MS): number {
+    const timing = this.#options.timingOf?.(peer) ?? timingOf(this.#options.host, peer);
+    const isUnknown = timing?.bytesPerSecond === undefined && !this.#isSage(peer);
+    const workMs = this.#chunkMs.get(peer) ?? (isUnknown ? untimedMs : 0);
+    return expectedDelayMs(timing, BUNDLE_CHUNK_BYTES, workMs);
+  }
+
+  /** The others keep their random order, or everyone would ask the same peer. Sages are spared, and set no standard. */
+  #slowLast(peers: readonly NodeId[]): readonly NodeId[] {
+    // Only slow peers may have what is missing.
+    if (Date.now() - this.#progressMs > INSIST_MS) return peers;
+    const delays = peers.filter((peer) => !this.#isSage(peer)).map((peer) => this.#delayOf(peer));
+    // A peer that has not been timed must get its chance.
+    const limitMs = Math.max(UNMEASURED_CHUNK_MS, slowAfterMs(Math.min(...delays)));
+    const slow = new Set(peers.filter((peer) => !this.#isSage(peer) && this.#delayOf(peer) > limitMs));
+    return [...peers.filter((peer) => !slow.has(peer)), ...slow];
   }
 
   /** Leaves out the peers behind a relay that has the whole bundle, or that has not been asked yet. */
@@ -323,13 +346,13 @@ class Fetch {
     }
   }
 
-  /** The chunks that wait for a much slower peer. A sage counts as fast at first, since it declines if it is busy. */
+  /** The chunks that wait for a much slower peer. */
   #overdueFor(peer: NodeId): readonly number[] {
-    const limitMs = slowAfterMs(this.#chunkMs.get(peer) ?? (this.#isSage(peer) ? 0 : UNMEASURED_CHUNK_MS));
+    const limitMs = slowAfterMs(this.#delayOf(peer));
     // The second peer may be as slow as the first, so a sage can still be the third.
     const mayAsk = (chunk: number): boolean => this.#isSage(peer) || !this.#hedged.has(chunk);
     const overdue = [...this.#awaited]
-      .filter(([other, { sinceMs }]) => Math.max(Date.now() - sinceMs, this.#chunkMs.get(other) ?? 0) > limitMs)
+      .filter(([other, { sinceMs }]) => Math.max(Date.now() - sinceMs, this.#delayOf(other, 0)) > limitMs)
       .flatMap(([, { chunks }]) => [...chunks])
       .filter((chunk) => this.#partial.missing.has(chunk) && mayAsk(chunk));
     return [...new Set(overdue)];

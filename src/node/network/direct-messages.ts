@@ -2,7 +2,7 @@
 import type { Stream } from "@libp2p/interface";
 import { logRoutine } from "../../../system/errors/index.ts";
 import { decodeMessage, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
-import type { LineReport } from "../../../protocol/model/machine.ts";
+import type { LineReport, PeerTiming } from "../../../protocol/model/machine.ts";
 import {
   type Budget,
   decodePacket,
@@ -61,6 +61,10 @@ export async function writeInTurn(
 
 export function budgetOf(host: Host): Budget | undefined {
   return byHost.get(host)?.budget;
+}
+
+export function timingOf(host: Host, peer: NodeId): PeerTiming | undefined {
+  return byHost.get(host)?.timingOf(peer);
 }
 
 export class DirectMessages {
@@ -169,6 +173,10 @@ export class DirectMessages {
   /** Opens the stream ahead of the first gossip, which would otherwise be copied and not offered. */
   prepare(peer: NodeId): void {
     this.#outgoing.open(peer);
+  }
+
+  timingOf(peer: NodeId): PeerTiming | undefined {
+    return this.#uplink.timingOf(peer, performance.now());
   }
 
   isUnderWay(peer: NodeId): boolean {

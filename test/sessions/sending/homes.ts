@@ -4,7 +4,6 @@ import { encodeBody, nobleSigner } from "../../../protocol/model/index.ts";
 import { decodePacket, encodePacket, PACKET_OVERHEAD_BYTES, Uplink } from "../../../sessions/sending/index.ts";
 import { DEFLATE } from "../../../src/node/network/compression.ts";
 import { secretKeyFor } from "../../support/keys.ts";
-import { PADDED_PAIRS } from "../../../sessions/sending/capacity.ts";
 
 export const [ANN, BOB] = ["ann", "bob"].map((name) => nobleSigner(secretKeyFor(name)).id);
 
@@ -44,8 +43,7 @@ export function homes(count, { mbit = 2, delayMs = 10, neighbour = "", path = (_
     node.restart = () => {
       node.uplink = new Uplink(wire);
       // The padding of a node's first packets would be counted against the messages under test.
-      for (let pair = 0; pair < PADDED_PAIRS; pair += 1)
-        node.uplink.budget.pacer.capacity.notePair("", -1, 0, -Infinity);
+      node.uplink.budget.pacer.capacity.notePadding(Infinity);
     };
     const wire = {
       connect: (peer) => node.uplink.open(peer, { isLocal: false, ...path(name, peer) }),

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";
-import { queueWaitMs, measureWait } from "../../../sessions/submissions/retries.ts";
+import { queueWaitMs, measureOpenWait, measureWait } from "../../../sessions/submissions/retries.ts";
 import { begin } from "../forks/script.ts";
 import { onSlowLeader } from "../../../sessions/congestion.ts";
 import { deposeClusterLeader } from "../../../sessions/election/cluster-election.ts";
@@ -38,6 +38,15 @@ test("slow machines: a slow judge has several tasks at once: each of them gets a
   const ids = others.map((node) => s.submit(node));
   s.wait(2);
   for (const id of ids) assert.match(s.describe(id), /^AC/);
+});
+
+test("slow machines: the majority needs a very slow judge: the sage judges too", () => {
+  const s = begin({ participants: 3, timing: {}, lines: Array(4).fill(LINE) });
+  const host = s.world.hosts[3];
+  host.evaluator = { ...host.evaluator, costMicros: () => 10e6 };
+  const id = s.submit(1);
+  s.until(23);
+  assert.match(s.describe(id), /^AC/);
 });
 
 function successor(thin) {
@@ -124,6 +133,16 @@ test("retries: the expected wait is the measured one, if it persists, and no lea
   assert.deepEqual([3000, 100, 2000, 3000, 60_000, 60_000].map(after), [0, 0, 0, 2000, 3000, 5000]);
   m.now += 15_000;
   assert.equal(queueWaitMs(m), 0);
+});
+
+test("retries: no receipt comes: four waiting submissions show a queue, and three do not", () => {
+  const m = begin({ participants: 3 }).state(1);
+  const waitsMs = ["a", "b", "c", "d"].map((id) => {
+    m.outbox.set(id, { message: null, refusal: null, attempts: 1, since: m.now - 900 });
+    measureOpenWait(m, m.live, "own");
+    return queueWaitMs(m);
+  });
+  assert.deepEqual(waitsMs, [0, 0, 0, 900]);
 });
 
 test("slow machines: a leader has only one other voter: that one cannot depose it", () => {

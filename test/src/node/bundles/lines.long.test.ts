@@ -63,16 +63,19 @@ async function startNode(name, mbit, hasBundle) {
     resume: async () => ({ index, missing, put, close: async () => {} }),
     holding: async () => ({ index, encodedIndex, has: (chunk) => !missing.has(chunk), read: async () => CHUNK }),
   };
-  const node = { name, files, uplink: new Uplink(mbit) };
+  const node = { name, mbit, files, uplink: new Uplink(mbit) };
   await serveBundles({ handle: (_protocol, serve) => (node.serve = serve) }, files, () => name === "sage");
   return node;
 }
 
-async function download(node, nodes) {
+const timingAt = (mbit) => ({ roundTripMs: TICK_MS, bytesPerSecond: Math.min(1e6, 125_000 * mbit), recentBytes: 0 });
+
+async function download(node, nodes, isTimed) {
+  const peers = nodes.filter((peer) => peer !== node);
   const own = connectionTo(node.name);
-  const connections = nodes
-    .filter((peer) => peer !== node)
-    .map(({ name, serve, uplink }) => connectionTo(name, (stream) => serve(uplink.carry(stream), own)));
+  const connections = peers.map(({ name, serve, uplink }) =>
+    connectionTo(name, (stream) => serve(uplink.carry(stream), own)),
+  );
   const ids = connections.map(({ id }) => id);
   const swarm = { knownContestants: ids.length, isSage: (id) => id === ids[0] };
   const options = {
@@ -80,13 +83,14 @@ async function download(node, nodes) {
     files: node.files,
     sources: () => ids,
     swarm,
+    timingOf: (id) => (isTimed ? timingAt(peers[ids.indexOf(id)].mbit) : undefined),
     signal: new AbortController().signal,
   };
   while (!(await fetchBundle(ID, options))) await delay(1000);
 }
 
 /** `ratio` compares the last download with a sage that sends everyone a copy at its full rate. */
-async function measure(t, { downloaders, holders = 0, mbit }) {
+async function measure(t, { downloaders, holders = 0, mbit, isTimed = true }) {
   const random = new Randomness(1).stream(0, "downloads");
   const original = Math.random;
   Math.random = () => random.fraction();
@@ -95,7 +99,7 @@ async function measure(t, { downloaders, holders = 0, mbit }) {
   const nodes = [await startNode("sage", SAGE_MBIT, true)];
   for (let each = 0; each < downloaders + holders; each += 1)
     nodes.push(await startNode(`n${each}`, mbit, each < holders));
-  await time.until(Promise.all(nodes.map((node) => download(node, nodes))));
+  await time.until(Promise.all(nodes.map((node) => download(node, nodes, isTimed))));
   for (const { uplink } of nodes) clearInterval(uplink.timer);
   const ratio = time.elapsedMs() / ((downloaders * index.length) / (125 * SAGE_MBIT));
   const copies = nodes[0].uplink.sentBytes / index.length;
@@ -110,12 +114,23 @@ for (const [downloaders, holders, mbit] of [
   [3, 3, 1],
   [6, 2, 0.25],
 ])
-  test(`downloads: ${downloaders} at once, beside ${holders} holders, at ${mbit} Mbit/s: at most 1.25 times the sage alone`, async (t) => {
-    const { ratio } = await measure(t, { downloaders, holders, mbit });
-    assert.ok(ratio <= 1.25, `${ratio}`);
-  });
+  for (const isTimed of [true, false])
+    test(`downloads: ${downloaders} at once, beside ${holders} ${isTimed ? "timed" : "untimed"} holders, at ${mbit} Mbit/s: at most 1.25 times the sage alone`, async (t) => {
+      const { ratio } = await measure(t, { downloaders, holders, mbit, isTimed });
+      assert.ok(ratio <= 1.25, `${ratio}`);
+    });
 
 test("downloads: 30 nodes with the sage's line: it sends at most two copies", async (t) => {
   const { copies } = await measure(t, { downloaders: 30, mbit: SAGE_MBIT });
   assert.ok(copies <= 2, `${copies}`);
+});
+
+test("downloads: the uplink has timed one fast holder among 30 slow ones: it is asked from the start", async (t) => {
+  const time = virtualTime(t);
+  const nodes = [await startNode("sage", 0.25, true), await startNode("fast", 10, true)];
+  for (let each = 0; each < 30; each += 1) nodes.push(await startNode(`n${each}`, 0.25, true));
+  const node = await startNode("new", 10, false);
+  await time.until(download(node, nodes, true));
+  for (const { uplink } of [node, ...nodes]) clearInterval(uplink.timer);
+  assert.ok(time.elapsedMs() <= (1.25 * index.length) / (125 * 10), `${time.elapsedMs()} ms`);
 });
