@@ -28,7 +28,7 @@ const CONGESTED_MS_MAX = 2000;
 /** A voter complains after this long, which takes several probes, so that one stall deposes no one. */
 const SLOW_MS_MAX = 3000;
 /** If leading makes every node slow, replacing each in turn only adds to the backlog, so each successor gets longer. */
-const PATIENCE = { factor: 3, maxMs: 120_000, lastsMs: 600_000 };
+const BACK_OFF = { factor: 3, maxMs: 120_000, lastsMs: 600_000 };
 const COMPLAIN_EVERY_MS = 1500;
 const COMPLAINT_LASTS_MS = 5000;
 /** One peer is never enough: it may lie, or have the slow link itself. */
@@ -103,9 +103,9 @@ function slowLeadersOf(m: Machine, live: Live): readonly NodeId[] {
 function complainOfSlowLeaders(m: Machine, live: Live): void {
   const { slowLeaders, votedOutAt } = m.congestion;
   const slow = slowLeadersOf(m, live);
-  for (const [node, at] of votedOutAt) if (Math.abs(m.now - at) >= PATIENCE.lastsMs) votedOutAt.delete(node);
+  for (const [node, at] of votedOutAt) if (Math.abs(m.now - at) >= BACK_OFF.lastsMs) votedOutAt.delete(node);
   for (const [node, dueAt] of slowLeaders) {
-    const hasClockStepped = dueAt > m.now + PATIENCE.maxMs;
+    const hasClockStepped = dueAt > m.now + BACK_OFF.maxMs;
     if (hasClockStepped || !slow.includes(node)) slowLeaders.delete(node);
   }
   for (const leader of slow) {
@@ -121,8 +121,8 @@ function complain(m: Machine, to: readonly NodeId[], leader: NodeId): void {
 
 function slowTimeoutMs({ congestion: { votedOutAt } }: Machine, leader: NodeId): number {
   // It was elected again, so no one else has done better.
-  if (votedOutAt.has(leader)) return PATIENCE.maxMs;
-  return Math.min(PATIENCE.maxMs, SLOW_MS_MAX * PATIENCE.factor ** votedOutAt.size);
+  if (votedOutAt.has(leader)) return BACK_OFF.maxMs;
+  return Math.min(BACK_OFF.maxMs, SLOW_MS_MAX * BACK_OFF.factor ** votedOutAt.size);
 }
 
 /** Every voter counts the complaints, so a slow leader is replaced with or without its consent. */
@@ -142,7 +142,7 @@ export function onSlowLeader(m: Machine, live: Live, { leader, at }: BodyOf<"slo
     return ACCEPT;
   }
   // Further complaints do not prolong this, or a cluster that has no other candidate would stay without a leader.
-  if (Math.abs(m.now - (votedOutAt.get(leader) ?? Number.NEGATIVE_INFINITY)) >= PATIENCE.maxMs)
+  if (Math.abs(m.now - (votedOutAt.get(leader) ?? Number.NEGATIVE_INFINITY)) >= BACK_OFF.maxMs)
     votedOutAt.set(leader, m.now);
   if (isVotedOut(m, leader)) deposeClusterLeader(m, live, leader);
   const hasJustObjected = Math.abs(m.now - live.distrust.givenUpAt) < COMPLAIN_EVERY_MS;

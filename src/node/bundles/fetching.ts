@@ -1,5 +1,5 @@
 /**
- * Downloads a bundle from all peers that have any of it, several at once and the slow ones last. Each chunk is verified on
+ * Downloads a bundle from all peers that have any of it, several at once, slow ones last. Each chunk is verified on
  * its own and offered to others at once. Peers that have only a part are preferred, because everybody needs those that
  * have it all. A chunk is never fetched through a relay that has it, because the relay would carry it twice.
  *

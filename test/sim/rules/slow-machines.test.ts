@@ -41,7 +41,7 @@ test("slow machines: a slow judge has several tasks at once: each of them gets a
 });
 
 test("slow machines: the majority needs a very slow judge: the sage judges too", () => {
-  const s = begin({ participants: 3, timing: {}, lines: Array(4).fill(LINE) });
+  const s = begin({ participants: 3, timing: {}, lines: Array.from({ length: 4 }, () => LINE) });
   const host = s.world.hosts[3];
   host.evaluator = { ...host.evaluator, costMicros: () => 10e6 };
   const id = s.submit(1);
