@@ -126,7 +126,7 @@ class Fetch {
   readonly #restUntilMs = new Map<NodeId, number>();
   /** Chunks that have been requested and have not arrived. */
   readonly #asked = new Set<number>();
-  /** Those that a second peer has been asked for. */
+  /** Those that a contestant has been asked for as well. */
   readonly #hedged = new Set<number>();
   /** The chunks that each peer owes, and since when the next one is awaited. */
   readonly #awaited = new Map<NodeId, { readonly chunks: ReadonlySet<number>; readonly sinceMs: number }>();
@@ -177,12 +177,13 @@ class Fetch {
     if (this.#failure !== undefined) throw this.#failure;
   }
 
-  /** How long a chunk from the peer is expected to take. An untimed sage counts as fast: it declines if it is busy. */
+  /** How long a chunk from the peer is expected to take. A sage counts as fast at first: it declines if it is busy. */
   #delayOf(peer: NodeId, untimedMs = UNMEASURED_CHUNK_MS): number {
     const timing = this.#options.timingOf?.(peer) ?? timingOf(this.#options.host, peer);
-    const isUnknown = timing?.bytesPerSecond === undefined && !this.#isSage(peer);
-    const workMs = this.#chunkMs.get(peer) ?? (isUnknown ? untimedMs : 0);
-    return expectedDelayMs(timing, BUNDLE_CHUNK_BYTES, workMs);
+    const chunkMs = this.#chunkMs.get(peer);
+    // One lost packet can spoil the rate of a peer's short bursts, so that is only a first guess.
+    if (chunkMs !== undefined || this.#isSage(peer)) return expectedDelayMs(timing, 0, chunkMs);
+    return expectedDelayMs(timing, BUNDLE_CHUNK_BYTES, timing?.bytesPerSecond === undefined ? untimedMs : 0);
   }
 
   /** The others keep their random order, or everyone would ask the same peer. Sages are spared, and set no standard. */
@@ -305,7 +306,8 @@ class Fetch {
     const isHedge = overdue.length > 0;
     const wanted = isHedge ? overdue.slice(0, WANTED_PER_QUESTION) : unasked;
     const requested = isHedge ? this.#hedged : this.#asked;
-    const marked = new Set(wanted.filter((chunk) => !requested.has(chunk)));
+    // The sage may turn out to be slow too, so a contestant can still be the third.
+    const marked = new Set(isHedge && this.#isSage(peer) ? [] : wanted.filter((chunk) => !requested.has(chunk)));
     for (const chunk of marked) requested.add(chunk);
     // Each chunk is released only once, because another peer may have been asked for it since.
     const reserved = new Set(wanted);

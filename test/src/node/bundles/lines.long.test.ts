@@ -90,13 +90,14 @@ async function download(node, nodes, isTimed) {
 }
 
 /** `ratio` compares the last download with a sage that sends everyone a copy at its full rate. */
-async function measure(t, { downloaders, holders = 0, mbit, isTimed = true }) {
+async function measure(t, { downloaders, holders = 0, mbit, isTimed = true, sageTimedMbit = SAGE_MBIT }) {
   const random = new Randomness(1).stream(0, "downloads");
   const original = Math.random;
   Math.random = () => random.fraction();
   t.after(() => (Math.random = original));
   const time = virtualTime(t);
   const nodes = [await startNode("sage", SAGE_MBIT, true)];
+  nodes[0].mbit = sageTimedMbit;
   for (let each = 0; each < downloaders + holders; each += 1)
     nodes.push(await startNode(`n${each}`, mbit, each < holders));
   await time.until(Promise.all(nodes.map((node) => download(node, nodes, isTimed))));
@@ -119,6 +120,11 @@ for (const [downloaders, holders, mbit] of [
       const { ratio } = await measure(t, { downloaders, holders, mbit, isTimed });
       assert.ok(ratio <= 1.25, `${ratio}`);
     });
+
+test("downloads: a lost packet made the sage's bursts look slow: it still relieves slow holders", async (t) => {
+  const { ratio } = await measure(t, { downloaders: 1, holders: 8, mbit: 0.25, sageTimedMbit: 0.15 });
+  assert.ok(ratio <= 1.25, `${ratio}`);
+});
 
 test("downloads: 30 nodes with the sage's line: it sends at most two copies", async (t) => {
   const { copies } = await measure(t, { downloaders: 30, mbit: SAGE_MBIT });
