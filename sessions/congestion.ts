@@ -12,7 +12,7 @@ import { leadsCluster } from "./liveness/heartbeats.ts";
 import { noteArrivals } from "./liveness/state.ts";
 import { ACCEPT, ignore, type Validity } from "./routing.ts";
 import type { Live, Machine } from "./state.ts";
-import { candidacyDelayMs, isVotedOut, promptRatesOf } from "./line.ts";
+import { candidacyDelayMs, isPrompt, isVotedOut, promptRatesOf, THIN_BYTES_PER_SECOND } from "./line.ts";
 import { RECENT_MS, TIMED_BYTES_PER_SECOND_MAX } from "./sending/capacity.ts";
 import { allowedDelayMs, expectedDelayMs } from "./sending/delays.ts";
 import { announceQueue } from "./submissions/reminders.ts";
@@ -82,7 +82,11 @@ function isSlowLeader(m: Machine, live: Live, leader: NodeId, timing: PeerTiming
   const others = new Set(fellowVoters(m, live, leader).filter((voter) => voter !== leader));
   const own = leader === m.self ? [] : [Math.min(TIMED_BYTES_PER_SECOND_MAX, m.line.capacity)];
   const rates = [...own, ...promptRatesOf(m, others)].sort((a, b) => b - a);
-  const successorRate = rates[WITNESSES_MIN - 1] ?? timing.bytesPerSecond ?? m.line.capacity;
+  // Voters that send no timed bursts do not complain either, so their leader assumes that they have ordinary lines.
+  const prompt = [...others].filter((voter) => m.line.peers.has(voter) && isPrompt(m, voter));
+  const mustAssume = leader === m.self && prompt.length >= WITNESSES_MIN;
+  const assumedRate = mustAssume ? THIN_BYTES_PER_SECOND : (timing.bytesPerSecond ?? m.line.capacity);
+  const successorRate = rates[WITNESSES_MIN - 1] ?? assumedRate;
   const delayMs = expectedDelayMs(timing, bytes, commitTimeMs(m, live, leader));
   return delayMs > allowedDelayMs(m.line, (1000 * bytes) / successorRate);
 }

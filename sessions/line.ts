@@ -45,12 +45,16 @@ export function isVotedOut({ congestion, timing, now }: Machine, node: NodeId): 
   return at !== undefined && Math.abs(now - at) < 2 * timing.deadMs;
 }
 
+/** Whether the peer answers probes about as soon as the others do. */
+export function isPrompt({ line }: Machine, peer: NodeId): boolean {
+  return expectedDelayMs(line.peers.get(peer), 0) <= allowedDelayMs(line);
+}
+
 /** The rates at which these peers' bursts arrive, the best first. A peer that is slow now is left out. */
-export function promptRatesOf({ line }: Machine, peers: Iterable<NodeId>): readonly number[] {
+export function promptRatesOf(m: Machine, peers: Iterable<NodeId>): readonly number[] {
   return [...peers]
-    .map((peer) => line.peers.get(peer))
-    .filter((timing) => expectedDelayMs(timing, 0) <= allowedDelayMs(line))
-    .flatMap((timing) => timing?.bytesPerSecond ?? [])
+    .filter((peer) => isPrompt(m, peer))
+    .flatMap((peer) => m.line.peers.get(peer)?.bytesPerSecond ?? [])
     .sort((a, b) => b - a);
 }
 

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { UNLIMITED_LINE } from "../../../sessions/line.ts";
+import { Arrivals } from "../../../sessions/sending/capacity.ts";
 import { Uplink } from "../../../sessions/sending/index.ts";
 import { begin } from "../forks/script.ts";
 
@@ -85,6 +86,24 @@ test("slow leaders: equal lines are full, and every peer claims a fast one: the 
   const { isFull, peers } = s.state(s.leader()).line;
   assert.ok(isFull);
   for (const { bytesPerSecond } of peers.values()) assert.ok(Math.abs(bytesPerSecond - 62_500) < 15_000);
+});
+
+test("slow leaders: its line is thin, and its voters neither send timed bursts nor complain: it resigns", (t) => {
+  t.mock.method(Arrivals.prototype, "note", () => {});
+  const s = onEqualLines(20);
+  const inbound = (event) => (event.message?.kind === "slow-leader" ? undefined : event);
+  for (const host of s.world.hosts) host.interceptors = [{ name: "older", inbound }];
+  s.world.network.lines.change(s.leader(), lineOf(0.3));
+  assert.equal(replacements(s, 15, submitting(s, 4000)), 1);
+});
+
+test("slow leaders: one council member sleeps, and another holds the commits up: the leader stays", () => {
+  const s = begin({ participants: 4, clusterSize: 5, timing: {}, lines: Array.from({ length: 5 }, () => lineOf(20)) });
+  const [submitter, slow, asleep] = [1, 2, 3, 4].filter((node) => node !== s.leader());
+  s.world.pause(asleep);
+  s.world.hosts[slow].disk.drawSyncMicros = () => 500_000;
+  const count = replacements(s, 20, () => s.submit(submitter));
+  assert.equal(count, 0);
 });
 
 test("slow leaders: one resigns: its successor leads before its heartbeats would be missed", () => {
