@@ -49,6 +49,16 @@ test("slow machines: the majority needs a very slow judge: the sage judges too",
   assert.match(s.describe(id), /^AC/);
 });
 
+test("slow machines: the majority needs a judge that is under a second behind: the sage is not asked", () => {
+  const s = begin({ participants: 3, timing: {}, lines: Array.from({ length: 4 }, () => LINE) });
+  const host = s.world.hosts[3];
+  host.evaluator = { ...host.evaluator, costMicros: () => 800_000 };
+  const id = s.submit(1);
+  s.until(23);
+  assert.match(s.describe(id), /^AC/);
+  assert.equal(s.ledger().submissions.get(id).assignments.length, 1);
+});
+
 function successor(thin) {
   const s = onLines(thin);
   s.world.crash(s.leader());
