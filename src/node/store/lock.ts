@@ -29,12 +29,12 @@ interface Holder {
 
 /** The operating system services that the lock uses. Tests substitute other systems. */
 export interface LockSystem {
-  /** The path of Linux's process information. */
-  readonly processes: string;
+  /** The path of Linux's process information. On Windows it would be an ordinary folder of the current drive. */
+  readonly processes: string | undefined;
   readonly link: (from: string, to: string) => Promise<void>;
 }
 
-const SYSTEM: LockSystem = { processes: "/proc", link };
+const SYSTEM: LockSystem = { processes: process.platform === "win32" ? undefined : "/proc", link };
 
 export class LockError extends Error {
   override readonly name = "LockError";
@@ -260,6 +260,7 @@ function isAnswered(address: string): Promise<boolean> {
  * Linux.
  */
 function startOf(pid: number, { processes }: LockSystem): string | undefined {
+  if (processes === undefined) return undefined;
   try {
     const stat = readFileSync(`${processes}/${pid}/stat`, "utf8");
     // The second field, the command, may contain anything but ends at the last parenthesis; a zombie is dead.
@@ -272,6 +273,7 @@ function startOf(pid: number, { processes }: LockSystem): string | undefined {
 }
 
 function bootId({ processes }: LockSystem): string {
+  if (processes === undefined) return "";
   try {
     return readFileSync(`${processes}/sys/kernel/random/boot_id`, "utf8").trim();
   } catch (error) {

@@ -11,6 +11,7 @@ import { summaryRows } from "../../../../protocol/model/problem-summary.ts";
 import { packageFor } from "../../../../src/node/organizer/swapping.ts";
 import { namedProblems, statedProblems, withProblems } from "../../../../src/setup/problem-list.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
+import { NEEDS_LINKS } from "../../../support/links.ts";
 import { BATCH } from "../../../support/polygon.ts";
 import { writeTree } from "../../../support/trees.ts";
 import { zipOf } from "../../../support/zips.ts";
@@ -240,7 +241,7 @@ test("import: a statement can be among its contest's, in the sections that the b
   }
 });
 
-test("import: a package takes along the files that it shares through links", async (t) => {
+test("import: a package takes along the files that it shares through links", NEEDS_LINKS, async (t) => {
   const root = await temporaryDirectory(t);
   const source = await writeTree(path.join(root, "round"), { ...both(() => PACKAGE), "shared/tool.py": "TOOL" });
   await symlink("../shared", path.join(source, "apple/attachments"));
