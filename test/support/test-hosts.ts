@@ -86,7 +86,11 @@ export class TestHosts {
     return `${SUBNET}.${this.#names.indexOf(name) + 1}`;
   }
 
-  /** Gives these hosts a home line, whose router queues 200 ms. A delay can be added once; `part` bypasses it. */
+  /**
+   * Gives these hosts a home line, whose router queues 200 ms. A delay can be added once; `part` bypasses it.
+   * The queue is on the host's own interface. If hundreds of connections keep it full, Linux aborts some of them,
+   * which it does not do when the same queue is one hop away.
+   */
   async shape({ mbit, roundTripMs = 0 }: Line, names = this.#names): Promise<void> {
     for (const name of names) {
       const rule = `qdisc replace dev eth0 root tbf rate ${mbit * 1000}kbit burst 16k latency 200ms`;
