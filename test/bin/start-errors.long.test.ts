@@ -106,5 +106,6 @@ test("dikast join: the data directory is in use: exit code 1, the process is nam
 });
 
 async function bootId(): Promise<string> {
+  if (process.platform !== "linux") return "";
   return (await readFile("/proc/sys/kernel/random/boot_id", "utf8").catch(() => "")).trim();
 }
