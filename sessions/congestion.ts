@@ -28,7 +28,8 @@ const CONGESTED_MS_MAX = 2000;
 /** A voter complains after this long, which takes several probes, so that one stall deposes no one. */
 const SLOW_MS_MAX = 3000;
 /** If leading makes every node slow, replacing each in turn only adds to the backlog, so each successor gets longer. */
-const BACK_OFF = { factor: 3, maxMs: 120_000, lastsMs: 600_000 };
+const BACK_OFF = { factor: 3, maxMs: 120_000, resetMs: 30_000 };
+const VOTED_OUT_REMEMBERED_MS = 600_000;
 const COMPLAIN_EVERY_MS = 1500;
 const COMPLAINT_LASTS_MS = 5000;
 /** One peer is never enough: it may lie, or have the slow link itself. */
@@ -107,7 +108,10 @@ function slowLeadersOf(m: Machine, live: Live): readonly NodeId[] {
 function complainOfSlowLeaders(m: Machine, live: Live): void {
   const { slowLeaders, votedOutAt } = m.congestion;
   const slow = slowLeadersOf(m, live);
-  for (const [node, at] of votedOutAt) if (Math.abs(m.now - at) >= BACK_OFF.lastsMs) votedOutAt.delete(node);
+  // A successor that has done well for that long shows that the replacement helped.
+  if (Math.abs(m.now - m.congestion.slowAt) >= BACK_OFF.resetMs) m.congestion.replacements = 0;
+  if (slow.length > 0) m.congestion.slowAt = m.now;
+  for (const [node, at] of votedOutAt) if (Math.abs(m.now - at) >= VOTED_OUT_REMEMBERED_MS) votedOutAt.delete(node);
   for (const [node, dueAt] of slowLeaders) {
     const hasClockStepped = dueAt > m.now + BACK_OFF.maxMs;
     if (hasClockStepped || !slow.includes(node)) slowLeaders.delete(node);
@@ -123,10 +127,10 @@ function complain(m: Machine, to: readonly NodeId[], leader: NodeId): void {
   sendAll(m, new Set(to), "slow-leader", { leader, at: m.now });
 }
 
-function slowTimeoutMs({ congestion: { votedOutAt } }: Machine, leader: NodeId): number {
+function slowTimeoutMs({ congestion: { votedOutAt, replacements } }: Machine, leader: NodeId): number {
   // It was elected again, so no one else has done better.
   if (votedOutAt.has(leader)) return BACK_OFF.maxMs;
-  return Math.min(BACK_OFF.maxMs, SLOW_MS_MAX * BACK_OFF.factor ** votedOutAt.size);
+  return Math.min(BACK_OFF.maxMs, SLOW_MS_MAX * BACK_OFF.factor ** replacements);
 }
 
 /** Every voter counts the complaints, so a slow leader is replaced with or without its consent. */
@@ -146,8 +150,11 @@ export function onSlowLeader(m: Machine, live: Live, { leader, at }: BodyOf<"slo
     return ACCEPT;
   }
   // Further complaints do not prolong this, or a cluster that has no other candidate would stay without a leader.
-  if (Math.abs(m.now - (votedOutAt.get(leader) ?? Number.NEGATIVE_INFINITY)) >= BACK_OFF.maxMs)
+  if (Math.abs(m.now - (votedOutAt.get(leader) ?? Number.NEGATIVE_INFINITY)) >= BACK_OFF.maxMs) {
     votedOutAt.set(leader, m.now);
+    m.congestion.replacements += 1;
+    m.congestion.slowAt = m.now;
+  }
   if (isVotedOut(m, leader)) deposeClusterLeader(m, live, leader);
   const hasJustObjected = Math.abs(m.now - live.distrust.givenUpAt) < COMPLAIN_EVERY_MS;
   if (losesCouncil && council.includes(m.self) && !hasJustObjected) giveUpLeader(m, live);

@@ -110,6 +110,8 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
       measuredAt: 0,
       slowLeaders: new Map(),
       votedOutAt: new Map(),
+      replacements: 0,
+      slowAt: 0,
       complaints: new Map(),
     },
     details: new Map(),

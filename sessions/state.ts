@@ -186,6 +186,9 @@ interface Congestion {
   readonly complaints: Map<NodeId, Map<NodeId, number>>;
   /** The leaders that were lately replaced for being slow. */
   readonly votedOutAt: Map<NodeId, number>;
+  /** How many were replaced in a row, and when a leader was last slow. */
+  replacements: number;
+  slowAt: number;
 }
 
 export interface Peer {

@@ -30,7 +30,7 @@ function outpacedMs({ now }: Machine, { evaluator }: Live, member: NodeId): numb
 
 /**
  * Call this when a member has committed after `tookMs`. Returns how long the others may take, if this member is the
- * median. A minority that answers without judging can therefore make no one look slow.
+ * median. So at least half of the judges would have to answer without judging to make another look slow.
  */
 export function hedgeAfterMs(m: Machine, { asked, commitments }: CoordinatedTask, tookMs: number): number | undefined {
   // Peers on this machine share its processor, so a spare would be no faster.
@@ -80,6 +80,10 @@ function oldestTaskOf({ tasks }: Live, member: NodeId): CoordinatedTask | undefi
 
 /** Whether every judge that still owes its result is far behind the others. */
 export function areFarBehind(m: Machine, live: Live, held: CoordinatedTask): boolean {
-  const awaited = [...held.asked.keys()].filter((member) => owes(held, member) && !live.suspects.has(member));
-  return awaited.every((member) => delayOf(m, live, member) >= limitMs(m, held) + WORTH_FALLING_BACK_MS);
+  const dueMs = limitMs(m, held) + WORTH_FALLING_BACK_MS;
+  return [...held.asked].every(([member, { askedAt }]) => {
+    if (!owes(held, member) || live.suspects.has(member)) return true;
+    // Its earlier tasks may have been much longer than this one.
+    return expectedDelayMs(m.line.peers.get(member), ANSWER_BYTES, m.now - askedAt) >= dueMs;
+  });
 }

@@ -565,7 +565,7 @@ export const CONTEST_SETTINGS = {
     storedIn: { manifest: "fallback", optional: true },
     kind: { type: "boolean" },
     label: "Organizer's machines as a fallback",
-    help: "Whether the organizer's machines order and judge submissions when too few other machines are left.",
+    help: "Whether the organizer's machines order and judge submissions when the others are too few or too slow.",
     default: true,
   },
   sageMajority: {

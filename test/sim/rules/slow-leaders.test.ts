@@ -64,6 +64,13 @@ test("slow leaders: leading makes each node slow: every successor gets three tim
   );
 });
 
+test("slow leaders: a successor does well, and turns slow later: it goes as soon as the first", () => {
+  const s = contestOn();
+  const slow = () => report(s, (node) => (node === s.leader() ? { roundTripMs: 1000 } : {}));
+  const well = () => report(s, () => ({}));
+  assert.deepEqual([replacements(s, 6, slow), replacements(s, 31, well), replacements(s, 6, slow)], [1, 0, 1]);
+});
+
 test("slow leaders: its line is thin: it goes if several voters' bursts arrive faster, but not for one", () => {
   const s = contestOn();
   const others = [1, 2, 3, 4, 5].filter((node) => node !== s.leader());
