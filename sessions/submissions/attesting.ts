@@ -85,7 +85,7 @@ export const mayAttest = rule((m: Machine, live: Live): boolean => {
   return isAttestor(live, m.self) || stampers(m, live).includes(m.self);
 });
 
-/** A valid submission has reached this node and is not in the log. `sender` gets the attestation too. */
+/** A valid submission has reached this node and is not in the log. A given `sender` gets the attestation. */
 export function attest(m: Machine, live: Live, message: SignedMessage, sender?: NodeId): void {
   const id = submissionIdOf(message);
   if (!mayAttest(m, live) || live.ledger.submissions.has(id) || isTimeSuspect(m)) return;
@@ -97,9 +97,7 @@ export function attest(m: Machine, live: Live, message: SignedMessage, sender?: 
   if (fact !== undefined) stampArrival(m, live, fact, at);
   const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at });
   if (known?.submission == null || !known.attestations.has(m.self)) hold(m, live, id, [own, message]);
-  // A message to a guest goes to every host.
-  if (sender === undefined || queueWaitMs(m) === 0) forward(m, message.signer, own);
-  if (sender !== undefined) forward(m, sender, own);
+  forward(m, sender ?? message.signer, own);
 }
 
 function hasRoom({ attested }: Live, { signer, body }: SignedMessage): boolean {
@@ -192,8 +190,9 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   // The submitter already knows a better time if the receipt is earlier.
   if (at < (ledger.submissions.get(submission)?.at ?? Infinity))
     notify(m, { type: "submission-attested", submission, at });
-  // Sharing takes twenty messages, so behind a queue it waits for the first offer.
-  if (queueWaitMs(m) === 0) shareProof(m, live, live.attested.get(submission) as Attested);
+  // Sharing takes twenty messages, so it waits until the first offer is due.
+  const held = live.attested.get(submission) as Attested;
+  if (held.attempts > 0 || held.retryAt <= m.now) shareProof(m, live, held);
   return ACCEPT;
 }
 
@@ -305,7 +304,7 @@ function firstOfferAt(m: Machine, live: Live, id: Hash): Instant {
   const isSage = administration.seats.isHolder(m.self);
   if (submissions.has(id) && (isSage || provenTime(m, live, id) !== undefined)) return m.now;
   const waitMs = FIRST_OFFER_WAITS[isSage ? "sage" : "council"] * queueWaitMs(m);
-  return waitMs === 0 ? m.now : later(m.now, Math.min(m.timing.retryMaxMs, waitMs));
+  return later(m.now, Math.min(m.timing.retryMaxMs, waitMs));
 }
 
 /** A guest's submission is probably waiting for its host's window, which an attestor must not bypass. */
@@ -317,8 +316,8 @@ function isLeftToHost(m: Machine, live: Live, id: Hash, { submission, since }: A
 
 function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
   const isLogged = live.ledger.submissions.has(id);
-  // Later attestations add nothing to a proof, and every node of a busy contest would have to verify them.
-  const until = (queueWaitMs(m) > 0 ? provenTime(m, live, id) : undefined) ?? Number.POSITIVE_INFINITY;
+  // Later attestations rarely add to a proof, and every node would have to verify them, so only a repetition has them.
+  const until = (held.attempts === 0 ? provenTime(m, live, id) : undefined) ?? Number.POSITIVE_INFINITY;
   const proof = [...held.attestations.values()].filter((message) => timeOf(message) <= until);
   const messages = [...proof, ...(isLogged || held.submission === null ? [] : [held.submission])];
   if (live.leader !== null) for (const message of messages) forward(m, live.leader.leader, message);

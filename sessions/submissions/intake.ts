@@ -9,7 +9,6 @@ import {
   submissionIdOf,
   unreachable,
 } from "../../protocol/model/index.ts";
-import { nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
 import { submissionIn } from "../../protocol/result/reading.ts";
 import { forward, send, store } from "../effects.ts";
 import { keepBodies } from "../council/bodies.ts";
@@ -20,7 +19,7 @@ import { ACCEPT, type Validity } from "../routing.ts";
 import { hasRoomOverall, takeToken } from "./rate.ts";
 import { isOvertakenByPause, RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
 import { attest, attestedEntry, hasStamp, overtakesPractice } from "./attesting.ts";
-import { queueWaitMs } from "./retries.ts";
+import { mayBeQueued } from "./retries.ts";
 import { completeUpload } from "./uploads.ts";
 
 type Intake =
@@ -39,9 +38,8 @@ export function onSubmission(
   message: SignedMessage,
 ): Validity {
   const id = submissionIdOf(message);
-  const hasQueue = queueWaitMs(m) > 0;
-  const isForGuest = hasQueue && live.ledger.maps.guests.has(signer);
-  const sender = isForGuest || missesReplies(m, live, signer, from) ? from : undefined;
+  // A message to a guest goes to every host, and misses a former host or another of its team's nodes.
+  const sender = live.ledger.maps.guests.has(signer) ? from : undefined;
   const intake = admit(m, live, id, body, signer);
   if (mustWait(m, live, intake) || isOvertakenByPause(m, live, body, signer)) attest(m, live, message, sender);
 
@@ -55,18 +53,16 @@ export function onSubmission(
       break;
     case "logged":
       keepIfMissing(m, live, id, message);
-      if (hasMissedReceipt(live, hasQueue))
+      if (hasMissedReceipt(live, isEarlyCopy(m, live, id)))
         send(m, sender ?? signer, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
       break;
     case "refused":
-      if (!isForGuest) refuse(m, signer, id, intake.code, intake.retryMs);
-      if (sender !== undefined) refuse(m, sender, id, intake.code, intake.retryMs);
+      refuse(m, sender ?? signer, id, intake.code, intake.retryMs);
       break;
     case "not-leading":
       watchPresented(m, live, signer, message, intake.code !== undefined);
       // An attestor delivers it later if need be, and the submitter's retries find out who leads.
-      if (!hasQueue || !(live.attested.has(id) || live.ledger.submissions.has(id)))
-        redirect(m, live, id, from, message);
+      if (!isEarlyCopy(m, live, id)) redirect(m, live, id, from, message);
       break;
     default:
       unreachable(intake);
@@ -111,10 +107,10 @@ function keepIfMissing(m: Machine, live: Live, id: Hash, message: SignedMessage)
   store(m, ...keepBodies(m, live, [message]));
 }
 
-/** Messages to a team reach the hosts and the node that has its mandate, but not its other nodes or a former host. */
-function missesReplies(m: Machine, { ledger }: Live, submitter: NodeId, node: NodeId): boolean {
-  const isHost = node === m.self ? m.guests.pages.length > 0 : m.guests.hosts.has(node);
-  return ledger.maps.guests.has(submitter) && !isHost && node !== nodeOf(ledger, submitter);
+/** Whether the submission is logged or attested, and its submitter may not have heard of that yet. */
+function isEarlyCopy(m: Machine, { ledger, attested }: Live, id: Hash): boolean {
+  const since = ledger.submissions.get(id)?.loggedAt ?? attested.get(id)?.since;
+  return since !== undefined && mayBeQueued(m, m.now - since);
 }
 
 /**
@@ -140,7 +136,7 @@ export function logAttestations(m: Machine, live: Live, id: Hash): void {
     enqueue(m, live, { type: "attested", id });
 }
 
-/** Why a submitter sends a logged submission again. Behind a queue, the copy has more likely been waiting. */
-export const hasMissedReceipt = rule((_live: Live, hasQueue: boolean): boolean => {
-  return !hasQueue;
+/** Why a submitter sends a logged submission again. An early copy has more likely crossed the receipt. */
+export const hasMissedReceipt = rule((_live: Live, isEarly: boolean): boolean => {
+  return !isEarly;
 });

@@ -49,7 +49,7 @@ import { sweepWithin } from "./rush.ts";
 import { advanceWindow, countVerdict, enterWindow, LAST_MOMENTS_MS, passesWindow } from "./window.ts";
 import { signSubmission } from "../../protocol/model/submission-header.ts";
 import { secondText } from "../../protocol/model/time.ts";
-import { ATTEST_AFTER_MS, measureOpenWait, queueWaitMs, retryDelayMs, sweepIntervalMs } from "./retries.ts";
+import { ATTEST_AFTER_MS, mayBeQueued, measureOpenWait, retryDelayMs, sweepIntervalMs } from "./retries.ts";
 import { awaitsOwnAdmission } from "../joining/late-joiner.ts";
 
 export { OUTBOX_TIMER };
@@ -254,13 +254,13 @@ function retry(m: Machine, live: Live, id: Hash, item: OutboxItem, maySend: bool
   if (wantsProof) noteSilentSage(m, item);
   const asksCouncil = wantsProof && needsCouncil(m, live, id, item);
   const hasTime = live.ledger.submissions.has(id) || isStampPromised(m, live, id);
-  const hasQueue = queueWaitMs(m) > 0;
   const leader = live.leader?.leader;
-  // The last copy is probably still in the leader's queue.
-  const queuedUntil = hasQueue && item.refusal === null && item.sent?.to === leader ? (item.sent?.dueAt ?? 0) : 0;
+  // An attestation can be due before the leader's next copy is.
+  const queuedUntil = item.refusal === null && item.sent?.to === leader ? (item.sent?.dueAt ?? 0) : 0;
   const isDue = m.now >= queuedUntil;
   const asksLeader = maySend && isDue;
-  if (asksLeader && !hasTime) sendHeader(m, live, item, wantsProof && !hasQueue);
+  const isLate = wantsProof && !mayBeQueued(m, m.now - item.since);
+  if (maySend && !hasTime && (isDue || isLate)) sendHeader(m, live, item, isLate);
 
   const receivers = new Set<NodeId>(asksLeader && leader !== undefined ? [leader] : []);
   if (asksCouncil || (asksLeader && isIgnored(m, live, id, item)))
@@ -306,7 +306,7 @@ export function deliverNext(m: Machine, id: Hash): void {
 /** After a few failed attempts the whole council gets the submission, and then watches the leader (§9). */
 function isIgnored(m: Machine, live: Live, id: Hash, { attempts, refusal }: OutboxItem): boolean {
   // A leader's own submission is in its own queue, and copies would only take the line from those ahead of it.
-  if (live.leader?.leader === m.self && queueWaitMs(m) > 0) return false;
+  if (live.leader?.leader === m.self) return false;
   return attempts >= PRESENT_ATTEMPTS && refusal === null && !live.ledger.submissions.has(id);
 }
 
@@ -325,17 +325,14 @@ function noteSilentSage(m: Machine, item: OutboxItem): void {
 
 /** One sage's signature proves as much as a whole council's, so the longer the queue, the longer the sages may take. */
 function needsCouncil(m: Machine, live: Live, id: Hash, item: OutboxItem): boolean {
-  const waitMs = SAGE_WAITS * queueWaitMs(m);
-  if (waitMs === 0) return true;
+  if (!mayBeQueued(m, shownForMs(m, item))) return true;
   if (provenTime(m, live, id) !== undefined) return false;
-  if (m.outbox.sage.isSilent || shownForMs(m, item) >= waitMs) return true;
+  if (m.outbox.sage.isSilent) return true;
   const { timeline } = live.ledger.administration;
   const { signer } = item.message;
   return !isOverFor(timeline, signer, m.now) && isOverFor(timeline, signer, m.now + ATTEST_AFTER_MS + LAST_MOMENTS_MS);
 }
 
-/** A sage that keeps answering gets this many times the expected wait. */
-const SAGE_WAITS = 4;
 const PRESENT_ATTEMPTS = 3;
 /** A third of the shortest time for which a header counts. */
 const QUEUED_MS_MAX = 5000;

@@ -14,6 +14,8 @@ const QUEUED_MIN = { own: 4, attested: 16 };
 const OPEN_WAIT_MS_MAX = 1200;
 /** Almost every receipt comes sooner. */
 export const ATTEST_AFTER_MS = 1000;
+/** Single waits vary widely around the expected one. */
+const LOST_AFTER_WAITS = 4;
 const MEASUREMENT_LASTS_MS = 15_000;
 /** A sweep goes through all that a node holds, so behind a queue it runs at most this often. */
 const SWEEP_MS = 250;
@@ -66,6 +68,11 @@ export function queueWaitMs(m: Machine): number {
   const { own, attested } = m.outbox.openWaitsMs;
   const waitMs = Math.max(measuredWaitMs(m), own, attested);
   return waitMs < QUEUE_WAIT_MS.min ? 0 : waitMs;
+}
+
+/** Whether a message that was sent `agoMs` ago, or its answer, may still be in a queue, and so is not lost. */
+export function mayBeQueued(m: Machine, agoMs: number): boolean {
+  return Math.max(0, agoMs) < LOST_AFTER_WAITS * queueWaitMs(m);
 }
 
 /** The pause after that many attempts. */

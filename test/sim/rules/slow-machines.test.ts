@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";
 import { queueWaitMs, measureOpenWait, measureWait } from "../../../sessions/submissions/retries.ts";
+import { onSubmission } from "../../../sessions/submissions/intake.ts";
 import { begin } from "../forks/script.ts";
 import { onSlowLeader } from "../../../sessions/congestion.ts";
 import { deposeClusterLeader } from "../../../sessions/election/cluster-election.ts";
@@ -57,6 +58,18 @@ test("slow machines: the majority needs a judge that is under a second behind: t
   s.until(23);
   assert.match(s.describe(id), /^AC/);
   assert.equal(s.ledger().submissions.get(id).assignments.length, 1);
+});
+
+test("slow machines: a slow judge has needed the sage for a long task: the cluster judges a short one alone", () => {
+  const s = begin({ participants: 3, timing: {}, lines: Array.from({ length: 4 }, () => LINE) });
+  const host = s.world.hosts[3];
+  const attempts = [5e6, 400_000].map((micros, turn) => {
+    host.evaluator = { ...host.evaluator, costMicros: () => micros };
+    const id = s.submit(1);
+    s.until(25 + 5 * turn);
+    return s.state().live.ledger.submissions.get(id).assignments.length;
+  });
+  assert.deepEqual(attempts, [2, 1]);
 });
 
 function successor(thin) {
@@ -143,6 +156,22 @@ test("retries: the expected wait is the measured one, if it persists, and no lea
   assert.deepEqual([3000, 100, 2000, 3000, 60_000, 60_000].map(after), [0, 0, 0, 2000, 3000, 5000]);
   m.now += 15_000;
   assert.equal(queueWaitMs(m), 0);
+});
+
+test("retries: a queue lasts, and a logged submission comes again: its sender is told only after four waits", () => {
+  const s = begin({ participants: 3 });
+  const node = 1 + (s.leader() % 3);
+  const id = s.submit(node);
+  const { message, submission } = s.state(node).outbox.get(id);
+  s.until(22);
+  const m = s.state(s.leader());
+  m.outbox.receiptWaits = { earlierMs: 1000, lastMs: 1000, at: m.now };
+  const replies = [0, 3000].map((laterMs) => {
+    Object.assign(m, { effects: [], pending: [], now: m.now + laterMs });
+    onSubmission(m, m.live, submission, message.signer, message.signer, message);
+    return m.effects.map((effect) => effect.message.kind);
+  });
+  assert.deepEqual(replies, [[], ["bearings"]]);
 });
 
 test("retries: no receipt comes: four waiting submissions show a queue, and three do not", () => {

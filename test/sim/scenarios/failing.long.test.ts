@@ -10,6 +10,7 @@ import { variationsOf } from "./stored.ts";
 
 const LATE = [/counts only from/, harm.acceptingRestores];
 const SWAPPED = [/before the team's previous one/, harm.acceptingRestores];
+const ENDS_EARLY = [/no commands give/, harm.onlyLaterWorkIsPractice];
 const END_MOVES = [/no commands give/, harm.earlierWorkCounts];
 
 const FAILING = [
@@ -18,9 +19,9 @@ const FAILING = [
   [71200353, "the sage is cut off just before it overrules a stalling leader", ...LATE],
   [93140180, "both sides of a split start the contest, and a machine is destroyed", ...LATE],
   [93501929, "most members strike while the sage is cut off", ...LATE],
-  [71100397, "a slow and lossy network splits between two attempts", ...SWAPPED],
+  [71100397, "a slow and lossy network splits between two attempts", ...LATE],
   [93501926, "a machine is locked out, the sages are cut off, and all machines crash", ...SWAPPED],
-  [61901099, "the organizer ends the contest by a clock that is 20 s behind", ...END_MOVES],
+  [61901099, "the organizer ends the contest by a clock that is 20 s behind", ...ENDS_EARLY],
   [93502487, "both sides of a split start the contest, and the later one ends it", ...END_MOVES],
   [71200152, "the council strikes after a fork, and delays practice", /counts only from/, harm.wasSentAfterEnd],
   [93601488, "a sage's clock falls six seconds behind in small jumps", /counts from/, harm.correctingRestores],

@@ -56,8 +56,8 @@ export const FIXES = {
     situation: "a guest's new host has missed a receipt",
     breaks: "21-results/true-times",
     file: "sessions/submissions/intake.ts",
-    fixed: "hasMissedReceipt(live, hasQueue)",
-    undone: "hasMissedReceipt(live, hasQueue) && (sender ?? signer) === signer",
+    fixed: "hasMissedReceipt(live, isEarlyCopy(m, live, id))",
+    undone: "hasMissedReceipt(live, isEarlyCopy(m, live, id)) && (sender ?? signer) === signer",
   },
   "overlapping-councils": {
     situation: "two councils share the members that attest",
