@@ -183,7 +183,7 @@ class BrowserGuest implements Guest {
   pageReport = (): WorkReport => ({});
   /** The machines that may read collected drafts. */
   #collectors: readonly NodeId[] = [];
-  /** Whether the drafts that waited for the current connection have been sent, and no save has failed since. */
+  /** Whether the drafts that waited for this connection have been sent, with no failed save or fetch since. */
   #hasSentDrafts = false;
   /** The session in which drafts are saved, for each session with a host. */
   readonly #draftHosts = new WeakMap<HostConnection, HostConnection>();
@@ -605,22 +605,22 @@ class BrowserGuest implements Guest {
 
   async sendDrafts(drafts: Drafts): Promise<boolean> {
     const [{ memory }, { prefix }] = [this.#store, drafts];
-    const send = async (host: HostConnection): Promise<void> => {
+    if (drafts.isWaiting()) await this.#atDraftHost(async (host) => await sendDrafts(host, memory, prefix));
+    this.#hasSentDrafts = true;
+    return draftsIn(memory, prefix, "refused").length === 0;
+  }
+
+  /** A failure leaves the guest's own connection alone, because it may be another host that has failed. */
+  async #atDraftHost<T>(request: (host: HostConnection) => Promise<T>): Promise<T> {
+    const work = async (keeper: HostConnection): Promise<T> => {
       try {
-        await sendDrafts(host, memory, prefix);
+        return await request(keeper);
       } catch (error) {
         // A busy host still answers the polls, and must not conclude from them that it has everything.
         this.#hasSentDrafts = false;
         throw error;
       }
     };
-    if (drafts.isWaiting()) await this.#atDraftHost(send);
-    this.#hasSentDrafts = true;
-    return draftsIn(memory, prefix, "refused").length === 0;
-  }
-
-  /** A failure leaves the guest's own connection alone, because it may be another host that has failed. */
-  async #atDraftHost<T>(work: (host: HostConnection) => Promise<T>): Promise<T> {
     // A page that is closing has lost its stream already, and has no time to open another session.
     const current = await this.#hosts.known();
     if (current.invitation.keepsDrafts === true)

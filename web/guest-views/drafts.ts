@@ -38,6 +38,7 @@ let spreadMs = 0;
 let fetchedMs = Number.NEGATIVE_INFINITY;
 let isClosing = false;
 let isSending = false;
+let isFetching = false;
 let isFetchDue = true;
 /** When the oldest edit that the host has not confirmed was made. */
 let waitingSinceMs: number | undefined;
@@ -106,7 +107,9 @@ function collect(own: Drafts, name: string, text: string): void {
 async function synchronize(guest: Guest, own: Drafts): Promise<void> {
   if (hasLeft.peek()) return;
   fetchedMs = performance.now();
+  isFetching = true;
   const held = await guest.fetchDrafts().catch(logFailure("fetch the drafts"));
+  isFetching = false;
   isFetchDue = held === undefined;
   if (held !== undefined) {
     const changes = own.merge(held, isInUse);
@@ -156,7 +159,9 @@ function sendSoon(guest: Guest, own: Drafts): void {
     timer = undefined;
     // Unanswered saves would soon take all six of the browser's connections, and a submission would wait behind them.
     if (isSending) sendSoon(guest, own);
-    else void (isFetchDue ? synchronize(guest, own) : send(guest, own));
+    else if (!isFetchDue) void send(guest, own);
+    // A fetch that is under way ends with a save or a retry.
+    else if (!isFetching) void synchronize(guest, own);
   }, waitMs + spreadMs);
 }
 

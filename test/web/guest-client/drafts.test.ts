@@ -96,7 +96,7 @@ test("drafts: a save times out on a live connection: the host is told of missing
   home.invitation.keepsDrafts = true;
   let isBusy = false;
   home.answer = (name) => {
-    if (isBusy && name === "save-drafts") throw new DOMException("too slow", "TimeoutError");
+    if (isBusy && name.endsWith("-drafts")) throw new DOMException("too slow", "TimeoutError");
     return {};
   };
   const guest = await openGuest({ address: "home", contest, storage: newStorage(), checks: false });
@@ -116,6 +116,13 @@ test("drafts: a save times out on a live connection: the host is told of missing
   isBusy = false;
   await guest.sendDrafts(drafts);
   assert.deepEqual([drafts.isWaiting(), report().hasUndelivered], [false, false]);
+
+  // After a failed fetch, a page attempts no save until it has fetched.
+  isBusy = true;
+  await assert.rejects(guest.fetchDrafts(), /too slow/);
+  assert.equal(report().hasUndelivered, false);
+  drafts.write(`dikast/draft/${contest}/sum/python3`, "improved");
+  assert.equal(report().hasUndelivered, true);
 });
 
 test("drafts: something else is sent as one: it is refused", async (t) => {

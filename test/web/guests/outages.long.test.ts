@@ -152,4 +152,21 @@ test("drafts: a slow host gets one save at a time, and none is held back later",
   assert.equal(await isSaved(), false);
   await ada.unrouteAll({ behavior: "wait" });
   await eventually("the draft is saved after all", isSaved, 60_000);
+
+  const fetchGate = Promise.withResolvers();
+  let fetches = 0;
+  await ada.route(/own-drafts/, async (route) => {
+    fetches += 1;
+    await fetchGate.promise;
+    await route.continue();
+  });
+  await ada.reload();
+  await ada.locator(".editor-pane .cm-content").click();
+  await eventually("the page asks for its drafts", () => fetches > 0);
+  const fetchesAtFirst = fetches;
+  await ada.keyboard.type("67890", { delay: 1_000 });
+  // On a slow machine, the first one may have timed out by now.
+  assert.ok(fetches <= fetchesAtFirst + 1, `${fetches} fetches after ${fetchesAtFirst}`);
+  fetchGate.resolve();
+  await eventually("what was typed meanwhile is saved", isSaved, 60_000);
 });
