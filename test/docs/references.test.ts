@@ -53,6 +53,13 @@ for (const page of PAGES) {
   });
 }
 
+test("docs: every picture is shown on some page", () => {
+  const text = PAGES.map((page) => readFileSync(path.join(ROOT, page), "utf8")).join("");
+  const pictures = globSync("docs/images/**/*.{svg,webp}", { cwd: ROOT });
+  const unused = pictures.filter((file) => !text.includes(`/${path.basename(file)})`));
+  assert.deepEqual(unused, []);
+});
+
 test("docs: every promise names a quick test, in a form that the check above finds", () => {
   const [, ...promises] = readFileSync(path.join(ROOT, "docs/promises.md"), "utf8").split(/^### /m);
   assert.notEqual(promises.length, 0);
