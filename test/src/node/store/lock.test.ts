@@ -47,6 +47,7 @@ test("lock: the dead holder's process id was given to another process: heals its
   const first = await lockDirectory(directory);
   const holder = JSON.parse(await readFile(path.join(directory, "lock"), "utf8"));
   await first.release();
+  assert.equal(holder.started !== "", process.platform === "linux");
   await writeFile(path.join(directory, "lock"), JSON.stringify({ ...holder, started: "1" }));
   await (await lockDirectory(directory)).release();
 });
