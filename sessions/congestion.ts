@@ -110,7 +110,7 @@ function complainOfSlowLeaders(m: Machine, live: Live): void {
   const slow = slowLeadersOf(m, live);
   // A successor that has done well for that long shows that the replacement helped.
   if (Math.abs(m.now - m.congestion.slowAt) >= BACK_OFF.resetMs) m.congestion.replacements = 0;
-  if (slow.length > 0) m.congestion.slowAt = m.now;
+  if (slow.length > 0 || m.congestion.lateMs >= CONGESTED_MS_MAX) m.congestion.slowAt = m.now;
   for (const [node, at] of votedOutAt) if (Math.abs(m.now - at) >= VOTED_OUT_REMEMBERED_MS) votedOutAt.delete(node);
   for (const [node, dueAt] of slowLeaders) {
     const hasClockStepped = dueAt > m.now + BACK_OFF.maxMs;
@@ -127,10 +127,13 @@ function complain(m: Machine, to: readonly NodeId[], leader: NodeId): void {
   sendAll(m, new Set(to), "slow-leader", { leader, at: m.now });
 }
 
-function slowTimeoutMs({ congestion: { votedOutAt, replacements } }: Machine, leader: NodeId): number {
+function slowTimeoutMs(m: Machine, leader: NodeId): number {
   // It was elected again, so no one else has done better.
-  if (votedOutAt.has(leader)) return BACK_OFF.maxMs;
-  return Math.min(BACK_OFF.maxMs, SLOW_MS_MAX * BACK_OFF.factor ** replacements);
+  return m.congestion.votedOutAt.has(leader) ? BACK_OFF.maxMs : backedOffMs(m, SLOW_MS_MAX);
+}
+
+function backedOffMs({ congestion }: Machine, firstMs: number): number {
+  return Math.min(BACK_OFF.maxMs, firstMs * BACK_OFF.factor ** congestion.replacements);
 }
 
 /** Every voter counts the complaints, so a slow leader is replaced with or without its consent. */
@@ -197,8 +200,9 @@ function shouldStepDown(m: Machine, live: Live): boolean {
   const own = { roundTripMs, bytesPerSecond: capacity, recentBytes: (capacity * RECENT_MS) / 1000 };
   if (!isSlowLeader(m, live, m.self, own, own.recentBytes)) return false;
   const { leading } = live;
-  if (leading !== null && leading.certificate.round > 0 && now - leading.openedAt < SETTLING_MS) return false;
-  return election.round === 0 || now - election.settledAt >= SETTLING_MS;
+  const settlingMs = backedOffMs(m, SETTLING_MS);
+  if (leading !== null && leading.certificate.round > 0 && now - leading.openedAt < settlingMs) return false;
+  return election.round === 0 || now - election.settledAt >= settlingMs;
 }
 
 /** Its voters need not wait for its timeout, and it does not stand in the elections that follow. */

@@ -39,6 +39,7 @@ function report(s, timingOf, capacity = 1e6) {
   }
 }
 
+const withoutComplaints = (event) => (event.message?.kind === "slow-leader" ? undefined : event);
 const slowDown = ({ disk }) => (disk.drawSyncMicros = () => 320_000);
 
 test("slow leaders: its probes are prompt, but its disk is slow: its voters replace it", () => {
@@ -98,8 +99,7 @@ test("slow leaders: equal lines are full, and every peer claims a fast one: the 
 test("slow leaders: its line is thin, and its voters neither send timed bursts nor complain: it resigns", (t) => {
   t.mock.method(Arrivals.prototype, "note", () => {});
   const s = onEqualLines(20);
-  const inbound = (event) => (event.message?.kind === "slow-leader" ? undefined : event);
-  for (const host of s.world.hosts) host.interceptors = [{ name: "older", inbound }];
+  for (const host of s.world.hosts) host.interceptors = [{ name: "older", inbound: withoutComplaints }];
   s.world.network.lines.change(s.leader(), lineOf(0.3));
   assert.equal(replacements(s, 15, submitting(s, 4000)), 1);
 });
@@ -111,6 +111,11 @@ test("slow leaders: one council member sleeps, and another holds the commits up:
   s.world.hosts[slow].disk.drawSyncMicros = () => 500_000;
   const count = replacements(s, 20, () => s.submit(submitter));
   assert.equal(count, 0);
+});
+
+test("slow leaders: routers make equal thin lines look fast while idle: the leaders do not resign one after another", () => {
+  const s = contestOn(Array.from({ length: 6 }, () => ({ ...lineOf(0.5), burstBytes: 32_000 })));
+  assert.equal(replacements(s, 30, submitting(s, 8000)), 1);
 });
 
 test("slow leaders: one resigns: its successor leads before its heartbeats would be missed", () => {
