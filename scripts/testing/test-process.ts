@@ -37,7 +37,8 @@ export const TEST_ENVIRONMENT = {
 const REPORTER = `--test-reporter=${new URL("reporter.ts", import.meta.url).href}`;
 const WORKER = path.join(import.meta.dirname, "worker.ts");
 const SAMPLE_MS = 500;
-const EXIT_MS = 60_000;
+/** Node writes its compile cache when it exits, which takes half a minute or more under Wine. */
+const EXIT_MS = 240_000;
 /** A child that survives the process may keep its output open for ever. */
 const DRAIN_MS = 2_000;
 
