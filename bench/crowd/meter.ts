@@ -1,6 +1,7 @@
 /** Counts what one node sends, from inside its libp2p host. */
+import { isDeepStrictEqual } from "node:util";
 import type { Stream } from "@libp2p/interface";
-import { bytesOfFrame, decodePacket, type Frame } from "../../sessions/sending/frames.ts";
+import { bytesOfFrame, decodePacket, type Frame, PADDING } from "../../sessions/sending/frames.ts";
 import type { Host } from "../../src/node/network/host.ts";
 import { type Account, noteSent, workFor } from "./activity.ts";
 
@@ -41,6 +42,7 @@ function noCounts(): Counts {
 }
 
 function kindOf(frame: Frame): string {
+  if (frame.type === "lack" && isDeepStrictEqual(frame, PADDING)) return "(padding)";
   if (frame.type === "outline") return frame.outline.message.kind;
   return "message" in frame ? frame.message.kind : `(${frame.type})`;
 }
