@@ -31,6 +31,8 @@ export function HostBanner({ guest }: { readonly guest: Guest }) {
   // The sign-in form explains a reset and a refusal.
   const isAdmitted = !guest.isReset.value && guest.refusal.value === null;
   const isAtRisk = isWorkAtRisk(guest);
+  // A failed attempt counts as leaving the page's host. Until then, the sign-in view says that it is connecting.
+  const isFirstAttempt = guest.name.value === null && host === null && !hasSwitchedHost;
   const alerts = {
     ended: isAdmitted && ended.value !== null && (
       <div class="banner tone-bad">
@@ -38,7 +40,7 @@ export function HostBanner({ guest }: { readonly guest: Guest }) {
         {isAtRisk && <SaveWork guest={guest} />}
       </div>
     ),
-    offline: isAdmitted && isHostLost(guest) && <Outage guest={guest} isAtRisk={isAtRisk} />,
+    offline: isAdmitted && !isFirstAttempt && isHostLost(guest) && <Outage guest={guest} isAtRisk={isAtRisk} />,
     undelivered: isAtRisk && (
       <div class="banner tone-bad">
         {deliveryTexts().onlyHere}

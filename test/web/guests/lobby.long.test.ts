@@ -21,7 +21,15 @@ test("guests: one has waited in the lobby: the statement and its picture need no
   const asked = [];
   const showsPicture = async () =>
     await page.locator(".prose img[src]").evaluate(async (picture) => await picture.decode());
+  const firstAnswer = Promise.withResolvers();
+  await page.route("**/guest/**", async (route) => await firstAnswer.promise.then(async () => await route.abort()));
   await page.goto(await room.serveGuests("sage"));
+  await page.getByText("Connecting to the contest").waitFor();
+  const outage = page.getByText("Cannot reach the contest.");
+  assert.equal(await outage.count(), 0, "a host that has yet to answer is not lost");
+  firstAnswer.resolve();
+  await outage.waitFor();
+  await page.unrouteAll();
   await Promise.all([
     page.waitForEvent("requestfinished", (each) => each.url().includes(".pictures")),
     enter(page, "Ada"),
