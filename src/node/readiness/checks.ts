@@ -247,7 +247,9 @@ function problemsCheck(problems: readonly BundleProgress[]): Check {
   const open = problems.filter(({ state }) => state === "open").length;
   const text = `${here.length} of ${counted(problems.length, "problem")} ${problems.length === 1 ? "is" : "are"} here${open === 0 ? ", sealed" : `, ${open} open`}`;
   if (here.length === problems.length) return check("bundles", "ok", text);
+  // A problem's size is unknown until its download has begun.
+  if (problems.some(({ chunksTotal }) => chunksTotal === 0)) return check("bundles", "wait", text);
   const done = problems.reduce((sum, { chunksDone }) => sum + chunksDone, 0);
   const total = problems.reduce((sum, { chunksTotal }) => sum + chunksTotal, 0);
-  return check("bundles", "wait", total === 0 ? text : `${text}; fetching, ${Math.floor((100 * done) / total)} %`);
+  return check("bundles", "wait", `${text}; fetching, ${Math.floor((100 * done) / total)} %`);
 }

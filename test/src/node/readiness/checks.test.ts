@@ -48,6 +48,15 @@ const TABLE = [
   ],
   ["unanswered", registrationCheck("participant", "joining", unanswered), "wait", /no sage has answered/],
   ["fetching", bundlesCheck([{ ...problem, state: "fetching" }]), "wait", /0 of 1 .* 25 %/],
+  [
+    "a problem of unknown size",
+    bundlesCheck([
+      { ...problem, state: "sealed", chunksDone: problem.chunksTotal },
+      { ...problem, state: "fetching", chunksDone: 0, chunksTotal: 0 },
+    ]),
+    "wait",
+    /^1 of 2 problems are here, sealed$/,
+  ],
   ["sealed", bundlesCheck([{ ...problem, state: "sealed" }]), "ok", /1 of 1 problem is here, sealed/],
   [
     "disk full",
