@@ -57,6 +57,11 @@ test("stages: from joining to the final results", { skip: NO_BROWSER }, async (t
   await ada.getByRole("link", { name: "Sum" }).click();
   await submit(ada, RIGHT);
   await ada.locator(".mine").getByText("Accepted").waitFor();
+  // If the outage ended between two attempts, the page would move to another address of the same host.
+  await ada.route(
+    (url) => url.origin !== address,
+    (route) => route.abort(),
+  );
   await ada.context().route(/\/guest\//, (route) => route.abort());
   await ada.getByLabel("Language", { exact: true }).selectOption("python3");
   await ada.getByRole("button", { name: "Submit", exact: true }).click();
