@@ -52,15 +52,17 @@ for (const release of [...RELEASED_COMMITS.slice(0, 3), RELEASED_COMMITS.at(-1)]
       assert.doesNotMatch(status.stdout, /this node evaluates nothing/);
       if (!LATEST_PROFILE.includes(release)) assert.match(status.stdout, /differs from the contest's for /);
       const archive = path.join(sample.directory, "continued.dikast-archive");
+      let lastOutput = "";
       await eventually(
         "the sage's archive has all five sources",
         async () => {
-          await run("export", "--archive", archive, ...at("sage"));
+          const exported = await run("export", "--archive", archive, ...at("sage"));
           const audited = await run("audit", archive, "--json");
+          lastOutput = [exported, audited].map(({ stdout, stderr }) => stdout + stderr).join("");
           return audited.code === 0 && audited.lines.at(-1)?.["sources"] === 5;
         },
         120_000,
-      );
+      ).catch((error) => assert.fail(`${error.message}\n${lastOutput}${nodes[0].stdout()}${nodes[0].stderr()}`));
     } finally {
       for (const node of nodes) node.process.kill();
       await Promise.all(nodes.map(({ ended }) => ended));
