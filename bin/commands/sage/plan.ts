@@ -243,7 +243,7 @@ async function organizeFrom(
           printNote(`measuring a time limit for ${id}, because its package does not set one\n`),
         );
   if (options.json !== true) {
-    if (!("entries" in contest)) print(`${judgingTable(contest)}\n${capacityLine(contest)}`);
+    if (!("entries" in contest)) print(`${judgingTable(contest)}\n${capacityLine(contest, given)}`);
     else if (isTerminal()) print(`${printable(problemsText(contest.entries))}\n${capacityLine(contest)}`);
     print(`${rulesSummary(effective)}\n`);
   }
