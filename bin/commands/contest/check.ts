@@ -5,6 +5,7 @@ import type { Sandbox } from "../../../sandbox/index.ts";
 import { byImportance, type Finding, judgingOf, withoutRepeats } from "../../../problems/packages/check/index.ts";
 import type { ProblemPackage } from "../../../problems/packages/index.ts";
 import { distributionOf } from "../../../src/node/packing/index.ts";
+import { isLonePackage } from "../../support/lone-package.ts";
 import { counted, EXIT_FAILURE, print, printJson, printable, styled } from "../../support/output.ts";
 import { withPackageFolder } from "../../support/package-source.ts";
 import { type SandboxKind, sandboxOption, withSandbox } from "../judging/sandbox-choice.ts";
@@ -70,8 +71,7 @@ async function check(directory: string, options: Options): Promise<void> {
   const all = [...findings, ...(verified?.findings ?? [])];
   const errors = all.filter((finding) => finding.severity === "error").length;
   const warnings = all.length - errors;
-  // A single package has no contest settings to speak of.
-  const isContest = contest !== undefined && contest.problems[0]?.package.directory !== contest.directory;
+  const isContest = contest !== undefined && !isLonePackage(contest);
   const secrecy = isContest ? secrecyReport(contest, options.teams, verified?.measured ?? new Map()) : undefined;
   const available = options.sandbox === "docker" ? LANGUAGES : (checkRules().embeddedLanguages ?? LANGUAGES);
   const effective = isContest ? effectiveSettings(contest, available) : undefined;

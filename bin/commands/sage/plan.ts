@@ -244,7 +244,7 @@ async function organizeFrom(
         );
   if (options.json !== true) {
     if (!("entries" in contest)) print(`${judgingTable(contest)}\n${capacityLine(contest, given)}`);
-    else if (isTerminal()) print(`${printable(problemsText(contest.entries))}\n${capacityLine(contest)}`);
+    else if (isTerminal()) print(`${printable(problemsText(contest.entries))}\n${capacityLine(contest, given)}`);
     print(`${rulesSummary(effective)}\n`);
   }
   return await organize({
