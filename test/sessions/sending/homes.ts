@@ -19,7 +19,10 @@ export const wrapped = (...messages) => messageOf("submissions", encodeBody("sub
  * The nodes are named "0", "1" and so on. `path(from, to)` adds to a connection's description.
  * Traffic with the `neighbour` does not use the lines.
  */
-export function homes(count, { mbit = 2, delayMs = 10, neighbour = "", path = (_from, _to) => ({}) } = {}) {
+export function homes(
+  count,
+  { mbit = 2, delayMs = 10, neighbour = "", pads = false, path = (_from, _to) => ({}) } = {},
+) {
   const due = new Map();
   const net = {
     now: 0,
@@ -43,7 +46,7 @@ export function homes(count, { mbit = 2, delayMs = 10, neighbour = "", path = (_
     node.restart = () => {
       node.uplink = new Uplink(wire);
       // The padding of a node's first packets would be counted against the messages under test.
-      node.uplink.budget.pacer.capacity.notePadding(Infinity);
+      if (!pads) node.uplink.budget.pacer.capacity.notePadding(Infinity);
     };
     const wire = {
       connect: (peer) => node.uplink.open(peer, { isLocal: false, ...path(name, peer) }),
