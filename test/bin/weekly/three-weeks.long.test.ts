@@ -191,7 +191,8 @@ test("three weeks of rounds: no command goes astray, and every hint works", { sk
   }
   assert.equal(ports.size, 1);
   // The public packages do have these flaws.
-  const said = olga.output.replaceAll(/^.*\[(?:stray-file|sample-missing|input-empty|package)\]$/gm, "");
+  const flaws = /^.*\[(?:stray-file|sample-missing|input-empty|package|input-validator-missing|too-slow-missing)\]$/gm;
+  const said = olga.output.replaceAll(flaws, "");
   assert.doesNotMatch(said, /warning:|keep a backup with/);
   for (const person of people) {
     assert.deepEqual([...person.hints(), ...person.failedHints], []);
