@@ -3,7 +3,7 @@
  *
  *     node bench/programs.ts [--docker] [--rounds N] FILE…
  *
- * Real time is the elapsed time of a whole Run, so it includes a container's start. Each time is the least of the rounds.
+ * Real time is the elapsed time of a whole Run, so it includes a container's start. The fastest round counts.
  */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
