@@ -6,6 +6,8 @@ const POLL_MS = 5_000;
 
 export function usePolled<T>(reply: Resource<T>): T | null {
   useEffect(() => {
+    // No one polled while the view was closed.
+    if (reply.isKnown) void reply.reload();
     const timer = setInterval(() => void reply.reload(), POLL_MS);
     return () => clearInterval(timer);
   }, [reply]);

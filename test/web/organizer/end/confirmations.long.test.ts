@@ -81,6 +81,18 @@ test("results: finalizing waits for a correction, which both sides see", { skip:
   await checkView(organizer, "corrections");
 });
 
+test("results: the count is read again when the view opens", { skip: NO_BROWSER }, async (t) => {
+  const { sandbox, organizer } = await play(t, RIGHT);
+  await organizer.goBack();
+  await organizer.locator(".confirmations").waitFor({ state: "detached" });
+  // The next poll would hide the fault.
+  await organizer.evaluate(() => void (globalThis.setInterval = () => 0));
+  await Promise.all([
+    organizer.waitForRequest(/node\/confirmations/),
+    organizer.getByRole("link", { name: "Results", exact: true }).click(),
+  ]).finally(sandbox.released.resolve);
+});
+
 test("results: the organizer stops waiting, and skips the confirmations", { skip: NO_BROWSER }, async (t) => {
   const { sandbox, organizer, finalize } = await play(t, RIGHT);
   await finalize();
