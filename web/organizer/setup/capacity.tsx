@@ -18,6 +18,7 @@ export function CapacityCard({ load }: { readonly load: ContestLoad }) {
   const text = capacityTexts();
   const [teams, setTeams] = useState(100);
   const columns = Object.values(text.columns).map((label) => ({ label }));
+  const untimed = load.problems.filter(({ measuredMs }) => measuredMs === undefined).length;
   return (
     <section class="card padded setup-section setup-capacity">
       <h2>{text.title}</h2>
@@ -39,6 +40,7 @@ export function CapacityCard({ load }: { readonly load: ContestLoad }) {
           </tr>
         ))}
       </Table>
+      {untimed > 0 && <p class="small">{text.untimed(untimed)}</p>}
       <p class="muted small">{text.more}</p>
     </section>
   );

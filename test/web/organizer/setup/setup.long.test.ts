@@ -39,14 +39,22 @@ async function started(t: TestContext, args: readonly string[], type: string): P
   return await promise;
 }
 
-async function packages(directory: string, names: readonly string[]): Promise<readonly string[]> {
+const SOLUTIONS = {
+  "submissions/accepted/right.py": "# @FAKE@ print 1\n",
+  "submissions/wrong_answer/wrong.py": "# @FAKE@ print 7\n",
+};
+
+async function packages(
+  directory: string,
+  names: readonly string[],
+  solutions: object = SOLUTIONS,
+): Promise<readonly string[]> {
   return await Promise.all(
     names.map(async (name) => {
       const files = packageFiles(`name: ${name}\n`, {
         "data/sample/1.in": "1\n",
         "data/sample/1.ans": "1\n",
-        "submissions/accepted/right.py": "# @FAKE@ print 1\n",
-        "submissions/wrong_answer/wrong.py": "# @FAKE@ print 7\n",
+        ...solutions,
       });
       const file = path.join(directory, `${name}.zip`);
       await writeFile(file, zipOf(Object.entries(files).map(([entry, content]) => ({ name: entry, content }))));
@@ -81,6 +89,7 @@ test("setup: from the first page to the start in a few clicks", { skip: NO_BROWS
   await page.getByText(/Keep this machine, or another trusted judge, online/).waitFor();
   await page.getByLabel("Expected turnout").selectOption("1000");
   await page.getByRole("row", { name: /in a browser 10 Mbit/ }).waitFor();
+  assert.equal(await page.getByText("far fewer cores").count(), 0);
   const invite = await steps.openRegistration(user);
   // No one has asked for the link for browsers.
   await page.locator(".guests-address").waitFor();
@@ -98,4 +107,20 @@ test("setup: from the first page to the start in a few clicks", { skip: NO_BROWS
   assert.ok(user.clicks <= CLICKS_MAX, `${user.clicks} clicks`);
   assert.deepEqual(faults, []);
   assert.deepEqual(found, []);
+});
+
+test("setup: a problem has no timed solution: the cores are marked as a guess", { skip: NO_BROWSER }, async (t) => {
+  const directory = await temporaryDirectory(t);
+  const zips = [...(await packages(directory, ["sum"])), ...(await packages(directory, ["lamps"], {}))];
+  const { address } = await started(t, ["web", "--data-dir", path.join(directory, "organizer")], "page");
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const page = await (await browser.newContext()).newPage();
+  page.setDefaultTimeout(LONG_MS);
+  await page.goto(String(address));
+  const user = new User(page);
+  await steps.beginContest(user, "Spring Contest 2027");
+  await steps.addPackages(user, zips);
+  await steps.allJudged(user, 1);
+  await page.getByText("no accepted solution has been timed for 1 problem.").waitFor();
 });

@@ -1,4 +1,5 @@
 /** The estimate of the line and the cores that a round needs. */
+import { counted } from "../../plural.ts";
 import { translated } from "../../translated.ts";
 
 export const capacityTexts = translated("organizer/capacity", {
@@ -8,5 +9,7 @@ export const capacityTexts = translated("organizer/capacity", {
   kinds: { browsers: "in a browser", nodes: "with dikast", relayed: "with dikast, relayed by you" },
   ofClass: (pupils: number, cores: number, mbit: number) =>
     `${pupils} pupils need about ${cores} ${cores === 1 ? "core" : "cores"}, and ${mbit} Mbit/s of upload if they work from home.`,
+  untimed: (problems: number) =>
+    `You may need far fewer cores: no accepted solution has been timed for ${counted(problems, "problem")}.`,
   more: "This is an estimate. The cores are for the busiest minutes; with fewer, verdicts take longer. The upload matters only if people join over the internet. Ask them to come early enough for the downloads.",
 });
