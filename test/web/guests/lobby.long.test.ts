@@ -42,6 +42,11 @@ test("guests: one has waited in the lobby: the statement and its picture need no
     asked.filter((url) => /problem-page|\/files\/|\/sealed\//.test(url)),
     [],
   );
+  const nextAnswer = Promise.withResolvers();
+  await page.route("**/guest/**", async (route) => await nextAnswer.promise.then(async () => await route.continue()));
   await page.reload();
+  await page.getByText("Connecting to the contest").waitFor();
+  assert.equal(await outage.count(), 0, "nor is it lost for a guest who returns");
+  nextAnswer.resolve();
   await showsPicture();
 });
