@@ -1,6 +1,6 @@
 /** The host's list of everything that could still change a rank or a grade, with the answers to each item. */
 import { computed } from "@preact/signals";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import {
   type Answer,
   answersOf,
@@ -67,8 +67,6 @@ interface OpenItemsProps {
 export function OpenItems({ onDashboard = false, except }: OpenItemsProps) {
   const words = openTexts();
   usePolled(openReply);
-  // The reply of another view may be seconds old, and a verdict does not renew it.
-  useEffect(() => void openReply.reload(), []);
   const items = onDashboard ? notableItems.value.filter(({ kind }) => kind !== except) : openItems.value;
   if (life.value !== null && openReply.fault !== null) return <p class="message tone-bad">{openReply.fault}</p>;
   if (items === null || (onDashboard && items.length === 0)) return null;
