@@ -3,6 +3,8 @@ import type { Command } from "commander";
 import { capacitiesFor, coresNeeded, describeCapacity, describeLevel } from "../../../protocol/contest/index.ts";
 import { fromHex } from "../../../protocol/model/index.ts";
 import type { Contest, ContestProblem } from "../../../problems/packages/index.ts";
+import { counted } from "../../../protocol/model/words.ts";
+import { guessedProblems } from "../../../src/api/views/index.ts";
 import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { FORCE_HELP, sendIrreversibleCommand } from "../../support/admin-commands.ts";
@@ -30,13 +32,14 @@ export function secrecyReport(contest: Contest, teams: number, measured: Readonl
   const final = labels(({ finalTests }) => finalTests !== undefined);
   const trustedOnly =
     level === "solvers" ? labels((problem) => !load.problems[problems.indexOf(problem)]?.hasPanels) : "";
+  const guessed = guessedProblems(load, capacity.browsers.cores);
   const notes = [
     describeLevel(level),
     final === "" ? "" : `The final tests of ${final} stay encrypted until the end. A sage must be online then.`,
     trustedOnly === "" ? "" : `Only trusted judges take ${trustedOnly}, because a full score there is not final.`,
     ...Object.values(capacity).map(describeCapacity),
-    capacity.browsers.cores > 1 && measured.size === 0
-      ? "The cores are a high guess from the time limits. With --verify, they come from the accepted solutions."
+    guessed > 0
+      ? `The cores are a high guess for ${counted(guessed, "problem")}. Timing a problem takes --verify and an accepted solution.`
       : "",
   ];
   return { level, teams, cores, capacity, notes: notes.filter((note) => note !== "") };

@@ -15,3 +15,4 @@ export * from "./open-words.ts";
 export * from "./status.ts";
 export * from "./pupils.ts";
 export { rulesSummary, submissionSummary } from "./summaries.ts";
+export { guessedProblems } from "./guessed-cores.ts";

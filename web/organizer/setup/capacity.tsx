@@ -1,6 +1,7 @@
 /** Shows which line and how many cores the round will need. */
 import { useState } from "preact/hooks";
 import { capacitiesFor, type ContestLoad, type RoundKind } from "../../../protocol/contest/index.ts";
+import { guessedProblems } from "../../../src/api/views/index.ts";
 import { Table } from "../../parts/table.tsx";
 import { capacityTexts } from "../../texts/en/organizer/capacity.ts";
 
@@ -8,17 +9,26 @@ const TURNOUTS = [30, 100, 200, 300, 500, 1000, 2000];
 
 const CLASS_SIZE = 30;
 
+function caveatOf(load: ContestLoad, cores: number): string {
+  const guessed = guessedProblems(load, cores);
+  return guessed > 0 ? capacityTexts().untimed(guessed) : "";
+}
+
 /** The short forms have room for one line, and their pupils use browsers. */
 export function ClassCapacity({ load, pupils }: { readonly load: ContestLoad; readonly pupils: number }) {
   const { browsers, cores, uploadMbit } = capacitiesFor(load, Math.max(CLASS_SIZE, pupils)).browsers;
-  return <p class="muted small setup-capacity">{capacityTexts().ofClass(browsers, cores, uploadMbit)}</p>;
+  return (
+    <p class="muted small setup-capacity">
+      {capacityTexts().ofClass(browsers, cores, uploadMbit)} {caveatOf(load, cores)}
+    </p>
+  );
 }
 
 export function CapacityCard({ load }: { readonly load: ContestLoad }) {
   const text = capacityTexts();
   const [teams, setTeams] = useState(100);
   const columns = Object.values(text.columns).map((label) => ({ label }));
-  const untimed = load.problems.filter(({ measuredMs }) => measuredMs === undefined).length;
+  const capacities = capacitiesFor(load, teams);
   return (
     <section class="card padded setup-section setup-capacity">
       <h2>{text.title}</h2>
@@ -31,7 +41,7 @@ export function CapacityCard({ load }: { readonly load: ContestLoad }) {
         </select>
       </label>
       <Table caption={text.title} columns={columns}>
-        {Object.entries(capacitiesFor(load, teams)).map(([kind, { uploadMbit, cores, downloadMinutes }]) => (
+        {Object.entries(capacities).map(([kind, { uploadMbit, cores, downloadMinutes }]) => (
           <tr key={kind}>
             <td>{text.kinds[kind as RoundKind]}</td>
             <td>{uploadMbit} Mbit/s</td>
@@ -40,8 +50,9 @@ export function CapacityCard({ load }: { readonly load: ContestLoad }) {
           </tr>
         ))}
       </Table>
-      {untimed > 0 && <p class="small">{text.untimed(untimed)}</p>}
-      <p class="muted small">{text.more}</p>
+      <p class="muted small">
+        {caveatOf(load, capacities.browsers.cores)} {text.more}
+      </p>
     </section>
   );
 }

@@ -111,7 +111,7 @@ test("setup: from the first page to the start in a few clicks", { skip: NO_BROWS
 
 test("setup: a problem has no timed solution: the cores are marked as a guess", { skip: NO_BROWSER }, async (t) => {
   const directory = await temporaryDirectory(t);
-  const zips = [...(await packages(directory, ["sum"])), ...(await packages(directory, ["lamps"], {}))];
+  const zips = [...(await packages(directory, ["sum"])), ...(await packages(directory, ["chairs", "lamps"], {}))];
   const { address } = await started(t, ["web", "--data-dir", path.join(directory, "organizer")], "page");
   const browser = await startBrowser();
   t.after(async () => await browser.close());
@@ -122,5 +122,7 @@ test("setup: a problem has no timed solution: the cores are marked as a guess", 
   await steps.beginContest(user, "Spring Contest 2027");
   await steps.addPackages(user, zips);
   await steps.allJudged(user, 1);
-  await page.getByText("no accepted solution has been timed for 1 problem.").waitFor();
+  assert.equal(await page.getByText("far fewer cores").count(), 0, "one core is the least");
+  await page.getByLabel("Expected turnout").selectOption("2000");
+  await page.getByText("no accepted solution has been timed for 2 problems.").waitFor();
 });
