@@ -13,6 +13,8 @@ import { watchTests } from "./testing/watch.ts";
 /** A test file that takes longer than this is assumed to hang. */
 const FILE_TIMEOUT_MS = 10 * 60_000;
 const LONG_FILE_TIMEOUT_MS = 60 * 60_000;
+/** One of these files runs all quick tests under Wine, which takes over an hour on two slow cores that it shares. */
+const RELEASE_FILE_TIMEOUT_MS = 3 * 60 * 60_000;
 /** In CI, a file that hangs must be named before the whole run is stopped. */
 const CI_FILE_TIMEOUT_MS = 25 * 60_000;
 /** If more files than this fail, the cause is not flakiness, and nothing is retried. */
@@ -136,7 +138,7 @@ async function fillPauses(queue: IteratorObject<string>, running: Promise<void>)
 
 function timeoutMsOf(file: string): number {
   if (!isLong(file)) return FILE_TIMEOUT_MS;
-  if (!options.ci) return LONG_FILE_TIMEOUT_MS;
+  if (!options.ci) return BEFORE_RELEASE.includes(file) ? RELEASE_FILE_TIMEOUT_MS : LONG_FILE_TIMEOUT_MS;
   // The slowest files start first, so there is room for twice their usual time.
   return Math.max(CI_FILE_TIMEOUT_MS, 2 * 1000 * (costs.get(file)?.elapsed ?? 0));
 }

@@ -209,7 +209,7 @@ function names({ file, line, severity, rule, message }, { paths = [], words = []
 }
 
 test(`one slip: the contest is judged as before, or the check names it (seed ${SEED})`, {
-  timeout: 60_000 + COUNT * 3000,
+  timeout: 300_000 + COUNT * 3000,
 }, async (t) => {
   const folder = `${await temporaryDirectory(t)}/cup`;
   const originals = [await checked(folder, CONTESTS[0]), await checked(folder, CONTESTS[1])];
