@@ -1,4 +1,4 @@
-/** When each test file runs. CI runs every file that does not wait for a release. */
+/** When each test file runs. CI runs every file that neither waits for a release nor repeats another. */
 import { existsSync } from "node:fs";
 import { PUBLIC_DATA } from "../test/support/public-data.ts";
 
@@ -43,6 +43,20 @@ export const BEFORE_RELEASE: readonly string[] = [
   "test/deployment/quick-tests.long.test.ts",
 ];
 
+/**
+ * Integration files that have only a full form. Each repeats a subject in another setting, and lists the files that
+ * test that subject in CI.
+ */
+export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
+  // The host and its API
+
+  // Commands, installation and networks
+
+  // The sandbox, problems and the simulator
+
+  // Pages
+};
+
 export interface Group {
   readonly name: string;
   /** Its budget, in processor minutes. */
@@ -68,6 +82,7 @@ export const GROUPS: readonly Group[] = [
 
 /** A test may be skipped if the reason that it gives matches one of these. */
 export const EXPECTED_SKIPS: readonly RegExp[] = [
+  /^only the full form repeats /,
   // No registry has DOMjudge's client.
   /^set DOMJUDGE_SUBMIT /,
   // The launcher replaces such a Node, but only some machines have one.

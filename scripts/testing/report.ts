@@ -137,9 +137,9 @@ export class Report {
   }
 }
 
-/** A file that failed or was mostly skipped says nothing about its usual cost. */
+/** A file that failed or was skipped says nothing about its usual cost. */
 function isMeasured(result: Result): result is Result & { readonly cost: Cost } {
-  return result.cost !== undefined && result.failed.length === 0 && result.passed > result.skipped.length;
+  return result.cost !== undefined && result.failed.length === 0 && result.passed > 0;
 }
 
 function fail(result: Result, name: string, details: string): void {

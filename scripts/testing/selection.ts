@@ -2,7 +2,7 @@
 import { existsSync, globSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { BEFORE_RELEASE, FOUNDATIONS } from "../../.ci/tiers.ts";
+import { BEFORE_RELEASE, FOUNDATIONS, REPETITIONS } from "../../.ci/tiers.ts";
 import { type Costs, ROOT } from "./costs.ts";
 import { nearestTestsOf, promisedTests, recentlyChangedFiles, testsNear, uncommittedFiles } from "./priorities.ts";
 import { isLong, slowestFirst } from "./schedule.ts";
@@ -110,7 +110,9 @@ function allTests(): readonly string[] {
 
 export function select(options: Options, costs: Costs): Selection {
   const all = allTests();
-  const integration = all.filter((file) => isLong(file) && !BEFORE_RELEASE.includes(file));
+  const integration = all.filter(
+    (file) => isLong(file) && !BEFORE_RELEASE.includes(file) && (options.full ?? !(file in REPETITIONS)),
+  );
   const hasLong = options.long ?? options.ci ?? false;
   const hasQuick = options.quick ?? !(hasLong || options.release);
   const long = new Set([
@@ -159,5 +161,6 @@ function outsideDefaultRun(quick: readonly string[]): readonly string[] {
 
 function commandFor(file: string): string {
   if (BEFORE_RELEASE.includes(file)) return "npm run test:release";
+  if (file in REPETITIONS) return "npm run test:full";
   return isLong(file) ? "npm run test:long" : "npm test";
 }

@@ -13,6 +13,7 @@ const PASSES = `${IMPORT} test("passes", () => {});`;
 
 const tiers = (foundations) => `export const FOUNDATIONS = ${JSON.stringify(foundations)},
   BEFORE_RELEASE = ["test/soak.long.test.ts"], EXPECTED_SKIPS = [/^expected/],
+  REPETITIONS = { "test/again.long.test.ts": ["test/a.test.ts"] },
   GROUPS = [{ name: "small", minutes: 0.01, files: /^test\\/a/ }, { name: "large", minutes: 5, files: /^/ }];`;
 
 async function project(t, files) {
@@ -132,6 +133,14 @@ test("test runner: a time limit: changed files start first, and the run says tha
   commitAll(start, "2026-02-01");
   assert.equal(run("--ci", "--start-within=1", "--list").stdout, "test/b.long.test.ts\ntest/a.long.test.ts\n");
   assert.match(run("--ci", "--jobs=1", "--start-within=1").stdout, /ran out: test\/a\.long.*INCOMPLETE: [12] of 2 /s);
+});
+
+test("test runner: a file that repeats another runs with --full, or if it is named", async (t) => {
+  const { run } = await project(t, { "test/a.long.test.ts": PASSES, "test/again.long.test.ts": PASSES });
+  assert.equal(run("--ci", "--list").stdout, "test/a.long.test.ts\n");
+  assert.equal(run("--long", "--full", "--list").stdout, "test/a.long.test.ts\ntest/again.long.test.ts\n");
+  assert.equal(run("test/again.long.test.ts", "--list").stdout, "test/again.long.test.ts\n");
+  assert.match(run("--long", "again").stderr, /npm run test:full/);
 });
 
 test("test runner: only --full runs the full forms", async (t) => {

@@ -2,13 +2,34 @@ import assert from "node:assert/strict";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { BEFORE_RELEASE, FOUNDATIONS } from "../../.ci/tiers.ts";
+import { BEFORE_RELEASE, FOUNDATIONS, REPETITIONS } from "../../.ci/tiers.ts";
 import { ROOT } from "../../scripts/testing/costs.ts";
+import { promisedTests } from "../../scripts/testing/priorities.ts";
 import { isLong } from "../../scripts/testing/schedule.ts";
 
 test("tiers: the named files exist", () => {
   for (const file of BEFORE_RELEASE) assert.ok(isLong(file) && existsSync(path.join(ROOT, file)), file);
   for (const prefix of FOUNDATIONS) assert.ok(existsSync(path.join(ROOT, prefix)), prefix);
+});
+
+function assertRunInCi(originals, repetition) {
+  assert.ok(originals.length > 0, `${repetition} does not say what it repeats`);
+  for (const file of originals) {
+    const isInCi = file.endsWith(".test.ts") && !BEFORE_RELEASE.includes(file) && !(file in REPETITIONS);
+    assert.ok(isInCi && existsSync(path.join(ROOT, file)), `${repetition} repeats ${file}, which CI does not run`);
+  }
+}
+
+test("tiers: CI runs the tests of the promises, and whatever a full form repeats", () => {
+  for (const [file, originals] of Object.entries(REPETITIONS)) {
+    assert.ok(isLong(file) && existsSync(path.join(ROOT, file)), file);
+    assert.ok(!promisedTests().includes(file), `${file} tests a promise`);
+    assertRunInCi(originals, file);
+  }
+  for (const file of globSync("test/**/*.test.ts", { cwd: ROOT })) {
+    for (const [, list] of readFileSync(path.join(ROOT, file), "utf8").matchAll(/(?<![.\w])repeats\(([^)]*)\)/g))
+      assertRunInCi(list.match(/test\/[^"]+/g) ?? [], file);
+  }
 });
 
 test("tiers: no quick file imports the helpers that start a browser or a dikast process", () => {

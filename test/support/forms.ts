@@ -14,3 +14,11 @@ export function sized(small, full) {
 export function thinned(cases, step, isKept = () => false) {
   return IS_FULL ? cases : cases.filter((each, index) => index % step === 0 || isKept(each));
 }
+
+/**
+ * The options of a test that has only a full form, because it repeats a subject in another setting. The arguments name
+ * the files that test that subject in CI, which `test/scripts/tiers.test.ts` checks.
+ */
+export function repeats(..._files) {
+  return { skip: !IS_FULL && "only the full form repeats what another test proves" };
+}
