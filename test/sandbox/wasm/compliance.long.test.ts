@@ -5,4 +5,7 @@ import { sized } from "../../support/forms.ts";
 // C has the toolchain of C++, and its own programs in clang/ and hostile/.
 const languages = sized(["cpp", "python3", "javascript"], ["c", "cpp", "python3", "javascript"]);
 
-testSandbox("wasm", () => createWasmSandbox({ workers: 1 }), { exact: true, languages });
+testSandbox("wasm", () => createWasmSandbox({ workers: 1, shortLived: sized(true, false) }), {
+  exact: true,
+  languages,
+});

@@ -23,42 +23,49 @@ const hostile = (name: string, source: string, check: (ran: Ran) => void, costMa
 const ends = (type: Ran["status"]["type"]) => (ran: Ran) => assert.equal(ran.status.type, type, ran.stderr);
 const prints = (expected: string) => (ran: Ran) => assert.deepEqual([ran.stdout, ran.stderr], [expected, ""]);
 
-/** An empty loop takes four times its virtual time. */
-const FOR_EMPTY_LOOPS = SECOND / 10;
+/** An endless program uses its whole budget, and a small one shows as much. */
+const FOR_ENDLESS = SECOND / 10;
 
 hostile(
   "endless loop: cost-exceeded, the whole budget charged",
   "for (;;);",
   (ran) => {
-    assert.deepEqual([ran.status.type, ran.cost], ["cost-exceeded", FOR_EMPTY_LOOPS]);
+    assert.deepEqual([ran.status.type, ran.cost], ["cost-exceeded", FOR_ENDLESS]);
   },
-  FOR_EMPTY_LOOPS,
+  FOR_ENDLESS,
 );
 hostile(
   "endless loop that catches everything: cost-exceeded",
   "for (;;) { try { for (;;); } catch {} finally { continue; } }",
   ends("cost-exceeded"),
-  FOR_EMPTY_LOOPS,
+  FOR_ENDLESS,
 );
 hostile(
   "endless promises: cost-exceeded",
   "const f = () => void Promise.resolve().then(f); f()",
   ends("cost-exceeded"),
+  FOR_ENDLESS,
 );
-hostile("endless ticks: cost-exceeded", "const f = () => process.nextTick(f); f()", ends("cost-exceeded"));
+hostile("endless ticks: cost-exceeded", "const f = () => process.nextTick(f); f()", ends("cost-exceeded"), FOR_ENDLESS);
 hostile("endless timers: cost-exceeded", "setInterval(() => {}, 1)", ends("cost-exceeded"));
 hostile("a timer far away: cost-exceeded", "setTimeout(() => {}, 1e9)", ends("cost-exceeded"));
-hostile("catastrophic regular expression: cost-exceeded", "/(a+)+b/.test('a'.repeat(40))", ends("cost-exceeded"));
+hostile(
+  "catastrophic regular expression: cost-exceeded",
+  "/(a+)+b/.test('a'.repeat(40))",
+  ends("cost-exceeded"),
+  FOR_ENDLESS,
+);
 hostile(
   "endless work in C: cost-exceeded",
   "let x = 3n; for (;;) x = (x * x) % (10n ** 5000n + 7n)",
   ends("cost-exceeded"),
+  FOR_ENDLESS,
 );
 hostile(
   "an exit listener that never ends: cost-exceeded",
   "process.on('exit', () => { for (;;); })",
   ends("cost-exceeded"),
-  FOR_EMPTY_LOOPS,
+  FOR_ENDLESS,
 );
 hostile(
   "memory by strings: memory-exceeded",

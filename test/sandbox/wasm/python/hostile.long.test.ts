@@ -7,6 +7,8 @@ const python = new InterpreterWorker();
 after(() => python.close());
 
 const SECOND = 1_000 * COST_PER_VIRTUAL_MS;
+/** An endless program uses its whole budget, and a small one shows as much. */
+const FOR_ENDLESS = SECOND / 10;
 const LIMITS = { costMax: SECOND, memoryBytesMax: 256 * 2 ** 20, stdoutBytesMax: 2 ** 20 };
 
 async function isUnharmed(): Promise<void> {
@@ -25,23 +27,38 @@ const ends = (type: Ran["status"]["type"]) => (ran: Ran) => assert.equal(ran.sta
 /** The program itself says what it got; anything but a clean refusal fails. */
 const prints = (expected: string) => (ran: Ran) => assert.deepEqual([ran.stdout, ran.stderr], [expected, ""]);
 
-hostile("endless loop: cost-exceeded, the whole budget charged", "while True: pass", (ran) => {
-  assert.equal(ran.status.type, "cost-exceeded");
-  assert.equal(ran.cost, SECOND);
-});
+hostile(
+  "endless loop: cost-exceeded, the whole budget charged",
+  "while True: pass",
+  (ran) => {
+    assert.equal(ran.status.type, "cost-exceeded");
+    assert.equal(ran.cost, FOR_ENDLESS);
+  },
+  FOR_ENDLESS,
+);
 hostile(
   "endless loop that catches everything: cost-exceeded",
   "while True:\n  try:\n    while True: pass\n  except BaseException: pass",
   ends("cost-exceeded"),
+  FOR_ENDLESS,
 );
-hostile("endless loop in C (big integers): cost-exceeded", "x = 3\nwhile True: x = x * x", (ran) =>
-  assert.ok(["cost-exceeded", "memory-exceeded"].includes(ran.status.type)),
+hostile(
+  "endless loop in C (big integers): cost-exceeded",
+  "x = 3\nwhile True: x = x * x",
+  (ran) => assert.ok(["cost-exceeded", "memory-exceeded"].includes(ran.status.type)),
+  FOR_ENDLESS,
 );
-hostile("endless sum in C: cost-exceeded", "import itertools\nsum(itertools.repeat(1))", ends("cost-exceeded"));
+hostile(
+  "endless sum in C: cost-exceeded",
+  "import itertools\nsum(itertools.repeat(1))",
+  ends("cost-exceeded"),
+  FOR_ENDLESS,
+);
 hostile(
   "catastrophic regular expression: cost-exceeded",
   "import re\nre.match('(a+)+b', 'a' * 40)",
   ends("cost-exceeded"),
+  FOR_ENDLESS,
 );
 hostile("sleep: charged to the virtual clock", "import time\ntime.sleep(100)", ends("cost-exceeded"));
 hostile(
