@@ -9,6 +9,7 @@ import { INTERACTORS, PROGRAMS } from "../../compliance/programs.ts";
 import { testPack } from "../../sandbox/packs/test-pack.ts";
 import * as corpus from "../../sandbox/wasm/runner/determinism-corpus.ts";
 import { writeFolder } from "../../support/folders.ts";
+import { IS_FULL } from "../../support/forms.ts";
 import { openRemoteSandbox } from "./remote.ts";
 import { encode } from "./wire.ts";
 
@@ -37,7 +38,7 @@ function programOf(kind, text) {
 
 const LIMITS = { stdin: new Uint8Array(), timeLimitMs: 5_000, memoryLimitMiB: 512, outputLimitMiB: 1 };
 /** Each engine has its own words for a trap. */
-const run = (task) => async (sandbox) => ({ ...(await sandbox.run({ ...task, ...LIMITS })), trap: undefined });
+const run = (task) => async (sandbox) => ({ ...(await sandbox.run({ ...LIMITS, ...task })), trap: undefined });
 
 const judge = (files, program, change = {}) =>
   async function (sandbox) {
@@ -87,12 +88,21 @@ const explain = (task) => async (sandbox) => {
   return explanation === undefined ? { verdict: "JE", compileLog: "no explanation" } : { verdict: "RE", explanation };
 };
 
+/** Other cases have a deep recursion in C++, and the line of this crash. */
+const PROGRAMS_OF_FULL_FORM = ["DEEP_CPP", "DEEP_CRASH_CPP"];
+const CORPUS = Object.entries(corpus).filter(([name]) => IS_FULL || !PROGRAMS_OF_FULL_FORM.includes(name));
+
 /** The name, the verdict, and the work. */
 const CASES = [
-  ...Object.entries(corpus).map(([name, text]) => {
+  ...CORPUS.map(([name, text]) => {
     const program = programOf(name.split("_").at(-1), text);
     return [name, /^JAVA$|CRASH/.test(name) ? "RE" : "AC", run(program)];
   }),
+  ...Object.entries({ loop: "TLE", allocate: "MLE", flood: "OLE" }).map(([behaviour, verdict]) => {
+    const limits = { timeLimitMs: verdict === "TLE" ? 100 : 1_000, memoryLimitMiB: 64 };
+    return [behaviour, verdict, run({ ...programOf("JAVASCRIPT", PROGRAMS[behaviour].javascript), ...limits })];
+  }),
+  ["a compile error", "CE", run(programOf("CPP", PROGRAMS.reject.cpp))],
   [
     "an interactor in C++",
     "AC",

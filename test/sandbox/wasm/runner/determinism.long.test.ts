@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { promisify } from "node:util";
 import { fileURLToPath } from "node:url";
+import { RUN_PROCESS_FLAGS } from "../../../../sandbox/wasm/evaluator/process-flags.ts";
 import { sized } from "../../../support/forms.ts";
 
 const cacheDirectory = mkdtempSync(join(tmpdir(), "dikast-determinism-"));
@@ -14,12 +15,14 @@ after(() => rmSync(cacheDirectory, { recursive: true, force: true }));
 
 const FLAGS: readonly (readonly string[])[] = [
   [],
-  ["--no-liftoff"],
+  RUN_PROCESS_FLAGS,
   ["--liftoff-only"],
   ["--max-old-space-size=128", "--max-semi-space-size=1"],
   ["--no-liftoff", "--no-wasm-inlining", "--no-wasm-loop-unrolling", "--no-wasm-loop-peeling"],
   ["--no-wasm-tier-up", "--wasm-enforce-bounds-checks"],
 ];
+
+const LIMITS = ["cost-exceeded", "memory-exceeded", "output-exceeded"];
 
 async function observe(flags: readonly string[]): Promise<string> {
   const entry = fileURLToPath(new URL("./determinism-run.ts", import.meta.url));
@@ -33,7 +36,9 @@ for (const flags of sized(FLAGS.slice(1, 3), FLAGS)) {
   test(`determinism: node ${flags.join(" ")}: nothing differs`, async () => {
     expected ??= observe([]);
     const observed = await observe(flags);
-    assert.equal(observed.split("\n").length, 4);
+    const lines = observed.trim().split("\n");
+    const endings = lines.map((line) => JSON.parse(line)[0].type);
+    assert.deepEqual(endings, ["exited", "exited", "exited", ...LIMITS, ...LIMITS]);
     assert.equal(observed, await expected);
   });
 }
