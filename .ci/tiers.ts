@@ -53,6 +53,14 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
   // Commands, installation and networks
 
   // The sandbox, problems and the simulator
+  "test/sandbox/wasm/interpreter/determinism.long.test.ts": ["test/sandbox/wasm/runner/determinism.long.test.ts"],
+  "test/web/sandbox/compliance.long.test.ts": [
+    "test/sandbox/wasm/compliance.long.test.ts",
+    "test/web/sandbox/determinism.long.test.ts",
+  ],
+  // These two show that scripted tests can fail. CI runs those tests, and checks that each mutant still applies.
+  "test/sim/mutants/guard.long.test.ts": ["test/sim/forks/guard.test.ts", "test/sim/mutants/mutants.test.ts"],
+  "test/sim/mutants/secrecy.long.test.ts": ["test/sim/proving/secrecy.test.ts", "test/sim/mutants/mutants.test.ts"],
 
   // Pages
 };

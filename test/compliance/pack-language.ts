@@ -6,6 +6,7 @@ import { createWasmSandbox } from "../../sandbox/index.ts";
 import { readPackage } from "../../problems/packages/index.ts";
 import { testPack } from "../sandbox/packs/test-pack.ts";
 import { writeFolder } from "../support/folders.ts";
+import { repeats } from "../support/forms.ts";
 import { PACK_PROGRAMS } from "./pack-programs.ts";
 import { PROGRAMS } from "./programs.ts";
 import { testSandbox } from "./sandbox.ts";
@@ -13,7 +14,8 @@ import { testSandbox } from "./sandbox.ts";
 const open = async (language) => await sharedSandbox({ packs: [(await testPack(language)).path] });
 
 export function testPackLanguage(language) {
-  testSandbox(`wasm with ${language}`, () => open(language), { exact: true, languages: [language] });
+  const generalTests = repeats("test/sandbox/wasm/compliance.long.test.ts");
+  testSandbox(`wasm with ${language}`, () => open(language), { exact: true, languages: [language], generalTests });
 
   const { file, validator, interactor, files } = PACK_PROGRAMS[language];
   describe(`problems with programs in ${language}`, () => {

@@ -7,12 +7,13 @@
  * ```
  */
 import assert from "node:assert/strict";
-import { after, before, describe, test } from "node:test";
+import { after, before, describe, test, type TestOptions } from "node:test";
 import type { JudgeTask, Sandbox, TestReport } from "../../sandbox/sandbox.ts";
 import type { Language } from "../../protocol/model/language.ts";
 import type { JudgeResult, Verdict } from "../../protocol/model/verdict.ts";
 import { readPackage } from "../../problems/packages/index.ts";
 import { type TemporaryFolder, writeFolder } from "../support/folders.ts";
+import { sized } from "../support/forms.ts";
 import { type Behaviour, INTERACTORS, PROGRAMS, VALIDATORS } from "./programs.ts";
 
 export interface ComplianceOptions {
@@ -20,6 +21,8 @@ export interface ComplianceOptions {
   readonly exact: boolean;
   /** Languages to try; by default those of the suite that the profile has. */
   readonly languages?: readonly Language[];
+  /** The options of the tests whose subject is the sandbox itself, whatever the language. */
+  readonly generalTests?: TestOptions;
 }
 
 const FILES: Readonly<Record<Language, string>> = {
@@ -58,6 +61,7 @@ const EXPECTED: readonly (readonly [Behaviour, Verdict, tests: number])[] = [
 ];
 
 export function testSandbox(name: string, open: () => Promise<Sandbox>, options: ComplianceOptions): void {
+  const general = options.generalTests ?? {};
   describe(`sandbox ${name}`, () => {
     let sandbox: Sandbox;
     const folders: TemporaryFolder[] = [];
@@ -130,7 +134,7 @@ export function testSandbox(name: string, open: () => Promise<Sandbox>, options:
       });
     });
 
-    test(`${name}: the same submission again, alone and beside others: the same result`, async () => {
+    test(`${name}: the same submission again, alone and beside others: the same result`, general, async () => {
       await eachLanguage("sum", async (source, language) => {
         const task = await taskFor(source, language);
         const [first, ...others] = await Promise.all(
@@ -145,7 +149,7 @@ export function testSandbox(name: string, open: () => Promise<Sandbox>, options:
       });
     });
 
-    test(`${name}: progress: rises to the number of tests`, async () => {
+    test(`${name}: progress: rises to the number of tests`, general, async () => {
       await eachLanguage("sum", async (source, language) => {
         const seen: string[] = [];
         await sandbox.judge(await taskFor(source, language), {
@@ -157,7 +161,7 @@ export function testSandbox(name: string, open: () => Promise<Sandbox>, options:
       });
     });
 
-    test(`${name}: samples: only they are run`, async () => {
+    test(`${name}: samples: only they are run`, general, async () => {
       await eachLanguage("sum", async (source, language) => {
         const result = await sandbox.judge({ ...(await taskFor(source, language)), tests: "samples" });
         assert.deepEqual(
@@ -167,38 +171,44 @@ export function testSandbox(name: string, open: () => Promise<Sandbox>, options:
       });
     });
 
-    test(`${name}: a test run reports the output on each sample and on custom input, and a submission does not`, async () => {
-      await eachLanguage("sum", async (source, language) => {
-        const task = await taskFor(source, language);
-        const reports: TestReport[] = [];
-        const options = { isTestRun: true, onTest: (report: TestReport) => void reports.push(report) };
-        assert.equal((await sandbox.judge({ ...task, tests: "samples" }, options)).verdict, "AC");
-        const ownInput = Buffer.from("5 6\n");
-        assert.equal((await sandbox.judge({ ...task, tests: "samples", ownInput }, options)).verdict, "AC");
-        assert.deepEqual(
-          reports.map(({ id, verdict, exitCode, stdout }) => [
-            id,
-            verdict,
-            exitCode,
-            Buffer.from(stdout).toString().trim(),
-          ]),
-          [
-            ["sample/1", "AC", 0, "3"],
-            ["own", "AC", 0, "11"],
-          ],
-        );
-        await sandbox.judge(task, options);
-        assert.equal(reports.length, 2);
-      });
-    });
+    test(
+      `${name}: a test run reports the output on each sample and on custom input, and a submission does not`,
+      general,
+      async () => {
+        await eachLanguage("sum", async (source, language) => {
+          const task = await taskFor(source, language);
+          const reports: TestReport[] = [];
+          const options = { isTestRun: true, onTest: (report: TestReport) => void reports.push(report) };
+          assert.equal((await sandbox.judge({ ...task, tests: "samples" }, options)).verdict, "AC");
+          const ownInput = Buffer.from("5 6\n");
+          assert.equal((await sandbox.judge({ ...task, tests: "samples", ownInput }, options)).verdict, "AC");
+          assert.deepEqual(
+            reports.map(({ id, verdict, exitCode, stdout }) => [
+              id,
+              verdict,
+              exitCode,
+              Buffer.from(stdout).toString().trim(),
+            ]),
+            [
+              ["sample/1", "AC", 0, "3"],
+              ["own", "AC", 0, "11"],
+            ],
+          );
+          await sandbox.judge(task, options);
+          assert.equal(reports.length, 2);
+        });
+      },
+    );
 
-    test(`${name}: cancelled before it starts, and while it runs: rejects with the reason`, async () => {
-      await eachLanguage("loop", async (source, language) => {
+    test(`${name}: cancelled before it starts, and while it runs: rejects with the reason`, general, async () => {
+      // Each cancellation ends a process, and the next one has to load its runtime again.
+      for (const language of sized(languages().slice(-1), languages())) {
+        const source = PROGRAMS.loop[language] ?? "";
         const task = await taskFor(source, language);
         const long = { ...task, problem: { ...task.problem, limits: { ...task.problem.limits, timeMs: 600_000 } } };
         const reason = new Error("enough");
         await assert.rejects(sandbox.judge(task, { signal: AbortSignal.abort(reason) }), reason);
-        if (name === "fake") return;
+        if (name === "fake") continue;
         const controller = new AbortController();
         const judged = sandbox.judge(long, { signal: controller.signal });
         const startMs = performance.now();
@@ -207,10 +217,10 @@ export function testSandbox(name: string, open: () => Promise<Sandbox>, options:
         assert.ok(performance.now() - startMs < 5_000, "cancelled late");
         const next = await sandbox.judge(await taskFor(PROGRAMS.sum[language] ?? "", language));
         assert.equal(next.verdict, "AC");
-      });
+      }
     });
 
-    test(`${name}: run: input, output, exit code, limits`, async () => {
+    test(`${name}: run: input, output, exit code, limits`, general, async () => {
       const limits = { timeLimitMs: 1_000, memoryLimitMiB: 256, outputLimitMiB: 1 };
       const run = (source: string, language: Language, stdin = ""): ReturnType<Sandbox["run"]> =>
         sandbox.run({
@@ -218,6 +228,7 @@ export function testSandbox(name: string, open: () => Promise<Sandbox>, options:
           sources: [{ name: FILES[language], bytes: Buffer.from(source) }],
           stdin: Buffer.from(stdin),
           ...limits,
+          ...(options.exact && source === PROGRAMS.loop[language] && { timeLimitMs: 100 }),
         });
       await eachLanguage("sum", async (source, language) => {
         const result = await run(source, language, "3 4");

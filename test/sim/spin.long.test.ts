@@ -5,7 +5,7 @@ import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
-import { thinned } from "../support/forms.ts";
+import { sized, thinned } from "../support/forms.ts";
 
 const isInstalled = spawnSync("spin", ["-V"]).status === 0 && spawnSync("gcc", ["--version"]).status === 0;
 const skip = isInstalled ? false : "Spin or gcc is not installed";
@@ -22,11 +22,13 @@ function check(defines: readonly string[], model = "log.pml"): string {
   }
 }
 
-for (const [what, defines] of [
-  ["nobody lies", []],
+const LIARS = [
   ["the member of both councils lies", ["LIAR=2"]],
   ["a member of the old council lies", ["LIAR=0"]],
-] as const) {
+  ["nobody lies", []],
+] as const;
+
+for (const [what, defines] of thinned(LIARS, 3)) {
   test(`spin: ${what}: one log, no lost receipt, and evidence against the liar only`, { skip }, () => {
     const report = check(defines);
     assert.match(report, /errors: 0/, report);
@@ -34,7 +36,7 @@ for (const [what, defines] of [
   });
 }
 
-for (const broken of thinned(["NO_JOINT", "NO_ORDER", "NO_SALVAGE"], 3)) {
+for (const broken of sized([], ["NO_JOINT", "NO_ORDER", "NO_SALVAGE"])) {
   test(`spin: the broken variant ${broken} fails`, { skip }, () => {
     assert.match(check([broken]), /assertion violated/);
   });
@@ -83,7 +85,7 @@ const BROKEN_ORGANIZERS = [
   ["without a rule for two final branches, the emptier one can win", ["NO_FULLER"], ">="],
 ] as const;
 
-for (const [what, defines, assertion] of thinned(BROKEN_ORGANIZERS, 8)) {
+for (const [what, defines, assertion] of sized([], BROKEN_ORGANIZERS)) {
   test(`spin: ${what}`, { skip }, () => {
     assert.match(check(defines, "organizers.pml"), new RegExp(`assertion violated.*${assertion}`));
   });

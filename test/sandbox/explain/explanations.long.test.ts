@@ -19,7 +19,7 @@ after(() => sandbox.close());
 const MISSED = new Set(["forgets the ampersand"]);
 
 for (const language of ["c", "cpp", "python3", "javascript", "typescript", "java", "kotlin", "go"])
-  for (const { name, verdict, code, lines, task } of thinned(mistakesOf(language), 4).filter(
+  for (const { name, verdict, code, lines, task } of thinned(mistakesOf(language), 10).filter(
     (each) => !MISSED.has(each.name),
   ))
     test(`explanations: ${language}: a program that ${name}`, async () => {

@@ -3,21 +3,22 @@ import { describe, test } from "node:test";
 import { explainRun, questionOf } from "../../../sandbox/judging/index.ts";
 import { FUNCTION_LANGUAGES } from "../../../problems/packages/functions/index.ts";
 import { EXERCISES } from "./exercises.ts";
-import { chosenOf, programOf, useFunctions } from "./support.ts";
+import { attemptsOf, programOf, useFunctions } from "./support.ts";
 import { argumentGenerator } from "../../../web/run/argument-generator.ts";
 
 const { problem, judge, sandbox } = useFunctions();
 
 describe("function exercises", () => {
-  for (const { signature, tests, attempts, ...options } of EXERCISES)
-    for (const [what, language, source, mark, message = /^/] of chosenOf(attempts))
-      test(`${signature.split("(")[0]}: ${String(language)}, ${String(what)}: ${Number(mark)} points`, async () => {
-        const { verdict, scoreMicros, said } = await judge(await problem(signature, tests, options), language, source);
-        assert.notEqual(verdict, "JE", said);
-        assert.equal(scoreMicros / 1e6, mark, said);
-        assert.match(said, message);
-        assert.doesNotMatch(said, /dikast|m4in|node:internal/i);
-      });
+  for (const { signature, tests, attempt, ...options } of attemptsOf(EXERCISES)) {
+    const [what, language, source, mark, message = /^/] = attempt;
+    test(`${signature.split("(")[0]}: ${String(language)}, ${String(what)}: ${Number(mark)} points`, async () => {
+      const { verdict, scoreMicros, said } = await judge(await problem(signature, tests, options), language, source);
+      assert.notEqual(verdict, "JE", said);
+      assert.equal(scoreMicros / 1e6, mark, said);
+      assert.match(said, message);
+      assert.doesNotMatch(said, /dikast|m4in|node:internal/i);
+    });
+  }
 });
 
 const twice = (answer = "[4, 4]") =>

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { formatSignature } from "../../../protocol/model/functions/signature.ts";
 import { FUNCTION_LANGUAGES } from "../../../problems/packages/functions/index.ts";
-import { sized, thinned } from "../../support/forms.ts";
+import { sized } from "../../support/forms.ts";
 import { fc } from "../../support/properties.ts";
 import { BOUNDARIES, edgeCasesOf, textOf, valueOf } from "./arbitraries.ts";
 import { compilesSlowly, programOf, useFunctions, withBody } from "./support.ts";
@@ -16,7 +16,7 @@ const SCALARS = Object.keys(BOUNDARIES);
 
 describe("function graders: values come back unchanged", () => {
   for (const language of FUNCTION_LANGUAGES)
-    for (const scalar of compilesSlowly(language) ? thinned(SCALARS, 4) : SCALARS)
+    for (const scalar of compilesSlowly(language) ? sized(["string"], SCALARS) : SCALARS)
       for (const depth of new Set([
         DEPTHS[scalar],
         ...(sized(["python3"], ["c", "python3", "javascript"]).includes(language) ? [0, 1] : []),

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { FUNCTION_LANGUAGES } from "../../../problems/packages/functions/index.ts";
+import { IS_FULL } from "../../support/forms.ts";
 import { STYLES } from "./styles.ts";
-import { useFunctions, withBody } from "./support.ts";
+import { compilesSlowly, useFunctions, withBody } from "./support.ts";
 
 const { problem, judge, testStyles } = useFunctions();
 
@@ -31,6 +32,10 @@ const sharing = (Node, link) => ({
   go: `func f(a, b *${Node}) *${Node} { if a.${link[0].toUpperCase()}${link.slice(1)} == b { return b }; return nil }`,
 });
 
+/** In the small form, a slow compiler gets either lists or trees. */
+const sourcesFor = (Node, chosenNode, sources) =>
+  Object.entries(sources).filter(([language]) => IS_FULL || Node === chosenNode || !compilesSlowly(language));
+
 describe("function structures", () => {
   const inLists = [
     ["[1, 2, 3], [], pos = 1", "[2, 3]"],
@@ -45,7 +50,7 @@ describe("function structures", () => {
     { Node: "ListNode", link: "next", tests: inLists },
     { Node: "TreeNode", link: "right", tests: inTrees },
   ])
-    for (const [language, source] of Object.entries(sharing(Node, link)))
+    for (const [language, source] of sourcesFor(Node, "ListNode", sharing(Node, link)))
       test(`${language}: arguments share a ${Node}`, async () => {
         const { verdict, said } = await judge(
           await problem(`f(a: ${Node}, b: ${Node}): ${Node}`, tests),
@@ -88,7 +93,7 @@ describe("function structures", () => {
     ["ListNode", "next.next", "next.next.next", "[1, 2, 4]"],
     ["TreeNode", "right.right", "left", "[1, 2, 3, 4, null, null, 2, null, null, 4]"],
   ])
-    for (const [language, source] of Object.entries(linking(Node, link, other)))
+    for (const [language, source] of sourcesFor(Node, "TreeNode", linking(Node, link, other)))
       test(`${language}: a ${Node} is changed in place, and a cycle is named`, async () => {
         const tests = [false, true].map((loops) => [`[1, 2, 3, 4], ${loops}`, changed]);
         const { reports, said } = await judge(

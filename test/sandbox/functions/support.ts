@@ -22,11 +22,16 @@ export const withBody = (made, language, body) =>
 /** Each of these takes a second or more to compile one program. */
 export const compilesSlowly = (language) => ["cpp", "java", "kotlin", "go"].includes(language);
 
-/** The small form has every attempt in the other languages, and a quarter of those in each of these. */
-export function chosenOf(attempts) {
-  return [...Map.groupBy(attempts, ([, language]) => language)].flatMap(([language, each]) =>
-    compilesSlowly(language) ? thinned(each, 4) : each,
-  );
+/** This attempt in C is the only guard of a past bug. */
+const isRegression = ({ attempt: [what] }) => what === "a comparison";
+
+/** Pairs each attempt with its problem. The small form has all interpreted attempts, and some of the compiled ones. */
+export function attemptsOf(problems) {
+  const all = problems.flatMap(({ attempts, ...problem }) => attempts.map((attempt) => ({ attempt, ...problem })));
+  return [...Map.groupBy(all, ({ attempt: [, language] }) => language)].flatMap(([language, each]) => {
+    if (language === "c") return thinned(each, 4, isRegression);
+    return compilesSlowly(language) ? thinned(each, 8) : each;
+  });
 }
 
 export function useFunctions() {
@@ -77,15 +82,16 @@ export function useFunctions() {
     },
     /** Makes a test of each attempt. */
     testStyles: (styles) => {
-      for (const { signature, tests, attempts, ...options } of styles)
-        for (const [what, language, source, expected, message = /^/] of chosenOf(attempts))
-          test(`${signature.split("(")[0]}: ${String(language)}, ${String(what)}: ${String(expected)}`, async () => {
-            const made = await tools.problem(signature, tests, options);
-            const { verdict, said } = await tools.judge(made, language, source, { tests: "samples" });
-            assert.equal(verdict, expected, said);
-            assert.match(said, message);
-            assert.doesNotMatch(said, /dikast(?! run)|m4in|node:internal/i);
-          });
+      for (const { signature, tests, attempt, ...options } of attemptsOf(styles)) {
+        const [what, language, source, expected, message = /^/] = attempt;
+        test(`${signature.split("(")[0]}: ${String(language)}, ${String(what)}: ${String(expected)}`, async () => {
+          const made = await tools.problem(signature, tests, options);
+          const { verdict, said } = await tools.judge(made, language, source, { tests: "samples" });
+          assert.equal(verdict, expected, said);
+          assert.match(said, message);
+          assert.doesNotMatch(said, /dikast(?! run)|m4in|node:internal/i);
+        });
+      }
     },
   };
   return tools;

@@ -99,7 +99,7 @@ export function testHostilePrograms(open: () => Promise<Sandbox>, options: Hosti
         const isCrowd = options.kind === "docker" && program.row === "forks and threads";
         const mibMax = isCrowd ? MEMORY_MIB + 512 : MEMORY_TOLERANCE * MEMORY_MIB;
         for (const { memoryBytes } of first.tests) assert.ok(memoryBytes <= mibMax * 2 ** 20, `${memoryBytes} bytes`);
-        if (options.kind === "wasm" && index % sized(4, 1) === 0) {
+        if (options.kind === "wasm" && index % sized(10, 1) === 0) {
           const second = await judged(program);
           assert.deepEqual([second.digest, second.tests], [first.digest, first.tests], "the same once more");
         }

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
-import { thinned } from "../../support/forms.ts";
 
 const urlOf = (file) => JSON.stringify(new URL(file, import.meta.url).href);
 
@@ -36,8 +35,7 @@ const CASES = [
   ["encrypted-board-unbound", "../rules/corrections", "back and logs"],
 ];
 
-// The scripted tests themselves always run. The small form checks only for some that they can fail.
-for (const [mutant, file, pattern] of thinned(CASES, 9)) {
+for (const [mutant, file, pattern] of CASES) {
   test(`simulator: the mutant ${mutant} is caught`, () => {
     const script = `await (await import(${urlOf("../../../bin/commands/sim/worker.ts")})).applyMutant("${mutant}");
       await import(${urlOf(`../forks/${file}.test.ts`)});`;

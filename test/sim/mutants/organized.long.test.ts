@@ -7,9 +7,11 @@ import { CASES, failureOf } from "./organized-cases.ts";
 
 const HUNT = path.join(import.meta.dirname, "organized-cases.ts");
 
-const HUNTED = thinned(Object.keys(CASES), 8);
+const HUNTED = thinned(Object.keys(CASES), Infinity);
+/** Their worlds once failed without the mutant, so the small form keeps them. */
+const REGRESSIONS = ["attendance-believed", "merge-gives-up", "trusted-clock-doubted"];
 
-for (const [mutant, [checker]] of Object.entries(CASES)) {
+for (const [mutant, [checker]] of thinned(Object.entries(CASES), 6, ([name]) => REGRESSIONS.includes(name))) {
   if (!HUNTED.includes(mutant)) {
     test(`simulator: organized contests: the first world for ${mutant} passes without it`, () => {
       assert.equal(failureOf(mutant, 1), undefined);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { NO_EXTENSION, perform, pointOf, readStudy } from "../../../sim/laboratory/index.ts";
 import { estimate } from "../../../sim/laboratory/statistics/index.ts";
-import { sized } from "../../support/forms.ts";
+import { repeats, sized, thinned } from "../../support/forms.ts";
 import { wilson, Z_999 } from "./wilson.ts";
 
 type Values = Readonly<Record<string, number>>;
@@ -26,6 +26,8 @@ work: { submissions: 0 }
 network: { latency: 33 ms, jitter: 0 }
 protocol: { electionSpreadMin: 100 ms, electionSpreadMax: 100 ms, electionOrder: random }
 `;
+
+const DRAWS = repeats("test/sim/oracles/hypergeometric.test.ts");
 
 describe("laboratory: oracles", () => {
   it("elections with random waits: split votes as Ongaro's formula says, the first timer as its median", () => {
@@ -54,13 +56,13 @@ network: { latency: 7.5 ms, jitter: 0 }
 failures: { crashClusterLeader: 10 s, downtime: 3 s }
 protocol: { heartbeat: 75 ms, suspect: 150 ms, electionSpreadMin: 5 ms, electionSpreadMax: 5 ms, electionTimeoutMin: 150 ms, electionOrder: random, suspicion: fixed }
 `,
-      3,
+      sized(1, 3),
     );
     const median = meanOf(found, "failOver.p50");
     assert.ok(Math.abs(median / 287 - 1) < 0.15, `${median} ms`);
   });
 
-  it("clusters with a dishonest majority: as many as the hypergeometric distribution says", () => {
+  it("clusters with a dishonest majority: as many as the hypergeometric distribution says", DRAWS, () => {
     const found = runs(
       "contest: { nodes: 60 }\ntime: { warmUp: 3 s, duration: 1 s }\nwork: { submissions: 0 }\nroles: { colluding: 30 % }",
       25,
@@ -99,10 +101,7 @@ machines: { freeRiders: 40 % }`,
     assert.ok(meanOf(found, "riderLatency.mean") > meanOf(found, "giverLatency.mean"));
   });
 
-  for (const [scheduling, theoryMs] of [
-    ["random", 2000],
-    ["two-choices", 1266],
-  ] as const) {
+  for (const [scheduling, theoryMs] of thinned(Object.entries({ "two-choices": 1266, random: 2000 }), 2)) {
     it(`${scheduling} at half load: the mean latency of its formula, plus the wait for the slowest judge`, () => {
       const found = runs(
         `

@@ -7,9 +7,9 @@ import { ALL_CASES, failureIn } from "./exemptions.ts";
 
 const HUNT = path.join(import.meta.dirname, "exemptions.ts");
 
-const HUNTED = thinned([...new Set(Object.values(ALL_CASES).map(([mutant]) => String(mutant)))], 6);
+const HUNTED = thinned([...new Set(Object.values(ALL_CASES).map(([mutant]) => String(mutant)))], Infinity);
 
-for (const name of Object.keys(ALL_CASES).filter((each) => !HUNTED.includes(ALL_CASES[each][0])))
+for (const name of thinned(Object.keys(ALL_CASES), 4).filter((each) => !HUNTED.includes(ALL_CASES[each][0])))
   test(`checkers: the first world for ${name} passes`, () => assert.equal(failureIn(name, 1), undefined));
 
 for (const mutant of HUNTED) {

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";
 import { partsOf } from "../../../sim/contest/batches.ts";
 import { begin } from "../forks/script.ts";
+import { thinned } from "../../support/forms.ts";
 
 const PER_SECOND = 60;
 const PROBLEMS = 12;
@@ -52,11 +53,12 @@ const slowDisks = (micros) => (s) => {
   for (const node of s.far) s.world.hosts[node].disk.slowdownMicros = micros;
 };
 const STALL = { 2: slowDisks(500_000), 5: slowDisks(0) };
-
-for (const [what, events, options, copiesMax] of [
+const STALLS = [
   ["a stall of three seconds", STALL, {}, 3],
   ["a stall in a contest of protocol 4", STALL, { protocol: 4 }, 3],
-] as const) {
+] as const;
+
+for (const [what, events, options, copiesMax] of thinned(STALLS, 2)) {
   test(`overload: ${what}: normal again within ten seconds`, (t) => {
     const { copies } = rush(14, events, options);
     t.diagnostic(`${copies.toFixed(2)} copies, attestations and reminders for each submission`);

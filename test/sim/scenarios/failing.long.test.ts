@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runScenario } from "../../../sim/index.ts";
-import { thinned } from "../../support/forms.ts";
+import { sized } from "../../support/forms.ts";
 import * as harm from "./harm.ts";
 import { variationsOf } from "./stored.ts";
 
@@ -48,10 +48,12 @@ function firstFailure(seed) {
   return assert.fail("this world no longer fails");
 }
 
-/** The small form has one world for each way in which the harm is limited. */
-const isFirstOfItsKind = (row) => FAILING.find((each) => each[3] === row[3]) === row;
+/** The small form has one world for each command that repairs the harm. */
+const REPAIRED = [harm.acceptingRestores, harm.correctingRestores, harm.rulingFinalizes].map((repair) =>
+  FAILING.find((row) => row[3] === repair),
+);
 
-for (const [seed, situation, expected, assertLimit] of thinned(FAILING, Infinity, isFirstOfItsKind)) {
+for (const [seed, situation, expected, assertLimit] of sized(REPAIRED, FAILING)) {
   test(`known failure: seed ${seed}: ${situation}`, async (t) => {
     const failed = firstFailure(seed);
     assert.match(failed.what, expected);

@@ -28,7 +28,7 @@ describe("clang, programs of contests", () => {
 
   const sources = readdirSync(FOLDER).filter((name) => /\.cc?$/.test(name));
   assert.ok(sources.length >= 20);
-  for (const name of thinned(sources, 7, (each) => REGRESSIONS.includes(each))) {
+  for (const name of thinned(sources, 32, (each) => REGRESSIONS.includes(each))) {
     const path = (ending: string) => join(FOLDER, name.replace(/\.\w+$/, ending));
     test(`clang: ${name}: prints what it prints natively`, async () => {
       const stdin = existsSync(path(".in")) ? readFileSync(path(".in")) : "";
@@ -52,7 +52,7 @@ describe("clang, programs of contests", () => {
       "",
     ],
   ];
-  for (const [name, language, source, stdout] of UNFLUSHED)
+  for (const [name, language, source, stdout] of thinned(UNFLUSHED, 3))
     test(`clang: output before a crash, ${name}: what was flushed is seen, as with glibc`, async () => {
       const ran = await run(language, source);
       assert.deepEqual([ran.verdict, ran.stdout], ["RE", stdout], ran.compileLog);
@@ -67,7 +67,7 @@ describe("clang, programs of contests", () => {
     ["1.2 GB in C", "c", "int a[300000000];\nint main(int n, char** v) { a[n] = 1; return a[n * 2]; }\n"],
     ["40 GB", "cpp", "int a[100000][100000];\nint main() { a[1][1] = 5; return a[2][2]; }\n"],
   ];
-  for (const [name, language, source] of LARGE)
+  for (const [name, language, source] of thinned(LARGE, 2))
     test(`clang: a static array of ${name}: compiles, and has too little memory`, async () => {
       const ran = await run(language, source);
       assert.equal(ran.verdict, "MLE", ran.compileLog);

@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
-import { sized, thinned } from "../../../support/forms.ts";
+import { repeats, thinned } from "../../../support/forms.ts";
 import { ClangWorker } from "./harness.ts";
 import { PROGRAMS } from "./programs.ts";
+
+const LARGE_INPUT = repeats("test/sandbox/wasm/clang/contest.long.test.ts");
 
 describe("clang", () => {
   let worker: ClangWorker;
@@ -11,7 +13,7 @@ describe("clang", () => {
   });
   after(() => worker.close());
 
-  for (const program of thinned(PROGRAMS, 3, ({ ends }) => ends !== undefined)) {
+  for (const program of thinned(PROGRAMS, 6, ({ ends }) => ends === "trapped")) {
     test(`clang: ${program.id}: runs as natively`, async () => {
       const ran = await worker.run(program);
       assert.equal(ran.type, "ran", ran.log);
@@ -25,9 +27,9 @@ describe("clang", () => {
     });
   }
 
-  test("clang: megabytes of input: cin, scanf and fread read it all", async () => {
+  test("clang: megabytes of input: cin, scanf and fread read it all", LARGE_INPUT, async () => {
     const line = "123456789 -5\n";
-    const lines = sized(400_000, 4_000_000);
+    const lines = 4_000_000;
     const stdin = Buffer.from(line.repeat(lines));
     const readers = {
       cin: "ios::sync_with_stdio(false); long long s = 0; int x; while (cin >> x) s += x; cout << s;",

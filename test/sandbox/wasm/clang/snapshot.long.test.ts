@@ -1,6 +1,7 @@
 /** Sources that clang takes in a snapshot must not be able to tell, but by the time that it takes. */
 import assert from "node:assert/strict";
 import { after, describe, test } from "node:test";
+import { thinned } from "../../../support/forms.ts";
 import { type CompiledAndRun, type CompileJob, ClangWorker } from "./harness.ts";
 
 const HEAD = "#include <bits/stdc++.h>\nusing namespace std;\n";
@@ -45,7 +46,7 @@ describe("the compiler snapshot", () => {
       assert.match(usual.log, /took too long/);
     });
 
-  for (const [name, source] of [
+  const BOTH_WAYS = [
     ["a program that names its file and line", SORTING],
     ["a byte order mark, and lines of Windows", `\uFEFF${SORTING.replaceAll("\n", "\r\n")}`],
     ["a long, which needs a prologue", `${HEAD}int main() { long x = 1L << 40; printf("%ld %d", x, __LINE__); }`],
@@ -55,7 +56,8 @@ describe("the compiler snapshot", () => {
       "a constant of many steps",
       "constexpr int f() { int s = 0; while (s < 5000) s++; return s; }\nint a[f()];\nint main() {}",
     ],
-  ] as const)
+  ] as const;
+  for (const [name, source] of thinned(BOTH_WAYS, 4))
     test(`clang: ${name}: the same messages, program and run both ways`, async () => {
       const more = { stdin: "2 4 5" };
       assert.deepEqual(seen(await run(source, more)), seen(await run(source + USUAL_WAY, more)));

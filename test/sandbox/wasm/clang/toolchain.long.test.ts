@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, describe, test } from "node:test";
 import { createClangToolchain } from "../../../../sandbox/wasm/clang/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
-import { IS_FULL } from "../../../support/forms.ts";
+import { IS_FULL, repeats } from "../../../support/forms.ts";
 import { CACHE_DIRECTORY, ClangWorker } from "./harness.ts";
 
 const PROGRAM = {
@@ -70,6 +70,7 @@ describe("clang, as a part of the evaluator", () => {
   });
 
   test("clang: cached header, snapshot and machine code damaged: made again, the same bytes", {
+    ...repeats("test/sandbox/wasm/interpreter/cache.test.ts"),
     timeout: 600_000,
   }, async () => {
     const reference = new ClangWorker();
@@ -82,9 +83,7 @@ describe("clang, as a part of the evaluator", () => {
         entries.some((name) => name.startsWith(kind)),
         kind,
       );
-    // One cache checks all its entries in the same way, and making the header again takes longest.
-    const damaged = entries.filter((name) => IS_FULL || name.startsWith("clang-paused-"));
-    for (const [index, name] of damaged.entries()) {
+    for (const [index, name] of entries.entries()) {
       const path = join(directory, name);
       if (index % 3 === 0) truncateSync(path, 1000);
       else if (index % 3 === 1) writeFileSync(path, "");
@@ -102,23 +101,27 @@ describe("clang, as a part of the evaluator", () => {
     }
   });
 
-  test("clang: worker terminated in the middle of a compile: another one compiles", async () => {
-    const endless = {
-      files: {
-        "a.cc": `constexpr int f(int n) { int s = 0; for (int i = 0; i < 900000; i++) s ^= i * n; return s; }\n${Array.from({ length: 5000 }, (_, i) => `constexpr int x${i} = f(${i});`).join("\n")}\nint main() {}`,
-      },
-      compileLimits: { timeMs: 3_600_000 },
-    };
-    const worker = new ClangWorker();
-    await worker.run({ files: { "a.cc": "int main() {}" } });
-    const stopped = worker.run(endless);
-    await worker.close();
-    await assert.rejects(stopped, /ended/);
-    const next = new ClangWorker();
-    const ran = await next.run(PROGRAM);
-    assert.equal(ran.type === "ran" ? ran.stdout : ran.log, "word");
-    await next.close();
-  });
+  test(
+    "clang: worker terminated in the middle of a compile: another one compiles",
+    repeats("test/sandbox/wasm/evaluator/processes.test.ts"),
+    async () => {
+      const endless = {
+        files: {
+          "a.cc": `constexpr int f(int n) { int s = 0; for (int i = 0; i < 900000; i++) s ^= i * n; return s; }\n${Array.from({ length: 5000 }, (_, i) => `constexpr int x${i} = f(${i});`).join("\n")}\nint main() {}`,
+        },
+        compileLimits: { timeMs: 3_600_000 },
+      };
+      const worker = new ClangWorker();
+      await worker.run({ files: { "a.cc": "int main() {}" } });
+      const stopped = worker.run(endless);
+      await worker.close();
+      await assert.rejects(stopped, /ended/);
+      const next = new ClangWorker();
+      const ran = await next.run(PROGRAM);
+      assert.equal(ran.type === "ran" ? ran.stdout : ran.log, "word");
+      await next.close();
+    },
+  );
 
   test("clang: many compiles: memory does not grow with them", async () => {
     const worker = new ClangWorker();

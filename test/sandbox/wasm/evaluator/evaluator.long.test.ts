@@ -13,6 +13,7 @@ import { fileURLToPath } from "node:url";
 import type { RunTask } from "../../../../sandbox/sandbox.ts";
 import { receiveFrames, sendFrame } from "../../../../sandbox/wasm/evaluator/framing.ts";
 import { connectEvaluator, createWasmSandbox, serveEvaluator } from "../../../../sandbox/wasm/evaluator/index.ts";
+import { repeats } from "../../../support/forms.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "dikast-evaluator-"));
 const cacheDirectory = join(directory, "cache");
@@ -150,20 +151,24 @@ test("evaluator host: several clients: each gets its own result, and one that le
   await assert.rejects(connectEvaluator(socketPath), { code: "DIKAST_SANDBOX_UNREACHABLE" });
 });
 
-test("evaluator: the same program in different processes: the same cost and memory", async () => {
-  const source =
-    "const m = new Map(); for (let i = 0; i < 20000; i++) m.set(i * 7 % 1000, i / 3); console.log(m.size, Math.sqrt(2), 0 / 0)";
-  const seen = new Set<string>();
-  for (let i = 0; i < 3; i++) {
-    const sandbox = await createWasmSandbox({ workers: 1, cacheDirectory });
-    for (let again = 0; again < 2; again++) {
-      const { verdict, cost, memoryBytes, stdout } = await sandbox.run(task(source));
-      seen.add(JSON.stringify([verdict, cost, memoryBytes, new TextDecoder().decode(stdout)]));
+test(
+  "evaluator: the same program in different processes: the same cost and memory",
+  repeats("test/sandbox/wasm/runner/determinism.long.test.ts"),
+  async () => {
+    const source =
+      "const m = new Map(); for (let i = 0; i < 20000; i++) m.set(i * 7 % 1000, i / 3); console.log(m.size, Math.sqrt(2), 0 / 0)";
+    const seen = new Set<string>();
+    for (let i = 0; i < 3; i++) {
+      const sandbox = await createWasmSandbox({ workers: 1, cacheDirectory });
+      for (let again = 0; again < 2; again++) {
+        const { verdict, cost, memoryBytes, stdout } = await sandbox.run(task(source));
+        seen.add(JSON.stringify([verdict, cost, memoryBytes, new TextDecoder().decode(stdout)]));
+      }
+      await sandbox.close();
     }
-    await sandbox.close();
-  }
-  assert.equal(seen.size, 1, [...seen].join("\n"));
-});
+    assert.equal(seen.size, 1, [...seen].join("\n"));
+  },
+);
 
 test("evaluator: warming up while a process is busy: other jobs pass, and it ends only after that process had its turn", async (t) => {
   const sandbox = await createWasmSandbox({ workers: 2, cacheDirectory });

@@ -8,7 +8,6 @@ import { fileURLToPath } from "node:url";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { RUN_PROCESS_FLAGS } from "../../../../sandbox/wasm/evaluator/process-flags.ts";
-import { sized } from "../../../support/forms.ts";
 
 const FLAGS: readonly (readonly string[])[] = [
   RUN_PROCESS_FLAGS,
@@ -27,6 +26,6 @@ test("interpreters: processes with different sets of flags: bit-identical result
   assert.ok(expected.length > 1_000);
   const compare = async (flags) =>
     assert.deepEqual(JSON.parse(await observe(flags)), JSON.parse(expected), flags.join(" "));
-  for (let first = 0; first < sized(PROCESSES_AT_ONCE, FLAGS.length); first += PROCESSES_AT_ONCE)
+  for (let first = 0; first < FLAGS.length; first += PROCESSES_AT_ONCE)
     await Promise.all(FLAGS.slice(first, first + PROCESSES_AT_ONCE).map(compare));
 });

@@ -84,7 +84,7 @@ for (const [name, job] of thinned(Object.entries(LINE_READERS), 3)) {
   });
 }
 
-for (const [name, job] of thinned(Object.entries(READERS), 3)) {
+for (const [name, job] of thinned(Object.entries(READERS), 5)) {
   test(`interpreters: 50 MB of input by ${name}: all of it, in at most 6 virtual seconds`, async () => {
     const limits = { memoryBytesMax: 1_024 * 2 ** 20, costMax: 6_000 * COST_PER_VIRTUAL_MS };
     const ran = await worker.run({ ...job, stdin, limits });

@@ -23,7 +23,7 @@ test("python: the corpus: at least forty programs, each with a time of the refer
   assert.deepEqual(Object.keys(REFERENCE.times).sort(), programs.sort());
 });
 
-for (const name of thinned(programs, 6)) {
+for (const name of thinned(programs, 15)) {
   test(`python: virtual time of ${name}, interpreted: from a third to twice the reference machine's`, async () => {
     const source = readFileSync(join(CORPUS, name), "utf8");
     const ran = await python.run({

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { InterpreterWorker } from "../../interpreter/harness.ts";
-import { sized } from "../../../../support/forms.ts";
+import { sized, thinned } from "../../../../support/forms.ts";
 import { EDGES, generateProgram } from "./generator.ts";
 
 const python = new InterpreterWorker();
 after(() => python.close());
 
-const SEEDS = sized(20, 400);
+const SEEDS = sized(8, 400);
 
 for (let seed = 0; seed < SEEDS; seed++) {
   test(`python compiler: generated program ${seed} behaves as in the interpreter`, async () => {
@@ -79,7 +79,7 @@ const TRAININGS = [
   "(2**62, -(2**62) - 9), (-3, 2**64), (1 << 40, 3)",
 ];
 
-for (const training of TRAININGS) {
+for (const training of thinned(TRAININGS, 3)) {
   test(`python compiler: code that was compiled for ${training} is right at every edge`, async () => {
     const source = `from math import gcd, inf as INF
 ${HELPERS}
