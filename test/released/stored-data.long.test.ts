@@ -6,13 +6,15 @@ import { test } from "node:test";
 import { parse } from "csv-parse/sync";
 import { parseInvite } from "../../src/node/config/index.ts";
 import { lineOf, SHARED_EVALUATOR, start } from "../support/command.ts";
+import { hosted } from "../support/hosted.ts";
 import { run } from "../support/in-process.ts";
 import { eventually } from "../support/eventually.ts";
 import { oldestAndNewest, RELEASED_COMMITS, releasedSample } from "../support/released.ts";
 import { useRest } from "./rest-routes.ts";
 
-const LOCAL = ["--json", "--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0"];
-const OFFLINE = [...LOCAL, "--sandbox", "fake"];
+const OFFLINE = ["--json", "--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0", "--sandbox", "fake"];
+const FAKE = { sandbox: "fake" };
+const REAL = { sandbox: "wasm", evaluator: SHARED_EVALUATOR.DIKAST_EVALUATOR };
 
 /** Up to 0.5.0, missing work counted as 0 before it was due. A recent sample's contest may still be running. */
 function onceDue(row: Record<string, string>): Record<string, string> {
@@ -43,9 +45,7 @@ for (const release of RELEASED_COMMITS) {
     using sample = releasedSample(release);
     const read = (name: string) => readFileSync(path.join(sample.directory, name), "utf8");
     const ada = ["--data-dir", path.join(sample.directory, "ada")];
-    const node = start(["join", ...ada, "--api", "127.0.0.1:0", ...OFFLINE]);
-    try {
-      const { api } = await lineOf(node, "ready");
+    await using node = await hosted("join", ada[1], { ...FAKE, api: "127.0.0.1:0" });
       const exported = await run("export", "--out", path.join(sample.directory, "today.json"), ...ada);
       assert.equal(exported.code, 0, exported.stderr);
       // `frozen` depends on the clock, and the samples were exported while their contests ran.
@@ -53,11 +53,7 @@ for (const release of RELEASED_COMMITS) {
       const { frozen: _, confirmations: _counts, ...standings } = JSON.parse(read("standings.json"));
       assert.partialDeepStrictEqual(JSON.parse(read("today.json")), standings);
       if (existsSync(path.join(sample.directory, "token.json")))
-        await useRest(api, JSON.parse(read("token.json")).token, ada[1]);
-    } finally {
-      node.process.kill();
-      await node.ended;
-    }
+        await useRest(node.api, JSON.parse(read("token.json")).token, ada[1]);
     assert.partialDeepStrictEqual(parseInvite(read("contest.invite").trim()), {
       contest: JSON.parse(read("ada/membership.json")).contest,
     });
@@ -66,15 +62,9 @@ for (const release of RELEASED_COMMITS) {
   test(`released ${release}: a packed contest with its keys: a sage serves it`, async () => {
     using sample = releasedSample(release);
     const [packed, directory] = [path.join(sample.directory, "contest.packed"), path.join(sample.directory, "new")];
-    const sage = start(["sage", "--contest", packed, "--data-dir", directory, ...OFFLINE]);
-    try {
-      await lineOf(sage, "ready");
+    await using _sage = await hosted("sage", directory, { ...FAKE, contest: packed });
       const status = await run("status", "--json", "--data-dir", directory);
       assert.match(status.stdout, /"My first contest"/, status.stderr);
-    } finally {
-      sage.process.kill();
-      await sage.ended;
-    }
   });
 }
 
@@ -96,9 +86,8 @@ for (const release of RELEASED_COMMITS.slice(2)) {
     const file = (name: string) => path.join(sample.directory, "secret", name);
     const read = (name: string) => readFileSync(file(name), "utf8");
     const at = (name: string) => ["--data-dir", file(name)];
-    const nodes = [start(["sage", ...at("sage"), ...OFFLINE]), start(["join", ...at("ada"), ...OFFLINE])];
-    try {
-      for (const node of nodes) await lineOf(node, "ready");
+    await using _sage = await hosted("sage", file("sage"), FAKE);
+    await using _ada = await hosted("join", file("ada"), FAKE);
       const stored = read("jury.json").trim().split("\n");
       assert.equal(stored.length, 2);
       const jury = await run("jury", "--json", ...at("sage"));
@@ -119,10 +108,6 @@ for (const release of RELEASED_COMMITS.slice(2)) {
       // The participant has no key for the frozen verdict, so its submission stays pending.
       const board = await run("board", "--json", ...at("ada"));
       assert.partialDeepStrictEqual(board.lines.at(-1), JSON.parse(read("board.json")));
-    } finally {
-      for (const node of nodes) node.process.kill();
-      await Promise.all(nodes.map(({ ended }) => ended));
-    }
   });
 }
 
@@ -185,21 +170,20 @@ for (const release of oldestAndNewest(RELEASED_COMMITS.slice(4))) {
     const file = (name: string) => path.join(sample.directory, "class", name);
     const rowsOf = (name: string) => rowsIn(release, readFileSync(file(name), "utf8"));
     const at = (name: string) => ["--data-dir", file(name)];
-    const nodes = [start(["join", ...at("pupil"), ...OFFLINE])];
+    await using _pupil = await hosted("join", file("pupil"), FAKE);
+    const { addresses } = (await run("status", "--json", ...at("pupil"))).lines[0].node;
+    const { key } = JSON.parse(readFileSync(file("recovery-key.json"), "utf8"));
+    const empty = start(["recover", key, "--from", addresses[0], ...at("empty"), ...OFFLINE]);
     try {
-      await lineOf(nodes[0], "ready");
-      const { addresses } = (await run("status", "--json", ...at("pupil"))).lines[0].node;
-      const { key } = JSON.parse(readFileSync(file("recovery-key.json"), "utf8"));
-      nodes.push(start(["recover", key, "--from", addresses[0], ...at("empty"), ...OFFLINE]));
-      await lineOf(nodes[1], "ready");
+      await lineOf(empty, "ready");
       const hasCaughtUp = async () => (await run("jury", "--json", ...at("empty"))).stdout.includes('"AC"');
       await eventually("it has the log", hasCaughtUp, 60_000);
       const exported = await run("gradebook", "9A", "--out", file("today.csv"), ...at("empty"));
       assert.equal(exported.code, 0, exported.stderr);
       assert.partialDeepStrictEqual(rowsOf("today.csv"), rowsOf("gradebook.csv"));
     } finally {
-      for (const node of nodes) node.process.kill();
-      await Promise.all(nodes.map(({ ended }) => ended));
+      empty.process.kill();
+      await empty.ended;
     }
   });
 }
@@ -208,17 +192,10 @@ for (const release of oldestAndNewest(RELEASED_COMMITS.slice(2))) {
   test(`released ${release}: after an upgrade, the organizer's machine still judges a secret contest`, async () => {
     using sample = releasedSample(release);
     const file = (name) => path.join(sample.directory, "secret", name);
-    const nodes = [start(["sage", "--data-dir", file("sage"), ...LOCAL], SHARED_EVALUATOR)];
-    try {
-      const { invite } = await lineOf(nodes[0], "ready");
-      nodes.push(start(["join", invite, "--slots", "0", "--data-dir", file("ada"), ...LOCAL], SHARED_EVALUATOR));
-      await lineOf(nodes[1], "ready");
+    await using sage = await hosted("sage", file("sage"), REAL);
+    await using _ada = await hosted("join", file("ada"), { ...REAL, invite: sage.invite, slots: "0" });
       writeFileSync(file("zero.js"), "console.log(0);\n");
       const submitted = await run("submit", file("zero.js"), "--problem", "A", "--watch", "--data-dir", file("ada"));
       assert.match(submitted.stdout, /^WA /m, submitted.stderr);
-    } finally {
-      for (const node of nodes) node.process.kill();
-      await Promise.all(nodes.map(({ ended }) => ended));
-    }
   });
 }

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { lineOf, SHARED_EVALUATOR, start } from "../../support/command.ts";
+import { SHARED_EVALUATOR } from "../../support/command.ts";
+import { hosted } from "../../support/hosted.ts";
 import { run } from "../../support/in-process.ts";
 import { eventually } from "../../support/eventually.ts";
 import { oldestAndNewest, RELEASED_COMMITS, RELEASES, releasedSample } from "../../support/released.ts";
@@ -32,14 +33,11 @@ for (const release of oldestAndNewest(RELEASED_COMMITS)) {
   test(`upgrade: a contest that ${release} started: its upgraded nodes judge a new submission`, async () => {
     using sample = releasedSample(release);
     const at = (name: string) => ["--data-dir", path.join(sample.directory, name), "--json"];
-    // Other test files start copies of the same nodes, which would connect to a sage on the sample's own port.
-    const local = ["--web", "off", "--listen", "/ip4/127.0.0.1/tcp/0"];
-    const nodes = [start(["sage", ...at("sage"), ...local], SHARED_EVALUATOR, 240_000)];
-    try {
-      const { invite } = await lineOf(nodes[0], "ready");
-      for (const name of ["ada", "bob", "cleo"])
-        nodes.push(start(["join", invite, ...at(name), ...local], SHARED_EVALUATOR, 240_000));
-      for (const node of nodes) await lineOf(node, "ready");
+    const real = { sandbox: "wasm", evaluator: SHARED_EVALUATOR.DIKAST_EVALUATOR };
+    await using nodes = new AsyncDisposableStack();
+    const sage = nodes.use(await hosted("sage", path.join(sample.directory, "sage"), real));
+    for (const name of ["ada", "bob", "cleo"])
+      nodes.use(await hosted("join", path.join(sample.directory, name), { ...real, invite: sage.invite }));
       const source = path.join(sample.directory, "wrong.py");
       await writeFile(source, "print(-1)\n");
       const submitted = await run("submit", source, "--problem", "sum", "--watch", ...at("ada"));
@@ -59,10 +57,6 @@ for (const release of oldestAndNewest(RELEASED_COMMITS)) {
           return audited.code === 0 && audited.lines.at(-1)?.["sources"] === 5;
         },
         120_000,
-      ).catch((error) => assert.fail(`${error.message}\n${lastOutput}${nodes[0].stdout()}${nodes[0].stderr()}`));
-    } finally {
-      for (const node of nodes) node.process.kill();
-      await Promise.all(nodes.map(({ ended }) => ended));
-    }
+      ).catch((error) => assert.fail(`${error.message}\n${lastOutput}${sage.output.stdout}${sage.output.stderr}`));
   });
 }

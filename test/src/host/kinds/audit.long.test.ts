@@ -21,7 +21,8 @@ test("every kind of problem is judged, disputed and audited", { concurrency: tru
   const { sage, nodes, contest, run, open, submit, judged, board, finish, browse } = await startContest(t, {
     settings: `${IS_SECRET ? "evaluators: solvers\n" : ""}cluster_size: 3\ncouncil_size: 3\nsession_length: 60s\n`,
     names: ["ada", "bo", "cy", "di", ...(IS_SECRET ? [] : ["ed", "flo", "gus"])],
-    options: { ada: ["--slots", "0", "--api", `${ports.ada}`], sage: ["--api", `${ports.sage}`] },
+    sageFlags: ["--api", `${ports.sage}`],
+    options: { ada: { slots: "0", api: `${ports.ada}` } },
   });
   const [ada, bo, cy, di] = nodes;
   await open();

@@ -1,10 +1,11 @@
-/** A contest with one problem of each kind, on real processes that share one real sandbox. */
+/** A contest with one problem of each kind, on real nodes that share one real sandbox. */
 import { createHash } from "node:crypto";
 import path from "node:path";
 import { createContest, readExample } from "../../../../problems/packages/template/index.ts";
 import { start } from "../../../support/command.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { eventually } from "../../../support/eventually.ts";
+import { hosted } from "../../../support/hosted.ts";
 import { writeTree } from "../../../support/trees.ts";
 import { command, Machine, until, WAIT_MS } from "../machine.ts";
 import { ask } from "../../../support/ask-page.ts";
@@ -16,7 +17,7 @@ export const EXAMPLES = path.join(ROOT, "examples/kinds");
 export const LARGE_ANSWER = `${createHash("shake256", { outputLength: 3_900_000 }).digest("base64").replaceAll(/.{76}/g, "$&\n")}\n`;
 
 /** The problems are A output-only, B optimization, C fastest, D communication, and E, which asks for `LARGE_ANSWER`. */
-export async function startContest(t, { settings, names, options = {}, files = {} }) {
+export async function startContest(t, { settings, names, sageFlags = [], options = {}, files = {} }) {
   const directory = await temporaryDirectory(t);
   const folder = path.join(directory, "contest");
   await createContest(folder, await readExample(EXAMPLES, "all"));
@@ -36,30 +37,19 @@ export async function startContest(t, { settings, names, options = {}, files = {
   const [reader, sage, ...nodes] = ["reader", "sage", ...names].map((name) =>
     Object.assign(new Machine(path.join(directory, name)), { name }),
   );
+  const joined = new AsyncDisposableStack();
   const stop = async () => {
-    await Promise.all([reader, sage, ...nodes].map(async (each) => await each.kill()));
+    await joined.disposeAsync();
+    await Promise.all([reader, sage].map(async (each) => await each.kill()));
     evaluator?.process.stdin.end();
     await evaluator?.ended;
   };
   t.after(stop);
   if (evaluator) await eventually("the evaluator is ready", () => evaluator.stdout().includes("ready"), WAIT_MS);
   const shared = ["--sandbox", "wasm", "--evaluator", socket];
-  const { invite, contest } = await sage.start(["sage", "--contest", folder, ...shared, ...(options.sage ?? [])]);
-  await Promise.all(
-    nodes.map(
-      async (node) =>
-        await node.start([
-          "join",
-          invite,
-          "--name",
-          node.name,
-          "--web",
-          "off",
-          ...shared,
-          ...(options[node.name] ?? []),
-        ]),
-    ),
-  );
+  const { invite, contest } = await sage.start(["sage", "--contest", folder, ...shared, ...sageFlags]);
+  const common = { invite, sandbox: "wasm", evaluator: socket, relay: "never" };
+  for (const { root, name } of nodes) joined.use(await hosted("join", root, { ...common, name, ...options[name] }));
   const run = async (machine, ...args) => await command(machine, ...args, "--contest", contest);
   await until(
     "all have registered",

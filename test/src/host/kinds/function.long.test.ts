@@ -21,7 +21,7 @@ test("a function problem is solved by nodes and a guest, and audited", { skip: N
   const { sage, nodes, contest, run, open, submit, judged, board, finish, browse } = await startContest(t, {
     settings: "evaluators: solvers",
     names: ["ada", "bo", "cy"],
-    options: { sage: ["--guests", guests] },
+    sageFlags: ["--guests", guests],
     files: {
       "contest.yaml":
         "name: Functions\nduration: 1h\nproblems: [function]\nlanguages: [c, cpp, python3, javascript]\nevaluators: solvers\ncluster_size: 3\n",
