@@ -46,14 +46,14 @@ for (const release of RELEASED_COMMITS) {
     const read = (name: string) => readFileSync(path.join(sample.directory, name), "utf8");
     const ada = ["--data-dir", path.join(sample.directory, "ada")];
     await using node = await hosted("join", ada[1], { ...FAKE, api: "127.0.0.1:0" });
-      const exported = await run("export", "--out", path.join(sample.directory, "today.json"), ...ada);
-      assert.equal(exported.code, 0, exported.stderr);
-      // `frozen` depends on the clock, and the samples were exported while their contests ran.
-      // Only the sage, which exported them, has the confirmations.
-      const { frozen: _, confirmations: _counts, ...standings } = JSON.parse(read("standings.json"));
-      assert.partialDeepStrictEqual(JSON.parse(read("today.json")), standings);
-      if (existsSync(path.join(sample.directory, "token.json")))
-        await useRest(node.api, JSON.parse(read("token.json")).token, ada[1]);
+    const exported = await run("export", "--out", path.join(sample.directory, "today.json"), ...ada);
+    assert.equal(exported.code, 0, exported.stderr);
+    // `frozen` depends on the clock, and the samples were exported while their contests ran.
+    // Only the sage, which exported them, has the confirmations.
+    const { frozen: _, confirmations: _counts, ...standings } = JSON.parse(read("standings.json"));
+    assert.partialDeepStrictEqual(JSON.parse(read("today.json")), standings);
+    if (existsSync(path.join(sample.directory, "token.json")))
+      await useRest(node.api, JSON.parse(read("token.json")).token, ada[1]);
     assert.partialDeepStrictEqual(parseInvite(read("contest.invite").trim()), {
       contest: JSON.parse(read("ada/membership.json")).contest,
     });
@@ -63,8 +63,8 @@ for (const release of RELEASED_COMMITS) {
     using sample = releasedSample(release);
     const [packed, directory] = [path.join(sample.directory, "contest.packed"), path.join(sample.directory, "new")];
     await using _sage = await hosted("sage", directory, { ...FAKE, contest: packed });
-      const status = await run("status", "--json", "--data-dir", directory);
-      assert.match(status.stdout, /"My first contest"/, status.stderr);
+    const status = await run("status", "--json", "--data-dir", directory);
+    assert.match(status.stdout, /"My first contest"/, status.stderr);
   });
 }
 
@@ -88,44 +88,41 @@ for (const release of RELEASED_COMMITS.slice(2)) {
     const at = (name: string) => ["--data-dir", file(name)];
     await using _sage = await hosted("sage", file("sage"), FAKE);
     await using _ada = await hosted("join", file("ada"), FAKE);
-      const stored = read("jury.json").trim().split("\n");
-      assert.equal(stored.length, 2);
-      const jury = await run("jury", "--json", ...at("sage"));
-      assert.partialDeepStrictEqual(
-        jury.lines,
-        stored.map((line) => JSON.parse(line)),
-      );
+    const stored = read("jury.json").trim().split("\n");
+    assert.equal(stored.length, 2);
+    const jury = await run("jury", "--json", ...at("sage"));
+    assert.partialDeepStrictEqual(
+      jury.lines,
+      stored.map((line) => JSON.parse(line)),
+    );
 
-      const grades = await run("grades", "--out", file("today.csv"), ...at("sage"));
-      assert.equal(grades.code, 0, grades.stderr);
-      // Later releases may add columns.
-      const rowsOf = (name: string) => rowsIn(release, read(name));
-      assert.partialDeepStrictEqual(rowsOf("today.csv").map(onceDue), rowsOf("grades.csv").map(onceDue));
+    const grades = await run("grades", "--out", file("today.csv"), ...at("sage"));
+    assert.equal(grades.code, 0, grades.stderr);
+    // Later releases may add columns.
+    const rowsOf = (name: string) => rowsIn(release, read(name));
+    assert.partialDeepStrictEqual(rowsOf("today.csv").map(onceDue), rowsOf("grades.csv").map(onceDue));
 
-      const roster = await run("roster", "list", "--json", ...at("sage"));
-      for (const { Username } of rowsOf("sage/roster.csv")) assert.ok(roster.stdout.includes(Username), roster.stderr);
+    const roster = await run("roster", "list", "--json", ...at("sage"));
+    for (const { Username } of rowsOf("sage/roster.csv")) assert.ok(roster.stdout.includes(Username), roster.stderr);
 
-      // The participant has no key for the frozen verdict, so its submission stays pending.
-      const board = await run("board", "--json", ...at("ada"));
-      assert.partialDeepStrictEqual(board.lines.at(-1), JSON.parse(read("board.json")));
+    // The participant has no key for the frozen verdict, so its submission stays pending.
+    const board = await run("board", "--json", ...at("ada"));
+    assert.partialDeepStrictEqual(board.lines.at(-1), JSON.parse(read("board.json")));
   });
 }
 
-for (const release of RELEASED_COMMITS.slice(3)) {
+// The class of each later release is a data directory with a backup too.
+for (const release of oldestAndNewest(RELEASED_COMMITS.slice(3))) {
   test(`released ${release}: two contests in one data directory, and their backup: the grades are unchanged`, async () => {
     using sample = releasedSample(release);
     const file = (name: string) => path.join(sample.directory, "term", name);
     const rowsOf = (name: string) => rowsIn(release, readFileSync(file(name), "utf8"));
     const restored = await run("restore", file("term.dikast-backup"), "--data-dir", file("restored"));
     assert.equal(restored.code, 0, restored.stderr);
-    const directories = ["sage", "restored"];
-    if (oldestAndNewest(RELEASED_COMMITS.slice(3)).includes(release)) {
-      const continued = await run("restore", file("term.dikast-backup"), "--continue", "--data-dir", file("continued"));
-      assert.equal(continued.code, 0, continued.stderr);
-      assert.doesNotMatch(continued.stdout, /read-only/);
-      directories.push("continued");
-    }
-    for (const directory of directories) {
+    const continued = await run("restore", file("term.dikast-backup"), "--continue", "--data-dir", file("continued"));
+    assert.equal(continued.code, 0, continued.stderr);
+    assert.doesNotMatch(continued.stdout, /read-only/);
+    for (const directory of ["sage", "restored", "continued"]) {
       for (const contest of ["week1", "week2"]) {
         const out = `${directory}-${contest}.csv`;
         const grades = await run("grades", "--contest", contest, "--out", file(out), "--data-dir", file(directory));
@@ -194,8 +191,8 @@ for (const release of oldestAndNewest(RELEASED_COMMITS.slice(2))) {
     const file = (name) => path.join(sample.directory, "secret", name);
     await using sage = await hosted("sage", file("sage"), REAL);
     await using _ada = await hosted("join", file("ada"), { ...REAL, invite: sage.invite, slots: "0" });
-      writeFileSync(file("zero.js"), "console.log(0);\n");
-      const submitted = await run("submit", file("zero.js"), "--problem", "A", "--watch", "--data-dir", file("ada"));
-      assert.match(submitted.stdout, /^WA /m, submitted.stderr);
+    writeFileSync(file("zero.js"), "console.log(0);\n");
+    const submitted = await run("submit", file("zero.js"), "--problem", "A", "--watch", "--data-dir", file("ada"));
+    assert.match(submitted.stdout, /^WA /m, submitted.stderr);
   });
 }

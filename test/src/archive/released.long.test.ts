@@ -4,10 +4,11 @@ import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { SHARED_EVALUATOR } from "../../support/command.ts";
+import { sized } from "../../support/forms.ts";
 import { hosted } from "../../support/hosted.ts";
 import { run } from "../../support/in-process.ts";
 import { eventually } from "../../support/eventually.ts";
-import { oldestAndNewest, RELEASED_COMMITS, RELEASES, releasedSample } from "../../support/released.ts";
+import { RELEASED_COMMITS, RELEASES, releasedSample } from "../../support/released.ts";
 
 // 0.6.0 judged three programs: a short loop in JavaScript and in TypeScript, and a loop that only its prices make TLE.
 test("audit: JavaScript that 0.6.0 judged: it keeps the prices of that release", async () => {
@@ -17,7 +18,7 @@ test("audit: JavaScript that 0.6.0 judged: it keeps the prices of that release",
 });
 
 // test/protocol/ledger/released.test.ts audits every archive without running its programs.
-for (const release of oldestAndNewest(RELEASED_COMMITS)) {
+for (const release of sized(RELEASED_COMMITS.slice(-1), RELEASED_COMMITS)) {
   test(`audit: an archive of ${release}: its verdicts are reproduced, and the exit code is 0`, async () => {
     using sample = releasedSample(release);
     const ran = await run("audit", path.join(sample.directory, "contest.dikast-archive"), "--reexecute", "all");
@@ -29,7 +30,8 @@ for (const release of oldestAndNewest(RELEASED_COMMITS)) {
   });
 }
 
-for (const release of oldestAndNewest(RELEASED_COMMITS)) {
+// test/released/rolling-upgrade.long.test.ts continues a contest of the newest release.
+for (const release of sized(RELEASED_COMMITS.slice(0, 1), RELEASED_COMMITS)) {
   test(`upgrade: a contest that ${release} started: its upgraded nodes judge a new submission`, async () => {
     using sample = releasedSample(release);
     const at = (name: string) => ["--data-dir", path.join(sample.directory, name), "--json"];
@@ -38,25 +40,25 @@ for (const release of oldestAndNewest(RELEASED_COMMITS)) {
     const sage = nodes.use(await hosted("sage", path.join(sample.directory, "sage"), real));
     for (const name of ["ada", "bob", "cleo"])
       nodes.use(await hosted("join", path.join(sample.directory, name), { ...real, invite: sage.invite }));
-      const source = path.join(sample.directory, "wrong.py");
-      await writeFile(source, "print(-1)\n");
-      const submitted = await run("submit", source, "--problem", "sum", "--watch", ...at("ada"));
-      assert.match(submitted.stdout, /"verdict":"WA"/, submitted.stderr);
-      const status = await run("status", "--data-dir", path.join(sample.directory, "bob"));
-      assert.doesNotMatch(status.stdout, /this node evaluates nothing/);
-      // Later contests switch to the new sandbox, at any moment.
-      if (release === RELEASED_COMMITS[0]) assert.match(status.stdout, /differs from the contest's for /);
-      const archive = path.join(sample.directory, "continued.dikast-archive");
-      let lastOutput = "";
-      await eventually(
-        "the sage's archive has all five sources",
-        async () => {
-          const exported = await run("export", "--archive", archive, ...at("sage"));
-          const audited = await run("audit", archive, "--json");
-          lastOutput = [exported, audited].map(({ stdout, stderr }) => stdout + stderr).join("");
-          return audited.code === 0 && audited.lines.at(-1)?.["sources"] === 5;
-        },
-        120_000,
-      ).catch((error) => assert.fail(`${error.message}\n${lastOutput}${sage.output.stdout}${sage.output.stderr}`));
+    const source = path.join(sample.directory, "wrong.py");
+    await writeFile(source, "print(-1)\n");
+    const submitted = await run("submit", source, "--problem", "sum", "--watch", ...at("ada"));
+    assert.match(submitted.stdout, /"verdict":"WA"/, submitted.stderr);
+    const status = await run("status", "--data-dir", path.join(sample.directory, "bob"));
+    assert.doesNotMatch(status.stdout, /this node evaluates nothing/);
+    // Later contests switch to the new sandbox, at any moment.
+    if (release === RELEASED_COMMITS[0]) assert.match(status.stdout, /differs from the contest's for /);
+    const archive = path.join(sample.directory, "continued.dikast-archive");
+    let lastOutput = "";
+    await eventually(
+      "the sage's archive has all five sources",
+      async () => {
+        const exported = await run("export", "--archive", archive, ...at("sage"));
+        const audited = await run("audit", archive, "--json");
+        lastOutput = [exported, audited].map(({ stdout, stderr }) => stdout + stderr).join("");
+        return audited.code === 0 && audited.lines.at(-1)?.["sources"] === 5;
+      },
+      120_000,
+    ).catch((error) => assert.fail(`${error.message}\n${lastOutput}${sage.output.stdout}${sage.output.stderr}`));
   });
 }
