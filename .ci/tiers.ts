@@ -49,6 +49,25 @@ export const BEFORE_RELEASE: readonly string[] = [
  */
 export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
   // The host and its API
+  "test/src/host/contestant.long.test.ts": [
+    "test/src/host/many-contests.long.test.ts",
+    "test/src/host/browser.long.test.ts",
+    "test/src/host/pages.test.ts",
+  ],
+  "test/src/host/model/model.long.test.ts": [
+    "test/src/host/many-contests.long.test.ts",
+    "test/src/host/lost-laptop.long.test.ts",
+    "test/src/host/kinds/page.long.test.ts",
+  ],
+  "test/src/host/model/term.long.test.ts": ["test/src/classroom/operations/classes.long.test.ts"],
+  "test/src/host/standby-answers.long.test.ts": [
+    "test/src/api/open-items/answers.test.ts",
+    "test/src/host/lost-laptop.long.test.ts",
+  ],
+  "test/src/site/demo.long.test.ts": [
+    "test/src/site/website.long.test.ts",
+    "test/web/sandbox/determinism.long.test.ts",
+  ],
 
   // Commands, installation and networks
 
