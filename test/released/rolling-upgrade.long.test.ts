@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { after, before, test } from "node:test";
 import { lineOf, SHARED_EVALUATOR, start } from "../support/command.ts";
-import { IS_FULL, sized } from "../support/forms.ts";
+import { IS_FULL, repeats, sized } from "../support/forms.ts";
 import { run } from "../support/in-process.ts";
 import { eventually } from "../support/eventually.ts";
 import { SHIPPED_FOLDERS } from "../../scripts/sources.ts";
@@ -212,30 +212,34 @@ for (const [version, commit] of sized(LATER_RELEASES.slice(-1), LATER_RELEASES))
     assert.equal(code, 0, stdout + stderr);
   });
 
-test("rolling upgrade: from this version: the contest switches when most members have the sage's sandbox", async (t) => {
-  const contest = await contestOf(t, "current", MAIN);
-  await contest.upgrade("sage");
-  await contest.membersJudge();
-  await contest.upgrade("cleo");
-  await contest.abstains("cleo");
-  await contest.upgrade("bob");
-  await contest.said("ada", "switch-sandbox");
-  await contest.membersJudge();
-  assert.deepEqual((await contest.status("ada")).upgrade, {
-    languages: ["javascript"],
-    isJudging: false,
-    needs: "most",
-  });
+test(
+  "rolling upgrade: from this version: the contest switches when most members have the sage's sandbox",
+  repeats("test/sim/rules/upgrading.test.ts", "test/released/rolling-upgrade.long.test.ts"),
+  async (t) => {
+    const contest = await contestOf(t, "current", MAIN);
+    await contest.upgrade("sage");
+    await contest.membersJudge();
+    await contest.upgrade("cleo");
+    await contest.abstains("cleo");
+    await contest.upgrade("bob");
+    await contest.said("ada", "switch-sandbox");
+    await contest.membersJudge();
+    assert.deepEqual((await contest.status("ada")).upgrade, {
+      languages: ["javascript"],
+      isJudging: false,
+      needs: "most",
+    });
 
-  // The sage collects each source a moment after its verdict.
-  let exports = 0;
-  const isAudited = async () => {
-    const archive = file(`${(exports += 1)}.dikast-archive`);
-    const exported = await run("export", "--archive", archive, ...contest.at("sage"));
-    assert.equal(exported.code, 0, exported.stderr);
-    const { executed, differing } = (await run("audit", archive, "--reexecute", "all", "--json")).lines.at(-1);
-    assert.equal(differing, 0);
-    return executed === contest.verdictCount();
-  };
-  await eventually("the earlier version audits the verdicts of both", isAudited, WAIT_MS);
-});
+    // The sage collects each source a moment after its verdict.
+    let exports = 0;
+    const isAudited = async () => {
+      const archive = file(`${(exports += 1)}.dikast-archive`);
+      const exported = await run("export", "--archive", archive, ...contest.at("sage"));
+      assert.equal(exported.code, 0, exported.stderr);
+      const { executed, differing } = (await run("audit", archive, "--reexecute", "all", "--json")).lines.at(-1);
+      assert.equal(differing, 0);
+      return executed === contest.verdictCount();
+    };
+    await eventually("the earlier version audits the verdicts of both", isAudited, WAIT_MS);
+  },
+);

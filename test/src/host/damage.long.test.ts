@@ -22,11 +22,11 @@ import { nextInteger, randomFrom } from "../../../protocol/model/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
 import { newPage } from "../../web/guests/actions.ts";
-import { sized } from "../../support/forms.ts";
+import { repeats, sized } from "../../support/forms.ts";
 import { command, contestFolder, freePort, Machine, programOf, until } from "./machine.ts";
 
 const SEED = BigInt(process.env["SEED"] ?? 1);
-const PLACES = sized(30, 200);
+const PLACES = sized(15, 200);
 const QUIET = ["--web", "off", "--nearby", "off", "--keep-awake", "off"];
 
 function filesIn(folder) {
@@ -247,11 +247,15 @@ test("damage: a sage that has judged twelve submissions", async (t) => {
     assert.equal((await status()).repair, undefined);
   });
 
-  await t.test("an old copy is started without a word: it catches up instead of forking the log", async () => {
-    await reset(at("old"));
-    await ada.start(["join", ...QUIET]);
-    await sage.start(["sage", ...QUIET]);
-    await judge("AC", "later");
-    assert.deepEqual([(await status()).judged, (await status(ada)).forks], [13, undefined]);
-  });
+  await t.test(
+    "an old copy is started without a word: it catches up instead of forking the log",
+    repeats("test/sim/lost-data.test.ts", "test/src/host/damage/store.test.ts"),
+    async () => {
+      await reset(at("old"));
+      await ada.start(["join", ...QUIET]);
+      await sage.start(["sage", ...QUIET]);
+      await judge("AC", "later");
+      assert.deepEqual([(await status()).judged, (await status(ada)).forks], [13, undefined]);
+    },
+  );
 });

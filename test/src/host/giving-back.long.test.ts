@@ -7,6 +7,7 @@ import { GuestMemory, signOut } from "../../../src/guest-client/index.ts";
 import { keptBackupIn } from "../../../src/node/config/index.ts";
 import { start as run } from "../../support/command.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
+import { repeats } from "../../support/forms.ts";
 import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
 import { enter, newPage, submit } from "../../web/guests/actions.ts";
 import { checkView } from "../../web/pictures.ts";
@@ -258,22 +259,26 @@ test("an older copy, after the end: receipts bring back a pupil, her window and 
   await until("her page knows her again", async () => back.name.value === "Bea");
 });
 
-test("a backup from before the start: submissions count from the second start, in their order", async (t) => {
-  const { directory, laptop, spare, contest, address, pupil, results, start } = await homework(t);
-  await pupil("Ada");
-  const file = path.join(directory, "early.dikast-backup");
-  await command(laptop, "backup", file);
-  await laptop.open(contest);
-  const storage = newStorage();
-  const bea = await pupil("Bea", storage);
-  for (const verdict of ["WA", "AC"]) await bea.call("submit", programOf(verdict));
-  await hasReceipts(bea, storage, 3);
-  await laptop.kill();
-  await spare.ok("restore", file, "--continue");
-  await start(spare);
-  await guestAt(address, contest, storage);
-  await until("it can be started", async () => await command(spare, "open"));
-  await results(spare, 2);
-  const { board } = await spare.call(contest, "board", { full: true });
-  assert.partialDeepStrictEqual(board.rows[0], { displayName: "Bea", solved: 1, penaltyMinutes: 20 });
-});
+test(
+  "a backup from before the start: submissions count from the second start, in their order",
+  repeats("test/sim/rules/receipts.test.ts", "test/sim/forks/standbys.test.ts"),
+  async (t) => {
+    const { directory, laptop, spare, contest, address, pupil, results, start } = await homework(t);
+    await pupil("Ada");
+    const file = path.join(directory, "early.dikast-backup");
+    await command(laptop, "backup", file);
+    await laptop.open(contest);
+    const storage = newStorage();
+    const bea = await pupil("Bea", storage);
+    for (const verdict of ["WA", "AC"]) await bea.call("submit", programOf(verdict));
+    await hasReceipts(bea, storage, 3);
+    await laptop.kill();
+    await spare.ok("restore", file, "--continue");
+    await start(spare);
+    await guestAt(address, contest, storage);
+    await until("it can be started", async () => await command(spare, "open"));
+    await results(spare, 2);
+    const { board } = await spare.call(contest, "board", { full: true });
+    assert.partialDeepStrictEqual(board.rows[0], { displayName: "Bea", solved: 1, penaltyMinutes: 20 });
+  },
+);

@@ -9,6 +9,7 @@ import { GuestMemory } from "../../../src/guest-client/memory.ts";
 import { formatRecoveryKey } from "../../../protocol/model/recovery-key.ts";
 import { formatInvite, parseInvite } from "../../../src/node/config/index.ts";
 import { SHARED_EVALUATOR, start } from "../../support/command.ts";
+import { repeats } from "../../support/forms.ts";
 import { loadOrganized } from "../../../src/node/organizer/index.ts";
 import { KEY_END, openStore } from "../../../src/node/store/index.ts";
 import {
@@ -87,42 +88,46 @@ async function signIn(address, contest, storage = newStorage()) {
 
 // They mostly wait for the takeover.
 describe("a lost laptop", { concurrency: true }, () => {
-  test("recovery key: the only sage is destroyed: an empty machine judges, finalizes and audits", async (t) => {
-    const w = await begin(t, "--sandbox", "wasm");
-    const { contest, laptop, spare, node } = w;
-    await writeFile(w.place("key.txt"), (await laptop.ok("recovery-key")).stdout);
-    await w.joinAndStart();
-    await node.call(contest, "submit", SUM);
-    await w.verdictsAt(laptop, 1);
-    await node.ok("clarify", "ask", "Is a positive?");
-    await until("the node has the escrow", async () => (await laptop.call(contest, "standbys")).copies === 1);
-    assert.match((await laptop.ok("status")).stdout, /if this machine is lost, .* your recovery key/);
-    const { problemKeys, recoverySecret } = await loadOrganized(laptop.root);
-    await laptop.kill();
-    await rm(laptop.root, { recursive: true });
-    await rm(w.place("c"), { recursive: true });
+  test(
+    "recovery key: the only sage is destroyed: an empty machine judges, finalizes and audits",
+    repeats("test/src/host/takeover/from-escrow.test.ts", "test/released/stored-data.long.test.ts"),
+    async (t) => {
+      const w = await begin(t, "--sandbox", "wasm");
+      const { contest, laptop, spare, node } = w;
+      await writeFile(w.place("key.txt"), (await laptop.ok("recovery-key")).stdout);
+      await w.joinAndStart();
+      await node.call(contest, "submit", SUM);
+      await w.verdictsAt(laptop, 1);
+      await node.ok("clarify", "ask", "Is a positive?");
+      await until("the node has the escrow", async () => (await laptop.call(contest, "standbys")).copies === 1);
+      assert.match((await laptop.ok("status")).stdout, /if this machine is lost, .* your recovery key/);
+      const { problemKeys, recoverySecret } = await loadOrganized(laptop.root);
+      await laptop.kill();
+      await rm(laptop.root, { recursive: true });
+      await rm(w.place("c"), { recursive: true });
 
-    await node.kill("SIGTERM");
-    const store = await openStore(path.join(node.root, "store"));
-    const held = Buffer.concat((await store.read({ from: "", to: KEY_END })).map(({ value }) => value));
-    await store.close();
-    for (const secret of [PASSWORD, problemKeys[0].key, recoverySecret]) assert.ok(!held.includes(secret));
-    await node.start(["join"]);
-    await node.call(contest, "submit", { ...SUM, source: btoa("print(3)\n") });
+      await node.kill("SIGTERM");
+      const store = await openStore(path.join(node.root, "store"));
+      const held = Buffer.concat((await store.read({ from: "", to: KEY_END })).map(({ value }) => value));
+      await store.close();
+      for (const secret of [PASSWORD, problemKeys[0].key, recoverySecret]) assert.ok(!held.includes(secret));
+      await node.start(["join"]);
+      await node.call(contest, "submit", { ...SUM, source: btoa("print(3)\n") });
 
-    const [, from] = /^address +(\S+)/m.exec((await node.ok("status", "--verbose")).stdout);
-    const otherKey = await spare.command(["recover", "--from", from], formatRecoveryKey(new Uint8Array(16)));
-    assert.match(otherKey.stderr, /holds nothing that this key opens/);
-    const guests = `127.0.0.1:${await freePort()}`;
-    await spare.start(["recover", w.place("key.txt"), "--from", from, "--guests", guests, "--sandbox", "wasm"]);
-    assert.deepEqual(await w.verdictsAt(spare, 2), ["AC", "WA"]);
-    await (await signIn(guests, contest)).call("submit", SUM);
-    assert.deepEqual(await w.verdictsAt(spare, 3), ["AC", "AC", "WA"]);
-    const [question] = (await spare.call(contest, "clarifications")).questions;
-    assert.equal(question.text, "Is a positive?");
-    await spare.ok("clarify", "answer", question.id, "Yes.");
-    assert.match(await w.finish(spare, "--reexecute", "all"), /3 verdicts re-executed: all/);
-  });
+      const [, from] = /^address +(\S+)/m.exec((await node.ok("status", "--verbose")).stdout);
+      const otherKey = await spare.command(["recover", "--from", from], formatRecoveryKey(new Uint8Array(16)));
+      assert.match(otherKey.stderr, /holds nothing that this key opens/);
+      const guests = `127.0.0.1:${await freePort()}`;
+      await spare.start(["recover", w.place("key.txt"), "--from", from, "--guests", guests, "--sandbox", "wasm"]);
+      assert.deepEqual(await w.verdictsAt(spare, 2), ["AC", "WA"]);
+      await (await signIn(guests, contest)).call("submit", SUM);
+      assert.deepEqual(await w.verdictsAt(spare, 3), ["AC", "AC", "WA"]);
+      const [question] = (await spare.call(contest, "clarifications")).questions;
+      assert.equal(question.text, "Is a positive?");
+      await spare.ok("clarify", "answer", question.id, "Yes.");
+      assert.match(await w.finish(spare, "--reexecute", "all"), /3 verdicts re-executed: all/);
+    },
+  );
 
   test("standby: it joins a running class, and the laptop dies: pupils sign in and submit there", async (t) => {
     const [first, second] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
@@ -181,28 +186,32 @@ describe("a lost laptop", { concurrency: true }, () => {
     assert.equal(await missing(), 0);
   });
 
-  test("restore --continue: the backup knows no node: the nodes find it, and the old laptop steps down", async (t) => {
-    const w = await begin(t);
-    const { contest, laptop, spare, node } = w;
-    await command(laptop, "backup", w.place("backup"));
-    await w.joinAndStart();
-    await node.call(contest, "submit", programOf("WA"));
-    await w.verdictsAt(laptop, 1);
-    await command(laptop, "roster", "add", "Cleo");
-    await until("the node has the escrow", async () => (await laptop.call(contest, "standbys")).copies === 1);
-    await laptop.kill();
+  test(
+    "restore --continue: the backup knows no node: the nodes find it, and the old laptop steps down",
+    repeats("test/src/host/takeover/from-backup.test.ts", "test/sim/forks/standbys.test.ts"),
+    async (t) => {
+      const w = await begin(t);
+      const { contest, laptop, spare, node } = w;
+      await command(laptop, "backup", w.place("backup"));
+      await w.joinAndStart();
+      await node.call(contest, "submit", programOf("WA"));
+      await w.verdictsAt(laptop, 1);
+      await command(laptop, "roster", "add", "Cleo");
+      await until("the node has the escrow", async () => (await laptop.call(contest, "standbys")).copies === 1);
+      await laptop.kill();
 
-    await command(spare, "restore", w.place("backup"), "--continue");
-    await spare.start(["sage"]);
-    await node.call(contest, "submit", programOf("AC"));
-    assert.deepEqual(await w.verdictsAt(spare, 2), ["AC", "WA"]);
-    assert.match(await readFile(path.join(spare.root, "roster.csv"), "utf8"), /Cleo/);
-    await laptop.start(["sage", "--listen", `/ip4/127.0.0.1/tcp/${await freePort()}`]);
-    await until(
-      "the laptop has caught up",
-      async () => (await w.statusAt(laptop)).blocks === (await w.statusAt(spare)).blocks,
-    );
-    assert.notEqual((await laptop.command(["contest", "pause"])).code, 0);
-    await w.finish(spare);
-  });
+      await command(spare, "restore", w.place("backup"), "--continue");
+      await spare.start(["sage"]);
+      await node.call(contest, "submit", programOf("AC"));
+      assert.deepEqual(await w.verdictsAt(spare, 2), ["AC", "WA"]);
+      assert.match(await readFile(path.join(spare.root, "roster.csv"), "utf8"), /Cleo/);
+      await laptop.start(["sage", "--listen", `/ip4/127.0.0.1/tcp/${await freePort()}`]);
+      await until(
+        "the laptop has caught up",
+        async () => (await w.statusAt(laptop)).blocks === (await w.statusAt(spare)).blocks,
+      );
+      assert.notEqual((await laptop.command(["contest", "pause"])).code, 0);
+      await w.finish(spare);
+    },
+  );
 });

@@ -4,6 +4,7 @@ import { cp, readFile } from "node:fs/promises";
 import path from "node:path";
 import { describe, test } from "node:test";
 import { temporaryDirectory } from "../../support/directories.ts";
+import { repeats } from "../../support/forms.ts";
 import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
 import { enter, newPage, submit } from "../../web/guests/actions.ts";
 import { checkView } from "../../web/pictures.ts";
@@ -157,43 +158,51 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     await page.getByRole("link", { name: "Dashboard" }).waitFor();
   });
 
-  test("an unattended standby misses an extension: the contest runs on", async (t) => {
-    const { laptop, spare, ...w } = await begin(t, FINAL_TESTS);
-    await w.addStandby();
-    await w.end(laptop);
-    await w.outliveEnd(spare);
-    await spare.kill();
-    await w.order(laptop, { type: "extend", byMs: 1_800_000 });
-    await laptop.kill();
-    await spare.start(["sage"]);
-    await w.waitFor(spare, "doubts", ({ withholdsFinalTests }) => withholdsFinalTests);
-    assert.match((await spare.ok("status")).stdout, /does not answer\n.*the final tests are waiting/s);
-    await laptop.start(["sage"]);
-    await w.waitFor(spare, "life", ({ life }) => !life.over);
-  });
+  test(
+    "an unattended standby misses an extension: the contest runs on",
+    repeats("test/sim/forks/guard.test.ts"),
+    async (t) => {
+      const { laptop, spare, ...w } = await begin(t, FINAL_TESTS);
+      await w.addStandby();
+      await w.end(laptop);
+      await w.outliveEnd(spare);
+      await spare.kill();
+      await w.order(laptop, { type: "extend", byMs: 1_800_000 });
+      await laptop.kill();
+      await spare.start(["sage"]);
+      await w.waitFor(spare, "doubts", ({ withholdsFinalTests }) => withholdsFinalTests);
+      assert.match((await spare.ok("status")).stdout, /does not answer\n.*the final tests are waiting/s);
+      await laptop.start(["sage"]);
+      await w.waitFor(spare, "life", ({ life }) => !life.over);
+    },
+  );
 
-  test("a continued backup has met no node: it neither ends nor finalizes the contest", async (t) => {
-    const { laptop, spare, node, ...w } = await begin(t, FINAL_TESTS);
-    const backup = path.join(w.directory, "backup");
-    await w.end(laptop);
-    await command(laptop, "backup", backup);
-    await w.order(laptop, { type: "extend", byMs: 3_600_000 });
-    await w.joinAndSolve();
-    await laptop.kill();
-    await command(spare, "restore", backup, "--continue");
-    const { address, listen } = await newAddress();
-    await spare.start(["sage", ...listen]);
-    await w.waitFor(spare, "doubts", ({ withholdsFinalTests }) => withholdsFinalTests);
-    await assert.rejects(command(spare, "contest", "settle", "final-tests-due"), /took the contest over.*--force/);
-    await assert.rejects(command(spare, "contest", "finalize"));
-    await command(node, "peers", "--connect", address);
-    await w.waitFor(spare, "doubts", ({ doubts }) => doubts.length === 0);
-    assert.equal((await w.read(spare, "life")).life.over, false);
-    await until("the solve counts", async () => await w.solved(spare));
-  });
+  test(
+    "a continued backup has met no node: it neither ends nor finalizes the contest",
+    repeats("test/sim/forks/guard.test.ts"),
+    async (t) => {
+      const { laptop, spare, node, ...w } = await begin(t, FINAL_TESTS);
+      const backup = path.join(w.directory, "backup");
+      await w.end(laptop);
+      await command(laptop, "backup", backup);
+      await w.order(laptop, { type: "extend", byMs: 3_600_000 });
+      await w.joinAndSolve();
+      await laptop.kill();
+      await command(spare, "restore", backup, "--continue");
+      const { address, listen } = await newAddress();
+      await spare.start(["sage", ...listen]);
+      await w.waitFor(spare, "doubts", ({ withholdsFinalTests }) => withholdsFinalTests);
+      await assert.rejects(command(spare, "contest", "settle", "final-tests-due"), /took the contest over.*--force/);
+      await assert.rejects(command(spare, "contest", "finalize"));
+      await command(node, "peers", "--connect", address);
+      await w.waitFor(spare, "doubts", ({ doubts }) => doubts.length === 0);
+      assert.equal((await w.read(spare, "life")).life.over, false);
+      await until("the solve counts", async () => await w.solved(spare));
+    },
+  );
 
   test("browsers only: the standby's room is unheard: finalizing names it, and a second one counts it", {
-    skip: NO_BROWSER,
+    skip: NO_BROWSER || repeats("test/sim/forks/guard.test.ts", "test/src/host/review-actions.long.test.ts").skip,
   }, async (t) => {
     const browser = await startBrowser();
     t.after(async () => await browser.close());
@@ -239,36 +248,40 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     assert.equal(await w.solved(laptop), 1);
   });
 
-  test("a locked-out standby finalizes its copy: its commands are held, and only the new key recovers", async (t) => {
-    const { laptop, spare, node, ...w } = await begin(t, SECRET);
-    await w.addStandby();
-    const [{ key: old }] = await command(laptop, "recovery-key");
-    await spare.kill();
-    const [{ key, removed }] = await command(laptop, "recovery-key", "--replace");
-    assert.deepEqual(removed, ["Spare"]);
-    await w.order(laptop, { type: "notice", problem: null, text: "A laptop is missing." });
-    await laptop.kill();
-    await spare.start(["sage"]);
-    await w.end(spare);
-    await command(spare, "contest", "finalize", "--force", "--withhold-keys");
+  test(
+    "a locked-out standby finalizes its copy: its commands are held, and only the new key recovers",
+    repeats("test/sim/forks/removal.test.ts", "test/src/host/takeover/from-escrow.test.ts"),
+    async (t) => {
+      const { laptop, spare, node, ...w } = await begin(t, SECRET);
+      await w.addStandby();
+      const [{ key: old }] = await command(laptop, "recovery-key");
+      await spare.kill();
+      const [{ key, removed }] = await command(laptop, "recovery-key", "--replace");
+      assert.deepEqual(removed, ["Spare"]);
+      await w.order(laptop, { type: "notice", problem: null, text: "A laptop is missing." });
+      await laptop.kill();
+      await spare.start(["sage"]);
+      await w.end(spare);
+      await command(spare, "contest", "finalize", "--force", "--withhold-keys");
 
-    await laptop.start(["sage"]);
-    await w.waitFor(laptop, "held-commands", ({ commands }) => commands.length === 3);
-    await w.waitFor(spare, "life", ({ life }) => life.finalized === null && !life.over);
-    assert.match((await spare.ok("status")).stdout, /in charge .* no longer this machine/);
-    const [, announcement] = /^(\w+) .*notice +Time is up/m.exec((await laptop.ok("contest", "held")).stdout);
-    await command(laptop, "contest", "held", "--confirm", announcement);
-    await command(laptop, "contest", "held", "--discard", "all");
-    assert.partialDeepStrictEqual((await w.read(laptop, "life")).life, { notices: 2, over: false, finalized: null });
+      await laptop.start(["sage"]);
+      await w.waitFor(laptop, "held-commands", ({ commands }) => commands.length === 3);
+      await w.waitFor(spare, "life", ({ life }) => life.finalized === null && !life.over);
+      assert.match((await spare.ok("status")).stdout, /in charge .* no longer this machine/);
+      const [, announcement] = /^(\w+) .*notice +Time is up/m.exec((await laptop.ok("contest", "held")).stdout);
+      await command(laptop, "contest", "held", "--confirm", announcement);
+      await command(laptop, "contest", "held", "--discard", "all");
+      assert.partialDeepStrictEqual((await w.read(laptop, "life")).life, { notices: 2, over: false, finalized: null });
 
-    const [, from] = /^address +(\S+)/m.exec((await laptop.ok("status", "--verbose")).stdout);
-    await assert.rejects(command(node, "recover", old, "--from", from), { code: "DIKAST_RECOVERY_KEY" });
-    assert.equal((await command(node, "recover", key, "--from", from, "--dry-run"))[0].isSageAlive, true);
-    assert.equal(node.known(w.contest), undefined);
-    await node.start(["recover", key, "--from", from, "--guests", "off"]);
-    await w.waitFor(laptop, "in-charge", ({ former }) => former === "may-reclaim");
-    await w.waitFor(node, "life", ({ life }) => life.mayOrder);
-  });
+      const [, from] = /^address +(\S+)/m.exec((await laptop.ok("status", "--verbose")).stdout);
+      await assert.rejects(command(node, "recover", old, "--from", from), { code: "DIKAST_RECOVERY_KEY" });
+      assert.equal((await command(node, "recover", key, "--from", from, "--dry-run"))[0].isSageAlive, true);
+      assert.equal(node.known(w.contest), undefined);
+      await node.start(["recover", key, "--from", from, "--guests", "off"]);
+      await w.waitFor(laptop, "in-charge", ({ former }) => former === "may-reclaim");
+      await w.waitFor(node, "life", ({ life }) => life.mayOrder);
+    },
+  );
 
   test("two copies of a sage both say so; when both are lost, a survivor exports unofficial results", async (t) => {
     const { laptop, spare, node, ...w } = await begin(t, "");

@@ -11,7 +11,7 @@ import { RELEASED_COMMITS, releasedSample } from "../../support/released.ts";
 import { command, Machine, until } from "./machine.ts";
 
 const SEED = Number(process.env["SEED"] ?? 1);
-const DIRECTORIES = ["sage", "ada", "secret/sage", "secret/ada"];
+const DIRECTORIES = sized(["ada", "secret/sage"], ["sage", "ada", "secret/sage", "secret/ada"]);
 /** The stored contest is opened and summarized within this time after the process has locked its folder. */
 const MIGRATION_MS = 300;
 

@@ -5,6 +5,7 @@ import path from "node:path";
 import { describe, test } from "node:test";
 import { run } from "../../support/command.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
+import { repeats } from "../../support/forms.ts";
 import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
 import { newPage } from "../../web/guests/actions.ts";
 import { checkView } from "../../web/pictures.ts";
@@ -64,50 +65,58 @@ async function resultsPage(t, machine, contest) {
 }
 
 describe("revised results", { concurrency: 2, skip: NO_BROWSER }, () => {
-  test("a restored backup is finalized, a contestant returns, and the second finalization has the solve", async (t) => {
-    const { machines, contest, ...w } = await begin(t, ["spare", "Ada", "Late"], "5h");
-    const [laptop, spare, ada, late] = machines;
-    await w.join(ada);
-    await laptop.open(contest);
-    await w.solve(ada, 1);
-    const backup = path.join(w.directory, "backup");
-    await command(laptop, "backup", backup);
-    await ada.kill();
-    await w.join(late);
-    await w.solve(late, 2);
-    await Promise.all([late.kill(), laptop.kill()]);
+  test(
+    "a restored backup is finalized, a contestant returns, and the second finalization has the solve",
+    repeats("test/src/host/review-actions.long.test.ts", "test/sim/rules/review.test.ts"),
+    async (t) => {
+      const { machines, contest, ...w } = await begin(t, ["spare", "Ada", "Late"], "5h");
+      const [laptop, spare, ada, late] = machines;
+      await w.join(ada);
+      await laptop.open(contest);
+      await w.solve(ada, 1);
+      const backup = path.join(w.directory, "backup");
+      await command(laptop, "backup", backup);
+      await ada.kill();
+      await w.join(late);
+      await w.solve(late, 2);
+      await Promise.all([late.kill(), laptop.kill()]);
 
-    await command(spare, "restore", backup, "--continue");
-    const port = await freePort();
-    const { running } = await spare.start(["sage", "--listen", `/ip4/127.0.0.1/tcp/${port}`]);
-    await spare.call(contest, "order", { wish: { type: "notice", problem: null, text: "Time is up." } });
-    await spare.end(contest);
-    const { stderr } = await w.finalize(spare);
-    assert.match(stderr, /took the contest over.*not heard since before the end: Ada\n.*can finalize again/s);
-    assert.deepEqual(await w.solvers(spare), ["Ada"]);
+      await command(spare, "restore", backup, "--continue");
+      const port = await freePort();
+      const { running } = await spare.start(["sage", "--listen", `/ip4/127.0.0.1/tcp/${port}`]);
+      await spare.call(contest, "order", { wish: { type: "notice", problem: null, text: "Time is up." } });
+      await spare.end(contest);
+      const { stderr } = await w.finalize(spare);
+      assert.match(stderr, /took the contest over.*not heard since before the end: Ada\n.*can finalize again/s);
+      assert.deepEqual(await w.solvers(spare), ["Ada"]);
 
-    await late.start(["join"]);
-    await command(late, "peers", "--connect", `127.0.0.1:${port}`);
-    await until("the organizer is told", async () => /"review-needed","reason":"late"/.test(running.stdout()), LONG_MS);
-    assert.match((await spare.ok("contest", "state")).stdout, /do not include: 1 submission of Late/);
-    assert.deepEqual(await w.solvers(spare), ["Ada"]);
+      await late.start(["join"]);
+      await command(late, "peers", "--connect", `127.0.0.1:${port}`);
+      await until(
+        "the organizer is told",
+        async () => /"review-needed","reason":"late"/.test(running.stdout()),
+        LONG_MS,
+      );
+      assert.match((await spare.ok("contest", "state")).stdout, /do not include: 1 submission of Late/);
+      assert.deepEqual(await w.solvers(spare), ["Ada"]);
 
-    const page = await resultsPage(t, spare, contest);
-    await page.getByText("Late: points 0 → 1").waitFor();
-    await checkView(page, "review-late");
-    await page.getByRole("button", { name: "Finalize again" }).click();
-    await page
-      .getByRole("dialog")
-      .getByRole("button", { name: /^Finalize/ })
-      .click();
-    for (const machine of [spare, late])
-      await until("the solve counts", async () => (await w.solvers(machine)).length === 2, LONG_MS);
-    assert.match((await late.ok("board")).stdout, /revised .*: 1 submission added\nthese results are final/);
-    assert.match(
-      await w.audit(spare),
-      /finalization 1 .*\nfinalization 2 .*1 submission added\n +added: \w+ Late \(problem A\)/,
-    );
-  });
+      const page = await resultsPage(t, spare, contest);
+      await page.getByText("Late: points 0 → 1").waitFor();
+      await checkView(page, "review-late");
+      await page.getByRole("button", { name: "Finalize again" }).click();
+      await page
+        .getByRole("dialog")
+        .getByRole("button", { name: /^Finalize/ })
+        .click();
+      for (const machine of [spare, late])
+        await until("the solve counts", async () => (await w.solvers(machine)).length === 2, LONG_MS);
+      assert.match((await late.ok("board")).stdout, /revised .*: 1 submission added\nthese results are final/);
+      assert.match(
+        await w.audit(spare),
+        /finalization 1 .*\nfinalization 2 .*1 submission added\n +added: \w+ Late \(problem A\)/,
+      );
+    },
+  );
 
   test("the organizer is offline from the start until after the end: the results say whose times they have", async (t) => {
     const { machines, contest, ...w } = await begin(t, ["Ada", "Bob", "Cyd"], "45s");

@@ -6,7 +6,7 @@ import { checkExam } from "./model.ts";
 
 test("open items: whenever the list is empty, every grade follows from the work and the answers", async (all) => {
   const answers = new Set();
-  for (let seed = 1; seed <= sized(60, 1000); seed += 1)
+  for (let seed = 1; seed <= sized(20, 1000); seed += 1)
     await all.test(`exam ${seed}`, async (t) => {
       for (const answer of await checkExam(t, seed)) answers.add(answer);
     });

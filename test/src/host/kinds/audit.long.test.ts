@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { boardOf, newStandings, record } from "../../../../protocol/contest/index.ts";
+import { IS_FULL, repeats, sized } from "../../../support/forms.ts";
 import { freePort, until } from "../machine.ts";
 import { apiOf, EXAMPLES, LARGE_ANSWER, pointsOf, startContest } from "./contest.ts";
 
@@ -29,18 +30,22 @@ test("every kind of problem is judged, disputed and audited", { concurrency: tru
   let [replaced, provisional] = [];
 
   await Promise.all([
-    t.test("a dispute on the communication task is heard", async () => {
-      const { submission, verdict } = await submit(ada, "communication", "wrong_answer/in-order.py");
-      assert.equal(verdict, "WA");
-      await run(ada, "dispute", submission, "--reason", "It works on my machine.");
-      // The hearing waits for a session whose beacon was still unknown.
-      const heard = await until(
-        "the dispute is heard",
-        async () => (await run(ada, "dispute"))[0].disputes.find(isOver),
-        180_000,
-      );
-      assert.equal(heard.state, "upheld");
-    }),
+    t.test(
+      "a dispute on the communication task is heard",
+      repeats("test/sandbox/judging/communication.long.test.ts", "test/sim/rules/panels.test.ts"),
+      async () => {
+        const { submission, verdict } = await submit(ada, "communication", "wrong_answer/in-order.py");
+        assert.equal(verdict, "WA");
+        await run(ada, "dispute", submission, "--reason", "It works on my machine.");
+        // The hearing waits for a session whose beacon was still unknown.
+        const heard = await until(
+          "the dispute is heard",
+          async () => (await run(ada, "dispute"))[0].disputes.find(isOver),
+          180_000,
+        );
+        assert.equal(heard.state, "upheld");
+      },
+    ),
     t.test("answers are combined and rejudged", async () => {
       const rest = ["02", "03", "04"].map((name) => `accepted/shortest/${name}.out`);
       const [first] = await Promise.all([
@@ -121,7 +126,7 @@ test("every kind of problem is judged, disputed and audited", { concurrency: tru
       const { code, stdout, stderr, lines } = await audit;
       assert.equal(code, 0, stdout + stderr);
       const { executed, differing, notJudged, comparison } = lines.at(-1);
-      assert.deepEqual([executed, differing, notJudged, comparison], [10, 0, 0, "bits"]);
+      assert.deepEqual([executed, differing, notJudged, comparison], [sized(9, 10), 0, 0, "bits"]);
     }),
     t.test("each kind is upsolved from the archive, and a virtual participant's answers add up", async () => {
       const page = await browse(archive);
@@ -131,7 +136,8 @@ test("every kind of problem is judged, disputed and audited", { concurrency: tru
         ["output-only", "accepted/shortest/02.out", "text", "WA", "secret/02"],
         ["optimization", "accepted/nearest.py", "python3", "AC", "sample/1"],
         ["fastest", "accepted/sieve.py", "python3", "AC", "sample/1"],
-        ["communication", "accepted/digits.py", "python3", "AC", "sample/1"],
+        // Its manager is the only program that needs the C++ compiler.
+        ...(IS_FULL ? [["communication", "accepted/digits.py", "python3", "AC", "sample/1"]] : []),
       ]) {
         const program = { problem, language, filename: path.basename(file) };
         const source = await example(`${problem}/submissions/${file}`);

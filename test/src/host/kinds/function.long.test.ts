@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
+import { sized } from "../../../support/forms.ts";
 import { NO_BROWSER, startBrowser } from "../../../web/browser.ts";
 import { enter, newPage, submit as submitInPage, write } from "../../../web/guests/actions.ts";
 import { checkView } from "../../../web/pictures.ts";
@@ -12,6 +13,8 @@ import { EXAMPLES, startContest } from "./contest.ts";
 process.env["DIKAST_GUESTS_RUN"] = "browser";
 
 const SOLUTION = path.join(EXAMPLES, "function/submissions/accepted/lookup.py");
+/** test/sandbox/functions/ has every language, and here the audit would have to load the C++ compiler. */
+const OTHER_SOLUTION = sized(SOLUTION, "accepted/pairs.cpp");
 const FAILURE = "twoSum([3, 2, 4], 6) returned [0, 0]; expected [1, 2]";
 /** It passes the samples, and fails on the first hidden test, which is `[5, 5], 10`. */
 const GUESSES = "def twoSum(nums, target):\n    print(nums)\n    return {6: [1, 2], 11: [0, 3]}.get(target, nums)\n";
@@ -51,7 +54,7 @@ test("a function problem is solved by nodes and a guest, and audited", { skip: N
     assert.equal(wrong.verdict, "WA");
     assert.doesNotMatch(JSON.stringify(wrong), /5, 5/);
     const solved = await Promise.all(
-      nodes.map((node) => submit(node, "function", node === bo ? "accepted/pairs.cpp" : SOLUTION)),
+      nodes.map((node) => submit(node, "function", node === bo ? OTHER_SOLUTION : SOLUTION)),
     );
     assert.deepEqual(
       solved.map(({ verdict }) => verdict),
