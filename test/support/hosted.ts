@@ -7,7 +7,7 @@ import { SharedSandboxes } from "../../src/host/shared-sandboxes.ts";
 
 const LOCAL = { json: true, web: "off", nearby: "off", keepAwake: "off", listen: "/ip4/127.0.0.1/tcp/0" };
 
-/** `given` has the command's options, and the `invite` of `join`. The result also has the fields of its `ready` line. */
+/** `given` has the options of the command, or its `invite`. The result has the fields of its `ready` line. */
 export async function hosted(name: "sage" | "join", dataDir: string, given = {}) {
   const { invite, ...options } = { ...LOCAL, dataDir, ...given };
   const output = { stdout: "", stderr: "" };
