@@ -14,9 +14,10 @@ const PAGES_PER_ROUND = 2;
 const PANEL_PAGES = 6;
 /**
  * The rounds after which the panel's next change is due, after which downloads pause to empty the line for it, and
- * after which it happens on any line, so that no page can keep its place by answering late.
+ * after which it happens on any line, so that no page can keep its place by answering late. The pause is short,
+ * because other traffic or a silent page can keep the line from ever looking empty.
  */
-const CHANGE_ROUNDS = { due: 50, draining: 100, max: 200 };
+const CHANGE_ROUNDS = { due: 50, draining: 170, max: 200 };
 /** The time in queues that counts as none. */
 const EMPTY_MS = 15;
 /**

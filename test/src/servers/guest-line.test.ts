@@ -22,10 +22,10 @@ function lineOf(t, bytesPerMs) {
   const budget = new Budget();
   const onSlow = t.mock.fn();
   const line = new Line(budget);
-  let freeAtMs = 0;
+  let [freeAtMs, latencyMs] = [0, 20];
   const carry = (bytes) => (freeAtMs = Math.max(freeAtMs, clock.elapsedMs()) + bytes / bytesPerMs);
   const echo = (id, ownMs = 0) =>
-    setTimeout(() => line.probes.confirm(id, Date.now()), carry(50) - clock.elapsedMs() + 20 + ownMs);
+    setTimeout(() => line.probes.confirm(id, Date.now()), carry(50) - clock.elapsedMs() + latencyMs + ownMs);
   for (let page = 0; page < 3; page += 1) line.probes.add(echo);
   function send(lane, bytes, client) {
     const fromMs = clock.elapsedMs();
@@ -67,7 +67,8 @@ function lineOf(t, bytesPerMs) {
     for (let left = ms; left > 0; left -= 10) await clock.pass(10);
   }
   const arrive = (client, ownMs) => line.probes.add((id) => echo(id, ownMs?.()), client);
-  return { line, arrive, nodeWith, send, pass, slowCount: () => onSlow.mock.callCount() };
+  const addDelay = (ms) => (latencyMs += ms);
+  return { line, addDelay, arrive, nodeWith, send, pass, slowCount: () => onSlow.mock.callCount() };
 }
 
 test("line: a crowd's scripts fill it for minutes: a guest who has the page can still connect", async (t) => {
@@ -176,6 +177,20 @@ test("line: guests keep arriving while it is full for minutes: its queue does no
   }
   assert.ok(longestMs < 220, `${longestMs} ms`);
   assert.ok(carriedBytes > 0.9 * bytesPerMs * clock.elapsedMs(), `${carriedBytes} bytes`);
+});
+
+test("line: other traffic keeps a short queue on it: a download pauses only briefly", async (t) => {
+  const { addDelay, send, pass } = lineOf(t, 1250);
+  await pass(100);
+  addDelay(30);
+  const download = send("bulk", 60e6);
+  let pausedSeconds = 0;
+  for (let second = 0; second < 25; second += 1) {
+    const before = download.bytes;
+    await pass(1_000);
+    if (download.bytes === before) pausedSeconds += 1;
+  }
+  assert.ok(pausedSeconds <= 3, `${pausedSeconds} s`);
 });
 
 test("line: it is full: each lane goes in its order, and the organizer is told", async (t) => {
