@@ -12,8 +12,11 @@ const NODE_NEEDED = [24, 12];
 /** Earlier versions cannot remove or copy files whose path has a non-ASCII letter (nodejs/node#61067). */
 const NODE_NEEDED_ON_WINDOWS = [24, 15];
 
-/** The folder of a Node from conda-forge or nodejs.org. The copy from npm is in `node_modules`. */
-const PUBLISHED = "published";
+/**
+ * The folder of a Node from conda-forge or nodejs.org. The copy from npm is in `node_modules`. Each system has its own,
+ * because a container may share a clone with its host, and different machines may share a home directory.
+ */
+const PUBLISHED = `published-${process.platform}-${process.arch}`;
 
 class LaunchError extends Error {}
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFile, execFileSync } from "node:child_process";
 import { hash } from "node:crypto";
 import { once } from "node:events";
-import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import path from "node:path";
 import { describe, test } from "node:test";
@@ -16,6 +16,7 @@ const skip = `${process.platform}-${process.arch}` !== SYSTEM && "needs Linux x6
 const NODE = "#!/bin/sh\necho v24.21.0\n";
 /** The launcher's 30 s of silence take this long here. */
 const SILENCE_MS = 2_000;
+const OWN = `published-${SYSTEM}`;
 const NPM_COPY = `node_modules/${NODE_PACKAGES[SYSTEM].name}`;
 
 function writeProgram(file, text) {
@@ -60,9 +61,9 @@ async function oldMachine(t, { hasConda = false, answer = () => true, isOfficial
   for (const tool of ["cp", "gzip", "mkdir", "tar", "touch"])
     writeProgram(at("path", tool), `#!/bin/sh\nPATH='${process.env.PATH}' exec ${tool} "$@"`);
   const env = { HOME: home, PATH: at("path"), NODEJS_ORG_MIRROR: `${origin}/dist/` };
-  const launch = () =>
+  const launch = (setUp = "") =>
     new Promise((resolve) =>
-      execFile(process.execPath, ["-e", script], { cwd: home, env }, (_error, stdout, said) =>
+      execFile(process.execPath, ["-e", setUp + script], { cwd: home, env }, (_error, stdout, said) =>
         resolve({ result: stdout.trim().replace(`${at("node")}/`, ""), said }),
       ),
     );
@@ -74,8 +75,8 @@ test("an old Node: a conda client is installed: conda-forge's build is used, als
 }, async (t) => {
   const { at, launch, requests } = await oldMachine(t, { hasConda: true });
   assert.match((await launch()).said, /^dikast: installing Node 24 from conda-forge, .*\n$/);
-  assert.deepEqual(await launch(), { result: "published/bin/node", said: "" });
-  assert.deepEqual([readdirSync(at("node")), readdirSync(at("node/published/bin"))], [["published"], ["node"]]);
+  assert.deepEqual(await launch(), { result: `${OWN}/bin/node`, said: "" });
+  assert.deepEqual([readdirSync(at("node")), readdirSync(at("node", OWN, "bin"))], [[OWN], ["node"]]);
   assert.deepEqual(requests, ["/libuv.conda", "/nodejs.conda"]);
 });
 
@@ -91,6 +92,7 @@ async function trickle(response, bytes) {
 
 const CONDA_FORGE = [
   ["does not answer", "/libuv.conda", () => {}, "its server cannot be reached"],
+  ["sends only its headers", "/libuv.conda", (response) => response.flushHeaders(), "the download broke off"],
   ["stops between two packages", "/nodejs.conda", () => {}, "the download broke off"],
   ["stops within a package", "/nodejs.conda", (response) => response.write("a"), "the download broke off"],
   ["sends another file", "/nodejs.conda", (response) => response.end("a"), "its file does not have the pinned hash"],
@@ -108,8 +110,16 @@ describe("an old Node: conda-forge", { skip, concurrency: true }, () => {
       const { result, said } = await launch();
       const fallback = reason === undefined ? "" : `.*conda-forge: ${reason}\n.*installing Node 24 from nodejs.org.*\n`;
       assert.match(said, new RegExp(`^.*installing Node 24 from conda-forge.*\n${fallback}$`));
-      assert.deepEqual([readFileSync(at("node", result), "utf8"), readdirSync(at("node"))], [NODE, ["published"]]);
+      assert.deepEqual([readFileSync(at("node", result), "utf8"), readdirSync(at("node"))], [NODE, [OWN]]);
     });
+});
+
+test("an old Node: conda is set to add packages and to use symbolic links: both are overridden", { skip }, async (t) => {
+  const { at, launch } = await oldMachine(t, { hasConda: true });
+  renameSync(at("path/mamba"), at("unpack"));
+  const isOverridden = '[ "$8 $CONDA_ALWAYS_SOFTLINK" = "--no-default-packages false" ]';
+  writeProgram(at("path/conda"), `#!/bin/sh\n${isOverridden} && exec '${at("unpack")}' "$@"`);
+  assert.match((await launch()).said, /^dikast: installing Node 24 from conda-forge, .*\n$/);
 });
 
 test("an old Node: the conda client fails: its reason is shown, and the makers' download is used", {
@@ -121,7 +131,29 @@ test("an old Node: the conda client fails: its reason is shown, and the makers' 
   writeProgram(at("path/micromamba"), `#!/bin/sh\n${failing}; echo "*** Backtrace End ***" >&2; exit 1`);
   const { result, said } = await launch();
   assert.match(said, /micromamba failed: Found incorrect downloads\n.*installing Node 24 from nodejs.org/);
-  assert.equal(result, "published/bin/node");
+  assert.equal(result, `${OWN}/bin/node`);
+});
+
+test("an old Node: another system has installed its own in the same folder: that one is not used", { skip }, async (t) => {
+  const { launch } = await oldMachine(t);
+  await launch();
+  const { result } = await launch('Object.defineProperty(process, "arch", { value: "riscv64" });');
+  assert.match(result, /^Node v20.0.0 is too old; install the latest Node.js 24/);
+});
+
+test("an old Node: a virus scanner on Windows holds the new folder for a moment: the download is kept", { skip }, async (t) => {
+  const { launch } = await oldMachine(t);
+  const { result } = await launch(`const fs = require("node:fs"), { renameSync } = fs;
+    let calls = 0;
+    fs.renameSync = (...paths) => {
+      if (calls++ === 0) throw Object.assign(new Error("busy"), { code: "EPERM", syscall: "rename" });
+      renameSync(...paths);
+    };
+    require("./launch/runtime.cjs");
+    Object.defineProperty(process, "platform", { value: "win32" });
+    require("./launch/install/packages.cjs");
+    Object.defineProperty(process, "platform", { value: "linux" });`);
+  assert.equal(result, `${OWN}/bin/node`);
 });
 
 test("an old Node: the makers' file has another hash: the copy on npm is used, and stays in use", {

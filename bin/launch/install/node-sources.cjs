@@ -16,6 +16,8 @@ const ANSWER_MS_MAX = 2_500;
 /** Once a server has answered, a slow download may pause for longer. */
 const SILENCE_MS_MAX = 30_000;
 const CONDA_PROGRAMS = ["micromamba", "mamba", "conda"];
+/** The packages' cache is deleted afterwards, so symbolic links into it would break. */
+const CONDA_SETTINGS = { CONDA_ALWAYS_SOFTLINK: "false", MAMBA_ALWAYS_SOFTLINK: "false" };
 /** Over three times the largest pinned package. */
 const CONDA_PACKAGE_BYTES_MAX = 64 * 2 ** 20;
 /** Room for progress bars. With `--quiet`, micromamba would not say why it has failed. */
@@ -32,9 +34,11 @@ async function download(url, hash, bytesMax, hasAnswered = false) {
   try {
     const response = await fetch(url, { signal: stop.signal });
     if (!response.ok) throw new LaunchError(`its server answered with status ${response.status}`);
+    hasAnswered = true;
+    clearTimeout(timer);
+    timer = setTimeout(() => stop.abort(), SILENCE_MS_MAX);
     for await (const chunk of response.body ?? []) {
-      clearTimeout(timer);
-      timer = setTimeout(() => stop.abort(), SILENCE_MS_MAX);
+      timer.refresh();
       chunks.push(chunk);
       if ((bytes += chunk.length) > bytesMax) break;
     }
@@ -43,7 +47,7 @@ async function download(url, hash, bytesMax, hasAnswered = false) {
     return body;
   } catch (error) {
     if (error.name !== "TypeError" && error.name !== "AbortError") throw error;
-    throw new LaunchError(hasAnswered || bytes > 0 ? "the download broke off" : "its server cannot be reached");
+    throw new LaunchError(hasAnswered ? "the download broke off" : "its server cannot be reached");
   } finally {
     clearTimeout(timer);
     stop.abort();
@@ -88,11 +92,13 @@ function condaForge(system, environment) {
     const packages = `${folder}-packages`;
     // The user's own cache would remember these temporary files as the packages' origin. The paths are relative,
     // because micromamba parses this variable as YAML.
-    const env = { ...environment, CONDA_PKGS_DIRS: "./cache" };
+    const env = { ...environment, ...CONDA_SETTINGS, CONDA_PKGS_DIRS: "./cache" };
     try {
       rmSync(packages, REMOVAL);
       const localList = await downloadPackages(list, packages);
       const args = ["create", "--yes", "--prefix", path.resolve(folder), "--file", localList, "--offline"];
+      // conda refuses to combine a list of files with the user's `create_default_packages`.
+      if (path.basename(conda) === "conda") args.push("--no-default-packages");
       await run(conda, args, { cwd: packages, env });
     } finally {
       rmSync(packages, REMOVAL);

@@ -1,13 +1,13 @@
 /** Installs Node on a machine whose own is too old. Plain JavaScript for Node 18. */
 "use strict";
 const { spawnSync } = require("node:child_process");
-const { readFileSync, renameSync, rmSync, writeFileSync } = require("node:fs");
+const { readFileSync, rmSync, writeFileSync } = require("node:fs");
 const path = require("node:path");
 const { binaryIn, findNode, LaunchError, PUBLISHED, say, sharedNodeDirectory, unsupported } = require("../runtime.cjs");
 const { exclusively } = require("./mutex.cjs");
 const { NODE_BUILDS, NODE_PACKAGES } = require("./node-pins.cjs");
 const { nodeSources, sha256 } = require("./node-sources.cjs");
-const { addPackages, installMissing, REMOVAL, reasonOf } = require("./packages.cjs");
+const { addPackages, installMissing, REMOVAL, reasonOf, rename } = require("./packages.cjs");
 
 const SYSTEM = `${process.platform}-${process.arch}`;
 const ADVICE = "install the latest Node.js 24 from https://nodejs.org and try again";
@@ -40,7 +40,7 @@ async function trySource({ name, megabytes, install }, directory) {
     await install(staging);
     writeFileSync(path.join(staging, "version.json"), JSON.stringify({ version: versionIn(staging) }));
     rmSync(folder, REMOVAL);
-    renameSync(staging, folder);
+    rename(staging, folder);
   } catch (error) {
     say(`cannot take Node from ${name}: ${reasonOf(error)}`);
   } finally {

@@ -101,4 +101,4 @@ function rename(from, to) {
   }
 }
 
-module.exports = { addPackages, installMissing, readLock, REMOVAL, reasonOf };
+module.exports = { addPackages, installMissing, readLock, REMOVAL, reasonOf, rename };
