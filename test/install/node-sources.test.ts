@@ -114,7 +114,9 @@ describe("an old Node: conda-forge", { skip, concurrency: true }, () => {
     });
 });
 
-test("an old Node: conda is set to add packages and to use symbolic links: both are overridden", { skip }, async (t) => {
+test("an old Node: conda is set to add packages and to use symbolic links: both are overridden", {
+  skip,
+}, async (t) => {
   const { at, launch } = await oldMachine(t, { hasConda: true });
   renameSync(at("path/mamba"), at("unpack"));
   const isOverridden = '[ "$8 $CONDA_ALWAYS_SOFTLINK" = "--no-default-packages false" ]';
@@ -134,14 +136,18 @@ test("an old Node: the conda client fails: its reason is shown, and the makers' 
   assert.equal(result, `${OWN}/bin/node`);
 });
 
-test("an old Node: another system has installed its own in the same folder: that one is not used", { skip }, async (t) => {
+test("an old Node: another system has installed its own in the same folder: that one is not used", {
+  skip,
+}, async (t) => {
   const { launch } = await oldMachine(t);
   await launch();
   const { result } = await launch('Object.defineProperty(process, "arch", { value: "riscv64" });');
   assert.match(result, /^Node v20.0.0 is too old; install the latest Node.js 24/);
 });
 
-test("an old Node: a virus scanner on Windows holds the new folder for a moment: the download is kept", { skip }, async (t) => {
+test("an old Node: a virus scanner on Windows holds the new folder for a moment: the download is kept", {
+  skip,
+}, async (t) => {
   const { launch } = await oldMachine(t);
   const { result } = await launch(`const fs = require("node:fs"), { renameSync } = fs;
     let calls = 0;
