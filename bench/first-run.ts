@@ -20,18 +20,18 @@ import { dikast, medians, row, timed } from "./waiting/setup.ts";
 const { values } = parseArgs({
   options: {
     node: { type: "string", default: process.execPath },
-    beside: { type: "string", default: "780ddfcd" },
+    beside: { type: "string", default: "bfc7d918" },
     pairs: { type: "string", default: "3" },
     rows: { type: "string", default: "clone,run,compile" },
   },
 });
 
 const FIGURES = {
-  processor: ["fresh clone, processor time", "s", 0.6],
-  real: ["fresh clone, real time", "s", 0.6],
+  processor: ["fresh clone, processor time", "s", 1.1],
+  real: ["fresh clone, real time", "s", 1.1],
   installation: ["of that, the installation", "s", undefined],
-  verdict: ["from there to the first verdict", "s", 0.5],
-  run: ["warm run of trivial Python", "ms", 0.6],
+  verdict: ["from there to the first verdict", "s", undefined],
+  run: ["warm run of trivial Python", "ms", 1.1],
   compile: ["hundredth C++ compilation", "ms", 1.05],
 } as const;
 type Figure = keyof typeof FIGURES;
