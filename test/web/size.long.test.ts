@@ -5,8 +5,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
-import { buildClient } from "../../src/servers/page/client-build.ts";
-import { temporaryDirectory } from "../support/directories.ts";
+import { Client } from "../../src/servers/page/client-build.ts";
 import { browserProblems, unsupportedInScript, unsupportedInStyles } from "../../scripts/browser-support.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -28,15 +27,10 @@ function kilobytes(directory: string, files: Iterable<string>): number {
 }
 
 test("page: script of the first view below 65 kB, with the editor below 250 kB", async (t) => {
-  const directory = await temporaryDirectory(t);
-  await buildClient(ROOT, directory);
+  const { directory, script, files } = await new Client(ROOT).files();
   await t.test("it uses nothing that a supported browser lacks", () =>
     assert.deepEqual(browserProblems(directory), []),
   );
-  const { script, files } = JSON.parse(readFileSync(path.join(directory, "client.json"), "utf8")) as {
-    readonly script: string;
-    readonly files: readonly string[];
-  };
   const piece = (name: string): string => {
     const found = files.find((file) => file.startsWith(`${name}-`) && file.endsWith(".js"));
     assert.ok(found !== undefined, `no piece ${name}: ${files.join(" ")}`);
