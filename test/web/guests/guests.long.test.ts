@@ -1,7 +1,7 @@
 /** Guests compete from phones (Chromium) on a real network, and their host dies during the contest. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { BrowserContext } from "playwright-core";
+import type { BrowserContext, Page } from "playwright-core";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { User } from "../organizer/user.ts";
 import { openContest } from "../organizer/dashboard/steps.ts";
@@ -116,8 +116,44 @@ test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, asy
     await ada.locator(".cm-content").getByText("half a thought").waitFor();
   });
 
+  await step("a guest continues on another device, by a QR code or with the key file of 0.8.0", async () => {
+    await grace.getByRole("button", { name: "Signed in as Grace" }).click();
+    await grace.getByRole("heading", { name: "Signed in as Grace" }).waitFor();
+    await grace.getByRole("button", { name: "Use another device" }).click();
+    const tablet = await (await newContext({})).newPage();
+    await tablet.goto(codeIn(await grace.locator(".guest-code path").first().getAttribute("d")));
+    await showsVerdict(tablet);
+    assert.doesNotMatch(tablet.url(), /#/, "the key does not stay in the address");
+
+    const key = await grace.evaluate<string>("localStorage.getItem('dikast/guest-key')");
+    const laptop = await (await newContext({})).newPage();
+    await laptop.goto(new URL(grace.url()).origin);
+    await laptop.getByText("I or my team already joined").click();
+    const load = async (text: string) =>
+      await laptop
+        .getByLabel("Load key…")
+        .setInputFiles({ name: "grace.key", mimeType: "text/plain", buffer: Buffer.from(text) });
+    await load("hello");
+    await laptop.getByRole("alert").waitFor();
+    await load(`dikast-guest:${key}\n`);
+    await showsVerdict(laptop);
+  });
+
+  await step("a link with another key does not replace a guest's own without confirmation", async () => {
+    const asked = grace.waitForEvent("dialog");
+    const visiting = grace.goto(new URL(`/#guest=${"1".repeat(64)}`, grace.url()).href);
+    await (await asked).dismiss();
+    await visiting;
+    await showsVerdict(grace);
+  });
+
   assert.deepEqual(faults, []);
 });
+
+async function showsVerdict(page: Page): Promise<void> {
+  await page.getByRole("link", { name: "Submissions" }).click();
+  await page.getByText("Accepted").waitFor();
+}
 
 function watch(context: BrowserContext, faults: string[]): void {
   context.setDefaultTimeout(LONG_MS);

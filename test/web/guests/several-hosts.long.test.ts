@@ -1,13 +1,13 @@
 /** A guest at one of several hosts, with real processes, the real sandbox and a browser. Her host is killed. */
 import assert from "node:assert/strict";
-import { readFile, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { lineOf, run, type Running, SHARED_EVALUATOR, start } from "../../support/command.ts";
 import { eventually } from "../../support/eventually.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
-import { codeIn, enter, PHONE, write } from "./actions.ts";
+import { enter, PHONE, write } from "./actions.ts";
 
 const LONG_MS = 120_000;
 
@@ -39,7 +39,7 @@ test("a guest keeps competing when her host dies", { skip: NO_BROWSER }, async (
 
   const browser = await startBrowser();
   t.after(async () => await browser.close());
-  const context = await browser.newContext({ ...PHONE, acceptDownloads: true });
+  const context = await browser.newContext(PHONE);
   context.setDefaultTimeout(LONG_MS);
   const ada = await context.newPage();
   const home = guestsOf(labs[0] ?? {});
@@ -73,22 +73,6 @@ test("a guest keeps competing when her host dies", { skip: NO_BROWSER }, async (
   await ada.getByRole("link", { name: "Submissions" }).click();
   await ada.locator(".row-link").first().click();
 
-  // Moves the key to another device by QR code.
-  await ada.getByRole("button", { name: "Signed in as Ada" }).click();
-  await ada.getByRole("heading", { name: "Signed in as Ada" }).waitFor();
-  await ada.getByRole("button", { name: "Use another device" }).click();
-  const tablet = await (await browser.newContext()).newPage();
-  await tablet.goto(codeIn(await ada.locator(".guest-code path").first().getAttribute("d")));
-  await tablet.getByRole("link", { name: "Submissions" }).click();
-  await tablet.getByText("Accepted").waitFor({ timeout: LONG_MS });
-  assert.doesNotMatch(tablet.url(), /#/, "the key does not stay in the address");
-  await tablet.context().close();
-
-  // Up to 0.8.0, the page saved the key as a file.
-  const key = at("ada.key");
-  await writeFile(key, `dikast-guest:${await ada.evaluate<string>("localStorage.getItem('dikast/guest-key')")}\n`);
-  await ada.getByRole("button", { name: "Close" }).click();
-
   // Her host dies. Two of the three machines can still judge.
   running.get("lab 1")?.process.kill("SIGKILL");
   await ada.waitForURL((url) => url.origin !== new URL(home).origin);
@@ -98,24 +82,4 @@ test("a guest keeps competing when her host dies", { skip: NO_BROWSER }, async (
   await ada.getByRole("button", { name: "Submit anyway" }).click();
   await ada.getByRole("tab", { name: "Submissions (2)" }).click();
   await ada.locator(".mine").getByText("Accepted").nth(1).waitFor();
-
-  // A link with another key does not replace hers without confirmation.
-  const asked = ada.waitForEvent("dialog");
-  const visiting = ada.goto(new URL(`/#guest=${"1".repeat(64)}`, ada.url()).href);
-  await (await asked).dismiss();
-  await visiting;
-  await ada.getByRole("link", { name: "Submissions" }).click();
-  await ada.getByText("Accepted").nth(1).waitFor();
-
-  const laptop = await browser.newContext();
-  laptop.setDefaultTimeout(LONG_MS);
-  const page = await laptop.newPage();
-  await page.goto(guestsOf(sage));
-  await page.getByText("I or my team already joined").click();
-  await writeFile(at("no.key"), "hello");
-  await page.getByLabel("Load key…").setInputFiles(at("no.key"));
-  await page.getByRole("alert").waitFor();
-  await page.getByLabel("Load key…").setInputFiles(key);
-  await page.getByRole("link", { name: "Submissions" }).click();
-  await page.getByText("Accepted").nth(1).waitFor();
 });

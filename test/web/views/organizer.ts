@@ -5,7 +5,7 @@ import { openDashboard } from "../../../scripts/screenshots/dashboard.ts";
 import { spreadsheetOf } from "../../../src/archive/spreadsheet.ts";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER } from "../browser.ts";
-import { hashOf } from "../contest.ts";
+import { fakeContest, hashOf } from "../contest.ts";
 import { checkView } from "../pictures.ts";
 import { leave, newContext } from "./browser.ts";
 
@@ -127,4 +127,32 @@ test("page: results: open items can be reviewed and answered, and then the resul
   items = [];
   stage.emit({ type: "changed", what: ["open-items"] });
   await eventually("it can be finalized", async () => await finalize.isEnabled());
+});
+
+test("page: judging errors: they are shown with their reason, retried and dismissed", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  const submission = hashOf(5);
+  const letter = { submission, displayName: "Ada", problem: "problem-a", language: "cpp", attempts: 3 };
+  const deadLetters = [{ ...letter, receivedAt: Date.now(), reason: "the checker crashed" }];
+  const { life } = fakeContest({ teams: 3, problems: 1 }).answers.life;
+  const stage = await openDashboard({
+    life: { type: "life", life: { ...life, deadLetters } },
+    order: { type: "ordered", id: hashOf(1) },
+    "jury-submissions": { type: "jury-submissions", total: 0, submissions: [] },
+  });
+  t.after(async () => await leave(stage));
+  const page = await (await newContext()).newPage();
+  await page.goto(stage.address);
+  await page.getByRole("navigation").getByRole("link", { name: "Submissions" }).click();
+  const entry = page.getByRole("listitem").filter({ hasText: "the checker crashed" });
+  await entry.getByRole("button", { name: "Retry" }).click();
+  await entry.getByRole("button", { name: "Dismiss" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Dismiss" }).click();
+  const wishes = () => stage.asked.filter(({ operation }) => operation === "order").map(({ request }) => request.wish);
+  await eventually("both commands are sent", () => wishes().length === 2);
+  assert.partialDeepStrictEqual(wishes(), [
+    { type: "replay", submission },
+    { type: "dismiss", submission },
+  ]);
 });

@@ -101,9 +101,12 @@ test("page: a verdict names the failing test, and a practice submission says so"
 for (const isPossible of [true, false])
   test(`page: Dispute is ${isPossible ? "offered if a" : "hidden if no"} panel can be drawn`, options, async (t) => {
     const judged = { phase: "settled", verdict: "WA", compileLog: "", tests: [] };
+    const disputes: object[] = [];
     const { page } = await openProblem(t, {
       submissions: { type: "submissions", submissions: [submissionView(1, judged)] },
       disputable: { type: "disputable", isPossible },
+      disputes: () => ({ type: "disputes", disputes, left: 3 }),
+      dispute: (request: object) => disputes.push({ ...request, state: "upheld" }) && { type: "done" },
     });
     await page.getByRole("tab", { name: "Submissions (1)" }).click();
     const answers = ["disputable", "disputes"].map((name) => page.waitForResponse(new RegExp(`/${name}\\b`)));
@@ -111,6 +114,12 @@ for (const isPossible of [true, false])
     for (const answer of answers) await (await answer).finished();
     await page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");
     assert.equal(await page.getByRole("button", { name: "Dispute" }).count(), isPossible ? 1 : 0);
+    if (!isPossible) return;
+    await page.getByRole("button", { name: "Dispute" }).click();
+    await page.getByLabel("Reason").fill("It works on my machine.");
+    await page.getByRole("button", { name: "Send dispute" }).click();
+    await page.getByText("Disputed: verdict confirmed").waitFor();
+    assert.deepEqual(disputes, [{ submission: hashOf(1), reason: "It works on my machine.", state: "upheld" }]);
   });
 
 test("page: a problem shows its time factors and file names, and the list its balloon", options, async (t) => {
