@@ -82,6 +82,36 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
   "test/sim/mutants/secrecy.long.test.ts": ["test/sim/proving/secrecy.test.ts", "test/sim/mutants/mutants.test.ts"],
 
   // Pages
+  "test/web/demo-presses.long.test.ts": ["test/web/demo.long.test.ts", "test/bin/demo/controls.test.ts"],
+  "test/web/practice.long.test.ts": [
+    "test/src/api/archive/training.long.test.ts",
+    "test/src/site/website.long.test.ts",
+    "test/src/api/editor.test.ts",
+  ],
+  "test/web/guests/several-hosts.long.test.ts": ["test/web/guests/guests.long.test.ts"],
+  "test/web/organizer/bell.long.test.ts": [
+    "test/src/api/outages.test.ts",
+    "test/src/api/open-items/outages.test.ts",
+    "test/web/organizer/drafts.long.test.ts",
+  ],
+  "test/web/organizer/club-round.long.test.ts": [
+    "test/web/organizer/exam.long.test.ts",
+    "test/web/organizer/setup/club.long.test.ts",
+    "test/src/api/published-programs.test.ts",
+  ],
+  "test/web/organizer/dashboard/judge-errors.long.test.ts": [
+    "test/sessions/dead-letters.test.ts",
+    "test/web/workspace-views.long.test.ts",
+  ],
+  "test/web/organizer/open-items.long.test.ts": [
+    "test/src/api/open-items/list.test.ts",
+    "test/web/organizer/dashboard/outage.long.test.ts",
+    "test/web/organizer/drafts.long.test.ts",
+  ],
+  "test/web/organizer/setup/rehearsal.long.test.ts": [
+    "test/web/organizer/setup/real-packages.long.test.ts",
+    "test/src/setup/rehearsal.test.ts",
+  ],
 };
 
 export interface Group {

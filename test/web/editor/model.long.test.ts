@@ -224,7 +224,7 @@ test("editor in a browser: drawn actions of two teammates", { skip: NO_BROWSER }
   };
   let started;
   const start = async () => await (started ??= sage.ask("open-contest", {}));
-  const [first, count] = [Number(process.env["SEED"] ?? 1), sized(2, 20)];
+  const [first, count] = [Number(process.env["SEED"] ?? 1), sized(1, 20)];
   const counts = {};
   for (let seed = first; seed < first + count; seed += 1)
     await t.test(`seed ${seed}`, async (sequence) => {

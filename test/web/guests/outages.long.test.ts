@@ -4,12 +4,13 @@ import { test } from "node:test";
 import { start } from "../../support/command.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
+import { repeats } from "../../support/forms.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { enter, newPage, submit, write } from "./actions.ts";
 import { RIGHT, Room, WRONG } from "./room.ts";
 
 test("guests: a dispute reaches its result, and a submission without a leader says why it waits", {
-  skip: NO_BROWSER,
+  skip: NO_BROWSER || repeats("test/web/workspace-views.long.test.ts", "test/sim/rules/panels.test.ts").skip,
 }, async (t) => {
   // A dispute panel consists of machines outside the cluster that judged, and is drawn in a later session.
   const room = await Room.open({ yaml: "checks_percent: 0\n", machines: 9, sessionMs: 6000 });

@@ -64,15 +64,21 @@ for (const who of ["guest", "node"]) {
     const unmade = [];
     const failures = Object.entries(FAILURES);
     const cases = [...new Set(requests)].map((path, index) => ({ path, failure: failures[index % failures.length] }));
-    // Visits are costly, so in the small form each one has all the failures of one kind.
-    const groups = Map.groupBy(cases, ({ path, failure }) => sized(failure, path));
-    for (const [index, group] of [...groups.values()].entries()) {
-      const [kind, failure] = group[0].failure;
-      const left = new Set(group.map(({ path }) => path));
-      await t.test(`${[...left].join(" ")}: ${kind}`, async (step) => {
-        const page = await openEditor(step, who, (path) => (left.delete(path) ? failure : undefined));
+    // Visits are costly, so in the small form one has all the failures.
+    const visitCases = sized(
+      [cases],
+      cases.map((each) => [each]),
+    );
+    for (const [index, group] of visitCases.entries()) {
+      const left = new Map(group.map(({ path, failure }) => [path, failure[1]]));
+      await t.test(group.map(({ path, failure }) => `${path}: ${failure[0]}`).join(", "), async (step) => {
+        const page = await openEditor(step, who, (path) => {
+          const failure = left.get(path);
+          left.delete(path);
+          return failure;
+        });
         await getVerdict(page, who === "guest" ? 1 : index + 2);
-        unmade.push(...left);
+        unmade.push(...left.keys());
       });
     }
     // A verdict can overtake the requests that the page makes in the background.

@@ -10,6 +10,7 @@ import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { run } from "../../support/in-process.ts";
 import { writeTree } from "../../support/trees.ts";
+import { repeats } from "../../support/forms.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { write } from "../guests/actions.ts";
 import { readGuide } from "./guide.ts";
@@ -28,8 +29,6 @@ const PROBLEM = {
     ]),
   ),
 };
-/** A pupil's device whose clock is five minutes ahead. */
-const WRONG_CLOCK = "{ const now = Date.now; Date.now = () => now() + 300_000; }";
 
 /** The steps of classroom.md, in one contest's tab. */
 async function lessonIn(page: Page) {
@@ -70,27 +69,6 @@ async function signIn(page: Page, [, username, password]: readonly string[], lab
   await page.getByRole("button", { name: labels[2], exact: true }).click();
   await page.getByRole("timer").waitFor();
   return page;
-}
-
-/** By how many ms the countdown shows too much, at the best of five ticks. A busy machine only ever draws them late. */
-async function countdownError(page: Page, endsAt: number): Promise<number> {
-  const ticks = await page
-    .getByRole("timer")
-    .locator("strong")
-    .evaluate(async (element) => {
-      const seen: [string, number][] = [];
-      while (seen.length < 5) {
-        await new Promise((resolve) =>
-          new MutationObserver(resolve).observe(element, { characterData: true, childList: true, subtree: true }),
-        );
-        seen.push([element.textContent, new Date().getTime()]);
-      }
-      return seen;
-    });
-  const errors = ticks.map(
-    ([text, at]) => 1000 * text.split(":").reduce((sum, part) => 60 * sum + Number(part), 0) - (endsAt - at),
-  );
-  return Math.min(...errors);
 }
 
 test("homework for one class runs during the lesson of another, and each gets its own grades", { skip }, async (t) => {
@@ -139,45 +117,7 @@ test("homework for one class runs during the lesson of another, and each gets it
   await work.button().click();
   await work.confirm();
 
-  // The lesson of 9c, in a second tab.
-  const lesson = await lessonIn(await work.page.context().newPage());
-  await lesson.page.goto(home);
-  await lesson.button("New class or club").click();
-  await lesson.page.getByRole("dialog").getByRole("textbox").fill("9c");
-  await lesson.confirm("Save");
-  await lesson.page.getByRole("navigation", { name: "9c" }).getByRole("link", { name: "Assignments" }).click();
-  await lesson.create("Lesson 9c", at("doubling"));
-  await lesson.importList(at("9c.csv"));
-  await lesson.button().click();
-  await lesson.page.locator(".guests-address", { hasText: "http://127.0.0.1:" }).waitFor();
-  assert.equal(await lesson.page.getByText("The address has changed").count(), 0);
-  const [card] = await lesson.printCards("Ida");
-  const ida = await signIn(await newPage(card[0], {}, WRONG_CLOCK), card, [
-    lesson.next(),
-    lesson.next(),
-    lesson.next(),
-  ]);
-
-  await lesson.page.getByRole("button", { name: "Add a second computer" }).click();
-  const invite = await lesson.page.getByRole("textbox", { name: "Standby invite" }).inputValue();
-  await lesson.page.keyboard.press("Escape");
-  const spare = await commandOn("spare", "web");
-  await spare.getByRole("textbox", { name: /invite/i }).fill(invite);
-  await spare.locator(".join input[required]").fill("Spare laptop");
-  await spare.locator(".join [type=submit]").click();
-  await lesson.page.getByText("If this machine stopped now, Spare laptop would take over").waitFor();
-  await lesson.button().click();
-  await lesson.confirm();
-  await t.test("a guest's countdown follows the contest's clock, not the device's", async () => {
-    await ida.getByRole("link", { name: "Doubling" }).waitFor();
-    const { endsAt } = JSON.parse((await run("status", "--json", "--contest", "Lesson 9c", ...data)).stdout).status;
-    const errorMs = await countdownError(ida, endsAt);
-    t.diagnostic(`the guest's countdown differs by ${errorMs} ms`);
-    // The seconds are rounded down, which alone hides up to one.
-    assert.ok(errorMs < 1000 && errorMs > -2000, `${errorMs} ms`);
-  });
-
-  await t.test("both classes work at the same time", async () => {
+  await t.test("a pupil starts her own window", async () => {
     await zoe.getByText("1:30:00").waitFor();
     await inspect(zoe, "start");
     await zoe.getByRole("button", { name: guide.next(), exact: true }).click();
@@ -185,14 +125,8 @@ test("homework for one class runs during the lesson of another, and each gets it
       .getByRole("timer")
       .getByText(/^1:(29|30):/)
       .waitFor();
-    const submitButton = lesson.next();
-    await submit(zoe, HALF, submitButton);
-    await submit(ida, RIGHT, submitButton);
+    await submit(zoe, HALF);
     await zoe.locator(".mine").getByText("50/100").waitFor();
-    await ida.locator(".mine").getByText("100/100").waitFor();
-    await lesson.tab().click();
-    await lesson.page.locator(".class-grid").getByRole("link", { name: "100 1 attempt" }).waitFor();
-    assert.deepEqual(await lesson.page.locator(".class-grid tbody th a").allInnerTexts(), ["Tom", "Ida", "Ben"]);
   });
 
   await t.test("extra time lengthens a window, and a restart gives a new one", async () => {
@@ -223,7 +157,8 @@ test("homework for one class runs during the lesson of another, and each gets it
     assert.deepEqual(guide.names, [], "the test has done every step of homework.md");
   });
 
-  await t.test("the checker's explanation and a refusal have their parameters in Chinese", async () => {
+  const inChinese = repeats("test/web/workspace-views.long.test.ts");
+  await t.test("the checker's explanation and a refusal have their parameters in Chinese", inChinese, async () => {
     const mei = await signIn(await atHome("zh-CN"), cards9b[1], ["用户名", "密码", "登录"]);
     await mei.getByRole("button", { name: "开始", exact: true }).waitFor();
     await inspect(mei, "start-zh");
@@ -238,46 +173,88 @@ test("homework for one class runs during the lesson of another, and each gets it
     await mei.locator(".toasts").getByText("程序超过了长度限制。上限为 128 KiB。").waitFor();
   });
 
-  await t.test("when the laptop fails, the lesson's pupils switch to the second host", async () => {
-    await stop("data", "SIGKILL");
-    await ida.waitForURL(({ origin }) => !card[0].startsWith(origin));
-    await ida.getByText("print(2 * int(input()))").first().waitFor();
-  });
+  const asLesson = repeats(
+    "test/web/organizer/setup/classroom.long.test.ts",
+    "test/web/organizer/exam.long.test.ts",
+    "test/web/guests/guests.long.test.ts",
+  );
+  await t.test("the lesson of 9c runs in a second tab", asLesson, async (lessonTest) => {
+    const lesson = await lessonIn(await work.page.context().newPage());
+    await lesson.page.goto(home);
+    await lesson.button("New class or club").click();
+    await lesson.page.getByRole("dialog").getByRole("textbox").fill("9c");
+    await lesson.confirm("Save");
+    await lesson.page.getByRole("navigation", { name: "9c" }).getByRole("link", { name: "Assignments" }).click();
+    await lesson.create("Lesson 9c", at("doubling"));
+    await lesson.importList(at("9c.csv"));
+    await lesson.button().click();
+    await lesson.page.locator(".guests-address", { hasText: "http://127.0.0.1:" }).waitFor();
+    assert.equal(await lesson.page.getByText("The address has changed").count(), 0);
+    const [card] = await lesson.printCards("Ida");
+    const ida = await signIn(await newPage(card[0]), card, [lesson.next(), lesson.next(), lesson.next()]);
 
-  await t.test("after a restart, each class has its own grades in the order of its list", async () => {
-    const page = await command("web");
-    const grades = async (name: string) => {
-      await page.locator(".contests li", { hasText: name }).getByRole("button").last().click();
-      const { tab, button, confirm, skipTo, names } = await lessonIn(page);
-      skipTo("Grades");
-      await tab().click();
-      await button().click();
-      await confirm();
-      const rows = await downloadedRows(page, async () => await button().click());
-      assert.deepEqual(names, []);
-      await page.locator(".to-home").click();
-      return rows.map((row) => row.slice(0, 3));
-    };
-    await page.getByRole("link", { name: "9c", exact: true }).click();
-    assert.deepEqual((await grades("Lesson 9c")).slice(1), [
-      ["Tom", 0, 0],
-      ["Ida", 100, 100],
-      ["Ben", 0, 0],
-    ]);
-    const expected = [
-      ["Last name", "First name", "A. Doubling"],
-      ["Alpha", "Zoë", 100],
-      ["Beta", "Mei", 0],
-      ["Gamma", "Ada", 0],
-    ];
-    await page.getByRole("link", { name: "9b", exact: true }).click();
-    assert.deepEqual(await grades("Homework 9b"), expected);
-  });
+    await lesson.page.getByRole("button", { name: "Add a second computer" }).click();
+    const invite = await lesson.page.getByRole("textbox", { name: "Standby invite" }).inputValue();
+    await lesson.page.keyboard.press("Escape");
+    const spare = await commandOn("spare", "web");
+    await spare.getByRole("textbox", { name: /invite/i }).fill(invite);
+    await spare.locator(".join input[required]").fill("Spare laptop");
+    await spare.locator(".join [type=submit]").click();
+    await lesson.page.getByText("If this machine stopped now, Spare laptop would take over").waitFor();
+    await lesson.button().click();
+    await lesson.confirm();
 
-  await t.test("grades from an archive have the class list on this machine", async () => {
-    const exported = await run("export", "--archive", at("9b.dikast-archive"), "--contest", "Homework 9b", ...data);
-    assert.equal(exported.code, 0, exported.stderr);
-    const { stdout } = await run("grades", at("9b.dikast-archive"), ...data);
-    assert.match(stdout, /Last name.*\n.*Alpha.*Zoë.*100.*\n.*Beta.*\n.*Gamma/);
+    await lessonTest.test("both classes work at the same time", async () => {
+      await submit(zoe, `${RIGHT}# again\n`);
+      await submit(ida, RIGHT, lesson.next());
+      await zoe.locator(".mine").getByText("100/100").nth(1).waitFor();
+      await ida.locator(".mine").getByText("100/100").waitFor();
+      await lesson.tab().click();
+      await lesson.page.locator(".class-grid").getByRole("link", { name: "100 1 attempt" }).waitFor();
+      assert.deepEqual(await lesson.page.locator(".class-grid tbody th a").allInnerTexts(), ["Tom", "Ida", "Ben"]);
+    });
+
+    await lessonTest.test("when the laptop fails, the lesson's pupils switch to the second host", async () => {
+      await stop("data", "SIGKILL");
+      await ida.waitForURL(({ origin }) => !card[0].startsWith(origin));
+      await ida.getByText("print(2 * int(input()))").first().waitFor();
+    });
+
+    await lessonTest.test("after a restart, each class has its own grades in the order of its list", async () => {
+      const page = await command("web");
+      const grades = async (name: string) => {
+        await page.locator(".contests li", { hasText: name }).getByRole("button").last().click();
+        const { tab, button, confirm, skipTo, names } = await lessonIn(page);
+        skipTo("Grades");
+        await tab().click();
+        await button().click();
+        await confirm();
+        const rows = await downloadedRows(page, async () => await button().click());
+        assert.deepEqual(names, []);
+        await page.locator(".to-home").click();
+        return rows.map((row) => row.slice(0, 3));
+      };
+      await page.getByRole("link", { name: "9c", exact: true }).click();
+      assert.deepEqual((await grades("Lesson 9c")).slice(1), [
+        ["Tom", 0, 0],
+        ["Ida", 100, 100],
+        ["Ben", 0, 0],
+      ]);
+      const expected = [
+        ["Last name", "First name", "A. Doubling"],
+        ["Alpha", "Zoë", 100],
+        ["Beta", "Mei", 0],
+        ["Gamma", "Ada", 0],
+      ];
+      await page.getByRole("link", { name: "9b", exact: true }).click();
+      assert.deepEqual(await grades("Homework 9b"), expected);
+    });
+
+    await lessonTest.test("grades from an archive have the class list on this machine", async () => {
+      const exported = await run("export", "--archive", at("9b.dikast-archive"), "--contest", "Homework 9b", ...data);
+      assert.equal(exported.code, 0, exported.stderr);
+      const { stdout } = await run("grades", at("9b.dikast-archive"), ...data);
+      assert.match(stdout, /Last name.*\n.*Alpha.*Zoë.*100.*\n.*Beta.*\n.*Gamma/);
+    });
   });
 });

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { backupAt } from "../../../src/host/backup/read.ts";
 import { contestsIn } from "../../../src/node/config/index.ts";
 import { command, contestFolder, Machine, until } from "../../src/host/machine.ts";
+import { repeats } from "../../support/forms.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { inspect, openLaptop } from "./setup/laptop.ts";
 import { User } from "./user.ts";
@@ -47,7 +48,8 @@ test("mistakes are caught or taken back in the page", { skip: NO_BROWSER }, asyn
     await until("it is undone", async () => String(await logins()) === "Bo Ray pc1,Cy Fox pc2");
   });
 
-  await t.test("a deleted contest comes back, here and on a new machine", async () => {
+  const restoring = repeats("test/src/host/backup/operations.test.ts");
+  await t.test("a deleted contest comes back, here and on a new machine", restoring, async () => {
     await machine.ask(null, "make", { folder: await contestFolder(at("week"), "Week", "class: 9A\n") });
     await machine.ask(null, "open-registration", { port: 0, announce: "", isNew: true });
     const [{ contest }] = contestsIn(machine.root);

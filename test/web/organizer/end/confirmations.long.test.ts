@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { falsified } from "../../../../bin/demo/lies.ts";
 import { FakeSandbox } from "../../../../sandbox/index.ts";
 import { eventually } from "../../../support/eventually.ts";
+import { repeats } from "../../../support/forms.ts";
 import { NO_BROWSER, startBrowser } from "../../browser.ts";
 import { enter, newPage, submit } from "../../guests/actions.ts";
 import { RIGHT, Room, WRONG } from "../../guests/room.ts";
@@ -68,6 +69,19 @@ async function play(t, program) {
 test("results: finalizing waits for a correction, which both sides see", { skip: NO_BROWSER }, async (t) => {
   const { sandbox, ada, organizer, status, finalize } = await play(t, WRONG);
   await checkView(organizer, "confirming");
+  await t.test("the count is read again when the view opens", async () => {
+    await organizer.goBack();
+    await organizer.locator(".confirmations").waitFor({ state: "detached" });
+    // The next poll would hide the fault.
+    await organizer.evaluate(() => void (globalThis.setInterval = () => 0));
+    await Promise.all([
+      organizer.waitForRequest(/node\/confirmations/),
+      organizer.getByRole("link", { name: "Results", exact: true }).click(),
+    ]);
+  });
+  // The page needs its timers back.
+  await organizer.reload();
+  await organizer.getByRole("progressbar", { name: "Confirmed verdicts" }).waitFor();
   await finalize();
   await organizer.getByRole("dialog").getByText("Finalizing waits for the rest").waitFor();
   assert.equal(status().final, false);
@@ -81,19 +95,9 @@ test("results: finalizing waits for a correction, which both sides see", { skip:
   await checkView(organizer, "corrections");
 });
 
-test("results: the count is read again when the view opens", { skip: NO_BROWSER }, async (t) => {
-  const { sandbox, organizer } = await play(t, RIGHT);
-  await organizer.goBack();
-  await organizer.locator(".confirmations").waitFor({ state: "detached" });
-  // The next poll would hide the fault.
-  await organizer.evaluate(() => void (globalThis.setInterval = () => 0));
-  await Promise.all([
-    organizer.waitForRequest(/node\/confirmations/),
-    organizer.getByRole("link", { name: "Results", exact: true }).click(),
-  ]).finally(sandbox.released.resolve);
-});
-
-test("results: the organizer stops waiting, and skips the confirmations", { skip: NO_BROWSER }, async (t) => {
+test("results: the organizer stops waiting, and skips the confirmations", {
+  skip: NO_BROWSER || repeats("test/src/api/finalizing.test.ts").skip,
+}, async (t) => {
   const { sandbox, organizer, finalize } = await play(t, RIGHT);
   await finalize();
   await organizer.getByRole("button", { name: "Cancel" }).click();

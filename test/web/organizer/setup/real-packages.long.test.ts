@@ -1,6 +1,6 @@
 /**
  * Drops the demo's packages on the page and judges them in the real sandbox. Covers the preview, a rehearsal and the
- * poster.
+ * poster. The small form drops one tiny package, and its sandbox is fake.
  */
 import assert from "node:assert/strict";
 import path from "node:path";
@@ -8,6 +8,9 @@ import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { lineOf, SHARED_EVALUATOR, start } from "../../../support/command.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
+import { packageFiles } from "../../../support/folders.ts";
+import { IS_FULL, sized } from "../../../support/forms.ts";
+import { writeTree } from "../../../support/trees.ts";
 import { NO_BROWSER, startBrowser } from "../../browser.ts";
 import { User } from "../user.ts";
 import * as steps from "./steps.ts";
@@ -15,6 +18,11 @@ import * as steps from "./steps.ts";
 const DEMO = path.resolve(import.meta.dirname, "../../../../examples/demo");
 /** `rope` has its time limit in `.timelimit`. */
 const PROBLEMS = ["majority", "rope"];
+const TINY = packageFiles("name: Sum\nlimits:\n  time_limit: 1\n", {
+  "data/sample/1.in": "1\n",
+  "data/sample/1.ans": "1\n",
+  "submissions/accepted/right.py": "# @FAKE@ print 1\n",
+});
 const LONG_MS = 600_000;
 const ANSWER_MS = 60_000;
 /** A4 at 96 dots an inch. */
@@ -22,11 +30,21 @@ const SHEET = { width: 794, height: 1123 };
 /** Set `PICTURES=DIR` to keep screenshots. */
 const PICTURES = process.env["PICTURES"];
 
-test("setup: a contest of real packages, with the real sandbox", { skip: NO_BROWSER }, async (t) => {
+test("setup: dropped packages are judged and rehearsed, and the poster invites a participant", {
+  skip: NO_BROWSER,
+}, async (t) => {
   const directory = await temporaryDirectory(t);
+  const folders = IS_FULL
+    ? PROBLEMS.map((name) => path.join(DEMO, name))
+    : [await writeTree(path.join(directory, "sum"), TINY)];
+  const environment = {
+    ...SHARED_EVALUATOR,
+    DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0",
+    DIKAST_SANDBOX: sized("fake", "wasm"),
+  };
   const firstPage = async (name: string): Promise<string> => {
     const flags = ["web", "--no-open", "--json", "--data-dir", path.join(directory, name)];
-    const dikast = start(flags, { ...SHARED_EVALUATOR, DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0" }, LONG_MS);
+    const dikast = start(flags, environment, LONG_MS);
     t.after(async () => {
       dikast.process.kill("SIGINT");
       await dikast.ended;
@@ -44,17 +62,14 @@ test("setup: a contest of real packages, with the real sandbox", { skip: NO_BROW
   const user = new User(page);
 
   await steps.beginContest(user, "Spring Contest");
-  await drop(
-    page,
-    PROBLEMS.map((name) => path.join(DEMO, name)),
-  );
+  await drop(page, folders);
   await page.getByText(/^Added: /).waitFor();
   await picture("making-1-dropped");
   await steps.previewExamples(page);
   await picture("making-2-preview");
   await page.keyboard.press("Escape");
-  await steps.allJudged(user, PROBLEMS.length);
-  assert.equal(await page.getByText(/ s per test/).count(), PROBLEMS.length);
+  await steps.allJudged(user, folders.length);
+  assert.equal(await page.getByText(/ s per test/).count(), folders.length);
   await picture("making-3-judged");
   assert.ok(await steps.rehearse(user));
   await picture("making-4-rehearsed");
