@@ -6,10 +6,11 @@ import assert from "node:assert/strict";
 import { readdir, rename, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
-import { lineOf, run, type Running, start } from "../support/command.ts";
+import { lineOf, type Running, start } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
 import { PACKAGE, writeTree } from "../support/trees.ts";
+import { run } from "../support/in-process.ts";
 
 const FAKE = {
   DIKAST_SANDBOX: "fake",

@@ -7,6 +7,7 @@ import { freePort } from "../support/ports.ts";
 import { lineOf, start } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
 import { writeFolder } from "../support/folders.ts";
+import { run } from "../support/in-process.ts";
 import { connectApi } from "../../src/api/client/index.ts";
 
 const FILES = {
@@ -36,9 +37,10 @@ test("dikast roster, dikast login and /rest/jury/roster", async (t) => {
     nodes.push(start([...args, ...flags, "--data-dir", at(name)], {}, 300_000));
     return await lineOf(nodes.at(-1), "ready");
   };
-  const command = async (name, args, input = "") => {
-    const running = start([...args, "--data-dir", at(name)]);
-    running.process.stdin.end(input);
+  const command = async (name, args) => await run(...args, "--data-dir", at(name));
+  const login = async (password) => {
+    const running = start(["login", "team001", "--data-dir", at("own")]);
+    running.process.stdin.end(password);
     return await running.ended;
   };
   const sage = async (...args) => {
@@ -95,7 +97,7 @@ test("dikast roster, dikast login and /rest/jury/roster", async (t) => {
   assert.equal((await rest(routeOf("Bo"), { category: "x" })).status, 404);
 
   await startNode("own", "join", invite, "--role", "observer");
-  assert.match((await command("own", ["login", "team001"], "pear-lamp-7\n")).stdout, /signed in as <Bit> Flippers/);
+  assert.match((await login("pear-lamp-7\n")).stdout, /signed in as <Bit> Flippers/);
   await sage("open");
   await eventually("the contest runs", async () => (await rest("/status")).body.phase === "running", 30_000);
   const submit = async () => await command("own", ["submit", at("a.py"), "--problem", "A", "--watch"]);
@@ -110,7 +112,7 @@ test("dikast roster, dikast login and /rest/jury/roster", async (t) => {
 
   const { password } = (await rest(`${routeOf("<Bit> Flippers")}/reset`, {})).body;
   assert.match((await submit()).stderr, /have reset this login/);
-  assert.equal((await command("own", ["login", "team001"], password)).code, 0);
+  assert.equal((await login(password)).code, 0);
   // The login survives a restart of the node.
   nodes.at(-1).process.kill("SIGINT");
   await nodes.at(-1).ended;

@@ -4,11 +4,11 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, it } from "node:test";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import { parquetReadObjects } from "hyparquet";
 import { NO_BROWSER, startBrowser } from "../web/browser.ts";
+import { MAIN } from "../support/main.ts";
 
-const MAIN = fileURLToPath(new URL("../../bin/main.ts", import.meta.url));
 const FOLDER = mkdtempSync(path.join(tmpdir(), "dikast-study-"));
 const STUDY = path.join(FOLDER, "study.yaml");
 

@@ -4,9 +4,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, it } from "node:test";
-import { fileURLToPath } from "node:url";
-
-const MAIN = fileURLToPath(new URL("../../bin/main.ts", import.meta.url));
+import { MAIN } from "../support/main.ts";
 
 function sim(...args: readonly string[]): { readonly status: number | null; readonly lines: readonly string[] } {
   const { status, stdout } = spawnSync(process.execPath, [MAIN, "sim", ...args], { encoding: "utf8" });

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { lineOf, start } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
 import { writeFolder } from "../support/folders.ts";
+import { run } from "../support/in-process.ts";
 
 const TEAMS = ["ada", "bo", "cy"];
 const FILES = {
@@ -32,14 +33,18 @@ test("teams that sign in on their own nodes judge each other while the organizer
     nodes.set(name, start([...args, ...flags, "--data-dir", at(name)], {}, 300_000));
     return await lineOf(nodes.get(name), "ready");
   };
-  const command = async (name, args, input = "") => {
-    const running = start([...args, "--data-dir", at(name)]);
-    running.process.stdin.end(input);
-    const ran = await running.ended;
+  const command = async (name, args) => {
+    const ran = await run(...args, "--data-dir", at(name));
     assert.equal(ran.code, 0, ran.stdout + ran.stderr);
     return ran;
   };
-  const signIn = async (name, team = name) => (await command(name, ["login", team], `pear-${team}-7\n`)).stdout;
+  const signIn = async (name, team = name) => {
+    const login = start(["login", team, "--data-dir", at(name)]);
+    login.process.stdin.end(`pear-${team}-7\n`);
+    const { code, stdout, stderr } = await login.ended;
+    assert.equal(code, 0, stdout + stderr);
+    return stdout;
+  };
   const statusOf = async (name) => (await command(name, ["status", "--json"])).lines[0];
   const awaitSeat = async (name, wanted) =>
     await eventually(`${name} is ${wanted}`, async () => (await statusOf(name)).node.teamSeat === wanted, 60_000);

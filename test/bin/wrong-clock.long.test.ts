@@ -4,9 +4,10 @@ import { renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { lineOf, run, start } from "../support/command.ts";
+import { lineOf, start } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
 import { writeFolder } from "../support/folders.ts";
+import { run } from "../support/in-process.ts";
 
 const LOCAL = ["--json", "--web", "off", "--sandbox", "fake", "--listen", "/ip4/127.0.0.1/tcp/0"];
 const HOUR = 3_600_000;
