@@ -88,9 +88,13 @@ test("demo --once: a participant is killed in between: only a misplaced solution
   for (const each of pids.values()) assert.ok(!isAlive(each));
 });
 
-test("demo --once: three participants: the killed leader is replaced, and the saved archive is audited", async (context) => {
+test("demo --once: individual windows and hidden verdicts: the killed leader is replaced, and the saved archive is audited", async (context) => {
   const archive = path.join(await temporaryDirectory(context), "demo.dikast-archive");
-  const flags = ["--nodes", "3", "--once", "--archive", archive, "--contest", await contest(context)];
+  const folder = await contest(context);
+  const settings =
+    "name: Exam\nduration: 2:00:00\nevaluators: organizers\nhide_scoreboard: true\nindividual_window: 30m\n";
+  writeFileSync(path.join(folder, "contest.yaml"), settings);
+  const flags = ["--nodes", "3", "--once", "--archive", archive, "--contest", folder];
   const { code, lines, stderr } = await start([...ARGS, ...flags]).ended;
   assert.equal(code, 0, stderr);
   const [killed, failOver, audit, ...more] = lines.filter(({ type }) =>
@@ -104,17 +108,6 @@ test("demo --once: three participants: the killed leader is replaced, and the sa
   assert.deepEqual(again.head, audit.head);
   assert.ok(again.terms >= 2);
   assert.equal(lines.at(-1).type, "summary");
-});
-
-test("demo --once: individual windows, and verdicts that participants cannot read: nothing counts as lost", async (context) => {
-  const folder = await contest(context);
-  const settings =
-    "name: Exam\nduration: 2:00:00\nevaluators: organizers\nhide_scoreboard: true\nindividual_window: 30m\n";
-  writeFileSync(path.join(folder, "contest.yaml"), settings);
-  const { code, lines, stderr } = await start([...ARGS, "--once", "--contest", folder]).ended;
-  assert.equal(code, 0, stderr);
-  assert.equal(lines.find(({ type }) => type === "leader-killed").pending, 1);
-  assert.deepEqual(lines.find(({ type }) => type === "fail-over").lost, []);
 });
 
 test("demo --once --verbose: prints the protocol's steps and each verdict's time", async (context) => {
