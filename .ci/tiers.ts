@@ -70,6 +70,39 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
   ],
 
   // Commands, installation and networks
+  "test/bin/demo/story.long.test.ts": ["test/install/newcomer.long.test.ts"],
+  "test/bin/false-verdicts.long.test.ts": ["test/sim/rules/confirmation.test.ts", "test/web/demo.long.test.ts"],
+  "test/bin/rounds.long.test.ts": [
+    "test/bin/weekly/three-weeks.long.test.ts",
+    "test/bin/sages.long.test.ts",
+    "test/sessions/administration/lobby.test.ts",
+    "test/src/servers/forum.test.ts",
+    "test/src/api/if-stopped.test.ts",
+  ],
+  "test/internet/second-path.long.test.ts": [
+    "test/web/guest-client/second-path.long.test.ts",
+    "test/internet/homes.long.test.ts",
+  ],
+  "test/src/node/failures/departures.long.test.ts": [
+    "test/sim/proving/recovery.test.ts",
+    "test/sim/proving/outages.test.ts",
+    "test/sim/proving/ban.test.ts",
+    "test/src/host/revised-results.long.test.ts",
+  ],
+  "test/src/node/failures/final-fork.long.test.ts": [
+    "test/sim/forks/facts.test.ts",
+    "test/src/host/revised-results.long.test.ts",
+  ],
+  "test/src/node/failures/merge.long.test.ts": [
+    "test/src/node/failures/two-rooms.long.test.ts",
+    "test/sim/forks/facts.test.ts",
+    "test/bin/recorded-times.test.ts",
+  ],
+  "test/src/node/failures/slow-lines.long.test.ts": [
+    "test/sim/rules/thin-lines.long.test.ts",
+    "test/sessions/sending/uplink.test.ts",
+    "test/src/node/network/long-running.long.test.ts",
+  ],
 
   // The sandbox, problems and the simulator
   "test/sandbox/wasm/interpreter/determinism.long.test.ts": ["test/sandbox/wasm/runner/determinism.long.test.ts"],

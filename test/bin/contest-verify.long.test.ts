@@ -5,8 +5,12 @@ import { test } from "node:test";
 import { dikast } from "../support/dikast.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { writeTree } from "../support/trees.ts";
+import { repeats } from "../support/forms.ts";
 
-test("contest: check --verify: the sample problem is as it says", { timeout: 600_000 }, async (t) => {
+test("contest: check --verify: the sample problem is as it says", {
+  ...repeats("test/bin/contest-verify.long.test.ts", "test/docs/tutorials.long.test.ts"),
+  timeout: 600_000,
+}, async (t) => {
   const directory = await temporaryDirectory(t);
   await dikast(["contest", "new", "spring"], { cwd: directory });
   const checked = await dikast(["contest", "check", "spring", "--verify", "--json"], { cwd: directory });

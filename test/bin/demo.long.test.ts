@@ -6,6 +6,7 @@ import { type TestContext, test } from "node:test";
 import { isAlive, type Running, start } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
+import { sized } from "../support/forms.ts";
 
 /** A folder of one package whose submissions say by marks what the fake sandbox makes of them. */
 async function contest(context: TestContext): Promise<string> {
@@ -134,7 +135,8 @@ test("demo: killed itself: its nodes end with it, and the next one removes what 
 });
 
 test("demo --once: the output tells the story in two screens of 80 columns, and names what was not as expected", async () => {
-  const { code, stdout } = await start(["demo", "--once", "--all", "--sandbox", "fake", "--concurrency", "9"]).ended;
+  const flags = ["--once", "--all", "--sandbox", "fake", "--concurrency", "9", ...sized(["--nodes", "4"], [])];
+  const { code, stdout } = await start(["demo", ...flags]).ended;
   assert.equal(code, 3);
   assert.deepEqual(
     stdout.split("\n").filter((line) => line.length > 80),

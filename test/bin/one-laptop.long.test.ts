@@ -8,6 +8,7 @@ import { lineOf, run, start } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
 import { PACKAGE, writeTree } from "../support/trees.ts";
+import { sized } from "../support/forms.ts";
 
 const ENVIRONMENT = {
   DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0",
@@ -19,10 +20,14 @@ const LONG_MS = 90_000;
 /** Guests may submit once every two seconds. */
 const PAUSE_MS = 2000;
 
-for (const [evaluators, helpers] of [
-  ["organizers", 1],
-  ["all", 3],
-] as const)
+// In test/src/node/secrecy/organizing.long.test.ts, an invited machine judges a secret contest.
+for (const [evaluators, helpers] of sized(
+  [["all", 3]],
+  [
+    ["all", 3],
+    ["organizers", 1],
+  ],
+))
   test(`one laptop: evaluators: ${evaluators}: it judges alone, and machines that join later help`, async (t) => {
     const directory = await temporaryDirectory(t);
     const files = Object.entries(PACKAGE).map(([name, content]) => [`hello/${name}`, content]);

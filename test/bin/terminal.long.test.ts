@@ -10,6 +10,7 @@ import { start } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { dikast } from "../support/in-process.ts";
 import { writeTree } from "../support/trees.ts";
+import { sized } from "../support/forms.ts";
 
 const ENVIRONMENT = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0", DIKAST_WEB: "off" };
 const AS_TERMINAL = {
@@ -151,7 +152,9 @@ for (const [kind, settings, options] of [
     assert.match((await login.ended).stdout, /signed in as Bo/);
     await until("Bo's node has the seat", async () => /"holder"/.test(await bo.run("status", "--json")));
 
-    for (const team of [ada, bo]) {
+    // A login differs in each kind of contest. A node's own window is in test/src/node/secrecy/homework.long.test.ts.
+    const players = settings === "" ? [ada, bo] : sized([bo], [ada, bo]);
+    for (const team of players) {
       if (settings !== "") assert.match(await team.run("begin"), /your time has started, and ends/);
       await t.test(`${team.name} solves a problem`, async () => await solves(team));
       await t.test(`${team.name} asks questions`, async () => await asks(team, jury));
@@ -161,8 +164,7 @@ for (const [kind, settings, options] of [
       });
     }
     await jury.run("contest", "freeze");
-    for (const team of [ada, bo])
-      await t.test(`${team.name} commits during the freeze`, async () => await commits(team));
+    for (const team of players) await t.test(`${team.name} commits during the freeze`, async () => await commits(team));
 
     await t.test("no command takes the last character of an id for a name", async () => {
       const [{ teams }] = (await jury.try("team", "list", "--json")).json;

@@ -8,7 +8,7 @@ import { publicData } from "../support/public-data.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { assembleContest, PASS_FAIL_PACKAGES } from "../support/real-packages.ts";
 import { writeTree } from "../support/trees.ts";
-import { sized } from "../support/forms.ts";
+import { repeats, sized } from "../support/forms.ts";
 import { PUBLIC_PACKAGES } from "./public-packages.ts";
 
 function verify(folder: string): readonly Readonly<Record<string, unknown>>[] {
@@ -22,6 +22,15 @@ function verify(folder: string): readonly Readonly<Record<string, unknown>>[] {
   return lines;
 }
 
+/** These show a tag, several files, a library and its grader. For the other features, Python is enough. */
+const COMPILED = /\/(no-output\.c|unknown\.c|two-files\/.*|halves\.cpp|small\.cpp)$/;
+
+const isKept = (name) => !/^submissions\/.*\.(c|cc|cpp)$/.test(name) || COMPILED.test(name);
+
+function withFewCompilations(files) {
+  return Object.fromEntries(Object.entries(files).filter(([name]) => isKept(name)));
+}
+
 function unexpected(lines: ReturnType<typeof verify>): string[] {
   return lines
     .filter(({ type, asExpected }) => type === "submission" && asExpected !== true)
@@ -30,7 +39,8 @@ function unexpected(lines: ReturnType<typeof verify>): string[] {
 
 test("verify: packages with the features of public judges: every submission as its place says", async (t) => {
   const contest = await temporaryDirectory(t);
-  for (const [name, files] of Object.entries(PUBLIC_PACKAGES)) await writeTree(join(contest, name), files);
+  for (const [name, files] of Object.entries(PUBLIC_PACKAGES))
+    await writeTree(join(contest, name), sized(withFewCompilations(files), files));
   const lines = verify(contest);
   const skipped = lines.filter((line) => line["type"] === "submission" && line["skipped"] !== undefined);
   assert.deepEqual(unexpected(lines.filter((line) => !skipped.includes(line))), []);
@@ -43,17 +53,12 @@ test("verify: packages with the features of public judges: every submission as i
 });
 
 test("verify: the real packages with our solutions: every one as expected, scores and interaction included", {
-  skip: publicData("packages").skip,
+  skip: repeats("test/bin/verify.long.test.ts").skip || publicData("packages").skip,
 }, async () => {
-  // Three of the packages have a validator, scores and an interactor. The others are plain.
-  await using contest = await assembleContest([
-    ...sized(["different"], [...PASS_FAIL_PACKAGES, "hello"]),
-    "oddecho",
-    "guess",
-  ]);
+  await using contest = await assembleContest([...PASS_FAIL_PACKAGES, "hello", "oddecho", "guess"]);
   const lines = verify(contest.directory);
   assert.deepEqual(unexpected(lines), []);
-  assert.equal(lines.at(-1)?.["asExpected"], sized(14, 34));
+  assert.equal(lines.at(-1)?.["asExpected"], 34);
   const scores = lines.filter((line) => line["package"] === "oddecho" && line["type"] === "submission");
   assert.deepEqual(
     scores.map(({ score }) => score),

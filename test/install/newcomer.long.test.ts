@@ -10,7 +10,8 @@ import path from "node:path";
 import { test } from "node:test";
 import { lacking, succeeds, workFolder } from "../deployment/machines.ts";
 import { userWithClone } from "../deployment/user-with-clone.ts";
-import { sized } from "../support/forms.ts";
+import { assertShortStory } from "../bin/demo/short-story.ts";
+import { repeats, sized } from "../support/forms.ts";
 
 const chosen = process.env.DIKAST_TEST_NEWCOMERS ?? sized("20/11", "20/11,20/11/conda");
 
@@ -66,7 +67,7 @@ function changedFiles(before, after) {
 }
 
 /** Returns all that the commands printed. Each part is a subtest, so that one failure does not hide the others. */
-async function followReadme(t, day, user, runDemo) {
+async function followReadme(t, day, user, runDemo, options = {}) {
   const [demo, ...others] = stepsOf(readFileSync(path.join(user.clone, "README.md"), "utf8"));
   const studyStart = others.findIndex((step) => step.startsWith("bin/dikast sim"));
   let printed = "";
@@ -75,16 +76,16 @@ async function followReadme(t, day, user, runDemo) {
     printed += (await running.ended).stdout;
     return (await succeeds(running)).stdout;
   };
-  await t.test(`${day}: the demo`, async () => {
+  await t.test(`${day}: the demo`, options, async () => {
     const steps = ["export DIKAST_LISTEN=/ip4/127.0.0.1/tcp/0 DIKAST_NEARBY=off", demo, "rm -rf ~/.npm"];
-    assert.match(await play(runDemo, steps), /all \d+ scoreboards match/);
+    assertShortStory(await play(runDemo, steps));
   });
   await t.test(`${day}: a contest`, async () => {
-    const output = await play(user.offline, others.slice(0, studyStart));
+    const output = await play(user.offline, ["npm start -- --help", ...others.slice(0, studyStart)]);
     assert.match(output, /^AC +signed by/m);
     assert.doesNotMatch(output, /^dikast: installing/m);
   });
-  await t.test(`${day}: a study`, async () => {
+  await t.test(`${day}: a study`, options, async () => {
     await play(user.offline, others.slice(studyStart));
     assert.ok(existsSync(path.join(user.clone, "study-results/report.html")));
   });
@@ -112,7 +113,9 @@ for (const [node, npm, conda] of chosen.split(",").map((pair) => pair.split("/")
     });
     const made = madeFiles(user);
 
-    const secondDay = await followReadme(t, "second day", user, user.offline);
+    // The small form repeats only the contest, which uses the launcher, the bundles and the compilers.
+    const again = repeats("test/install/newcomer.long.test.ts");
+    const secondDay = await followReadme(t, "second day", user, user.offline, again);
     await t.test("nothing is installed or built on the second day", () => {
       const announced = secondDay.match(/^(.*\(once\b|dikast: ).*$/gm);
       assert.deepEqual({ announced, changed: changedFiles(made, madeFiles(user)) }, { announced: null, changed: [] });

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { ask } from "../../bin/support/api.ts";
 import { start } from "../support/command.ts";
 import { within } from "../support/eventually.ts";
-import { sized } from "../support/forms.ts";
+import { repeats, sized } from "../support/forms.ts";
 import { all, Contest, missing, type Node, until } from "./contest.ts";
 
 const skip = missing();
@@ -47,7 +47,12 @@ const WITHOUT_LIBRARY = `--import data:text/javascript,${encodeURIComponent(
 )}`;
 
 test("internet: a symmetric NAT, and a node that cannot punch: get verdicts after the sage dies", {
-  skip,
+  skip:
+    repeats(
+      "test/internet/reachable.long.test.ts",
+      "test/src/node/network/relay.test.ts",
+      "test/bin/native-code.long.test.ts",
+    ).skip || skip,
 }, async (t) => {
   const contest = new Contest(t);
   const { internet } = contest;

@@ -7,7 +7,7 @@ import process from "node:process";
 import { test } from "node:test";
 import { tunnelsTo } from "../../src/api/views/index.ts";
 import { lineOf } from "../support/command.ts";
-import { sized } from "../support/forms.ts";
+import { IS_FULL, repeats, sized } from "../support/forms.ts";
 import { PACKAGE, writeTree } from "../support/trees.ts";
 import { NO_BROWSER, startBrowserThrough } from "../web/browser.ts";
 import { enter, submit, write } from "../web/guests/actions.ts";
@@ -77,6 +77,14 @@ class Round {
     return running;
   }
 
+  /** One test plays a whole round in CI. For the other routes, it is enough that the link leads to the contest. */
+  async follow(link) {
+    if (IS_FULL) return await this.play(link);
+    const bob = this.contest.launch(this.homes[1], ["join", link, "--name", "Bob"], this.environment);
+    await lineOf(bob.running, "registered", 90_000);
+    return { bob };
+  }
+
   /** Ada opens the link, Bob gives it to `dikast join`, and both get a verdict. */
   async play(link, beforeStart = async () => {}) {
     const bob = this.contest.launch(this.homes[1], ["join", link, "--name", "Bob"], this.environment);
@@ -108,7 +116,7 @@ test("link: a router that forwards on request: --internet is all it takes", { sk
   const { link } = await lineOf(round.sage.running, "link", 60_000);
   // This router does not loop connections back.
   assert.partialDeepStrictEqual(link, { address: `http://${home.ip}:8080`, route: "router", proof: "inconclusive" });
-  const { bob } = await round.play(link.url);
+  const { bob } = await round.follow(link.url);
   assert.equal(round.sage.notices("link").at(-1).link.proof, "arrival");
   assert.ok((await bob.pathsTo([{ id: round.sage.notices("ready")[0].node }]))[0].address.startsWith(home.ip));
 });
@@ -127,10 +135,12 @@ test("link: no one can reach the laptop: a standby gives the link", { skip: skip
   const link = await linkIn(page);
   assert.ok(link.startsWith(`http://${server.ip}:8080/c/`), link);
   await page.getByText(/not encrypted/).waitFor();
-  await round.play(link);
+  await round.follow(link);
 });
 
-test("link: a tunnel of OpenSSH and Caddy: HTTPS for both", { skip: skip("sshd", "caddy", "openssl") }, async (t) => {
+test("link: a tunnel of OpenSSH and Caddy: HTTPS for both", {
+  skip: repeats("test/internet/link.long.test.ts").skip || skip("sshd", "caddy", "openssl"),
+}, async (t) => {
   // Caddy outlives the connection that started it. Only this test's programs are in the server's namespace.
   let server;
   t.after(() => {

@@ -1,21 +1,21 @@
 /** Machines that others can dial find each other, and need no sage once the contest runs. */
 import { test } from "node:test";
-import { IS_FULL } from "../support/forms.ts";
+import { repeats, sized } from "../support/forms.ts";
 import { all, Contest, missing, until } from "./contest.ts";
 import type { Internet, Machine } from "./internet.ts";
 
 const skip = missing();
 
 const SETUPS: Readonly<Record<string, (internet: Internet, name: string) => Machine>> = {
-  // The other two need all that this one does.
-  ...(IS_FULL && { "all public": (internet, name) => internet.public(name) }),
+  "all public": (internet, name) => internet.public(name),
   "all behind 1:1 NAT": (internet, name) => internet.cloud(name),
   "IPv6 only": (internet, name) => internet.public(name, ["ipv6"]),
 };
 
 for (const [setup, machine] of Object.entries(SETUPS)) {
   test(`internet: ${setup}: direct TCP connections, and verdicts before and after the sage dies`, {
-    skip,
+    // The mix below has each of these machines.
+    skip: repeats("test/internet/reachable.long.test.ts").skip || skip,
   }, async (t) => {
     const contest = new Contest(t);
     const host = machine(contest.internet, "sage");
@@ -35,14 +35,14 @@ for (const [setup, machine] of Object.entries(SETUPS)) {
   });
 }
 
-test("internet: a mix with homes, and the real sandbox: verdicts before and after the sage dies", {
+test("internet: a mix with homes: verdicts before and after the sage dies", {
   skip,
 }, async (t) => {
-  const contest = new Contest(t, "wasm");
+  const contest = new Contest(t, sized("fake", "wasm"));
   const { internet } = contest;
   const sage = await contest.sage(internet.public("sage"));
   const machines = [
-    internet.home("home"),
+    internet.home("home", "symmetric"),
     internet.public("v6", ["ipv6"]),
     internet.cloud("cloud"),
     internet.public("pub"),

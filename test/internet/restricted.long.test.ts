@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { ask } from "../../bin/support/api.ts";
+import { repeats, sized } from "../support/forms.ts";
 import { Contest, missing, type Node, until } from "./contest.ts";
 import { homeThatForwards } from "./forwarding-router.ts";
 import type { Machine } from "./internet.ts";
@@ -41,7 +42,11 @@ async function takePart(contest: Contest, sage: Node, homes: Machine[], proxy: M
   }
 }
 
-test("internet: only port 443, or only a proxy: joins by WebSocket", { skip: missing("tinyproxy") }, async (t) => {
+test("internet: only port 443, or only a proxy: joins by WebSocket", {
+  skip:
+    repeats("test/internet/restricted.long.test.ts", "test/src/node/network/internet-parts.test.ts").skip ||
+    missing("tinyproxy"),
+}, async (t) => {
   const contest = new Contest(t);
   const sage = await contest.sage(contest.internet.public("sage"), ["--websocket", "443"]);
   const { homes, proxy } = await restrictedHomes(contest);
@@ -67,7 +72,8 @@ test("internet: the same behind the guide's nginx", { skip: missing("tinyproxy",
   await takePart(contest, sage, homes, proxy, { NODE_EXTRA_CA_CERTS: path.join(directory, "contest.pem") });
 });
 
-for (const protocol of ["UPnP", "NAT-PMP"]) {
+// The recovery below uses UPnP too.
+for (const protocol of sized(["NAT-PMP"], ["UPnP", "NAT-PMP"])) {
   test(`internet: a sage at home: opens its port by ${protocol}`, { skip: missing("miniupnpd") }, async (t) => {
     const contest = new Contest(t);
     const { internet } = contest;
@@ -131,7 +137,9 @@ test("internet: a campus with the sage inside: client isolation is named", { ski
   );
 });
 
-test("internet: a campus with the sage outside: relayed, and honest about it", { skip: missing() }, async (t) => {
+test("internet: a campus with the sage outside: relayed, and honest about it", {
+  skip: repeats("test/internet/restricted.long.test.ts", "test/src/node/network/relay.test.ts").skip || missing(),
+}, async (t) => {
   const contest = new Contest(t);
   const sage = await contest.sage(contest.internet.public("sage"));
   const nodes = await contest.join(contest.internet.campus(["a", "b", "c"]));

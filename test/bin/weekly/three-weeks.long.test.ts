@@ -21,8 +21,9 @@ const SWAPS = {
   2: { id: "hello", title: "Hello World!", solution: "hello.py" },
   3: { id: "different", title: "A Different Problem", solution: "different.py" },
 };
-/** Only the later rounds have mishaps. */
-const ROUNDS = sized([2, 3], [1, 2, 3]);
+const ROUNDS = sized([3], [1, 2, 3]);
+/** The small form has both mishaps in its only round. */
+const BOB_SLEEPS_IN = sized(3, 2);
 const [FIRST] = ROUNDS;
 const skip = NO_BROWSER || publicData("packages").skip;
 
@@ -103,7 +104,7 @@ test("three weeks of rounds: no command goes astray, and every hint works", { sk
 
   async function swapAndStart(round) {
     const { id, title } = SWAPS[round];
-    if (round === 2) {
+    if (round === BOB_SLEEPS_IN) {
       // Bob misses both the swap and the start.
       processes.get(bob).kill("SIGSTOP");
       const isGone = async () => /Bob +not connected/.test((await olga.peek("contest", "state")).text);

@@ -14,6 +14,7 @@ import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
 import { LiveNetwork } from "../../support/live-network.ts";
 import { writeTree } from "../../support/trees.ts";
+import { sized } from "../../support/forms.ts";
 
 const CONTEST = {
   "contest.yaml": "name: Packs\nduration: 1:00:00\n",
@@ -30,7 +31,8 @@ async function ask(network, name, command) {
 }
 
 test("packs reach nodes that never had them, whose verdicts survive a dispute and a bit-for-bit audit", async (t) => {
-  const languages = PACK_LANGUAGES;
+  // All packs travel in the same way, and test/sandbox/ runs each of the languages.
+  const languages = sized(["go"], PACK_LANGUAGES);
   const packs = [];
   for (const language of languages) packs.push(await testPack(language));
   const directory = await temporaryDirectory(t);

@@ -6,6 +6,7 @@ import { formatTime } from "../../../../system/platform/index.ts";
 import { run } from "../../../support/in-process.ts";
 import { ContestNetwork } from "../../../support/contest-network.ts";
 import { eventually } from "../../../support/eventually.ts";
+import { repeats } from "../../../support/forms.ts";
 
 async function at(network, name, ...args) {
   const done = await run(...args, "--json", "--data-dir", network.at(name));
@@ -65,16 +66,20 @@ describe("real processes", { concurrency: true }, () => {
     assert.equal((await onlySubmissionOf(network, "Bob")).receivedAt, claimedAt);
   });
 
-  it("judging takes longer than three timeouts: the verdict is late, and is not a judge error", async (t) => {
-    const timing = { assignmentMs: 12_000, evaluationSilentMs: 3000 };
-    const network = await ContestNetwork.open(t, { participants: ["Ada", "Bob", "Cyd"], timing });
-    await network.submit("Ada", "WA", `// @FAKE@ delay ${3 * timing.assignmentMs + 6000}\n`);
-    const verdicts = () => network.lines("Ada").filter(({ type }) => /^(verdict-settled|dead-letter)$/.test(type));
-    await eventually("there is a verdict", () => verdicts().length > 0, 300_000);
-    assert.deepEqual(
-      verdicts().map(({ type, verdict, attempt }) => [type, verdict, attempt]),
-      [["verdict-settled", "WA", 1]],
-    );
-    assert.ok((await onlySubmissionOf(network, "Ada")).attempt > 1, "the first attempt had timed out");
-  });
+  it(
+    "judging takes longer than three timeouts: the verdict is late, and is not a judge error",
+    repeats("test/sim/proving/outages.test.ts"),
+    async (t) => {
+      const timing = { assignmentMs: 12_000, evaluationSilentMs: 3000 };
+      const network = await ContestNetwork.open(t, { participants: ["Ada", "Bob", "Cyd"], timing });
+      await network.submit("Ada", "WA", `// @FAKE@ delay ${3 * timing.assignmentMs + 6000}\n`);
+      const verdicts = () => network.lines("Ada").filter(({ type }) => /^(verdict-settled|dead-letter)$/.test(type));
+      await eventually("there is a verdict", () => verdicts().length > 0, 300_000);
+      assert.deepEqual(
+        verdicts().map(({ type, verdict, attempt }) => [type, verdict, attempt]),
+        [["verdict-settled", "WA", 1]],
+      );
+      assert.ok((await onlySubmissionOf(network, "Ada")).attempt > 1, "the first attempt had timed out");
+    },
+  );
 });

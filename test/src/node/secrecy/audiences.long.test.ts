@@ -17,6 +17,7 @@ import { changeRules, ForumStore, serveForum } from "../../../../src/servers/for
 import { ROUTES } from "../../../../src/servers/integrations/rest/routes.ts";
 import { publishArchive } from "../../../../src/site/index.ts";
 import { written } from "../../site/published.ts";
+import { sized } from "../../../support/forms.ts";
 import { RIGHT, startContest } from "./contest.ts";
 import { FOLDER, HOST_NAME, markersFor, markersIn, PACKAGES, REASON, ROSTER, STUDENT_NUMBER } from "./marked.ts";
 import { filesBelow, snoop } from "./snoop.ts";
@@ -118,7 +119,8 @@ async function archiveText(file, root) {
   return [await readFile(file), ...records, ...(await filesBelow(folder))].join();
 }
 
-for (const level of ["organizers", "solvers", "all"]) {
+// The first level allows the least. test/src/node/packing/audiences.test.ts searches the bundles of an open contest.
+for (const level of sized(["organizers"], ["organizers", "solvers", "all"])) {
   test(`audiences: evaluators: ${level}: each marker appears exactly where the tables allow it`, async (t) => {
     t.mock.method(os, "hostname", () => HOST_NAME);
     syncBuiltinESMExports();

@@ -4,6 +4,7 @@ import { test } from "node:test";
 import type { SubmissionView } from "../../../../sessions/index.ts";
 import { PANEL } from "../../../../protocol/model/index.ts";
 import { bundlesOfProblem } from "../../../../protocol/model/secrecy.ts";
+import { sized } from "../../../support/forms.ts";
 import { ANSWERS, RIGHT, startContest, WRONG } from "./contest.ts";
 import { snoop } from "./snoop.ts";
 
@@ -13,7 +14,8 @@ const WATCHED = [...SOLVERS, "p4", "p5", "observer"];
 
 const marked = (source: string, author: string, problem: string): string => `${source}# SOURCE-${author}-${problem}\n`;
 
-for (const level of ["organizers", "solvers", "all"] as const) {
+// The level "all" shows that the search finds leaks. tools.long.test.ts searches a solver's machine.
+for (const level of sized(["organizers", "all"], ["organizers", "solvers", "all"])) {
   test(`secrecy, real nodes: evaluators: ${level}: what each machine can find out`, async (t) => {
     const contest = await startContest(t, `evaluators: ${level}\n`, 5);
     const { network, order, until, ledger, api } = contest;

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { fromHex } from "../../../../protocol/model/index.ts";
 import { parseInvite } from "../../../../src/node/config/index.ts";
 import { run } from "../../../support/in-process.ts";
+import { sized } from "../../../support/forms.ts";
 import { ANSWERS, problemFiles, RIGHT, startContest, WRONG } from "./contest.ts";
 import { snoop } from "./snoop.ts";
 
@@ -79,7 +80,7 @@ test("secrecy, real nodes: judges come and go, tests are replaced, and the keys 
   assert.deepEqual([similar.code, /2 solutions/.test(similar.stdout)], [0, true], similar.stdout + similar.stderr);
 });
 
-for (const level of ["all", "solvers"]) {
+for (const level of sized(["all"], ["all", "solvers"])) {
   test(`secrecy, real nodes: evaluators: ${level}: final tests stay encrypted until the end, and then decide`, async (t) => {
     const final = {
       "contest/a/data/secret/final/1.in": `${Number(ANSWERS.final) - 7} 7\n`,

@@ -9,7 +9,8 @@ import { FakeSandbox } from "../../../../sandbox/index.ts";
 import { unpacked } from "../../../../protocol/contest/index.ts";
 import { PANEL } from "../../../../protocol/model/index.ts";
 import { FeedReader } from "../../servers/integrations/feed-reader.ts";
-import { run } from "../../../support/command.ts";
+import { run } from "../../../support/in-process.ts";
+import { sized } from "../../../support/forms.ts";
 import { ANSWERS, problemFiles, RIGHT, startContest, WRONG } from "./contest.ts";
 import { snoop } from "./snoop.ts";
 
@@ -19,7 +20,7 @@ const verdictsIn = (feed) =>
     .flatMap(([, each]) => (each.submission_id && !each.judgement_id && each.judgement_type_id) || [])
     .join();
 
-for (const level of ["organizers", "solvers"])
+for (const level of sized(["organizers"], ["organizers", "solvers"]))
   test(`secrecy, real nodes: evaluators: ${level}: the Contest API, the jury's view and similarity`, async (t) => {
     const contest = await startContest(t, `evaluators: ${level}\n`, 3);
     const { network, order, until, ledger, api, judged } = contest;
