@@ -49,17 +49,13 @@ export const BEFORE_RELEASE: readonly string[] = [
  */
 export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
   // The host and its API
-  "test/src/host/contestant.long.test.ts": [
-    "test/src/host/many-contests.long.test.ts",
-    "test/src/host/browser.long.test.ts",
-    "test/src/host/pages.test.ts",
-  ],
   "test/src/host/model/model.long.test.ts": [
     "test/src/host/many-contests.long.test.ts",
     "test/src/host/lost-laptop.long.test.ts",
     "test/src/host/kinds/page.long.test.ts",
   ],
   "test/src/host/model/term.long.test.ts": ["test/src/classroom/operations/classes.long.test.ts"],
+  // CI tests answers and standbys apart. Only this file gives an answer on one machine and reads it on the other.
   "test/src/host/standby-answers.long.test.ts": [
     "test/src/api/open-items/answers.test.ts",
     "test/src/host/lost-laptop.long.test.ts",

@@ -10,6 +10,7 @@ const FEW = [
   "0.5.0/teacher.sh",
   "0.6.0/registration.sh",
   "0.7.0/icpc-list.sh",
+  "0.8.0/deployment.sh",
   "0.8.0/setter.sh",
 ];
 

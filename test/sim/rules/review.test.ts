@@ -6,6 +6,7 @@ import { resultNoteLines } from "../../../protocol/contest/index.ts";
 import { caveatsOf } from "../../../compat/caveats.ts";
 import { resultNotesOf } from "../../../protocol/ledger/facts/notes.ts";
 import { begin } from "../forks/script.ts";
+import { extendedTwice } from "./extended-twice.ts";
 import { finalize, lie, range, wait } from "./liars.ts";
 
 const SHORT = { durationMs: 100_000 };
@@ -150,20 +151,6 @@ test("review: the council's stamp is far from the sage's: the offered correction
   s.order({ type: "correct-clock", machine, from, until, byMs, reason: "" });
   assert.deepEqual([s.describe(id), review(s).disagreements, review(s).corrections.length], ["AC at 30 s", [], 1]);
 });
-
-/** The sage extends the contest by ten minutes while it is cut off, and then its standby by five. */
-function extendedTwice() {
-  const s = begin({ sages: 2, appointed: { 1: "standby" }, durationMs: 300_000 });
-  wait(s, 10);
-  const planned = s.end();
-  s.cutUntil(50, [0]);
-  wait(s, 2);
-  s.command(0, { type: "order", wish: { type: "extend", byMs: 600_000 } });
-  wait(s, 2);
-  s.order({ type: "extend", byMs: 300_000 }, 1);
-  s.until(80);
-  return { s, planned };
-}
 
 for (const [decision, addedSeconds] of [
   ["confirm", 600],

@@ -67,6 +67,17 @@ function finalizedAs(certified, final) {
   return made;
 }
 
+test("audit: a team is disqualified: it is named, but not called a liar", async () => {
+  const made = contestWith("WA");
+  const [{ submitter }] = made.audit.ledger.submissions.values();
+  made.order({ type: "disqualify", node: submitter, out: true, reason: "copied" });
+  made.finalize();
+  const { code, stdout } = await audit(await exported(made));
+  assert.equal(code, 0, stdout);
+  assert.match(stdout, /: disqualified/);
+  assert.doesNotMatch(stdout, /have lied/);
+});
+
 test("audit: a wrong answer is finalized as accepted: it is run again without being asked, and fails", async () => {
   const file = await exported(finalizedAs("WA", "AC"));
   const { code, stdout } = await audit(file);

@@ -183,7 +183,7 @@ describe("the organizer's review", { concurrency: 2, skip: NO_BROWSER }, () => {
 
   test(
     "two machines extend the contest, and a clock is wrong: the page, the commands and REST settle that",
-    repeats("test/sim/rules/review.test.ts"),
+    repeats("test/sim/rules/review.test.ts", "test/bin/held.test.ts", "test/src/archive/rigged.test.ts"),
     async (t) => {
       const { machines, contest, ...w } = await begin(t, ["spare", "Ada", "Bob", "Cyd"], "");
       const [laptop, spare, ...nodes] = machines;

@@ -7,7 +7,6 @@ import path from "node:path";
 import { test } from "node:test";
 import { command, contestFolder, freePort, guestAt, Machine, newStorage, until } from "../../src/host/machine.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
-import { repeats } from "../../support/forms.ts";
 import { NO_BROWSER, startBrowser, startFullBrowser } from "../browser.ts";
 import { enter, newPage } from "./actions.ts";
 import { Room } from "./room.ts";
@@ -60,8 +59,7 @@ test("a jury link works over HTTPS, and continues on the standby", { skip: NO_BR
   await page.getByRole("navigation", { name: "Assistant" }).waitFor();
 });
 
-const behindProxy = repeats("test/src/servers/page/proxies.test.ts", "test/src/api/guest-service.test.ts");
-test("login_addresses checks the forwarded address, and refuses a proxy that was not named", behindProxy, async (t) => {
+test("login_addresses checks the forwarded address, and refuses a proxy that was not named", async (t) => {
   const [at, sage] = await machines(t, "sage");
   const roster = { "roster.csv": "Name,Username,Password\nTeam,team1,a long password\n" };
   const folder = await contestFolder(at("c"), "Exam", "login_addresses: [127.0.0.0/8, 192.0.2.0/24]\n", roster);
