@@ -30,6 +30,9 @@ const SIZES = [
 /** Far enough to show both revealed and hidden cells. */
 const CEREMONY_STEPS = 12;
 
+/** Few enough to fit the picture, and quick to judge. */
+const SETUP_PROBLEMS = ["Majority of the Jury", "Rope Bridge", "Low Tide"];
+
 type Shot = readonly [name: string, address: string, prepare?: (page: Page) => Promise<void>];
 
 const SHOTS: readonly Shot[] = [
@@ -112,17 +115,21 @@ async function holdCeremony(page: Page): Promise<void> {
   for (let step = 0; step < CEREMONY_STEPS; step += 1) await page.keyboard.press("Space");
 }
 
-/** Creates a contest from the demo's packages, unless an earlier screenshot already did. */
+/** Creates a contest from the library, unless an earlier screenshot already did. */
 async function makeContest(page: Page): Promise<void> {
-  const name = page.getByLabel("Contest name");
-  await name.or(page.locator(".setup-drop")).first().waitFor();
-  if (await name.isVisible()) {
-    await name.fill("Spring Contest 2027");
-    await name.press("Enter");
-    await page.getByRole("heading", { name: "Spring Contest 2027", level: 1 }).waitFor();
-    await page.getByLabel("Choose a folder").setInputFiles(path.join(ROOT, "examples", "demo"));
+  const create = page.getByRole("button", { name: "Create a contest" });
+  await create.or(page.locator(".setup-drop")).first().waitFor();
+  if (await create.isVisible()) {
+    await create.click();
+    await page.locator(".draft-fields").getByRole("textbox", { name: "Name" }).fill("Spring Contest 2027");
+    for (const name of SETUP_PROBLEMS) await page.getByRole("button", { name: `Add ${name}` }).click();
   }
-  await page.getByText("All solutions get the expected verdict").nth(4).waitFor();
+  await page
+    .getByText("All solutions get the expected verdict")
+    .nth(SETUP_PROBLEMS.length - 1)
+    .waitFor();
+  await page.reload();
+  await page.locator(".picker li").first().waitFor();
 }
 
 async function shoot(browser: Browser, address: string, shots: readonly Shot[]): Promise<void> {

@@ -25,7 +25,9 @@ export interface Draft {
   readonly changedAt: number;
   /** The id or the name of its class. */
   readonly class?: string;
-  /** Set while a lesson, homework or exam has nothing but its settings. The page reuses such a draft. */
+  /** Set while the folder has nothing but its settings. The page reuses such a draft. */
+  readonly isEmpty?: true;
+  /** What an empty draft is, unless it is a contest. */
   readonly emptyPreset?: Preset;
 }
 
@@ -49,6 +51,7 @@ async function draftOf(folder: string): Promise<Draft | undefined> {
       name: typeof name === "string" ? name : path.basename(folder),
       changedAt: Math.round(mtimeMs),
       ...(typeof ofClass === "string" && { class: ofClass }),
+      ...(stated && { isEmpty: true }),
       ...(emptyPreset && { emptyPreset }),
     };
   } catch (error) {

@@ -113,7 +113,7 @@ test("demo: every control acts on the real nodes", { skip: NO_BROWSER }, async (
   await page.goBack();
   await page.getByRole("button", { name: "Create a contest" }).click();
   await page.waitForURL("**/home/make");
-  await page.locator("main form").first().waitFor();
+  await page.getByRole("heading", { name: "Contest 1" }).waitFor();
   assert.deepEqual(errors, []);
   demo.process.kill();
   assert.equal((await demo.ended).code, 0);

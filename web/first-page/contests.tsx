@@ -11,6 +11,9 @@ import { type Removal, RemovalDialog } from "./removal.tsx";
 import { type Contest, listing, listingOf, loadListing as load } from "./state.ts";
 import type { ClassView } from "../../src/api/operations/index.ts";
 import { ActionButton } from "../organizer/action-button.tsx";
+import { lazy } from "../parts/lazy.tsx";
+
+const CopyFolder = lazy(async () => (await import("../organizer/setup/copy.tsx")).CopyFolder, { isQuiet: true });
 
 const STAGES = ["running", "upcoming", "draft", "finished"] as const;
 
@@ -61,7 +64,7 @@ export function Contests({ of }: { readonly of?: ClassView }) {
     void load();
   };
   const actionsOf = (each: Contest) => {
-    const { contest, stage, isOnline, isReadOnly, hasLeft } = each;
+    const { contest, stage, isOnline, isReadOnly, hasLeft, source } = each;
     return (
       <div class="contest-actions">
         {isOnline === true && stage !== "finished" && button("", words.stop, async () => await stop(each))}
@@ -69,6 +72,7 @@ export function Contests({ of }: { readonly of?: ClassView }) {
           ? button("", words.rejoin, async () => await call("rejoin-contest", { contest }).then(load))
           : stage !== "finished" && isReadOnly !== true && of === undefined && remove("leave", each)}
         {isReadOnly === true && button("", words.continueHere, async () => await continueHere(each))}
+        {source != null && <CopyFolder name={nameOf(each)} folder={source} />}
         {remove("delete", each)}
         {button(contest, words.continue, async () => await openContest(contest))}
       </div>
@@ -90,7 +94,10 @@ export function Contests({ of }: { readonly of?: ClassView }) {
                 <Ago at={changedAt} />
               </small>
             </span>
-            {button(folder, words.edit, async () => await edit(folder))}
+            <div class="contest-actions">
+              <CopyFolder name={name} folder={folder} />
+              {button(folder, words.edit, async () => await openDraft(folder))}
+            </div>
           </li>
         ))
       : contests
@@ -154,7 +161,7 @@ export async function openContest(contest: string): Promise<void> {
   if (path !== undefined) location.assign(urlAt(path));
 }
 
-async function edit(folder: string): Promise<void> {
+export async function openDraft(folder: string): Promise<void> {
   await call("make", { folder });
   go("/make");
 }

@@ -2,14 +2,13 @@
 import type { ClassView } from "../../src/api/operations/index.ts";
 import type { Preset } from "../../protocol/contest/settings/index.ts";
 import { ActionButton } from "../organizer/action-button.tsx";
-import { isChoosing } from "../state/setup.ts";
 import { homeTexts } from "../texts/en/home.ts";
 
 export function CreateButtons({ of }: { readonly of?: ClassView }) {
   const words = homeTexts();
-  const begin = async (preset: Preset): Promise<void> => {
-    const { beginPreset } = await import("../organizer/setup/begin-preset.ts");
-    await beginPreset(preset, of);
+  const begin = async (preset?: Preset): Promise<void> => {
+    const { beginDraft } = await import("../organizer/setup/begin-draft.ts");
+    await beginDraft(preset, preset === undefined ? undefined : of);
   };
   return (
     <div class="setup-buttons">
@@ -22,13 +21,9 @@ export function CreateButtons({ of }: { readonly of?: ClassView }) {
           {words.presets[preset]}
         </ActionButton>
       ))}
-      <a
-        class={of?.kind === "class" ? "button plain" : "button"}
-        href="/make"
-        onClick={() => (isChoosing.value = true)}
-      >
+      <ActionButton class={of?.kind === "class" ? "plain" : ""} onAction={async () => await begin()}>
         {words.toMake}
-      </a>
+      </ActionButton>
     </div>
   );
 }

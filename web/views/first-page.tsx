@@ -12,25 +12,23 @@ import { listing, listingFault, useListing } from "../first-page/state.ts";
 import { classesReply } from "../organizer/classes/state.ts";
 import { Mark } from "../parts/icon.tsx";
 import { lazy } from "../parts/lazy.tsx";
-import { go, route } from "../router.ts";
-import { isChoosing } from "../state/setup.ts";
+import { route } from "../router.ts";
 import { homeTexts } from "../texts/en/home.ts";
 
 const ClassButtons = lazy(async () => (await import("../organizer/classes/card.tsx")).ClassButtons);
 const ClassPage = lazy(async () => (await import("../organizer/classes/view.tsx")).ClassPage);
+const FromFiles = lazy(async () => (await import("../organizer/setup/from-files.tsx")).FromFiles);
 
 export function FirstPageView() {
   const words = homeTexts();
   const [hasFound, setFound] = useState(false);
   useListing();
   useEffect(() => {
-    // Opening a draft from this page must show that draft.
-    isChoosing.value = false;
     // The demo's "Create a contest" leads here.
-    if (new URLSearchParams(location.search).get("view") === "make") {
-      isChoosing.value = true;
-      go("/make", "replace");
-    }
+    if (new URLSearchParams(location.search).get("view") !== "make") return;
+    // Going back must not lead to the draft again.
+    history.replaceState(null, "", location.pathname);
+    void import("../organizer/setup/begin-draft.ts").then(async ({ beginDraft }) => await beginDraft());
   }, []);
   if (route.value[0] === "history") return <OwnHistory />;
   if (listing.value === null && listingFault.value === "") return <div class="empty" aria-busy="true" />;
@@ -54,6 +52,9 @@ export function FirstPageView() {
               {hasClass && <Join />}
               <Directory onFound={() => setFound(true)} />
               {canSearch && <Nearby />}
+            </Fold>
+            <Fold title={words.fromFiles} needsAttention={false}>
+              <FromFiles />
             </Fold>
             <Safety hasContests={contests.length > 0} />
           </div>

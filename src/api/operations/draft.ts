@@ -41,7 +41,14 @@ export const DRAFT_OPERATIONS = {
   drafts: {
     reply: typed<{
       type: "drafts";
-      drafts: readonly { folder: string; name: string; changedAt: number; class?: string; emptyPreset?: Preset }[];
+      drafts: readonly {
+        folder: string;
+        name: string;
+        changedAt: number;
+        class?: string;
+        isEmpty?: true;
+        emptyPreset?: Preset;
+      }[];
     }>(),
     allow: ["owner"],
   },

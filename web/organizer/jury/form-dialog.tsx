@@ -5,14 +5,34 @@ import { toast } from "../../parts/announce.tsx";
 import { Dialog } from "../../parts/dialog.tsx";
 import { t } from "../../texts/index.ts";
 
+export type Field = (name: string) => string;
+
 interface FormDialogProps {
   readonly title: string;
   readonly submit: string;
   /** A second submit button, whose field `other` is then set. */
   readonly other?: string | undefined;
-  readonly onSubmit: (field: (name: string) => string) => Promise<"done" | "kept">;
+  /** The result `kept` of `order()` is shown as a toast. */
+  readonly onSubmit: (field: Field) => Promise<unknown>;
   readonly onClose: () => void;
   readonly children: ComponentChildren;
+}
+
+interface FormButtonProps extends Omit<FormDialogProps, "onClose"> {
+  readonly label: ComponentChildren;
+  readonly class?: string;
+}
+
+export function FormButton({ label, class: kind = "", ...form }: FormButtonProps) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <button type="button" class={`button ${kind}`} onClick={() => setOpen(true)}>
+        {label}
+      </button>
+      {isOpen && <FormDialog {...form} onClose={() => setOpen(false)} />}
+    </>
+  );
 }
 
 export function FormDialog({ title, submit, other, onSubmit, onClose, children }: FormDialogProps) {

@@ -1,18 +1,19 @@
 /** Copies a contest for the next occasion. */
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { call } from "../../node.ts";
-import { Dialog } from "../../parts/dialog.tsx";
 import { status } from "../../state/contest.ts";
 import { CombineStandings } from "./combine.tsx";
-import { ErrorMessage } from "./drop-zone.tsx";
-import { messageOf } from "./state.ts";
 import { nextTexts } from "../../texts/en/organizer/next.ts";
+import { FormButton } from "../jury/form-dialog.tsx";
+import { go } from "../../router.ts";
 
-interface CopyDialogProps {
+interface CopyProps {
   /** The name of the contest that is copied. */
   readonly original: string;
+  readonly label: ComponentChildren;
+  readonly class?: string;
   readonly onCopy: (request: { readonly name: string; readonly keepsProblems: boolean }) => Promise<void>;
-  readonly onClose: () => void;
 }
 
 /** `Week 3` becomes `Week 4`. */
@@ -21,70 +22,60 @@ function nextName(name: string): string {
   return before === undefined ? `${name} 2` : `${before}${Number(number) + 1}`;
 }
 
-export function CopyDialog({ original, onCopy, onClose }: CopyDialogProps) {
+function Copy({ original, onCopy, ...button }: CopyProps) {
   const text = nextTexts();
-  const [name, setName] = useState(nextName(original));
-  const [keepsProblems, setKeepsProblems] = useState(false);
-  const [error, setError] = useState("");
-  const [isBusy, setBusy] = useState(false);
-  const copy = async (): Promise<void> => {
-    if (isBusy) return;
-    setBusy(true);
-    await onCopy({ name, keepsProblems }).then(onClose, (failure: unknown) => setError(messageOf(failure)));
-    setBusy(false);
-  };
   return (
-    <Dialog title={text.copyTitle(original)} onClose={onClose}>
-      <form
-        class="setup-form"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void copy();
-        }}
-      >
-        <p class="muted">{text.nextMore}</p>
-        <label class="field">
-          {text.copyName}
-          <input
-            class="input"
-            required
-            maxLength={200}
-            value={name}
-            onInput={(event) => setName(event.currentTarget.value)}
-          />
-        </label>
-        <label class="setup-inline">
-          <input
-            type="checkbox"
-            checked={keepsProblems}
-            onChange={(event) => setKeepsProblems(event.currentTarget.checked)}
-          />
-          {text.keep}
-        </label>
-        <ErrorMessage text={error} />
-        <div class="dialog-actions">
-          <button type="submit" class="button primary" aria-busy={isBusy}>
-            {text.copy}
-          </button>
-        </div>
-      </form>
-    </Dialog>
+    <FormButton
+      {...button}
+      title={text.copyTitle(original)}
+      submit={text.copy}
+      onSubmit={async (field) => await onCopy({ name: field("name"), keepsProblems: field("keep") !== "" })}
+    >
+      <p class="muted">{text.nextMore}</p>
+      <label class="field">
+        {text.copyName}
+        <input class="input" name="name" required maxLength={200} defaultValue={nextName(original)} />
+      </label>
+      <label class="setup-inline">
+        <input type="checkbox" name="keep" />
+        {text.keep}
+      </label>
+    </FormButton>
+  );
+}
+
+/** On the home page, where the copy opens at once. */
+export function CopyFolder({ name, folder }: { readonly name: string; readonly folder: string }) {
+  const label = (
+    <>
+      {nextTexts().copy}
+      <span class="visually-hidden"> {name}</span>
+    </>
+  );
+  return (
+    <Copy
+      class="plain"
+      original={name}
+      label={label}
+      onCopy={async (request) => await call("copy-contest", { folder, ...request }).then(() => go("/make"))}
+    />
   );
 }
 
 /** The end of the Results page. */
 export function NextContest() {
   const text = nextTexts();
-  const [isOpen, setOpen] = useState(false);
   const [isCopied, setCopied] = useState(false);
   return (
     <section class="card padded setup setup-section" aria-label={text.next}>
       <h2>{text.next}</h2>
       <p class="muted">{text.nextMore}</p>
       <div class="setup-buttons">
-        <button type="button" class="button" onClick={() => setOpen(true)}>
-          {text.copyThis}
-        </button>
+        <Copy
+          original={status.value?.name ?? ""}
+          label={text.copyThis}
+          onCopy={async (request) => await call("copy-hosted", request).then(() => setCopied(true))}
+        />
       </div>
       {isCopied && (
         <p class="message tone-good" role="status">
@@ -92,13 +83,6 @@ export function NextContest() {
         </p>
       )}
       <CombineStandings />
-      {isOpen && (
-        <CopyDialog
-          original={status.value?.name ?? ""}
-          onCopy={async (request) => await call("copy-hosted", request).then(() => setCopied(true))}
-          onClose={() => setOpen(false)}
-        />
-      )}
     </section>
   );
 }

@@ -15,7 +15,7 @@ import { OpenRegistration } from "./registration.tsx";
 import { Rehearsal } from "./rehearsal.tsx";
 import { Rules } from "./rules.tsx";
 import { ShortField } from "./settings.tsx";
-import { isChoosing, preset, reloadFromDisk } from "./state.ts";
+import { preset, reloadFromDisk } from "./state.ts";
 
 export function Draft({ making }: { readonly making: Setup }) {
   const text = setupTexts();
@@ -32,13 +32,7 @@ export function Draft({ making }: { readonly making: Setup }) {
     <div class="sheet setup draft">
       <div class="sheet-head">
         <h1>{isNewPreset ? homeTexts().presets[kind] : making.name}</h1>
-        {kind === undefined ? (
-          <button type="button" class="button plain" onClick={() => (isChoosing.value = true)}>
-            {text.other}
-          </button>
-        ) : (
-          <p class="muted">{teachingTexts()[`${kind}More`]}</p>
-        )}
+        {kind !== undefined && <p class="muted">{teachingTexts()[`${kind}More`]}</p>}
       </div>
       {making.served !== null && (
         <p class="message tone-slow">

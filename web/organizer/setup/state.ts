@@ -11,8 +11,6 @@ import { setupTexts } from "../../texts/en/organizer/setup.ts";
 
 const reply = resource("making", {});
 
-export { isChoosing } from "../../state/setup.ts";
-
 /** Whether suggestions, such as those about a package's style, are shown. */
 export const showsStyle = signal(false);
 

@@ -1,13 +1,13 @@
-/** `/make`: creates a contest, or shows its invite once registration is open. */
+/** `/make`: the open draft, or its invitation once registration is open. */
 import { lazy } from "../../parts/lazy.tsx";
 import { hello } from "../../state/contest.ts";
-import { NewContest } from "./new-contest.tsx";
 import { Invitation } from "./invitation.tsx";
 import { Draft } from "./draft.tsx";
 import { form } from "./editor/form.ts";
-import { isChoosing, making } from "./state.ts";
+import { making } from "./state.ts";
 import { useUnsavedProblem } from "./editor/unsaved.ts";
 
+const Home = lazy(async () => (await import("../../views/first-page.tsx")).FirstPageView);
 const ProblemEditor = lazy(async () => (await import("./editor/view.tsx")).ProblemEditor);
 
 export function SetupView() {
@@ -18,7 +18,7 @@ export function SetupView() {
 function DraftView() {
   useUnsavedProblem(making.value?.folder);
   if (making.value === undefined) return <div class="empty" aria-busy="true" />;
-  if (making.value === null || isChoosing.value) return <NewContest />;
+  if (making.value === null) return <Home />;
   if (form.value !== null) return <ProblemEditor form={form.value} />;
   return <Draft key={making.value.folder} making={making.value} />;
 }

@@ -6,7 +6,8 @@ import { call } from "../../node.ts";
 import { CopyButton } from "../../parts/copy-button.tsx";
 import { linkTexts } from "../../texts/en/organizer/link.ts";
 import { ActionButton } from "../action-button.tsx";
-import { outcomeOf, withToast } from "./state.ts";
+import { withToast } from "./state.ts";
+import { LineForm } from "./line-form.tsx";
 
 interface WaysProps {
   readonly target: string;
@@ -29,7 +30,7 @@ export function WaysIn({ target, given, onAddress }: WaysProps): JSX.Element {
             <small class="muted">{terms}</small>
           </div>
         ))}
-        <AddressForm words={tunnel} onSubmit={async (typed) => await onAddress(tunnelAddressIn(typed))} />
+        <LineForm words={tunnel} onSubmit={async (typed) => await onAddress(tunnelAddressIn(typed))} />
         {given !== null && (
           <ActionButton class="plain compact" onAction={async () => await onAddress(null)}>
             {tunnel.remove}
@@ -57,7 +58,7 @@ function SecondMachine(): JSX.Element {
       {invite !== null && (
         <Command text={`dikast join ${invite} --guests --internet --port ${STANDBY_PORT}`} label={machine.command} />
       )}
-      <AddressForm words={machine} onSubmit={connect} />
+      <LineForm words={machine} onSubmit={connect} />
       {isConnected && <p role="status">{machine.connected}</p>}
     </details>
   );
@@ -69,50 +70,5 @@ function Command({ text, label }: { readonly text: string; readonly label: strin
       <input class="input" readOnly aria-label={label} value={text} onFocus={(event) => event.currentTarget.select()} />
       <CopyButton text={text} label={label} />
     </div>
-  );
-}
-
-interface AddressFormProps {
-  readonly words: { readonly address: string; readonly submit: string };
-  readonly onSubmit: (typed: string) => Promise<void>;
-}
-
-function AddressForm({ words, onSubmit }: AddressFormProps): JSX.Element {
-  const [typed, setTyped] = useState("");
-  const [fault, setFault] = useState<string | null>(null);
-  const [isBusy, setBusy] = useState(false);
-  const submit = async (): Promise<void> => {
-    setBusy(true);
-    setFault(await outcomeOf(async () => await onSubmit(typed.trim())));
-    setBusy(false);
-  };
-  return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        void submit();
-      }}
-    >
-      <div class="where-row">
-        <label class="field">
-          {words.address}
-          <input
-            class="input"
-            required
-            spellcheck={false}
-            value={typed}
-            onInput={(event) => setTyped(event.currentTarget.value)}
-          />
-        </label>
-        <button type="submit" class="button" disabled={isBusy}>
-          {words.submit}
-        </button>
-      </div>
-      {fault !== null && (
-        <p class="message tone-bad" role="alert">
-          {fault}
-        </p>
-      )}
-    </form>
   );
 }

@@ -122,7 +122,6 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
 
   page = await command("web");
   user = new User(page);
-  await page.getByRole("link", { name: "Create a contest" }).click();
   await user.press("Copy Неделя 1");
   await dialog().getByLabel("Keep the problems").check();
   await inspect(page, "copy");

@@ -7,8 +7,14 @@ import { openLaptop } from "./laptop.ts";
 import { beginContest } from "./steps.ts";
 
 test("setup: clicks during a slow save all count, and the rules are summed up", { skip: NO_BROWSER }, async (t) => {
-  const page = await (await openLaptop(t)).command("web");
+  const { at, command } = await openLaptop(t);
+  const page = await command("web");
+  const home = page.url();
   const user = new User(page);
+  // Someone who only looks at the form gets the same draft again.
+  await user.press("Create a contest");
+  await page.getByRole("heading", { name: "Contest 1" }).waitFor();
+  await page.goBack();
   await beginContest(user, "Cup");
   await user.press("Change the rules");
   const gate = Promise.withResolvers();
@@ -54,4 +60,27 @@ test("setup: clicks during a slow save all count, and the rules are summed up", 
   await checkView(page, "invite-without-browsers");
   await user.press("Change start or length");
   assert.equal(await page.getByRole("dialog").getByRole("spinbutton").inputValue(), "120");
+
+  const first = page.url();
+  const openAgain = async (choice) => {
+    await page.goto(home);
+    await page.getByText("Open a folder or combine standings").click();
+    await page.getByLabel("Full path of the folder").fill(at("data", "made", "contest-1"));
+    await page.keyboard.press("Enter");
+    await user.press("Change the rules");
+    await page.getByLabel("Turn on guest access").uncheck();
+    await user.press("Invite participants");
+    const dialog = page.getByRole("dialog");
+    await dialog.getByRole("group", { name: 'Registration for "Cup" was already opened' }).getByLabel(choice).check();
+    await user.press("Invite participants", dialog);
+    await page.getByRole("textbox", { name: "Invite" }).waitFor();
+    return page.url();
+  };
+  await t.test("a folder that was opened before can continue its contest", async () => {
+    assert.equal(await openAgain("Continue that contest"), first);
+  });
+  await t.test("or it starts a new one, here without guest access", async () => {
+    assert.notEqual(await openAgain("Start a new contest"), first);
+    await page.getByRole("button", { name: "Turn on guest access" }).waitFor();
+  });
 });

@@ -5,10 +5,8 @@ import type { User } from "../user.ts";
 const JUDGED_MS = 300_000;
 
 export async function beginContest(user: User, name: string): Promise<void> {
-  await user.click(user.page.getByRole("link", { name: "Create a contest" }));
-  // The field must already have the focus.
-  await user.page.getByLabel("Contest name").and(user.page.locator(":focus")).waitFor();
-  await user.page.keyboard.type(name);
+  await user.press("Create a contest");
+  await user.write(user.page.locator(".draft-fields").getByRole("textbox", { name: "Name" }), name);
   await user.page.keyboard.press("Enter");
   await user.page.getByRole("heading", { name, level: 1 }).waitFor();
 }

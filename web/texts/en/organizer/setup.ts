@@ -10,20 +10,12 @@ const OF_TABLE: {
 } = { groups: {}, keys: {}, choices: {} };
 
 export const setupTexts = translated("organizer/setup", {
-  title: "Create a contest",
-  lead: "Start with a name. All other settings have defaults, and you can change them until the start.",
-  name: "Contest name",
-  nameExample: "Spring Contest 2027",
-  begin: "Create",
-  drafts: "Your contests",
-  resume: "Continue",
   folder: {
     title: "Open a folder on this machine",
     more: "The folder can contain a contest.yaml or problem packages, or be empty.",
     path: "Full path of the folder",
     open: "Open",
   },
-  other: "Switch contest",
   saved: (folder: string) => `Saved automatically in ${folder}`,
   problems: {
     title: "Problems",

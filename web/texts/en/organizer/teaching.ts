@@ -6,6 +6,7 @@ export const teachingTexts = translated("organizer/teaching", {
   pupils: (count: number) => counted(count, "pupil"),
   assignments: "Assignments",
   noAssignments: "This class has no lessons, homework or exams yet.",
+  contest: (number: number) => `Contest ${number}`,
   lesson: (number: number) => `Lesson ${number}`,
   homework: (number: number) => `Homework ${number}`,
   exam: (number: number) => `Exam ${number}`,

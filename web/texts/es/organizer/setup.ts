@@ -3,20 +3,12 @@ import type { Translation } from "../../translated.ts";
 import { counted } from "../../plural.ts";
 
 export const setup: Translation<typeof setupTexts> = {
-  title: "Crear un concurso",
-  lead: "Empieza por el nombre. Los demás ajustes tienen valores predeterminados y puedes cambiarlos hasta el inicio.",
-  name: "Nombre del concurso",
-  nameExample: "Concurso de primavera 2027",
-  begin: "Crear",
-  drafts: "Tus concursos",
-  resume: "Continuar",
   folder: {
     title: "Abrir una carpeta de esta máquina",
     more: "La carpeta puede contener un contest.yaml o paquetes de problemas, o estar vacía.",
     path: "Ruta completa de la carpeta",
     open: "Abrir",
   },
-  other: "Cambiar de concurso",
   saved: (folder) => `Se guarda automáticamente en ${folder}`,
   problems: {
     title: "Problemas",

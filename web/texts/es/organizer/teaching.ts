@@ -5,6 +5,7 @@ export const teaching: Translation<typeof teachingTexts> = {
   pupils: (count) => (count === 1 ? "1 alumno" : `${count} alumnos`),
   assignments: "Actividades",
   noAssignments: "Esta clase aún no tiene lecciones, tareas ni exámenes.",
+  contest: (number) => `Concurso ${number}`,
   lesson: (number) => `Lección ${number}`,
   homework: (number) => `Tarea ${number}`,
   exam: (number) => `Examen ${number}`,

@@ -1,4 +1,4 @@
-/** Opens the draft of a new lesson, homework or exam, with a name and a time that need no typing. */
+/** Opens the draft of a new contest, lesson, homework or exam, with a name and a time that need no typing. */
 import type { ClassView } from "../../../src/api/operations/index.ts";
 import type { Preset } from "../../../protocol/contest/settings/index.ts";
 import { listing, listingOf, loadListing } from "../../first-page/state.ts";
@@ -13,17 +13,16 @@ import { withToast } from "./state.ts";
 const DUE_IN_DAYS = 7;
 const DUE_HOUR = 18;
 
-export async function beginPreset(preset: Preset, of: ClassView | undefined): Promise<void> {
+/** Without a preset, it is a contest. */
+export async function beginDraft(preset?: Preset, of?: ClassView): Promise<void> {
   await Promise.all([loadListing(), loadTexts()]);
   // Someone who only looks at the form must not leave another draft behind each time.
   const unused = listingOf(of).drafts.find(
-    ({ emptyPreset, name }) => emptyPreset === preset && isDefaultName(name, preset, of),
+    ({ isEmpty, emptyPreset, name }) => isEmpty === true && emptyPreset === preset && isDefaultName(name, preset, of),
   );
   const isOpen = await withToast(async () => {
-    await call(
-      "make",
-      unused === undefined ? { name: freeName(preset, of), preset, hidesFolderNames: true } : { folder: unused.folder },
-    );
+    const fresh = { name: freeName(preset, of), ...(preset && { preset }), hidesFolderNames: true };
+    await call("make", unused === undefined ? fresh : { folder: unused.folder });
     if (of !== undefined) await call("set-setting", { key: "class", value: of.id });
     if (preset === "homework") await call("set-setting", { key: "due_date", value: usualDueDate() });
   });
@@ -31,15 +30,15 @@ export async function beginPreset(preset: Preset, of: ClassView | undefined): Pr
 }
 
 /** Commands find a contest by its name, so two classes must not both have a "Lesson 1". */
-function defaultName(preset: Preset, number: number, of: ClassView | undefined): string {
-  return `${of?.name ?? ""} ${teachingTexts()[preset](number)}`.trim();
+function defaultName(preset: Preset | undefined, number: number, of: ClassView | undefined): string {
+  return `${of?.name ?? ""} ${teachingTexts()[preset ?? "contest"](number)}`.trim();
 }
 
-function isDefaultName(name: string, preset: Preset, of: ClassView | undefined): boolean {
+function isDefaultName(name: string, preset: Preset | undefined, of: ClassView | undefined): boolean {
   return name === defaultName(preset, Number(/\d+$/.exec(name)?.[0]), of);
 }
 
-function freeName(preset: Preset, of: ClassView | undefined): string {
+function freeName(preset: Preset | undefined, of: ClassView | undefined): string {
   const { contests = [], drafts = [] } = listing.peek() ?? {};
   const taken = new Set([...contests, ...drafts].map(({ name }) => name));
   let number = 1;
