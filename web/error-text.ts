@@ -1,5 +1,6 @@
 /** Says a failure in the reader's language. The node sends a code and parameters beside its English message. */
 import type { ErrorDetails } from "../protocol/model/error-details.ts";
+import { toast } from "./parts/announce.tsx";
 import { bytes } from "./parts/quantity.ts";
 import { guest } from "./state/guest.ts";
 import type { errors } from "./texts/en/errors.ts";
@@ -9,6 +10,15 @@ import { isUnreachable, type NodeError } from "../src/guest-client/transport.ts"
 import { withoutCommands } from "./without-commands.ts";
 
 type Errors = typeof errors;
+
+/** As the node wrote it. An organizer needs its details, which a translation lacks. */
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
+
+export function toastError(error: unknown): void {
+  toast(messageOf(error), { tone: "bad" });
+}
 
 export function errorText(error: unknown): string {
   const { code, message, details } = (error ?? {}) as Partial<NodeError>;

@@ -4,7 +4,7 @@ import { withBase } from "../base.ts";
 import { call } from "../node.ts";
 import { backupTexts } from "../texts/en/backup.ts";
 import { homeTexts } from "../texts/en/home.ts";
-import { messageOf } from "./join.tsx";
+import { messageOf } from "../error-text.ts";
 
 export function Backup() {
   const words = homeTexts();

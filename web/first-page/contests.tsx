@@ -6,12 +6,12 @@ import { call } from "../node.ts";
 import { Ago, wallTime } from "../parts/time.tsx";
 import { go } from "../router.ts";
 import { homeTexts } from "../texts/en/home.ts";
-import { messageOf } from "./join.tsx";
 import { type Removal, RemovalDialog } from "./removal.tsx";
 import { type Contest, listing, listingOf, loadListing as load } from "./state.ts";
 import type { ClassView } from "../../src/api/operations/index.ts";
 import { ActionButton } from "../organizer/action-button.tsx";
 import { lazy } from "../parts/lazy.tsx";
+import { messageOf } from "../error-text.ts";
 
 const CopyFolder = lazy(async () => (await import("../organizer/setup/copy.tsx")).CopyFolder, { isQuiet: true });
 

@@ -6,7 +6,8 @@ import { duration } from "../parts/time.tsx";
 import { stored } from "../state/settings.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { locale } from "../texts/index.ts";
-import { joinAndOpen, messageOf, name, text } from "./join.tsx";
+import { joinAndOpen, name, text } from "./join.tsx";
+import { messageOf } from "../error-text.ts";
 
 const url = stored("directory", "", (value) => typeof value === "string");
 

@@ -3,7 +3,7 @@ import { type Signal, useSignal } from "@preact/signals";
 import type { BackupGenerations } from "../../src/api/operations/home.ts";
 import { call } from "../node.ts";
 import { backupTexts } from "../texts/en/backup.ts";
-import { messageOf } from "./join.tsx";
+import { messageOf } from "../error-text.ts";
 
 export function GenerationChoice({
   list,

@@ -10,7 +10,7 @@ import { wallTime } from "../parts/time.tsx";
 import { VerdictBadge } from "../parts/verdict.tsx";
 import { homeTexts } from "../texts/en/home.ts";
 import { t } from "../texts/index.ts";
-import { messageOf } from "./join.tsx";
+import { messageOf } from "../error-text.ts";
 
 export type Past = Omit<ReplyOf<"history">["submissions"][number], "contest"> & { readonly contest: string };
 

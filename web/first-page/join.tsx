@@ -6,6 +6,7 @@ import { call, type ReplyOf } from "../node.ts";
 import { Icon } from "../parts/icon.tsx";
 import { stored } from "../state/settings.ts";
 import { homeTexts } from "../texts/en/home.ts";
+import { messageOf } from "../error-text.ts";
 
 /** An invite has a few hundred characters, but the file may be a whole email. */
 const FILE_BYTES_MAX = 64 * 1024;
@@ -159,8 +160,4 @@ async function inviteIn(file: File): Promise<string | null> {
   }
   const text = await file.slice(0, FILE_BYTES_MAX).text();
   return INVITE.exec(text)?.[0] ?? null;
-}
-
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -8,7 +8,7 @@ import { resource } from "../resource.ts";
 import { backupTexts } from "../texts/en/backup.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { Generations } from "./generations.tsx";
-import { messageOf } from "./join.tsx";
+import { messageOf } from "../error-text.ts";
 
 const reply = resource("backup-folder", {});
 

@@ -2,7 +2,8 @@
 import { useSignal } from "@preact/signals";
 import { call, type ReplyOf } from "../node.ts";
 import { homeTexts } from "../texts/en/home.ts";
-import { messageOf, text } from "./join.tsx";
+import { text } from "./join.tsx";
+import { messageOf } from "../error-text.ts";
 
 export function Nearby() {
   const words = homeTexts();

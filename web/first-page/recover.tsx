@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import { call, NodeError } from "../node.ts";
 import { standbyTexts } from "../texts/en/organizer/standbys.ts";
 import { openContest } from "./contests.tsx";
-import { messageOf } from "./join.tsx";
+import { messageOf } from "../error-text.ts";
 
 export function Recover() {
   const words = standbyTexts();

@@ -4,7 +4,7 @@ import { call, type ReplyOf } from "../node.ts";
 import { Dialog } from "../parts/dialog.tsx";
 import { homeTexts } from "../texts/en/home.ts";
 import { t } from "../texts/index.ts";
-import { messageOf } from "./join.tsx";
+import { messageOf } from "../error-text.ts";
 
 export interface Removal {
   readonly kind: "leave" | "delete";

@@ -5,7 +5,7 @@ import { toBase64 } from "../../protocol/model/base64.ts";
 import { call } from "../node.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { GenerationChoice } from "./generations.tsx";
-import { messageOf } from "./join.tsx";
+import { messageOf } from "../error-text.ts";
 
 /** Base64 adds a third, and a request may have 2 MiB. */
 const PIECE_BYTES = 1024 * 1024;

@@ -5,7 +5,7 @@ import { logFailure } from "../../system/errors/index.ts";
 import type { ClassView } from "../../src/api/operations/index.ts";
 import { call, isUnreachable, type ReplyOf } from "../node.ts";
 import { classesReply, classNamed } from "../organizer/classes/state.ts";
-import { messageOf } from "./join.tsx";
+import { messageOf } from "../error-text.ts";
 
 export type Contest = ReplyOf<"contests">["earlier"][number];
 

@@ -9,6 +9,7 @@ import { t } from "../texts/index.ts";
 import { NodeError } from "../node.ts";
 import { mergeTexts } from "../texts/en/organizer/merges.ts";
 import { doubtsText } from "./doubts.ts";
+import { toastError } from "../error-text.ts";
 
 interface ActionButtonProps {
   readonly children: ComponentChildren;
@@ -41,7 +42,7 @@ export function ActionButton({ children, class: kind = "", disabled = false, con
       close();
     } catch (error) {
       if (error instanceof NodeError && error.details?.step !== undefined) setRefusal(error.details);
-      else toast(error instanceof Error ? error.message : String(error), { tone: "bad" });
+      else toastError(error);
     } finally {
       setBusy(false);
     }

@@ -4,11 +4,11 @@ import type { Resource } from "../resource.ts";
 
 const POLL_MS = 5_000;
 
-export function usePolled<T>(reply: Resource<T>): T | null {
+export function usePolled<T>(reply: Resource<T>, intervalMs = POLL_MS): T | null {
   useEffect(() => {
     // No one polled while the view was closed.
     if (reply.isKnown) void reply.reload();
-    const timer = setInterval(() => void reply.reload(), POLL_MS);
+    const timer = setInterval(() => void (document.hidden || reply.reload()), intervalMs);
     return () => clearInterval(timer);
   }, [reply]);
   return reply.value;

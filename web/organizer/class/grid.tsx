@@ -4,7 +4,6 @@ import { useEffect } from "preact/hooks";
 import { type BoardCell, boardOf, type JudgedSubmission } from "../../../protocol/contest/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { call } from "../../node.ts";
-import { toast } from "../../parts/announce.tsx";
 import { points } from "../../parts/quantity.ts";
 import { duration } from "../../parts/time.tsx";
 import { resource } from "../../resource.ts";
@@ -27,6 +26,7 @@ import { remarkOn } from "./marks.tsx";
 import { PupilActions } from "./pupil-actions.tsx";
 import { rules as contestRules } from "../../state/rules.ts";
 import { rescueTexts } from "../../texts/en/organizer/rescue.ts";
+import { toastError } from "../../error-text.ts";
 
 const times = resource("team-times", {});
 const marks = resource("marks", {});
@@ -252,7 +252,7 @@ function TimeLeft({ team }: { readonly team: NodeId }) {
 function FailedTestsChoice() {
   const words = classTexts();
   const choose = async (when: keyof typeof words.when): Promise<void> => {
-    await call("show-failed-tests", { when }).catch((error: Error) => toast(error.message, { tone: "bad" }));
+    await call("show-failed-tests", { when }).catch(toastError);
     await classroomReply.reload();
   };
   return (

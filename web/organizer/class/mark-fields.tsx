@@ -34,7 +34,7 @@ export function MarkFields({ cell: { decision, late, micros }, maxMicros, hasOth
     <>
       {late && <p>{words.lateFacts(wallTime(late.at), points(late.micros))}</p>}
       {CHOICES.map((each) => (
-        <label key={each} class="classes-choice">
+        <label key={each} class="setup-choice">
           <input type="radio" name="type" value={each} checked={type === each} onChange={() => choose(each)} />
           {words.decisions[each]}
         </label>
@@ -59,7 +59,7 @@ export function MarkFields({ cell: { decision, late, micros }, maxMicros, hasOth
       )}
       {type === "late" && <Deduction percent={decision?.type === "late" ? decision.deduction : 0} />}
       {type !== "mark" && hasOtherProblems && (chosen ?? decision) !== undefined && (
-        <label class="classes-choice">
+        <label class="setup-choice">
           <input type="checkbox" name="all" />
           {words.allProblems}
         </label>

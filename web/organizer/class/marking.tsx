@@ -14,13 +14,13 @@ import { classTexts } from "../../texts/en/organizer/classroom.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { t } from "../../texts/index.ts";
-import { Pending } from "../classes/parts.tsx";
 import { COMMENT_CHARACTERS_MAX, sendComment } from "../jury/comment.tsx";
 import { juryPath } from "../jury/paths.ts";
 import { decisionIn, MarkFields } from "./mark-fields.tsx";
 import { rescueTexts } from "../../texts/en/organizer/rescue.ts";
 import { ActionButton } from "../action-button.tsx";
 import { CollectedDraft } from "./collected-draft.tsx";
+import { ErrorMessage, Pending } from "../parts.tsx";
 
 type Submission = ReplyOf<"jury-submissions">["submissions"][number];
 
@@ -143,7 +143,7 @@ export function Marking({ first, problem: id, problems, pupils, teams, labels, i
             )}
           </div>
         </div>
-        {fault !== null && <Pending fault={fault} />}
+        <ErrorMessage text={fault} />
         <div class="dialog-actions">
           <span class="muted small">
             {words.position(position + 1, pupils.length)}. {words.savesOnMove}

@@ -1,5 +1,5 @@
 /** The grades of one contest. A cell opens the teacher's decision about that person's work on that problem. */
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import {
   decisionKey,
   type EntrantGrade,
@@ -17,9 +17,8 @@ import { urlAt } from "../../base.ts";
 import { call, type ReplyOf } from "../../node.ts";
 import { points } from "../../parts/quantity.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
-import { Pending } from "../classes/parts.tsx";
 import { classPath } from "../classes/state.ts";
-import { FormDialog } from "../jury/form-dialog.tsx";
+import { type Field, FormButton } from "../jury/form-dialog.tsx";
 import { useReply } from "../jury/reply.ts";
 import { teams as roster } from "../roster/state.ts";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
@@ -28,9 +27,11 @@ import { WeightsButton } from "./weights.tsx";
 import { Deduction } from "./mark-fields.tsx";
 import { Marking } from "./marking.tsx";
 import { rescueTexts } from "../../texts/en/organizer/rescue.ts";
+import { Pending } from "../parts.tsx";
+import { usePolled } from "../../parts/polled.ts";
+import { useResource } from "../../use-resource.ts";
 
 type Problem = ReplyOf<"marks">["grades"]["problems"][number];
-type Field = (name: string) => string;
 
 const DRAFTS_POLL_MS = 15_000;
 
@@ -42,19 +43,15 @@ interface Chosen {
 export function MarksTable() {
   const words = peopleTexts();
   const { value, fault } = useReply("marks", {});
-  const collected = useReply("collected-drafts", {});
   // Drafts arrive without an event.
-  useEffect(() => {
-    const timer = setInterval(collected.reload, DRAFTS_POLL_MS);
-    return () => clearInterval(timer);
-  }, []);
-  const [chosen, setChosen] = useState<Chosen | "late-work" | null>(null);
+  const collected = usePolled(useResource("collected-drafts", {}), DRAFTS_POLL_MS);
+  const [chosen, setChosen] = useState<Chosen | null>(null);
   if (value === null) return <Pending fault={fault} />;
   const { problems, teams, marks } = value.grades;
   const rows = mergedBy(teams.filter(getsGrade), ({ team, person }) => person ?? team);
   const labelOf = namesakeLabeler(roster.value ?? []);
   const labels = new Map(roster.value?.map((team) => [team.id, labelOf(team)]));
-  const drafts = collected.value?.drafts ?? [];
+  const drafts = collected?.drafts ?? [];
   const hasDraft = ({ team, person }: EntrantGrade, problem: string): boolean =>
     drafts.some(
       (draft) =>
@@ -68,14 +65,20 @@ export function MarksTable() {
     ...(isOutdated(grade, problem) ? [rescueTexts().testsChanged] : []),
     ...(hasDraft(grade, problem) ? [rescueTexts().draft] : []),
   ];
-  const close = (): void => setChosen(null);
   return (
     <div class="class-view classes-marks">
       <div class="classes-bar">
         <span>{words.lateRule(marks.lateDeduction)}</span>
-        <button type="button" class="button" onClick={() => setChosen("late-work")}>
-          {words.lateWork}
-        </button>
+        <FormButton
+          label={words.lateWork}
+          title={words.lateWork}
+          submit={words.countLate}
+          other={words.ignoreLate}
+          onSubmit={saveLateWork}
+        >
+          <p>{words.lateMore}</p>
+          <Deduction percent={marks.lateDeduction ?? 0} />
+        </FormButton>
         <WeightsButton grades={value.grades} />
         {value.class !== null && (
           <a class="button" href={urlAt(undefined, classPath(value.class.id))} data-leaves>
@@ -114,21 +117,17 @@ export function MarksTable() {
         </table>
       </div>
       <p class="muted small">{words.marksMore}</p>
-      {chosen === "late-work" ? (
-        <LateWorkDialog deduction={marks.lateDeduction} onClose={close} />
-      ) : (
-        chosen !== null && (
-          <Marking
-            first={chosen.team}
-            problem={chosen.problem}
-            problems={problems}
-            pupils={rows.filter(({ isDisqualified }) => !isDisqualified)}
-            teams={teams}
-            labels={labels}
-            isOutdated={isOutdated}
-            onClose={close}
-          />
-        )
+      {chosen !== null && (
+        <Marking
+          first={chosen.team}
+          problem={chosen.problem}
+          problems={problems}
+          pupils={rows.filter(({ isDisqualified }) => !isDisqualified)}
+          teams={teams}
+          labels={labels}
+          isOutdated={isOutdated}
+          onClose={() => setChosen(null)}
+        />
       )}
     </div>
   );
@@ -189,23 +188,6 @@ function Row({
   );
 }
 
-async function saveLateWork(field: Field): Promise<"done"> {
+async function saveLateWork(field: Field): Promise<void> {
   await call("late-work", { deduction: field("other") === "" ? Number(field("deduction")) : null });
-  return "done";
-}
-
-function LateWorkDialog({ deduction, onClose }: { readonly deduction: number | null; readonly onClose: () => void }) {
-  const words = peopleTexts();
-  return (
-    <FormDialog
-      title={words.lateWork}
-      submit={words.countLate}
-      other={words.ignoreLate}
-      onSubmit={saveLateWork}
-      onClose={onClose}
-    >
-      <p>{words.lateMore}</p>
-      <Deduction percent={deduction ?? 0} />
-    </FormDialog>
-  );
 }

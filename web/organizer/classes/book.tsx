@@ -4,7 +4,6 @@ import { type BookCell, type BookRow, type GradeBook, hasResult } from "../../..
 import { contestPath } from "../../../protocol/model/contest-path.ts";
 import { urlAt } from "../../base.ts";
 import { call } from "../../node.ts";
-import { toast } from "../../parts/announce.tsx";
 import { Icon } from "../../parts/icon.tsx";
 import { points } from "../../parts/quantity.ts";
 import { nextTexts } from "../../texts/en/organizer/next.ts";
@@ -12,10 +11,11 @@ import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { useResource } from "../../use-resource.ts";
 import { ActionButton } from "../action-button.tsx";
 import { saveSpreadsheet } from "../setup/spreadsheet.ts";
-import { Notes, Pending } from "./parts.tsx";
 import { type ClassProps, detailsOf, PersonDialogs, type Task } from "./person-dialogs.tsx";
 import { PlatformButtons } from "./platforms.tsx";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
+import { toastError } from "../../error-text.ts";
+import { Notes, Pending } from "../parts.tsx";
 
 export function Book(props: ClassProps) {
   const { of, reload } = props;
@@ -29,9 +29,7 @@ export function Book(props: ClassProps) {
   const save = async (format: "xlsx" | "csv"): Promise<void> =>
     saveSpreadsheet(await call("grade-book-sheet", request), format);
   const chooseBest = (best: number | null): void =>
-    void call("edit-class", { class: of.id, best }).then(reloadAll, (error: Error) =>
-      toast(error.message, { tone: "bad" }),
-    );
+    void call("edit-class", { class: of.id, best }).then(reloadAll, toastError);
   return (
     <>
       <div class="classes-bar">

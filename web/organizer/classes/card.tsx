@@ -4,9 +4,9 @@ import { call } from "../../node.ts";
 import { go } from "../../router.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { useResource } from "../../use-resource.ts";
-import { FormDialog } from "../jury/form-dialog.tsx";
-import { Notes, Pending } from "./parts.tsx";
+import { type Field, FormButton, FormDialog } from "../jury/form-dialog.tsx";
 import { classesReply, classPath } from "./state.ts";
+import { ErrorMessage, Notes, Pending } from "../parts.tsx";
 
 type Kind = "class" | "club";
 
@@ -15,7 +15,7 @@ export function ClassButtons() {
   const ungrouped = classesReply.value?.ungrouped ?? 0;
   return (
     <div class="setup-buttons">
-      {classesReply.fault !== null && <Pending fault={classesReply.fault} />}
+      <ErrorMessage text={classesReply.fault} />
       <NewClassButton onCreated={async (id) => go(`${classPath(id)}/people`)} />
       {ungrouped > 0 && (
         <button type="button" class="button" onClick={() => setGrouping(true)}>
@@ -29,28 +29,19 @@ export function ClassButtons() {
 
 export function NewClassButton({ onCreated }: { readonly onCreated: (id: string) => Promise<unknown> }) {
   const words = peopleTexts();
-  const [isOpen, setOpen] = useState(false);
-  const create = async (field: (name: string) => string): Promise<"done"> => {
+  const create = async (field: Field): Promise<void> => {
     const reply = await call("create-class", { name: field("name"), kind: field("kind") as Kind });
     await classesReply.reload();
     await onCreated(reply.class.id);
-    return "done";
   };
   return (
-    <>
-      <button type="button" class="button" onClick={() => setOpen(true)}>
-        {words.create}
-      </button>
-      {isOpen && (
-        <FormDialog title={words.create} submit={words.save} onSubmit={create} onClose={() => setOpen(false)}>
-          <label class="field">
-            {words.name}
-            <input class="input" name="name" required maxLength={60} autocomplete="off" />
-          </label>
-          <KindField />
-        </FormDialog>
-      )}
-    </>
+    <FormButton label={words.create} title={words.create} submit={words.save} onSubmit={create}>
+      <label class="field">
+        {words.name}
+        <input class="input" name="name" required maxLength={60} autocomplete="off" />
+      </label>
+      <KindField />
+    </FormButton>
   );
 }
 
@@ -59,7 +50,7 @@ function KindField() {
   return (
     <>
       {(["class", "club"] as const).map((kind) => (
-        <label key={kind} class="classes-choice">
+        <label key={kind} class="setup-choice">
           <input type="radio" name="kind" value={kind} defaultChecked={kind === "class"} />
           {words.kinds[kind]}
         </label>
@@ -71,11 +62,10 @@ function KindField() {
 function GroupDialog({ onClose }: { readonly onClose: () => void }) {
   const words = peopleTexts();
   const { value, fault } = useResource("group-contests", { isPreview: true });
-  const group = async (field: (name: string) => string): Promise<"done"> => {
+  const group = async (field: Field): Promise<void> => {
     if (value === null) throw new Error(words.wait);
     await call("group-contests", { kind: field("kind") as Kind });
     await classesReply.reload();
-    return "done";
   };
   return (
     <FormDialog title={words.groupTitle} submit={words.groupNow} onSubmit={group} onClose={onClose}>

@@ -3,7 +3,7 @@ import type { ClassImport } from "../../../src/api/operations/index.ts";
 import { Table } from "../../parts/table.tsx";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { disclosureText } from "../roster/disclosure.ts";
-import { Notes } from "./parts.tsx";
+import { Notes } from "../parts.tsx";
 
 export function Differences({
   preview: { class: target, changes, notes, disclosed, updated },

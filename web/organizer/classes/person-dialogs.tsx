@@ -7,9 +7,9 @@ import { Dialog } from "../../parts/dialog.tsx";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
 import { useResource } from "../../use-resource.ts";
-import { FormDialog } from "../jury/form-dialog.tsx";
-import { Notes, Pending } from "./parts.tsx";
+import { type Field, FormDialog } from "../jury/form-dialog.tsx";
 import { classesReply } from "./state.ts";
+import { Notes, Pending } from "../parts.tsx";
 
 export interface ClassProps {
   readonly of: ClassView;
@@ -28,8 +28,6 @@ export type Task =
   | { readonly type: "edit" | "reset" | "move"; readonly person: PersonView }
   | { readonly type: "merge" | "erase"; readonly person: Someone };
 
-type Field = (name: string) => string;
-
 function isPartOfName(cell: string, name: string): boolean {
   return cell !== "" && ` ${name} `.includes(` ${cell} `);
 }
@@ -45,12 +43,11 @@ export function PersonDialogs(props: ClassProps & { readonly task: Task; readonl
   const [login, setLogin] = useState<PersonView | null>(null);
   if (login !== null) return <LoginDialog person={login} onClose={onClose} />;
   let hasNewLogin = false;
-  const submit = async (field: Field): Promise<"done"> => {
+  const submit = async (field: Field): Promise<void> => {
     const person = await carryOut(props, task, field);
     await reload();
     hasNewLogin = person !== undefined;
     setLogin(person ?? null);
-    return "done";
   };
   return (
     <FormDialog
@@ -179,7 +176,7 @@ function MoveFields({ of, hasLeft }: { readonly of: ClassView; readonly hasLeft:
         </select>
       </label>
       {!hasLeft && others.length > 0 && (
-        <label class="classes-choice">
+        <label class="setup-choice">
           <input type="checkbox" name="stays" />
           {words.stays(of.name)}
         </label>
@@ -230,7 +227,7 @@ function EraseFields({ person }: { readonly person: Someone }) {
       ) : (
         <Notes notes={[...value.namedIn.map(words.namedIn), ...value.files.map(words.listedIn)]} />
       )}
-      <label class="classes-choice">
+      <label class="setup-choice">
         <input type="checkbox" required />
         {words.eraseSure}
       </label>

@@ -4,7 +4,7 @@ import { type Platform, PLATFORMS } from "../../../src/classroom/rules/grades/in
 import { listTexts } from "../../texts/en/organizer/lists.ts";
 import { ActionButton } from "../action-button.tsx";
 import { saveSpreadsheet, type Spreadsheet } from "../setup/spreadsheet.ts";
-import { Notes } from "./parts.tsx";
+import { Notes } from "../parts.tsx";
 
 export function PlatformButtons({ load }: { readonly load: (platform: Platform) => Promise<Spreadsheet> }) {
   const warnings = useSignal<readonly string[]>([]);

@@ -1,14 +1,13 @@
 /** A teacher's home: one class with its assignments, people and grade book. `/classes/ID` alone is the grade book. */
-import { useEffect, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import type { ClassView } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
 import { go, route } from "../../router.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { useResource } from "../../use-resource.ts";
 import { ActionButton } from "../action-button.tsx";
-import { FormDialog } from "../jury/form-dialog.tsx";
+import { type Field, FormButton } from "../jury/form-dialog.tsx";
 import { Book } from "./book.tsx";
-import { Pending } from "./parts.tsx";
 import { People } from "./people.tsx";
 import { classesReply, classNamed, classPath } from "./state.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
@@ -17,6 +16,7 @@ import { CreateButtons } from "../../first-page/create.tsx";
 import { listingOf } from "../../first-page/state.ts";
 import { stored } from "../../state/settings.ts";
 import { ClassButtons } from "./card.tsx";
+import { Pending } from "../parts.tsx";
 
 const lastClass = stored("last-class", "", (value) => typeof value === "string");
 
@@ -91,16 +91,16 @@ function Assignments({ of }: { readonly of: ClassView }) {
 
 function ClassActions({ of, reload }: { readonly of: ClassView; readonly reload: () => Promise<void> }) {
   const words = peopleTexts();
-  const [isOpen, setOpen] = useState(false);
-  const rename = async (field: (name: string) => string): Promise<"done"> => {
+  const rename = async (field: Field): Promise<void> =>
     await call("edit-class", { class: of.id, name: field("name") }).then(reload);
-    return "done";
-  };
   return (
     <>
-      <button type="button" class="button plain" onClick={() => setOpen(true)}>
-        {words.rename}
-      </button>
+      <FormButton class="plain" label={words.rename} title={words.rename} submit={words.save} onSubmit={rename}>
+        <label class="field">
+          {words.name}
+          <input class="input" name="name" required maxLength={60} defaultValue={of.name} />
+        </label>
+      </FormButton>
       {of.contests.length === 0 && (
         <ActionButton
           class="plain"
@@ -113,14 +113,6 @@ function ClassActions({ of, reload }: { readonly of: ClassView; readonly reload:
         >
           {words.delete}
         </ActionButton>
-      )}
-      {isOpen && (
-        <FormDialog title={words.rename} submit={words.save} onSubmit={rename} onClose={() => setOpen(false)}>
-          <label class="field">
-            {words.name}
-            <input class="input" name="name" required maxLength={60} defaultValue={of.name} />
-          </label>
-        </FormDialog>
       )}
     </>
   );

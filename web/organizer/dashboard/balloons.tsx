@@ -2,13 +2,13 @@
 import { useState } from "preact/hooks";
 import type { BalloonView } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
-import { toast } from "../../parts/announce.tsx";
 import { wallTime } from "../../parts/time.tsx";
 import { problems } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { colourOf } from "./colours.ts";
 import { useListFocus } from "./list-focus.ts";
 import { balloonsReply } from "./state.ts";
+import { toastError } from "../../error-text.ts";
 
 /** Helpers work from the top of the list. */
 const SHOWN_MAX = 200;
@@ -67,7 +67,7 @@ function Row({ balloon, carried }: { readonly balloon: BalloonView; readonly car
       await call("tick-balloon", { team, problem, isBrought });
       await balloonsReply.reload();
     } catch (error) {
-      toast(error instanceof Error ? error.message : String(error), { tone: "bad" });
+      toastError(error);
     }
   };
   return (
@@ -116,9 +116,9 @@ function Colours() {
   return (
     <details class="card padded balloon-colours">
       <summary>{words.colours}</summary>
-      <div class="dashboard-choices">
+      <div class="setup-buttons">
         {problems.value?.map(({ id, label, name }) => (
-          <label key={id} class="dashboard-check">
+          <label key={id} class="setup-inline">
             <input
               type="color"
               value={hexOf(colourOf({ label, colour: known.get(id) ?? null }))}

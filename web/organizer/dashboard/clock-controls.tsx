@@ -15,6 +15,7 @@ import { Reschedule } from "./reschedule.tsx";
 import { StartContest } from "./start.tsx";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { localOf } from "../local-time.ts";
+import { FormButton } from "../jury/form-dialog.tsx";
 
 const MINUTE_MS = 60_000;
 
@@ -73,8 +74,6 @@ export function EndNow({ class: kind = "" }: { readonly class?: string }) {
 
 function Pause() {
   const words = dashboardTexts().clock;
-  const [isOpen, setOpen] = useState(false);
-  const [reason, setReason] = useState("");
   if (status.value?.paused === true)
     return (
       <ActionButton class="primary" onAction={async () => await order({ type: "resume" })}>
@@ -82,39 +81,18 @@ function Pause() {
       </ActionButton>
     );
   return (
-    <>
-      <button type="button" class="button" onClick={() => setOpen(true)}>
-        {words.pause}
-      </button>
-      {isOpen && (
-        <Dialog title={words.pause} onClose={() => setOpen(false)}>
-          <p>{words.pauseMore}</p>
-          <label class="field">
-            {words.reason}
-            <input
-              class="input"
-              value={reason}
-              maxLength={200}
-              placeholder={words.reasonExample}
-              onInput={(event) => setReason(event.currentTarget.value)}
-              onKeyDown={pressesButtonOnEnter}
-            />
-          </label>
-          <div class="dialog-actions">
-            <ActionButton
-              class="primary"
-              onAction={async () => {
-                const given = await order({ type: "pause", reason: reason.trim() });
-                setOpen(false);
-                return given;
-              }}
-            >
-              {words.pause}
-            </ActionButton>
-          </div>
-        </Dialog>
-      )}
-    </>
+    <FormButton
+      label={words.pause}
+      title={words.pause}
+      submit={words.pause}
+      onSubmit={async (field) => await order({ type: "pause", reason: field("reason") })}
+    >
+      <p>{words.pauseMore}</p>
+      <label class="field">
+        {words.reason}
+        <input class="input" name="reason" maxLength={200} placeholder={words.reasonExample} autocomplete="off" />
+      </label>
+    </FormButton>
   );
 }
 
@@ -137,7 +115,7 @@ function Extension() {
       {isOpen && (
         <Dialog title={words.extend} onClose={() => setOpen(false)}>
           <p>{words.extendMore}</p>
-          <div class="dashboard-choices">
+          <div class="setup-buttons">
             {MINUTES.map((minutes) => (
               <ActionButton key={minutes} onAction={async () => await extend(minutes)}>
                 {words.minutes(minutes)}

@@ -1,11 +1,11 @@
 /** Lists the trusted judges, and adds or removes one. Shown only if the contest has secrets or such judges. */
 import type { JudgeView } from "../../../sessions/index.ts";
-import { CopyButton } from "../../parts/copy-button.tsx";
 import { resource } from "../../resource.ts";
 import { life, status } from "../../state/contest.ts";
 import { secrecyTexts } from "../../texts/en/organizer/secrecy.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
+import { CopyField } from "../parts.tsx";
 
 const judges = resource("judges", {});
 
@@ -28,10 +28,7 @@ export function TrustedJudges() {
         <details>
           <summary>{words.invite}</summary>
           <p class="muted small">{words.inviteMore}</p>
-          <div class="dashboard-write">
-            <input class="input" readOnly aria-label={words.invite} value={reply.invite} />
-            <CopyButton text={reply.invite} label={words.invite} />
-          </div>
+          <CopyField text={reply.invite} label={words.invite} />
         </details>
       )}
     </div>

@@ -2,12 +2,12 @@
 import { useEffect, useState } from "preact/hooks";
 import type { PrintView } from "../../../src/api/operations/index.ts";
 import { call, type ReplyOf } from "../../node.ts";
-import { toast } from "../../parts/announce.tsx";
 import { wallTime } from "../../parts/time.tsx";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { ActionButton } from "../action-button.tsx";
 import { useListFocus } from "./list-focus.ts";
 import { printsReply } from "./state.ts";
+import { toastError } from "../../error-text.ts";
 
 type Files = ReplyOf<"print-pages">["files"];
 
@@ -30,7 +30,7 @@ export function Prints() {
     try {
       setPaper({ request, files: (await call("print-pages", { id: request.id })).files });
     } catch (error) {
-      toast(error instanceof Error ? error.message : String(error), { tone: "bad" });
+      toastError(error);
     }
   };
   return (

@@ -73,18 +73,18 @@ function Answering({ id, onDone }: { readonly id: QuestionView["id"]; readonly o
   };
   return (
     <div class="dashboard-answer">
-      <div class="dashboard-choices">
+      <div class="setup-buttons">
         {Object.values(words.quick).map((quick) => (
           <ActionButton key={quick} class="compact" onAction={async () => await answer(quick)}>
             {quick}
           </ActionButton>
         ))}
-        <label class="dashboard-check">
+        <label class="setup-inline">
           <input type="checkbox" checked={toAll} onChange={(event) => setToAll(event.currentTarget.checked)} />
           {words.everybody}
         </label>
         {toAll && (
-          <label class="dashboard-check">
+          <label class="setup-inline">
             <input type="checkbox" checked={quote} onChange={(event) => setQuote(event.currentTarget.checked)} />
             {words.quote}
           </label>

@@ -45,7 +45,7 @@ function ScheduleDialog({ onClose }: { readonly onClose: () => void }) {
     <Dialog title={words.title} onClose={onClose}>
       <p>{words.more}</p>
       {startsAt !== null && (
-        <div class="dashboard-choices">
+        <div class="setup-buttons">
           {DELAYS.map((delay) => (
             <ActionButton key={delay} onAction={async () => await postpone(startsAt + delay * MINUTE_MS)}>
               {words.later(delay)}

@@ -43,7 +43,7 @@ export function Standbys() {
         </ul>
       )}
       {hasKey && (
-        <div class="standby-buttons">
+        <div class="setup-buttons">
           <AddStandby />
           <RecoveryKey copies={copies} logins={logins} />
         </div>

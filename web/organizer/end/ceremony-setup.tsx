@@ -59,13 +59,13 @@ export function CeremonySetup() {
               ))}
             </div>
           </fieldset>
-          <label class="ceremony-check">
+          <label class="setup-choice">
             <input type="checkbox" checked={withFirst} onChange={(event) => setFirst(event.currentTarget.checked)} />
             {words.first}
           </label>
           <Photos />
           {canResume && <p>{words.stopped(before.step, total)}</p>}
-          <div class="end-choices">
+          <div class="setup-buttons">
             {canResume && (
               <button
                 type="button"

@@ -10,6 +10,7 @@ import { bytes } from "../../parts/quantity.ts";
 import { life, status } from "../../state/contest.ts";
 import { endTexts } from "../../texts/en/organizer/end.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
+import { toastError } from "../../error-text.ts";
 
 const KINDS: readonly DownloadKind[] = ["archive", "submissions", "html", "csv", "tsv", "json", "feed"];
 
@@ -29,7 +30,7 @@ export function Files({ isNext, children }: { readonly isNext: boolean; readonly
       </summary>
       <p class={isEncrypted ? "message tone-slow" : "muted"}>{isEncrypted ? words.noBackup : words.more}</p>
       {isFrozen && (
-        <label class="ceremony-check">
+        <label class="setup-choice">
           <input type="checkbox" checked={isFull} onChange={(event) => setFull(event.currentTarget.checked)} />
           {juryTexts().exportUnfrozen}
         </label>
@@ -61,7 +62,7 @@ function File({ kind, full }: { readonly kind: DownloadKind; readonly full: bool
       if (written.isFrozen) toast(words.frozen, { tone: "slow" });
       if (written.missing.length > 0) toast(words.missing(written.missing.length), { tone: "slow" });
     } catch (error) {
-      toast(error instanceof Error ? error.message : String(error), { tone: "bad" });
+      toastError(error);
     } finally {
       setBusy(false);
     }

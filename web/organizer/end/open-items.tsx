@@ -114,7 +114,7 @@ function Kind({ kind, items }: { readonly kind: OpenKind; readonly items: readon
       {items.length > 1 && (
         <li class="open-kind">
           <strong>{`${words.kinds[kind] ?? words.otherKind} (${items.length})`}</strong>
-          <div class="open-answers">
+          <div class="setup-buttons">
             {shown.length < items.length && (
               <button type="button" class="button compact plain" onClick={() => setShowsAll(true)}>
                 {words.showAll(items.length)}
@@ -168,7 +168,7 @@ function Row({ item }: { readonly item: OpenItem }) {
           </details>
         )}
       </div>
-      <div class="open-answers">
+      <div class="setup-buttons">
         {kind === "unheard" && <ImportWork class="compact" />}
         {kind === "unjudged" && (
           <ActionButton class="compact" onAction={async () => await saveGrades("xlsx", true)}>

@@ -225,7 +225,7 @@ function Reveal() {
         {isHiddenBoard.value ? words.moreHidden : words.more}{" "}
         {isFrozen ? (isHiddenBoard.value ? words.hidden : words.frozen) : status.value?.final === true && words.lifted}
       </p>
-      <div class="end-choices">
+      <div class="setup-buttons">
         <a class={isFrozen && status.value?.final === true ? "button primary" : "button"} href="/ceremony">
           {words.open}
         </a>

@@ -59,7 +59,7 @@ export function ThanksView() {
           <CopyButton text={command} label={words.check} />
         </p>
       </section>
-      <div class="end-choices thanks-choices">
+      <div class="setup-buttons thanks-choices">
         <button type="button" class="button" onClick={() => print()}>
           {words.print}
         </button>

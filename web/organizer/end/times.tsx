@@ -10,6 +10,7 @@ import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { juryPath } from "../jury/paths.ts";
+import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 
 export const timeRecords = resource("time-records", {});
 
@@ -103,7 +104,7 @@ function Submissions({ listed: { total, items } }: { readonly listed: Listed<Rev
     <details>
       <summary>{words.submissions(total)}</summary>
       {lines}
-      {total > items.length && <p class="review-line">{words.more(total - items.length)}</p>}
+      {total > items.length && <p class="review-line">{dashboardTexts().more(total - items.length)}</p>}
     </details>
   );
 }

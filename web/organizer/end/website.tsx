@@ -12,6 +12,7 @@ import { openTexts } from "../../texts/en/organizer/decisions.ts";
 import { reviewTexts } from "../../texts/en/organizer/review.ts";
 import { websiteTexts } from "../../texts/en/organizer/website.ts";
 import { t } from "../../texts/index.ts";
+import { ErrorMessage } from "../parts.tsx";
 
 type Choices = RequestOf<"plan-website">;
 type Summary = ReplyOf<"plan-website">["contests"][number];
@@ -24,7 +25,7 @@ export function Website() {
     <>
       <p>{isOver ? words.more : words.notOver}</p>
       <button type="button" class="button" disabled={!isOver} onClick={() => setOpen(true)}>
-        {words.open}
+        {words.title}
       </button>
       {isOpen && (
         <Dialog title={words.title} onClose={() => setOpen(false)}>
@@ -74,7 +75,7 @@ function Form() {
   };
   return (
     <>
-      <label class="ceremony-check">
+      <label class="setup-choice">
         <input
           type="checkbox"
           checked={!hasResults}
@@ -84,7 +85,7 @@ function Form() {
         {words.problemsOnly}
       </label>
       {hasResults && (
-        <label class="ceremony-check">
+        <label class="setup-choice">
           <input
             type="checkbox"
             checked={choices.isAnonymous}
@@ -96,7 +97,7 @@ function Form() {
           {words.anonymous}
         </label>
       )}
-      <label class="ceremony-check">
+      <label class="setup-choice">
         <input
           type="checkbox"
           checked={choices.hasSolutions}
@@ -125,7 +126,7 @@ function Form() {
       <h3>{words.contents}</h3>
       {summary === undefined ? fault === null && <span class="spinner" /> : <Contents summary={summary} />}
       <div role="status">
-        {fault !== null && <p class="message tone-bad">{fault}</p>}
+        <ErrorMessage text={fault} />
         {isWriting && <p class="muted">{words.writing}</p>}
         {typeof written === "number" && <p class="message tone-good">{words.written(bytes(written))}</p>}
       </div>

@@ -1,10 +1,9 @@
 /** A comment on a submission. It travels as a private answer, so only the submitter and the organizers can read it. */
-import { useState } from "preact/hooks";
 import type { Hash } from "../../../protocol/model/index.ts";
 import { status } from "../../state/contest.ts";
 import { classTexts } from "../../texts/en/organizer/classroom.ts";
 import { order } from "../commands.ts";
-import { FormDialog } from "./form-dialog.tsx";
+import { FormButton } from "./form-dialog.tsx";
 
 export const COMMENT_CHARACTERS_MAX = 2_000;
 
@@ -14,27 +13,19 @@ export async function sendComment(submission: Hash, text: string): Promise<"done
 
 export function CommentButton({ submission, name }: { readonly submission: Hash; readonly name: string }) {
   const words = classTexts();
-  const [isOpen, setOpen] = useState(false);
   if (status.value?.final === true) return null;
   return (
-    <>
-      <button type="button" class="button" onClick={() => setOpen(true)}>
+    <FormButton
+      label={words.comment}
+      title={words.commentTitle(name)}
+      submit={words.commentSend}
+      onSubmit={async (field) => await sendComment(submission, field("text"))}
+    >
+      <label class="field">
         {words.comment}
-      </button>
-      {isOpen && (
-        <FormDialog
-          title={words.commentTitle(name)}
-          submit={words.commentSend}
-          onSubmit={async (field) => await sendComment(submission, field("text"))}
-          onClose={() => setOpen(false)}
-        >
-          <label class="field">
-            {words.comment}
-            <textarea class="input" name="text" required rows={5} maxLength={COMMENT_CHARACTERS_MAX} />
-          </label>
-          <p class="muted small">{words.commentMore}</p>
-        </FormDialog>
-      )}
-    </>
+        <textarea class="input" name="text" required rows={5} maxLength={COMMENT_CHARACTERS_MAX} />
+      </label>
+      <p class="muted small">{words.commentMore}</p>
+    </FormButton>
   );
 }

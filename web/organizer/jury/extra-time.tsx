@@ -6,7 +6,7 @@ import { contestNow, life, status } from "../../state/contest.ts";
 import { now } from "../../state/time.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { order } from "../commands.ts";
-import { FormDialog } from "./form-dialog.tsx";
+import { type Field, FormDialog } from "./form-dialog.tsx";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 
 const MINUTE_MS = 60_000;
@@ -59,7 +59,7 @@ interface DialogProps {
 
 function ExtraTimeDialog({ of, isTotal, onClose }: DialogProps & { readonly isTotal: boolean }) {
   const words = juryTexts();
-  const send = async (field: (name: string) => string): Promise<"done" | "kept"> => {
+  const send = async (field: Field): Promise<"done" | "kept"> => {
     const [extraMs, reason] = [Number(field("minutes")) * MINUTE_MS, field("reason")];
     if (isTotal)
       return extraMs === of.extraMs ? "done" : await order({ type: "extra-time", node: of.team, extraMs, reason });
@@ -85,7 +85,7 @@ function ExtraTimeDialog({ of, isTotal, onClose }: DialogProps & { readonly isTo
 
 function RestartDialog({ of, onClose }: DialogProps) {
   const words = juryTexts();
-  const send = async (field: (name: string) => string): Promise<"done" | "kept"> => {
+  const send = async (field: Field): Promise<"done" | "kept"> => {
     const [extraMs, reason] = [Number(field("minutes")) * MINUTE_MS, field("reason")];
     const result = await order({ type: "restart-window", node: of.team, reason });
     return extraMs === of.extraMs ? result : await order({ type: "extra-time", node: of.team, extraMs, reason });

@@ -4,6 +4,8 @@ import { useState } from "preact/hooks";
 import { toast } from "../../parts/announce.tsx";
 import { Dialog } from "../../parts/dialog.tsx";
 import { t } from "../../texts/index.ts";
+import { messageOf } from "../../error-text.ts";
+import { ErrorMessage } from "../parts.tsx";
 
 export type Field = (name: string) => string;
 
@@ -45,7 +47,7 @@ export function FormDialog({ title, submit, other, onSubmit, onClose, children }
       if (result === "kept") toast(t().orders.kept, { tone: "slow" });
       onClose();
     } catch (error) {
-      setFault(error instanceof Error ? error.message : String(error));
+      setFault(messageOf(error));
       setBusy(false);
     }
   };
@@ -59,11 +61,7 @@ export function FormDialog({ title, submit, other, onSubmit, onClose, children }
         }}
       >
         {children}
-        {fault !== null && (
-          <p class="message tone-bad" role="alert">
-            {fault}
-          </p>
-        )}
+        <ErrorMessage text={fault} />
         <div class="dialog-actions">
           <button type="submit" class="button primary" aria-disabled={isBusy}>
             {submit}

@@ -49,7 +49,7 @@ function DeadLetter({ letter }: { readonly letter: AdministrationView["deadLette
         <ContestTime at={receivedAt} />
       </p>
       <p class="said">{reason === "" ? words.noReason(attempts) : reason}</p>
-      <div class="dashboard-choices">
+      <div class="setup-buttons">
         <ActionButton class="primary" onAction={async () => await order({ type: "replay", submission })}>
           {words.replay}
         </ActionButton>

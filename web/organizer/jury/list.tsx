@@ -17,6 +17,7 @@ import { useReply } from "./reply.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { rejudgingTexts } from "../../texts/en/organizer/rejudging.ts";
 import { teamLabel } from "../team-label.ts";
+import { ErrorMessage } from "../parts.tsx";
 
 type Listed = ReplyOf<"jury-submissions">["submissions"][number];
 
@@ -96,7 +97,7 @@ function Rows({ filter }: { readonly filter: RequestOf<"jury-submissions"> }) {
   const rows = Array.from({ length: last - first }, (_each, index) => first + index);
   return (
     <>
-      {fault !== null && <p class="message tone-bad">{fault}</p>}
+      <ErrorMessage text={fault} />
       <p class="muted small" role="status">
         {value === null ? "…" : total === 0 ? rejudgingTexts().nothing : juryTexts().count(total)}
       </p>

@@ -7,7 +7,7 @@ import { status } from "../../state/contest.ts";
 import { standings } from "../../state/standings.ts";
 import { t } from "../../texts/index.ts";
 import { order } from "../commands.ts";
-import { FormDialog } from "./form-dialog.tsx";
+import { type Field, FormDialog } from "./form-dialog.tsx";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { call } from "../../node.ts";
@@ -53,7 +53,7 @@ function OverrideDialog({
     setVerdict(chosen);
     if (max !== undefined) setPoints(String(chosen === "AC" ? max : 0));
   };
-  const send = async (field: (name: string) => string): Promise<"done" | "kept"> => {
+  const send = async (field: Field): Promise<"done" | "kept"> => {
     const pointsMicros = problem === undefined ? null : Math.round(Number(points) * MICROS);
     const ruling = field("other") === "" ? { verdict, pointsMicros } : {};
     const { submission: id, submitter: team } = submission;
@@ -101,7 +101,7 @@ function OverrideDialog({
         <input class="input" name="reason" required maxLength={300} autocomplete="off" />
       </label>
       {isClass.value && (
-        <label class="classes-choice">
+        <label class="setup-choice">
           <input type="checkbox" name="isMark" defaultChecked />
           {peopleTexts().isMark}
         </label>

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { Icon } from "../../parts/icon.tsx";
 import { t } from "../../texts/index.ts";
 import { juryPath } from "./paths.ts";
+import { ErrorMessage } from "../parts.tsx";
 
 export function JuryPage({ fault, children }: { readonly fault: string | null; readonly children: ComponentChildren }) {
   return (
@@ -11,7 +12,7 @@ export function JuryPage({ fault, children }: { readonly fault: string | null; r
         <Icon name="back" />
         {t().submissions.all}
       </a>
-      {fault !== null && <p class="message tone-bad">{fault}</p>}
+      <ErrorMessage text={fault} />
       {children}
     </div>
   );

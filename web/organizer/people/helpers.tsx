@@ -51,7 +51,7 @@ function Link({ link }: { readonly link: Reply["links"][number] }) {
         <p class="dashboard-invite">
           <code>{address}</code>
         </p>
-        <div class="dashboard-choices">
+        <div class="setup-buttons">
           <CopyButton text={address} label={name} />
           <ActionButton
             class="compact"
@@ -90,7 +90,7 @@ function Invitation({ place: before }: { readonly place: Reply["place"] }) {
       <fieldset class="dashboard-scopes">
         <legend>{words.may}</legend>
         {SCOPES.filter((scope) => scope !== "balloons" || !isClass.value).map((scope) => (
-          <label key={scope} class="dashboard-check">
+          <label key={scope} class="setup-inline">
             <input
               type="checkbox"
               checked={scopes.includes(scope)}

@@ -1,9 +1,6 @@
 /** A team's state, location and removal. */
-import { useState } from "preact/hooks";
 import type { MachineView } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
-import { toast } from "../../parts/announce.tsx";
-import { Dialog } from "../../parts/dialog.tsx";
 import type { Tone } from "../../parts/verdict.tsx";
 import { life, status } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
@@ -11,6 +8,8 @@ import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { machinesReply } from "../dashboard/state.ts";
+import { toastError } from "../../error-text.ts";
+import { type Field, FormButton } from "../jury/form-dialog.tsx";
 
 export function MachineState({ machine }: { readonly machine: MachineView }) {
   const [tone, state] = stateOf(machine);
@@ -36,13 +35,8 @@ function stateOf(machine: MachineView): readonly [Tone, string] {
 /** The team's location, which is shown on balloons and printouts. */
 export function TeamLocation({ machine: { node, displayName, place } }: { readonly machine: MachineView }) {
   const words = dashboardTexts().teams;
-  const keep = async (text: string): Promise<void> => {
-    try {
-      await call("place-team", { team: node, place: text });
-    } catch (error) {
-      toast(error instanceof Error ? error.message : String(error), { tone: "bad" });
-    }
-  };
+  const keep = async (text: string): Promise<unknown> =>
+    await call("place-team", { team: node, place: text }).catch(toastError);
   return (
     <input
       class="input dashboard-location"
@@ -59,8 +53,6 @@ export function TeamLocation({ machine: { node, displayName, place } }: { readon
 /** A ban before the start is permanent. A disqualification can be reverted. */
 export function Removal({ machine }: { readonly machine: MachineView }) {
   const words = dashboardTexts().teams;
-  const [isOpen, setOpen] = useState(false);
-  const [reason, setReason] = useState("");
   const { node, displayName, disqualified, removed, role } = machine;
   if (removed !== null || status.value?.final === true) return null;
   const isBefore = life.value === null;
@@ -76,40 +68,22 @@ export function Removal({ machine }: { readonly machine: MachineView }) {
         {words.back}
       </ActionButton>
     );
-  const remove = async (): Promise<unknown> => {
+  const remove = async (field: Field): Promise<unknown> => {
     const given = isBefore
-      ? await call("ban", { node, reason: reason.trim() })
-      : await order({ type: "disqualify", node, out: true, reason: reason.trim() });
-    setOpen(false);
+      ? await call("ban", { node, reason: field("reason") })
+      : await order({ type: "disqualify", node, out: true, reason: field("reason") });
     await machinesReply.reload();
     return given;
   };
   const verb = isBefore ? words.ban : words.disqualify;
   return (
-    <>
-      <button type="button" class="button compact" onClick={() => setOpen(true)}>
-        {verb}
-      </button>
-      {isOpen && (
-        <Dialog title={`${verb}: ${displayName}`} onClose={() => setOpen(false)}>
-          <p>{isBefore ? words.banMore : words.disqualifyMore}</p>
-          <label class="field">
-            {dashboardTexts().clock.reason}
-            <input
-              class="input"
-              maxLength={200}
-              value={reason}
-              onInput={(event) => setReason(event.currentTarget.value)}
-            />
-          </label>
-          {!isBefore && <p class="muted small">{juryTexts().logReveals}</p>}
-          <div class="dialog-actions">
-            <ActionButton class="primary" onAction={remove}>
-              {verb}
-            </ActionButton>
-          </div>
-        </Dialog>
-      )}
-    </>
+    <FormButton class="compact" label={verb} title={`${verb}: ${displayName}`} submit={verb} onSubmit={remove}>
+      <p>{isBefore ? words.banMore : words.disqualifyMore}</p>
+      <label class="field">
+        {dashboardTexts().clock.reason}
+        <input class="input" name="reason" maxLength={200} autocomplete="off" />
+      </label>
+      {!isBefore && <p class="muted small">{juryTexts().logReveals}</p>}
+    </FormButton>
   );
 }

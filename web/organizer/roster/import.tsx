@@ -18,11 +18,12 @@ import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { base64Of } from "../setup/upload.ts";
 import { Questions } from "./questions.tsx";
-import { messageOf } from "./state.ts";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { Differences } from "../classes/differences.tsx";
 import { disclosureText } from "./disclosure.ts";
+import { messageOf } from "../../error-text.ts";
+import { ErrorMessage, Notes } from "../parts.tsx";
 
 export type Upload = RequestOf<"roster-preview">;
 type Corrections = Omit<Upload, "files">;
@@ -98,11 +99,7 @@ function ImportDialog({ files, preview, onImport }: ImportProps) {
         answers={corrections.value.answers ?? {}}
         onAnswers={(answers) => (corrections.value = { ...corrections.value, answers })}
       />
-      {fault.value !== "" && (
-        <p class="message tone-bad" role="alert">
-          {fault.value}
-        </p>
-      )}
+      <ErrorMessage text={fault.value} />
       {fault.value === "" &&
         (result === undefined ? <div class="empty" aria-busy="true" /> : <Result preview={result} />)}
       <div class="dialog-actions roster-confirm">
@@ -273,13 +270,7 @@ function Result({ preview }: { readonly preview: RosterPreview }) {
   const fields = OPTIONAL_FIELDS.filter((field) => rows.some((row) => Boolean(cellsOf(row)[field])));
   return (
     <section class="roster-result">
-      {notes.length > 0 && (
-        <ul class="message tone-slow">
-          {notes.map((note) => (
-            <li key={note}>{note}</li>
-          ))}
-        </ul>
-      )}
+      <Notes notes={notes} />
       <p>{disclosureText(preview.disclosed)}</p>
       <h3>
         {text.result}: {text.teams(added + updated)}

@@ -9,11 +9,12 @@ import { ImportButton, type Upload } from "./import.tsx";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import type { ClassView, Setup } from "../../../src/api/operations/index.ts";
-import { toast } from "../../parts/announce.tsx";
 import { NewClassButton } from "../classes/card.tsx";
 import { classesReply, classNamed } from "../classes/state.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { disclosureText } from "./disclosure.ts";
+import { toastError } from "../../error-text.ts";
+import { Notes } from "../parts.tsx";
 
 const saved = resource("draft-roster", {});
 const files = signal<readonly File[]>([]);
@@ -109,9 +110,7 @@ export function ListOptions({ making }: { readonly making: Setup }) {
           <select
             class="input"
             value={chosen?.id ?? written}
-            onChange={(event) =>
-              void chooseClass(event.currentTarget.value).catch((error: Error) => toast(error.message, { tone: "bad" }))
-            }
+            onChange={(event) => void chooseClass(event.currentTarget.value).catch(toastError)}
           >
             <option value="">{words.none}</option>
             {classes.map(({ id, name }) => (
@@ -146,13 +145,7 @@ function OwnList() {
     <>
       {count === 0 && <p class="muted">{text.setupLead}</p>}
       {disclosed !== undefined && <p class="muted small">{disclosureText(disclosed)}</p>}
-      {notes.length > 0 && (
-        <ul class="message tone-slow roster-notes">
-          {notes.map((note) => (
-            <li key={note}>{note}</li>
-          ))}
-        </ul>
-      )}
+      <Notes notes={notes} />
     </>
   );
 }

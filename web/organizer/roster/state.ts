@@ -19,7 +19,3 @@ export function labelsOf(label: Label): readonly (readonly [string, readonly Ros
   }
   return [...groups].sort(([a], [b]) => a.localeCompare(b, undefined, { numeric: true }));
 }
-
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}

@@ -9,8 +9,10 @@ import { life } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { PrintCards } from "./cards.tsx";
-import { labelsOf, messageOf, rosterReply } from "./state.ts";
+import { labelsOf, rosterReply } from "./state.ts";
 import { listTexts } from "./texts.ts";
+import { messageOf } from "../../error-text.ts";
+import { ErrorMessage } from "../parts.tsx";
 
 const LENGTHS_MAX = {
   name: 60,
@@ -79,11 +81,11 @@ function SharedFields({ of }: { readonly of: readonly RosterTeam[] }) {
         (["seat", "label", "icpcId", "externalId"] as const).map((name) => (
           <Field key={name} name={name} value={name === "externalId" && hasOneId ? "" : (of[0]?.[name] ?? "")} />
         ))}
-      <label class="roster-check">
+      <label class="setup-choice">
         <input type="checkbox" name="unofficial" defaultChecked={unofficial === true} />
         {text.unofficialMore}
       </label>
-      <label class="roster-check">
+      <label class="setup-choice">
         <input type="checkbox" name="hidden" defaultChecked={commonOf(of, "hidden") === true} />
         {text.hiddenMore}
       </label>
@@ -130,7 +132,7 @@ function Form({ onSave, onClose, children }: FormProps) {
   };
   return (
     <form
-      class="roster-form"
+      class="setup-form"
       onSubmit={(event) => {
         event.preventDefault();
         if (!isBusy.value) void save(event.currentTarget);
@@ -138,11 +140,7 @@ function Form({ onSave, onClose, children }: FormProps) {
     >
       {children}
       <div class="dialog-actions roster-confirm">
-        {fault.value !== "" && (
-          <p class="message tone-bad" role="alert">
-            {fault.value}
-          </p>
-        )}
+        <ErrorMessage text={fault.value} />
         <button type="button" class="button" onClick={onClose}>
           {t().common.cancel}
         </button>

@@ -15,6 +15,8 @@ import { ImportButton } from "./import.tsx";
 import { type Label, labelsOf, rosterReply, teams } from "./state.ts";
 import { TeamDialog, TeamsDialog } from "./team-dialog.tsx";
 import { listTexts } from "./texts.ts";
+import { ErrorMessage } from "../parts.tsx";
+import { saveFile } from "../../parts/save-file.ts";
 
 type Editing = Chosen | null;
 
@@ -36,7 +38,7 @@ export function Roster() {
         files.value = Array.from(event.dataTransfer?.files ?? []);
       }}
     >
-      {rosterReply.fault !== null && <p class="message tone-bad">{rosterReply.fault}</p>}
+      <ErrorMessage text={rosterReply.fault} />
       <div class="dashboard-bar">
         <h2>{text.teams(all.length)}</h2>
         <PrintCards class="primary" />
@@ -95,12 +97,7 @@ export function Roster() {
 }
 
 async function download(): Promise<void> {
-  const { text } = await call("roster-file", {});
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([text ?? ""], { type: "text/csv" }));
-  link.download = ROSTER_FILE;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+  saveFile(ROSTER_FILE, (await call("roster-file", {})).text ?? "");
 }
 
 interface LabelsProps {

@@ -2,11 +2,12 @@
 import { useState } from "preact/hooks";
 import { call } from "../../node.ts";
 import { Icon } from "../../parts/icon.tsx";
-import { DropZone, ErrorMessage } from "./drop-zone.tsx";
+import { DropZone } from "./drop-zone.tsx";
 import { saveSpreadsheet, type Spreadsheet } from "./spreadsheet.ts";
-import { messageOf } from "./state.ts";
 import { nextTexts } from "../../texts/en/organizer/next.ts";
 import { type Dropped, upload } from "./upload.ts";
+import { messageOf } from "../../error-text.ts";
+import { ErrorMessage } from "../parts.tsx";
 
 const ROWS_SHOWN_MAX = 200;
 

@@ -1,10 +1,9 @@
 /** Shows who will get each file of the draft's problems. */
 import { useEffect, useState } from "preact/hooks";
 import type { Setup } from "../../../src/api/operations/index.ts";
-import type { Distribution } from "../../../src/api/views/index.ts";
-import { call } from "../../node.ts";
 import { secrecyTexts } from "../../texts/en/organizer/secrecy.ts";
-import { messageOf } from "./state.ts";
+import { useResource } from "../../use-resource.ts";
+import { Pending } from "../parts.tsx";
 
 export function DraftDistribution({ making }: { readonly making: Setup }) {
   const [isOpen, setOpen] = useState(false);
@@ -19,19 +18,12 @@ export function DraftDistribution({ making }: { readonly making: Setup }) {
 
 function Lists({ making }: { readonly making: Setup }) {
   const text = secrecyTexts().distribution;
-  const [problems, setProblems] = useState<readonly Distribution[] | string | null>(null);
-  useEffect(() => {
-    let isCurrent = true;
-    void call("draft-distribution", {})
-      .then((reply) => reply.problems, messageOf)
-      .then((result) => isCurrent && setProblems(result));
-    return () => void (isCurrent = false);
-  }, [making]);
-  if (problems === null) return <div class="empty" aria-busy="true" />;
-  if (typeof problems === "string") return <p class="message tone-bad">{problems}</p>;
+  const reply = useResource("draft-distribution", {});
+  useEffect(() => void (reply.isKnown && reply.reload()), [making]);
+  if (reply.value === null || reply.fault !== null) return <Pending fault={reply.fault} />;
   return (
     <>
-      {problems.map(({ problem, label, groups, redacted }) => (
+      {reply.value.problems.map(({ problem, label, groups, redacted }) => (
         <section key={problem}>
           <h3>
             {label} {problem}

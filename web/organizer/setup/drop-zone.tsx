@@ -80,12 +80,3 @@ export function DropZone({ title, more, choose, sent = null, onFiles, children }
     </div>
   );
 }
-
-export function ErrorMessage({ text }: { readonly text: string }) {
-  if (text === "") return null;
-  return (
-    <p class="message tone-bad setup-error" role="alert">
-      {text.charAt(0).toUpperCase() + text.slice(1)}
-    </p>
-  );
-}

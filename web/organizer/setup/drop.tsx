@@ -4,7 +4,7 @@ import Mutex from "p-mutex";
 import { useEffect, useMemo } from "preact/hooks";
 import type { ImportPreview, Taken } from "../../../src/api/operations/index.ts";
 import { Dialog } from "../../parts/dialog.tsx";
-import { DropZone, ErrorMessage } from "./drop-zone.tsx";
+import { DropZone } from "./drop-zone.tsx";
 import { openNew } from "./editor/form.ts";
 import { ImportDialog } from "./import-dialog.tsx";
 import { attempt, awaitsConfirmation } from "./state.ts";
@@ -12,6 +12,7 @@ import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { type Dropped, taken, upload } from "./upload.ts";
 import { takeRosterFiles } from "../roster/setup-card.tsx";
+import { ErrorMessage } from "../parts.tsx";
 
 interface Present {
   readonly upload: string;

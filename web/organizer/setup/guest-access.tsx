@@ -2,7 +2,7 @@
 import { useRef, useState } from "preact/hooks";
 import { call } from "../../node.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
-import { FormDialog } from "../jury/form-dialog.tsx";
+import { type Field, FormDialog } from "../jury/form-dialog.tsx";
 import { guests } from "./guest-address.tsx";
 import { homeworkAddress, link } from "./handed-out.ts";
 
@@ -16,14 +16,13 @@ export function GuestAccess() {
   };
   const reply = guests.value;
   if (reply === null) return null;
-  const save = async (field: (name: string) => string): Promise<"done"> => {
+  const save = async (field: Field): Promise<void> => {
     const [cert = "", key = ""] = [await files.current.cert?.text(), await files.current.key?.text()];
     if ((cert === "") !== (key === "")) throw new Error(text.needsBoth);
     const tls = cert === "" ? (field("keep") === "on" ? {} : { tls: null }) : { tls: { cert, key } };
     await call("serve-guests", { isOn: true, publicAddress: field("address") || null, ...tls });
     if (field("address") !== (reply.publicAddress ?? "")) homeworkAddress.value = field("address");
     await Promise.all([guests.reload(), link.reload()]);
-    return "done";
   };
   return (
     <>

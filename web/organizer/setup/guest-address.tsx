@@ -1,23 +1,17 @@
 /** The guests' address, and the warning that it is no longer the one that was handed out. */
-import { useEffect } from "preact/hooks";
 import { resource } from "../../resource.ts";
 import { classTexts } from "../../texts/en/organizer/classroom.ts";
 import { PrintCards } from "../roster/cards.tsx";
 import { guests, handedOut, handOut, link } from "./handed-out.ts";
+import { usePolled } from "../../parts/polled.ts";
 
 export { guests };
 export const presence = resource("presence", {});
 
 /** Guests and this machine's addresses change without an event. */
-const POLL_INTERVAL_MS = 5_000;
-
 export function useGuests(): void {
-  useEffect(() => {
-    const poll = (): void => void (document.hidden || Promise.all([guests.reload(), presence.reload()]));
-    const timer = setInterval(poll, POLL_INTERVAL_MS);
-    poll();
-    return () => clearInterval(timer);
-  }, []);
+  usePolled(guests);
+  usePolled(presence);
 }
 
 export function AddressWarning() {

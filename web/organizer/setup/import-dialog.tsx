@@ -6,6 +6,7 @@ import { Dialog } from "../../parts/dialog.tsx";
 import { importTexts } from "../../texts/en/organizer/importing.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { making } from "./state.ts";
+import { t } from "../../texts/index.ts";
 
 const UNUSED_SHOWN_MAX = 20;
 
@@ -40,7 +41,7 @@ export function ImportDialog({ preview: { problems, leftOut, unused }, replaced,
       </div>
       <div class="dialog-actions">
         <button type="button" class="button" onClick={onClose}>
-          {text.cancel}
+          {t().common.cancel}
         </button>
         <button type="button" class="button primary" onClick={onAdd}>
           {text.add(problems.length)}

@@ -5,9 +5,9 @@ import { call, type ReplyOf } from "../../node.ts";
 import { libraryTexts } from "../../texts/en/organizer/library.ts";
 import { useResource } from "../../use-resource.ts";
 import { ActionButton } from "../action-button.tsx";
-import { Pending } from "../classes/parts.tsx";
 import { preset, withToast } from "./state.ts";
 import { Preview } from "./problem-dialogs.tsx";
+import { Pending } from "../parts.tsx";
 
 /** In a teacher's order. A contest lists them the other way round. */
 const GROUPS = ["exercises", "earlier", "examples"] as const;

@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { outcomeOf } from "./state.ts";
+import { ErrorMessage } from "../parts.tsx";
 
 interface LineFormProps {
   readonly words: { readonly address: string; readonly submit: string };
@@ -39,11 +40,7 @@ export function LineForm({ words, onSubmit }: LineFormProps): JSX.Element {
           {words.submit}
         </button>
       </div>
-      {fault !== null && (
-        <p class="message tone-bad" role="alert">
-          {fault}
-        </p>
-      )}
+      <ErrorMessage text={fault} />
     </form>
   );
 }

@@ -1,14 +1,16 @@
 /** Dialogs that preview a problem and edit its overrides. */
-import { useEffect, useState } from "preact/hooks";
-import type { SetupProblem, ProblemPage } from "../../../src/api/operations/index.ts";
-import { call, type RequestOf } from "../../node.ts";
+import { useState } from "preact/hooks";
+import type { SetupProblem } from "../../../src/api/operations/index.ts";
+import { type RequestOf } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { lazy } from "../../parts/lazy.tsx";
 import { milliseconds } from "../../parts/quantity.ts";
 import { isRunning } from "./editor/form.ts";
-import { change, messageOf } from "./state.ts";
+import { change } from "./state.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
+import { useResource } from "../../use-resource.ts";
+import { Pending } from "../parts.tsx";
 
 const Statement = lazy(async () => (await import("../../problem/statement.tsx")).Statement);
 
@@ -20,25 +22,13 @@ interface PreviewProps {
 }
 
 export function Preview({ problem, isInLibrary = false, onClose }: PreviewProps) {
-  const [page, setPage] = useState<ProblemPage | string | null>(null);
-  useEffect(() => {
-    (isInLibrary
-      ? call("preview-library", { directory: problem })
-      : call(isRunning() ? "read-problem" : "preview", { problem })
-    ).then(
-      (reply) => setPage(reply.page),
-      (error: unknown) => setPage(messageOf(error)),
-    );
-  }, [problem]);
+  const { value, fault } = useResource(
+    isInLibrary ? "preview-library" : isRunning() ? "read-problem" : "preview",
+    isInLibrary ? { directory: problem } : { problem },
+  );
   return (
     <Dialog title={setupTexts().problems.preview} isWide onClose={onClose}>
-      {typeof page === "string" ? (
-        <p class="message tone-bad">{page}</p>
-      ) : page === null ? (
-        <div class="empty" aria-busy="true" />
-      ) : (
-        <Statement page={page} />
-      )}
+      {value === null ? <Pending fault={fault} /> : <Statement page={value.page} />}
     </Dialog>
   );
 }

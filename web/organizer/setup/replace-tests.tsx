@@ -5,11 +5,12 @@ import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { Dialog } from "../../parts/dialog.tsx";
 import { previewCorrection } from "./after-correction.ts";
-import { DropZone, ErrorMessage } from "./drop-zone.tsx";
-import { messageOf } from "./state.ts";
+import { DropZone } from "./drop-zone.tsx";
 import { hasLobby } from "../../state/contest.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { type Dropped, upload } from "./upload.ts";
+import { messageOf } from "../../error-text.ts";
+import { ErrorMessage } from "../parts.tsx";
 
 const LISTED_MAX = 8;
 

@@ -4,6 +4,8 @@ import { DEFAULT_CLUSTER_SIZE, solversNeeded } from "../../../protocol/contest/i
 import type { Setup } from "../../../src/api/operations/index.ts";
 import { secrecyTexts } from "../../texts/en/organizer/secrecy.ts";
 import { saveSetting, withUnsaved } from "./state.ts";
+import { ErrorMessage } from "../parts.tsx";
+import { Choice } from "./choice.tsx";
 
 export function SecrecyChoice({ making }: { readonly making: Setup }) {
   const text = secrecyTexts();
@@ -17,18 +19,16 @@ export function SecrecyChoice({ making }: { readonly making: Setup }) {
     <div class="setup-section" role="radiogroup" aria-label={text.title}>
       <h2>{text.title}</h2>
       {Object.entries(text.levels).map(([level, { name, more }]) => (
-        <label key={level} class="setup-level">
-          <input type="radio" name="evaluators" checked={level === chosen} onChange={() => void choose(level)} />
-          <strong>{level === recommended ? text.recommended(name) : name}</strong>
-          <small class="muted">{more(solvers)}</small>
-        </label>
+        <Choice
+          key={level}
+          group="evaluators"
+          isChosen={level === chosen}
+          text={{ name: level === recommended ? text.recommended(name) : name, more: more(solvers) }}
+          onChoose={() => void choose(level)}
+        />
       ))}
       {(chosen === "solvers" || chosen === "organizers") && <p class="muted">{text.stayOnline}</p>}
-      {error !== null && (
-        <p class="message tone-bad" role="alert">
-          {error}
-        </p>
-      )}
+      <ErrorMessage text={error} />
     </div>
   );
 }

@@ -1,26 +1,22 @@
 /** The step of inviting people that adds a second machine. The dashboard shows the same sentence and button. */
 import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
 import { ifStoppedText } from "../../../protocol/model/if-stopped.ts";
 import { call, type ReplyOf } from "../../node.ts";
-import { CopyButton } from "../../parts/copy-button.tsx";
 import { Dialog } from "../../parts/dialog.tsx";
 import { resource } from "../../resource.ts";
 import { status } from "../../state/contest.ts";
 import { standbyTexts } from "../../texts/en/organizer/standbys.ts";
 import { ActionButton } from "../action-button.tsx";
+import { CopyField } from "../parts.tsx";
+import { usePolled } from "../../parts/polled.ts";
 
 const standbys = resource("standbys", {});
-/** A standby falls silent, or catches up, without an event. */
-const POLL_INTERVAL_MS = 5_000;
 
 /** Null until loaded, and once the results are final. */
 export function useStandbys(): ReplyOf<"standbys"> | null {
-  useEffect(() => {
-    const timer = setInterval(() => document.hidden || void standbys.reload(), POLL_INTERVAL_MS);
-    return () => clearInterval(timer);
-  }, []);
-  return status.value?.final === true ? null : standbys.value;
+  // A standby falls silent, or catches up, without an event.
+  const reply = usePolled(standbys);
+  return status.value?.final === true ? null : reply;
 }
 
 export function IfStopped({ reply: { ifStopped } }: { readonly reply: ReplyOf<"standbys"> }) {
@@ -57,10 +53,7 @@ export function AddStandby({ label = standbyTexts().add }: { readonly label?: st
         <Dialog title={label} onClose={() => (invite.value = null)}>
           <p>{words.stepMore}</p>
           <p>{words.addMore}</p>
-          <div class="setup-buttons">
-            <input class="input" readOnly aria-label={words.invite} value={invite.value} />
-            <CopyButton text={invite.value} label={words.invite} />
-          </div>
+          <CopyField text={invite.value} label={words.invite} />
         </Dialog>
       )}
     </>

@@ -8,6 +8,7 @@ import { resource } from "../../resource.ts";
 import { hello } from "../../state/contest.ts";
 import type { Preset } from "../../../protocol/contest/settings/index.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
+import { messageOf } from "../../error-text.ts";
 
 const reply = resource("making", {});
 
@@ -70,10 +71,6 @@ export const preset = computed<Preset | undefined>(() => {
   const settings = making.value?.settings;
   return settings?.["points_per_test"] === "true" ? (settings["preset"] as Preset | undefined) : undefined;
 });
-
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}
 
 /** Picks up changes that other programs made to the folder. */
 export async function reloadFromDisk(): Promise<void> {

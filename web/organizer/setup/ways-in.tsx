@@ -3,11 +3,11 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { STANDBY_PORT, tunnelAddressIn, tunnelsTo } from "../../../src/api/views/index.ts";
 import { call } from "../../node.ts";
-import { CopyButton } from "../../parts/copy-button.tsx";
 import { linkTexts } from "../../texts/en/organizer/link.ts";
 import { ActionButton } from "../action-button.tsx";
 import { withToast } from "./state.ts";
 import { LineForm } from "./line-form.tsx";
+import { CopyField } from "../parts.tsx";
 
 interface WaysProps {
   readonly target: string;
@@ -26,7 +26,7 @@ export function WaysIn({ target, given, onAddress }: WaysProps): JSX.Element {
         <p>{tunnel.lead}</p>
         {tunnelsTo(target, status).map(({ name, command, terms }) => (
           <div key={name}>
-            <Command text={command} label={name} />
+            <CopyField text={command} label={name} />
             <small class="muted">{terms}</small>
           </div>
         ))}
@@ -56,19 +56,10 @@ function SecondMachine(): JSX.Element {
       <summary>{machine.title}</summary>
       <p>{machine.lead}</p>
       {invite !== null && (
-        <Command text={`dikast join ${invite} --guests --internet --port ${STANDBY_PORT}`} label={machine.command} />
+        <CopyField text={`dikast join ${invite} --guests --internet --port ${STANDBY_PORT}`} label={machine.command} />
       )}
       <LineForm words={machine} onSubmit={connect} />
       {isConnected && <p role="status">{machine.connected}</p>}
     </details>
-  );
-}
-
-function Command({ text, label }: { readonly text: string; readonly label: string }): JSX.Element {
-  return (
-    <div class="where-row">
-      <input class="input" readOnly aria-label={label} value={text} onFocus={(event) => event.currentTarget.select()} />
-      <CopyButton text={text} label={label} />
-    </div>
   );
 }

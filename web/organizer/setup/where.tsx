@@ -1,15 +1,15 @@
 /** Asks whether the contestants are here or elsewhere, and shows a link that reaches them. */
 import type { JSX } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { linkWarnings, obstacleText, proofText, type ReadyLink } from "../../../src/api/views/index.ts";
 import { call, type RequestOf } from "../../node.ts";
-import { CopyButton } from "../../parts/copy-button.tsx";
 import { linkTexts } from "../../texts/en/organizer/link.ts";
 import { Choice } from "./choice.tsx";
 import { guests, homeworkAddress, link } from "./handed-out.ts";
 import { withToast } from "./state.ts";
 import { WaysIn } from "./ways-in.tsx";
-import "./where.css";
+import { CopyField } from "../parts.tsx";
+import { usePolled } from "../../parts/polled.ts";
 
 /** The node tests the link in the background, and sends no event. */
 const POLL_INTERVAL_MS = 1_500;
@@ -26,12 +26,7 @@ async function change(settings: Change): Promise<void> {
 export function Where(): JSX.Element | null {
   const text = linkTexts();
   const [chosen, setChosen] = useState<boolean | null>(null);
-  useEffect(() => {
-    const timer = setInterval(() => void (document.hidden || link.reload()), POLL_INTERVAL_MS);
-    void link.reload();
-    return () => clearInterval(timer);
-  }, []);
-  const view = link.value;
+  const view = usePolled(link, POLL_INTERVAL_MS);
   if (view === null) return null;
   const given = guests.value?.publicAddress ?? null;
   const isElsewhere = chosen ?? (view.isElsewhere || given !== null);
@@ -85,7 +80,7 @@ export function Where(): JSX.Element | null {
           {now.failed !== null && (
             <details>
               <summary>{text.anyway}</summary>
-              <LinkField url={now.failed.url} />
+              <CopyField text={now.failed.url} label={text.link} />
             </details>
           )}
           {ways}
@@ -100,7 +95,7 @@ function Ready({ link: ready }: { readonly link: ReadyLink }): JSX.Element {
   const proof = proofText(ready, status);
   return (
     <>
-      <LinkField url={ready.url} />
+      <CopyField text={ready.url} label={linkTexts().link} />
       {proof !== null && (
         <p class={ready.proof === "arrival" ? "message tone-good" : "muted"} role="status">
           {proof}
@@ -113,15 +108,5 @@ function Ready({ link: ready }: { readonly link: ReadyLink }): JSX.Element {
         </p>
       ))}
     </>
-  );
-}
-
-function LinkField({ url }: { readonly url: string }): JSX.Element {
-  const label = linkTexts().link;
-  return (
-    <div class="where-row">
-      <input class="input" readOnly aria-label={label} value={url} onFocus={(event) => event.currentTarget.select()} />
-      <CopyButton text={url} label={label} />
-    </div>
   );
 }

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { call, type ReplyOf } from "../../../node.ts";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
-import { FormDialog } from "../../jury/form-dialog.tsx";
+import { type Field, FormDialog } from "../../jury/form-dialog.tsx";
 import { afterEdit } from "../after-correction.ts";
 import { attempt, withToast } from "../state.ts";
 import { isRunning } from "./form.ts";
@@ -28,7 +28,7 @@ export function BasicsDialog({ problem, title, onClose }: BasicsProps) {
   }, [problem]);
   if (basics === null) return null;
   const values = { ...basics, ...changed };
-  const save = async (field: (name: string) => string): Promise<"done"> => {
+  const save = async (field: Field): Promise<void> => {
     const statements = basics.statements.flatMap(({ file, text: before }) =>
       plain(field(file)) === plain(before) ? [] : [{ file, text: plain(field(file)) }],
     );
@@ -39,7 +39,6 @@ export function BasicsDialog({ problem, title, onClose }: BasicsProps) {
       if (isRunning()) await afterEdit(reply);
     });
     if (refused !== null) throw new Error(refused);
-    return "done";
   };
   return (
     <FormDialog title={title} submit={text.save} onSubmit={save} onClose={onClose}>

@@ -1,10 +1,10 @@
 /** The generator, and the arguments for which it adds tests. */
 import { useState } from "preact/hooks";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
-import { ErrorMessage } from "../drop-zone.tsx";
-import { messageOf } from "../state.ts";
 import { type Form, generateTest, TESTS_MAX } from "./form.ts";
 import { ProgramEditor } from "./solution.tsx";
+import { messageOf } from "../../../error-text.ts";
+import { ErrorMessage } from "../../parts.tsx";
 
 export function GeneratorEditor({ form }: { readonly form: Form }) {
   const text = editorTexts().generator;

@@ -8,7 +8,7 @@ import { toast } from "../../../parts/announce.tsx";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
 import { edit, type Form, readUploadedText, withoutGenerated } from "./form.ts";
 import { call } from "../../../node.ts";
-import { messageOf } from "../state.ts";
+import { toastError } from "../../../error-text.ts";
 
 const SOURCE_BYTES_MAX = 256 * 1024;
 
@@ -72,11 +72,7 @@ export function ProgramEditor({ form, kind, children }: ProgramEditorProps) {
           {text.load}
         </button>
         {form.signature !== null && kind !== "generator" && source.trim() === "" && (
-          <button
-            type="button"
-            class="button compact"
-            onClick={() => void insertStarter().catch((error: unknown) => toast(messageOf(error), { tone: "bad" }))}
-          >
+          <button type="button" class="button compact" onClick={() => void insertStarter().catch(toastError)}>
             {text.function.insertStarter}
           </button>
         )}

@@ -4,12 +4,12 @@ import type { ProblemPage } from "../../../../src/api/operations/index.ts";
 import { call } from "../../../node.ts";
 import { toast } from "../../../parts/announce.tsx";
 import { lazy } from "../../../parts/lazy.tsx";
-import { ErrorMessage } from "../drop-zone.tsx";
-import { messageOf } from "../state.ts";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
 import { base64Of } from "../upload.ts";
 import { edit, type Form, isRunning, isUsed, TYPED_BYTES_MAX } from "./form.ts";
 import { signatureOf } from "./function.tsx";
+import { messageOf } from "../../../error-text.ts";
+import { ErrorMessage } from "../../parts.tsx";
 
 const Statement = lazy(async () => (await import("../../../problem/statement.tsx")).Statement);
 

@@ -3,8 +3,7 @@ import { useState } from "preact/hooks";
 import { Icon } from "../../../parts/icon.tsx";
 import { bytes } from "../../../parts/quantity.ts";
 import { t } from "../../../texts/index.ts";
-import { DropZone, ErrorMessage } from "../drop-zone.tsx";
-import { messageOf } from "../state.ts";
+import { DropZone } from "../drop-zone.tsx";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
 import type { Dropped } from "../upload.ts";
 import {
@@ -24,6 +23,8 @@ import {
 import { formatParameters, formatType, type Signature } from "../../../../protocol/model/functions/signature.ts";
 import { mistakeInArguments, mistakeInResult } from "../../../../protocol/model/functions/test-mistakes.ts";
 import { signatureOf } from "./function.tsx";
+import { messageOf } from "../../../error-text.ts";
+import { ErrorMessage } from "../../parts.tsx";
 
 const UNUSED_LISTED_MAX = 5;
 const ROWS = { min: 2, max: 8 };

@@ -3,7 +3,6 @@ import { USUAL_TOLERANCE } from "../../../../protocol/model/tolerance.ts";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { t } from "../../../texts/index.ts";
 import { ActionButton } from "../../action-button.tsx";
-import { ErrorMessage } from "../drop-zone.tsx";
 import { attempt } from "../state.ts";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
 import { edit, type Form, form as openForm, save } from "./form.ts";
@@ -16,6 +15,7 @@ import { ComparisonWarnings } from "./comparison.tsx";
 import { FunctionJudging, KindChoice } from "./function.tsx";
 import { forgetUnsaved, isKept, keepSoon } from "./unsaved.ts";
 import { askBeforeClosing } from "../../../before-closing.ts";
+import { ErrorMessage } from "../../parts.tsx";
 
 /** An answer with several decimals, or a whole number as Python prints it. */
 const DECIMAL = /(?:^|\s)-?\d+\.(?:\d{4,}|0)(?:\s|$)/;

@@ -75,7 +75,6 @@ export const endTexts = translated("organizer/end", {
     fullScreen: "Full screen",
     leave: "Exit",
     over: "Final standings",
-    unfreeze: "Publish results",
     rank: (rank: number) => `Rank ${rank}`,
     winner: "Winner",
     medal: { gold: "Gold medal", silver: "Silver medal", bronze: "Bronze medal" },

@@ -7,5 +7,4 @@ export const importTexts = translated("organizer/importing", {
   leftOut: "These problems cannot be imported:",
   unused: (names: string) => `Not part of any problem: ${names}`,
   add: (count: number) => (count === 1 ? "Add the problem" : `Add ${count} problems`),
-  cancel: "Cancel",
 });

@@ -41,7 +41,6 @@ export const juryTexts = translated("organizer/jury", {
   adjustment: "Adjustment",
   adjustMore: "This is added to the team's total, and replaces an earlier adjustment. A negative number deducts.",
   penaltyMinutes: "Penalty in minutes",
-  adjustmentReason: "Reason",
   publicReason: "Reason (optional)",
   logReveals:
     "Pages show the details only to this team and the jury. But any contestant can read its name and your words in the signed log, so write nothing private.",

@@ -11,7 +11,6 @@ export const reviewTexts = translated("organizer/review", {
   finalizeAgain: "Finalize again",
   finalizeAgainMore: "The scoreboard changes for everyone, and says that it was revised.",
   submissions: (count: number) => counted(count, "submission"),
-  more: (count: number) => `and ${count} more`,
   outage: (machine: string, from: string, until: string) =>
     `“${machine}” was out of touch from ${from} to ${until}. Only contestants' machines vouch for the times of these submissions.`,
   rejected: (machine: string, from: string, until: string) =>

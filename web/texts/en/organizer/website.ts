@@ -6,7 +6,6 @@ export const websiteTexts = translated("organizer/website", {
   step: "Website",
   more: "Publish the contest as a website for any web server. Visitors can solve its problems, and their browsers do the judging.",
   notOver: "When the contest is over, you can publish it as a website.",
-  open: "Publish as a website",
   title: "Publish as a website",
   problemsOnly: "Only the problems and their tests, for practice",
   problemsOnlyMore:

@@ -74,7 +74,6 @@ export const end: Translation<typeof endTexts> = {
     fullScreen: "Pantalla completa",
     leave: "Salir",
     over: "Clasificación final",
-    unfreeze: "Publicar los resultados",
     rank: (rank) => `Puesto ${rank}`,
     winner: "Ganador",
     medal: { gold: "Medalla de oro", silver: "Medalla de plata", bronze: "Medalla de bronce" },

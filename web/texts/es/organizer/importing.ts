@@ -7,5 +7,4 @@ export const importing: Translation<typeof importTexts> = {
   leftOut: "Estos problemas no se pueden importar:",
   unused: (names) => `No pertenece a ningún problema: ${names}`,
   add: (count) => (count === 1 ? "Añadir el problema" : `Añadir ${count} problemas`),
-  cancel: "Cancelar",
 };

@@ -41,7 +41,6 @@ export const jury: Translation<typeof juryTexts> = {
   adjustment: "Ajuste",
   adjustMore: "Se suma al total del equipo y sustituye al ajuste anterior. Un número negativo resta.",
   penaltyMinutes: "Penalización en minutos",
-  adjustmentReason: "Motivo",
   publicReason: "Motivo (opcional)",
   logReveals:
     "Las páginas muestran los detalles solo a este equipo y al jurado. Pero cualquier participante puede leer su nombre y tus palabras en el registro firmado, así que no escribas nada privado.",

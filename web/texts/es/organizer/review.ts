@@ -9,7 +9,6 @@ export const review: Translation<typeof reviewTexts> = {
   finalizeAgain: "Finalizar de nuevo",
   finalizeAgainMore: "La clasificación cambia para todos e indica que se ha revisado.",
   submissions: (count) => (count === 1 ? "1 envío" : `${count} envíos`),
-  more: (count) => `y ${count} más`,
   outage: (machine, from, until) =>
     `«${machine}» estuvo sin conexión de ${from} a ${until}. Solo las máquinas de los participantes avalan las horas de estos envíos.`,
   rejected: (machine, from, until) =>

@@ -6,7 +6,6 @@ export const website: Translation<typeof websiteTexts> = {
   step: "Sitio web",
   more: "Publica el concurso como un sitio para cualquier servidor web. Los visitantes pueden resolver sus problemas, y sus navegadores los evalúan.",
   notOver: "Cuando termine el concurso, podrás publicarlo como sitio web.",
-  open: "Publicar como sitio web",
   title: "Publicar como sitio web",
   problemsOnly: "Solo los problemas y sus casos, para practicar",
   problemsOnlyMore:
