@@ -12,6 +12,7 @@ import { roundTexts } from "../../texts/en/organizer/round.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { ordersReply, organizerName } from "../dashboard/state.ts";
+import { previewCorrection } from "../setup/after-correction.ts";
 
 function Replaced({ label, judging, mistakes }: ReplacedProblem & { readonly label: string }) {
   return (
@@ -47,7 +48,9 @@ export function ReplacePackage() {
     const reply = await call("exchange-tests", { problem, folder: folder.trim(), reason: reason.trim() });
     setReplaced({ ...reply, label: labelOf(problem) });
     if (hasLobby.peek()) toast(roundTexts().replaced, { tone: "good" });
-    else toast(words.done(labelOf(problem)), { tone: "good", href: "/rejudging" });
+    // A package with mistakes may have to be replaced again, so they stay in view and nothing is rejudged yet.
+    else if (reply.mistakes.length > 0) toast(words.done(labelOf(problem)), { tone: "good", href: "/rejudging" });
+    else await previewCorrection(problem, editorTexts().replace.done, reason.trim());
     setReason("");
     await ordersReply.reload();
   };

@@ -239,7 +239,7 @@ export const setup: Translation<typeof setupTexts> = {
     },
     choices: {
       open: "cualquiera, también quien lo encuentre en esta red",
-      token: "Código de entrada:",
+      token: "quien tenga el enlace o la invitación",
       "least-loaded": "el clúster con menos trabajo para su capacidad",
       lot: "el clúster sorteado para cada participante",
       "allow-list": "solo los identificadores de una lista",
