@@ -5,6 +5,7 @@
 import { realpath } from "node:fs/promises";
 import { Devices } from "../api/classes/index.ts";
 import { ApiError } from "../api/client/index.ts";
+import { formatDurationText } from "../../protocol/model/duration-text.ts";
 import { isFolder } from "../../system/files/index.ts";
 import { readRegistry } from "../classroom/store/index.ts";
 import type { KnownContest } from "../node/config/index.ts";
@@ -38,10 +39,12 @@ export async function backToDraft({ options, opener }: DraftHost, known: KnownCo
     const { addresses } = new Devices(node).view();
     if (addresses !== (node.manifest()?.registration.loginAddresses ?? ""))
       await saveSetting(source, "login_addresses", addresses);
-    // A postponed round would otherwise start at its old time.
-    const { startsAt } = node.status();
+    // A postponed round would otherwise start at its old time, and a shortened one would get its old length back.
+    const { startsAt, durationMs } = node.status();
     if (startsAt !== node.manifest()?.startsAt)
       await saveSetting(source, "start_time", startsAt === null ? null : new Date(startsAt).toISOString());
+    if (durationMs !== null && durationMs !== node.manifest()?.durationMs)
+      await saveSetting(source, "duration", formatDurationText(durationMs));
     if (classId !== undefined) await saveSetting(source, "class", classId);
   });
   opener.redrafted.set(await realpath(source), known);

@@ -36,6 +36,8 @@ test("changed problems: guests, logins, bans, nodes and links all carry over, tw
   await until("Bob has registered", async () => (await people(first)).length === 4);
   const before = await people(first);
 
+  await host.call(first, "order", { wish: { type: "extend", byMs: -3_600_000 } });
+
   // A draft that cannot be signed leaves the contest as it was.
   await host.ask(null, "make", { folder: (await host.ask(null, "back-to-draft", { contest: first })).folder });
   await cp(path.join(folder, "sum"), path.join(folder, "more"), { recursive: true });
@@ -47,6 +49,8 @@ test("changed problems: guests, logins, bans, nodes and links all carry over, tw
 
   await host.ask(null, "open-registration", { port: 0, announce: "" });
   await until("the old contest is gone", async () => contestsIn(host.root).length === 1);
+  const { status } = await host.call(contestsIn(host.root)[0].contest, "status");
+  assert.equal(status.durationMs, 4 * 3_600_000, "the length that was changed after inviting is kept");
   await writeFile(
     path.join(folder, "contest.yaml"),
     "name: Cup\nproblems: [more, sum]\nduration: 5h\nregistration: token\nlanguages: [python3]\n",
