@@ -14,7 +14,7 @@ import { GuestAccess } from "./guest-access.tsx";
 import { AddressWarning, guests, useGuests } from "./guest-address.tsx";
 import { handOut, link } from "./handed-out.ts";
 import { SpareAddress } from "./standby-step.tsx";
-import { WANTS_GUESTS } from "./state.ts";
+import { REFUSES_GUESTS, WANTS_GUESTS } from "./state.ts";
 import { Where } from "./where.tsx";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
@@ -47,17 +47,21 @@ function isForOutside(): boolean {
   return now?.state === "ready" && now.route !== "network";
 }
 
-/** Follows the guests' address, and turns their access on if the page's own address asks for that. True meanwhile. */
+async function turnOffIfOn(): Promise<void> {
+  if ((await call("guests", {})).isOn) await turn(false);
+}
+
+/** Follows the guests' address, and switches their access as the page's own address asks. True while turning it on. */
 export function useGuestAccess(): boolean {
   useGuests();
   const [wanted, given] = location.hash.split("=");
   const [isTurningOn, setTurningOn] = useState(wanted === WANTS_GUESTS);
   useEffect(() => {
-    if (!isTurningOn) return;
+    if (!isTurningOn && wanted !== REFUSES_GUESTS) return;
     history.replaceState(null, "", location.pathname);
     // If this fails, the button is still there.
-    void turn(true, given && decodeURIComponent(given))
-      .catch(logFailure("open the address for browsers"))
+    void (isTurningOn ? turn(true, given && decodeURIComponent(given)) : turnOffIfOn())
+      .catch(logFailure("switch the address for browsers"))
       .finally(() => setTurningOn(false));
   }, []);
   return isTurningOn;

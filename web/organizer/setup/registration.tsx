@@ -11,7 +11,7 @@ import { hasLogins } from "../roster/setup-card.tsx";
 import { Choice } from "./choice.tsx";
 import { homeworkAddress } from "./handed-out.ts";
 import { untilRulesAreSaved } from "./settings.tsx";
-import { preset, untilChanged, WANTS_GUESTS, wantsGuests } from "./state.ts";
+import { preset, REFUSES_GUESTS, untilChanged, WANTS_GUESTS, wantsGuests } from "./state.ts";
 
 /** It asks first only if the draft has errors, or if its folder has been opened before. */
 export function OpenRegistration({ making }: { readonly making: Setup }) {
@@ -62,7 +62,7 @@ export function OpenRegistration({ making }: { readonly making: Setup }) {
 
 /** A contest that continues keeps the address that it had, and a new homework gets the last one's. */
 function guestsFragment(continues: boolean): string {
-  if (!wantsGuests.peek()) return "";
+  if (!wantsGuests.peek()) return REFUSES_GUESTS;
   if (continues) return WANTS_GUESTS;
   return `${WANTS_GUESTS}=${encodeURIComponent(preset.peek() === "homework" ? homeworkAddress.peek() : "")}`;
 }

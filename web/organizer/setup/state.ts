@@ -17,6 +17,8 @@ export const showsStyle = signal(false);
 
 /** With this fragment in its address, a new contest turns guest access on. */
 export const WANTS_GUESTS = "#guests";
+/** With this one it turns guest access off, which the machine's settings or an earlier visit may have turned on. */
+export const REFUSES_GUESTS = "#no-guests";
 
 /** Whether opening registration also turns guest access on. */
 export const wantsGuests = signal(true);

@@ -79,4 +79,8 @@ test("setup: clicks during a slow save all count, and the rules are summed up", 
   await t.test("a folder that was opened before can continue its contest", async () => {
     assert.equal(await openAgain("Continue that contest"), first);
   });
+  await t.test("or it starts a new one, here without guest access", async () => {
+    assert.notEqual(await openAgain("Start a new contest"), first);
+    await page.getByRole("button", { name: "Turn on guest access" }).waitFor();
+  });
 });
