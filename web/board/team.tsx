@@ -92,7 +92,7 @@ export function Team({ row, board, problem: wanted, onClose }: TeamProps) {
                   >
                     {words.submissions.source}
                   </button>
-                )}
+                )}{" "}
                 {!isArchived.value && (
                   <a href={`/network/${id}`} onClick={onClose}>
                     {boardTexts().proof}

@@ -101,7 +101,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
         }}
       >
         <label class="field">
-          {words.name}
+          {isPractice ? words.practiceName : words.name}
           <input
             class="input"
             required

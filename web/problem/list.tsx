@@ -195,10 +195,12 @@ function Countdown({ all }: { readonly all: readonly ProblemView[] }) {
           <strong>{duration(state.leftMs)}</strong>
         </p>
       )}
-      <p class="muted">
-        {all.length > 0 && guest.value === null && `${words.problems.here(here, all.length)}. `}
-        {words.problems.opensAtStart}
-      </p>
+      {status.value?.role !== "sage" && (
+        <p class="muted">
+          {all.length > 0 && guest.value === null && `${words.problems.here(here, all.length)}. `}
+          {words.problems.opensAtStart}
+        </p>
+      )}
       <RulesLink />
     </div>
   );

@@ -9,6 +9,7 @@ import { connectionsReply } from "../../network/connections.tsx";
 import { resource } from "../../resource.ts";
 import { clarifications, life, nodeInfo, status, isJuryLink } from "../../state/contest.ts";
 import { standings } from "../../state/standings.ts";
+import { t } from "../../texts/index.ts";
 import { warningsOf } from "./warnings.ts";
 import { isClass } from "../../state/classroom.ts";
 
@@ -52,6 +53,8 @@ export const nodes = computed(() => machines.value?.filter(({ role }) => role !=
 export function organizerName(node: NodeId): string {
   if (isJuryLink.value) return "";
   const name = machinesReply.value?.organizers.find((each) => each.node === node)?.name ?? "";
+  // The host's default name is a term that an organizer has not met.
+  if (name === "sage") return t().account.organizer;
   return name === "" ? node.slice(-6) : name;
 }
 

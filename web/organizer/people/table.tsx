@@ -5,6 +5,7 @@ import type { NodeId } from "../../../protocol/model/index.ts";
 import type { MachineView, RosterTeam } from "../../../src/api/operations/index.ts";
 import { usePolled } from "../../parts/polled.ts";
 import { Table } from "../../parts/table.tsx";
+import { duration } from "../../parts/time.tsx";
 import { isClass } from "../../state/classroom.ts";
 import { life } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
@@ -91,6 +92,7 @@ export function PeopleTable({ onEdit }: { readonly onEdit: ((chosen: Chosen) => 
         </td>
         {!isClass.value && <td>{machine?.removed === null && <TeamLocation machine={machine} />}</td>}
         <td class="number">
+          {time !== undefined && time.extraMs > 0 && <span class="muted">+{duration(time.extraMs)} </span>}
           {time !== undefined && <ExtraTimeButton of={time} />}{" "}
           {team !== undefined && onEdit !== undefined && (
             <button

@@ -24,6 +24,7 @@ export const login: Translation<typeof loginTexts> = {
     looking: "Verbindung zum Wettbewerb wird hergestellt",
     lead: "Gib deinen Namen ein, um teilzunehmen. Du brauchst weder Konto noch Installation.",
     name: "Dein Name in der Rangliste",
+    practiceName: "Dein Name",
     unofficial: "Außer Konkurrenz: in der Rangliste, aber ohne Platz",
     token: "Zugangscode",
     tokenMore: "Frag die Leitung danach oder scanne ihren QR-Code.",

@@ -23,6 +23,7 @@ export const loginTexts = translated("login", {
     looking: "Connecting to the contest",
     lead: "Enter your name to join. You don't need an account or an installation.",
     name: "Your name on the scoreboard",
+    practiceName: "Your name",
     unofficial: "Out of competition: shown on the scoreboard, but not ranked",
     token: "Entry code",
     tokenMore: "Ask the organizers for it, or scan their QR code.",

@@ -26,6 +26,7 @@ export const login: Translation<typeof loginTexts> = {
     looking: "Conectando con el concurso",
     lead: "Escribe tu nombre para participar. No necesitas una cuenta ni instalar nada.",
     name: "Tu nombre en la clasificación",
+    practiceName: "Tu nombre",
     unofficial: "Fuera de concurso: en la clasificación, pero sin puesto",
     token: "Código de acceso",
     tokenMore: "Pídeselo a la organización o escanea su código QR.",

@@ -24,6 +24,7 @@ export const login: Translation<typeof loginTexts> = {
     looking: "Connexion au concours",
     lead: "Saisissez votre nom pour participer. Ni compte ni installation ne sont nécessaires.",
     name: "Votre nom au classement",
+    practiceName: "Votre nom",
     unofficial: "Hors concours : au classement, mais sans rang",
     token: "Code d’accès",
     tokenMore: "Demandez-le aux organisateurs, ou scannez leur code QR.",

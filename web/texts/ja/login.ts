@@ -23,6 +23,7 @@ export const login: Translation<typeof loginTexts> = {
     looking: "コンテストに接続中",
     lead: "名前を入力して参加してください。アカウントもインストールも不要です。",
     name: "順位表に表示する名前",
+    practiceName: "あなたの名前",
     unofficial: "オープン参加（順位表に表示されますが、順位は付きません）",
     token: "参加コード",
     tokenMore: "運営に尋ねるか、QR コードを読み取ってください。",

@@ -23,6 +23,7 @@ export const login: Translation<typeof loginTexts> = {
     looking: "Conectando à competição",
     lead: "Digite seu nome para participar. Não é preciso ter conta nem instalar nada.",
     name: "Seu nome no placar",
+    practiceName: "Seu nome",
     unofficial: "Fora de competição: aparece no placar, mas sem colocação",
     token: "Código de acesso",
     tokenMore: "Peça-o à organização ou leia o código QR dela.",

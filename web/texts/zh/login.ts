@@ -23,6 +23,7 @@ export const login: Translation<typeof loginTexts> = {
     looking: "正在连接比赛",
     lead: "输入名字即可加入，无需账号或安装。",
     name: "你在排行榜上的名字",
+    practiceName: "你的名字",
     unofficial: "打星参赛：显示在排行榜上，但不计名次",
     token: "参赛码",
     tokenMore: "请向主办方索取，或扫描其二维码。",

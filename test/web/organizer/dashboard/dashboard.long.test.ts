@@ -59,7 +59,7 @@ test("dashboard: every action, with its clicks counted", { skip: NO_BROWSER }, a
       await steps.postNotice(laura, text);
       const saidMs = performance.now();
       const row = ivo.page.getByRole("row").filter({ hasText: text });
-      await row.getByText("sage").waitFor();
+      await row.getByText("Organizer", { exact: true }).waitFor();
       tookMs.push(performance.now() - saidMs);
       if (Math.min(...tookMs) < SEEN_MS) break;
     }
@@ -72,7 +72,7 @@ test("dashboard: every action, with its clicks counted", { skip: NO_BROWSER }, a
     const card = ivo.page.getByRole("listitem").filter({ hasText: "When is lunch?" });
     await card.getByLabel("Write an answer").fill("At noon.");
     await steps.answerQuickly(laura, "When is lunch?", "No comment.");
-    await card.getByText("sage").waitFor();
+    await card.getByText("Organizer", { exact: true }).waitFor();
     await card.getByLabel("Write an answer").press("Control+Enter");
     await card.waitFor({ state: "detached" });
     await ivo.page.context().close();
