@@ -50,7 +50,7 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
     await teacher.getByRole("link", { name: "All contests" }).click();
     await teacher.getByRole("region", { name: "Running" }).getByText("Homework").waitFor();
     await laptop.ask(null, "make", { folder: await folder("Lesson") });
-    await teacher.getByRole("region", { name: "Drafts" }).getByText("Lesson").waitFor();
+    await teacher.getByRole("region", { name: "Drafts" }).getByRole("strong").filter({ hasText: "Lesson" }).waitFor();
     await inspect(teacher, "home");
     await teacher.getByRole("button", { name: "Edit" }).click();
     await teacher.getByRole("button", { name: "Add Sum" }).click();
