@@ -43,8 +43,11 @@ export async function backToDraft({ options, opener }: DraftHost, known: KnownCo
     const { startsAt, durationMs } = node.status();
     if (startsAt !== node.manifest()?.startsAt)
       await saveSetting(source, "start_time", startsAt === null ? null : new Date(startsAt).toISOString());
-    if (durationMs !== null && durationMs !== node.manifest()?.durationMs)
+    if (durationMs !== null && durationMs !== node.manifest()?.durationMs) {
       await saveSetting(source, "duration", formatDurationText(durationMs));
+      // The moved end has replaced a homework's due date, which would override the duration.
+      await saveSetting(source, "due_date", null);
+    }
     if (classId !== undefined) await saveSetting(source, "class", classId);
   });
   opener.redrafted.set(await realpath(source), known);

@@ -13,7 +13,9 @@ test("changed problems: guests, logins, bans, nodes and links all carry over, tw
   t.after(async () => await Promise.all([host.kill(), bob.kill(), late.kill()]));
   const directory = await temporaryDirectory(t);
   const [host, bob, late] = ["host", "bob", "late"].map((name) => new Machine(path.join(directory, name)));
-  const folder = await contestFolder(path.join(directory, "cup"), "Cup", "registration: token\nlanguages: [cpp]\n");
+  const dueDate = new Date(Date.now() + 24 * 3_600_000).toISOString();
+  const settings = `registration: token\nlanguages: [cpp]\ndue_date: ${dueDate}\n`;
+  const folder = await contestFolder(path.join(directory, "cup"), "Cup", settings);
   const port = `127.0.0.1:${await freePort()}`;
   const address = `http://${port}`;
   const { contest: first, invite, guests } = await host.start(["sage", folder, "--guests", port, "--lead", "1"]);
@@ -36,6 +38,7 @@ test("changed problems: guests, logins, bans, nodes and links all carry over, tw
   await until("Bob has registered", async () => (await people(first)).length === 4);
   const before = await people(first);
 
+  const { durationMs } = (await host.call(first, "status")).status;
   await host.call(first, "order", { wish: { type: "extend", byMs: -3_600_000 } });
 
   // A draft that cannot be signed leaves the contest as it was.
@@ -50,7 +53,7 @@ test("changed problems: guests, logins, bans, nodes and links all carry over, tw
   await host.ask(null, "open-registration", { port: 0, announce: "" });
   await until("the old contest is gone", async () => contestsIn(host.root).length === 1);
   const { status } = await host.call(contestsIn(host.root)[0].contest, "status");
-  assert.equal(status.durationMs, 4 * 3_600_000, "the length that was changed after inviting is kept");
+  assert.equal(status.durationMs, durationMs - 3_600_000, "the length that was changed after inviting is kept");
   await writeFile(
     path.join(folder, "contest.yaml"),
     "name: Cup\nproblems: [more, sum]\nduration: 5h\nregistration: token\nlanguages: [python3]\n",
