@@ -97,7 +97,9 @@ function parse(bytes: Uint8Array, source: string): Content {
   try {
     content = JSON.parse(decoded.text) as Partial<Content> | null;
   } catch {
-    const hint = decoded.text.trimStart().startsWith("<") ? "; it is a web page, so use the link to the raw file" : "";
+    const hint = decoded.text.trimStart().startsWith("<")
+      ? "; it is a web page, so use a contest's whole link, or the link to a directory's raw file"
+      : "";
     throw new DirectoryError(`${source} is not valid JSON${hint}`);
   }
   if (typeof content?.dikastDirectory === "number" && content.dikastDirectory > FORMAT)
