@@ -6,6 +6,7 @@ import { type Driver, ENGINES } from "../../test/web/engines/drivers.ts";
 import type { Joiner, Player, Sent } from "./orders.ts";
 
 const PAGE_MS = 180_000;
+const NOTICES = "[role=alert], [role=status], .notice";
 const WATCH_CHANNELS = `(() => {
   if (window.channels !== undefined) return;
   window.channels = [];
@@ -29,9 +30,10 @@ interface State {
   readonly isAway: boolean;
 }
 
-export async function chromiumGuest(address: string, { name, lacksWebRtc }: Joiner): Promise<Player> {
+export async function chromiumGuest(address: string, { name, lacksWebRtc, tabs = [] }: Joiner): Promise<Player> {
   const browser = await startBrowser("--ignore-certificate-errors");
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" });
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" });
+  const page = await context.newPage();
   if (lacksWebRtc === true) await page.addInitScript("delete window.RTCPeerConnection");
   // The page moves to a standby that has an address.
   await page.addInitScript(WATCH_CHANNELS);
@@ -40,11 +42,28 @@ export async function chromiumGuest(address: string, { name, lacksWebRtc }: Join
     await page.waitForLoadState();
     return await page.evaluate(code);
   };
-  return await playerIn(
+  const player = await playerIn(
     { evaluate: async (code) => await page.evaluate(code).catch(async () => await afterMoving(code)) },
     name,
     async () => await browser.close(),
   );
+  let shown: readonly string[] = [];
+  return {
+    ...player,
+    async open() {
+      await player.open();
+      for (const tab of tabs) await (await context.newPage()).goto(page.url().replace(/\/problems\/.*/, tab));
+      await page.bringToFront();
+    },
+    async report() {
+      const texts = await Promise.allSettled(
+        context.pages().map(async (each) => await each.locator(NOTICES).allInnerTexts()),
+      );
+      const before = shown;
+      shown = [...new Set(texts.flatMap((each) => (each.status === "fulfilled" ? each.value : [])))];
+      return { ...(await player.report()), said: shown.filter((text) => text.trim() !== "" && !before.includes(text)) };
+    },
+  };
 }
 
 export async function firefoxGuest(address: string, { name }: Joiner): Promise<Player> {

@@ -17,13 +17,14 @@ async function scriptedGuest(address: string, { name, lacksWebRtc }: Joiner): Pr
     setItem: (key: string, text: string): void => void items.set(key, text),
     removeItem: (key: string): void => void items.delete(key),
   };
-  const guest = await openGuest({ address, storage, isPaged: true, PeerConnection });
+  const guest = await openGuest({ address: address.replace(/\/$/, ""), storage, isPaged: true, PeerConnection });
   await guest.register(name, null);
-  const seen = new Map<string, Pick<Sent, "receiptAt" | "verdictAt">>();
+  const seen = new Map<string, Pick<Sent, "receiptAt" | "verdictAt" | "judgedAt">>();
   const see = ({ submission, receivedAt, verdict }: SubmissionView): void => {
     const times = seen.get(submission) ?? {};
     if (receivedAt !== null) times.receiptAt ??= Date.now();
     if (verdict === "AC") times.verdictAt ??= Date.now();
+    if (verdict !== null) times.judgedAt ??= Date.now();
     seen.set(submission, times);
   };
   const readAll = async (): Promise<void> => {
@@ -62,18 +63,23 @@ async function scriptedGuest(address: string, { name, lacksWebRtc }: Joiner): Pr
 }
 
 const JOIN = { scripted: scriptedGuest, chromium: chromiumGuest, firefox: firefoxGuest };
-const players: Player[] = [];
+const players = new Map<string, Player>();
 
 async function obey(order: Order): Promise<readonly Sent[]> {
   if (order.type === "join")
-    for (const guest of order.guests) players.push(await JOIN[guest.kind](order.address, guest));
-  if (order.type === "open") await Promise.all(players.map(async (each) => await each.open()));
-  if (order.type === "close") await Promise.all(players.splice(0).map(async (each) => await each.close()));
-  if (order.type === "submit") {
-    const { programs } = order;
-    await Promise.all(players.map(async (each, at) => await each.submit(programs[at % programs.length]!, programs)));
+    for (const guest of order.guests) players.set(guest.name, await JOIN[guest.kind](order.address, guest));
+  const all = [...players.values()];
+  if (order.type === "open") await Promise.all(all.map(async (each) => await each.open()));
+  if (order.type === "close") {
+    players.clear();
+    await Promise.all(all.map(async (each) => await each.close()));
   }
-  return order.type === "report" ? await Promise.all(players.map(async (each) => await each.report())) : [];
+  if (order.type === "submit") {
+    const { programs, names } = order;
+    const chosen = names?.flatMap((name) => players.get(name) ?? []) ?? all;
+    await Promise.all(chosen.map(async (each, at) => await each.submit(programs[at % programs.length]!, programs)));
+  }
+  return order.type === "report" ? await Promise.all(all.map(async (each) => await each.report())) : [];
 }
 
 process.on("message", (order: Order) => {

@@ -1,8 +1,9 @@
 /** A `dikast` process with the default settings, apart from what a shared test machine needs. */
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { appendFileSync } from "node:fs";
 import process from "node:process";
+import { promisify } from "node:util";
 import { connectApi } from "../../src/api/client/index.ts";
-import { dikast } from "../../test/support/dikast.ts";
 import { eventually } from "../../test/support/eventually.ts";
 import { MAIN } from "../../test/support/main.ts";
 
@@ -17,26 +18,42 @@ export interface Place {
 
 type Api = Awaited<ReturnType<typeof connectApi>>;
 
-export class Machine {
-  readonly ready: Promise<{ readonly invite?: string }>;
-  readonly #directory: string;
-  readonly #child: ChildProcess;
+interface Watched {
+  /** The `dikast` command. */
+  readonly main: string;
+  /** The file that receives what the console and the commands say. */
+  readonly transcript?: string;
+}
 
-  constructor({ through, env }: Place, directory: string, args: readonly string[]) {
-    const command = [...through, process.execPath, MAIN, ...args, "--json", "--no-open", "--data-dir", directory];
+export class Machine {
+  readonly ready: Promise<void>;
+  readonly #directory: string;
+  readonly #watched: Watched;
+  readonly #child: ChildProcess;
+  #output = "";
+
+  constructor({ through, env }: Place, directory: string, args: readonly string[], watched: Watched = { main: MAIN }) {
+    const command = [...through, process.execPath, watched.main, ...args, "--no-open", "--data-dir", directory];
     this.#directory = directory;
+    this.#watched = watched;
     this.#child = spawn(command[0] ?? "", command.slice(1), {
       env: { ...process.env, ...QUIET, ...env },
       detached: true,
     });
-    let output = "";
-    for (const stream of [this.#child.stdout, this.#child.stderr]) stream?.on("data", (text) => (output += text));
-    const line = (): string | undefined => /^\{"type":"ready".*\n/m.exec(output)?.[0];
-    const isOver = (): boolean => line() !== undefined || this.#child.exitCode !== null;
-    this.ready = eventually(`${args[0]} is ready`, isOver, READY_MS).then(() => {
-      if (line() === undefined) throw new Error(output);
-      return JSON.parse(line() ?? "") as { readonly invite?: string };
+    for (const stream of [this.#child.stdout, this.#child.stderr])
+      stream?.on("data", (text) => this.#record(`${text}`));
+    const answers = async (): Promise<boolean> => {
+      const [{ status }] = await Promise.allSettled([this.use(async (api) => await api.call("status", {}))]);
+      return status === "fulfilled" || this.#child.exitCode !== null;
+    };
+    this.ready = eventually(`${args[0]} is ready`, answers, READY_MS).then(() => {
+      if (this.#child.exitCode !== null) throw new Error(this.#output);
     });
+  }
+
+  #record(text: string): void {
+    this.#output += text;
+    if (this.#watched.transcript !== undefined) appendFileSync(this.#watched.transcript, text);
   }
 
   /** A closed laptop is a stopped process: it refuses nothing, and answers nothing. */
@@ -45,9 +62,14 @@ export class Machine {
     if (pid !== undefined && exitCode === null && signalCode === null) process.kill(-pid, name);
   }
 
-  async run(...args: readonly string[]): Promise<void> {
-    const { exitCode, stdout, stderr } = await dikast([...args, "--data-dir", this.#directory]);
-    if (exitCode !== 0) throw new Error(`dikast ${args.join(" ")}: ${stdout}${stderr}`);
+  /** Returns what the command printed. @throws if it fails */
+  async run(...args: readonly string[]): Promise<string> {
+    const command = [this.#watched.main, ...args, "--data-dir", this.#directory];
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, command, {
+      env: { ...process.env, ...QUIET },
+    });
+    this.#record(`$ dikast ${args.join(" ")}\n${stdout}${stderr}`);
+    return stdout;
   }
 
   async use<T>(work: (api: Api) => Promise<T>): Promise<T> {

@@ -12,11 +12,13 @@ export interface Joiner {
   readonly kind: GuestKind;
   readonly name: string;
   readonly lacksWebRtc?: boolean;
+  /** The paths that Chromium opens in further tabs. */
+  readonly tabs?: readonly string[];
 }
 
 export type Order =
   | { readonly type: "join"; readonly address: string; readonly guests: readonly Joiner[] }
-  | { readonly type: "submit"; readonly programs: readonly Program[] }
+  | { readonly type: "submit"; readonly programs: readonly Program[]; readonly names?: readonly string[] }
   | { readonly type: "open" | "report" | "close" };
 
 /** A guest's latest submission, and when the guest saw what became of it. A real page does not say its id. */
@@ -25,7 +27,12 @@ export interface Sent {
   sentAt: number;
   submission?: string;
   receiptAt?: number;
+  /** Only for AC. */
   verdictAt?: number;
+  /** For any verdict. */
+  judgedAt?: number;
+  /** The notices that have appeared in a real browser since its last report. */
+  said?: readonly string[];
   path?: string;
   channels?: number;
 }

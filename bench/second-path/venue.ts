@@ -54,14 +54,14 @@ function contestFiles({ row }: VenueOptions): Record<string, string> {
   };
 }
 
-function certificateFor(ip: string, directory: string): string {
+export function certificateFor(ip: string, directory: string): string {
   const file = path.join(directory, "tls.pem");
   const request = `req -x509 -newkey rsa:2048 -nodes -subj /CN=round -addext subjectAltName=IP:${ip} -keyout ${file} -out ${file}`;
   execFileSync("openssl", request.split(" "), { stdio: "ignore" });
   return file;
 }
 
-function startGuests({ through, env }: Place, opened: AsyncDisposableStack): Tell {
+export function startGuests({ through, env }: Place, opened: AsyncDisposableStack): Tell {
   const [command, ...args] = [...through, process.execPath, path.join(import.meta.dirname, "guests.ts")];
   const child = spawn(command, args, {
     env: { ...process.env, ...env },
@@ -78,7 +78,7 @@ function startGuests({ through, env }: Place, opened: AsyncDisposableStack): Tel
 }
 
 /** Also cleans up if the process exits first, because neither namespaces nor detached processes end with it. */
-function atEnd(opened: AsyncDisposableStack, cleanUp: () => void): void {
+export function atEnd(opened: AsyncDisposableStack, cleanUp: () => void): void {
   process.prependOnceListener("exit", cleanUp);
   opened.defer(() => {
     process.off("exit", cleanUp);
@@ -103,7 +103,7 @@ export async function openVenue(options: VenueOptions, opened: AsyncDisposableSt
   const serving = ["--guests", `${site.ip}:${PORT}`, ...(certificate === undefined ? [] : ["--tls-cert", certificate])];
   const contest = ["--contest", path.join(directory, "round"), "--lead", "1"];
   const laptop = start("laptop", ["sage", ...contest, ...serving], { through: site.through, env });
-  const { invite = "" } = await laptop.ready;
+  const invite = /dikast:\/\/\S+/.exec(await laptop.ready.then(async () => await laptop.run("invite")))?.[0] ?? "";
   const others =
     options.row === "standby"
       ? [start("standby", ["join", (await laptop.use(async (api) => await api.call("standby-invite", {}))).invite])]
