@@ -76,8 +76,7 @@ async function runTests(): Promise<void> {
   const { heavy = [], usual = [] } = Object.groupBy(files, (file) =>
     BEFORE_RELEASE.includes(file) ? "heavy" : "usual",
   );
-  const leftOut: string[] = [];
-  const queue = inTime(usual, leftOut);
+  const queue = usual.values();
   const running = runFiles(queue, jobs, options.isolate ?? false);
   if (options.jobs === undefined && usual.every(isLong)) await fillPauses(queue, running);
   await running;
@@ -90,9 +89,7 @@ async function runTests(): Promise<void> {
   hideProgress();
   // The budgets are those of CI, which runs whole tiers in their small forms.
   if ((options.quick ?? options.long ?? options.ci) && !options.full) print(["", ...budgets].join("\n"));
-  for (const file of leftOut) print(`Left out, because time ran out: ${file}`);
   report.printSummary();
-  if (leftOut.length > 0) print(`The run is INCOMPLETE: ${leftOut.length} of ${files.length} files did not run.`);
   process.exitCode = report.failedFiles.length > 0 ? 1 : 0;
   if (options.name !== undefined && report.isEmpty) {
     console.error(`No test's name contains "${options.name}".`);
@@ -105,13 +102,6 @@ async function startServices(jobs: number): Promise<(() => Promise<void>) | unde
   if (options.isolate || options.coverage || files.filter(isLong).length <= FILES_AT_ONCE) return undefined;
   const { startSharedServices } = await import("../test/support/shared-services.ts");
   return await startSharedServices(jobs);
-}
-
-function* inTime(chosen: readonly string[], leftOut: string[]): Generator<string> {
-  for (const file of chosen) {
-    if (process.uptime() > (options["start-within"] ?? Infinity)) leftOut.push(file);
-    else yield file;
-  }
 }
 
 /**

@@ -4,9 +4,6 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { ROOT } from "./costs.ts";
 
-/** CI is not told which commits are new, so it takes those of the day before the last one. */
-const RECENT_SECONDS = 24 * 60 * 60;
-
 /** The test files that docs/promises.md names. */
 export function promisedTests(): readonly string[] {
   return readFileSync(path.join(ROOT, "docs", "promises.md"), "utf8").match(/test\/[\w./-]+\.test\.ts/g) ?? [];
@@ -14,13 +11,6 @@ export function promisedTests(): readonly string[] {
 
 export function uncommittedFiles(): readonly string[] {
   return [...git("diff", "--name-only", "HEAD"), ...git("ls-files", "--others", "--exclude-standard")];
-}
-
-export function recentlyChangedFiles(): readonly string[] {
-  const [lastCommitAt] = git("log", "-1", "--format=%ct");
-  if (lastCommitAt === undefined) return [];
-  const committed = git("log", `--max-age=${Number(lastCommitAt) - RECENT_SECONDS}`, "--name-only", "--format=");
-  return [...new Set([...uncommittedFiles(), ...committed])];
 }
 
 /** A copy of the sources without Git has no known changes. */

@@ -4,7 +4,7 @@ import path from "node:path";
 import { parseArgs } from "node:util";
 import { BEFORE_RELEASE, FOUNDATIONS, REPETITIONS } from "../../.ci/tiers.ts";
 import { type Costs, ROOT } from "./costs.ts";
-import { nearestTestsOf, promisedTests, recentlyChangedFiles, testsNear, uncommittedFiles } from "./priorities.ts";
+import { nearestTestsOf, promisedTests, testsNear, uncommittedFiles } from "./priorities.ts";
 import { isLong, slowestFirst } from "./schedule.ts";
 
 export const USAGE = `Usage: npm test -- [OPTION …] [PART …]
@@ -21,7 +21,6 @@ or the integration tests if it has only those.
   --release         the tests before a release
   --full            run the full forms: whole corpora, further seeds and every release
   --ci              the integration tests, with a shorter timeout for a file that hangs
-  --start-within=S  start new and changed files first, and name those that have not started after S seconds
   --not=PART        leave out the files whose path contains PART
   --list            print the files, and run nothing
   --isolate         share no process, evaluator or browser between files
@@ -50,7 +49,7 @@ const FLAGS = [
   "verbose",
   "help",
 ] as const;
-const NUMBERS = ["start-within", "jobs"] as const;
+const NUMBERS = ["jobs"] as const;
 
 export type Options = Readonly<
   Partial<Record<(typeof FLAGS)[number], true> & Record<(typeof NUMBERS)[number], number>> &
@@ -130,11 +129,7 @@ export function select(options: Options, costs: Costs): Selection {
     all.filter((file) => !isLong(file) && isChosen(file)),
     costs,
   );
-  const changed = options["start-within"] === undefined ? [] : recentlyChangedFiles();
-  const longInOrder = slowestFirst([...long], costs).toSorted(
-    (a, b) => Number(changed.includes(b)) - Number(changed.includes(a)),
-  );
-  const ordered = [...Map.groupBy(quick, (file) => file.split("/")[1]).values(), longInOrder].flat();
+  const ordered = [...Map.groupBy(quick, (file) => file.split("/")[1]).values(), slowestFirst([...long], costs)].flat();
   for (const part of options.parts) {
     if (ordered.some((file) => file.includes(part))) continue;
     const other = all.find((file) => file.includes(part));

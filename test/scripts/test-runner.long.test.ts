@@ -125,16 +125,6 @@ test("test runner: CI: every integration file runs, the slowest first, and one w
   assert.equal(run("--lnog").status, 2);
 });
 
-test("test runner: a time limit: changed files start first, and the run says that it is incomplete", async (t) => {
-  const slow = `${PASSES} await new Promise((resolve) => setTimeout(resolve, 1000));`;
-  const { run, start, write } = await project(t, { "test/a.long.test.ts": slow });
-  commitAll(start, "2026-01-01");
-  write("test/b.long.test.ts", slow);
-  commitAll(start, "2026-02-01");
-  assert.equal(run("--ci", "--start-within=1", "--list").stdout, "test/b.long.test.ts\ntest/a.long.test.ts\n");
-  assert.match(run("--ci", "--jobs=1", "--start-within=1").stdout, /ran out: test\/a\.long.*INCOMPLETE: [12] of 2 /s);
-});
-
 test("test runner: a file that repeats another runs with --full, or if it is named", async (t) => {
   const { run } = await project(t, { "test/a.long.test.ts": PASSES, "test/again.long.test.ts": PASSES });
   assert.equal(run("--ci", "--list").stdout, "test/a.long.test.ts\n");
