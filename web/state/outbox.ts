@@ -9,7 +9,7 @@ import { base64Of, isSame, type SourceFile } from "../editor/files.ts";
 import { onEvent, retryLater } from "../events.ts";
 import { call, isUnreachable } from "../node.ts";
 import { oneTabAtATime } from "../tabs.ts";
-import { contestNow, reloadSubmissions, status } from "./contest.ts";
+import { contestNow, reloadSubmissions, status, timeOf } from "./contest.ts";
 import { guest } from "./guest.ts";
 import { stored } from "./settings.ts";
 import { askBeforeClosing } from "../before-closing.ts";
@@ -86,7 +86,7 @@ const CLOCKS_DIFFER_MS = 2000;
 async function isThere({ problem, files, at }: Waiting, node: NodeId): Promise<boolean> {
   const { submissions } = await call("submissions", { of: node, countMax: 100 });
   for (const each of submissions) {
-    if (each.problem !== problem || each.sentAt === null || each.sentAt < at - CLOCKS_DIFFER_MS) continue;
+    if (each.problem !== problem || timeOf(each) < at - CLOCKS_DIFFER_MS) continue;
     const source = await call("source", { submission: each.submission });
     const known = source.files.map(({ filename, text }) => ({ name: filename, text: text ?? "" }));
     if (isSame(known, files)) return true;

@@ -63,7 +63,12 @@ for (const who of ["guest", "node"]) {
     });
     const unmade = [];
     const failures = Object.entries(FAILURES);
-    const cases = [...new Set(requests)].map((path, index) => ({ path, failure: failures[index % failures.length] }));
+    // If only its reply is lost, a submission has arrived, and must not be sent again.
+    const cutOff = failures.find(([kind]) => kind === "a reply that is cut off");
+    const cases = [...new Set(requests)].map((path, index) => ({
+      path,
+      failure: path === "/node/submit" ? cutOff : failures[index % failures.length],
+    }));
     // Visits are costly, so in the small form one has all the failures.
     const visitCases = sized(
       [cases],
