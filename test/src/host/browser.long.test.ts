@@ -157,7 +157,7 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
       await teacher.getByText("This is not the backup's passphrase.").waitFor();
       await inspect(teacher, "restore");
     }
-    await teacher.getByRole("region", { name: "Finished" }).getByText("Homework").waitFor();
+    await teacher.getByRole("region", { name: "Finished" }).getByRole("strong").getByText("Homework").waitFor();
     await until("the lesson is online", async () => await laptop.call(lesson.contest, "open-contest", { inMs: 0 }));
     // The contest answers on its socket a moment before the guests' server listens.
     await until(
