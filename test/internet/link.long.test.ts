@@ -7,7 +7,7 @@ import process from "node:process";
 import { test } from "node:test";
 import { tunnelsTo } from "../../src/api/views/index.ts";
 import { lineOf } from "../support/command.ts";
-import { IS_FULL, repeats, sized } from "../support/forms.ts";
+import { IS_FULL, sized } from "../support/forms.ts";
 import { PACKAGE, writeTree } from "../support/trees.ts";
 import { NO_BROWSER, startBrowserThrough } from "../web/browser.ts";
 import { enter, submit, write } from "../web/guests/actions.ts";
@@ -139,7 +139,7 @@ test("link: no one can reach the laptop: a standby gives the link", { skip: skip
 });
 
 test("link: a tunnel of OpenSSH and Caddy: HTTPS for both", {
-  skip: repeats("test/internet/link.long.test.ts").skip || skip("sshd", "caddy", "openssl"),
+  skip: skip("sshd", "caddy", "openssl"),
 }, async (t) => {
   // Caddy outlives the connection that started it. Only this test's programs are in the server's namespace.
   let server;

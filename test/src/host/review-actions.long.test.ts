@@ -8,7 +8,6 @@ import { openGuest } from "../../../src/guest-client/index.ts";
 import { audit } from "../../../src/library/audit.ts";
 import { run } from "../../support/in-process.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
-import { repeats } from "../../support/forms.ts";
 import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
 import { enter, newPage, write } from "../../web/guests/actions.ts";
 import { checkView } from "../../web/pictures.ts";
@@ -181,81 +180,77 @@ describe("the organizer's review", { concurrency: 2, skip: NO_BROWSER }, () => {
     assert.equal(rows.find(({ displayName }) => displayName === "Offline").solved, 1);
   });
 
-  test(
-    "two machines extend the contest, and a clock is wrong: the page, the commands and REST settle that",
-    repeats("test/sim/rules/review.test.ts", "test/bin/held.test.ts", "test/src/archive/rigged.test.ts"),
-    async (t) => {
-      const { machines, contest, ...w } = await begin(t, ["spare", "Ada", "Bob", "Cyd"], "");
-      const [laptop, spare, ...nodes] = machines;
-      const [{ invite }] = await command(laptop, "standby", "invite");
-      await spare.start(["join", invite, "--name", "Spare"]);
-      await until("the standby is ready", async () =>
-        (await laptop.call(contest, "standbys")).machines.some(
-          ({ name, state }) => name === "Spare" && state === "ready",
-        ),
-      );
-      await w.open(nodes);
-      await nodes[0].call(contest, "submit", programOf("AC"));
-      await w.judged(1);
-      const life = async () => (await laptop.call(contest, "life")).life;
-      const planned = (await life()).endsAt;
-      const extraTime = { type: "extra-time", node: (await w.status(nodes[0])).node, reason: "" };
-      const wishes = [
-        { type: "extend", byMs: 600_000 },
-        { ...extraTime, extraMs: 60_000 },
-      ];
-      const decide = async () =>
-        await Promise.all(wishes.map(async (wish) => await laptop.call(contest, "order", { wish })));
-      await signAlone(laptop, [spare, ...nodes], decide);
-      await Promise.all([spare.start(["sage"]), ...nodes.map(async (each) => await each.start(["join"]))]);
-      await command(spare, "contest", "extend", "5m");
-      await spare.call(contest, "order", { wish: { ...extraTime, extraMs: 120_000 } });
-      await laptop.start(w.sage);
-      await until("both are known", async () => (await w.rest("/jury/results")).conflicts.length === 2);
-      await assert.rejects(command(laptop, "contest", "held", "--confirm", "all"), /confirm each by its id/);
+  test("two machines extend the contest, and a clock is wrong: the page, the commands and REST settle that", async (t) => {
+    const { machines, contest, ...w } = await begin(t, ["spare", "Ada", "Bob", "Cyd"], "");
+    const [laptop, spare, ...nodes] = machines;
+    const [{ invite }] = await command(laptop, "standby", "invite");
+    await spare.start(["join", invite, "--name", "Spare"]);
+    await until("the standby is ready", async () =>
+      (await laptop.call(contest, "standbys")).machines.some(
+        ({ name, state }) => name === "Spare" && state === "ready",
+      ),
+    );
+    await w.open(nodes);
+    await nodes[0].call(contest, "submit", programOf("AC"));
+    await w.judged(1);
+    const life = async () => (await laptop.call(contest, "life")).life;
+    const planned = (await life()).endsAt;
+    const extraTime = { type: "extra-time", node: (await w.status(nodes[0])).node, reason: "" };
+    const wishes = [
+      { type: "extend", byMs: 600_000 },
+      { ...extraTime, extraMs: 60_000 },
+    ];
+    const decide = async () =>
+      await Promise.all(wishes.map(async (wish) => await laptop.call(contest, "order", { wish })));
+    await signAlone(laptop, [spare, ...nodes], decide);
+    await Promise.all([spare.start(["sage"]), ...nodes.map(async (each) => await each.start(["join"]))]);
+    await command(spare, "contest", "extend", "5m");
+    await spare.call(contest, "order", { wish: { ...extraTime, extraMs: 120_000 } });
+    await laptop.start(w.sage);
+    await until("both are known", async () => (await w.rest("/jury/results")).conflicts.length === 2);
+    await assert.rejects(command(laptop, "contest", "held", "--confirm", "all"), /confirm each by its id/);
 
-      const page = await w.page();
-      const extension = page.getByRole("listitem").filter({ hasText: "extend +10 min" });
-      await extension.getByRole("button", { name: "Keep as it is" }).waitFor();
-      await checkView(page, "review-conflict");
-      await extension.getByRole("button", { name: "Use the overruled one" }).click();
-      await page.getByRole("dialog").getByRole("button", { name: "Use the overruled one" }).click();
-      await until("it is in force", async () => (await life()).endsAt === planned + 600_000);
-      assert.equal((await command(laptop, "contest", "held", "--discard", "all"))[0].commands.length, 1);
-      assert.deepEqual((await w.review()).conflicts, []);
+    const page = await w.page();
+    const extension = page.getByRole("listitem").filter({ hasText: "extend +10 min" });
+    await extension.getByRole("button", { name: "Keep as it is" }).waitFor();
+    await checkView(page, "review-conflict");
+    await extension.getByRole("button", { name: "Use the overruled one" }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Use the overruled one" }).click();
+    await until("it is in force", async () => (await life()).endsAt === planned + 600_000);
+    assert.equal((await command(laptop, "contest", "held", "--discard", "all"))[0].commands.length, 1);
+    assert.deepEqual((await w.review()).conflicts, []);
 
-      // Real clocks that disagree soon follow each other, so the page is only told of it. Its command is real.
-      const machine = (await w.status(laptop)).node;
-      const submissions = { total: 0, items: [] };
-      const disagreement = { id: "0", machine, from: 0, until: Date.now(), byMs: -30_000, submissions };
-      await page.evaluate((added) => {
-        const { fetch } = globalThis;
-        globalThis.fetch = async (...request) => {
-          const response = await fetch(...request);
-          const text = (await response.text()).replace('"disagreements":[]', `"disagreements":[${added}]`);
-          return new Response(text, response);
-        };
-      }, JSON.stringify(disagreement));
-      await page.getByRole("link", { name: "Results", exact: true }).click();
-      await page.getByText("Recorded times").click();
-      await press(page, "Correct its clock");
-      await page.getByText(/are moved back by 0:00:30/).waitFor();
-      await page.getByRole("button", { name: "Undo" }).click();
-      await until("it is undone", async () => (await w.review()).corrections.length === 0);
+    // Real clocks that disagree soon follow each other, so the page is only told of it. Its command is real.
+    const machine = (await w.status(laptop)).node;
+    const submissions = { total: 0, items: [] };
+    const disagreement = { id: "0", machine, from: 0, until: Date.now(), byMs: -30_000, submissions };
+    await page.evaluate((added) => {
+      const { fetch } = globalThis;
+      globalThis.fetch = async (...request) => {
+        const response = await fetch(...request);
+        const text = (await response.text()).replace('"disagreements":[]', `"disagreements":[${added}]`);
+        return new Response(text, response);
+      };
+    }, JSON.stringify(disagreement));
+    await page.getByRole("link", { name: "Results", exact: true }).click();
+    await page.getByText("Recorded times").click();
+    await press(page, "Correct its clock");
+    await page.getByText(/are moved back by 0:00:30/).waitFor();
+    await page.getByRole("button", { name: "Undo" }).click();
+    await until("it is undone", async () => (await w.review()).corrections.length === 0);
 
-      await command(laptop, "contest", "times", "--correct", "spare", "--by=-10s");
-      const [{ id, seconds }] = (await w.rest("/jury/results")).clock_corrections;
-      assert.equal(seconds, -10);
-      await w.rest(`/jury/clocks/${id}/corrections`, { undo: true });
-      assert.deepEqual((await w.review()).corrections, []);
+    await command(laptop, "contest", "times", "--correct", "spare", "--by=-10s");
+    const [{ id, seconds }] = (await w.rest("/jury/results")).clock_corrections;
+    assert.equal(seconds, -10);
+    await w.rest(`/jury/clocks/${id}/corrections`, { undo: true });
+    assert.deepEqual((await w.review()).corrections, []);
 
-      await page.getByRole("link", { name: "Open the closing page" }).click();
-      await page.locator(".thanks").getByText("Not final. Last update:").waitFor();
-      await command(laptop, "contest", "disqualify", "Cyd");
-      await command(laptop, "export", "--archive", w.file("running.dikast-archive"));
-      const { stdout } = await run("audit", w.file("running.dikast-archive"));
-      assert.match(stdout, /Cyd: disqualified/);
-      assert.doesNotMatch(stdout, /have lied/);
-    },
-  );
+    await page.getByRole("link", { name: "Open the closing page" }).click();
+    await page.locator(".thanks").getByText("Not final. Last update:").waitFor();
+    await command(laptop, "contest", "disqualify", "Cyd");
+    await command(laptop, "export", "--archive", w.file("running.dikast-archive"));
+    const { stdout } = await run("audit", w.file("running.dikast-archive"));
+    assert.match(stdout, /Cyd: disqualified/);
+    assert.doesNotMatch(stdout, /have lied/);
+  });
 });
