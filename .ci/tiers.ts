@@ -55,11 +55,6 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
     "test/src/host/kinds/page.long.test.ts",
   ],
   "test/src/host/model/term.long.test.ts": ["test/src/classroom/operations/classes.long.test.ts"],
-  // CI tests answers and standbys apart. Only this file gives an answer on one machine and reads it on the other.
-  "test/src/host/standby-answers.long.test.ts": [
-    "test/src/api/open-items/answers.test.ts",
-    "test/src/host/lost-laptop.long.test.ts",
-  ],
   "test/src/site/demo.long.test.ts": [
     "test/src/site/website.long.test.ts",
     "test/web/sandbox/determinism.long.test.ts",
@@ -74,10 +69,6 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
     "test/sessions/administration/lobby.test.ts",
     "test/src/servers/forum.test.ts",
     "test/src/api/if-stopped.test.ts",
-  ],
-  "test/internet/second-path.long.test.ts": [
-    "test/web/guest-client/second-path.long.test.ts",
-    "test/internet/homes.long.test.ts",
   ],
   "test/src/node/failures/departures.long.test.ts": [
     "test/sim/proving/recovery.test.ts",
@@ -142,6 +133,21 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
     "test/src/setup/rehearsal.test.ts",
   ],
 };
+
+/** Integration files share processes, unless their path begins with one of these. */
+export const OWN_PROCESS: readonly string[] = [
+  // They change V8's flags, or measure their process.
+  "test/sandbox/",
+  "test/web/sandbox/",
+  // They rewrite the product's modules as these are loaded.
+  "test/sim/rules/slow-contestant.long",
+  "test/sim/scenarios/fixed.long",
+  // They import modules that declare tests or hooks, which happens only once in a process.
+  "test/web/explanations.long",
+  "test/web/pdf.long",
+  "test/web/views.long",
+  "test/web/workspace-views.long",
+];
 
 export interface Group {
   readonly name: string;

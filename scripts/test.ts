@@ -1,6 +1,6 @@
 /** The test runner. `npm test -- --help` lists its options, and docs/internals/testing.md explains the tiers. */
 import { spawnSync } from "node:child_process";
-import { BEFORE_RELEASE, EXPECTED_SKIPS } from "../.ci/tiers.ts";
+import { BEFORE_RELEASE, EXPECTED_SKIPS, OWN_PROCESS } from "../.ci/tiers.ts";
 import { budgetLines, meterServices } from "./testing/budgets.ts";
 import { COST_TABLE, readCosts, recordCosts, ROOT } from "./testing/costs.ts";
 import { staysIdle } from "./testing/idle.ts";
@@ -139,20 +139,26 @@ function timeoutMsOf(file: string): number {
   return Math.max(CI_FILE_TIMEOUT_MS, 2 * 1000 * (costs.get(file)?.elapsed ?? 0));
 }
 
+function processFor(file: string): TestProcess {
+  // The sandbox's tests measure memory under V8's defaults.
+  const isSandbox = isLong(file) && file.includes("/sandbox/");
+  const flags = [...(isSandbox ? [] : QUICK_FLAGS), ...flagsForName(options.name)];
+  return new TestProcess((from, message) => report.add(from, message), flags);
+}
+
 async function runFiles(queue: IteratorObject<string>, jobs: number, isIsolated: boolean): Promise<void> {
   const work = async (): Promise<void> => {
-    let current: TestProcess | undefined;
+    let shared: TestProcess | undefined;
     for (const file of queue) {
-      if (isIsolated || isLong(file) || !current?.isReusable) {
-        await current?.close();
-        const isInMemory = !isLong(file) || file.startsWith("test/sim/");
-        const flags = [...(isInMemory ? QUICK_FLAGS : []), ...flagsForName(options.name)];
-        current = new TestProcess((from, message) => report.add(from, message), flags);
-      }
+      const isAlone = isIsolated || (isLong(file) && OWN_PROCESS.some((prefix) => file.startsWith(prefix)));
+      const current = isAlone ? processFor(file) : (shared ??= processFor(file));
       report.beginFile(file);
       report.endFile(file, await current.run(file, timeoutMsOf(file)));
+      if (!isAlone && current.isReusable && current.isClean) continue;
+      await current.close();
+      if (!isAlone) shared = undefined;
     }
-    await current?.close();
+    await shared?.close();
   };
   await Promise.all(Array.from({ length: jobs }, work));
 }

@@ -1,6 +1,7 @@
 /** The reporter inside each test process. It sends results to the runner as marked lines of standard output. */
 import type { TestEvent } from "node:test/reporters";
 import { inspect } from "node:util";
+import { becomesClean } from "./leftovers.ts";
 
 export type Message =
   | { readonly type: "passed" }
@@ -8,7 +9,7 @@ export type Message =
   | { readonly type: "failed"; readonly name: string; readonly details: string }
   | { readonly type: "slow"; readonly name: string; readonly seconds: number }
   | { readonly type: "note"; readonly text: string }
-  | { readonly type: "file-ended" };
+  | { readonly type: "file-ended"; readonly isClean: boolean };
 
 export const MARK = "\u001edikast-test:";
 /** Each file is wrapped in a suite of this name. */
@@ -38,11 +39,15 @@ function* messagesOf({ type, data }: TestEvent): Generator<Message> {
   else if (data.details.type !== "suite") yield { type: "passed" };
   const { type: kind, duration_ms: durationMs } = data.details;
   if (kind !== "suite" && durationMs > SLOW_MS) yield { type: "slow", name, seconds: Math.round(durationMs / 1000) };
-  if (name === FILE_SUITE) yield { type: "file-ended" };
 }
+
+const lineOf = (message: Message): string => `${MARK}${JSON.stringify(message)}\n`;
 
 // oxlint-disable-next-line import/no-default-export -- Node looks for a reporter there.
 export default async function* report(events: AsyncIterable<TestEvent>): AsyncGenerator<string> {
-  for await (const event of events)
-    for (const message of messagesOf(event)) yield `${MARK}${JSON.stringify(message)}\n`;
+  for await (const event of events) {
+    yield* messagesOf(event).map(lineOf);
+    if ((event.type === "test:pass" || event.type === "test:fail") && event.data.name === FILE_SUITE)
+      yield lineOf({ type: "file-ended", isClean: await becomesClean() });
+  }
 }

@@ -50,6 +50,7 @@ export class TestProcess {
   #onEnd = (): void => undefined;
   #state: "running" | "idle" | "ended" = "idle";
   #hasFailed = false;
+  #isClean = true;
   #killedBecause: string | undefined;
 
   constructor(listener: Listener, nodeFlags: readonly string[]) {
@@ -76,6 +77,11 @@ export class TestProcess {
   /** A failed test may have left anything behind, so its process gets no further file. */
   get isReusable(): boolean {
     return this.#state === "idle" && !this.#hasFailed;
+  }
+
+  /** Whether its last file has closed all that it opened. */
+  get isClean(): boolean {
+    return this.#isClean;
   }
 
   async run(file: string, timeoutMs: number): Promise<Cost> {
@@ -112,6 +118,7 @@ export class TestProcess {
     if (json === undefined) return;
     const message = parseMessage(json);
     if (message.type !== "file-ended") return this.#emit(message);
+    this.#isClean = message.isClean;
     this.#state = "idle";
     this.#onEnd();
   }

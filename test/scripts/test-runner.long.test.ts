@@ -12,7 +12,7 @@ const IMPORT = 'import assert from "node:assert"; import { after, beforeEach, te
 const PASSES = `${IMPORT} test("passes", () => {});`;
 
 const tiers = (foundations) => `export const FOUNDATIONS = ${JSON.stringify(foundations)},
-  BEFORE_RELEASE = ["test/soak.long.test.ts"], EXPECTED_SKIPS = [/^expected/],
+  BEFORE_RELEASE = ["test/soak.long.test.ts"], EXPECTED_SKIPS = [/^expected/], OWN_PROCESS = ["test/own"],
   REPETITIONS = { "test/again.long.test.ts": ["test/a.test.ts"] },
   GROUPS = [{ name: "small", minutes: 0.01, files: /^test\\/a/ }, { name: "large", minutes: 5, files: /^/ }];`;
 
@@ -60,6 +60,20 @@ test("test runner: quick files share a process, but not their hooks or environme
   };
   assert.match((await run(t, tests, "--jobs=1")).stdout, /\n2 passed, 0 failed, 0 skipped\n$/);
   assert.match((await run(t, tests, "--jobs=1", "--isolate")).stdout, /seen is not defined/);
+});
+
+/** Its test prints the names of all the files that its process has run. */
+const telling = (name, more = "") => [
+  `test/${name}.long.test.ts`,
+  `${IMPORT} test("a", () => console.log("ran", (globalThis.ran ??= []).concat("${name}").join("+")));
+      after(() => ran.push("${name}")); ${more}`,
+];
+
+test("test runner: long files share a process, unless one needs its own or has left something running", async (t) => {
+  const server = '(await import("node:net")).createServer().listen(0, "127.0.0.1");';
+  const tests = [telling("a"), telling("own"), telling("server", server), telling("z")];
+  const { stdout } = await run(t, Object.fromEntries(tests), "--long", "--jobs=1", "--verbose");
+  assert.deepEqual(stdout.match(/(?<=ran )\S+/g), ["a", "own", "a+server", "z"]);
 });
 
 for (const [what, source, message] of [

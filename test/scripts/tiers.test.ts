@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { BEFORE_RELEASE, FOUNDATIONS, REPETITIONS } from "../../.ci/tiers.ts";
+import { BEFORE_RELEASE, FOUNDATIONS, OWN_PROCESS, REPETITIONS } from "../../.ci/tiers.ts";
 import { ROOT } from "../../scripts/testing/costs.ts";
 import { promisedTests } from "../../scripts/testing/priorities.ts";
 import { isLong } from "../../scripts/testing/schedule.ts";
@@ -37,6 +37,27 @@ test("tiers: no quick file imports the helpers that start a browser or a dikast 
   const files = globSync("test/**/*.test.ts", { cwd: ROOT }).filter((file) => !isLong(file));
   const slow = files.filter((file) => helpers.test(readFileSync(path.join(ROOT, file), "utf8")));
   assert.deepEqual(slow, [], "use support/in-process.ts, or name the file *.long.test.ts");
+});
+
+test("tiers: a long file has its own process if it imports a module that declares tests or hooks", () => {
+  const declares = new Map();
+  function importsDeclarations(file) {
+    const specifiers = readFileSync(file, "utf8").match(/(?<=^(?:import|\}) (?!type).*")\.[^"]+\.ts(?=";$)/gm) ?? [];
+    const helpers = specifiers.map((each) => path.resolve(file, "..", each));
+    return helpers.filter((each) => each.startsWith(path.join(ROOT, "test")) && existsSync(each)).some(isDeclaring);
+  }
+  function isDeclaring(file) {
+    if (declares.has(file)) return declares.get(file);
+    declares.set(file, /^(test|describe|before|after)\w*\(/m.test(readFileSync(file, "utf8")));
+    return declares.set(file, declares.get(file) || importsDeclarations(file)).get(file);
+  }
+  const sharing = globSync("test/**/*.long.test.ts", { cwd: ROOT })
+    .map((file) => file.replaceAll(path.sep, "/"))
+    .filter((file) => ![...OWN_PROCESS, ...BEFORE_RELEASE].some((prefix) => file.startsWith(prefix)));
+  assert.deepEqual(
+    sharing.filter((file) => importsDeclarations(path.join(ROOT, file))),
+    [],
+  );
 });
 
 test("tiers: a simulated test of several protocols includes the newest, unless a comment above it says why not", () => {
