@@ -46,7 +46,7 @@ const lineOf = (message: Message): string => `${MARK}${JSON.stringify(message)}\
 // oxlint-disable-next-line import/no-default-export -- Node looks for a reporter there.
 export default async function* report(events: AsyncIterable<TestEvent>): AsyncGenerator<string> {
   for await (const event of events) {
-    yield* messagesOf(event).map(lineOf);
+    for (const message of messagesOf(event)) yield lineOf(message);
     if ((event.type === "test:pass" || event.type === "test:fail") && event.data.name === FILE_SUITE)
       yield lineOf({ type: "file-ended", isClean: await becomesClean() });
   }
