@@ -72,7 +72,7 @@ export function differenceLines(
   // Each kind has its own limit, so that a flood of one kind hides no other.
   const sorted = differences.toSorted((a, b) => Number(isUnexplained(b)) - Number(isUnexplained(a)));
   const kinds = groupedBy(sorted, ({ type, basis }) => `${type}/${basis}`);
-  const ranks = comparison.ranks.map((each) => `${printable(each.displayName)} ${rankChangeText(each)}`);
+  const ranks = comparison.ranks.map((each) => `${printable(each.displayName)}: ${rankChangeText(each)}`);
   const skipped = [...groupedBy(unverified, ({ reason }) => reason)].map(
     ([reason, { length }]) => `could not verify ${counted(length, "differing verdict")}: ${printable(reason)}`,
   );

@@ -86,7 +86,7 @@ test("audit: a wrong answer is finalized as accepted: it is run again without be
     stdout,
     /false: team 0, A, \w{8}: has another verdict \(WA → AC\); .* disproves it; same rank after all changes; signed by/,
   );
-  assert.match(stdout, /changed ranks:\n {2}team 1 1 → 2\n.*the results fail the audit/s);
+  assert.match(stdout, /changed ranks:\n {2}team 1: 1 → 2\n.*the results fail the audit/s);
   assert.partialDeepStrictEqual((await audit(file, "--json", "--reexecute", "all")).lines, [
     { ok: false, fault: { code: "results" }, differences: [{ status: "false" }] },
     { certified: "AC 1000000", found: "WA 0" },
