@@ -21,6 +21,8 @@ interface Waiting {
   readonly files: readonly SourceFile[];
   /** When the user pressed Submit. */
   readonly at: number;
+  /** The submissions of the solutions that were queued before it, which may have the same text. */
+  readonly others?: readonly Hash[];
 }
 
 const waiting = stored<readonly Waiting[]>("outbox", [], Array.isArray);
@@ -83,28 +85,31 @@ async function send(problem: string, language: Language, files: readonly SourceF
 /** The request may have reached the node even though its reply was lost. */
 const CLOCKS_DIFFER_MS = 2000;
 
-async function isThere({ problem, files, at }: Waiting, node: NodeId): Promise<boolean> {
+async function arrivedAs({ problem, files, at, others }: Waiting, node: NodeId): Promise<Hash | undefined> {
   const { submissions } = await call("submissions", { of: node, countMax: 100 });
-  for (const each of submissions) {
-    if (each.problem !== problem || timeOf(each) < at - CLOCKS_DIFFER_MS) continue;
+  for (const each of submissions.toReversed()) {
+    if (each.problem !== problem || timeOf(each) < at - CLOCKS_DIFFER_MS || others?.includes(each.submission)) continue;
     const source = await call("source", { submission: each.submission });
     const known = source.files.map(({ filename, text }) => ({ name: filename, text: text ?? "" }));
-    if (isSame(known, files)) return true;
+    if (isSame(known, files)) return each.submission;
   }
-  return false;
+  return undefined;
 }
 
 async function deliver(): Promise<void> {
   // Only one tab delivers at a time, so nothing is sent twice.
   await oneTabAtATime("dikast-outbox", async () => {
     const { contest, node } = (await call("status", {})).status;
-    for (const each of waiting.peek()) {
-      if (each.contest !== contest || inFlight.has(each.at)) continue;
-      if (!(await isThere(each, node))) {
-        const submission = await send(each.problem, each.language, each.files);
-        delivered.value = [...delivered.peek(), { problem: each.problem, submission }];
-      }
-      discard(each.at);
+    const next = (): Waiting | undefined =>
+      waiting.peek().find((each) => each.contest === contest && !inFlight.has(each.at));
+    for (let each = next(); each !== undefined; each = next()) {
+      const arrived = await arrivedAs(each, node);
+      const submission = arrived ?? (await send(each.problem, each.language, each.files));
+      if (arrived === undefined) delivered.value = [...delivered.peek(), { problem: each.problem, submission }];
+      waiting.value = waiting
+        .peek()
+        .filter(({ at }) => at !== each.at)
+        .map((later) => ({ ...later, others: [...(later.others ?? []), submission] }));
     }
   });
 }

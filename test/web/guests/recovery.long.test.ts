@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 import { eventually } from "../../support/eventually.ts";
 import { sized } from "../../support/forms.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
-import { enter, submit } from "./actions.ts";
+import { enter, submit, write } from "./actions.ts";
 import { FAILURES, pageBehindProxy } from "./failing-proxy.ts";
 import { RIGHT, Room } from "./room.ts";
 
@@ -111,6 +111,19 @@ test(
     assert.equal(await page.evaluate("window.isSamePage"), true);
   },
 );
+
+test("recovery: a node's page queues one program, another, and the first again: all arrive", options, async (t) => {
+  let isDown = false;
+  const page = await openEditor(t, "node", () => isDown && FAILURES["an error page"]);
+  const earlier = await loggedCount();
+  isDown = true;
+  for (const mark of ["first", "second"]) await submit(page, `${RIGHT}# ${mark}`);
+  await write(page, `${RIGHT}# first`);
+  for (const name of ["Submit", "Submit anyway"]) await page.getByRole("button", { name, exact: true }).click();
+  await page.locator(".mine > li > .verdict.tone-slow").nth(2).waitFor();
+  isDown = false;
+  await eventually("all three are logged", async () => (await loggedCount()) === earlier + 3);
+});
 
 test("recovery: a question is asked twice during an outage: it is posted once", options, async (t) => {
   let isDown = false;
