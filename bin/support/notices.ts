@@ -260,6 +260,7 @@ export function noticeLine(
       if (notice.change === "message") return hinted("the jury has written to some teams; see `dikast clarify list`");
       // A judge with the invite is approved automatically, so no person may have done this.
       if (notice.change === "judge") return hinted("the trusted judges have changed: dikast judges list");
+      if (notice.change === "switch-sandbox") return "the contest now uses the upgraded sandbox";
       // A pupil's first sign-in can cause this one.
       if (notice.change === "teams") return "the list of teams has changed";
       return styled("bold", `${name(notice.by)} ${CHANGES[notice.change] ?? "made a decision"}`);
