@@ -25,7 +25,6 @@ export const BEFORE_RELEASE: readonly string[] = [
   "test/sandbox/wasm/evaluator/stability.long.test.ts",
   // Compiles the whole C++ runtime again. prebuilt.test.ts checks by a hash that the shipped one is current.
   "test/sandbox/wasm/clang/prebuilt.long.test.ts",
-  "test/install/install.long.test.ts",
   "test/deployment/windows.long.test.ts",
   "test/sim/mutants/mutants.long.test.ts",
   "test/sim/proving/coverage.long.test.ts",

@@ -10,6 +10,7 @@ import path from "node:path";
 import process from "node:process";
 import { before, test } from "node:test";
 import { temporaryDirectory } from "../support/directories.ts";
+import { sized } from "../support/forms.ts";
 import { checkPage } from "./installed-page.ts";
 import { checkLibraryExamples } from "./library-examples.ts";
 import { lacksPinnedNodes, pinnedNode, pinnedNpm } from "./versions.ts";
@@ -97,7 +98,7 @@ const SOURCES = {
 const wanted = process.env["DIKAST_TEST_NODES"]?.split(",");
 const CASES = {
   package: wanted ?? ["18"],
-  git: wanted ?? ["20"],
+  git: wanted ?? sized([], ["20"]),
 } as const;
 
 before(() => {
@@ -120,8 +121,9 @@ for (const kind of ["package", "git"] as const) {
         ...environment,
       });
       // Both kinds come from the same build, so only one of them needs the whole demo.
-      if (kind === "git") run("dikast", ["contest", "new", "small"], work, environment);
-      const contest = kind === "git" ? ["--nodes", "3", "--contest", "small"] : ["--nodes", "4", "--all"];
+      const isSmall = sized(true, kind === "git");
+      if (isSmall) run("dikast", ["contest", "new", "small"], work, environment);
+      const contest = isSmall ? ["--nodes", "3", "--contest", "small"] : ["--nodes", "4", "--all"];
       const lines = run("dikast", ["demo", "--once", ...contest, "--json"], work, environment)
         .trim()
         .split("\n");

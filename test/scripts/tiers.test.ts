@@ -16,14 +16,14 @@ function assertRunInCi(originals, repetition) {
   assert.ok(originals.length > 0, `${repetition} does not say what it repeats`);
   for (const file of originals) {
     const isInCi = file.endsWith(".test.ts") && !BEFORE_RELEASE.includes(file) && !(file in REPETITIONS);
-    assert.ok(isInCi && existsSync(path.join(ROOT, file)), `${repetition} repeats ${file}, which CI does not run`);
+    assert.ok(isInCi && existsSync(path.join(ROOT, file)), `${repetition} names ${file}, which CI does not run`);
   }
 }
 
 test("tiers: CI runs the tests of the promises, and whatever a full form repeats", () => {
+  assertRunInCi(promisedTests(), "docs/promises.md");
   for (const [file, originals] of Object.entries(REPETITIONS)) {
     assert.ok(isLong(file) && existsSync(path.join(ROOT, file)), file);
-    assert.ok(!promisedTests().includes(file), `${file} tests a promise`);
     assertRunInCi(originals, file);
   }
   for (const file of globSync("test/**/*.test.ts", { cwd: ROOT })) {
