@@ -33,6 +33,7 @@ const costs = orExit(() => readCosts(COST_TABLE));
 const { files, notes } = orExit(() => select(options, costs));
 const report = new Report({
   isVerbose: options.verbose ?? false,
+  needsResults: (options.strict ?? false) && options.name === undefined,
   isExpectedSkip: (reason) => !options.strict || EXPECTED_SKIPS.some((expected) => expected.test(reason)),
 });
 if (options.help) console.log(USAGE);
@@ -151,6 +152,8 @@ async function runFiles(queue: IteratorObject<string>, jobs: number, isIsolated:
     let shared: TestProcess | undefined;
     for (const file of queue) {
       const isAlone = isIsolated || (isLong(file) && OWN_PROCESS.some((prefix) => file.startsWith(prefix)));
+      // It may have died while another file ran.
+      if (shared?.isReusable === false) shared = undefined;
       const current = isAlone ? processFor(file) : (shared ??= processFor(file));
       report.beginFile(file);
       report.endFile(file, await current.run(file, timeoutMsOf(file)));

@@ -16,5 +16,7 @@ function isIdle(): boolean {
 /** A server, a connection or a child process would disturb the next file. Closing takes a moment. */
 export async function becomesClean(): Promise<boolean> {
   for (let polls = 0; polls < POLLS_MAX && !isIdle(); polls += 1) await delay(POLL_MS);
-  return isIdle() && process.memoryUsage.rss() < BYTES_MAX;
+  // Node reports an error outside any test only at the exit, so the process must end while its file is known.
+  await delay(0);
+  return isIdle() && !process.exitCode && process.memoryUsage.rss() < BYTES_MAX;
 }

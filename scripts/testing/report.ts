@@ -18,6 +18,8 @@ export interface ReportOptions {
   /** Prints a line for every file and every slow test, and the output of tests that pass. */
   readonly isVerbose: boolean;
   /** Any other skip counts as a failure. */
+  /** Makes a file without any test fail. */
+  readonly needsResults: boolean;
   readonly isExpectedSkip: (reason: string) => boolean;
 }
 
@@ -53,9 +55,7 @@ export class Report {
   }
 
   get isEmpty(): boolean {
-    return [...this.#results.values()].every(
-      ({ passed, failed, skipped }) => passed + failed.length + skipped.length === 0,
-    );
+    return [...this.#results.values()].every(isBlank);
   }
 
   /** Names the file that has been running the longest. */
@@ -106,6 +106,7 @@ export class Report {
     this.#running.delete(file);
     const result = this.#resultOf(file);
     result.cost = cost;
+    if (this.#options.needsResults && isBlank(result)) fail(result, "its top level", "The file has declared no test.");
     if (isLong(file) || this.#options.isVerbose) {
       print(`${statusOf([result])} ${isMeasured(result) ? costLine(file, cost) : file}; ${countsOf([result])}`);
       printNotes(result);
@@ -135,6 +136,10 @@ export class Report {
     if (result === undefined) throw new RangeError(`${file} is not part of this run`);
     return result;
   }
+}
+
+function isBlank({ passed, failed, skipped }: Result): boolean {
+  return passed + failed.length + skipped.length === 0;
 }
 
 /** A file that failed or was skipped says nothing about its usual cost. */

@@ -25,7 +25,7 @@ or the integration tests if it has only those.
   --list            print the files, and run nothing
   --isolate         share no process, evaluator or browser between files
   --jobs=N          run N files at once
-  --strict          fail on a skip whose reason is not in .ci/tiers.ts
+  --strict          fail on a file without tests, and on a skip whose reason is not in .ci/tiers.ts
   --again           retry a few failed long files once, and report those that pass as flaky
   --record          rewrite the golden files of the chosen tests, such as the transcripts
   --coverage        report the product code that the tests did not run

@@ -6,6 +6,7 @@ import { createInterface } from "node:readline";
 import type { Cost } from "./costs.ts";
 import { ProcessorMeter } from "./processor-time.ts";
 import { FILE_SUITE, MARK, type Message, PLACEHOLDER } from "./reporter.ts";
+import { isLong } from "./schedule.ts";
 
 export type Listener = (file: string, message: Message) => void;
 
@@ -41,12 +42,17 @@ const SAMPLE_MS = 500;
 const EXIT_MS = 240_000;
 /** A child that survives the process may keep its output open for ever. */
 const DRAIN_MS = 2_000;
+/** A file in a process of its own fails if it throws an error this soon after its last test. */
+const LATE_MS = 2_500;
 
 export class TestProcess {
   readonly #child: ChildProcessWithoutNullStreams;
   readonly #meter: ProcessorMeter;
   readonly #listener: Listener;
   readonly #files: string[] = [];
+  readonly #endedMs = new Map<string, number>();
+  /** The long files that ended just before the current one. A late error may be theirs, so they must be retried too. */
+  #justEnded: readonly string[] = [];
   #onEnd = (): void => undefined;
   #state: "running" | "idle" | "ended" = "idle";
   #hasFailed = false;
@@ -86,10 +92,12 @@ export class TestProcess {
 
   async run(file: string, timeoutMs: number): Promise<Cost> {
     const [startedMs, before] = [performance.now(), this.#meter.read()];
+    this.#justEnded = this.#files.filter((each) => startedMs - (this.#endedMs.get(each) ?? -Infinity) < LATE_MS);
     this.#files.push(file);
     this.#state = "running";
     this.#child.stdin.write(`${file}\n`);
     await this.#wait(timeoutMs, `The file did not finish within ${timeoutMs / 1000} s.`);
+    if (isLong(file)) this.#endedMs.set(file, performance.now());
     return { processor: this.#meter.read() - before, elapsed: (performance.now() - startedMs) / 1000 };
   }
 
@@ -128,7 +136,9 @@ export class TestProcess {
       const cause = this.#killedBecause ?? `The process ended with ${signal ?? `exit code ${code}`}.`;
       const earlier = this.#files.slice(0, -1).join(" ");
       const details = earlier === "" ? cause : `${cause}\nThe cause may be in a file that it ran earlier: ${earlier}`;
-      this.#emit({ type: "failed", name: "its process", details });
+      const failure = { type: "failed", name: "its process", details } as const;
+      if (this.#state !== "running") for (const file of this.#justEnded) this.#listener(file, failure);
+      this.#emit(failure);
     }
     this.#state = "ended";
     this.#onEnd();

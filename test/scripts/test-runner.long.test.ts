@@ -93,6 +93,30 @@ for (const [what, source, message] of [
     assert.match(stdout, /\n[12] passed, 1 failed, 0 skipped\n$/);
   });
 
+for (const [what, source] of [
+  ["an assertion that is not awaited", 'test("a", () => void assert.rejects(async () => {}));'],
+  ["an error during the next file", 'test("a", () => void setTimeout(() => assert.fail(), 500));'],
+  ["no test at all", ""],
+])
+  test(`test runner: a long file has ${what}: a retry of the next file does not hide it`, async (t) => {
+    const tests = {
+      "test/a.long.test.ts": IMPORT + source,
+      "test/b.long.test.ts": `${IMPORT} test("b", () => new Promise((resolve) => setTimeout(resolve, 800)));`,
+    };
+    const { status, stdout } = await run(t, tests, "--ci", "--strict", "--again", "--jobs=1");
+    assert.deepEqual([status, stdout.match(/(?<=^Failed in )\S+/gm)], [1, ["test/a.long.test.ts:"]], stdout);
+  });
+
+test("test runner: a shared process dies while it waits: the next file gets another", async (t) => {
+  const tests = {
+    "test/a.long.test.ts": `${PASSES} (await import("node:fs")).writeFileSync("pid", String(process.pid));`,
+    "test/own.long.test.ts": `${IMPORT} const pid = Number((await import("node:fs")).readFileSync("pid", "utf8"));
+      test("own", () => process.kill(pid, "SIGKILL"));`,
+    "test/z.long.test.ts": PASSES,
+  };
+  assert.match((await run(t, tests, "--long", "--jobs=1")).stdout, /\n3 passed, 1 failed, 0 skipped\n$/);
+});
+
 test("test runner: a failure in a shared suite: the file that uses it is retried, and fails again", async (t) => {
   const tests = {
     "test/suite.ts": `${IMPORT} export const suite = () => test("a", () => Promise.reject(new Error()));`,
