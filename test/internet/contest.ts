@@ -84,7 +84,8 @@ export class Node {
     const watched = withApi({ dataDir: this.dataDir }, async (api) => {
       for await (const update of api.stream({ type: "watch", submission })) last = update;
     });
-    await within(`${this.machine.name} gets a verdict`, watched, TIMEOUT_MS, () => JSON.stringify(last));
+    const said = (): string => `${JSON.stringify(last)}\n${this.running.stdout().slice(-4000)}`;
+    await within(`${this.machine.name} gets a verdict`, watched, TIMEOUT_MS, said);
     assert.match(JSON.stringify(last), /"verdict":"AC"/);
   }
 

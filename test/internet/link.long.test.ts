@@ -74,6 +74,7 @@ class Round {
     this.t.after(() => child.kill("SIGKILL"));
     const running = { child, output: "" };
     for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (running.output += text));
+    child.on("close", (code) => code && this.t.diagnostic(`${command.join(" ")} has failed: ${running.output}`));
     return running;
   }
 
