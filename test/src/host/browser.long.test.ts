@@ -48,7 +48,7 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
   await step("the teacher leaves the homework and opens a lesson, and the homework stays online", async () => {
     await teacher.goto(homework.page);
     await teacher.getByRole("link", { name: "All contests" }).click();
-    await teacher.getByRole("region", { name: "Running" }).getByText("Homework").waitFor();
+    await teacher.getByRole("region", { name: "Running" }).getByRole("strong").getByText("Homework").waitFor();
     await laptop.ask(null, "make", { folder: await folder("Lesson") });
     await teacher.getByRole("region", { name: "Drafts" }).getByRole("strong").filter({ hasText: "Lesson" }).waitFor();
     await inspect(teacher, "home");

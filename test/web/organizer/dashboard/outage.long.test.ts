@@ -61,14 +61,16 @@ test("a fork updates the pages, and the organizer accepts a delayed submission",
 
   await team.goto(new URL(`/submissions/${late}`, team.url()).href);
   await team.getByText("no one could confirm that time").waitFor();
-  await organizer.getByRole("button", { name: "Count the work from when it was sent" }).waitFor();
+  // An answer is refused if its item has changed meanwhile, so everything must have arrived first.
+  await eventually("the sage has all three verdicts", () => network.node("sage").status().judged === 3, LONG_MS);
+  await organizer.getByText(/An outage of .* affected .*p1/).waitFor();
   await checkView(organizer, "delayed");
   await organizer.getByRole("button", { name: "Count the work from when it was sent" }).click();
   await organizer.getByRole("dialog").getByRole("button", { name: "Count the work from when it was sent" }).click();
-  await team.getByText("no one could confirm that time").waitFor({ state: "detached" });
   const solved = async () =>
     (await sage().ask("board", { full: true })).board.rows.find((row) => row.displayName === "p1").solved;
   await eventually("both submissions count", async () => (await solved()) === 2, LONG_MS);
+  await team.getByText("no one could confirm that time").waitFor({ state: "detached" });
   assert.equal((await network.verdict("p1", dropped.submission)).receivedAt, dropped.receivedAt);
 
   await go(new User(organizer), "Machines");
@@ -77,7 +79,9 @@ test("a fork updates the pages, and the organizer accepts a delayed submission",
   await team.goto(new URL("/network", team.url()).href);
   await team.getByText("your submissions have used").waitFor();
 
+  // On a busy machine, the sage may take over again during the restart.
+  const [fork] = network.node("p1").status().forks;
   await network.stop("p1");
   await network.startParticipant("p1");
-  assert.equal(network.node("p1").status().forks.length, 1, "a restart does not forget the fork");
+  assert.partialDeepStrictEqual(network.node("p1").status().forks, [fork], "a restart does not forget the fork");
 });

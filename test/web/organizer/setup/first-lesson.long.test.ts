@@ -44,7 +44,7 @@ test("a first lesson with shipped exercises", { skip: NO_BROWSER }, async (t) =>
 
   t.diagnostic("an exam asks for a list, which makes the class the home page");
   await follow("All contests");
-  await page.getByText("Lesson 1").waitFor();
+  await page.getByRole("strong").getByText("Lesson 1").waitFor();
   await fitsLaptop(page, "home-without-class");
   await teacher.press("New exam");
   await page.getByText("An exam needs a class list").waitFor();
