@@ -10,6 +10,18 @@ import { Hall, RIGHT } from "./hall.ts";
 
 const LONG_MS = 90_000;
 
+/** Returns false if the answer is refused, or if its dialog closes because the item has changed. */
+async function accept(page, item) {
+  const quickly = { timeout: 10_000 };
+  await page.keyboard.press("Escape");
+  await item.locator("> .setup-buttons > button").first().click();
+  const [reply] = await Promise.allSettled([
+    page.waitForResponse(/answer-items/, quickly),
+    page.getByRole("dialog").locator("button.primary").click(quickly),
+  ]);
+  return reply.value?.ok() === true;
+}
+
 test("a fork updates the pages, and the organizer accepts a delayed submission", { skip: NO_BROWSER }, async (t) => {
   const hall = await Hall.open(4, { hasSecondSage: false, timing: { recoveryMs: 6000 } });
   t.after(async () => await hall.close());
@@ -61,12 +73,11 @@ test("a fork updates the pages, and the organizer accepts a delayed submission",
 
   await team.goto(new URL(`/submissions/${late}`, team.url()).href);
   await team.getByText("no one could confirm that time").waitFor();
-  // An answer is refused if its item has changed meanwhile, so everything must have arrived first.
-  await eventually("the sage has all three verdicts", () => network.node("sage").status().judged === 3, LONG_MS);
-  await organizer.getByText(/An outage of .* affected .*p1/).waitFor();
+  const item = organizer.locator("li[data-kind=outage], li[data-kind=claimed-times]").first();
+  await item.waitFor();
   await checkView(organizer, "delayed");
-  await organizer.getByRole("button", { name: "Count the work from when it was sent" }).click();
-  await organizer.getByRole("dialog").getByRole("button", { name: "Count the work from when it was sent" }).click();
+  // The item changes while the fork is being repaired, and an answer to an older form of it is refused.
+  await eventually("the answer is taken", async () => await accept(organizer, item), LONG_MS);
   const solved = async () =>
     (await sage().ask("board", { full: true })).board.rows.find((row) => row.displayName === "p1").solved;
   await eventually("both submissions count", async () => (await solved()) === 2, LONG_MS);
