@@ -141,6 +141,10 @@ export const OWN_PROCESS: readonly string[] = [
   // They rewrite the product's modules as these are loaded.
   "test/sim/rules/slow-contestant.long",
   "test/sim/scenarios/fixed.long",
+  // They fake the clock, and a module that is first used meanwhile may keep the fake.
+  "test/bin/first-start.long",
+  "test/src/node/bundles/lines.long",
+  "test/src/node/roster/external-ids.long",
   // They import modules that declare tests or hooks, which happens only once in a process.
   "test/web/explanations.long",
   "test/web/pdf.long",

@@ -2,6 +2,7 @@
  * Runs the test files that are named on standard input, one after another, so that the product's modules are loaded
  * and optimized only once. Each file becomes a suite, which keeps its top-level hooks away from the other files.
  */
+import { syncBuiltinESMExports } from "node:module";
 import { createInterface } from "node:readline";
 import { describe, test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -18,6 +19,8 @@ input.on("line", (file) => {
   for (const name of Object.keys(process.env)) if (!(name in environment)) delete process.env[name];
   Object.assign(process.env, environment);
   process.chdir(directory);
+  // When a mock of a built-in function ends, named imports keep it.
+  syncBuiltinESMExports();
   void describe(FILE_SUITE, async () => {
     void test(PLACEHOLDER, { skip: true });
     await import(pathToFileURL(file).href);

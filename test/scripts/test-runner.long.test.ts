@@ -69,6 +69,15 @@ const telling = (name, more = "") => [
       after(() => ran.push("${name}")); ${more}`,
 ];
 
+test("test runner: a mock of a built-in function does not reach the next file", async (t) => {
+  const tests = {
+    "test/a.test.ts": `${IMPORT} import os from "node:os"; import { syncBuiltinESMExports } from "node:module";
+      test("a", (t) => { t.mock.method(os, "hostname", () => "mocked"); syncBuiltinESMExports(); });`,
+    "test/b.test.ts": `${IMPORT} import { hostname } from "node:os"; test("b", () => assert.notEqual(hostname(), "mocked"));`,
+  };
+  assert.match((await run(t, tests, "--jobs=1")).stdout, /\n2 passed, 0 failed, 0 skipped\n$/);
+});
+
 test("test runner: long files share a process, unless one needs its own or has left something running", async (t) => {
   const server = '(await import("node:net")).createServer().listen(0, "127.0.0.1");';
   const tests = [telling("a"), telling("own"), telling("server", server), telling("z")];
