@@ -144,8 +144,7 @@ async function onNotice(notice: Notice): Promise<void> {
   const about = { text: "", href: "/questions", tone: "pending" } as const;
   if (notice.type === "notice-posted") {
     const label = notice.problem === null ? null : labelOf(notice.problem);
-    // The announcement of a correction begins with the label already.
-    const title = label === null || notice.text.startsWith(`${label}:`) ? words.notice : `${words.notice} · ${label}`;
+    const title = label === null ? words.notice : `${words.notice} · ${label}`;
     notify({ ...about, id: notice.id, title, text: await plainTextOf(notice.text) });
   } else if (notice.type === "question-answered" && submissionOf(notice.question) !== undefined) {
     const [id, href] = [`${notice.question}/${Math.floor(Date.now() / 5_000)}`, `/submissions/${notice.question}`];

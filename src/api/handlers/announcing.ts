@@ -18,5 +18,5 @@ export async function announceRejudging(node: ServiceNode, id: Hash): Promise<vo
   const rejudging = ledger?.administration.rejudgings.get(id);
   if (ledger === undefined || rejudging === undefined || correctionsBefore(ledger, rejudging).length === 0) return;
   const problem = problemOf(ledger, rejudging.selection.problem ?? "");
-  if (problem !== undefined) await announce(node, problem.id, `${problem.label}: all submissions were rejudged.`);
+  if (problem !== undefined) await announce(node, problem.id, "All submissions to this problem were rejudged.");
 }

@@ -36,8 +36,8 @@ export function partsOf({ index }: Pick<BundlePlan, "index">, { limits, root }: 
   };
 }
 
-/** For example "C: the time limit is now 2 s." `before` is unknown at a standby, and in contests of 0.9.0. */
-export function correctionText(label: string, before: ProblemParts | undefined, after: ProblemParts): string {
+/** For example "The time limit is now 2 s." `before` is unknown at a standby, and in contests of 0.9.0. */
+export function correctionText(before: ProblemParts | undefined, after: ProblemParts): string {
   const differs = (part: keyof ProblemParts): boolean => before !== undefined && before[part] !== after[part];
   const clauses = [
     differs("timeMs") && `the time limit is now ${formatMs(after.timeMs)}`,
@@ -46,5 +46,5 @@ export function correctionText(label: string, before: ProblemParts | undefined, 
     differs("tests") && "the tests were corrected",
     differs("checker") && "the way in which answers are checked was corrected",
   ].filter((clause) => clause !== false);
-  return `${label}: ${new Intl.ListFormat("en").format(clauses) || "the problem was corrected"}.`;
+  return `${new Intl.ListFormat("en").format(clauses) || "the problem was corrected"}.`.replace(/^the/, "The");
 }

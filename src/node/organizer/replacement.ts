@@ -158,8 +158,8 @@ export async function replacementOf(
   const applied = dataDirectory === undefined ? undefined : REPLACED_FILE.read(dataDirectory)?.[id];
   const told =
     shortName === (applied?.shortName ?? organized?.folderNames?.[id] ?? id)
-      ? correctionText(problem.label, applied === undefined ? organized?.parts?.[id] : applied.parts, parts)
-      : `${problem.label}: another problem has taken its place.`;
+      ? correctionText(applied === undefined ? organized?.parts?.[id] : applied.parts, parts)
+      : "Another problem has taken its place.";
   const announcement = isBeforeStart || running === undefined ? undefined : told;
   const remember = async (): Promise<void> => {
     if (dataDirectory === undefined) return;

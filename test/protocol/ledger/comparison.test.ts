@@ -359,7 +359,7 @@ test("result check: an early end cuts off a solution that is also delayed: only 
 /** Corrects problem A, and gives its submissions these verdicts. */
 function correctProblem(log, verdicts, isAnnounced) {
   log.order(replacement());
-  if (isAnnounced) log.order({ type: "notice", problem: "a", text: "A: the tests were corrected." });
+  if (isAnnounced) log.order({ type: "notice", problem: "a", text: "The tests were corrected." });
   const rejudging = log.order({ type: "rejudge", selection: { ...EVERYTHING, problem: "a" }, reason: "" });
   for (const [submission, verdict] of verdicts) log.judge(submission, verdict);
   log.order({ type: "rejudge-apply", rejudging });

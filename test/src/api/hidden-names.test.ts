@@ -51,7 +51,7 @@ test("hidden names: after the start: the folder's name selects the problem, and 
     "the replacement opens",
     () => host.node.library.latest(id) !== id && host.node.library.newTitleOf(id) === "Keepers",
   );
-  assert.match(JSON.stringify(await host.call("clarifications")), /A: the problem was corrected/);
+  assert.match(JSON.stringify(await host.call("clarifications")), /The problem was corrected/);
   const exported = async (what) =>
     await host.settle(host.service.download((await host.call("download", { what })).file));
   assert.match(readFileSync(await exported("feed"), "utf8"), /"name":"Keepers"/);

@@ -42,7 +42,7 @@ test("replacing a problem: after the start: announcements say what changed, and 
   await host.judged(await (await host.browserOf(ada)).submit("// @FAKE@ sum\n"));
   await correct("problem.yaml", "name: Sum\nlimits:\n  time_limit: 2\n");
   await correct("data/sample/1.ans", "77\n");
-  const corrections = ["A: the tests were corrected.", "A: the time limit is now 2 s."];
+  const corrections = ["The tests were corrected.", "The time limit is now 2 s."];
   assert.deepEqual(await told(), corrections);
   const selection = { problem: "A", submission: null, language: null, verdict: null };
   const { id } = await host.call("order", { wish: { type: "rejudge", selection, reason: "" } });
@@ -53,5 +53,5 @@ test("replacing a problem: after the start: announcements say what changed, and 
   );
   assert.deepEqual(await told(), corrections);
   await host.call("order", { wish: { type: "rejudge-apply", rejudging: id } });
-  assert.deepEqual(await told(), ["A: all submissions were rejudged.", ...corrections]);
+  assert.deepEqual(await told(), ["All submissions to this problem were rejudged.", ...corrections]);
 });

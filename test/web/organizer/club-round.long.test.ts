@@ -76,7 +76,7 @@ test("a club round: a forgotten problem, a wrong test, and the published program
   await press(page, "Apply");
   await press(page.getByRole("dialog"), "Apply");
   await ada.getByRole("link", { name: /^Clarifications/ }).click();
-  for (const text of ["A: the tests were corrected.", "A: all submissions were rejudged."])
+  for (const text of ["The tests were corrected.", "All submissions to this problem were rejudged."])
     await ada.locator("main").getByText(text).waitFor();
 
   await host.end(contest);
