@@ -2,6 +2,7 @@
 import { logFailure } from "../../../system/errors/index.ts";
 import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
 import { hostsOf, type Visit } from "../../classroom/rules/outages/index.ts";
+import { VALUE_CHARACTERS_MAX } from "../../node/desk/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { isOverFor } from "../../../protocol/contest/index.ts";
 
@@ -11,6 +12,8 @@ const ONLINE_MS = 120_000;
 /** For each team. The oldest is dropped. */
 const DEVICES_MAX = 8;
 const FORMER_HOSTS_MAX = 2;
+/** An outage has two: to the standby, and back. */
+const MOVES_MAX = 6;
 /** A client that changes its device id with every request, or keeps leaving, must not keep the disk busy. */
 const WRITE_INTERVAL_MS = 1_000;
 const DEVICE_CHARACTERS = 32;
@@ -47,6 +50,12 @@ export function presenceAt(node: ServiceNode): {
 /** Oldest first. An erased entry is empty. */
 export function visitsOf({ organizing: { desk } }: ServiceNode, team: NodeId): readonly Visit[] {
   return JSON.parse(desk.get(VISITS_PREFIX + team)?.value || "[]") as readonly Visit[];
+}
+
+/** Drops the oldest visits if the desk cannot hold them all. */
+function textOf(visits: readonly Visit[]): string {
+  const text = JSON.stringify(visits);
+  return text.length > VALUE_CHARACTERS_MAX ? textOf(visits.slice(1)) : text;
 }
 
 /** Records a browser when it first connects, and again when its time has begun. It never rejects. */
@@ -108,7 +117,7 @@ function isLeavingAgain(node: ServiceNode, team: NodeId): boolean {
 export async function writeOffVisits(node: ServiceNode, teams: readonly NodeId[]): Promise<void> {
   const entries = teams.flatMap((team) => {
     const visits = visitsOf(node, team).map((visit) => ({ ...visit, doneAt: node.stateNow().now, hasLeft: true }));
-    return visits.length === 0 ? [] : [[VISITS_PREFIX + team, JSON.stringify(visits)] as const];
+    return visits.length === 0 ? [] : [[VISITS_PREFIX + team, textOf(visits)] as const];
   });
   await node.organizing.desk.writeAll(new Map(entries), "");
 }
@@ -118,9 +127,7 @@ export async function amendVisit(node: ServiceNode, team: NodeId, visit: Visit):
   if (!node.organizing.isOrganizer || node.isReadOnly) return;
   if (visit.hasLeft === true && isLeavingAgain(node, team)) return;
   const visits = visitsOf(node, team).map((each) => (each.device === visit.device ? visit : each));
-  await node.organizing.desk
-    .write(VISITS_PREFIX + team, JSON.stringify(visits), "")
-    .catch(logFailure("record a visit"));
+  await node.organizing.desk.write(VISITS_PREFIX + team, textOf(visits), "").catch(logFailure("record a visit"));
 }
 
 /** @throws RangeError if the desk is full */
@@ -133,6 +140,8 @@ export async function recordVisit(node: ServiceNode, team: NodeId, device: strin
           .filter((host) => host !== node.id)
           .slice(-FORMER_HOSTS_MAX);
   const at = node.stateNow().now;
+  const hasMoved = earlier !== undefined && earlier.host !== node.id;
+  const movedAt = [...(earlier?.movedAt ?? []), ...(hasMoved ? [at] : [])].slice(-MOVES_MAX);
   const wasAtWork = earlier !== undefined && isAttendance(earlier, node.state.live?.basis.startsAt ?? at);
   const missedTime = !wasAtWork && isTimeOver(node, team);
   const doneAt = earlier === undefined && missedTime ? at : earlier?.doneAt;
@@ -141,11 +150,12 @@ export async function recordVisit(node: ServiceNode, team: NodeId, device: strin
     host: node.id,
     at,
     ...(formerHosts.length > 0 && { formerHosts }),
+    ...(movedAt.length > 0 && { movedAt }),
     // A browser that first comes after its end, to read the results, holds nothing from before it.
     ...(doneAt !== undefined && { doneAt }),
     ...(hasLeft && { hasLeft }),
     ...(missedTime && { missedTime }),
   };
   const visits = [...visitsOf(node, team).filter((each) => each.device !== device), visit].slice(-DEVICES_MAX);
-  await node.organizing.desk.write(VISITS_PREFIX + team, JSON.stringify(visits), "");
+  await node.organizing.desk.write(VISITS_PREFIX + team, textOf(visits), "");
 }

@@ -6,7 +6,7 @@
  * desk.get("balloon/16Uiu…/sum")?.by;
  * ```
  */
-export { LwwMap, AUTHOR_CHARACTERS_MAX, type LwwEntry } from "./lww-map.ts";
+export { LwwMap, AUTHOR_CHARACTERS_MAX, VALUE_CHARACTERS_MAX, type LwwEntry } from "./lww-map.ts";
 export { LwwMapSync } from "./sync.ts";
 export { conflictsIn, EDIT_PREFIX, writeTracked } from "./tracked-edits.ts";
 export * from "../../../compat/node-desk.ts";

@@ -10,7 +10,7 @@ import { KEY_END, type Store } from "../store/index.ts";
 export const LWW_ENTRIES_MAX = 100_000;
 const KEY_CHARACTERS_MAX = 140;
 /** A team of the roster is the longest value. */
-const VALUE_CHARACTERS_MAX = 3_000;
+export const VALUE_CHARACTERS_MAX = 3_000;
 export const AUTHOR_CHARACTERS_MAX = 60;
 const AT_MAX = 8_640_000_000_000_000;
 

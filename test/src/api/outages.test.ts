@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { problemsWithPretests } from "../../../protocol/ledger/secrecy/final-tests.ts";
 import { holdsFinalTests, releaseFinalTests } from "../../../src/api/handlers/open-items/final-tests.ts";
 import { answerOutages } from "../../../src/api/handlers/outages.ts";
-import { noteDelivered, recordVisit, visitsOf } from "../../../src/api/handlers/presence.ts";
+import { amendVisit, noteDelivered, recordVisit, VISITS_PREFIX, visitsOf } from "../../../src/api/handlers/presence.ts";
 import { superviseFinalTests } from "../../../src/host/final-tests.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 
@@ -25,6 +25,26 @@ test("a request that waited in a sleeping host's socket does not show that its b
   t.mock.property(node, "id", guestNamed("standby").id);
   await noteDelivered(node, ADA.id, "desk", { since, heardAt: Date.now() });
   assert.deepEqual(visitsOf(node, ADA.id)[0].formerHosts, [id]);
+  const movedAt = Date.now();
+  await pass(2000);
+  await recordVisit(node, ADA.id, "desk");
+  assert.deepEqual(visitsOf(node, ADA.id)[0].movedAt, [movedAt]);
+});
+
+test("a team with many browsers that keep changing hosts still has its latest visit recorded", async (t) => {
+  const { node } = await memoryNode(t, LESSON, FINAL_TEST);
+  const devices = Array.from("01234567", (digit) => digit.repeat(32));
+  const at = Date.now();
+  const formerHosts = [node.id, node.id];
+  const full = { host: ADA.id, at, formerHosts, doneAt: at, hasLeft: true, contact: { heardAt: at, hadEdits: false } };
+  await node.organizing.desk.write(
+    VISITS_PREFIX + ADA.id,
+    JSON.stringify(devices.map((device) => ({ device, ...full }))),
+    "",
+  );
+  for (const device of devices)
+    await amendVisit(node, ADA.id, { device, ...full, hasLeft: false, movedAt: Array(6).fill(at) });
+  assert.equal(visitsOf(node, ADA.id).at(-1).movedAt.length, 6);
 });
 
 /** Ada was at work before the outage, and has not been back. The contest lasts a minute. */

@@ -28,6 +28,8 @@ export interface Visit {
   readonly at: number;
   /** The hosts that this browser has used before, if it has failed over. */
   readonly formerHosts?: readonly NodeId[];
+  /** The last few times at which it arrived from another host. */
+  readonly movedAt?: readonly number[];
   /** When it reported after its end that it has nothing left to deliver. */
   readonly doneAt?: number;
   /** Its page was closed with nothing left to deliver, or the organizer stopped waiting. It has not reported since. */
@@ -121,8 +123,11 @@ function effectOf(
   const own = ownTimeline(timeline, team);
   const [fromMs, untilMs] = [elapsedMs(own, outage.from), elapsedMs(own, outage.until)];
   if (outage.until <= own.startsAt || fromMs >= own.durationMs + DELIVERY_MS) return { lostMs: 0 };
-  const lostMs = outage.answer === undefined ? overlapMs(own, outage) : 0;
   const working = visits.filter(({ at }) => at >= timeline.startsAt);
+  // A browser that has reached a standby loses no more time, wherever it is now.
+  const moves = working.flatMap(({ movedAt = [] }) => movedAt.filter((at) => at >= outage.from));
+  const until = Math.min(outage.until, ...moves);
+  const lostMs = outage.answer === undefined ? overlapMs(own, { ...outage, until }) : 0;
   if (awaitsStart(timeline, team) || (working.length === 0 && !hasSubmitted)) {
     // Someone who was kept out only for a while could still have come afterwards.
     const wasKeptOut = dependsOnHost && lostMs > 0 && untilMs >= own.durationMs;
@@ -155,7 +160,9 @@ export function compensationFor(
   mayExtend: boolean,
 ): Compensation {
   const unanswered = outages.filter(({ answer }) => answer === undefined);
-  const sharedMs = unanswered.reduce((sum, outage) => sum + overlapMs(timeline, outage), 0);
+  const offMs = unanswered.reduce((sum, outage) => sum + overlapMs(timeline, outage), 0);
+  const mostLostMs = teams.reduce((most, { lostMs }) => Math.max(most, lostMs), 0);
+  const sharedMs = timeline.windowMs === undefined ? Math.min(offMs, mostLostMs) : offMs;
   const overdueMs = Math.max(0, Math.ceil(elapsedMs(timeline, now) - timeline.durationMs));
   // An extension does not lengthen individual windows. It only helps those who could not open theirs.
   const helps = timeline.windowMs === undefined || teams.some(({ absence }) => absence === "never-seen");

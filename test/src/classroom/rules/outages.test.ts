@@ -8,6 +8,7 @@ const MINUTE = 60_000;
 const EXAM = { startsAt: 10 * MINUTE, durationMs: 60 * MINUTE };
 const off = (from, until, answer) => ({ by: "host", from: from * MINUTE, until: until * MINUTE, answer });
 const visit = (at, device = "desk", host = "host") => ({ at: at * MINUTE, device, host });
+const moved = (...times) => ({ ...visit(times.at(-1)), movedAt: times.map((at) => at * MINUTE) });
 const pupil = (team, ...visits) => ({ team, name: team, visits, hasSubmitted: false });
 const report = (outages, attendees, timeline = EXAM, dependsOnHost = true) =>
   outageReport({ timeline, outages, attendees, dependsOnHost });
@@ -15,6 +16,8 @@ const report = (outages, attendees, timeline = EXAM, dependsOnHost = true) =>
 const AFFECTED = [
   ["closed the tab", off(60, 75), [visit(10)], "10 not-back"],
   ["came back", off(60, 75), [visit(76)], "10"],
+  ["reached a standby, and came back", off(60, 75), [moved(62, 76)], "2"],
+  ["used a standby only in another outage", off(60, 75), [moved(20, 30, 76)], "10"],
   ["came back on a phone only", off(60, 75), [visit(10), visit(76, "phone")], "10 other-device"],
   ["tried a phone the day before", off(60, 75), [visit(1, "phone"), visit(76)], "10"],
   ["never came, and the outage covered the end", off(60, 75), [], "10 never-seen"],
@@ -52,6 +55,11 @@ test("outages: a standby that no one uses costs nothing, but a host that everyon
 test("giving time back: an outage across the end reopens the exam for the whole class", () => {
   const open = report([off(60, 75)], [pupil("ada", visit(16))]);
   assert.deepEqual(compensationFor(open, EXAM, 80 * MINUTE, true), { extensionMs: 20 * MINUTE, extraTimes: [] });
+});
+
+test("giving time back: the end moves only by the time that the slowest page needed to reach a standby", () => {
+  const open = report([off(20, 30)], [pupil("ada", moved(21, 31)), pupil("ben", moved(22, 31))]);
+  assert.deepEqual(compensationFor(open, EXAM, 40 * MINUTE, true), { extensionMs: 2 * MINUTE, extraTimes: [] });
 });
 
 const COMPENSATED = [
