@@ -11,17 +11,23 @@ import { isHiddenFreeze } from "../../../protocol/model/hidden-scoreboard.ts";
 import { counted, supports } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
-import { unheardGuests } from "./unheard-guests.ts";
+import { POLL_MS_PER_GUEST, unheardGuests } from "./unheard-guests.ts";
 import { openItemsAt } from "./open-items/list.ts";
 
 /** A script may finalize in the first moment after the end, before anyone could answer the roll call. */
 const ROLL_CALL_MS = 3000;
 const POLL_MS = 100;
+/** Pages spread their reports over at most this time. */
+const REPORTS_MS_MAX = 30_000;
+
+function rollCallMs({ state: { live } }: ServiceNode): number {
+  return ROLL_CALL_MS + Math.min(REPORTS_MS_MAX, POLL_MS_PER_GUEST * (live?.ledger.maps.guests.size ?? 0));
+}
 
 function isCalling(node: ServiceNode): boolean {
   const { live, now } = node.stateNow();
   if (live === null) return false;
-  const isJustOver = now - (endOf(withOvertime(live.ledger.administration.timeline)) ?? 0) < ROLL_CALL_MS;
+  const isJustOver = now - (endOf(withOvertime(live.ledger.administration.timeline)) ?? 0) < rollCallMs(node);
   return isCallingRoll(node.state, live) || (isJustOver && unheardGuests(node).length > 0);
 }
 
@@ -40,7 +46,7 @@ export async function assertRevisable({ state: { live } }: ServiceNode): Promise
 
 /** What the results that were just finalized may lack. Each sentence is a line of its own. */
 export async function finalizationWarnings(node: ServiceNode): Promise<readonly string[]> {
-  for (let waitedMs = 0; waitedMs < ROLL_CALL_MS && isCalling(node); waitedMs += POLL_MS) await sleep(POLL_MS);
+  for (let waitedMs = 0; waitedMs < rollCallMs(node) && isCalling(node); waitedMs += POLL_MS) await sleep(POLL_MS);
   const open = await openItemsAt(node, { joinsOutages: true });
   if (open.length === 0) return [];
   const mayArrive = open.some(({ kind }) => kind === "unheard" || kind === "machines");

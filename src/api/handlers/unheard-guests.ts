@@ -22,6 +22,9 @@ interface Report {
 
 type Contact = NonNullable<Visit["contact"]>;
 
+/** All guests together ask for the hosts about twenty times a second. */
+export const POLL_MS_PER_GUEST = 50;
+
 /** A class reports every few seconds, which is too often for the disk. */
 const CONTACT_WRITE_MS = 5 * 60_000;
 

@@ -38,10 +38,8 @@ import { isExam } from "../handlers/devices.ts";
 import { presentForAuthor } from "../handlers/delivery.ts";
 import { lastOutageEnd } from "../handlers/outages.ts";
 import { noteDelivered } from "../handlers/presence.ts";
-import { noteReport } from "../handlers/unheard-guests.ts";
+import { noteReport, POLL_MS_PER_GUEST } from "../handlers/unheard-guests.ts";
 
-/** All guests together ask for the hosts about twenty times a second. */
-const POLL_MS_PER_GUEST = 50;
 /** A page tries the next one if a machine is full, or cannot be reached from there. */
 const OFFERED_CARRIERS_MAX = 6;
 const LOGINS_ONLY = "this exam is only for the class list; sign in with your login";
