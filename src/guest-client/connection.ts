@@ -13,6 +13,8 @@ import type { GuestHost } from "../api/operations/guests.ts";
 export interface Path {
   readonly host: GuestHost;
   readonly via: "address" | "channel";
+  /** It leads to the machine that served the page, perhaps because only that machine's address has failed. */
+  readonly isHomeHost: boolean;
 }
 
 export type ConnectionState =

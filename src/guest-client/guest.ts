@@ -130,6 +130,7 @@ function assemble({
       void store.revision.value;
       return store.unlogged().flatMap(({ view }) => view ?? []);
     }),
+    rereadUnsent: () => store.noteChange(),
 
     ask: async (...asked) => await requests.ask(...asked),
     listen: (onEvent, onLost) => listenAsGuest(parts, workReport, onEvent, onLost),

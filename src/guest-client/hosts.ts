@@ -42,6 +42,8 @@ export class Hosts {
   spares: SparePaths | undefined;
   /** The host that served the page. */
   readonly #home: string;
+  /** Unknown until it has answered there. */
+  #homeHost: NodeId | undefined;
   readonly #store: GuestStore;
   readonly #onEntered: (connection: HostConnection) => void;
   readonly #lastResort: (() => Promise<string>) | undefined;
@@ -288,10 +290,12 @@ export class Hosts {
     this.#known = connection;
     const via = nodeOfChannel(address) === undefined ? "address" : "channel";
     const isHome = address === this.#home;
+    if (isHome) this.#homeHost = connection.host;
+    const isHomeHost = connection.host === this.#homeHost;
     // A carrier could name any address, and the page would offer a button that takes the guest's key there.
     const others = isCarrier(connection) ? this.#store.hosts : invitation.others;
     const host = this.#reached(isCarrier(connection) ? { ...invitation.host, addresses: [] } : invitation.host);
-    this.#step({ type: "entered", path: { host, via }, isHome, isOrganizers: isTrusted }, others);
+    this.#step({ type: "entered", path: { host, via, isHomeHost }, isHome, isOrganizers: isTrusted }, others);
     this.#returnLater(0);
     this.spares?.onOffered(invitation.carriers ?? 0);
     this.#onEntered(connection);

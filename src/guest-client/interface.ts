@@ -74,6 +74,8 @@ export interface Guest extends Transport {
   report(): void;
   /** The submissions that have no receipt yet. They are known even if no host answers. */
   readonly unsent: ReadonlySignal<readonly SubmissionView[]>;
+  /** Call it when another tab has changed the stored messages. */
+  rereadUnsent(): void;
   /** The verification result of each of the guest's verdicts, by submission id. */
   readonly checked: ReadonlySignal<ReadonlyMap<string, Checked>>;
   /** A tab that does not hold the stream passes the other tab's events to it. */

@@ -12,7 +12,7 @@ export type { GuestStorage, Unlogged };
 const TRY_AGAIN_MS = 15 * 60_000;
 
 export class GuestStore {
-  /** Changes whenever this tab stores or drops a message. */
+  /** Changes whenever a message is stored or dropped. */
   readonly revision = signal(0);
   readonly memory: GuestMemory;
   readonly copies: Copies;
@@ -139,7 +139,7 @@ export class GuestStore {
       this.memory.write(name, text);
     }
     this.memory.addTo(this.#name("unlogged"), unlogged.id);
-    this.revision.value = this.revision.peek() + 1;
+    this.noteChange();
   }
 
   isSaved(id: string): boolean {
@@ -164,6 +164,10 @@ export class GuestStore {
 
   logged(id: string): void {
     if (!this.memory.dropUnlogged(this.contest ?? "", id)) return;
+    this.noteChange();
+  }
+
+  noteChange(): void {
     this.revision.value = this.revision.peek() + 1;
   }
 

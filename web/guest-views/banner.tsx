@@ -61,7 +61,13 @@ function OtherPath({ guest }: { readonly guest: Guest }) {
   const words = loginTexts().host;
   const state = guest.connection.value;
   if (state.name !== "standby" && state.name !== "carried") return null;
-  const { host, via } = state.path;
+  const { host, via, isHomeHost } = state.path;
+  if (via === "channel" && isHomeHost)
+    return (
+      <div class="banner tone-pending">
+        {words.otherRoute} {words.keepOpen}
+      </div>
+    );
   if (via === "channel")
     return (
       <div class="banner tone-pending">

@@ -21,6 +21,8 @@ export function isHostLost(guest: Guest): boolean {
 /** Call once the guest has a name. It keeps working after they sign out, because this page still delivers. */
 export function guardUndelivered(guest: Guest): void {
   const { id } = guest;
+  // Another tab may see the receipt first, and this one then has nothing left to drop.
+  addEventListener("storage", ({ key }) => void (key?.includes("/unlogged") !== false && guest.rereadUnsent()));
   askBeforeClosing(() => {
     if (isMovingAway()) return false;
     const { submissions, drafts } = undeliveredWork(memory, GUEST_CONTEST ?? "", id);

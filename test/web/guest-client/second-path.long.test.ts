@@ -81,7 +81,8 @@ describe("second paths", () => {
     try {
       return await openChannel(name);
     } catch (error) {
-      if (error.code !== "away" || retries === 0) throw error;
+      const isHandshake = error.code === "away" || error.message.startsWith("libdatachannel error");
+      if (!isHandshake || retries === 0) throw error;
       return await channelTo(name, retries - 1);
     }
   }
@@ -186,6 +187,7 @@ describe("second paths", () => {
     const { port } = server;
     await server.close();
     await eventually("the standby", () => ada.connection.value.name === "standby");
+    assert.equal(ada.connection.value.path.isHomeHost, false);
     assert.equal((await ada.ask("problem-page", { problem: "A" }, () => {})).page.id, "sum");
 
     network.node("sage2").guestChannels.stop();
@@ -205,5 +207,6 @@ describe("second paths", () => {
 
     server = await serve("sage", port);
     await eventually("the page is back", () => ada.connection.value.name === "home" && pages.get("sage") === 1, 60_000);
+    assert.equal(ada.connection.value.path.isHomeHost, true);
   });
 });

@@ -55,6 +55,7 @@ export const login: Translation<typeof loginTexts> = {
     switched: (host) => `ホストが応答しなくなったため、${host} に切り替えました。`,
     organizerAway: "主催者のマシンが応答していません。",
     atStandby: "予備のマシンに接続しました。失われたものはありません。",
+    otherRoute: "このページのアドレスが応答しないため、別の経路で主催者のマシンに接続しています。",
     carried: "他の参加者のマシンが提出を中継しています。確実なのは、ブラウザーが検証した結果だけです。",
     keepOpen: "このページを再読み込みしたり閉じたりしないでください。",
     atContestant: "これは参加者のマシンです。そこから再読み込みすると、あなたの鍵が渡されます。",
