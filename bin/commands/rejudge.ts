@@ -1,4 +1,5 @@
 /** `dikast rejudge`: judges submissions again, previews the changes, and applies them. */
+import { isDeepStrictEqual } from "node:util";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
 import { formatPoints } from "../../protocol/model/format.ts";
@@ -236,18 +237,24 @@ function show(preview: RejudgingPreview, options: SharedOptions, titleOf: TitleO
     );
   }
   if (failed.length > 0) print(`  ${failed.length} could not be rejudged and keep their verdicts`);
-  if (rows.length === 0) print("the scoreboard does not change");
-  else {
-    print("scoreboard changes:");
-    print(
-      table(
-        rows.map(({ displayName, before, after }) => [
-          `  ${printable(displayName)}`,
-          `${standing(before)} → ${standing(after)}`,
-        ]),
-      ),
-    );
-  }
+  showRows(rows, new Set(changes.map(({ submitter }) => submitter)));
+}
+
+/** One gained solve can move everyone below it, and those rows would bury the others. */
+function showRows(rows: RejudgingPreview["rows"], rejudged: ReadonlySet<string>): void {
+  if (rows.length === 0) return print("the scoreboard does not change");
+  print("scoreboard changes:");
+  const affected = rows.filter(
+    ({ team, before, after }) =>
+      rejudged.has(team) || !isDeepStrictEqual({ ...before, rank: 0 }, { ...after, rank: 0 }),
+  );
+  const cells = affected.map(({ displayName, before, after }) => [
+    `  ${printable(displayName)}`,
+    `${standing(before)} → ${standing(after)}`,
+  ]);
+  if (cells.length > 0) print(table(cells));
+  const moved = rows.length - affected.length;
+  if (moved > 0) print(`  ${counted(moved, "team changes", "teams change")} only in rank; --json lists every row`);
 }
 
 function standing(of: RejudgingPreview["rows"][number]["before"]): string {

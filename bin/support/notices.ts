@@ -92,12 +92,10 @@ export function noticeLine(
     case "name-refused":
       return styled("yellow", `your name remains ${printable(notice.stays)}: ${printable(notice.reason)}`);
     case "registration-closed":
-      return `the contest is starting with ${counted(notice.registered, "node")}`;
-    case "roster": {
-      // A restart or a recovery repeats this, perhaps days later. Guests are not on the member list.
-      const members = notice.members === 0 ? "" : `, with ${counted(notice.members, "node")} on the member list`;
-      return `start time: ${formatTime(notice.startsAt)}${members}`;
-    }
+      return `the contest is starting with ${counted(notice.registered, "node")}, not counting guests`;
+    case "roster":
+      // A restart or a recovery repeats this, perhaps days later.
+      return `start time: ${formatTime(notice.startsAt)}`;
     case "keys-released":
       // A sage's own machine reports this too.
       return "keys" in notice ? "keys released; the problems are open" : undefined;

@@ -135,6 +135,7 @@ test("rejudge: shows what would change, applies when asked; dead letters are lis
   assert.equal(preview.exitCode, 0, preview.stderr);
   assert.match(preview.stdout, /WA → AC/);
   assert.match(preview.stdout, /team 0\s+rank 1: 0 solved, 0 min → rank 1: 1 solved/);
+  assert.match(preview.stdout, /1 solved, \d+ min\n {2}4 teams change only in rank/);
   assert.equal(network.submission(3, wrong).verdict, "WA");
   const { json } = await sage("rejudge", "list", "--json");
   const [rejudging] = (json[0]?.["rejudgings"] ?? []) as readonly { readonly id: string }[];

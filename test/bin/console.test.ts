@@ -117,6 +117,17 @@ test("window: own verdicts and answers with their words; nothing of others, of l
   assert.equal(names.node(ME), "you");
 });
 
+async function authorityLine(role, more) {
+  const notice = { type: "authority-passed", from: "main", to: BOB, ...more };
+  return await personalLine({ ...node, status: () => ({ role }) }, new NodeNames(node), notice);
+}
+
+test("window: only organizers hear of a new standby, and everyone hears of a takeover", async () => {
+  assert.equal(await authorityLine("participant", { standby: true }), undefined);
+  assert.match(await authorityLine("sage", { standby: true }), /is now a standby/);
+  assert.match(await authorityLine("participant"), /took over from/);
+});
+
 test("window: a peer that misses a heartbeat is not reported; one that goes offline and returns is", async () => {
   const output = new NodeConsole({
     node: { ...node, status: () => ({ ...RUNNING, clock: { offsetMs: 0 } }) },
@@ -201,7 +212,7 @@ test("window: a program is accepted before the final tests: the line says which 
   }
 });
 
-test("window: a recovered contest had only guests: its start has a date, and no members are counted", () => {
+test("window: a recovery repeats the start time, perhaps days later, so it has a date", () => {
   const line = noticeLine({ type: "roster", members: 0, startsAt: START }, plainNames);
   assert.equal(line, `start time: ${formatTime(START)}`);
 });

@@ -16,6 +16,7 @@ import { followAsJson } from "../../support/console/json.ts";
 import type { DaemonOptions } from "../../support/options.ts";
 import { CommandError, EXIT_USAGE, print, printable, printJson, Progress, styled } from "../../support/output.ts";
 import { standbyProofIn } from "../../../protocol/model/recovery-key.ts";
+import { counted } from "../../../protocol/model/words.ts";
 import { isJudgeToken } from "../../../protocol/model/secrecy.ts";
 import { formatTime } from "../../../system/platform/index.ts";
 import { hinted } from "../../support/command-scope.ts";
@@ -152,8 +153,9 @@ function onReady(
         : undefined,
   });
   follow((notice) => output.onNotice(notice));
-  const asked = addressesOf(sages).join(", ");
-  if (!isAnswered(node)) output.say(`contacting the organizer at ${asked} …`);
+  const [first, ...others] = addressesOf(sages);
+  const more = others.length === 0 ? "" : ` and ${counted(others.length, "other address", "other addresses")}`;
+  if (!isAnswered(node)) output.say(`contacting the organizer at ${first}${more} …`);
   void reportIfUnanswered(node, () => output.say(styled("yellow", unansweredText(node, sages))), sages);
   void showReadiness(node, output.progress);
 }

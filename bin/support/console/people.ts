@@ -24,7 +24,6 @@ const PLAIN: ReadonlySet<string> = new Set([
   "load-changed",
   "clock-changed",
   "problem-replaced",
-  "authority-passed",
   "review-needed",
 ]);
 
@@ -40,6 +39,8 @@ function forOrganizers(node: ConsoleNode, names: NodeNames, notice: Notice): Lin
 }
 
 const LINES: Lines = {
+  "authority-passed": (node, names, notice) =>
+    notice.standby === undefined ? noticeLine(notice, names) : forOrganizers(node, names, notice),
   "false-recovery": forOrganizers,
   "fork-merged": forOrganizers,
   "submission-delayed": async (node, names, notice) => {

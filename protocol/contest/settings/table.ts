@@ -223,7 +223,7 @@ export const CONTEST_SETTINGS = {
     kind: {
       type: "choice",
       choices: {
-        solvers: "yours judge a problem until 15 contestants' nodes have solved it, and then those help",
+        solvers: "your machines judge a problem until 15 contestants' nodes have solved it, and then those help",
         organizers: "only your machines judge; contestants get statements and samples",
         all: "every machine judges; anyone who looks can find the tests and other contestants' solutions",
         "jurors-first": "judge-only machines, and others if there are too few; nothing is secret",
