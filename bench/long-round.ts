@@ -5,7 +5,6 @@
  *
  *     node bench/long-round.ts [--minutes 70] [--contestants 7] [--checkout FOLDER]
  */
-import { readFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
@@ -13,7 +12,7 @@ import { parseArgs } from "node:util";
 import type { NodeProcess } from "../bin/demo/node-process.ts";
 import { type Sent, SlowContest } from "../test/support/slow-contest.ts";
 import { type Line, linesMissing } from "../test/support/test-hosts.ts";
-import { descendantsOf } from "./support/processes.ts";
+import { descendantsOf, kibOf } from "./support/processes.ts";
 import { percentile } from "./support/statistics.ts";
 
 const { values } = parseArgs({
@@ -84,10 +83,6 @@ async function crash(index: number): Promise<void> {
   const { pid } = nodeAt(index);
   process.kill(pid as number, "SIGKILL");
   while (nodeAt(index).pid === pid) await delay(100);
-}
-
-function kibOf(pid: number): number {
-  return Number(/Pss: +(\d+)/.exec(readFileSync(`/proc/${pid}/smaps_rollup`, "utf8"))?.[1]);
 }
 
 function memoryMib({ pid = 0 }: NodeProcess): number {

@@ -23,9 +23,12 @@ export interface Homes {
   readonly contest: Imported;
   readonly folder: string;
   readonly laptop: Machine;
+  readonly standbys: readonly Machine[];
   readonly nodes: readonly Machine[];
   /** The one link. */
   readonly address: string;
+  /** The laptop's upload so far, with TLS and TCP/IP. */
+  readonly sentBytes: () => number;
   readonly guestsAt: (name: string) => Tell;
   /** Runs a command that needs no node. @throws if it fails */
   readonly command: (...args: readonly string[]) => void;
@@ -60,13 +63,16 @@ export async function openHomes(options: HomesOptions, opened: AsyncDisposableSt
   const laptop = await start("laptop", ["sage", "--contest", folder, ...serving], { through: site.through, env });
   const { status } = await laptop.use(async (api) => await api.call("status", {}));
   const address = contestLink(`https://${site.ip}:${PORT}`, status.contest, null);
-  if (options.isSecret)
-    await start("standby", ["join", (await laptop.use(async (api) => await api.call("standby-invite", {}))).invite]);
+  const invite = async (): Promise<string> =>
+    (await laptop.use(async (api) => await api.call("standby-invite", {}))).invite;
+  const standbys = options.isSecret ? [await start("standby", ["join", await invite()])] : [];
   const nodes = await Promise.all(
     Array.from(
       { length: options.nodes },
       async (_, at) => await start(`n${at}`, ["join", address, "--name", `Node ${at}`]),
     ),
   );
-  return { contest, folder, laptop, nodes, address, command, guestsAt: (name) => startGuests(homeOf(name), opened) };
+  const sentBytes = (): number => internet.traffic(site).sent;
+  const guestsAt = (name: string): Tell => startGuests(homeOf(name), opened);
+  return { contest, folder, laptop, standbys, nodes, address, command, sentBytes, guestsAt };
 }

@@ -9,6 +9,7 @@ import type { Machine } from "../second-path/machine.ts";
 import type { Joiner, Order, Sent } from "../second-path/orders.ts";
 import { percentile } from "../support/statistics.ts";
 import { marked, programAt, type Solution } from "./contest.ts";
+import { meterCosts } from "./costs.ts";
 import { openHomes, type Homes, type HomesOptions } from "./homes.ts";
 
 export interface RehearsalOptions extends HomesOptions {
@@ -88,12 +89,14 @@ class Round {
     ];
     for (let turn = 0; turn * everyMs < lengthMs; turn += 1)
       steps.push([turn * everyMs, async () => await this.#submit(turn)]);
+    const printCosts = meterCosts(this.#homes);
     const fromMs = Date.now();
     for (const [afterMs, act] of steps.sort(([a], [b]) => a - b)) {
       await sleep(Math.max(0, fromMs + afterMs - Date.now()));
       await act();
       await this.#look();
     }
+    printCosts();
   }
 
   /** Returns what went wrong. */

@@ -61,7 +61,10 @@ export async function chromiumGuest(address: string, { name, lacksWebRtc, tabs =
       );
       const before = shown;
       shown = [...new Set(texts.flatMap((each) => (each.status === "fulfilled" ? each.value : [])))];
-      return { ...(await player.report()), said: shown.filter((text) => text.trim() !== "" && !before.includes(text)) };
+      const added = shown.filter((text) => text.trim() !== "" && !before.includes(text));
+      const gone = before.filter((text) => text.trim() !== "" && !shown.includes(text));
+      const said = [...added, ...gone.map((text) => `(gone) ${text.split("\n")[0]}`)];
+      return { ...(await player.report()), said };
     },
   };
 }

@@ -51,6 +51,10 @@ export class Machine {
     });
   }
 
+  get pid(): number {
+    return this.#child.pid as number;
+  }
+
   #record(text: string): void {
     this.#output += text;
     if (this.#watched.transcript !== undefined) appendFileSync(this.#watched.transcript, text);

@@ -14,6 +14,11 @@ export function processorMs(pid: number): number {
   return files.reduce((sum, file) => sum + Number.parseInt(readFileSync(file, "utf8"), 10) / 1e6, 0);
 }
 
+/** A process's memory, in which a page that several processes share counts in parts. */
+export function kibOf(pid: number): number {
+  return Number(/Pss: +(\d+)/.exec(readFileSync(`/proc/${pid}/smaps_rollup`, "utf8"))?.[1]);
+}
+
 const WATCH_EVERY_MS = 100;
 const TICK_MS = 10;
 
