@@ -13,7 +13,7 @@ import { settingsOf } from "../../bin/support/options.ts";
 import { otherTerminal } from "../../bin/support/output.ts";
 import { FakeSandbox } from "../../sandbox/index.ts";
 import { keyOf } from "../../src/host/key.ts";
-import { contestsIn, saveMembership, SCHEDULE_FILE } from "../../src/node/config/index.ts";
+import { contestsIn, isFinished, saveMembership, SCHEDULE_FILE } from "../../src/node/config/index.ts";
 import { fastSigner } from "../../src/node/identity/index.ts";
 import { contestsFrom, ownSourceOf } from "../../src/node/organizer/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -90,6 +90,9 @@ class World {
   async edit(folder) {
     // A folder without an id that has moved needs its title, until its new path is known.
     if (this.folders.get(folder) !== null) await this.host(folder);
+    // With a new title and new tests, a finished round's folder is the next round.
+    const known = contestsIn(this.root).find(({ contest }) => contest === this.folders.get(folder));
+    if (known !== undefined && isFinished(known.directory)) return;
     const file = path.join(folder, "contest.yaml");
     await writeFile(
       file,
@@ -118,6 +121,10 @@ class World {
 
   async move(folder) {
     const contest = this.folders.get(folder);
+    // With neither its id nor its title, a moved folder is a new contest.
+    const { name } = contestsIn(this.root).find((known) => known.contest === contest) ?? {};
+    const hasTitle = (await readFile(path.join(folder, "contest.yaml"), "utf8")).includes(`name: ${name}\n`);
+    if (contest !== null && !hasTitle && !(await readdir(folder)).includes(".dikast-id")) return;
     const to = contest === null ? this.#unusedPath() : this.#freePath();
     await rename(folder, to);
     this.folders.set(to, contest).delete(folder);
@@ -204,6 +211,18 @@ test("folders: one that is cloned again or taken to another machine resumes, and
   await carry("sage", "laptop");
   await carry("cup", "brought");
   assert.equal((await host(at("laptop"), at("brought"))).contest, next.contest);
+});
+
+test("folders: one that moves back resumes its newest contest, and not the one that it had there", async (t) => {
+  const work = await temporaryDirectory(t);
+  const [root, here, away] = ["sage", "here", "away"].map((name) => path.join(work, name));
+  await writeByHand(here, "echo");
+  await host(root, here);
+  const { contest } = await host(root, here, { new: true });
+  await rename(here, away);
+  await host(root, away);
+  await rename(away, here);
+  assert.equal((await host(root, here)).contest, contest);
 });
 
 test("folders: a round under way resumes from a deployed copy, and a doubtful folder is refused", async (t) => {

@@ -63,9 +63,13 @@ export async function contestsFrom(root: string, folder: string, keyFile?: strin
   const source = await sourceAt(folder, keyFile);
   const hosted = hostedIn(root);
   const here = await filtered(hosted, async (known) => await isInPlace(known, source));
-  if (here.length > 0) return here;
   // Only a folder's newest contest follows it when it moves, so the earlier ones always seem to have lost theirs.
   const latest = hosted.filter(({ contest }) => !hosted.some((other) => supersedes(other, contest)));
+  if (here.length > 0) {
+    // A folder that moves back brings its newest contest along.
+    const newer = latest.filter((known) => !here.includes(known) && here.some((old) => supersedes(known, old.contest)));
+    return [...(await filtered(newer, async (known) => await isMoved(known, source))), ...here];
+  }
   // Suppose that the organizer has hosted a copy to try something, and has deleted it. That contest has lost its folder
   // too, and is newer, but it must not take the place of the round under way.
   const underWay = await filtered(
