@@ -7,7 +7,7 @@ import type { Ledger } from "../../../protocol/ledger/state.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { Visit } from "../../classroom/rules/outages/index.ts";
 import type { ServiceNode } from "./node-info.ts";
-import { outagesAt } from "./outages.ts";
+import { lastOutageEnd, outagesAt } from "./outages.ts";
 import { amendVisit, visitsOf, wasJustWritten } from "./presence.ts";
 import type { LastContact } from "../views/index.ts";
 
@@ -64,8 +64,10 @@ export async function noteReport(node: ServiceNode, team: NodeId, device: string
   // Whether it has left matters even after it was done, because the contest may be reopened.
   if (isDone && (visit.doneAt ?? 0) < endsAt) await amendVisit(node, team, { ...visit, doneAt: heardAt, hasLeft });
   else if (hasLeft !== (visit.hasLeft === true)) await amendVisit(node, team, { ...visit, hasLeft });
-  else if (isPupilAtWork && isWorthStoring(contact, visit.contact) && !wasJustWritten(node, team))
-    await amendVisit(node, team, { ...visit, contact });
+  else if (isPupilAtWork && isWorthStoring(contact, visit.contact) && !wasJustWritten(node, team)) {
+    // An old request would overwrite what a standby has recorded since.
+    if (heardAt >= lastOutageEnd(node)) await amendVisit(node, team, { ...visit, contact });
+  }
 }
 
 /** Only those whose time is over. A guest who has only used contestants' hosts is never listed. */

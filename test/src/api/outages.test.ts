@@ -5,6 +5,7 @@ import { problemsWithPretests } from "../../../protocol/ledger/secrecy/final-tes
 import { holdsFinalTests, releaseFinalTests } from "../../../src/api/handlers/open-items/final-tests.ts";
 import { answerOutages } from "../../../src/api/handlers/outages.ts";
 import { amendVisit, noteDelivered, recordVisit, VISITS_PREFIX, visitsOf } from "../../../src/api/handlers/presence.ts";
+import { noteReport } from "../../../src/api/handlers/unheard-guests.ts";
 import { superviseFinalTests } from "../../../src/host/final-tests.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 
@@ -60,6 +61,16 @@ async function afterOutage(t, { isReadOnly = false } = {}) {
   const ask = async (command) => await settle(releaseFinalTests({ node, signal: t.signal }, command));
   return { ...laptop, ask, stopSupervising };
 }
+
+test("a pupil's report from before an outage does not overwrite the visit", async (t) => {
+  const { node } = await afterOutage(t);
+  const contactAfter = async (heardAt) => {
+    await noteReport(node, ADA.id, "desk", { hasUndelivered: false, heardAt, isLeaving: false, hasEdits: true });
+    return visitsOf(node, ADA.id)[0].contact?.hadEdits;
+  };
+  assert.equal(await contactAfter(Date.now() - 20_000), undefined);
+  assert.equal(await contactAfter(Date.now()), true);
+});
 
 test("a script that ends the contest gets its final tests, but a refused finalization changes nothing", async (t) => {
   const { node, ask } = await afterOutage(t);

@@ -56,6 +56,8 @@ export interface AffectedTeam {
   readonly name: string;
   /** The time that has been neither given back nor written off. */
   readonly lostMs: number;
+  /** It continued at another of the organizer's machines. */
+  readonly reachedStandby?: true;
   /**
    * Why this team is not accounted for. With `not-back` and `other-device`, a browser may hold undelivered work. With
    * `never-seen`, the team may have tried to take part while the host was off.
@@ -87,15 +89,18 @@ export function outageReport(facts: OutageFacts): OutageReport | null {
   const relevant = new Set<Outage>();
   const teams = facts.attendees.flatMap((attendee): readonly AffectedTeam[] => {
     let lostMs = 0;
+    let reachedStandby: AffectedTeam["reachedStandby"];
     let absence: AffectedTeam["absence"];
     for (const outage of open) {
       const effect = effectOf(outage, attendee, facts);
       if (effect.lostMs > 0 || effect.absence !== undefined) relevant.add(outage);
       lostMs += effect.lostMs;
       absence ??= effect.absence;
+      reachedStandby ??= effect.reachedStandby;
     }
     if (lostMs === 0 && absence === undefined) return [];
-    return [{ team: attendee.team, name: attendee.name, lostMs, ...(absence && { absence }) }];
+    const { team, name } = attendee;
+    return [{ team, name, lostMs, ...(reachedStandby && { reachedStandby }), ...(absence && { absence }) }];
   });
   return teams.length === 0 ? null : { outages: open.filter((outage) => relevant.has(outage)), teams };
 }
@@ -118,16 +123,16 @@ export function isMereStall({ outages, teams }: OutageReport, timeline: Timeline
 function effectOf(
   outage: Outage,
   { team, visits, hasSubmitted }: Attendee,
-  { timeline, dependsOnHost }: OutageFacts,
+  { timeline, outages, dependsOnHost }: OutageFacts,
 ): Omit<AffectedTeam, "team" | "name"> {
   const own = ownTimeline(timeline, team);
   const [fromMs, untilMs] = [elapsedMs(own, outage.from), elapsedMs(own, outage.until)];
   if (outage.until <= own.startsAt || fromMs >= own.durationMs + DELIVERY_MS) return { lostMs: 0 };
   const working = visits.filter(({ at }) => at >= timeline.startsAt);
-  // A browser that has reached a standby loses no more time, wherever it is now.
   const moves = working.flatMap(({ movedAt = [] }) => movedAt.filter((at) => at >= outage.from));
-  const until = Math.min(outage.until, ...moves);
-  const lostMs = outage.answer === undefined ? overlapMs(own, { ...outage, until }) : 0;
+  const reachedAt = Math.min(outage.until, ...moves);
+  const lostMs = outage.answer === undefined ? unservedMs(own, outage, reachedAt, outages) : 0;
+  const lost = { lostMs, ...(lostMs > 0 && reachedAt < outage.until && { reachedStandby: true as const }) };
   if (awaitsStart(timeline, team) || (working.length === 0 && !hasSubmitted)) {
     // Someone who was kept out only for a while could still have come afterwards.
     const wasKeptOut = dependsOnHost && lostMs > 0 && untilMs >= own.durationMs;
@@ -135,8 +140,17 @@ function effectOf(
   }
   const atHost = working.filter(({ host }) => host === outage.by);
   if (atHost.length === 0 && !dependsOnHost) return { lostMs: 0 };
-  if (atHost.every(({ at, hasLeft }) => at >= outage.until || hasLeft === true)) return { lostMs };
-  return { lostMs, absence: working.some(({ at }) => at >= outage.until) ? "other-device" : "not-back" };
+  if (atHost.every(({ at, hasLeft }) => at >= outage.until || hasLeft === true)) return lost;
+  return { ...lost, absence: working.some(({ at }) => at >= outage.until) ? "other-device" : "not-back" };
+}
+
+/** Once a browser has reached a standby, it loses only the time in which another machine was off too. */
+function unservedMs(timeline: Timeline, outage: Outage, reachedAt: number, all: readonly Outage[]): number {
+  const gaps = all
+    .map((other) => ({ ...other, from: Math.max(other.from, reachedAt), until: Math.min(other.until, outage.until) }))
+    .filter(({ by, from, until }) => by !== outage.by && from < until);
+  const sumMs = [{ ...outage, until: reachedAt }, ...gaps].reduce((sum, gap) => sum + overlapMs(timeline, gap), 0);
+  return Math.min(sumMs, overlapMs(timeline, outage));
 }
 
 /** A pause costs no time, so it does not count. */
@@ -161,8 +175,10 @@ export function compensationFor(
 ): Compensation {
   const unanswered = outages.filter(({ answer }) => answer === undefined);
   const offMs = unanswered.reduce((sum, outage) => sum + overlapMs(timeline, outage), 0);
-  const mostLostMs = teams.reduce((most, { lostMs }) => Math.max(most, lostMs), 0);
-  const sharedMs = timeline.windowMs === undefined ? Math.min(offMs, mostLostMs) : offMs;
+  // If the contest went on at a standby, the few who did not get there must not move everyone's end.
+  const served = timeline.windowMs === undefined ? teams.filter(({ reachedStandby }) => reachedStandby) : [];
+  const mostLostMs = served.reduce((most, { lostMs }) => Math.max(most, lostMs), 0);
+  const sharedMs = served.length > 0 ? Math.min(offMs, mostLostMs) : offMs;
   const overdueMs = Math.max(0, Math.ceil(elapsedMs(timeline, now) - timeline.durationMs));
   // An extension does not lengthen individual windows. It only helps those who could not open theirs.
   const helps = timeline.windowMs === undefined || teams.some(({ absence }) => absence === "never-seen");

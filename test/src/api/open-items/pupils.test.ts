@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { finalizationWarnings } from "../../../../src/api/handlers/results-review.ts";
 import { wasAbsent } from "../../../../src/classroom/rules/grades/index.ts";
 import { openExam, STRICT_EXAM } from "./exam.ts";
 
@@ -119,4 +120,14 @@ test("pupils: no one is back after an outage: its report misses work only from t
     exam.pupils.map(({ id }) => teams.find(({ team }) => team === id).absence),
     [undefined, "not-back"],
   );
+});
+
+test("pupils: finalizing four seconds after a large class's end waits for their reports before it warns", async (t) => {
+  const exam = await openExam(t, { pupils: 60 });
+  const { startsAt, durationMs } = exam.s.ledger().administration.timeline;
+  exam.wait(Math.ceil((startsAt + durationMs - exam.now()) / 1000) + 3);
+  const warnings = finalizationWarnings(exam.node);
+  await new Promise((resolve) => setImmediate(resolve));
+  for (const pupil of exam.pupils) await pupil.report();
+  assert.doesNotMatch((await exam.settle(warnings)).join(), /not heard/);
 });

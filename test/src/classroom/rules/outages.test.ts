@@ -62,6 +62,18 @@ test("giving time back: the end moves only by the time that the slowest page nee
   assert.deepEqual(compensationFor(open, EXAM, 40 * MINUTE, true), { extensionMs: 2 * MINUTE, extraTimes: [] });
 });
 
+test("giving time back: a guest who did not reach the standby gets extra time, and moves no one else's end", () => {
+  const open = report([off(20, 30)], [pupil("ada", moved(21, 31)), pupil("ben", visit(31))]);
+  const extraTimes = [{ team: "ben", extraMs: 9 * MINUTE }];
+  assert.deepEqual(compensationFor(open, EXAM, 40 * MINUTE, true), { extensionMs: MINUTE, extraTimes });
+});
+
+test("outages: the standby goes off too: the time without either machine is lost", () => {
+  const outages = [off(20, 50), { ...off(23, 55), by: "standby" }];
+  const ada = pupil("ada", { ...moved(21, 51), formerHosts: ["standby"] });
+  assert.equal(report(outages, [ada], EXAM, false).teams[0].lostMs, 28 * MINUTE);
+});
+
 const COMPENSATED = [
   ["in the middle", EXAM, off(20, 30), 31, true, 49],
   ["across the end", EXAM, off(60, 75), 80, true, 10],
