@@ -219,7 +219,7 @@ function show(preview: RejudgingPreview, options: SharedOptions, titleOf: TitleO
     printJson({ type: "rejudging", rejudging: preview });
     return;
   }
-  const { id, status, judged, submissions, changes, failed, rows } = preview;
+  const { id, status, judged, submissions, changes, failed } = preview;
   print(
     `rejudging ${id.slice(0, 8)}: ${status}, ${judged} of ${submissions} judged, ${counted(changes.length, "verdict changes", "verdicts change")}`,
   );
@@ -237,13 +237,14 @@ function show(preview: RejudgingPreview, options: SharedOptions, titleOf: TitleO
     );
   }
   if (failed.length > 0) print(`  ${failed.length} could not be rejudged and keep their verdicts`);
-  showRows(rows, new Set(changes.map(({ submitter }) => submitter)));
+  showRows(preview);
 }
 
 /** One gained solve can move everyone below it, and those rows would bury the others. */
-function showRows(rows: RejudgingPreview["rows"], rejudged: ReadonlySet<string>): void {
+function showRows({ id, changes, rows }: RejudgingPreview): void {
   if (rows.length === 0) return print("the scoreboard does not change");
   print("scoreboard changes:");
+  const rejudged = new Set(changes.map(({ submitter }) => submitter));
   const affected = rows.filter(
     ({ team, before, after }) =>
       rejudged.has(team) || !isDeepStrictEqual({ ...before, rank: 0 }, { ...after, rank: 0 }),
@@ -254,7 +255,10 @@ function showRows(rows: RejudgingPreview["rows"], rejudged: ReadonlySet<string>)
   ]);
   if (cells.length > 0) print(table(cells));
   const moved = rows.length - affected.length;
-  if (moved > 0) print(`  ${counted(moved, "team changes", "teams change")} only in rank; --json lists every row`);
+  if (moved > 0)
+    print(
+      `  ${counted(moved, "team changes", "teams change")} only in rank; \`dikast rejudge show ${id.slice(0, 8)} --json\` lists them`,
+    );
 }
 
 function standing(of: RejudgingPreview["rows"][number]["before"]): string {

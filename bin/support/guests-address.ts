@@ -39,7 +39,7 @@ export function printShortcuts(address: string, notes: readonly string[]): void 
     print(`Or they open ${typed} and type the entry code ${styled("bold", entryCodeOf(decodeURIComponent(token)))}`);
   for (const note of notes) print(note);
   if (address.startsWith("https:"))
-    print("Browsers fail over from HTTPS only to other HTTPS hosts, so give every host of this contest HTTPS.");
+    print("A page that came over HTTPS can move only to an HTTPS address, so give any other host HTTPS too.");
   const isTerminal = writesToTerminal();
   const { lines, width } = qrCode(address, isTerminal && process.env["NO_COLOR"] === undefined);
   if (isTerminal && process.stdout.columns < width) return;

@@ -59,8 +59,7 @@ export const login: Translation<typeof loginTexts> = {
     switched: (host) => `Dein Host antwortet nicht mehr. Du bist jetzt mit ${host} verbunden.`,
     organizerAway: "Der Rechner der Veranstalter antwortet nicht.",
     atStandby: "Du bist mit dem Ersatzrechner verbunden, und es ging nichts verloren.",
-    otherRoute:
-      "Die Adresse dieser Seite antwortet nicht, daher bist du auf anderem Weg mit dem Rechner der Veranstalter verbunden.",
+    otherRoute: "Du bist über einen zweiten Weg mit dem Rechner der Veranstalter verbunden.",
     carried:
       "Der Rechner eines anderen Teilnehmers leitet deine Abgaben weiter. Sicher sind nur Ergebnisse, die dein Browser geprüft hat.",
     keepOpen: "Lade diese Seite nicht neu und schließe sie nicht.",

@@ -57,8 +57,7 @@ export const loginTexts = translated("login", {
     switched: (host: string) => `Your host stopped responding. Switched to ${host}.`,
     organizerAway: "The organizer's machine is not responding.",
     atStandby: "You are connected to its standby, and nothing was lost.",
-    otherRoute:
-      "This page's address is not responding, so you are connected to the organizer's machine in another way.",
+    otherRoute: "You are connected to the organizer's machine by a second path.",
     carried:
       "Another contestant's machine is passing your submissions on. Only verdicts that your browser has verified are certain.",
     keepOpen: "Do not reload or close this page.",

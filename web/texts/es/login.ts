@@ -57,8 +57,7 @@ export const login: Translation<typeof loginTexts> = {
     switched: (host: string) => `Tu servidor dejó de responder. Ahora usas ${host}.`,
     organizerAway: "La máquina de la organización no responde.",
     atStandby: "Ahora usas su máquina de reserva y no se ha perdido nada.",
-    otherRoute:
-      "La dirección de esta página no responde, así que te has conectado a la máquina de la organización por otra vía.",
+    otherRoute: "Estás usando una segunda vía hacia la máquina de la organización.",
     carried:
       "La máquina de otro participante reenvía tus envíos. Solo son seguros los veredictos que tu navegador ha verificado.",
     keepOpen: "No recargues ni cierres esta página.",

@@ -59,8 +59,7 @@ export const login: Translation<typeof loginTexts> = {
     switched: (host) => `Votre hôte ne répond plus. Vous êtes passé à ${host}.`,
     organizerAway: "La machine des organisateurs ne répond pas.",
     atStandby: "Vous êtes connecté à sa machine de secours, et rien n’a été perdu.",
-    otherRoute:
-      "L’adresse de cette page ne répond pas. Vous êtes donc connecté à la machine des organisateurs par une autre voie.",
+    otherRoute: "Vous êtes connecté à la machine des organisateurs par une seconde voie.",
     carried:
       "La machine d’un autre participant transmet vos soumissions. Seuls les verdicts vérifiés par votre navigateur sont certains.",
     keepOpen: "Ne rechargez pas cette page et ne la fermez pas.",

@@ -56,8 +56,7 @@ export const login: Translation<typeof loginTexts> = {
     switched: (host) => `Seu servidor parou de responder. Você passou para ${host}.`,
     organizerAway: "A máquina da organização não está respondendo.",
     atStandby: "Você está conectado à máquina reserva, e nada se perdeu.",
-    otherRoute:
-      "O endereço desta página não está respondendo, por isso você está conectado à máquina da organização por outro caminho.",
+    otherRoute: "Você está conectado à máquina da organização por um segundo caminho.",
     carried:
       "A máquina de outro participante está repassando suas submissões. Só são certos os vereditos que seu navegador verificou.",
     keepOpen: "Não recarregue nem feche esta página.",

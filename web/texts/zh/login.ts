@@ -53,7 +53,7 @@ export const login: Translation<typeof loginTexts> = {
     switched: (host) => `主机没有响应，已切换到 ${host}。`,
     organizerAway: "主办方的机器没有响应。",
     atStandby: "你已连接到备用机器，没有丢失任何内容。",
-    otherRoute: "此页面的地址没有响应，已通过其他途径连接到主办方的机器。",
+    otherRoute: "你已通过备用途径连接到主办方的机器。",
     carried: "另一位选手的机器正在转发你的提交。只有经你的浏览器验证的结果才是确定的。",
     keepOpen: "请不要刷新或关闭此页面。",
     atContestant: "这是一位选手的机器。从它重新加载会把你的密钥交给它。",
