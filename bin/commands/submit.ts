@@ -162,13 +162,14 @@ function asUsage(error: unknown): never {
 async function watch(api: ApiClient, submission: Hash, json: boolean): Promise<void> {
   const progress = new Progress();
   let last: SubmissionView | undefined;
-  process.once("SIGINT", () => {
+  const onInterrupt = (): void => {
     progress.clear();
     const isDelivered = last !== undefined && last.phase !== "queued";
     const state = isDelivered ? "still being judged" : "not delivered yet, so keep dikast running";
     process.stderr.write(`dikast: stopped watching; the submission is ${state}\n`);
     process.exit(EXIT_INTERRUPTED);
-  });
+  };
+  process.once("SIGINT", onInterrupt);
   let shown = "";
   const show = (view: SubmissionView): void => {
     last = view;
@@ -196,6 +197,7 @@ async function watch(api: ApiClient, submission: Hash, json: boolean): Promise<v
     for await (const body of api.stream({ type: "watch", submission })) show(checked(body).submission);
   } finally {
     clearInterval(timer);
+    process.removeListener("SIGINT", onInterrupt);
   }
   progress.clear();
   if (last === undefined) throw new CommandError("DIKAST_API_CLOSED", "the node stopped before the verdict arrived");
