@@ -175,7 +175,7 @@ export function compensationFor(
 ): Compensation {
   const unanswered = outages.filter(({ answer }) => answer === undefined);
   const offMs = unanswered.reduce((sum, outage) => sum + overlapMs(timeline, outage), 0);
-  // If the contest went on at a standby, the few who did not get there must not move everyone's end.
+  // If the contest continued at a standby, the few who did not get there must not move everyone's end.
   const served = timeline.windowMs === undefined ? teams.filter(({ reachedStandby }) => reachedStandby) : [];
   const mostLostMs = served.reduce((most, { lostMs }) => Math.max(most, lostMs), 0);
   const sharedMs = served.length > 0 ? Math.min(offMs, mostLostMs) : offMs;
