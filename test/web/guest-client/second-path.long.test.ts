@@ -190,8 +190,11 @@ describe("second paths", () => {
     assert.equal(ada.connection.value.path.isHomeHost, false);
     assert.equal((await ada.ask("problem-page", { problem: "A" }, () => {})).page.id, "sum");
 
+    // The page soon finds the standby again, so polling could miss this state.
+    const states = [];
+    opened.defer(ada.connection.subscribe(({ name }) => void states.push(name)));
     network.node("sage2").guestChannels.stop();
-    await eventually("a carrier", () => ada.connection.value.name === "carried");
+    await eventually("a carrier", () => states.includes("carried")).catch(() => assert.fail(`no carrier: ${states}`));
     await eventually("the standby is reached again through the carrier", () =>
       ada.spares.value.includes(idOf("sage2")),
     );
