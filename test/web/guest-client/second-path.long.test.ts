@@ -194,7 +194,7 @@ describe("second paths", () => {
     const states = [];
     opened.defer(ada.connection.subscribe(({ name }) => void states.push(name)));
     network.node("sage2").guestChannels.stop();
-    await eventually("a carrier", () => states.includes("carried")).catch(() => assert.fail(`no carrier: ${states}`));
+    await eventually("a carrier", () => states.includes("carried")).catch(() => assert.fail(states.join()));
     await eventually("the standby is reached again through the carrier", () =>
       ada.spares.value.includes(idOf("sage2")),
     );
