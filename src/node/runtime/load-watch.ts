@@ -10,8 +10,9 @@ const DELAY_MS = { behind: 60_000, caughtUp: 15_000 };
 const QUEUE_LENGTH_MIN = 10;
 
 const WARNINGS = {
+  // The line is measured by round trips to pages, and a busy processor delays those as a full line does.
   pages:
-    "Your upload is full, so pages and scoreboards are slow. Submissions go first. Stop other uploads, or serve guests from a second machine on another connection.",
+    "Pages and scoreboards are slow, because your upload is full or this machine is busy. Submissions go first. Stop other uploads and programs, or serve guests from a second machine on another connection.",
   peers:
     "Your upload is full, so other machines get their messages late. Stop other uploads, or ask some contestants to join with --internet, so that they share the relaying.",
   judges:

@@ -14,7 +14,7 @@ test("load: the line, and then the judges fall behind: the organizer is told wha
   }
   host.guests.noteSlowLine();
   await host.pass(6000);
-  assert.match((await warnings()).join(), /^Your upload is full.*another connection\.$/);
+  assert.match((await warnings()).join(), /^Pages and scoreboards are slow.*another connection\.$/);
   await host.pass(62_000);
   assert.match((await warnings()).join(), /^The judges are falling behind.*judges' invite\.$/);
   assert.deepEqual((await host.call("machines")).loadWarnings, await warnings());
