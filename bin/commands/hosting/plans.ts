@@ -18,12 +18,15 @@ export type ContestCommand = { readonly settings: Settings } & (
 
 /** `onReady` replaces what the command prints while it runs. */
 export async function planOf(command: ContestCommand, onReady?: ContestPlan["onReady"]): Promise<ContestPlan> {
-  const standbyOf = await joinAsStandby(
+  const standby = await joinAsStandby(
     command.name === "join" ? command.invite : command.options.join,
     command.settings,
     command.options.json === true,
   );
-  if (standbyOf !== undefined) return await planOf(resuming(standbyOf, command.settings, command.options));
+  if (standby !== undefined)
+    return await planOf(
+      resuming(standby.contest, command.settings, { ...command.options, isNewStandby: standby.isNew }),
+    );
   const plan =
     command.name === "sage"
       ? await (await import("../sage/plan.ts")).planSage(command.options, command.settings)
@@ -66,12 +69,12 @@ export function isPlainRestart(command: ContestCommand): boolean {
 export function resuming(
   contest: string,
   settings: Settings,
-  options: Pick<SageOptions, "json" | "verbose" | "openAt" | "lead">,
+  options: Pick<SageOptions, "json" | "verbose" | "openAt" | "lead" | "isNewStandby">,
 ): ContestCommand {
   const role = contestsIn(rootOf(settings.dataDirectory)).find((each) => each.contest === contest)?.role;
-  const { json, verbose, openAt, lead } = options;
+  const { json, verbose, openAt, lead, isNewStandby } = options;
   const kept = Object.fromEntries(
-    Object.entries({ json, verbose, openAt, lead }).filter(([, value]) => value !== undefined),
+    Object.entries({ json, verbose, openAt, lead, isNewStandby }).filter(([, value]) => value !== undefined),
   );
   return { name: role === "sage" ? "sage" : "join", options: { ...kept, contest }, settings };
 }

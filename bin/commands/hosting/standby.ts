@@ -4,16 +4,22 @@ import { parseInvite, type Settings } from "../../../src/node/config/index.ts";
 import { endpointOf, isPublic } from "../../../src/node/network/index.ts";
 import { printJson, printNote } from "../../support/output.ts";
 
+interface Joined {
+  readonly contest: string;
+  /** False if this machine was a standby already. */
+  readonly isNew: boolean;
+}
+
 /** Returns the contest once it is set up, or undefined if the text is no such invite. */
-export async function joinAsStandby(text: unknown, settings: Settings, isJson = false): Promise<string | undefined> {
+export async function joinAsStandby(text: unknown, settings: Settings, isJson = false): Promise<Joined | undefined> {
   const invite = typeof text === "string" ? parseInvite(text) : undefined;
   const proof = typeof invite === "object" ? standbyProofIn(invite.token) : undefined;
   if (typeof invite !== "object" || proof === undefined) return undefined;
   const { becomeStandby } = await import("../../../src/host/takeover/from-escrow.ts");
-  await becomeStandby(invite, proof, settings, (addresses) =>
+  const { isNew } = await becomeStandby(invite, proof, settings, (addresses) =>
     isJson ? printJson({ type: "standby-waiting", addresses }) : printNote(waitingText(addresses)),
   );
-  return invite.contest;
+  return { contest: invite.contest, isNew };
 }
 
 /** A cloud machine often sees only its private address, and so does one whose router has opened no port. */

@@ -16,6 +16,8 @@ export interface SageOptions extends DaemonOptions {
   readonly unusedAt?: number;
   /** The id of the contest that `--replace` has stopped. */
   readonly replaced?: string;
+  /** A standby's invite has just stored the contest here, so nothing is resumed. */
+  readonly isNewStandby?: boolean;
   readonly forum?: string;
   readonly verbose?: true;
   readonly stopWithInput?: true;

@@ -92,7 +92,7 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
       ({ sandbox } = context);
       const before = membershipIn(directory);
       const old = replacedBy(options, context.root);
-      if (!json && before !== undefined)
+      if (!json && before !== undefined && options.isNewStandby !== true)
         print(`Resuming ${titleOf(before)} (${(before.contest as string).slice(0, 8)}).`);
       if (!json && old !== undefined) print(`Replacing ${titleOf(old)}. Everyone keeps their link, name and password.`);
       if (common !== undefined && !json) {

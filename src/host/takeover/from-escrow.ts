@@ -82,7 +82,7 @@ export async function becomeStandby(
   proof: string,
   settings: Settings,
   onWaiting?: (addresses: readonly string[]) => void,
-): Promise<void> {
+): Promise<{ readonly isNew: boolean }> {
   const known = contestsIn(rootOf(settings.dataDirectory)).find(({ contest }) => contest === invite.contest);
   const canResume = known?.role === "sage" && !isRestored(known.directory);
   const machine = await newMachine(settings);
@@ -101,8 +101,8 @@ export async function becomeStandby(
       return secret === null ? "refused" : secret && (await escrowAt(connection, peer, secret));
     },
   );
-  if (typeof found === "object") return await setUp("standby", found, machine, settings);
-  if (canResume) return;
+  if (typeof found === "object") await setUp("standby", found, machine, settings);
+  if (typeof found === "object" || canResume) return { isNew: !canResume };
   throw found === undefined
     ? new ApiError(
         "DIKAST_NO_SAGE",

@@ -90,3 +90,23 @@ test("enrollment: the sage announces only an address that is out of reach: the o
   const { api } = await lineOf(started[1], "ready", LONG_MS);
   await eventually("the judge is ready", async () => (await fetch(new URL("readyz", api))).ok, LONG_MS);
 });
+
+test("enrollment: a standby says that it resumes only when it is started again", async (t) => {
+  const started = [];
+  t.after(() => Promise.all(started.map((each) => each.process.kill("SIGKILL") && each.ended)));
+  const root = await writeTree(await temporaryDirectory(t), { secret: "s".repeat(32) });
+  const at = (name) => path.join(root, name);
+  const node = (name, ...args) => started.push(start([...args, "--data-dir", at(name)], ENVIRONMENT, 5 * LONG_MS));
+  const sageAt = `/ip4/127.0.0.1/tcp/${await freePort()}`;
+  const contest = await writeTree(at("contest"), CONTEST);
+  node("sage", "sage", "--contest", contest, "--listen", sageAt, "--standby-secret-file", at("secret"));
+  const greeting = async () => {
+    node("standby", "join", "--from", sageAt, "--secret-file", at("secret"));
+    const standby = started.at(-1);
+    await eventually("the standby greets", () => standby.stdout().includes("This machine is a standby"), LONG_MS);
+    await stop(standby);
+    return standby.stdout();
+  };
+  assert.doesNotMatch(await greeting(), /Resuming/);
+  assert.match(await greeting(), /^Resuming /m);
+});
