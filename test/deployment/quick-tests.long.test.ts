@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { globSync, mkdirSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
+import { readLock } from "../../bin/launch/install/packages.cjs";
+import { readRecord, selectPackages, writeRecord } from "../../bin/launch/install/record.cjs";
 import { PUBLIC_DATA } from "../support/public-data.ts";
 import { nodeFolder } from "../../scripts/release/node.ts";
 import { lockedPackage } from "../../scripts/release/system-folder.ts";
@@ -40,6 +42,20 @@ const RUN_MS_MAX = 30 * 60_000;
 
 const nameOf = (group) => (group.length === 1 ? group[0] : `${group[0]} to ${group.at(-1)}`);
 
+/** Mounts the packages as npm installs them on Windows, because the launcher would install any that it misses. */
+async function windowsPackages() {
+  const [folder, target] = [workFolder(), "/project/dikast/node_modules"];
+  const names = ["@esbuild/win32-x64", "@node-datachannel/win32-x64-msvc"];
+  mkdirSync(path.join(folder, "node_modules"));
+  writeRecord(folder, { ...readRecord(ROOT), ...selectPackages(readLock(ROOT), (name) => names.includes(name)) });
+  const mounts = [["--bind", path.join(folder, "node_modules"), target]];
+  const cwd = path.join(ROOT, "node_modules");
+  for (const name of globSync(["[!@.]*", "@*/*"], { cwd }))
+    mounts.push(["--ro-bind", path.join(cwd, name), `${target}/${name}`]);
+  for (const name of names) mounts.push(["--ro-bind", await lockedPackage(name), `${target}/${name}`]);
+  return mounts;
+}
+
 test("Windows: each pattern of integration tests matches a file", () => {
   const stale = PORTABLE.filter((pattern) => globSync(`test/${pattern}.long.test.ts`, { cwd: ROOT }).length === 0);
   assert.deepEqual(stale, []);
@@ -55,9 +71,7 @@ test("Windows: the quick tests", { skip: lacking(), concurrency: 3 }, async (t) 
     mkdirSync(path.join(ROOT, name), { recursive: true });
     mounts.push(["--bind", workFolder(), `/project/dikast/${name}`]);
   }
-  // Node also looks for packages in the folder above the checkout.
-  for (const name of ["@esbuild/win32-x64", "@node-datachannel/win32-x64-msvc"])
-    mounts.push(["--ro-bind", await lockedPackage(name), `/project/node_modules/${name}`]);
+  mounts.push(...(await windowsPackages()));
   const windows = await openWindows(mounts.flat());
   t.after(windows.stop);
 
