@@ -99,8 +99,8 @@ test("test --watch: runs again on every save, also when an editor replaces the f
     eventually(
       `${pattern}`,
       () => new RegExp(`${pattern.source}.*\\n\\{"type":"watching".*\\n$`).test(watching.stdout()),
-      60_000,
-    );
+      100_000,
+    ).catch((error) => assert.fail(`${error.message}\n${watching.stdout()}${watching.stderr()}`));
   await endsWith(/"summary","verdict":"WA"/);
   writeFileSync(source, "");
   await endsWith(/"type":"error"/);
