@@ -5,7 +5,7 @@
 "use strict";
 const { execFile } = require("node:child_process");
 const { createHash } = require("node:crypto");
-const { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } = require("node:fs");
+const { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, unlinkSync, writeFileSync } = require("node:fs");
 const path = require("node:path");
 const { LaunchError } = require("../runtime.cjs");
 const { NODE_BUILDS, NODE_DIST } = require("./node-pins.cjs");
@@ -105,7 +105,8 @@ function condaForge(system, environment) {
     }
     // This folder leads the PATH of dikast's child processes, where it must not hide the user's npm or openssl.
     const others = readdirSync(path.join(folder, "bin")).filter((name) => name !== "node");
-    for (const name of others) rmSync(path.join(folder, "bin", name));
+    // The `rmSync` of an early Node 18 fails on a link whose target is already deleted.
+    for (const name of others) unlinkSync(path.join(folder, "bin", name));
   };
   return { name: "conda-forge", megabytes: 50, install };
 }

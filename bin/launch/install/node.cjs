@@ -23,6 +23,8 @@ async function nodeBinary(directory = sharedNodeDirectory()) {
 }
 
 async function installNode(directory) {
+  // An early Node 18 warns that `fetch` is experimental. The warning looks like a fault, and that Node only launches.
+  process.removeAllListeners("warning");
   await exclusively(path.join(directory, ".installing"), async () => {
     for (const source of nodeSources(SYSTEM)) if (findNode(directory) === undefined) await trySource(source, directory);
     if (findNode(directory) === undefined) await installFromNpm(directory);
