@@ -6,8 +6,11 @@ import { fleet, range, stoppable } from "./script.ts";
 
 const SEEDS = range(2, sized(2, 20));
 const SECRET = { participants: 1, jurors: 3, evaluators: "organizers" };
+const JURY = { participants: 1, jurors: 25, clusterSize: 5, evaluators: "jurors" };
 const STANDBY = { sages: 2, participants: 1, appointed: { 1: "standby" }, lateJoiners: { 1: 5000 } };
 const ROOMY = Object.fromEntries(range(0, 32).map((node) => [node, { slots: 4, speed: 1 }]));
+/** In the fixed overlay, a node whose neighbours have all left gets no gossip. A real node dials others. */
+const DIALLING = { peering: {} };
 
 const CASES = {
   "the central leader": [{}, (s) => [s.leader()]],
@@ -18,7 +21,7 @@ const CASES = {
   ],
   "one of three members": [{ participants: 3 }, (s) => [s.leader()]],
   "all contestants but one": [{}, () => range(2, 8)],
-  "20 of 25 jurors": [{ participants: 1, jurors: 25, clusterSize: 5, evaluators: "jurors" }, () => range(2, 20)],
+  "20 of 25 jurors": [{ ...DIALLING, ...JURY }, () => range(2, 20)],
   "all jurors of a secret contest": [SECRET, () => [2, 3, 4]],
   "three of four trusted judges": [fleet(4), () => [2, 3, 4]],
   "a sage with a standby": [STANDBY, () => [0]],
@@ -80,7 +83,7 @@ for (const [what, options] of Object.entries({ "nine members": {}, "a standby": 
 
 test("clean stop: 23 of 25 contestants leave one by one: no verdict is five seconds late", () => {
   for (const seed of SEEDS) {
-    const s = stoppable({ seed, machines: ROOMY, participants: 25, clusterSize: 5 });
+    const s = stoppable({ seed, machines: ROOMY, ...DIALLING, participants: 25, clusterSize: 5 });
     const exits = [];
     const waits = range(3, 23).map((node) => {
       exits.push(s.stop([node]));
@@ -91,6 +94,13 @@ test("clean stop: 23 of 25 contestants leave one by one: no verdict is five seco
     assert.ok(Math.max(...waits.map((took) => took())) < 5, `seed ${seed}`);
     assert.deepEqual(new Set(exits.flat().map(({ outcome }) => outcome)), new Set(["done"]), `seed ${seed}`);
   }
+});
+
+test("clean stop: 20 of 25 jurors leave: the other five are drawn into one cluster", () => {
+  const s = stoppable({ ...DIALLING, ...JURY });
+  s.stop(range(2, 20));
+  s.wait(3);
+  assert.deepEqual(new Set(s.state(22).live.sessions[0].members), new Set(range(22, 5).map(s.id)));
 });
 
 test("clean stop: the standby leaves as soon as the sage is back: no verdict is five seconds late", () => {
