@@ -6,8 +6,9 @@
  *       [--minutes 30] [--nodes 6] [--guests 50] [--every-seconds 20]
  *
  * PROBLEMS is anything that `dikast contest import` reads, with the jury's solutions in C++ or Python.
- * With `--tests secret`, the round has the page's secrecy level and a standby. `--dikast` is the `dikast.cjs` of a
- * download, and the default is this checkout's. FOLDER receives what the consoles and the pages said: read it.
+ * With `--tests secret`, the round has the page's secrecy level and a standby. `--dikast` names the
+ * `app/bin/dikast.js` of a download, and the default is this checkout's command.
+ * FOLDER receives what the consoles and the pages said: read it.
  * It needs root, `ip`, `nft`, `openssl` and Chromium.
  * It fails if a submission is lost, a verdict is wrong or the audit fails.
  */
