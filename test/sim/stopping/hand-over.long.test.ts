@@ -103,6 +103,21 @@ test("clean stop: 20 of 25 jurors leave: the other five are drawn into one clust
   assert.deepEqual(new Set(s.state(22).live.sessions[0].members), new Set(range(22, 5).map(s.id)));
 });
 
+test("clean stop: a juror behind a relay has no connection to the new council: it still finishes its task", () => {
+  const reach = range(0, 27).map((node) => (node < 6 && node !== 1 ? "open" : "relayed"));
+  const s = stoppable({ seed: 10, machines: ROOMY, ...JURY, peering: { reach } });
+  const long = range(0, 3).map(() => s.timed(1, 10_000));
+  s.wait(7);
+  const exits = s.stop(range(2, 20));
+  for (const _ of range(0, 20)) {
+    s.wait(0.3);
+    s.submit(1);
+  }
+  s.wait(6);
+  assert.deepEqual(new Set(exits.map(({ outcome }) => outcome)), new Set(["done"]));
+  assert.ok(Math.max(...long.map((took) => took() - 10)) < 5);
+});
+
 test("clean stop: the standby leaves as soon as the sage is back: no verdict is five seconds late", () => {
   for (const seed of SEEDS) {
     const s = stoppable({ seed, machines: ROOMY, ...STANDBY });
