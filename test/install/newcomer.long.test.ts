@@ -13,7 +13,7 @@ import { userWithClone } from "../deployment/user-with-clone.ts";
 import { assertShortStory } from "../bin/demo/short-story.ts";
 import { repeats, sized } from "../support/forms.ts";
 
-const chosen = process.env.DIKAST_TEST_NEWCOMERS ?? sized("20/11", "20/11,18.3/8/conda");
+const chosen = process.env.DIKAST_TEST_NEWCOMERS ?? sized("20/11", "20/11,20/11/conda,18.3/8/conda");
 
 /** How the newcomer runs each of the README's commands. newcomer.sh defines the functions. */
 const STEPS = {
