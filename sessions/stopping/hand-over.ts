@@ -118,7 +118,7 @@ function hasNoSuccessor(m: Machine, live: Live, { isRefused, since }: Stopping):
   if (m.now === since && isAlone(m)) return true;
   // A sage that is the whole council, and has no standby.
   if (isOnlyVoter(m, live) && !holdsOffice(m, live)) return true;
-  // Others have taken its place, and it only finishes its work. It may have no connection to the new council yet.
+  // A node that has been replaced needs no successor, and may not be connected to the new council yet.
   if (hasRetired(m, live) && !holdsOffice(m, live)) return isAlone(m);
   // A council's members have not been greeted before the start, or before the block that names them.
   const askedAt = Math.max(since, live.basis.startsAt, live.chain.tail[0]?.block.at ?? 0, live.chain.committed.at);

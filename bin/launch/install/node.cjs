@@ -23,7 +23,7 @@ async function nodeBinary(directory = sharedNodeDirectory()) {
 }
 
 async function installNode(directory) {
-  // An early Node 18 warns that `fetch` is experimental. The warning looks like a fault, and that Node only launches.
+  // An early Node 18 warns that `fetch` is experimental. Users would take that for a fault.
   process.removeAllListeners("warning");
   await exclusively(path.join(directory, ".installing"), async () => {
     for (const source of nodeSources(SYSTEM)) if (findNode(directory) === undefined) await trySource(source, directory);
