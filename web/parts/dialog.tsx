@@ -1,6 +1,6 @@
 /** A modal dialog: the browser keeps the focus inside, Escape and a click outside close it. */
 import type { ComponentChildren } from "preact";
-import { useEffect, useId, useRef } from "preact/hooks";
+import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import { t } from "../texts/index.ts";
 import { Icon } from "./icon.tsx";
 
@@ -17,10 +17,13 @@ interface DialogProps {
 export function Dialog({ title, onClose, mayClose = () => true, isWide = false, children }: DialogProps) {
   const element = useRef<HTMLDialogElement>(null);
   const id = useId();
-  useEffect(() => {
-    const before = document.activeElement;
-    element.current?.showModal();
+  // An ordinary effect runs after the next paint, and a key pressed until then would go to the page behind.
+  useLayoutEffect(() => {
+    const [dialog, before] = [element.current, document.activeElement];
+    dialog?.showModal();
     return () => {
+      // The page behind cannot take the focus while the dialog is open.
+      dialog?.close();
       if (before instanceof HTMLElement) before.focus();
     };
   }, []);
@@ -29,7 +32,8 @@ export function Dialog({ title, onClose, mayClose = () => true, isWide = false, 
       ref={element}
       class={isWide ? "dialog wide" : "dialog"}
       aria-labelledby={id}
-      onClose={onClose}
+      // Browsers also report the closing above, when the owner may already show another dialog.
+      onClose={() => void (element.current !== null && onClose())}
       onCancel={(event) => void (event.cancelable && !mayClose() && event.preventDefault())}
       onClick={(event) => {
         if (event.target === element.current && mayClose()) onClose();

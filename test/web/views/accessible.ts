@@ -99,3 +99,45 @@ test("page: accessible: the first page", { skip: NO_BROWSER }, async () => {
     await leave(stage);
   }
 });
+
+test("page: accessible: a dialog has the keyboard at once, and gives it back", { skip: NO_BROWSER }, async () => {
+  const stage = await openStage(made.answers, made.hello);
+  try {
+    const page = await (await newContext()).newPage();
+    await page.goto(stage.address);
+    const [opener, dialog] = [page.getByRole("button", { name: "Settings" }), page.locator("dialog")];
+    await opener.waitFor();
+    await page.evaluate(`
+      window.isModalOnArrival = [];
+      new MutationObserver((changes) => {
+        for (const node of changes.flatMap(({ addedNodes }) => [...addedNodes]))
+          if (node instanceof HTMLDialogElement) isModalOnArrival.push(node.matches(":modal"));
+      }).observe(document.body, { childList: true, subtree: true });
+    `);
+    // The first control of a dialog is its button to close it.
+    for (const key of ["Escape", "Enter"]) {
+      await opener.press("Enter");
+      await dialog.waitFor({ state: "attached" });
+      assert.equal(await page.evaluate("isModalOnArrival.pop()"), true);
+      await page.keyboard.press(key);
+      await dialog.waitFor({ state: "detached" });
+      assert.ok(await opener.evaluate((button) => button === document.activeElement), key);
+    }
+    // A browser reports a closing late, and that must not close the next dialog.
+    await opener.press("Enter");
+    await dialog.evaluate(
+      async (first, button) => {
+        const reported = new Promise((resolve) => first.addEventListener("close", resolve));
+        first.querySelector("button").click();
+        // The page renders in a microtask.
+        await Promise.resolve();
+        button.click();
+        await reported;
+      },
+      await opener.elementHandle(),
+    );
+    assert.equal(await dialog.count(), 1);
+  } finally {
+    await leave(stage);
+  }
+});

@@ -1,6 +1,6 @@
 /** The link for browsers, also for a projector or a poster, and the switch that turns it off. */
 import { signal } from "@preact/signals";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { BROWSER_ERRORS, logFailure, logRoutine } from "../../../system/errors/index.ts";
 import { withoutCommands } from "../../without-commands.ts";
 import { call } from "../../node.ts";
@@ -162,7 +162,7 @@ const isLarge = signal(false);
 /** Shows the address and QR code full screen. */
 function Wall({ address }: { readonly address: string }) {
   const element = useRef<HTMLDialogElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     element.current?.showModal();
     // If the browser refuses, the dialog still covers the page.
     void element.current?.requestFullscreen?.().catch(logRoutine(BROWSER_ERRORS, "enter full screen"));
