@@ -22,7 +22,8 @@ export function Dialog({ title, onClose, mayClose = () => true, isWide = false, 
     const [dialog, before] = [element.current, document.activeElement];
     dialog?.showModal();
     return () => {
-      // The page behind cannot take the focus while the dialog is open.
+      // The page behind cannot take the focus while this dialog, or one inside it, is open.
+      for (const inner of dialog?.querySelectorAll("dialog") ?? []) inner.close();
       dialog?.close();
       if (before instanceof HTMLElement) before.focus();
     };

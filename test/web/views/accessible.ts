@@ -1,6 +1,7 @@
 /** No view has accessibility violations, wide or narrow, light or dark. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { openDashboard } from "../../../scripts/screenshots/dashboard.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { leave, newContext } from "./browser.ts";
 import { hashOf, fakeContest, nodeOf } from "../contest.ts";
@@ -137,6 +138,23 @@ test("page: accessible: a dialog has the keyboard at once, and gives it back", {
       await opener.elementHandle(),
     );
     assert.equal(await dialog.count(), 1);
+  } finally {
+    await leave(stage);
+  }
+});
+
+test("page: accessible: nested dialogs that close together give the keyboard back", { skip: NO_BROWSER }, async () => {
+  const stage = await openDashboard({ life: { type: "life", life: null }, "roster-remove": { type: "done" } });
+  try {
+    const page = await (await newContext()).newPage();
+    await page.goto(stage.address);
+    await page.goto(`${stage.server.address}dashboard/roster`);
+    const opener = page.getByRole("button", { name: /^Edit / }).first();
+    await opener.press("Enter");
+    await page.locator("dialog").getByRole("button", { name: "Remove" }).press("Enter");
+    await page.locator("dialog dialog .primary").press("Enter");
+    await page.locator("dialog").first().waitFor({ state: "detached" });
+    assert.ok(await opener.evaluate((button) => button === document.activeElement));
   } finally {
     await leave(stage);
   }
