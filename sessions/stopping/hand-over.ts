@@ -118,10 +118,10 @@ function hasNoSuccessor(m: Machine, live: Live, { isRefused, since }: Stopping):
   if (m.now === since && isAlone(m)) return true;
   // A sage that is the whole council, and has no standby.
   if (isOnlyVoter(m, live) && !holdsOffice(m, live)) return true;
-  // A node that has been replaced needs no successor, and may not be connected to the new council yet.
-  if (hasRetired(m, live) && !holdsOffice(m, live)) return isAlone(m);
   // A council's members have not been greeted before the start, or before the block that names them.
   const askedAt = Math.max(since, live.basis.startsAt, live.chain.tail[0]?.block.at ?? 0, live.chain.committed.at);
+  // A node that has been replaced needs no successor, but it may still be dialling the new council.
+  if (hasRetired(m, live) && !holdsOffice(m, live)) return !mayCouncilAnswer(m, live, askedAt + m.timing.deadMs);
   if (!mayCouncilAnswer(m, live, askedAt)) return true;
   // The council is there, but no cluster may be left to provide a candidate.
   return live.leader !== null && !mayAnswer(m, live.leader.leader, askedAt + m.timing.deadMs);

@@ -81,6 +81,21 @@ for (const [what, options] of Object.entries({ "nine members": {}, "a standby": 
   });
 }
 
+test("clean stop: a busy network is switched off node by node: no one waits long for a council that has gone", () => {
+  for (const seed of SEEDS) {
+    const s = stoppable({ seed, machines: ROOMY, ...DIALLING });
+    for (const _ of range(0, 3)) s.timed(1, 5000);
+    s.wait(1);
+    const exits = [...range(1, 9), 0].map((node) => {
+      const exit = s.stop([node]);
+      s.wait(0.3);
+      return exit;
+    });
+    s.wait(8);
+    assert.equal(exits.flat().length, exits.length, `seed ${seed}: ${JSON.stringify(exits)}`);
+  }
+});
+
 test("clean stop: 23 of 25 contestants leave one by one: no verdict is five seconds late", () => {
   for (const seed of SEEDS) {
     const s = stoppable({ seed, machines: ROOMY, ...DIALLING, participants: 25, clusterSize: 5 });
