@@ -33,7 +33,7 @@ export function Dialog({ title, onClose, mayClose = () => true, isWide = false, 
       ref={element}
       class={isWide ? "dialog wide" : "dialog"}
       aria-labelledby={id}
-      // Browsers also report the closing above, when the owner may already show another dialog.
+      // The cleanup also fires this event, and by then the parent may be showing another dialog.
       onClose={() => void (element.current !== null && onClose())}
       onCancel={(event) => void (event.cancelable && !mayClose() && event.preventDefault())}
       onClick={(event) => {
