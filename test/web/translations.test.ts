@@ -1,7 +1,12 @@
-/** A missing translation shows in English without any error, so only this test notices it. */
+/**
+ * A missing translation shows in English without any error, so only this test notices it. A commit needs only English.
+ * The full form, which runs before a release, demands the translations.
+ */
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { test } from "node:test";
+import { translated, translation } from "../../web/texts/translated.ts";
+import { sized } from "../support/forms.ts";
 
 const TEXTS = new URL("../../web/texts/", import.meta.url);
 /** Programming languages and operating systems have the same name everywhere. */
@@ -24,7 +29,14 @@ test("translations: the texts and the languages are found", () => {
   assert.ok(english.length > 800 && languages.length >= 7);
 });
 
-for (const language of languages)
+test("translations: a text that is not translated yet: shows in English", (t) => {
+  const texts = translated("example", { form: { send: "Send", cancel: "Cancel" }, title: "Questions" });
+  t.after(() => (translation.value = {}));
+  translation.value = { example: { form: { send: "Senden" } } };
+  assert.deepEqual(texts(), { form: { send: "Senden", cancel: "Cancel" }, title: "Questions" });
+});
+
+for (const language of sized([], languages))
   test(`translations: web/texts/${language} has every text that a contestant sees`, async () => {
     const parts = Object.entries(await import(new URL(`${language}/index.ts`, TEXTS).href));
     const translated = new Map(parts.flatMap(([part, texts]) => textsIn(texts, part)));
