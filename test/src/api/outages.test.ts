@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { problemsWithPretests } from "../../../protocol/ledger/secrecy/final-tests.ts";
 import { holdsFinalTests, releaseFinalTests } from "../../../src/api/handlers/open-items/final-tests.ts";
-import { answerOutages } from "../../../src/api/handlers/outages.ts";
+import { answerOutages, outagesAt } from "../../../src/api/handlers/outages.ts";
 import { amendVisit, noteDelivered, recordVisit, VISITS_PREFIX, visitsOf } from "../../../src/api/handlers/presence.ts";
 import { noteReport } from "../../../src/api/handlers/unheard-guests.ts";
 import { superviseFinalTests } from "../../../src/host/final-tests.ts";
@@ -108,4 +108,29 @@ test("the final tests start only while the host's permission lasts", async (t) =
   allow();
   await passTo(210_000);
   assert.ok(node.state.live.ledger.secrecy.finalRuns.size > 0);
+});
+
+test("time that is given back lengthens the window of the pupil who was at work, once, and no other", async (t) => {
+  const [bob, homework] = [guestNamed("bob"), "name: Homework\nduration: 1h\nindividual_window: 10m\n"];
+  const before = await memoryNode(t, `${homework}evaluators: organizers\n`);
+  for (const [name, guest] of Object.entries({ Ada: ADA, Bob: bob }))
+    await (await before.browserOf(guest)).register(name);
+  await before.call("open-contest");
+  await before.until(
+    "the contest runs",
+    () => before.node.status().phase === "running" && before.node.status().blocks > 0,
+    100,
+  );
+  await (await before.browserOf(ADA)).pressStart();
+  await before.passTo(25_000);
+  await recordVisit(before.node, ADA.id, "desk");
+  const { node, call, pass } = await before.restart({ afterMs: 40_000 });
+  await pass(5000);
+  const [{ from, until }] = outagesAt(node);
+
+  await call("answer-outage", { answer: "give-back" });
+  await assert.rejects(call("answer-outage", { answer: "give-back" }), { code: "DIKAST_NOT_FOUND" });
+  const { extraMs = {} } = node.state.live.ledger.administration.timeline;
+  assert.deepEqual(Object.keys(extraMs), [ADA.id]);
+  assert.ok(Math.abs(extraMs[ADA.id] - (until - from)) <= 1000, `${extraMs[ADA.id]} ms for ${until - from} ms`);
 });

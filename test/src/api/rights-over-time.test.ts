@@ -1,20 +1,13 @@
 /** When a caller gets what: the second half of the table in `operation-rights.test.ts`, on a complete node. */
 import assert from "node:assert/strict";
-import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { toBase64 } from "../../../protocol/model/base64.ts";
-import { collectedName, GUEST_DRAFT_KIND, guestDraft } from "../../../protocol/model/guest-draft.ts";
-import { codec, encodeMessage, signMessage } from "../../../protocol/model/index.ts";
-import { sealedBox } from "../../../protocol/model/sealed-box.ts";
-import { encryptDeterministic } from "../../../protocol/model/secrecy.ts";
-import { secretKeyFor } from "../../support/keys.ts";
+import { collectedDraft } from "../../support/drafts.ts";
 import { memoryNode } from "../../support/memory-node.ts";
 import { signerNamed } from "../../support/signers.ts";
 
 const ADA = signerNamed("ada");
-const BOX = sealedBox(secretKeyFor("ada"), randomBytes);
 const LESSON = "name: Lesson\nduration: 2m\nevaluators: organizers\ncollect_drafts: true\n";
 
 /** Each moment, and how the contest gets there from the one before. */
@@ -22,7 +15,7 @@ const MOMENTS = {
   "before the start": async () => {},
   running: async ({ start, node, guest }) => {
     await start();
-    await guest("save-drafts", { drafts: [draftAt(node)] });
+    await guest("save-drafts", { drafts: [collectedDraft(node, "ada")] });
   },
   paused: async ({ call }) => await call("order", { wish: { type: "pause", reason: "" } }),
   "in her extra time": async ({ call, pass, node }) => {
@@ -61,23 +54,6 @@ const RIGHTS = [
     },
   ],
 ] as const;
-
-function draftAt(node) {
-  const key = secretKeyFor("draft");
-  const text = JSON.stringify({
-    language: "cpp",
-    isSubmitted: false,
-    files: [{ name: "a.cpp", text: "int main() {}" }],
-  });
-  const body = codec.encode(guestDraft, {
-    name: collectedName(node.contest, problem),
-    edits: [{ writer: "desk", count: 1 }],
-    at: Date.now(),
-    box: encryptDeterministic(key, Buffer.from(text)),
-    sharedKey: BOX.seal([node.id], key),
-  });
-  return toBase64(encodeMessage(signMessage(ADA, node.contest, GUEST_DRAFT_KIND, body)));
-}
 
 /** A crash or a malformed request must not count as a refusal. */
 function refused(error) {
