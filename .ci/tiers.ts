@@ -162,6 +162,7 @@ export interface Group {
 
 /** Where CI's processor time may go. A file belongs to the first group that matches it. */
 export const GROUPS: readonly Group[] = [
+  { name: "checks and builds", minutes: 9, files: /^\.ci\/run$/ },
   { name: "quick tests", minutes: 10, files: /(?<!\.long)\.test\.ts$/ },
   { name: "releases", minutes: 4, files: /^test\/(released\/|src\/\w+\/released\.)/ },
   { name: "sandbox", minutes: 11, files: /^test\/(web\/)?sandbox\// },

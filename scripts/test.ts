@@ -1,7 +1,8 @@
 /** The test runner. `npm test -- --help` lists its options, and docs/internals/testing.md explains the tiers. */
 import { spawnSync } from "node:child_process";
 import { BEFORE_RELEASE, EXPECTED_SKIPS, OWN_PROCESS } from "../.ci/tiers.ts";
-import { budgetLines, meterServices } from "./testing/budgets.ts";
+import { budgetLines, budgetsOf, meterServices, overBudgetLines } from "./testing/budgets.ts";
+import { joinCiRun } from "./testing/ci-run.ts";
 import { COST_TABLE, readCosts, recordCosts, ROOT } from "./testing/costs.ts";
 import { staysIdle } from "./testing/idle.ts";
 import { print, showProgress } from "./testing/progress.ts";
@@ -30,11 +31,14 @@ process.chdir(ROOT);
 process.stdout.on("error", () => process.exit(1));
 const options = orExit(() => parseOptions(process.argv.slice(2)));
 const costs = orExit(() => readCosts(COST_TABLE));
-const { files, notes } = orExit(() => select(options, costs));
+const { files: selected, notes } = orExit(() => select(options, costs));
+const ciRun = joinCiRun();
+const files = selected.filter((file) => !ciRun?.earlier.has(file));
+const isStrict = options.strict ?? ciRun !== undefined;
 const report = new Report({
   isVerbose: options.verbose ?? false,
-  needsResults: (options.strict ?? false) && options.name === undefined,
-  isExpectedSkip: (reason) => !options.strict || EXPECTED_SKIPS.some((expected) => expected.test(reason)),
+  needsResults: isStrict && options.name === undefined,
+  isExpectedSkip: (reason) => !isStrict || EXPECTED_SKIPS.some((expected) => expected.test(reason)),
 });
 if (options.help) console.log(USAGE);
 else if (options.list) console.log([...notes, ...files].join("\n"));
@@ -82,15 +86,21 @@ async function runTests(): Promise<void> {
   if (options.jobs === undefined && usual.every(isLong)) await fillPauses(queue, running);
   await running;
   await runFiles(heavy.values(), options.jobs ?? 1, true);
-  const budgets = budgetLines(report.spent, readServices?.(report.spent) ?? new Map());
+  const spent = new Map([...(ciRun?.earlier ?? []), ...report.spent]);
+  const budgets = budgetsOf(spent, readServices?.(report.spent) ?? new Map());
+  ciRun?.add(report.spent);
   await stopServices?.();
   if (!options.coverage && !options.full && options.name === undefined) recordCosts(report.costs);
 
-  if (options.again) await retry(report.failedFiles.filter(isLong));
+  const flaky = options.again ? await retry(report.failedFiles.filter(isLong)) : [];
   hideProgress();
   // The budgets are those of CI, which runs whole tiers in their small forms.
-  if ((options.quick ?? options.long ?? options.ci) && !options.full) print(["", ...budgets].join("\n"));
-  report.printSummary();
+  const hasBudgets = (options.quick ?? options.long ?? options.ci) && !options.full;
+  if (hasBudgets) print(["", ...budgetLines(budgets)].join("\n"));
+  report.printSummary([
+    ...(hasBudgets ? overBudgetLines(budgets) : []),
+    ...flaky.map((file) => `FLAKY ${file}: it failed, and passed on retry`),
+  ]);
   process.exitCode = report.failedFiles.length > 0 ? 1 : 0;
   if (options.name !== undefined && report.isEmpty) {
     console.error(`No test's name contains "${options.name}".`);
@@ -107,15 +117,15 @@ async function startServices(jobs: number): Promise<(() => Promise<void>) | unde
 
 /**
  * A flaky long file does not fail the run, so that an unrelated change is not blocked. Its cause still has to be fixed.
- * Quick files are never retried, because `npm test` has to pass the first time for everyone.
+ * Quick files are never retried, because `npm test` has to pass the first time for everyone. Returns the files that
+ * have passed now.
  */
-async function retry(failed: readonly string[]): Promise<void> {
-  if (failed.length === 0 || failed.length > AGAIN_MAX) return;
+async function retry(failed: readonly string[]): Promise<readonly string[]> {
+  if (failed.length === 0 || failed.length > AGAIN_MAX) return [];
   print(`\nRetrying, one at a time: ${failed.join(", ")}\n`);
   report.expect(failed);
   await runFiles(failed.values(), 1, true);
-  for (const file of failed)
-    if (!report.failedFiles.includes(file)) print(`FLAKY ${file}: it failed, and passed on retry`);
+  return failed.filter((file) => !report.failedFiles.includes(file));
 }
 
 async function fillPauses(queue: IteratorObject<string>, running: Promise<void>): Promise<void> {

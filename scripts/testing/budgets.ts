@@ -6,6 +6,13 @@ import { childNamed, ProcessorMeter } from "./processor-time.ts";
 /** Processor seconds, by the name of a group. */
 export type Spent = ReadonlyMap<string, number>;
 
+/** In processor minutes. */
+export interface Budget {
+  readonly name: string;
+  readonly used: number;
+  readonly budget: number;
+}
+
 const SAMPLE_MS = 1_000;
 
 /**
@@ -28,13 +35,16 @@ export function meterServices(): (files: Costs) => Spent {
   };
 }
 
-/** Has no lines on a system where processor time is not measured. */
-export function budgetLines(files: Costs, services: Spent): readonly string[] {
+/** Lists the groups that have used any time, which none has on a system where processor time is not measured. */
+export function budgetsOf(files: Costs, services: Spent): readonly Budget[] {
   const byGroup = Map.groupBy(files, ([file]) => GROUPS.find((group) => group.files?.test(file)));
-  const rows = GROUPS.map((group) => {
+  return GROUPS.map((group) => {
     const seconds = sum((byGroup.get(group) ?? []).map(([, cost]) => cost.processor)) + (services.get(group.name) ?? 0);
     return { name: group.name, used: seconds / 60, budget: group.minutes };
   }).filter(({ used }) => used > 0);
+}
+
+export function budgetLines(rows: readonly Budget[]): readonly string[] {
   if (rows.length === 0) return [];
   const total = {
     name: "total",
@@ -43,10 +53,14 @@ export function budgetLines(files: Costs, services: Spent): readonly string[] {
   };
   return [
     line("processor minutes", "used", "budget"),
-    ...[...rows, total].map(
-      ({ name, used, budget }) => line(name, used.toFixed(1), `${budget}`) + (used > budget ? "  over budget" : ""),
-    ),
+    ...[...rows, total].map(({ name, used, budget }) => line(name, used.toFixed(1), `${budget}`)),
   ];
+}
+
+export function overBudgetLines(rows: readonly Budget[]): readonly string[] {
+  return rows
+    .filter(({ used, budget }) => used > budget)
+    .map(({ name, used, budget }) => `Over budget: ${name}, with ${used.toFixed(1)} of ${budget} processor minutes`);
 }
 
 function line(name: string, used: string, budget: string): string {

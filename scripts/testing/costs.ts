@@ -15,6 +15,9 @@ export const ROOT = path.resolve(import.meta.dirname, "../..");
 export const COST_TABLE = path.join(ROOT, ".ci", "costs.txt");
 export const LOCAL_COSTS = path.join(ROOT, "results", "test-costs.txt");
 
+/** The name `.ci/run` stands for its checks and builds. */
+const COST_LINE = /(test\/\S+|\.ci\/run): ([\d.]+) s processor, ([\d.]+) s elapsed( \(est)?/g;
+
 export function costLine(file: string, { processor, elapsed, isEstimate }: Cost): string {
   const note = isEstimate === true ? " (estimate)" : "";
   return `${file}: ${processor.toFixed(1)} s processor, ${elapsed.toFixed(1)} s elapsed${note}`;
@@ -27,7 +30,7 @@ export function formatCosts(costs: Costs): string {
 }
 
 export function readCosts(file: string): Costs {
-  const lines = readFileSync(file, "utf8").matchAll(/(test\/\S+): ([\d.]+) s processor, ([\d.]+) s elapsed( \(est)?/g);
+  const lines = readFileSync(file, "utf8").matchAll(COST_LINE);
   return new Map(
     [...lines].map(([, name = "", processor, elapsed, note]) => [
       name,

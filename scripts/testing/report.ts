@@ -118,12 +118,14 @@ export class Report {
       print(`${statusOf(area)} ${areaOf(file).padEnd(12)} ${countsOf(area)}`);
   }
 
-  printSummary(): void {
+  /** `warnings` are about the run as a whole, and do not fail it. */
+  printSummary(warnings: readonly string[]): void {
     const results = [...this.#results.values()].filter(({ cost }) => cost !== undefined);
     const skips = results.flatMap(({ file, skipped }) => skipped.map((reason) => ({ file, reason })));
     print();
     for (const [reason, group] of Map.groupBy(skips, (skip) => skip.reason))
       print(`Skipped ${group.length} in ${[...new Set(group.map(({ file }) => file))].join(", ")}: ${reason}`);
+    for (const warning of warnings) print(warning);
     for (const { file, failed } of results) for (const name of failed) print(`Failed in ${file}: ${name}`);
     const processor = Math.round(results.reduce((sum, { cost }) => sum + (cost?.processor ?? 0), 0));
     const used = processor > 0 ? `, and its files used ${processor} s of processor time` : "";

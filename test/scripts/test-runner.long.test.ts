@@ -140,7 +140,7 @@ test("test runner: a long file that passes on retry is called flaky, and a quick
   const flaky = 'import fs from "node:fs"; if (!fs.existsSync("seen")) { fs.mkdirSync("seen"); process.exit(3); }';
   const { status, stdout } = await run(t, { "test/a.long.test.ts": PASSES + flaky }, "--long", "--again");
   assert.equal(status, 0);
-  assert.match(stdout, /FLAKY test\/a.long.test.ts/);
+  assert.match(stdout, /\nFLAKY test\/a.long.test.ts: .*\nThe run took .*\n.*\n$/);
   assert.equal((await run(t, { "test/a.test.ts": PASSES + flaky }, "--again")).status, 1);
 });
 
@@ -215,7 +215,9 @@ test("test runner: a file's cost includes its child processes, counts against it
       spawnSync(process.execPath, ["-e", "${busy}"]);`,
     "test/b.long.test.ts": PASSES,
   });
-  assert.match(run("--long").stdout, /^small +0\.\d +0\.01 {2}over budget\nlarge +0\.\d +5\ntotal +0\.\d +5\.01$/m);
+  const { stdout } = run("--long");
+  assert.match(stdout, /^small +0\.\d +0\.01\nlarge +0\.\d +5\ntotal +0\.\d +5\.01$/m);
+  assert.match(stdout, /\n\nOver budget: small, with 0\.\d of 0\.01 processor minutes\nThe run took .*\n.*\n$/);
   start(process.execPath, "scripts/test-costs.ts");
   assert.match(read(".ci/costs.txt"), /^test\/a.long.test.ts: [1-9]\.\d s processor/);
 });
@@ -232,6 +234,21 @@ test("test runner: a plain run has the promises' tests whatever they cost, and t
   assert.match(run("--list").stdout, /^Left out: 1 other.*\ntest\/promised.test.ts\ntest\/core\/a.test.ts\n$/);
   write("x/source.ts", "// changed");
   assert.equal(run("--list").stdout, run("--list", "--quick").stdout);
+});
+
+test("test runner: the parts of a CI run: each is strict, no file runs twice, and the budgets count all parts", async (t) => {
+  const { cwd, env, run, write } = await project(t, {
+    ".ci/tiers.ts": tiers(["test/core/"]),
+    "test/core/a.test.ts": `${PASSES} test("b", { skip: "no browser" }); assert.ok(!process.env.DIKAST_CI_RUN);`,
+    "test/other.test.ts": PASSES,
+  });
+  write("parts", ".ci/run: 600 s processor, 300 s elapsed\n");
+  env.DIKAST_CI_RUN = path.join(cwd, "parts");
+  assert.match(run().stdout, /Unexpected skip: no browser.*\n1 passed, 1 failed, 0 skipped\n$/s);
+  assert.match(
+    run("--quick").stdout,
+    /\nOver budget: large, with 10\.\d of 5 .*\n.*\n1 passed, 0 failed, 0 skipped\n$/,
+  );
 });
 
 test("test runner: any form of a path runs its nearest tests", async (t) => {
