@@ -9,20 +9,20 @@ import { formatWarning } from "../errors.ts";
 import type { GenerationOptions } from "../generate/index.ts";
 import { addEditorial, addStatement } from "../imported-statements.ts";
 import type { ProblemPackage } from "../model.ts";
-import { EDITORIAL_NAME, type NamedStatement, SOLUTION_WORD, statementsIn } from "../statement-names.ts";
+import { EDITORIAL_NAME, type NamedStatement, statementsIn } from "../statement-names.ts";
 import { titleOf } from "../statements.ts";
 import { type PackageTree, scanPackage } from "../tree.ts";
 import type { Draft } from "./draft.ts";
 import { CALLED_STATEMENTS } from "./pdf/booklets.ts";
-import { isInputHeading, isOutputHeading } from "./pdf/headings.ts";
+import type { Page } from "./pdf/model.ts";
 import { PdfReader } from "./pdf/reader.ts";
 import { hasInteractor, missingInteractor } from "./plausibility.ts";
 import { printedLimitConflicts } from "./printed-limits.ts";
+import { type Recognized, statementInPdf, statementInText } from "./readme.ts";
 import { withoutSamples } from "./samples.ts";
 import { summaryOf } from "./summary.ts";
 
-const MARKUP = /<[^<>]{0,200}>|\\(?:(?:sub)*section|paragraph|textbf|begin)/g;
-const HEADING_WORDS_MAX = 5;
+const QUOTE_CHARS_MAX = 80;
 const TITLE = /^\s*# (.{1,200})|\\problemname\{([^{}]{1,200})\}/;
 
 /**
@@ -38,16 +38,16 @@ export async function addStatements(
 ): Promise<void> {
   const hadSamples = draft.samples.length + draft.examples.length > 0;
   const { unnamed, ...named } = statementsIn(tree, [draft.id, draft.name ?? draft.id], primary);
-  const isStatement = unnamed !== undefined && hasStatementSections(await linesOf(tree, unnamed));
-  const { statements, doubts } = isStatement ? { statements: [unnamed], doubts: [] } : named;
+  const recognized = unnamed && (await recognize(draft, tree, unnamed));
+  const { statements, doubts } = unnamed && recognized ? { statements: [unnamed], doubts: [] } : named;
   for (const doubt of doubts) draft.warn(doubt);
   for (const { path, language, type } of statements) {
-    const written = type === "pdf" ? undefined : await textOf(tree, path);
+    const written = type === "pdf" ? undefined : (recognized?.text ?? (await textOf(tree, path)));
     draft.name ??= TITLE.exec(written?.slice(0, 1_000) ?? "")
       ?.slice(1)
       .join("")
       .trim();
-    const text = type === "md" && !hadSamples ? written && withoutSamples(draft, written) : undefined;
+    const text = type === "md" && !hadSamples ? written && withoutSamples(draft, written) : recognized?.text;
     const hasPdf = statements.some(
       (each) => each.type === "pdf" && each.language === language && tree.sizeOf(each.path) > 0,
     );
@@ -61,22 +61,44 @@ export async function addStatements(
   }
 }
 
-/** A README often continues with the solution, so a heading of that kind rules the document out. */
-function hasStatementSections(lines: readonly string[]): boolean {
-  const headings = lines
-    .map((line) => line.replaceAll(MARKUP, " ").trim())
-    .filter((line) => line.split(/\s+/, HEADING_WORDS_MAX + 1).length <= HEADING_WORDS_MAX);
-  const hasSolution = headings.some((line) => SOLUTION_WORD.test(line));
-  return !hasSolution && headings.some(isInputHeading) && headings.some(isOutputHeading);
+/** Returns undefined if the document is not recognized as a statement. `text` is absent for a PDF. */
+async function recognize(
+  draft: Draft,
+  tree: PackageTree,
+  { path, language, type }: NamedStatement,
+): Promise<{ readonly text?: string } | undefined> {
+  const found: (Omit<Recognized, "text"> & { readonly text?: string }) | undefined =
+    type === "pdf" ? statementInPdf(await pagesOf(tree, path)) : statementInText((await textOf(tree, path)) ?? "");
+  if (found === undefined) return undefined;
+
+  const { restBegins, storyHeading } = found;
+  const rename = `rename the file to statement.${type} and import again`;
+  if (restBegins !== undefined && type === "pdf") {
+    draft.warn(`${path}: the unfamiliar heading ${quoted(restBegins)} may introduce a solution; if not, ${rename}`);
+    return undefined;
+  }
+  const target = `statement/problem.${language}.${type}`;
+  if (restBegins !== undefined)
+    draft.warn(
+      `${path}: the text from ${quoted(restBegins)} on is not handed out, because it may be a solution; to include it, copy it into ${target}, or ${rename}`,
+    );
+  if (storyHeading !== undefined)
+    draft.warn(
+      `${path}: the unfamiliar section ${quoted(storyHeading)} is handed out; if it gives the solution away, delete it from ${target}`,
+    );
+  return found;
 }
 
-async function linesOf(tree: PackageTree, { path, type }: NamedStatement): Promise<readonly string[]> {
-  if (type !== "pdf") return ((await textOf(tree, path)) ?? "").split(/\n|<\/h\d>/);
+function quoted(line: string): string {
+  return `"${line.length > QUOTE_CHARS_MAX ? `${line.slice(0, QUOTE_CHARS_MAX).toWellFormed()}…` : line}"`;
+}
+
+async function pagesOf(tree: PackageTree, path: string): Promise<readonly Page[]> {
   if (tree.sizeOf(path) > SHOWN_FILE_BYTES_MAX) return [];
   const reader = new PdfReader(await tree.fileToImport(path));
   try {
     const read = await reader.read();
-    return read.type === "pages" ? read.pages.flat().map(({ text }) => text) : [];
+    return read.type === "pages" ? read.pages : [];
   } finally {
     await reader.close();
   }

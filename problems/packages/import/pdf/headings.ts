@@ -5,13 +5,13 @@ const INPUT = `input interaction eingabe entrée entrada ingresso invoer indata 
 const OUTPUT = `output ausgabe sortie salida saída uscita uitvoer utdata ieșire wyjście výstup kimenet
   выходные выходных вывод вихідні вихідних 输出 輸出 出力 출력`;
 const OTHERS = `problem task description statement background output format file data sample example test case note
-  explanation figure constraint limit technical specification protocol scoring subtask group point time memory second
-  megabyte mb mib standard and of for the s this page is intentionally left almost blank
+  explanation figure constraint restriction limit technical specification protocol scoring subtask group point time memory second
+  first third megabyte mb mib standard and of for the s this page is intentionally left almost blank
   ausgabe beispiel beispiele sortie exemple contrainte salida ejemplo restricciones saída exemplo restrições de
   uscita esempio esempi assunzioni uitvoer voorbeeld utdata exempel date ieșire exemplu restricții wyjście przykład
   výstup příklad kimenet példa формат выходные выходных данные данных вывод вывода пример примеры замечание примечание
-  система оценки стандартный вихідні вихідних дані даних приклад приклади
-  题目 描述 输出 格式 样例 说明 数据 范围 注意 問題 敘述 輸出 說明 範例 測資 限制 評分 出力 制約 例 출력 예제 제한`;
+  ограничения система оценки стандартный вихідні вихідних дані даних приклад приклади
+  示例 题目 描述 输出 格式 样例 说明 数据 范围 注意 問題 敘述 輸出 說明 範例 測資 限制 評分 出力 制約 例 출력 예제 제한`;
 
 /** A PDF's text has spaces and accents in unpredictable places. */
 function lettersOf(text: string): string {

@@ -30,7 +30,7 @@ export interface Section {
 /** A section runs from the page that begins with the title to the next page that begins with a heading of its rank. */
 export function sectionOf(booklet: readonly Page[], wanted: Wanted): Section | Refusal {
   const textSize = usualSize(booklet.flat());
-  const isHeading = ({ text, size }: Line): boolean => size > textSize * LARGER && /\p{L}/u.test(text);
+  const isHeading = (line: Line): boolean => isLargeHeading(line, textSize);
   const isTitle = (line: Line): boolean => isHeading(line) && saysTitle(line.text, wanted.title);
   const pages = withoutHeaders(booklet, isTitle);
   const [start, second] = pages.flatMap((lines, page) =>
@@ -57,13 +57,7 @@ export function sectionOf(booklet: readonly Page[], wanted: Wanted): Section | R
 
   // The jury's edition of a booklet often has the same name and layout as the contestants'.
   const body = own.flat();
-  const headings = own.flatMap((lines) =>
-    lines.flatMap((line, at) => {
-      const isLarge = isHeading(line);
-      const text = isLarge ? line.text : smallHeadingOf(line, lines[at - 1]);
-      return text === undefined ? [] : [{ text, isLarge }];
-    }),
-  );
+  const headings = headingsOf(own, textSize);
   // "Input file:" may stand above the story in small type.
   const large = headings.findIndex(({ text, isLarge }) => isLarge && isInputHeading(text));
   const input = large >= 0 ? large : headings.findIndex(({ text }) => isInputHeading(text));
@@ -77,6 +71,23 @@ export function sectionOf(booklet: readonly Page[], wanted: Wanted): Section | R
     return refused("its pages do not show the problem's first sample");
   const text = body.map((line) => line.text).join("\n");
   return { type: "section", pages: own.map((_, index) => start.page + index), text };
+}
+
+export function headingsOf(
+  pages: readonly Page[],
+  textSize: number,
+): { readonly text: string; readonly isLarge: boolean }[] {
+  return pages.flatMap((lines) =>
+    lines.flatMap((line, at) => {
+      const isLarge = isLargeHeading(line, textSize);
+      const text = isLarge ? line.text : smallHeadingOf(line, lines[at - 1]);
+      return text === undefined ? [] : [{ text, isLarge }];
+    }),
+  );
+}
+
+function isLargeHeading({ text, size }: Line, textSize: number): boolean {
+  return size > textSize * LARGER && /\p{L}/u.test(text);
 }
 
 /** In a table of contents, another problem's letter and title stand directly above or below. */

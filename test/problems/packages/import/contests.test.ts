@@ -72,7 +72,8 @@ for (const [documents, expected] of [
 for (const [name, text, isStatement] of [
   ["README.md", "Add.\n\n## Input\n\nTwo numbers.\n\n**Output format:**\n\nTheir sum.\n", true],
   ["p1.tex", "Add.\n\\InputFile\nTwo numbers.\n\\section*{Output}\nTheir sum.\n", true],
-  ["README.md", "## Input\n\nTwo numbers.\n\n## Output\n\nTheir sum.\n\n## Solution\n\nUse a plus.\n", false],
+  ["README.md", "## Input\n\nTwo numbers.\n\n## Output\n\nTheir sum.\n\n## Solution\n\nUse a plus.\n", true],
+  ["README.md", "## Solution\n\nUse a plus.\n\n## Input\n\nTwo numbers.\n\n## Output\n\nTheir sum.\n", false],
   ["README.md", "The input has two numbers, and the output has their sum.\n", false],
 ])
   test(`import: a sole ${name} with ${JSON.stringify(text)} is ${isStatement ? "the" : "no"} statement`, async (t) => {

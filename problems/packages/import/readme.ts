@@ -1,0 +1,219 @@
+/**
+ * Finds the statement in a document whose name does not say what it is, such as a README. These often continue with the
+ * solution, under any heading and in any language. So after the output section, only the usual sections count.
+ */
+import { SOLUTION_WORD } from "../statement-names.ts";
+import { isInputHeading, isOutputHeading, isStatementHeading } from "./pdf/headings.ts";
+import { type Page, usualSize } from "./pdf/model.ts";
+import { headingsOf } from "./pdf/sections.ts";
+
+export interface Recognized {
+  readonly text: string;
+  /** The first line of the rest, if the statement is not the whole document. */
+  readonly restBegins: string | undefined;
+  /** An unfamiliar heading before the output section. It is part of the statement, because stories have their own. */
+  readonly storyHeading: string | undefined;
+}
+
+/** A heading, or something else that could begin a new part. */
+interface Opening {
+  /** Without markup. It is empty for a rule or a program. */
+  readonly words: string;
+  readonly line: string;
+  readonly offset: number;
+  readonly isHeading: boolean;
+}
+
+interface Line {
+  readonly text: string;
+  readonly offset: number;
+  readonly beginsParagraph: boolean;
+}
+
+/** A heading or lead-in is within this many characters of its line's start. */
+const LINE_HEAD_CHARS = 300;
+/** HTML needs no line ends, so its blocks begin lines too. */
+const LINE_START = /(?<=\n)|(?=<(?:h[1-6r]|p|pre|summary)[\s>/])/i;
+const MARKUP = /<[^<>]{0,200}>|\\(?:(?:sub)*section|paragraph|textbf|textit|emph|begin|noindent)|[#*_{}]/g;
+const HEADING = /^(?:#{1,6}(?!#|\d|include)|<(?:h[1-6]|summary)\b|\\(?:(?:sub)*section|paragraph|chapter)\b)/i;
+/** `\InputFile` or `\begin{Input}`. */
+const LATEX_SECTION = /^\\(?:begin\{\p{Lu}\p{L}+\}|\p{Lu}\p{L}+$)/u;
+const UNDERLINE = /^(?:={2,}|-{2,})$/;
+const RULE = /^(?:(?:[-*_=] ?){3,}$|<hr\b)/i;
+const CODE_START = /^(?:(`{3,}|~{3,})([^`]*)$|<pre\b|\\begin\{(verbatim|lstlisting|minted)\})/i;
+const DATA_LANGUAGE = /^(?:te?xt|plain(?:text)?|none|math|(?:in|out)(?:put)?\d*)?$/i;
+/** What may stand before a lead-in: quotation marks of Markdown, a paragraph's tag, and an emoji. */
+const DECORATION = /^(?:[>\s\p{Extended_Pictographic}]|\uFE0F|<(?:p|div|br)\b[^<>]*>|\\noindent)+/iu;
+const BULLET = /^(?:[-*+]|\d{1,2}[.)]) +/;
+const EMPHASIZED =
+  /^(?:[*_]{1,3}([^*_\s][^*_]*)[*_]|<(?:b|strong|em|i|u)>(.+?)<\/|\\(?:textbf|textit|emph)\{([^{}]+)|\[!(\w+)\]|【(.+?)】)/i;
+const BEFORE_COLON = /^(\p{L}[\p{L}\p{M}\d'’-]*(?: [\p{L}\p{M}\d#'’()-]+){0,3}) ?[:：]/u;
+/** `Idea. Sort them`, or a few words that stand alone. */
+const SHORT_OPENING = /^(\p{Lu}\p{L}+(?: [\p{L}\d]+)?)(?:\.| [-–—])(?: |$)|^(\p{L}[\p{L}\p{M}\d'’/#() -]{0,40})\??$/u;
+const FORMULA = /[$<>=≤≥]/;
+/** Codeforces prints "input", "standard input", "output" and "standard output" above the story. */
+const STREAM = /^(?:standard |std)(?:in|out)(?:put)?$/i;
+
+/** Returns undefined unless the text has sections on input and output. */
+export function statementInText(text: string): Recognized | undefined {
+  const parts = partsOf(openingsOf(text));
+  if (parts === undefined) return undefined;
+
+  const { rest, storyHeading } = parts;
+  if (rest === undefined) return { text, restBegins: undefined, storyHeading };
+  const kept = text.slice(0, rest.offset).trimEnd();
+  return { text: `${kept}\n${neededFrom(text.slice(rest.offset), kept)}`, restBegins: rest.line, storyHeading };
+}
+
+/** A PDF cannot be cut, so it is the statement only if it has no rest. */
+export function statementInPdf(pages: readonly Page[]): Omit<Recognized, "text"> | undefined {
+  const headings = headingsOf(pages, usualSize(pages.flat()));
+  const parts = partsOf(headings.map(({ text }) => ({ words: text, line: text, offset: 0, isHeading: false })));
+  return parts && { restBegins: parts.rest?.line, storyHeading: undefined };
+}
+
+function partsOf(
+  openings: readonly Opening[],
+): { readonly rest: Opening | undefined; readonly storyHeading: string | undefined } | undefined {
+  const input = openings.findIndex(({ words }) => isInputHeading(words));
+  const output = openings.findIndex(({ words }) => isOutputHeading(words));
+  if (input < 0 || output < 0) return undefined;
+
+  const end = Math.max(input, output);
+  const story = openings.slice(0, end);
+  if (story.some(({ words }) => SOLUTION_WORD.test(words))) return undefined;
+
+  // The first heading is the title.
+  const headings = story.filter(({ isHeading }) => isHeading).slice(1);
+  return { rest: openings.slice(end).find(isUnfamiliar), storyHeading: headings.find(isUnfamiliar)?.line };
+}
+
+function isUnfamiliar({ words }: Opening): boolean {
+  return !/[\p{L}\d]/u.test(words) || !isStatementHeading(words);
+}
+
+function openingsOf(document: string): Opening[] {
+  const lines = linesOutsideCode(document);
+  const openings: Opening[] = [];
+  let previous: Opening | undefined;
+  for (const [index, line] of lines.entries()) {
+    const next = lines[index + 1];
+    const isUnderline = UNDERLINE.test(line.text) && previous?.isHeading === true && !line.beginsParagraph;
+    if (isUnderline) continue;
+
+    const above = lines[index - 1];
+    previous = openingAt(line, { above, next, heading: previous?.line === above?.text ? previous : undefined });
+    if (previous !== undefined) openings.push(previous);
+  }
+  return openings;
+}
+
+interface Surroundings {
+  readonly above: Line | undefined;
+  readonly next: Line | undefined;
+  /** The opening of the line above. */
+  readonly heading: Opening | undefined;
+}
+
+function openingAt(line: Line, { above, next, heading }: Surroundings): Opening | undefined {
+  const { text, offset } = line;
+  const opening = (words: string, isHeading = false): Opening => ({
+    words: words.replaceAll(MARKUP, " ").trim(),
+    line: text,
+    offset,
+    isHeading,
+  });
+
+  const code = CODE_START.exec(text);
+  if (code !== null) {
+    // People mark samples with any language, but a program that follows no heading is not a sample.
+    const isData = DATA_LANGUAGE.test(code[2]?.trim() ?? "") || heading !== undefined;
+    return isData ? undefined : opening("");
+  }
+  // A rule above a heading is decoration. Above other text, it stands for a heading.
+  if (RULE.test(text)) {
+    const isDecoration = next === undefined || RULE.test(next.text) || beginsWithMarkup(next.text);
+    return isDecoration || heading !== undefined ? undefined : opening("");
+  }
+  const isUnderlined = next !== undefined && !next.beginsParagraph && UNDERLINE.test(next.text);
+  const content = text.replace(DECORATION, "");
+  if (HEADING.test(content) || (isUnderlined && line.beginsParagraph)) return opening(content, true);
+  if (LATEX_SECTION.test(content)) return opening(content);
+  if (STREAM.test(content) || STREAM.test(next?.text ?? "")) return undefined;
+
+  const words = leadInOf(line, heading !== undefined || BULLET.test(above?.text ?? ""));
+  if (words === undefined) return undefined;
+  // The line below "Output" describes or shows the output, even if it looks like a lead-in: "**YES** if …".
+  const isBelowFormat = heading !== undefined && isBareFormatHeading(heading);
+  return isBelowFormat && !isStatementHeading(words) ? undefined : opening(words);
+}
+
+function beginsWithMarkup(text: string): boolean {
+  const content = text.replace(DECORATION, "");
+  return HEADING.test(content) || EMPHASIZED.test(content);
+}
+
+/** "Output" is one, but "Output: their sum" already has its text. */
+function isBareFormatHeading({ line }: Opening): boolean {
+  const words = line.replaceAll(MARKUP, " ");
+  return !/[:：]\s*\S/.test(words) && (isInputHeading(words) || isOutputHeading(words));
+}
+
+/** `continuesList` says that a list item here belongs to the heading or the item above it. */
+function leadInOf({ text, beginsParagraph }: Line, continuesList: boolean): string | undefined {
+  const content = text.replace(DECORATION, "");
+  const item = content.replace(BULLET, "");
+  const emphasized = EMPHASIZED.exec(item)?.slice(1).join("");
+  if (emphasized !== undefined) return FORMULA.test(emphasized) || !/\p{L}/u.test(emphasized) ? undefined : emphasized;
+  if (item !== content && continuesList) return undefined;
+
+  const plain = item.replaceAll(MARKUP, "").trim();
+  const beforeColon = BEFORE_COLON.exec(plain)?.[1];
+  // Within a paragraph, a line may begin in the middle of a sentence.
+  if (beforeColon !== undefined && (beginsParagraph || !/^\p{Ll}/u.test(plain))) return beforeColon;
+  if (isInputHeading(plain) || isOutputHeading(plain)) return plain;
+  const short = SHORT_OPENING.exec(plain)?.slice(1).join("");
+  return beginsParagraph && short !== undefined && short.split(" ").length <= 4 ? short : undefined;
+}
+
+/** The lines that have text. Of a block of code, only the line that opens it is returned. */
+function linesOutsideCode(document: string): Line[] {
+  const lines: Line[] = [];
+  let offset = 0;
+  let beginsParagraph = true;
+  let codeEnd: string | undefined;
+  for (const whole of document.split(LINE_START)) {
+    const text = whole.slice(0, LINE_HEAD_CHARS).trim();
+    const isCode = codeEnd !== undefined;
+    if (!isCode && text !== "") {
+      lines.push({ text, offset, beginsParagraph: beginsParagraph || /^<p\b/i.test(text) });
+      codeEnd = codeEndOf(text);
+    }
+
+    // A fence is closed on a later line, but `<pre>` may be closed on its own.
+    const mayClose = isCode || !/^[`~]/.test(text);
+    if (codeEnd !== undefined && mayClose && whole.toLowerCase().includes(codeEnd)) codeEnd = undefined;
+    beginsParagraph = isCode || text === "" || HEADING.test(text) || RULE.test(text);
+    offset += whole.length;
+  }
+  return lines;
+}
+
+function codeEndOf(line: string): string | undefined {
+  const [start, fence, , environment] = CODE_START.exec(line) ?? [];
+  if (start === undefined) return undefined;
+  return fence ?? (environment === undefined ? "</pre" : `\\end{${environment}}`);
+}
+
+/** The end of a document may close its environments, or define the figures and footnotes that the statement uses. */
+function neededFrom(rest: string, kept: string): string {
+  const labels = new Set(kept.match(/\[[^[\]\n]{1,100}\]/g));
+  return rest
+    .split("\n")
+    .filter((line) => {
+      const label = /^(\[[^[\]]{1,100}\]):/.exec(line)?.[1];
+      return label === undefined ? /^\\end\{(?:document|problem)\}\s*$/.test(line) : labels.has(label);
+    })
+    .map((line) => `\n${line}\n`)
+    .join("");
+}

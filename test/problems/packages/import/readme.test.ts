@@ -1,0 +1,78 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { statementInPdf, statementInText } from "../../../../problems/packages/import/readme.ts";
+import { importTree, testsNamed } from "./imported.ts";
+
+const STATEMENT = "# Sum\n\nAdd them.\n\n## Input\n\nTwo integers.\n\n## Output\n\nTheir sum.\n";
+
+for (const ending of [
+  "## Solution: sort the intervals by their end\n\nSPOILED",
+  "## Idea\n\nSPOILED\n\n## Output\n\nSPOILED",
+  "## 思路\n\nSPOILED",
+  "## 💡\n\nSPOILED",
+  "Algorithm\n---------\nSPOILED",
+  "**Solution.** SPOILED, with a segment tree over the prefix sums.",
+  "_Trick_ SPOILED",
+  "> 💡 **Tip** SPOILED",
+  "- **Time complexity:** SPOILED",
+  "Key insight: it is SPOILED.",
+  "Idea. It is SPOILED.",
+  "How I did it\n\nIt is SPOILED.",
+  "<summary>Click me</summary>SPOILED",
+  "---\n\nIt is all SPOILED by this sentence.",
+  "```cpp\nint SPOILED;\n```",
+])
+  test(`README: ${JSON.stringify(ending)} stays behind`, () => {
+    const { text, restBegins } = statementInText(`${STATEMENT}\n${ending}\n`);
+    assert.deepEqual([text, restBegins], [STATEMENT, ending.split("\n")[0]]);
+  });
+
+for (const ending of [
+  "## Constraints\n\n- **1 ≤ a, b ≤ 100**\n- Easy: a is 1\n- Hard: anything\n\n---\n\n## Notes\n\nIn the first sample, 1 + 2 = 3.",
+  "### Sample Input 1\n\n```bash\n# Idea\nname: x\n```\n\n### Sample Output 1\n\nYES\n\n**Explanation:** it is so.",
+  "Examples\n--------\n\nInput:\n\n    add one\n\nOutput:\n\n    done",
+])
+  test(`README: ${JSON.stringify(ending)} is part of the statement`, () => {
+    const whole = `${STATEMENT}\n${ending}\n`;
+    assert.deepEqual(statementInText(whole), { text: whole, restBegins: undefined, storyHeading: undefined });
+  });
+
+test("README: HTML and LaTeX are cut too, and keep what the statement needs from their end", () => {
+  const html = "<h2>Input</h2><p>Two.</p><h2>Output</h2><pre>3</pre>";
+  assert.equal(statementInText(`${html}<p><b>Idea</b> SPOILED</p>`).text, `${html}\n`);
+  const latex = "\\begin{document}\n\\section*{Input}\nTwo.\n\\section*{Output}\nOne.\n";
+  assert.equal(
+    statementInText(`${latex}\\paragraph{Idea} SPOILED\n\\end{document}\n`).text,
+    `${latex}\n\\end{document}\n`,
+  );
+  const figures = statementInText(
+    `![a][map]\n${STATEMENT}## Idea\n![b][proof]\n\n[map]: map.png\n[proof]: proof.png\n`,
+  );
+  assert.deepEqual(figures.text.match(/\w+\.png/g), ["map.png"]);
+});
+
+test("README: the streams above a story of Codeforces are not its output section", () => {
+  const whole = `input\nstandard input\noutput\nstandard output\n\n**Ann** has two numbers.\n\n${STATEMENT}`;
+  assert.equal(statementInText(whole).text, whole);
+});
+
+const page = (...headings) =>
+  headings.flatMap((text) => [
+    { text, size: 14 },
+    { text: "a sentence that is longer than its heading.", size: 10 },
+  ]);
+
+test("README: a PDF's unfamiliar heading after the output section is found", () => {
+  assert.equal(statementInPdf([page("Sum", "Input", "Output", "Notes")]).restBegins, undefined);
+  assert.equal(statementInPdf([page("Sum", "Input", "Output"), page("Idea")]).restBegins, "Idea");
+});
+
+test("README: the import quotes what stays behind, and takes no sample from it", async (t) => {
+  const rest = "## Idea\n\nSPOILED\n\n```input1\n7 1\n```\n```output1\n8\n```\n";
+  const readme = `${STATEMENT.replace("## Input", "## Trick\n\n## Input")}\n${rest}`.replaceAll("\n", "\r\n");
+  const { text, warnings, summary } = await importTree(t, { ...testsNamed("1 2"), "README.md": readme });
+  assert.match(await text("statement/problem.en.md"), /Their sum\.\n$/);
+  assert.match(warnings, /the text from "## Idea" on is not handed out.*rename the file to statement\.md/);
+  assert.match(warnings, /the unfamiliar section "## Trick" is handed out/);
+  assert.equal(summary.samples + summary.shownSamples, 0);
+});
