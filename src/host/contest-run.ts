@@ -339,7 +339,14 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   if (settings.web !== "off" || guestSettings.guests !== "off" || guestSettings.guestsUrl !== "") {
     const { openGuests } = await import("./guests.ts");
     const token = prepared.organized?.token ?? prepared.token;
-    parts.guests = await openGuests(options, service, guestSettings, token, await shared.guestServers());
+    parts.guests = await openGuests(
+      options,
+      service,
+      guestSettings,
+      token,
+      await shared.guestServers(),
+      plan.onWarning,
+    );
     if (parts.guests.warning !== null) plan.onWarning?.(parts.guests.warning);
   }
   if (!isReadOnly) parts.carrier = await startCarrying(options, settings, plan.onWarning);

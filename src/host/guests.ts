@@ -27,6 +27,7 @@ export async function openGuests(
   settings: Settings,
   ownToken: string | null,
   servers: GuestServers,
+  onWarning?: (text: string) => void,
 ): Promise<Guests> {
   // Anyone who has the judges' token gets the hidden tests, so it must never be part of the guests' link.
   const token = isJudgeToken(ownToken) ? null : ownToken;
@@ -42,7 +43,7 @@ export async function openGuests(
     const isReadOnly = options.node.isReadOnly;
     const listening = { place, tls, url, trustedProxies };
     const contest = { node, linked: options.node, desk, directory, token };
-    return await Guests.open({ ...shared, ...listening, ...contest, isAsked, isReadOnly });
+    return await Guests.open({ ...shared, ...listening, ...contest, isAsked, isReadOnly, onWarning });
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === "EADDRINUSE")

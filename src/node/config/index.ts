@@ -31,7 +31,8 @@ export { ANY_CHANGE, likelyContests, type Phase, phaseOf, type Purpose } from ".
 export { isFinished, type Schedule, SCHEDULE_FILE, scheduleIn, type Stage, stageOf } from "./schedule.ts";
 export { dashed, dataDirectoryOf, loadSettings, LOG_FILE, type SettingsSources } from "./load-settings.ts";
 export { formatInvite, type Invite, parseInvite } from "./invite.ts";
-export { type Link, parseLink } from "./link.ts";
+export { readGuestsUrl } from "./guests-url.ts";
+export { type Link, parseLink, withoutClosingPunctuation } from "./link.ts";
 export {
   GUESTS_PORT,
   type GuestsAddress,
@@ -39,6 +40,7 @@ export {
   type LogLevel,
   type Settings,
   hasAutomaticSlots,
+  ignoredSettingText,
   SETTINGS,
   SettingsError,
   TOOLS_PORT,

@@ -17,8 +17,7 @@ const LINK_DIGITS = 32;
 export function parseLink(text: string): Link | undefined {
   if (text.length > TEXT_CHARACTERS_MAX) return undefined;
   for (const [found] of text.matchAll(URL_IN_TEXT)) {
-    // People put brackets and full stops around what they send.
-    const url = URL.parse(found.replace(/[.,;:!?)\]*]{1,9}$/, ""));
+    const url = URL.parse(withoutClosingPunctuation(found));
     if (url === null) continue;
     const token = new URLSearchParams(url.hash.slice(1)).get("token");
     const [, base = "", digits] = CONTEST_IN_PATH.exec(url.pathname) ?? [];
@@ -26,4 +25,11 @@ export function parseLink(text: string): Link | undefined {
     return { address: url.origin + base, contest: digits?.length === LINK_DIGITS ? digits.toLowerCase() : null, token };
   }
   return undefined;
+}
+
+/** People put brackets and full stops around what they send. The bracket that closes an IPv6 address stays. */
+export function withoutClosingPunctuation(address: string): string {
+  const bare = address.replace(/[.,;:!?)\]*]{1,9}$/, "");
+  const ipv6 = /^(?:https?:\/\/)?\[[\da-f:.]+\]/i.exec(address)?.[0] ?? "";
+  return bare.length < ipv6.length ? ipv6 : bare;
 }

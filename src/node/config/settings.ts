@@ -92,6 +92,11 @@ export class SettingsError extends Error {
   readonly code = "DIKAST_SETTINGS";
 }
 
+/** The warning for a stored value that its validator refuses. The node starts without it. */
+export function ignoredSettingText(name: string, value: unknown, expected: string): string {
+  return `ignored the saved ${name} ${JSON.stringify(value)}; expected ${expected}`;
+}
+
 export interface Setting<T> {
   /** `DIKAST_…` */
   readonly variable: string;
@@ -183,7 +188,8 @@ export const GUESTS_PORT = 8080;
 
 function guestsPlace(text: string): GuestsAddress | "off" | undefined {
   if (text === "on") return { address: null, port: null };
-  const place = toolsAddress(text);
+  // A URL cannot contain an IPv6 address's zone, as in `fe80::1%eth0`.
+  const place = text.includes("%") ? undefined : toolsAddress(text);
   return place === undefined || place === "off" || !isPort(text) ? place : { address: null, port: place.port };
 }
 

@@ -3,14 +3,16 @@ import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 import { hostname } from "node:os";
 import { ownAddresses } from "../page/own-addresses.ts";
+import { isPublicAddress } from "./public-url.ts";
 
 /** With a certificate, only the hosts that it is valid for, unless there are none. */
 export function addressesOf(address: string | null, port: number, cert?: string): readonly string[] {
   const isAll = address === null || address === "0.0.0.0" || address === "::";
   const found = isAll ? ownAddresses() : [address];
   const own = found.length === 0 ? ["127.0.0.1"] : found;
-  const certified =
-    cert === undefined ? [] : [...namesIn(cert), hostname(), ...own].filter((host) => covers(cert, host));
+  // A certificate may have a name that cannot be announced, such as one with an underscore.
+  const names = cert === undefined ? [] : [...namesIn(cert), hostname()].filter(isPublicAddress);
+  const certified = cert === undefined ? [] : [...names, ...own].filter((host) => covers(cert, host));
   const hosts = certified.length === 0 ? own : certified;
   const scheme = cert === undefined ? "http" : "https";
   return [...new Set(hosts)].map((host) => `${scheme}://${isIP(host) === 6 ? `[${host}]` : host}:${port}`);

@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { createSecureContext } from "node:tls";
 import { logFailure } from "../../../system/errors/index.ts";
-import { ApiError, malformed } from "../../api/client/index.ts";
+import { ApiError } from "../../api/client/index.ts";
 import { implement, type Routes } from "../../api/operations/router.ts";
 import { GUEST_SERVING_OPERATIONS, type GuestsReply } from "../../api/operations/serving.ts";
 import type { GuestService } from "../../api/service/index.ts";
@@ -15,6 +15,7 @@ import { scopeOf } from "../../node/network/index.ts";
 import { OrganizerBackend, type PageBackend } from "../page/backend.ts";
 import { addressesOf, certificateWarning } from "./addresses.ts";
 import { LinkKeeper, type LinkedNode } from "./link-keeper.ts";
+import { publicOriginOf, readPublicAddress } from "./public-url.ts";
 import { loadGuests, NOTHING_SAVED, type SavedGuests, saveGuests } from "./saved.ts";
 import type { GuestServerOptions } from "./server.ts";
 import { type Attachment, GuestServers } from "./servers.ts";
@@ -38,6 +39,7 @@ export interface GuestsOptions
   readonly isReadOnly?: boolean;
   /** Without it, the link works only in browsers, and is not tested. */
   readonly linked?: LinkedNode;
+  readonly onWarning?: ((text: string) => void) | undefined;
 }
 
 /** How soon a new public address is noticed. */
@@ -65,12 +67,11 @@ export class Guests extends OrganizerBackend {
       return { type: "link" as const, ...this.link };
     },
     "serve-guests": async (_, { isOn, publicAddress: entered, tls: given, isElsewhere }) => {
-      const publicAddress = entered === undefined ? this.#saved.publicAddress : entered;
+      const publicAddress = entered === undefined ? this.#saved.publicAddress : readPublicAddress(entered);
       // A lesson that follows a homework takes after the last lesson, and the other way round.
       const isNew = this.#previous !== undefined;
       if (isNew) this.#previous = this.#options.earlier?.find((each) => each.publicAddress === publicAddress);
       const tls = given === undefined ? ((isNew ? this.#previous : this.#saved)?.tls ?? null) : given;
-      if (publicAddress !== null) publicOriginOf(publicAddress, 0, false);
       if (tls !== null) checkCertificate(tls);
       if (tls?.cert !== this.#saved.tls?.cert) await this.#end();
       this.#saved = { ...this.#saved, isOn, isRefused: !isOn, publicAddress, tls };
@@ -96,7 +97,7 @@ export class Guests extends OrganizerBackend {
   /** @throws the system's error if the port from the command line is taken */
   static async open(options: GuestsOptions): Promise<Guests> {
     const guests = new Guests(options);
-    const saved = await loadGuests(options.directory);
+    const saved = await loadGuests(options.directory, options.onWarning);
     guests.#previous = saved.port === 0 ? options.earlier?.[0] : undefined;
     const { publicAddress = null, tls = null } = guests.#previous ?? {};
     guests.#saved = saved.port === 0 ? { ...saved, publicAddress, tls } : saved;
@@ -263,16 +264,6 @@ export class Guests extends OrganizerBackend {
     await attachment?.detach();
     this.#options.desk.close();
   }
-}
-
-/** Without a scheme or a port, the address has the server's own. @throws ApiError */
-function publicOriginOf(address: string, port: number, hasTls: boolean): string {
-  const isUrl = /^https?:\/\//i.test(address);
-  const withPort = /:\d+$/.test(address) ? address : `${address}:${port}`;
-  const url = URL.parse(isUrl ? address : `${hasTls ? "https" : "http"}://${withPort}`);
-  if (url === null || url.href !== `${url.origin}/`)
-    throw malformed("the public address must look like contest.example.org or https://contest.example.org:8443");
-  return url.origin;
 }
 
 function checkCertificate(tls: NonNullable<SavedGuests["tls"]>): void {

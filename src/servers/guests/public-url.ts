@@ -1,4 +1,31 @@
 /** The address that guests open when it is not the server's own: a DNS name, or a reverse proxy (`--guests-url`). */
+import { malformed } from "../../api/client/index.ts";
+import { readGuestsUrl, withoutClosingPunctuation } from "../../node/config/index.ts";
+
+const PORT_MAX = 65_535;
+
+export const PUBLIC_ADDRESS_FORM = "contest.example.org or https://contest.example.org:8443";
+
+/** Without a scheme or a port, the address has the server's own. Undefined if `--guests-url` would refuse it. */
+export function publicOriginOf(address: string, port: number, hasTls: boolean): string | undefined {
+  const isUrl = /^https?:\/\//i.test(address);
+  const withPort = /:\d+$/.test(address) ? address : `${address}:${port}`;
+  const url = readGuestsUrl(isUrl ? address : `${hasTls ? "https" : "http"}://${withPort}`);
+  return url !== undefined && url === URL.parse(url)?.origin ? url : undefined;
+}
+
+/** True if the address is valid whichever scheme and port the server has. */
+export function isPublicAddress(address: string): boolean {
+  return publicOriginOf(address, PORT_MAX, true) !== undefined;
+}
+
+/** Reads the address as the organizer has typed or pasted it. Null stands for no address. @throws ApiError */
+export function readPublicAddress(entered: string | null): string | null {
+  if (entered === null) return null;
+  const address = withoutClosingPunctuation(entered.trim());
+  if (isPublicAddress(address)) return address;
+  throw malformed(`the public address must look like ${PUBLIC_ADDRESS_FORM}, but it is ${JSON.stringify(entered)}`);
+}
 
 export class PublicUrl {
   readonly origin: string;

@@ -3,6 +3,8 @@ import * as v from "valibot";
 import { integer } from "../../api/operations/schemas.ts";
 import { tlsFiles } from "../../api/operations/serving.ts";
 import { stateFile } from "../../../system/files/index.ts";
+import { ignoredSettingText } from "../../node/config/index.ts";
+import { isPublicAddress, PUBLIC_ADDRESS_FORM } from "./public-url.ts";
 
 const savedGuests = v.object({
   /** The switch on the organizer's page. */
@@ -24,8 +26,12 @@ export type SavedGuests = v.InferOutput<typeof savedGuests>;
 
 export const NOTHING_SAVED: SavedGuests = v.parse(savedGuests, {});
 
-export async function loadGuests(directory: string): Promise<SavedGuests> {
-  return FILE.read(directory) ?? NOTHING_SAVED;
+export async function loadGuests(directory: string, onIgnored?: (warning: string) => void): Promise<SavedGuests> {
+  const saved = FILE.read(directory) ?? NOTHING_SAVED;
+  // 0.10.0 stored addresses that no node can announce.
+  if (saved.publicAddress === null || isPublicAddress(saved.publicAddress)) return saved;
+  onIgnored?.(ignoredSettingText("public address", saved.publicAddress, PUBLIC_ADDRESS_FORM));
+  return { ...saved, publicAddress: null };
 }
 
 export async function saveGuests(directory: string, saved: SavedGuests): Promise<void> {

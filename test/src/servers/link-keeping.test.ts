@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { test } from "node:test";
-import { Guests, loadGuests } from "../../../src/servers/guests/index.ts";
+import { Guests, loadGuests, saveGuests } from "../../../src/servers/guests/index.ts";
 import { tunnelTo } from "../../internet/tunnel.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { freePort } from "../../support/ports.ts";
@@ -91,4 +91,35 @@ test("link: the organizer opens it through her tunnel: only a friend counts as t
   };
   await tested();
   assert.deepEqual([await proofAfterVisit(ORGANIZER), await proofAfterVisit(FRIEND)], ["tested", "arrival"]);
+});
+
+test("link: an address is pasted with the punctuation of its sentence: the punctuation is dropped", async (t) => {
+  const { paste } = await host(t, await freePort(), { linked: undefined });
+  for (const [pasted, origin] of [
+    ["https://a.example.org,", "https://a.example.org"],
+    [" https://a.example.org/). ", "https://a.example.org"],
+    ["a.example.org:8443;", "http://a.example.org:8443"],
+    ["https://[::1]", "https://[::1]"],
+    ["https://[::1]].", "https://[::1]"],
+  ])
+    assert.equal((await paste(pasted)).addresses[0], origin, pasted);
+});
+
+test("link: an address that no node can announce: it is refused by name, and the last one stays", async (t) => {
+  const { guests, directory, paste } = await host(t, await freePort(), { linked: undefined });
+  const longest = `https://${"a.".repeat(95)}bc`;
+  await paste(longest);
+  for (const pasted of ["https://code_club.example.org", "a,b.example.org", `${longest}d`, "a.example.org/x", ","])
+    await assert.rejects(paste(pasted), ({ message }) => message.endsWith(`but it is "${pasted}"`));
+  assert.deepEqual([guests.addresses[0], (await loadGuests(directory)).publicAddress], [longest, longest]);
+});
+
+test("link: 0.10.0 has stored an invalid address: it is ignored with a warning, and not inherited", async (t) => {
+  const [port, directory] = [await freePort(), await temporaryDirectory(t)];
+  await saveGuests(directory, { isOn: true, port, publicAddress: "https://a.example.org," });
+  assert.equal((await loadGuests(directory)).publicAddress, null);
+  const warnings = [];
+  const { guests } = await host(t, port, { directory, linked: undefined, onWarning: (text) => warnings.push(text) });
+  assert.deepEqual(guests.addresses, [`http://127.0.0.1:${port}`]);
+  assert.match(warnings.join(), /^ignored the saved public address "https:\/\/a.example.org,"; expected contest/);
 });
