@@ -1,8 +1,10 @@
 /** The shell of every HTTP server: limits, listening, error responses and shutdown. */
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
+import type { Server as Listener } from "node:net";
 import process from "node:process";
 import type { Duplex } from "node:stream";
 import { Connections } from "./connections.ts";
+import { checkLoopbackIsFree, holdLoopback } from "./loopback.ts";
 import { createServer } from "./node-http.ts";
 import { notFound, sendError, tooManyRequests } from "./responses.ts";
 
@@ -55,6 +57,7 @@ export class HttpServer {
   readonly #options: HttpServerOptions;
   readonly #server: Server;
   readonly #connections: Connections;
+  #loopback: Listener | undefined;
 
   constructor(options: HttpServerOptions) {
     this.#options = options;
@@ -100,11 +103,17 @@ export class HttpServer {
 
   /** @throws the system's error if the port is taken */
   async listen(): Promise<void> {
+    const { address, port } = this.#options;
+    const isEverywhere = address === undefined || address === "0.0.0.0" || address === "::";
+    if (isEverywhere && port !== 0) await checkLoopbackIsFree(port);
+
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     this.#server.once("error", reject);
-    this.#server.listen(this.#options.port, this.#options.address, BACKLOG, resolve);
+    this.#server.listen(port, address, BACKLOG, resolve);
     await promise;
     this.#server.removeListener("error", reject);
+
+    if (isEverywhere) this.#loopback = await holdLoopback(this.#server, this.port, BACKLOG);
   }
 
   /** Serves a connection that did not come through the port. */
@@ -114,7 +123,10 @@ export class HttpServer {
 
   /** The caller ends its open streams first. */
   async close(): Promise<void> {
-    const closed = new Promise((resolve) => this.#server.close(resolve));
+    const listeners = this.#loopback === undefined ? [this.#server] : [this.#server, this.#loopback];
+    const closed = Promise.all(
+      listeners.map(async (listener) => await new Promise((resolve) => listener.close(resolve))),
+    );
     this.#server.closeIdleConnections();
     setTimeout(() => this.#server.closeAllConnections(), SHUTDOWN_GRACE_MS).unref();
     await closed;
